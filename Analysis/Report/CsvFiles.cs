@@ -44,7 +44,13 @@ public static class CsvFormat
     /// <summary>Writes a header and a line for each row, and leaves the text open. In a report each line ends with
     /// the names of the scenario file and the program.</summary>
     public static void Write<TRow>(TextWriter text, IReadOnlyList<Column<TRow>> columns, IEnumerable<TRow> rows) =>
-        WriteBare(text, text is ReportText report ? [.. columns, .. report.Origin<TRow>()] : columns, rows);
+        Write(text, columns, [], rows);
+
+    /// <summary>The same, with columns that were added after a release. They follow <c>file</c> and <c>program</c>, so
+    /// that every released column keeps its position.</summary>
+    internal static void Write<TRow>(TextWriter text, IEnumerable<Column<TRow>> released,
+        IEnumerable<Column<TRow>> added, IEnumerable<TRow> rows) =>
+        WriteBare(text, [.. released, .. (text as ReportText)?.Origin<TRow>() ?? [], .. added], rows);
 
     /// <summary>Writes these columns and no others.</summary>
     public static void WriteBare<TRow>(TextWriter text, IReadOnlyList<Column<TRow>> columns, IEnumerable<TRow> rows)

@@ -24,7 +24,12 @@ public static class RunsCsv
             new Column<Measurement>(metric.Heading, metric.Meaning, run => run.Find(metric.Name))),
     ];
 
-    public static void Write(TextWriter text, IReadOnlyList<Measurement> runs) => CsvFormat.Write(text, Columns, runs);
+    /// <summary>How many columns precede <c>file</c> and <c>program</c>. Newer metrics follow those two.</summary>
+    private static readonly int Released = 1 + Columns.ToList().FindIndex(column =>
+        column.Name.StartsWith("finality-lag-max ", StringComparison.Ordinal));
+
+    public static void Write(TextWriter text, IReadOnlyList<Measurement> runs) =>
+        CsvFormat.Write(text, Columns.Take(Released), Columns.Skip(Released), runs);
 }
 
 /// <summary>Every figure of every run, a line each with its set's verdict: the form that plotting and statistics tools

@@ -275,8 +275,9 @@ internal static class FilesPage
     public static string Text()
     {
         Page page = new("CSV and JSON files", """
-            The columns of the files in `results/`. Points in time count from the start of the run. The last two columns
-            of each file name the scenario file and the program. How to read them:
+            The columns of the files in `results/`. Points in time count from the start of the run. Each file also has
+            `file` and `program`, which name the scenario file and the build. New columns are appended, so existing ones
+            keep their positions. How to read them:
             [Figures of your own](../read-results.md#figures-of-your-own).
             """);
         Write("FILE.csv", "Beside the page of the scenario file: a line per run and metric, of all scenarios that the "

@@ -9,6 +9,7 @@ public sealed class Release : IDisposable
 {
     public static readonly string First = "396851e";
     public static readonly string Second = "19dbc6b9";
+    public static readonly string Third = "f6adba19";
 
     private readonly Written folder = new();
 

@@ -8,7 +8,7 @@ namespace FlowSim.Tests.Released;
 /// <summary>What was released works on, and what was stored opens.</summary>
 public sealed class ReleasedTests
 {
-    private static readonly string[] Commits = [Release.First, Release.Second];
+    private static readonly string[] Commits = [Release.First, Release.Second, Release.Third];
 
     [TestCaseSource(nameof(Commits))]
     public void Every_command_flag_and_exit_code_is_there(string commit)
@@ -115,6 +115,7 @@ public sealed class ReleasedTests
     /// <summary>Shown, compared and exported as the work of the program that made them.</summary>
     [TestCase("396851e", "4840eac83a24", "pace", 6)]
     [TestCase("19dbc6b9", "ffec01a75119", "pace", 4)]
+    [TestCase("f6adba19", "f2f027fa3871", "pace", 30)]
     public void Runs_of_then_open(string commit, string program, string scenario, int runs)
     {
         using Release then = new(commit);

@@ -1,0 +1,62 @@
+using System.Text.Json.Nodes;
+using CsvHelper;
+
+namespace FlowSim.Tests.Released;
+
+/// <summary>Compares a released file with today's. Appending is allowed; moving, changing and removing are not.
+/// </summary>
+internal static class Kept
+{
+    /// <summary>The released cells that today's CSV text lacks, or has at another position.</summary>
+    /// <remarks>A table with a row per metric gains rows with each new metric. The build may differ.</remarks>
+    public static IEnumerable<string> CsvChanges(string released, string today)
+    {
+        (string[][] then, string[][] now) = (Rows(released), Rows(today));
+        int metric = Array.IndexOf(then[0], "metric");
+        if (metric >= 0)
+        {
+            HashSet<string> known = new(then.Select(row => row[metric]), StringComparer.Ordinal);
+            now = [.. now.Where((row, line) => line == 0 || known.Contains(row.ElementAtOrDefault(metric) ?? ""))];
+        }
+
+        if (now.Length != then.Length) yield return $"{now.Length} rows instead of {then.Length}";
+        for (int line = 0; line < Math.Min(then.Length, now.Length); line++)
+        {
+            for (int column = 0; column < then[line].Length; column++)
+            {
+                (string was, string? cell) = (then[line][column], now[line].ElementAtOrDefault(column));
+                if (line > 0 && then[0][column] is "program") was = Build.Name;
+                if (!was.Equals(cell, StringComparison.Ordinal))
+                    yield return $"row {line + 1}, {then[0][column]}: '{cell}' instead of '{was}'";
+            }
+        }
+    }
+
+    /// <summary>The released values that today's JSON lacks. Objects may gain members, and arrays elements at the end.
+    /// </summary>
+    /// <param name="free">Members of the outer object whose value may differ. They must exist.</param>
+    public static IEnumerable<string> JsonChanges(JsonNode? released, JsonNode? today, params string[] free)
+    {
+        return Changes(released, today, "");
+
+        IEnumerable<string> Changes(JsonNode? then, JsonNode? now, string path) => (then, now) switch
+        {
+            _ when free.Contains(path.TrimStart('.'), StringComparer.Ordinal) => [],
+            (JsonObject was, JsonObject of) => was.SelectMany(member => of.ContainsKey(member.Key)
+                ? Changes(member.Value, of[member.Key], $"{path}.{member.Key}")
+                : [$"{path}.{member.Key} is missing"]),
+            (JsonArray was, JsonArray of) when of.Count >= was.Count =>
+                was.SelectMany((element, i) => Changes(element, of[i], $"{path}[{i}]")),
+            _ when JsonNode.DeepEquals(then, now) => [],
+            _ => [$"{path}: {now?.ToJsonString()} instead of {then?.ToJsonString()}"],
+        };
+    }
+
+    private static string[][] Rows(string text)
+    {
+        using CsvParser csv = new(new StringReader(text), CultureInfo.InvariantCulture);
+        List<string[]> rows = [];
+        while (csv.Read()) rows.Add(csv.Record!);
+        return [.. rows];
+    }
+}

@@ -1,0 +1,180 @@
+using System.IO.Compression;
+using System.Text.Json.Nodes;
+
+namespace FlowSim.Tests.Released;
+
+/// <summary>Repeats the commands that produced the archive of f6adba19 and compares the output, cell by cell.</summary>
+public sealed class ThirdReleaseTests
+{
+    private const string ReleasedBuild = "f2f027fa3871";
+    private readonly List<(string Line, int Code, string Error)> calls = [];
+    private Release then = null!;
+
+    [OneTimeSetUp]
+    public void RepeatCommands()
+    {
+        then = new Release(Release.Third);
+        foreach (string line in File.ReadLines(then.PathOf("commands.txt")))
+        {
+            (int code, _, string error) = then.Call([.. line.Split(' ').Skip(1)
+                .Select(word => word.EndsWith(".yaml", StringComparison.Ordinal) ? then.PathOf(word) : word),
+                "--out", then.PathOf("now")]);
+            calls.Add((line, code, error));
+        }
+    }
+
+    [OneTimeTearDown]
+    public void Delete() => then.Dispose();
+
+    [TestCase("choice")]
+    [TestCase("metric")]
+    [TestCase("word")]
+    public void Every_released_name_remains(string kind)
+    {
+        string[] released = [.. Release.Offered(Release.Third, kind).Select(line => $"{kind} {line}")];
+        Assert.That(released, Is.Not.Empty);
+        Assert.That(released.Except(Surface.Lines(), StringComparer.Ordinal), Is.Empty);
+    }
+
+    [Test]
+    public void Commands_end_with_the_released_exit_codes()
+    {
+        Assert.That(calls, Is.Not.Empty);
+        foreach ((string line, int code, string error) in calls)
+            Assert.That(code, Is.EqualTo(int.Parse(line.Split(' ')[0], CultureInfo.InvariantCulture)), line + error);
+    }
+
+    [Test]
+    public void Every_released_file_is_written() => Assert.That(
+        Release.Offered(Release.Third, "file").Where(name => !File.Exists(then.PathOf($"now/{name}"))), Is.Empty);
+
+    [TestCaseSource(nameof(CsvNames))]
+    public void Csv_cells_keep_their_positions_and_values(string name) =>
+        Assert.That(Kept.CsvChanges(Text($"results/{name}"), Text($"now/{name}")).Take(10), Is.Empty);
+
+    [Test]
+    public void A_check_against_the_released_baseline_has_the_released_fields_and_values()
+    {
+        JsonNode today = Json("now/nightly/check.json");
+        Assert.That((string?)today["file"], Is.EqualTo(then.PathOf("nightly.yaml")));
+        Assert.That(Kept.JsonChanges(Json("results/nightly/check.json"), today, "file", "program", "answer"), Is.Empty);
+    }
+
+    [Test]
+    public void Run_records_keep_their_fields_and_values()
+    {
+        ILookup<string, JsonNode> today = Records("now").Select(Json).ToLookup(Digest, StringComparer.Ordinal);
+        Assert.That(Records("results"), Is.Not.Empty);
+        foreach (JsonNode released in Records("results").Select(Json))
+        {
+            // Runs with different parameters can share a digest.
+            string[][] changes = [.. today[Digest(released)].Select(run =>
+                Kept.JsonChanges(released, run, "format", "id", "build", "check").Take(10).ToArray())];
+            Assert.That(changes.MinBy(list => list.Length) ?? ["no run has this digest"], Is.Empty, Digest(released));
+        }
+
+        static string Digest(JsonNode run) => (string)run["digest"]!;
+    }
+
+    [Test]
+    public void Stored_run_records_open_whole()
+    {
+        Assert.That(Records("results").Select(Json).Count(run => run["upgrade"] is not null), Is.Positive);
+        foreach (string file in Records("results"))
+            AssertWhole(RecordText.Read(File.ReadAllBytes(file), default), file);
+    }
+
+    [Test]
+    public void A_stored_shard_opens_whole()
+    {
+        ShardFile shard = ShardFile.In(then.PathOf("parts/records")).Single();
+        Assert.That(shard.Build, Does.StartWith(ReleasedBuild));
+        StoredRun[] runs = [.. shard.Runs(damage => Assert.Fail(damage))];
+        Assert.That(runs, Has.Length.EqualTo(2));
+        foreach (StoredRun run in runs)
+        {
+            // A shard stores neither the finality histogram nor the series of views.
+            string file = Records("results").Single(file => file.Contains(run.Id, StringComparison.Ordinal));
+            AssertWhole(run.Read(default), file, "finality", "views");
+        }
+    }
+
+    [Test]
+    public void A_stored_baseline_opens_whole()
+    {
+        Baseline baseline = BaselineText.Read(
+            InputFile.Read(then.PathOf("nightly.baseline"), "nightly.baseline", said => new ScenarioException(said)));
+        using StringWriter written = new(CultureInfo.InvariantCulture);
+        BaselineText.Write(written, baseline);
+        Assert.That(baseline.Runs, Has.Count.EqualTo(33));
+        Assert.That(Words(written.ToString()), Is.EqualTo(Words(Text("nightly.baseline"))));
+
+        // Which of a set's two tables has a metric depends on today's headline metrics.
+        static string[] Words(string text) =>
+            [.. text.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries).Order(StringComparer.Ordinal)];
+    }
+
+    [Test]
+    public void A_stored_bundle_opens_whole()
+    {
+        (int code, _, string error) = then.Call("unpack", then.PathOf("nightly.zip"), "--to", then.PathOf("unpacked"));
+        Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
+        using ZipArchive bundle = ZipFile.OpenRead(then.PathOf("nightly.zip"));
+        Assert.That(bundle.Entries, Has.Count.GreaterThan(33));
+        foreach (ZipArchiveEntry entry in bundle.Entries.Where(entry => entry.Name is not "bundle.txt"))
+        {
+            using StreamReader packed = new(entry.Open());
+            Assert.That(Text($"unpacked/{entry.FullName}"), Is.EqualTo(packed.ReadToEnd()), entry.FullName);
+        }
+    }
+
+    [Test]
+    public void A_stored_violation_opens_and_is_written_alike()
+    {
+        JsonNode released = Json(Violation("results"));
+        Assert.That(then.Call("records", "--out", then.PathOf("results"), "--program", ReleasedBuild).Output,
+            Does.Contain((string)released["violation"]!));
+        Assert.That(Kept.JsonChanges(released, Json(Violation("now")), "id", "build", "replay"), Is.Empty);
+
+        string Violation(string folder) => Directory.GetFiles(
+            then.PathOf($"{folder}/records"), "*.violation.json", SearchOption.AllDirectories).Single();
+    }
+
+    [TestCase("a,b,c\n1,2,3\n", true)]
+    [TestCase("a,c,b\n1,3,2\n", false)]
+    [TestCase("a,b\n1,2.0\n", false)]
+    [TestCase("a\n1\n", false)]
+    [TestCase("a,b\n", false)]
+    public void Only_appended_columns_pass(string today, bool passes) =>
+        Assert.That(Kept.CsvChanges("a,b\n1,2\n", today).Any(), Is.EqualTo(!passes));
+
+    [TestCase("""{"a":[1,2,3],"b":null,"c":4}""", true)]
+    [TestCase("""{"a":[3,1,2],"b":null}""", false)]
+    [TestCase("""{"a":[1],"b":null}""", false)]
+    [TestCase("""{"a":[1,2]}""", false)]
+    public void Only_appended_fields_pass(string today, bool passes) => Assert.That(
+        Kept.JsonChanges(JsonNode.Parse("""{"a":[1,2],"b":null}"""), JsonNode.Parse(today)).Any(), Is.EqualTo(!passes));
+
+    private static IEnumerable<string> CsvNames() =>
+        Release.Offered(Release.Third, "file").Where(name => name.EndsWith(".csv", StringComparison.Ordinal));
+
+    private void AssertWhole(RunRecord read, string file, params string[] except) => Assert.That(
+        Kept.JsonChanges(Json(file), JsonNode.Parse(RecordText.Write(read)), ["format", "check", .. except]).Take(10),
+        Is.Empty);
+
+    private string[] Records(string folder) =>
+        [.. Directory.GetFiles(then.PathOf($"{folder}/records"), "*.json", SearchOption.AllDirectories)
+            .Where(file => !file.EndsWith(".violation.json", StringComparison.Ordinal))];
+
+    private string Text(string name) => File.ReadAllText(then.PathOf(name));
+
+    private JsonNode Json(string name) => JsonNode.Parse(Text(name))!;
+}
+
+/// <summary>A step in archiving a release.</summary>
+public sealed class NextRelease
+{
+    [Test, Explicit("Writes surface.txt beside the test assembly.")]
+    public void Write_the_surface() =>
+        File.WriteAllLines(Path.Combine(TestContext.CurrentContext.TestDirectory, "surface.txt"), Surface.Lines());
+}
