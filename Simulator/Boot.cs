@@ -82,7 +82,8 @@ internal sealed class Boot
         for (int node = 0; node < disks.Length; node++)
             if (disks[node].Written is not null || joining?.IsLater(node) != true) BeginAtRoot(node, disks[node]);
         // A backup that is refused later is replaced by the root, so that must not be forgotten.
-        if (spec.Upgrade.Acts.Any(act => act is OperatorAct.Restore)) _ = new Ledger(archive, snapshot.Head.Height);
+        if (spec.Upgrade.Operators.Restores is not null || spec.Upgrade.Acts.Any(act => act is OperatorAct.Restore))
+            _ = new Ledger(archive, snapshot.Head.Height);
         return (highest, snapshot.Head);
     }
 

@@ -17,7 +17,7 @@ internal sealed class Fleet
     private readonly Func<int, NodeDisk, DiskLoss, ICore> boot;
     private readonly ICore?[] cores;
     private readonly NodeDisk[] disks;
-    private readonly NodeDisk?[] backups;
+    private readonly SortedDictionary<(int Node, int Backup), NodeDisk> backups = [];
     private readonly long[] bornAt;
     private readonly SimTime[] standsUntil;
 
@@ -29,7 +29,6 @@ internal sealed class Fleet
         cores = new ICore?[nodes];
         disks = new NodeDisk[nodes];
         for (int node = 0; node < nodes; node++) disks[node] = new NodeDisk();
-        backups = new NodeDisk?[nodes];
         bornAt = new long[nodes];
         standsUntil = new SimTime[nodes];
     }
@@ -76,18 +75,23 @@ internal sealed class Fleet
     /// <summary>A node's finalized chain; null as long as it has no root.</summary>
     public Ledger? ChainOf(int node) => disks[node].Chain;
 
-    /// <summary>Copies a node's disk, in place of an earlier copy.</summary>
-    public void BackUp(int node)
+    /// <summary>Copies a node's disk into a numbered backup.</summary>
+    public void BackUp(int node, int backup) => backups.Add((node, backup), DiskOf(node).Copy());
+
+    /// <summary>Moves a backup to a node that is down.</summary>
+    /// <returns>False if there is no such backup.</returns>
+    public bool TryRestore(int node, int backup)
     {
-        backups[node]?.Chain?.Discard();
-        backups[node] = DiskOf(node).Copy();
+        if (!backups.Remove((node, backup), out NodeDisk? disk)) return false;
+        Replace(node, disk);
+        return true;
     }
 
-    /// <summary>Whether there is a copy of a node's disk.</summary>
-    public bool HasBackup(int node) => backups[node] is not null;
-
-    /// <summary>Puts the copy back at a node that is down.</summary>
-    public void Restore(int node) => Replace(node, backups[node]!.Copy());
+    /// <summary>Deletes a backup, if it exists.</summary>
+    public void DropBackup(int node, int backup)
+    {
+        if (backups.Remove((node, backup), out NodeDisk? disk)) disk.Chain?.Discard();
+    }
 
     /// <summary>Copies a node's disk to a node that is down.</summary>
     public void Copy(int from, int to) => Replace(to, DiskOf(from).Copy());
@@ -98,8 +102,8 @@ internal sealed class Fleet
     /// <summary>Copies of disks are of no use any more.</summary>
     public void ForgetBackups()
     {
-        foreach (NodeDisk? backup in backups) backup?.Chain?.Discard();
-        Array.Clear(backups);
+        foreach (NodeDisk backup in backups.Values) backup.Chain?.Discard();
+        backups.Clear();
     }
 
     /// <summary>Freezes a process for a while.</summary>

@@ -18,6 +18,9 @@ internal sealed class Processes
     private readonly Operations? operations;
     private readonly Migrations? migrations;
 
+    /// <summary>Backups of nodes that have no state yet.</summary>
+    private readonly List<(int Node, int Backup)> waitingBackups = [];
+
     /// <param name="spec">The run.</param>
     /// <param name="agenda">Where orders wait.</param>
     /// <param name="boot">Makes cores.</param>
@@ -45,6 +48,17 @@ internal sealed class Processes
         operations?.Begin();
         new Accidents(spec.Nodes, new Luck(spec.Seed), operations, Take)
             .Begin(spec.Outages, spec.Upgrade?.Operators.Crashes ?? []);
+        if (spec.Upgrade is { Operators.Restores: { } rate } upgrade)
+            new RandomRestores(rate, upgrade, spec.Nodes, new Luck(spec.Seed), operations!, Take).Begin();
+    }
+
+    /// <summary>A node may have its first state now: the backups that wait for it are taken.</summary>
+    public void Bootstrapped(SimTime now, int node)
+    {
+        if (waitingBackups.Count == 0 || fleet.ChainOf(node) is null) return;
+        foreach ((_, int backup) in waitingBackups.FindAll(waiting => waiting.Node == node))
+            Take(now, node, new Order.BackUp(backup, WaitsForState: true));
+        waitingBackups.RemoveAll(waiting => waiting.Node == node);
     }
 
     /// <summary>Does what is due to a node.</summary>
@@ -71,12 +85,15 @@ internal sealed class Processes
             case Order.ForgetMigration:
                 installations!.ForgetMigration(node, order.Image);
                 break;
-            case Order.BackUp:
-                // Between a spork and its start a node has nothing to copy but the root, which is there anyway.
-                if (boot.RootOf(node, DiskLoss.Nothing) is null) fleet.BackUp(node);
+            case Order.BackUp backUp:
+                BackUp(now, node, backUp);
                 break;
-            case Order.Restore:
-                Restore(now, node);
+            case Order.Restore restore:
+                Restore(now, node, restore.Backup);
+                break;
+            case Order.DropBackup { Backup: var backup }:
+                waitingBackups.Remove((node, backup));
+                fleet.DropBackup(node, backup);
                 break;
             case Order.CopyDisk copy:
                 CopyDisk(now, node, copy.From);
@@ -131,6 +148,7 @@ internal sealed class Processes
         if (root is not null) Report(now, node, new Notice.Bootstrapped(root));
         operations?.Started(node);
         agenda.Push(now, EventClass.Start, node, node, null);
+        Bootstrapped(now, node);
     }
 
     /// <summary>When a node's database has the layout of its next image; if it is an older one, its migration begins.
@@ -147,12 +165,27 @@ internal sealed class Processes
         return disk.MigratedAt;
     }
 
-    private void Restore(SimTime now, int node)
+    private void BackUp(SimTime now, int node, Order.BackUp order)
+    {
+        // Between a spork and its start a node has nothing to copy but the root, which is there anyway.
+        if (boot.RootOf(node, DiskLoss.Nothing) is not null) return;
+        if (order.WaitsForState && fleet.ChainOf(node) is null)
+        {
+            waitingBackups.Add((node, order.Backup));
+            return;
+        }
+
+        fleet.BackUp(node, order.Backup);
+        observation.Inform(new TraceEvent(now, new NodeId(node), new Notice.BackedUp(order.Backup)));
+    }
+
+    /// <remarks>Only a spork leaves a restore without its backup.</remarks>
+    private void Restore(SimTime now, int node, int backup)
     {
         Height lost = fleet.DiskOf(node).Head;
-        if (fleet.HasBackup(node)) fleet.Restore(node);
-        else boot.BeginAtRoot(node, fleet);
-        Report(now, node, new Notice.Restored(fleet.DiskOf(node).Head, lost));
+        bool exists = fleet.TryRestore(node, backup);
+        if (!exists) boot.BeginAtRoot(node, fleet);
+        Report(now, node, new Notice.Restored(fleet.DiskOf(node).Head, lost) { Backup = exists ? backup : null });
     }
 
     /// <remarks>A node that has never run has no disk, and to its operator it is too early for a copy.</remarks>

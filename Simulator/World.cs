@@ -286,6 +286,7 @@ internal sealed class World
         if (effect.Kind == EffectKind.Report)
         {
             observation.Report(new TraceEvent(now, new NodeId(node), (Notice)effect.Payload!));
+            if (effect.Payload is Notice.Bootstrapped) processes.Bootstrapped(now, node);
             return;
         }
 

@@ -269,6 +269,7 @@ public sealed class KnownBeacons
     private readonly BeaconKnowledge knowledge;
     private readonly SealedBeacons[] byNode;
     private readonly SealedBeacons all = new();
+    private readonly Dictionary<(int Node, int Backup), SealedBeacons> backups = [];
 
     /// <param name="run">A run with an upgrade.</param>
     public KnownBeacons(RunSpec run)
@@ -301,6 +302,12 @@ public sealed class KnownBeacons
                 break;
             case Notice.Bootstrapped { Head.Height: var head }:
                 byNode[node] = Indexed(ToldAt(head));
+                break;
+            case Notice.BackedUp { Backup: var backup }:
+                backups[(node, backup)] = Indexed(byNode[node].ToList());
+                break;
+            case Notice.Restored { Backup: { } backup } when backups.Remove((node, backup), out SealedBeacons? saved):
+                byNode[node] = saved;
                 break;
             case Notice.Restored { Head: var head }:
                 byNode[node] = Indexed(UpTo(head, byNode[node]));

@@ -14,6 +14,7 @@ public sealed class VersionAnswers
     private readonly VersionRecord record;
     private readonly KnownBeacons beacons;
     private readonly Memory[] memories;
+    private readonly Dictionary<(int Node, int Backup), Memory> backups = [];
 
     /// <param name="run">A run with an upgrade.</param>
     /// <param name="beacons">What nodes know of beacons; others keep it.</param>
@@ -34,6 +35,12 @@ public sealed class VersionAnswers
             case Notice.Bootstrapped { Head: var head }:
                 memories[node] = new Memory { Root = head.Height };
                 memories[node].Extend(head);
+                break;
+            case Notice.BackedUp { Backup: var backup }:
+                backups[(node, backup)] = memories[node].Copy();
+                break;
+            case Notice.Restored { Backup: { } backup } when backups.Remove((node, backup), out Memory? saved):
+                memories[node] = saved;
                 break;
             case Notice.Restored { Head: var head }:
                 memories[node].GoBack(head);

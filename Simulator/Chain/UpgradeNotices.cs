@@ -63,11 +63,22 @@ public abstract partial record Notice
         public override void Into(TraceDigest digest) => digest.Add(62, (ulong)Cause, 0, 0);
     }
 
+    /// <summary>The node's disk is copied for a later restore. Not part of the digest.</summary>
+    /// <param name="Backup">Numbers the node's backups; each is restored at most once.</param>
+    public sealed record BackedUp(int Backup) : Notice
+    {
+        public override void Into(TraceDigest digest) => digest.Add(120, (ulong)Backup, 0, 0);
+    }
+
     /// <summary>The disk of an earlier time, or of another node, takes the place of the node's.</summary>
     /// <param name="Head">The last height that is final by that disk.</param>
     /// <param name="Lost">The last height that it had finalized before it was put back.</param>
     public sealed record Restored(Height Head, Height Lost) : Notice
     {
+        /// <summary>The number of the node's backup; null for another node's disk or a spork's root.</summary>
+        /// <remarks>A backup from before an earlier restore can be ahead of the disk that it replaces.</remarks>
+        public int? Backup { get; init; }
+
         public override void Into(TraceDigest digest) => digest.Add(63, Head.Value, Lost.Value, 0);
     }
 

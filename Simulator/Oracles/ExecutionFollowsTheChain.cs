@@ -10,6 +10,7 @@ internal sealed class ExecutionFollowsTheChain : Oracle
     private const int Remembered = 1 << 16;
 
     private readonly Record?[] records;
+    private readonly Dictionary<(NodeId Node, int Backup), Record> backups = [];
     private readonly HashSet<BlockId> certified = [];
     private readonly Queue<BlockId> order = new();
     private Block? last;
@@ -28,7 +29,7 @@ internal sealed class ExecutionFollowsTheChain : Oracle
     public override IReadOnlyList<Type> Hears { get; } =
     [
         typeof(Notice.Built), typeof(Notice.Incorporated), typeof(Notice.Executed), typeof(Notice.Bootstrapped),
-        typeof(Notice.Restored), typeof(Notice.Cloned), typeof(Notice.Mended),
+        typeof(Notice.Restored), typeof(Notice.Cloned), typeof(Notice.Mended), typeof(Notice.BackedUp),
     ];
 
     public override bool HearsLiars => true;
@@ -46,6 +47,13 @@ internal sealed class ExecutionFollowsTheChain : Oracle
                 break;
             case Notice.Bootstrapped { Head: { Payload: Payload.Main { LastSeal: var seal } } head }:
                 records[entry.Node.Index]?.Begin(head, seal);
+                break;
+            case Notice.BackedUp { Backup: var backup } when records[entry.Node.Index] is { } own:
+                (backups[(entry.Node, backup)] = new Record(Cast.Root)).Copy(own);
+                break;
+            case Notice.Restored { Backup: { } backup } when backups.Remove((entry.Node, backup), out Record? saved):
+                records[entry.Node.Index] = saved;
+                saved.Restore(saved.MayBeGiven);
                 break;
             case Notice.Restored or Notice.Mended:
                 records[entry.Node.Index]?.Restore(isGiven: entry.Notice is Notice.Mended);
@@ -138,7 +146,7 @@ internal sealed class ExecutionFollowsTheChain : Oracle
             taken = new Dictionary<BlockId, (View, BlockId)>(other.taken);
             results = new Dictionary<BlockId, ResultId>(other.results);
             order = new Queue<(BlockId, Height)>(other.order);
-            (forgotten, segmentEnd) = (other.forgotten, other.segmentEnd);
+            (forgotten, segmentEnd, MayBeGiven) = (other.forgotten, other.segmentEnd, other.MayBeGiven);
         }
 
         public void Take(Block block)

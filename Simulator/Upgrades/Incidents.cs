@@ -203,6 +203,9 @@ internal sealed class ChainView(Func<int, Ledger?> chainOf, int nodes)
         ? last.LastSeal.Height
         : Final;
 
+    /// <summary>Whether a node has a chain: one that joins has none until it is bootstrapped.</summary>
+    public bool HasRoot(int node) => chainOf(node) is not null;
+
     private Ledger? Longest
     {
         get

@@ -57,9 +57,9 @@ internal sealed class Operations
     public void Begin()
     {
         for (int i = 0; i < plans.Length; i++) BeginWave(spec.Rollouts[i].From, SimTime.Zero, i, 0);
-        foreach (OperatorAct act in spec.Acts)
+        for (int act = 0; act < spec.Acts.Count; act++)
         {
-            foreach (int node in act.Nodes.Members) Plan(act, node);
+            foreach (int node in spec.Acts[act].Nodes.Members) Plan(spec.Acts[act], act, node);
         }
 
         incidents.Begin();
@@ -94,11 +94,18 @@ internal sealed class Operations
         StartAfter(lasting ?? reactions.Downtime(node), now, node);
     }
 
-    /// <remarks>How long a swap takes is drawn ahead.</remarks>
-    private void Plan(OperatorAct act, int node)
+    /// <summary>A random restore: it takes place if the node is up and has joined.</summary>
+    public void Restore(SimTime now, int node, int backup, SimDuration downtime)
+    {
+        if (isUp[node] && chain.HasRoot(node)) Rework(now, node, [new Order.Restore(backup)], downtime);
+        else give(now, node, new Order.DropBackup(backup));
+    }
+
+    /// <remarks>How long a swap takes is drawn ahead. A backup has the number of its act.</remarks>
+    private void Plan(OperatorAct act, int number, int node)
     {
         if (act is OperatorAct.Restore { Backup: var backup })
-            Attend(backup, node, now => give(now, node, new Order.BackUp()));
+            Attend(backup, node, now => give(now, node, new Order.BackUp(number)));
         SimDuration? downtime = act is OperatorAct.Swap ? reactions.Downtime(node) : null;
         Attend(act.At, node, act switch
         {
@@ -107,7 +114,8 @@ internal sealed class Operations
             OperatorAct.ForgetMigration { Image: var image } =>
                 now => give(now, node, new Order.ForgetMigration(image)),
             OperatorAct.Crash => now => Crash(now, node),
-            OperatorAct.Restore { Image: var image } => now => Rework(now, node, With(image, new Order.Restore())),
+            OperatorAct.Restore { Image: var image } =>
+                now => Rework(now, node, With(image, new Order.Restore(number))),
             OperatorAct.CopyDisk { Image: var image, From: var from } =>
                 now => Rework(now, node, With(image, new Order.CopyDisk(from))),
             _ => throw new ArgumentOutOfRangeException(nameof(act), act, "no operator knows how to do this"),

@@ -39,6 +39,9 @@ public sealed record OperatorSpec
     /// <summary>How often processes die by accident; roles that are not listed never do.</summary>
     public IReadOnlyList<CrashRate> Crashes { get; init; } = [];
 
+    /// <summary>How often nodes are restored from backups; null for never.</summary>
+    public RestoreRate? Restores { get; init; }
+
     /// <summary>How long a role's nodes are down for a restart.</summary>
     public Quantiles DowntimeOf(Role role) => RoleDowntime.Of(role, Downtimes) ?? Downtime;
 }
@@ -108,8 +111,7 @@ public abstract record OperatorAct(NodeSet Nodes, SimTime At)
         public override bool Restarts => false;
     }
 
-    /// <summary>They are stopped, get the disk of an earlier time back, and start. A node is restored once at most.
-    /// </summary>
+    /// <summary>They are stopped, get the disk of an earlier time back, and start.</summary>
     /// <remarks>Only nodes that sign nothing on a chain: another one would contradict itself.</remarks>
     /// <param name="Backup">The earlier time.</param>
     /// <param name="Image">The image to start with; null for the one on disk.</param>
@@ -176,11 +178,16 @@ internal abstract record Order(ulong Number, int Image = 0)
     /// <summary>An image is installed: the next process runs it.</summary>
     public sealed record Install(int Image) : Order(3, Image);
 
-    /// <summary>The disk is copied, in place of an earlier copy.</summary>
-    public sealed record BackUp() : Order(4);
+    /// <summary>The disk is copied.</summary>
+    /// <param name="Backup">Numbers the node's backups.</param>
+    /// <param name="WaitsForState">Whether an empty disk is copied only once the node has its first state.</param>
+    public sealed record BackUp(int Backup, bool WaitsForState = false) : Order(4);
 
-    /// <summary>The copy takes the place of the disk.</summary>
-    public sealed record Restore() : Order(5);
+    /// <summary>A backup takes the place of the disk, and is used up.</summary>
+    public sealed record Restore(int Backup) : Order(5);
+
+    /// <summary>A backup is not needed any more.</summary>
+    public sealed record DropBackup(int Backup) : Order(11);
 
     /// <summary>The operator looks after the node, and decides what else to do.</summary>
     /// <param name="Act">Gets the time.</param>

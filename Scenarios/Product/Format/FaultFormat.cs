@@ -218,17 +218,25 @@ public static class WindowFormat
     public static string Format(Window window) => GoDuration.Format(window.From - SimTime.Zero) + ".."
         + (window.Until == SimTime.Never ? "" : GoDuration.Format(window.Until - SimTime.Zero));
 
+    /// <summary>The two ends of a range of durations, the second empty if it is open; null if the text is no range.
+    /// </summary>
     /// <remarks>Three dots are the two of a period, and not a point before decimals.</remarks>
-    private static Window Parse(string text)
+    internal static (string Start, string End)? EndsOf(string text)
     {
         Match match = text.Length <= LongestMeant ? Ends.Match(Keyboard.Typed(text)) : Match.Empty;
-        if (!match.Success)
-            throw new FormatException($"'{text}' is not {Expected}"
-                + (Regex.IsMatch(text, GoDuration.Pattern) ? $"; write {text}.. if it never ends" : ""));
+        if (!match.Success) return null;
         (string start, string end) = (match.Groups[1].Value, match.Groups[2].Value);
         // 10..20s is from 10 seconds on, but 1m30..40m may mean several things.
         bool hasUnit = start is "0" || start.Any(char.IsLetter);
-        SimTime from = Instant(hasUnit ? start : start + Regex.Match(end, "[A-Za-zµμ]*\\z").Value);
+        return (hasUnit ? start : start + Regex.Match(end, "[A-Za-zµμ]*\\z").Value, end);
+    }
+
+    private static Window Parse(string text)
+    {
+        if (EndsOf(text) is not var (start, end))
+            throw new FormatException($"'{text}' is not {Expected}"
+                + (Regex.IsMatch(text, GoDuration.Pattern) ? $"; write {text}.. if it never ends" : ""));
+        SimTime from = Instant(start);
         SimTime until = end.Length == 0 ? SimTime.Never : Instant(end);
         return from < until ? new Window(from, until) : throw new FormatException(
             $"the period {text} is empty; its end must be after its start");

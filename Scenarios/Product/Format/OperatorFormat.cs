@@ -9,7 +9,11 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="AsleepAt">Where somebody is asleep; null when nobody is.</param>
 /// <param name="MigrationAt">Where the first migration is written; null without any.</param>
 public sealed record WrittenOperator(
-    OperatorSpec Spec, IReadOnlyList<(Role Role, Place At)> Roles, Place? AsleepAt, Place? MigrationAt);
+    OperatorSpec Spec, IReadOnlyList<(Role Role, Place At)> Roles, Place? AsleepAt, Place? MigrationAt)
+{
+    /// <summary>Random restores; null without any.</summary>
+    internal WrittenRestores? Restores { get; init; }
+}
 
 /// <summary>The <c>operators</c> of an upgrade. All defaults are assumptions.</summary>
 public static class OperatorFormat
@@ -44,8 +48,12 @@ public static class OperatorFormat
         Scalars.Duration(SimDuration.FromSeconds(1), SimDuration.FromSeconds(3_660L * 86_400)),
         "Mean time between two accidents of a node. Default never.");
 
+    private static readonly Field<WrittenRestores> Restores = new("restores", RestoreFormat.Section,
+        "Restores from backups at random times: a Poisson process per node. The node keeps its image; one that is down "
+            + "or has not joined is left alone. Default none.");
+
     public static readonly Section<WrittenOperator> Section = new("operators",
-        [Downtime, .. Downtimes, .. Migrations, SwapDelay, Asleep, AsleepDelay, Restarts, .. Crashes], Build);
+        [Downtime, .. Downtimes, .. Migrations, SwapDelay, Asleep, AsleepDelay, Restarts, .. Crashes, Restores], Build);
 
     private static WrittenOperator Build(Values at)
     {
@@ -85,7 +93,10 @@ public static class OperatorFormat
             RestartsAfterFailure = at.Or(Restarts, Assumed.RestartsAfterFailure),
             Crashes = crashes,
         };
-        return new WrittenOperator(spec, roles, asleep > 0 ? at.Node(Asleep)!.At : null, migrationAt);
+        return new WrittenOperator(spec, roles, asleep > 0 ? at.Node(Asleep)!.At : null, migrationAt)
+        {
+            Restores = at.Or(Restores, null!),
+        };
     }
 
     private static List<Field<T>> PerRole<T>(string key, Shape<T> shape, string description)

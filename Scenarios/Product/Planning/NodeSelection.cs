@@ -57,15 +57,24 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
             : throw name.At.Error($"there is no region '{name.Text}'; {Nearest.Allowed(name.Text, regions)}");
     }
 
-    private NodeSet Of(WrittenChoice choice, string purpose, Predicate<NodeSpec> isAble, string of)
+    /// <summary>The candidates of a choice in the order of their draws, and how many of them it means.</summary>
+    /// <inheritdoc cref="Of(WrittenChoice, string)"/>
+    internal Pick Ranked(WrittenChoice choice, string purpose, Predicate<NodeSpec>? isAble = null, string of = "")
     {
         bool mustDraw = choice.IsDrawn;
-        List<int> candidates = Candidates(choice, node => isAble(node) && !(mustDraw && node.TwinOf is not null));
+        List<int> candidates =
+            Candidates(choice, node => isAble?.Invoke(node) != false && !(mustDraw && node.TwinOf is not null));
         if (candidates.Count == 0) throw choice.At.Error($"this chooses no node{of}");
-        if (!mustDraw) return new NodeSet(nodes.Count, candidates);
+        if (!mustDraw) return new Pick(candidates, candidates.Count);
         int taken = Taken(choice, candidates.Count);
         IsDrawn = true;
-        return new NodeSet(nodes.Count, luck is { } seed ? Draw(candidates, taken, seed.For(purpose)) : candidates);
+        return new Pick(luck is { } seed ? Draw(candidates, seed.For(purpose)) : candidates, taken);
+    }
+
+    private NodeSet Of(WrittenChoice choice, string purpose, Predicate<NodeSpec> isAble, string of)
+    {
+        Pick pick = Ranked(choice, purpose, isAble, of);
+        return new NodeSet(nodes.Count, luck is null ? pick.Ranked : pick.Ranked.Take(pick.Count));
     }
 
     private static int Taken(WrittenChoice choice, int candidates)
@@ -78,12 +87,12 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
             $"this share of {candidates} nodes is less than one node; write 'count: 1' or a larger share"));
     }
 
-    private List<int> Draw(List<int> candidates, int count, Luck.Purpose purpose)
+    private List<int> Draw(List<int> candidates, Luck.Purpose purpose)
     {
         List<(ulong Draw, int Node)> draws = [];
         foreach (int node in candidates) draws.Add((purpose.Draw(Mix64.OfText(nodes[node].Name)), node));
         draws.Sort();
-        return draws.GetRange(0, count).ConvertAll(draw => draw.Node);
+        return draws.ConvertAll(draw => draw.Node);
     }
 
     private List<int> Candidates(WrittenChoice choice, Predicate<NodeSpec> isAble)

@@ -142,6 +142,8 @@ public static class PlanText
         if (upgrade.Strategy.Spork is { } spork)
             to.Write(Line($"  spork: after {spork.At.TotalSeconds:0.###} s, to {upgrade.Images[spork.Image].Name}"));
         to.Write(Line($"  upgrade: {upgrade.Rollouts.Count} rollouts, {upgrade.Acts.Count} acts beside"));
+        if (upgrade.WrittenOperator.Restores is { Rate: var rate })
+            to.Write(Line($"  restores: per node every {GoDuration.Format(rate.MeanBetween)} on average"));
         if (upgrade.Recoveries.Count > 0)
             to.Write(Line($"  recovery: after {string.Join(", ", upgrade.Recoveries.Select(AlarmOf))}"));
         to.Write(Line($"  operators: assumptions throughout; nobody has published how long they take"));

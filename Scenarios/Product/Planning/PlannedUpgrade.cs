@@ -30,6 +30,9 @@ internal record PlannedUpgrade(
     /// seed if that draws them.</summary>
     public bool IsDue(WrittenChoice? choice) => IsOfOneSeed == choice is { IsDrawn: true };
 
+    /// <summary>Whether this seed has drawn who joins or leaves: a plan is not refused over that.</summary>
+    public bool HasDrawnMembers => IsOfOneSeed && (Scenario.Protocol?.Members ?? []).Any(entry => entry.Of.IsDrawn);
+
     /// <summary>Whether beacons make anybody stop.</summary>
     public bool HasStops => Spec.Images.Any(image =>
         NodesFormat.Roles.Any(role => Spec.Strategy.StopOf(role.Role, image, default) is not null));

@@ -215,6 +215,7 @@ scenarios:
         execution-crash-every: 24h
         verification-crash-every: 24h
         access-crash-every: 24h
+        restores: { every: 1m, backup-age: 1s..10s, of: { role: access }, during: 2s..20s }
       recovery:
         - when: no-seal
           for: 10s

@@ -20,6 +20,7 @@ internal sealed class Operated
         for (int node = 0; node < nodes.Count; node++) Start(SimTime.Zero, node);
         operations.Begin();
         new Accidents(nodes, luck, operations, Give).Begin(null, spec.Operators.Crashes);
+        if (spec.Operators.Restores is { } rate) new RandomRestores(rate, spec, nodes, luck, operations, Give).Begin();
     }
 
     public Installations Installations { get; }

@@ -52,18 +52,36 @@ internal static class OperatorRules
     private static void RefuseOverlap(
         PlannedUpgrade plan, WrittenAct text, OperatorAct act, WrittenAct earlier, OperatorAct other)
     {
-        bool areBothRestored = act is OperatorAct.Restore && other is OperatorAct.Restore;
-        if (act.At != other.At && !areBothRestored) return;
-        if (act is OperatorAct.ForgetMigration || other is OperatorAct.ForgetMigration) return;
+        if (!Collide(act, other)) return;
         foreach (int node in act.Nodes.Members)
         {
             if (!other.Nodes.Contains(node)) continue;
-            (string what, string advice) = areBothRestored ? ("is restored", "once is all a node can be")
-                : other is OperatorAct.Stage ? ("gets an image then", "choose another time")
-                : ("is taken down then", "choose another time");
+            string what = other is OperatorAct.Stage ? "gets an image then" : "is taken down then";
             throw text.AtAt.Error(FormattableString.Invariant(
-                $"{plan.Nodes[node].Name} {what} already by line {earlier.AtAt.Line}; {advice}"));
+                $"{plan.Nodes[node].Name} {what} already by line {earlier.AtAt.Line}; choose another time"));
         }
+    }
+
+    /// <summary>Whether two acts cannot share a node.</summary>
+    public static bool Collide(OperatorAct act, OperatorAct other) =>
+        act.At == other.At && act is not OperatorAct.ForgetMigration && other is not OperatorAct.ForgetMigration;
+
+    /// <summary>Random restores have nodes that can be restored, and a period within the run.</summary>
+    public static void Restores(PlannedUpgrade plan)
+    {
+        if (plan.Text.WrittenOperator.Restores is not { } text) return;
+        if (plan.Spec.Operators.Restores!.Nodes.Members.IsEmpty)
+            throw text.At.Error("only execution, verification and access nodes can be restored, and there are none; "
+                + "add some, or remove 'restores'");
+        foreach (YamlScalar name in text.Of?.Names ?? [])
+        {
+            if (plan.Nodes[new NameIndex([.. plan.Nodes.Select(node => node.Name)]).IndexOf(name.Text)].Role
+                is Role.Consensus or Role.Collection)
+                throw name.At.Error($"{name.Text} could contradict its own signatures after a restore; choose "
+                    + "execution, verification or access nodes");
+        }
+
+        if (text.DuringAt is { } during) plan.PlannedLength.Refuse(during, text.Rate.During.From);
     }
 
     /// <summary>Who forgets a migration runs an image of the same version, which must be there and need one.</summary>
@@ -101,7 +119,7 @@ internal static class OperatorRules
             if (node.Role is Role.Verification)
                 throw entry.Of.At.Error($"{node.Name} would check the other node's chunks instead of its own; "
                     + "choose execution or access nodes");
-            if (node.FirstEpoch > 0)
+            if (node.FirstEpoch > 0 && !plan.HasDrawnMembers)
                 throw entry.Of.At.Error($"{node.Name} joins later, with a snapshot; choose a node of the first epoch");
             if (index == clone.From)
                 throw entry.From!.At.Error($"{from.Name} has its own disk already; name another node");
@@ -110,7 +128,7 @@ internal static class OperatorRules
                     + "name one of the same role");
         }
 
-        if (from.FirstEpoch > 0)
+        if (from.FirstEpoch > 0 && !plan.HasDrawnMembers)
             throw entry.From!.At.Error($"{from.Name} joins later and may have no disk; name a node of the first epoch");
     }
 
@@ -118,31 +136,35 @@ internal static class OperatorRules
     /// <remarks>Who has left only follows; who has not joined has nothing to lose, but may be given an image.</remarks>
     public static void AbsentNodes(PlannedUpgrade plan)
     {
+        if (plan.HasDrawnMembers) return;
         foreach ((WrittenAct text, OperatorAct act) in plan.Text.Acts.Zip(plan.Spec.Acts))
         {
-            if (plan.IsSettled(text.Of)) RefuseAbsent(plan, text, act);
+            if (plan.IsSettled(text.Of)
+                && Absence(plan.Scenario, plan.Nodes, text.Of, act, act.Nodes.Members.ToArray()) is { } absent)
+                throw text.AtAt.Error(absent);
         }
     }
 
-    /// <summary>Of nodes chosen by name each must be there, of others somebody.</summary>
-    private static void RefuseAbsent(PlannedUpgrade plan, WrittenAct text, OperatorAct act)
+    /// <summary>Why an act cannot have these nodes; null if it can. Of nodes chosen by name each must be there, of
+    /// others somebody.</summary>
+    public static string? Absence(
+        Scenario scenario, IReadOnlyList<NodeSpec> nodes, WrittenChoice of, OperatorAct act, IReadOnlyList<int> chosen)
     {
         string? absent = null;
-        foreach (int node in act.Nodes.Members)
+        foreach (int node in chosen)
         {
-            string? why = Absence(plan, node, act);
-            if (why is null && text.Of.Names is null) return;
+            string? why = Absence(scenario, nodes[node], act);
+            if (why is null && of.Names is null) return null;
             absent ??= why;
         }
 
-        if (absent is not null) throw text.AtAt.Error(absent);
+        return absent;
     }
 
-    private static string? Absence(PlannedUpgrade plan, int node, OperatorAct act)
+    private static string? Absence(Scenario scenario, NodeSpec spec, OperatorAct act)
     {
-        NodeSpec spec = plan.Nodes[node];
-        if (plan.Scenario.Protocol is not { } protocol) return null;
-        IReadOnlyList<ParameterSet> sets = plan.Scenario.Sets;
+        if (scenario.Protocol is not { } protocol) return null;
+        IReadOnlyList<ParameterSet> sets = scenario.Sets;
         if (spec.FirstEpoch > 0 && act is OperatorAct.Crash or OperatorAct.Restore)
         {
             SimTime needed = act is OperatorAct.Restore { Backup: var backup } ? backup : act.At;
@@ -208,9 +230,11 @@ internal static class OperatorRules
     {
         if (upgrade.Operators.Crashes.Any(rate => rate.Role == Role.Execution)
             || (spec.Outages is { } outages && HasExecutors(outages.Nodes, spec.Nodes))) return SimTime.Zero;
+        RestoreRate[] restores = upgrade.Operators.Restores is { } random ? [random] : [];
         return upgrade.Rollouts.Where(rollout => rollout.Restarts)
             .Select(rollout => (rollout.Nodes, rollout.From))
             .Concat(upgrade.Acts.Where(act => act.Restarts).Select(act => (act.Nodes, From: act.At)))
+            .Concat(restores.Select(rate => (rate.Nodes, rate.During.From)))
             .Where(restart => HasExecutors(restart.Nodes, spec.Nodes))
             .Select(restart => restart.From).DefaultIfEmpty(SimTime.Never).Min();
     }

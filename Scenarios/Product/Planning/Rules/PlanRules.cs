@@ -44,6 +44,7 @@ internal static class PlanRules
         new Refused<UpgradeOfAnySeed>(ImageRules.Specified),
         new Refused<UpgradeOfAnySeed>(RolloutRules.Releases),
         new Refused<UpgradeOfAnySeed>(OperatorRules.Habits),
+        new Refused<UpgradeOfAnySeed>(OperatorRules.Restores),
 
         // The same, and also under each seed that draws some of its nodes.
         new Refused<PlannedUpgrade>(RolloutRules.Rollouts),

@@ -130,7 +130,7 @@ internal static class RolloutRules
     private static void RefuseOverlap(
         WrittenRollout text, Rollout rollout, WrittenRollout earlier, Rollout other, PlannedUpgrade plan)
     {
-        if (rollout.Image == other.Image || rollout.From > EndOf(other) || other.From > EndOf(rollout)) return;
+        if (!Collide(rollout, other)) return;
         foreach (int node in rollout.Nodes.Members)
         {
             if (!other.Nodes.Contains(node)) continue;
@@ -140,6 +140,10 @@ internal static class RolloutRules
                 + FormattableString.Invariant($"{earlier.FromAt.Line}, {time}; begin after it, or exclude the node"));
         }
     }
+
+    /// <summary>Whether two rollouts cannot share a node.</summary>
+    public static bool Collide(Rollout rollout, Rollout other) =>
+        rollout.Image != other.Image && rollout.From <= EndOf(other) && other.From <= EndOf(rollout);
 
     private static SimTime EndOf(Rollout rollout)
     {

@@ -46,6 +46,9 @@ public sealed class PlanRuleTests
             "is the specified image before this change"),
         ["RolloutRules.Releases"] = (AtHeight("image: newer, at: 60s", "image: newer, at: 20s"),
             "earlier than the one before"),
+        ["OperatorRules.Restores"] = (
+            AtHeight("execution-crash-every: 10h", "restores: { every: 1h, backup-age: 1m, during: 9h.. }"),
+            "by its plan the run is over at"),
         ["OperatorRules.Habits"] = (AtHeight("execution-crash-every: 10h", "execution-migration: 1m"),
             "no database is ever migrated"),
         ["RolloutRules.Rollouts"] = (AtHeight("lead: 20s", "max-offline: 1%"), "could never restart"),

@@ -1,0 +1,73 @@
+using System.Text.Json.Nodes;
+using FlowSim.Faults;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>Random restores as written, before their nodes are known.</summary>
+/// <param name="At">Where they are written.</param>
+/// <param name="Of">Which nodes; null for all that can be restored.</param>
+/// <param name="DuringAt">Where the period is written; null for the whole run.</param>
+/// <param name="Rate">The rest, without nodes.</param>
+internal sealed record WrittenRestores(Place At, WrittenChoice? Of, Place? DuringAt, RestoreRate Rate);
+
+/// <summary>The <c>restores</c> of <c>operators</c>.</summary>
+internal static class RestoreFormat
+{
+    /// <summary>Mean number of backups per node that may be waiting for their restore.</summary>
+    private const long MostBackups = 1_000;
+
+    private const string Expected = "a duration such as 5m, or a range such as 1m..6m";
+
+    private static readonly SimDuration Longest = SimDuration.FromSeconds(3_660L * 86_400);
+
+    private static readonly string Duration = GoDuration.Pattern.TrimStart('^').TrimEnd('$');
+
+    private static readonly Field<SimDuration> Every = new("every",
+        Scalars.Duration(SimDuration.FromSeconds(1), Longest), "Mean time between two restores of one node.", true);
+
+    private static readonly Field<(SimDuration Youngest, SimDuration Oldest)> Age = new("backup-age",
+        new ScalarShape<(SimDuration, SimDuration)>(Expected, ParseAge,
+            () => new JsonObject { ["type"] = "string", ["pattern"] = $@"^{Duration}(\.\.{Duration})?$" }),
+        "Age of the backup, uniformly distributed over the range. A backup older than the node's data is its earliest "
+            + "state.", true);
+
+    private static readonly Field<WrittenChoice> Of = new("of", ChoiceFormat.Section,
+        "Which nodes. Default all execution, verification and access nodes.");
+
+    private static readonly Field<Window> During = new("during", WindowFormat.Shape,
+        "When restores occur. Default the whole run.");
+
+    public static readonly Section<WrittenRestores> Section = new("random restores", [Every, Age, Of, During], Build);
+
+    private static WrittenRestores Build(Values at)
+    {
+        (SimDuration youngest, SimDuration oldest) = at.Get(Age);
+        SimDuration every = at.Get(Every);
+        if (oldest.Nanoseconds / every.Nanoseconds > MostBackups)
+            throw at.Error(FormattableString.Invariant($"'backup-age' can be at most {MostBackups} times 'every'; ")
+                + "write a shorter age (any age beyond the length of the run means the earliest state)", Age);
+        var rate = new RestoreRate(new NodeSet(0, []), every, youngest, oldest);
+        return new WrittenRestores(at.At, at.Or(Of, null!), at.Node(During)?.At,
+            rate with { During = at.Or(During, rate.During) });
+    }
+
+    private static (SimDuration, SimDuration) ParseAge(string text)
+    {
+        if (WindowFormat.EndsOf(text) is not var (start, end))
+            return text.Contains("..", StringComparison.Ordinal)
+                ? throw new FormatException($"'{text}' is not {Expected}")
+                : (AgeOf(text), AgeOf(text));
+        if (end.Length == 0) throw new FormatException($"the range {text} has no upper end; write for instance 1m..6m");
+        (SimDuration youngest, SimDuration oldest) = (AgeOf(start), AgeOf(end));
+        return youngest <= oldest
+            ? (youngest, oldest)
+            : throw new FormatException($"the range {text} is empty; write the lower age first");
+    }
+
+    private static SimDuration AgeOf(string text) =>
+        TypedDuration.Parse(text) is var age && age >= SimDuration.Zero && age <= Longest
+            ? age
+            : throw new FormatException($"a backup's age is between 0s and {GoDuration.Format(Longest)}, not {text}");
+}

@@ -1,0 +1,72 @@
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>The nodes that an entry of a plan may get.</summary>
+/// <param name="Ranked">The candidates, in the order of their draws.</param>
+/// <param name="Count">How many of them it gets.</param>
+internal sealed record Pick(IReadOnlyList<int> Ranked, int Count)
+{
+    /// <summary>Whether it gets all its candidates, so that nothing is left to chance.</summary>
+    public bool IsFixed => Count >= Ranked.Count;
+}
+
+/// <summary>Gives the entries of a plan their random nodes without collisions.</summary>
+/// <remarks>An entry gets its first candidates unless they collide or are unfit. Otherwise it gets the next ones, and
+/// where none is free an earlier entry moves on. Among entries that all exclude each other this is a bipartite matching
+/// by augmenting paths, so whether it succeeds does not depend on the draws.</remarks>
+/// <param name="picks">The entries.</param>
+/// <param name="excludes">Whether two entries must not share a node.</param>
+internal sealed class RandomPicks(IReadOnlyList<Pick> picks, Func<int, int, bool> excludes)
+{
+    private readonly HashSet<int>[] held = [.. picks.Select(pick => pick.IsFixed ? pick.Ranked.ToHashSet() : [])];
+    private readonly IReadOnlyList<int>[] order = [.. picks.Select(pick => pick.Ranked)];
+
+    /// <summary>Whether two entries share a node only when no other is left.</summary>
+    public Func<int, int, bool> Avoids { get; init; } = (_, _) => false;
+
+    /// <summary>Whether an entry can do nothing with some nodes.</summary>
+    public Func<int, IReadOnlyList<int>, bool> IsUnfit { get; init; } = (_, _) => false;
+
+    /// <summary>The nodes of each entry.</summary>
+    /// <param name="tooFew">The error for an entry for which too few nodes are left.</param>
+    public IReadOnlyList<IReadOnlySet<int>> Assign(Func<int, ScenarioException> tooFew)
+    {
+        foreach (int entry in Enumerable.Range(0, picks.Count).Where(entry => !picks[entry].IsFixed))
+        {
+            int[] first = [.. order[entry].Take(picks[entry].Count)];
+            if (IsUnfit(entry, first) || first.Any(node => Holders(entry, node, excludes).Length > 0 || IsUsed(node)))
+                order[entry] = [.. order[entry].OrderBy(node => IsUnfit(entry, [node])).ThenBy(IsUsed)];
+            while (held[entry].Count < picks[entry].Count)
+            {
+                if (!TryAdd(entry, [])) throw tooFew(entry);
+            }
+
+            bool IsUsed(int node) => Holders(entry, node, Avoids).Length > 0;
+        }
+
+        return held;
+    }
+
+    private bool TryAdd(int entry, HashSet<int> visited)
+    {
+        foreach (int node in order[entry])
+        {
+            if (!held[entry].Contains(node) && Holders(entry, node, excludes).Length == 0) return held[entry].Add(node);
+        }
+
+        foreach (int node in order[entry])
+        {
+            if (Holders(entry, node, excludes) is not [var other] || picks[other].IsFixed || !visited.Add(node))
+                continue;
+            held[other].Remove(node);
+            held[entry].Add(node);
+            if (TryAdd(other, visited)) return true;
+            held[entry].Remove(node);
+            held[other].Add(node);
+        }
+
+        return false;
+    }
+
+    private int[] Holders(int entry, int node, Func<int, int, bool> matters) => [.. Enumerable.Range(0, picks.Count)
+        .Where(other => other != entry && held[other].Contains(node) && matters(entry, other))];
+}

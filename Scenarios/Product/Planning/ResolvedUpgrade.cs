@@ -1,0 +1,156 @@
+using FlowSim.Faults;
+using FlowSim.Scenarios.Format;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>An upgrade with its nodes, under one seed or before any is known.</summary>
+/// <remarks>Random picks avoid each other. Picks that a rule still refuses, for instance a rollout whose nodes all have
+/// its image already, are drawn again, so that a file is valid under all seeds or under none.</remarks>
+/// <param name="scenario">The world.</param>
+/// <param name="text">What is written.</param>
+/// <param name="nodes">The population.</param>
+/// <param name="cast">Chooses nodes.</param>
+/// <param name="isOfOneSeed">Whether draws are made: only then do they say who is meant twice.</param>
+internal sealed class ResolvedUpgrade(
+    Scenario scenario, WrittenUpgrade text, IReadOnlyList<NodeSpec> nodes, NodeSelection cast, bool isOfOneSeed)
+{
+    private const int MostAttempts = 1_000;
+
+    private readonly Dictionary<string, int> occurrences = new(StringComparer.Ordinal);
+    private int attempt;
+    private bool hasDrawn;
+
+    /// <exception cref="ScenarioException">Names are wrong, or plans contradict themselves.</exception>
+    public UpgradeSpec Spec()
+    {
+        ScenarioException? first = null;
+        for (attempt = 0; attempt < MostAttempts; attempt++)
+        {
+            try
+            {
+                return Attempt();
+            }
+            catch (ScenarioException refused) when (isOfOneSeed && hasDrawn)
+            {
+                first ??= refused;
+            }
+        }
+
+        throw first!;
+    }
+
+    private UpgradeSpec Attempt()
+    {
+        occurrences.Clear();
+        int[] initial = new int[nodes.Count];
+        List<NodeSet> starters = [];
+        foreach (WrittenInitial entry in text.Initial)
+        {
+            int image = IndexOf(entry.Image);
+            starters.Add(Choose(entry.Of, $"initial {entry.Image.Text}"));
+            foreach (int node in starters[^1].Members) initial[node] = image;
+        }
+
+        var spec = new UpgradeSpec
+        {
+            Images = text.Images,
+            Strategy = text.Strategy,
+            Initial = initial,
+            Releases = [.. text.Releases.Select(entry => new Release(entry.At, IndexOf(entry.Image)))],
+            Rollouts = Rollouts(),
+            Acts = Acts(),
+            Recoveries = [.. text.Recoveries.Select(RecoveryOf)],
+            Operators = text.WrittenOperator.Spec with { Restores = RestoresOf(text.WrittenOperator.Restores) },
+            Specified = [.. text.Specified.Select(entry => entry.Of(IndexOf(entry.Image)))],
+        };
+        PlannedUpgrade plan = new(scenario, text, spec, starters, nodes, isOfOneSeed);
+        if (!isOfOneSeed) PlanRules.Refuse(new UpgradeOfAnySeed(plan));
+        PlanRules.Refuse(plan);
+        return spec;
+    }
+
+    private Rollout[] Rollouts()
+    {
+        Pick[] picks = [.. text.Rollouts.Select(entry => PickOf(entry.Of, $"rollout {entry.Image.Text}"))];
+        Rollout[] rollouts = [.. text.Rollouts.Select(entry => entry.Plan with
+        {
+            Image = IndexOf(entry.Image),
+            WrongImage = entry.Wrong is null ? 0 : IndexOf(entry.Wrong),
+        })];
+        var chosen = new RandomPicks(picks, (a, b) => RolloutRules.Collide(rollouts[a], rollouts[b]))
+            .Assign(entry => text.Rollouts[entry].Of!.At.Error("too few of these nodes are left: the others get "
+                + "another image over the same time; choose fewer nodes, or begin after the other rollouts"));
+        return [.. rollouts.Select((rollout, entry) => rollout with { Nodes = SetOf(chosen[entry]) })];
+    }
+
+    private OperatorAct[] Acts()
+    {
+        Pick[] picks = [.. text.Acts.Select(PickOf)];
+        OperatorAct[] acts = [.. text.Acts.Select(entry =>
+            entry.Make(SetOf([]), entry.Image is null ? null : IndexOf(entry.Image), FromOf(entry)))];
+        var chosen = new RandomPicks(picks, (a, b) => OperatorRules.Collide(acts[a], acts[b]))
+        {
+            Avoids = (a, b) => acts[a] is OperatorAct.Restore && acts[b] is OperatorAct.Restore,
+            IsUnfit = (entry, some) =>
+                OperatorRules.Absence(scenario, nodes, text.Acts[entry].Of, acts[entry], some) is not null,
+        }.Assign(entry => text.Acts[entry].Of.At.Error("too few of these nodes are left: other acts have the rest at "
+            + "the same time; choose fewer nodes, or another time"));
+        return [.. acts.Select((act, entry) => act with { Nodes = SetOf(chosen[entry]) })];
+    }
+
+    /// <summary>A random pick leaves out the node whose disk is copied.</summary>
+    private Pick PickOf(WrittenAct entry)
+    {
+        Pick pick = PickOf(entry.Of, $"mistake {entry.Kind}");
+        if (!entry.Of.IsDrawn || FromOf(entry) is not { } from) return pick;
+        int[] others = [.. pick.Ranked.Where(node => node != from)];
+        return others.Length < cast.Ranked(entry.Of, "").Count ? pick : pick with { Ranked = others };
+    }
+
+    private RestoreRate? RestoresOf(WrittenRestores? entry)
+    {
+        if (entry is null) return null;
+        Pick pick = PickOf(entry.Of, "restores", node => node.Role is not (Role.Consensus or Role.Collection),
+            " that can be restored; choose execution, verification or access nodes");
+        return entry.Rate with { Nodes = SetOf(pick.Ranked.Take(pick.Count)) };
+    }
+
+    private RecoveryPlan RecoveryOf(WrittenRecovery entry) => entry.Plan with
+    {
+        Steps = [.. entry.Steps.Select(step => new RecoveryStep(
+            Needing(step), step.After, step.Image is null ? null : IndexOf(step.Image), step.What))],
+    };
+
+    /// <summary>The chosen nodes of the role that a step is for.</summary>
+    private NodeSet Needing(WrittenRecoveryStep step) => SetOf(Choose(step.Of, "recovery").Members.ToArray()
+        .Where(node => step.Role is null || nodes[node].Role == step.Role));
+
+    private int? FromOf(WrittenAct entry) => entry.From is { } name
+        ? cast.Of(new WrittenChoice(name.At, [name], null, null, null, null, null), "").Members[0]
+        : null;
+
+    private NodeSet Choose(WrittenChoice? choice, string what)
+    {
+        Pick pick = PickOf(choice, what);
+        return SetOf(pick.Ranked.Take(pick.Count));
+    }
+
+    /// <summary>Before a seed is known all candidates stand for those that would be drawn.</summary>
+    private Pick PickOf(WrittenChoice? choice, string what, Predicate<NodeSpec>? isAble = null, string ofWhat = "")
+    {
+        if (choice is null)
+            return new Pick([.. Enumerable.Range(0, nodes.Count).Where(node => isAble?.Invoke(nodes[node]) ?? true)],
+                nodes.Count);
+        hasDrawn |= choice.IsDrawn;
+        int occurrence = occurrences[what] = occurrences.GetValueOrDefault(what) + 1;
+        string purpose = FormattableString.Invariant($"choice of nodes: {what} {occurrence}")
+            + (attempt == 0 ? "" : FormattableString.Invariant($", attempt {attempt}"));
+        Pick pick = cast.Ranked(choice, purpose, isAble, ofWhat);
+        return isOfOneSeed ? pick : pick with { Count = pick.Ranked.Count };
+    }
+
+    private int IndexOf(Reading.YamlScalar name) => ImageName.IndexOf(name, text.Images);
+
+    private NodeSet SetOf(IEnumerable<int> members) => new(nodes.Count, members);
+}

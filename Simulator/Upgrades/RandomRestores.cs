@@ -1,0 +1,81 @@
+using FlowSim.Faults;
+
+namespace FlowSim.Upgrades;
+
+/// <summary>How often nodes are restored from a backup: a Poisson process per node.</summary>
+/// <remarks>A restore that finds its node down, or not yet bootstrapped, does not take place. The node keeps the image
+/// on its disk. A backup from before the node's first state is that first state.</remarks>
+/// <param name="Nodes">Execution, verification or access nodes: others could contradict their own signatures.</param>
+/// <param name="MeanBetween">Mean time between two restores of a node.</param>
+/// <param name="YoungestBackup">The lower end of the uniformly distributed backup age.</param>
+/// <param name="OldestBackup">Its upper end.</param>
+public sealed record RestoreRate(
+    NodeSet Nodes, SimDuration MeanBetween, SimDuration YoungestBackup, SimDuration OldestBackup)
+{
+    /// <summary>Restores outside this period are left out; it moves none of the others.</summary>
+    public Window During { get; init; } = new(SimTime.Zero, SimTime.Never);
+}
+
+/// <summary>Schedules random restores and the backups that they need.</summary>
+/// <remarks>Time, backup age and downtime are drawn by node and count alone, so every strategy and every duration gets
+/// the same ones. Each restore is scheduled one maximum backup age ahead, whether or not the run lasts that long.
+/// </remarks>
+internal sealed class RandomRestores
+{
+    private readonly RestoreRate rate;
+    private readonly OperatorSpec operators;
+    private readonly IReadOnlyList<NodeSpec> nodes;
+    private readonly Operations operations;
+    private readonly Action<SimTime, int, Order> give;
+    private readonly ulong[] keys;
+    private readonly Quantiles gap;
+    private readonly Luck.Purpose gaps;
+    private readonly Luck.Purpose ages;
+    private readonly Luck.Purpose downtimes;
+
+    /// <summary>Lower backup numbers belong to scripted restores.</summary>
+    private readonly int firstBackup;
+
+    public RandomRestores(RestoreRate rate, UpgradeSpec spec, IReadOnlyList<NodeSpec> nodes, Luck luck,
+        Operations operations, Action<SimTime, int, Order> give)
+    {
+        (this.rate, this.nodes, this.operations, this.give) = (rate, nodes, operations, give);
+        (operators, firstBackup) = (spec.Operators, spec.Acts.Count);
+        keys = NodeSpec.Keys(nodes);
+        gap = Quantiles.Exponential(rate.MeanBetween.Nanoseconds);
+        gaps = luck.For("time between restores");
+        ages = luck.For("age of a backup");
+        downtimes = luck.For("downtime of a restore");
+    }
+
+    /// <summary>The run begins.</summary>
+    public void Begin()
+    {
+        foreach (int node in rate.Nodes.Members) Await(node, SimTime.Zero, 0);
+    }
+
+    private void Await(int node, SimTime last, int count)
+    {
+        SimTime at = last + new SimDuration(long.Max(1, gap.Value(gaps.Draw(keys[node], (ulong)count))));
+        if (at >= rate.During.Until) return;
+        give(Before(at, rate.OldestBackup), node, new Order.Attend(_ =>
+        {
+            if (at >= rate.During.From) Schedule(node, at, count);
+            Await(node, at, count + 1);
+        }));
+    }
+
+    private void Schedule(int node, SimTime at, int count)
+    {
+        long span = (rate.OldestBackup - rate.YoungestBackup).Nanoseconds;
+        var age = new SimDuration(
+            rate.YoungestBackup.Nanoseconds + Luck.Below(ages.Draw(keys[node], (ulong)count), span + 1));
+        var downtime = new SimDuration(
+            operators.DowntimeOf(nodes[node].Role).Value(downtimes.Draw(keys[node], (ulong)count)));
+        int backup = firstBackup + count;
+        give(Before(at, age), node, new Order.BackUp(backup, WaitsForState: true));
+        give(at, node, new Order.Attend(now => operations.Restore(now, node, backup, downtime)));
+    }
+
+    private static SimTime Before(SimTime at, SimDuration by) => at - SimTime.Zero > by ? at - by : SimTime.Zero;
+}
