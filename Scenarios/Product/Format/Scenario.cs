@@ -30,6 +30,9 @@ public sealed record Scenario
     /// <summary>What its files do not say, and was assumed, or say without a meaning here.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
+    /// <summary>What its <c>upgrade-study</c> assumes, in one or two sentences; empty without one.</summary>
+    public IReadOnlyList<string> StudyAssumptions { get; init; } = [];
+
     public required ProcessingSpec Processing { get; init; }
 
     /// <summary>The transaction pipeline; null when blocks are empty.</summary>
