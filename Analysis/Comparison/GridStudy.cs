@@ -25,13 +25,20 @@ public sealed record GridStudy(
     IReadOnlyList<double> Sensitivities, Role? Role, int Seeds, IReadOnlyList<GridCell> Cells,
     IReadOnlyList<GridScore> Scoreboard)
 {
+    /// <summary>The sensitivity of a grid whose behaviours keep their own, which differ: no single number.</summary>
+    public const double AsWritten = double.NaN;
+
+    /// <summary>A sensitivity in names of cells and titles of tables.</summary>
+    public static string LabelOf(double sensitivity) =>
+        double.IsNaN(sensitivity) ? "as-written" : FormattableString.Invariant($"{sensitivity:0.#########}");
+
     /// <summary>The cell of a strategy and a case at a sensitivity.</summary>
     public GridCell Cell(string strategy, GridCase one, double sensitivity)
     {
         foreach (GridCell cell in Cells)
         {
             if (string.Equals(cell.Strategy, strategy, StringComparison.Ordinal) && cell.Case == one
-                && cell.Sensitivity == sensitivity) return cell;
+                && cell.Sensitivity.Equals(sensitivity)) return cell;
         }
 
         throw new ArgumentOutOfRangeException(nameof(strategy));

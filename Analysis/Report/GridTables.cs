@@ -140,7 +140,7 @@ public static class GridTables
 
     private static string CoverageText(GridStudy grid, double sensitivity)
     {
-        int[] runs = [.. grid.Cells.Where(cell => cell.Sensitivity == sensitivity).Select(cell => cell.Runs)];
+        int[] runs = [.. grid.Cells.Where(cell => cell.Sensitivity.Equals(sensitivity)).Select(cell => cell.Runs)];
         string whose = grid.Role is { } role ? $" at {role.ToString().ToLowerInvariant()} nodes" : "";
         return FormattableString.Invariant($"n = {runs.Min()} to {runs.Max()} runs per cell of {grid.Seeds} planned; ")
             + $"starts{whose}; the run is the unit of every interval; how long operators take is an assumption";
@@ -162,7 +162,7 @@ public static class GridTables
         : share.HasInterval ? FormattableString.Invariant($"{share.Value:F2} [{share.Low:F2}, {share.High:F2}]")
         : FormattableString.Invariant($"{share.Value:F2}");
 
-    private static string Text(double sensitivity) => FormattableString.Invariant($"{sensitivity:0.#########}");
+    private static string Text(double sensitivity) => GridStudy.LabelOf(sensitivity);
 }
 
 /// <summary>What a grid says of its strategies, before any table: by what they differ in first.</summary>
@@ -233,7 +233,7 @@ public static class GridAnswer
             .Select(loss => loss.Mean).OfType<Estimate>();
 
     private static IEnumerable<GridCell> Cells(GridStudy grid, string strategy) =>
-        grid.Cells.Where(cell => IsOf(cell.Strategy, strategy) && cell.Sensitivity == grid.Sensitivities[0]);
+        grid.Cells.Where(cell => IsOf(cell.Strategy, strategy) && cell.Sensitivity.Equals(grid.Sensitivities[0]));
 
     private static bool IsOf(string one, string strategy) => string.Equals(one, strategy, StringComparison.Ordinal);
 }

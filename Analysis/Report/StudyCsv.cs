@@ -56,7 +56,8 @@ public static class GridCsv
         new("case", "The case.", row => row.Cell.Case.Name),
         new("class", "The class of starts that count; empty for all restarts and new nodes.",
             row => row.Cell.Case.Class is { } of ? ClassMetrics.NameOf(of) : null),
-        new("sensitivity", "The share of chunks that the new rules change.", row => row.Cell.Sensitivity),
+        new("sensitivity", "The share of chunks that the new rules change; empty if the grid has no `sensitivities` "
+            + "and the behaviours of its images differ in theirs.", row => row.Cell.Sensitivity),
         new("runs", "Runs of the cell.", row => row.Cell.Runs),
         new("starts", "Starts that count.", row => row.Cell.Starts),
         .. Estimated("exposed", "The share of them that executed a block with the wrong rules.", cell => cell.Exposed),

@@ -11,7 +11,7 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="Role">Whose starts count; null for everybody's.</param>
 /// <param name="Strategies">The columns.</param>
 /// <param name="Cases">The rows; the first is what the others are held against.</param>
-/// <param name="Sensitivities">Of all behaviours of images.</param>
+/// <param name="Sensitivities">Of all behaviours of images; empty if each keeps its own.</param>
 /// <param name="Scoreboard">What strategies are judged by.</param>
 public sealed record WrittenGrid(
     Place At, Chain.Role? Role, IReadOnlyList<GridLayer> Strategies, IReadOnlyList<GridLayer> Cases,
@@ -108,11 +108,14 @@ public static class GridFormat
                 at.Or(Faults, []))
             {
                 BugChance = at.Has(BugChance) ? at.Get(BugChance) : null,
-            }), 1, 100), "Rows: what happens. What others lose is held against the first.", true);
+            }), 1, 100),
+        "Rows: what happens. Losses are compared with those of the first. Default one case, 'all', that adds nothing "
+        + "and counts all restarts and new nodes.");
 
     private static readonly Field<IReadOnlyList<double>> Sensitivities = new("sensitivities",
         new ListShape<double>("a list of at least one sensitivity", Scalars.Real(0, 1), 1, 100),
-        "In place of the sensitivities of all behaviours of images, falling: [1, 0.01, 0.0001].", true);
+        "In place of the sensitivities of all behaviours of images, falling: [1, 0.01, 0.0001]. Default: each "
+        + "behaviour keeps the sensitivity written in its image.");
 
     private static readonly Field<YamlScalar> Criterion = new("name",
         Scalars.Placed(Scalars.Text), "What is judged.", true);
@@ -138,8 +141,9 @@ public static class GridFormat
 
     private static WrittenGrid Build(Values at)
     {
-        WrittenGrid grid = new(at.At, at.Has(Role) ? at.Get(Role) : null, at.Get(Strategies), at.Get(Cases),
-            at.Get(Sensitivities), at.Or(Scoreboard, []));
+        WrittenGrid grid = new(at.At, at.Has(Role) ? at.Get(Role) : null, at.Get(Strategies),
+            at.Or(Cases, [new GridLayer(new YamlScalar(at.At, "all", false), null, null, null, null, [])]),
+            at.Or(Sensitivities, []), at.Or(Scoreboard, []));
         RefuseSameNames("strategies", grid.Strategies.Select(strategy => strategy.Name));
         RefuseSameNames("cases", grid.Cases.Select(one => one.Name));
         RefuseSameNames("criteria", grid.Scoreboard.Select(criterion => criterion.Name));
@@ -180,9 +184,30 @@ public sealed record ScenarioGrid(WrittenGrid Text)
     /// <summary>Reads a section under the layers of a strategy and a case.</summary>
     public delegate T? Layered<T>(params IReadOnlyList<YamlNode?> over);
 
+    /// <summary>Whether behaviours keep the sensitivities of their images; the grid's only one then just labels the
+    /// cells.</summary>
+    internal bool KeepsSensitivities { get; private init; }
+
+    /// <summary>A grid with its default filled in: without <c>sensitivities</c> it is labelled with the one that all
+    /// behaviours of all cells have, with 0 if there are none, and as written if they differ.</summary>
+    internal static ScenarioGrid Of(WrittenGrid text, Layered<WrittenUpgrade> upgrade)
+    {
+        if (text.Sensitivities.Count > 0) return new ScenarioGrid(text);
+        long[] written =
+        [
+            .. (from strategy in text.Strategies
+                from one in text.Cases
+                from image in upgrade(strategy.Upgrade, one.Upgrade)?.Images ?? []
+                from entry in image.Behaviours
+                select entry.Behaviour.SensitivityPerBillion).Distinct(),
+        ];
+        double label = written.Length > 1 ? GridStudy.AsWritten : written.FirstOrDefault() / Billion;
+        return new ScenarioGrid(text with { Sensitivities = [label] }) { KeepsSensitivities = true };
+    }
+
     /// <summary>The name of the set that a cell is at a sensitivity.</summary>
     public static string CellOf(GridLayer strategy, GridLayer one, double sensitivity) =>
-        FormattableString.Invariant($"{strategy.Name.Text}+{one.Name.Text}+{sensitivity:0.#########}");
+        $"{strategy.Name.Text}+{one.Name.Text}+{GridStudy.LabelOf(sensitivity)}";
 
     /// <summary>Strategy, case and sensitivity of a cell; no name of theirs has a plus.</summary>
     public static IReadOnlyList<string> PartsOf(string cell) => cell.Split('+');
@@ -205,7 +230,7 @@ public sealed record ScenarioGrid(WrittenGrid Text)
                 {
                     Name = CellOf(strategy, one, sensitivity),
                     Protocol = protocol(strategy.Protocol, one.Protocol),
-                    Upgrade = At(software, sensitivity, one.BugChance),
+                    Upgrade = At(software, KeepsSensitivities ? null : sensitivity, one.BugChance),
                     Faults = one.Faults,
                 }));
             }
@@ -214,16 +239,17 @@ public sealed record ScenarioGrid(WrittenGrid Text)
         return cells;
     }
 
-    private static WrittenUpgrade At(WrittenUpgrade text, double sensitivity, double? bugChance)
+    private static WrittenUpgrade At(WrittenUpgrade text, double? sensitivity, double? bugChance)
     {
-        long perBillion = (long)Math.Round(sensitivity * Billion);
+        long? perBillion = sensitivity is { } share ? (long)Math.Round(share * Billion) : null;
         long? bugsPerBillion = bugChance is { } chance ? (long)Math.Round(chance * Billion) : null;
         return text with
         {
             Images = [.. text.Images.Select(image => image with
             {
-                Behaviours = [.. image.Behaviours.Select(entry =>
-                    entry with { Behaviour = new Behaviour(entry.Behaviour.Key, perBillion) })],
+                Behaviours = [.. image.Behaviours.Select(entry => perBillion is { } instead
+                    ? entry with { Behaviour = new Behaviour(entry.Behaviour.Key, instead) }
+                    : entry)],
                 Bugs = [.. image.Bugs.Select(bug =>
                     bug with { ChancePerBillion = bugsPerBillion ?? bug.ChancePerBillion })],
             })],

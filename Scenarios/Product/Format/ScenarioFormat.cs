@@ -93,7 +93,8 @@ public static class ScenarioFormat
 
     private static readonly Field<IReadOnlyList<WrittenSet>> Sets = new("sets",
         new ListShape<WrittenSet>("a list of at least one parameter set", SetFormat.Section, 0, 1_000),
-        "Parameter sets to compare; keys are flow-go's flag names. One is required, unless there is a sweep.");
+        "Parameter sets to compare; keys are flow-go's flag names. Default, unless there is a sweep: one set, 'base', "
+            + "that changes nothing.");
 
     private static readonly Field<IReadOnlyList<Expectation>> Expect = new("expect",
         new ListShape<Expectation>("a list of expectations", ExpectationFormat.Section, 0, 10_000),
@@ -176,9 +177,10 @@ public static class ScenarioFormat
         if (at.Has(TuneFormat.Tune) && at.Has(SweepFormat.Sweep))
             throw at.Error("'tune' looks for sets itself; keep 'tune' or 'sweep', or make a scenario of each",
                 TuneFormat.Tune);
+        WrittenSet[] sets = [.. at.Or(Sets, []), .. at.Or(SweepFormat.Sweep, [])];
         WrittenScenario scenario = new(at.Placed(Name), at.At, at.Get(Question), at.Get(World),
             at.Only(WorldFormat.Fields), at.Get(Seeds), at.Get(Length), at.Has(Warmup) ? (ulong)at.Get(Warmup) : null,
-            at.Node(Warmup)?.At ?? at.At, [.. at.Or(Sets, []), .. at.Or(SweepFormat.Sweep, [])],
+            at.Node(Warmup)?.At ?? at.At, sets.Length > 0 ? sets : [SetFormat.Section.Read(SetFormat.Default(at.At))],
             at.Or(Expect, []), at.Or(Faults, []), at.Or(Liars, []))
         {
             QuestionAt = at.Node(Question)!.At,
@@ -200,7 +202,6 @@ public static class ScenarioFormat
             HasBareSeed = at.Node(Seeds) is YamlScalar { Text: var seeds } && seeds.All(char.IsAsciiDigit),
         };
         at.Get(Name);
-        if (scenario.Sets.Count == 0) throw at.At.Error("a scenario lacks the key 'sets'");
         RefuseSameNames("set", scenario.Sets, s => s.NameAt);
         foreach (Expectation expectation in scenario.Expectations)
         {

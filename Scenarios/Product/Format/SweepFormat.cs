@@ -106,6 +106,13 @@ public static class SetFormat
         [Name, .. ParameterFormat.Written, WorldFormat.Epoch, WorldFormat.Protocol,
             WorldFormat.Processing], Build);
 
+    /// <summary>The name of the only set of a scenario that has neither <c>sets</c> nor <c>sweep</c>.</summary>
+    internal const string DefaultName = "base";
+
+    /// <summary>That set, as if it were written at a place.</summary>
+    internal static YamlMapping Default(Place at) =>
+        new(at, [new YamlEntry(new YamlScalar(at, Name.Key, false), new YamlScalar(at, DefaultName, false))]);
+
     private static WrittenSet Build(Values at)
     {
         YamlMapping parameters = at.Only(ParameterFormat.Written);

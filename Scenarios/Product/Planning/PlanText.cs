@@ -93,10 +93,13 @@ public static class PlanText
         if (scenario.Outages is { } outages) to.Write(Line($"  outages: {outages.Written}"));
         foreach (WrittenLiar liar in scenario.Liars) to.Write(Line($"  liar: {liar.Written}"));
         if (scenario.Upgrade is { } upgrade) WriteUpgrade(to, upgrade);
-        if (scenario.Grid is { Text: var grid })
+        if (scenario.Grid is { Text: var grid, KeepsSensitivities: var isAsWritten })
         {
             to.Write(Line($"  grid: {grid.Strategies.Count} strategies × {grid.Cases.Count} cases"));
-            to.Write(Line($"    × {grid.Sensitivities.Count} sensitivities; how long operators take is an assumption"));
+            string at = isAsWritten
+                ? "at the sensitivities of the images"
+                : FormattableString.Invariant($"× {grid.Sensitivities.Count} sensitivities");
+            to.Write(Line($"    {at}; how long operators take is an assumption"));
         }
     }
 

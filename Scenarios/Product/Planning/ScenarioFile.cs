@@ -122,7 +122,8 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         if (!isOwn)
             matrix = matrix.UpTo(text.Liars.Select(liar => liar.TwinRegion).OfType<YamlScalar>().Select(matrix.IndexOf)
                 .Concat(nodes.Select(node => node.Region)).Max());
-        IReadOnlyList<ParameterSet> sets = CellsOf(text, world);
+        ScenarioGrid? grid = text.Grid is null ? null : ScenarioGrid.Of(text.Grid, world.Upgrade);
+        IReadOnlyList<ParameterSet> sets = CellsOf(text, grid, world);
         WrittenProtocol? protocol = text.Grid is null ? world.Protocol() : null;
         WrittenUpgrade? upgrade = text.Grid is null ? world.Upgrade() : null;
         var scenario = new Scenario
@@ -154,7 +155,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             Upgrade = upgrade,
             Sets = sets,
             Map = text.Map is { } map ? new ScenarioMap(map) : null,
-            Grid = text.Grid is { } grid ? new ScenarioGrid(grid) : null,
+            Grid = grid,
             Seeds = text.Seeds,
             HasBareSeed = text.HasBareSeed,
             Length = text.Length,
@@ -191,13 +192,11 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         foreach (ulong seed in scenario.Seeds) ResolvedScenario.Under(scenario, seed);
     }
 
-    private static IReadOnlyList<ParameterSet> CellsOf(WrittenScenario text, WorldLayers world)
+    private static IReadOnlyList<ParameterSet> CellsOf(WrittenScenario text, ScenarioGrid? grid, WorldLayers world)
     {
         List<ParameterSet> sets = SetsOf(text, world);
         return text.Map is { } map ? new ScenarioMap(map).Cells(sets)
-            : text.Grid is { } grid ? new ScenarioGrid(grid).Cells(
-                sets[0], over => world.Protocol([text.Sets[0].Protocol, .. over]), world.Upgrade)
-            : sets;
+            : grid?.Cells(sets[0], over => world.Protocol([text.Sets[0].Protocol, .. over]), world.Upgrade) ?? sets;
     }
 
     private static List<ParameterSet> SetsOf(WrittenScenario text, WorldLayers world)

@@ -70,7 +70,8 @@ public static class Beginning
     private static YamlMapping Set(WrittenSet set, YamlNode? written) => new(set.NameAt.At,
     [
         new YamlEntry(Yaml.Word("name"), Yaml.Word(
-            written is not null && written.Each.OfType<YamlMapping>().Any(one => one.Find("name")?.At == set.NameAt.At)
+            Is(set.Name, SetFormat.DefaultName)
+            || written?.Each.OfType<YamlMapping>().Any(one => one.Find("name")?.At == set.NameAt.At) == true
                 ? set.Name
                 : "swept")),
         .. set.Protocol is { } protocol ? [new YamlEntry(Yaml.Word("protocol"), protocol)] : (YamlEntry[])[],

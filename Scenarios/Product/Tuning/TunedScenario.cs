@@ -27,6 +27,8 @@ public sealed class TunedScenario
         Scenario = scenario;
         files = file.Files.Pack();
         written = LoneScenario.Of(file.Files.Root, scenario.NameInFile).With("tune", null);
+        if (written.Find("sets") is null or { SaysNothing: true })
+            written = written.With("sets", Yaml.List(SetFormat.Default(written.At)));
         home = ScenarioFormat.Section.Read(written).Sets[0];
         parameters = [.. scenario.Tune!.Ranges.Select(range =>
             (range, range.With(range.ValueIn(scenario.Sets[0]))))];

@@ -193,8 +193,8 @@ internal static class ImageRules
     /// <summary>A grid varies how much images differ, and none does.</summary>
     public static IEnumerable<Note> Alike(PlannedRun[] sets)
     {
-        if (sets[0].Scenario.Grid is not null && sets.All(run => run.Spec.Upgrade!.Images.All(image =>
-            image.Behaviours.Count == 0)))
+        if (sets[0].Scenario.Grid is { KeepsSensitivities: false }
+            && sets.All(run => run.Spec.Upgrade!.Images.All(image => image.Behaviours.Count == 0)))
             yield return new Note("alike", "no image has 'behaviours', so that all execute alike and 'sensitivities' "
                 + "decides nothing; write, for the new image, 'behaviours: [ { name: new, sensitivity: 1 } ]'");
     }
