@@ -18,6 +18,12 @@ public static class DivergenceMetrics
 {
     private const string NormalGap = "gaps of up to 10 s count as normal";
 
+    public static readonly MetricDefinition DivergedNodes = new("diverged-nodes", "nodes",
+        "Distinct nodes of any role whose state or result turned wrong at any time of the run. A node counts once, "
+        + "however often it restarts.",
+        NoneIsBest, Unfinished.Nothing, 2)
+    { IsOccasional = true, Headline = "diverged nodes" };
+
     public static readonly MetricDefinition Restarts = new("restarts", "starts",
         "Starts of a process on a node that had run before.",
         HowOften, Unfinished.Nothing, 2)
@@ -49,20 +55,20 @@ public static class DivergenceMetrics
         "Starts of a process that executed or verified a block with other rules than those specified for it, whether "
         + "or not the result was wrong. First starts count as well.",
         NoneIsBest, Unfinished.Nothing, 2)
-    { IsOccasional = true, Headline = "starts that executed with wrong rules" };
+    { IsOccasional = true };
 
     public static readonly MetricDefinition Manifest = new("manifest-restarts", "starts",
         "Starts of a process that came to a wrong result: the node had another state than the specified rules give, or "
         + "gave a wrong verdict on a chunk. It does not matter whether the process made the state wrong or began with "
         + "it. First starts count as well.",
         NoneIsBest, Unfinished.Nothing, 2)
-    { IsOccasional = true, Headline = "starts that came to a wrong result" };
+    { IsOccasional = true };
 
     public static readonly MetricDefinition Undetected = new("undetected", "starts",
         "Starts of a process that came to a wrong result, as manifest-restarts counts them, which no node noticed "
         + "before the run ended.",
         NoneIsBest, Unfinished.Failed, 2)
-    { IsOccasional = true, Headline = "starts whose wrong result nobody noticed" };
+    { IsOccasional = true };
 
     public static readonly MetricDefinition NotBack = new("executors-not-back", "nodes",
         "Execution nodes that were not at work at the end of the run: down, without a block executed since their last "
@@ -161,7 +167,7 @@ public static class DivergenceMetrics
     /// <summary>All of them, in the order of reports.</summary>
     public static readonly IReadOnlyList<MetricDefinition> All =
     [
-        Restarts, RejoinStarts, Processed, Upgrades, NodeHours, Exposed, Manifest, Undetected, NotBack,
+        DivergedNodes, Restarts, RejoinStarts, Processed, Upgrades, NodeHours, Exposed, Manifest, Undetected, NotBack,
         FinalityLost, SealingLost, ExecutionLost, FinalityNormalAfter, SealingNormalAfter, ExecutionNormalAfter,
         NormalAfter, ScriptsRefused, ScriptsWrong, OutdatedNodes, VersionAmbiguity, HistoryWrong, HistoryWrongTold,
         HistoryUnseen,
@@ -173,6 +179,7 @@ public static class DivergenceMetrics
     public static void Report(MetricSheet sheet, DivergenceObserver run, in Denominators of, SimTime end)
     {
         IReadOnlyList<ProcessStart> starts = run.Starts;
+        sheet.Put(DivergedNodes, run.Log.DivergedNodes);
         sheet.Put(Restarts, Count(starts, start => !start.IsNew));
         sheet.Put(RejoinStarts, Count(starts, start => start.IsRejoin));
         sheet.Put(Processed, of.Processed);

@@ -21,6 +21,7 @@ public sealed class DivergenceObserver : IMeter
 
     private readonly Scene scene;
     private readonly StartRecorder starts;
+    private readonly CaseRecorder cases;
     private readonly VersionAnswers answers;
     private readonly LaterProcessing later;
     private readonly IOutcome[] outcomes;
@@ -39,6 +40,7 @@ public sealed class DivergenceObserver : IMeter
         this.kinds = kinds ?? OutcomeCatalogue.All;
         scene = new Scene(run);
         starts = new StartRecorder(scene);
+        cases = new CaseRecorder(scene, starts, one => Diverged?.Invoke(one));
         answers = new VersionAnswers(run, scene.Beacons);
         later = new LaterProcessing(run, scene);
         upSince = new SimTime?[run.Nodes.Count];
@@ -48,6 +50,12 @@ public sealed class DivergenceObserver : IMeter
 
     /// <summary>Every start and what came of it, in order.</summary>
     public IReadOnlyList<ProcessStart> Starts => starts.Closed();
+
+    /// <summary>Every case and its divergence, if it has one.</summary>
+    public DivergenceLog Log => cases.Log();
+
+    /// <summary>Told of each case at the moment at which its node diverges.</summary>
+    public Action<DivergenceCase>? Diverged { get; init; }
 
     /// <summary>How the network went through it all.</summary>
     public UpgradeCourse Course(SimTime end) => new(end, scene.Changes(), Availability.Courses(end));
@@ -148,6 +156,7 @@ public sealed class DivergenceObserver : IMeter
 
         answers.On(node, notice);
         starts.On(node, notice, at);
+        cases.On(node, notice, at);
         if (notice is Notice.Runs runs) scene.Runs(node, runs.Image);
     }
 
@@ -203,6 +212,7 @@ public sealed class DivergenceObserver : IMeter
         var execution = new ExecutedBlock(node, facts, at,
             scene.BehaviourOf(node, result).Key != facts.Specified.Key, isSealed ? seal.End : null);
         starts.Executed(in execution);
+        cases.Process(node, result, execution.IsExposed, facts.IsWrong, at);
         foreach (IOutcome outcome in outcomes) outcome.Executed(scene, in execution);
     }
 
@@ -232,6 +242,7 @@ public sealed class DivergenceObserver : IMeter
         var verdict = new ChunkVerdict(node, facts, chunk, isApproved, at,
             scene.BehaviourOf(node, facts.Result).Key != facts.Specified.Key);
         starts.Judged(in verdict);
+        cases.Process(node, facts.Result, verdict.IsExposed, verdict.IsWrong, at);
         (isApproved ? facts.Approvals : facts.Faults)[chunk]++;
         foreach (IOutcome outcome in outcomes) outcome.Judged(scene, in verdict);
     }

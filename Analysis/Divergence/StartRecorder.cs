@@ -40,6 +40,9 @@ public sealed class StartRecorder(Scene scene)
         return scene.IsUp(node) && last.IsWorking && isCaughtUp && !(failsOwnCheck[node] && hasWrongState[node]);
     }
 
+    /// <summary>Whether the execution state on a node's disk is wrong.</summary>
+    internal bool HasWrongState(int node) => hasWrongState[node];
+
     internal void On(int node, Notice notice, SimTime at)
     {
         switch (notice)

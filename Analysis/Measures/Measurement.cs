@@ -42,6 +42,10 @@ public sealed record Measurement(
     /// <summary>How the network went through its upgrade; null in runs without one.</summary>
     public UpgradeCourse? Upgrade { get; init; }
 
+    /// <summary>The cases that divergence rates count; null without an upgrade, and in records of earlier releases.
+    /// </summary>
+    public DivergenceLog? Divergence { get; init; }
+
     /// <summary>A figure by name, or null if it was not measured; a bound reads like a figure here.</summary>
     public double? this[string name] => Find(name)?.Value;
 

@@ -90,6 +90,7 @@ public sealed class RunObserver : IProbe
             ForkedSince = consensus.ForkedSince,
             Starts = divergence?.Starts ?? [],
             Upgrade = divergence?.Course(end),
+            Divergence = divergence?.Log,
         };
     }
 }

@@ -17,10 +17,14 @@ public static class RunsCsv
         new("digest", "The fingerprint of the run: equal digests, equal runs.", run => run.Digest),
     ];
 
+    /// <summary>Metrics whose columns follow all others, so that released columns keep their positions. A new metric
+    /// goes at the end of this list.</summary>
+    private static readonly MetricDefinition[] Appended = [DivergenceMetrics.DivergedNodes];
+
     public static readonly IReadOnlyList<Column<Measurement>> Columns =
     [
         .. First,
-        .. MetricCatalogue.All.Select(metric =>
+        .. MetricCatalogue.All.Except(Appended).Concat(Appended).Select(metric =>
             new Column<Measurement>(metric.Heading, metric.Meaning, run => run.Find(metric.Name))),
     ];
 

@@ -285,6 +285,9 @@ internal static class FilesPage
         Write("runs.csv", "A line per run.", RunsCsv.First);
         page.Line("Then a column for each [metric](metrics.md), with its unit in brackets.");
         Write("views.csv", "A line per run and view.", ViewsCsv.Columns);
+        Write("divergence-cases.csv", "A line per [case](../divergence.md#cases) of a scenario with an upgrade.",
+            DivergenceCasesCsv.Columns);
+        Write("divergence-rates.csv", "A line per divergence rate.", DivergenceRatesCsv.Columns);
         Write("divergence.csv", "A line per start of a process. First starts are left out unless they executed a block "
             + "with the wrong rules or came to a wrong result. Classes: [Metrics of upgrades](metrics.md#upgrades).",
             DivergenceCsv.Columns);

@@ -23,7 +23,11 @@ public abstract record Panel
 
 /// <summary>Tables as reports have them, for what has no picture of its own.</summary>
 /// <param name="All">The tables.</param>
-public sealed record Tables(IReadOnlyList<SummaryTable> All) : Panel;
+public sealed record Tables(IReadOnlyList<SummaryTable> All) : Panel
+{
+    /// <summary>The name of their tab.</summary>
+    public string Title { get; init; } = "Tables";
+}
 
 /// <summary>Two factors against the share of runs with an outcome.</summary>
 /// <param name="Outcome">The outcome.</param>

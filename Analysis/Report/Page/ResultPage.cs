@@ -88,6 +88,25 @@ public sealed record PageScenario(string Name, string Question, IReadOnlyList<st
     string? Against, IReadOnlyList<string> Sets, PageCommand Repeat, IReadOnlyList<Panel> Pictures,
     Panel? Beside)
 {
+    /// <summary>Halts and other failures, shown above the answer.</summary>
+    public IReadOnlyList<string> Failures { get; init; } = [];
+
+    /// <summary>The same scenario with its divergence result first, unless it compares sets by a metric.</summary>
+    public PageScenario With(DivergenceResult divergence)
+    {
+        string answer = DivergenceText.Answer(divergence);
+        SummaryTable main = DivergenceAnswer.WithNotes(divergence);
+        Tables tables = new([main with { Title = $"{main.Title}; {DivergenceText.Size(divergence)}" },
+            .. DivergenceTable.Details(divergence)])
+        { Title = "Divergence" };
+        return this with
+        {
+            Failures = DivergenceText.Failures(divergence, isShort: true),
+            Answer = Sets.Count > 1 && Answer.Count > 0 ? [Answer[0], answer, .. Answer.Skip(1)] : [answer, .. Answer],
+            Pictures = [tables, .. Pictures],
+        };
+    }
+
     /// <summary>A scenario whose sets are compared, or that has one only.</summary>
     /// <param name="question">What it asks.</param>
     /// <param name="judged">Its verdicts.</param>

@@ -112,6 +112,7 @@ const show = async block => {
   scenario.shown = scenario.sets.slice(0, mostLanes);
   byId('question').textContent = scenario.question;
   byId('question').hidden = first === scenario.question;
+  byId('failures').replaceChildren(...scenario.failures.map(line => element('li', {}, line)));
   byId('answer').textContent = first;
   byId('more-answers').replaceChildren(...more.slice(0, mostSentences - 1).map(sentence => element('li', {}, sentence)));
   byId('against').hidden = scenario.against === null;

@@ -14,5 +14,5 @@ kinds.tables = panel => {
       element('ul', {}, ...table.notes.map(note => element('li', {}, note))));
   };
 
-  return [{ title: 'Tables', hint: '', draw }];
+  return [{ title: panel.title, hint: '', draw }];
 };

@@ -98,6 +98,9 @@ public sealed record Scenario
     /// <summary>Strategies against cases, if the question is a grid.</summary>
     public ScenarioGrid? Grid { get; init; }
 
+    /// <summary>The window in which divergence is counted; null to derive it from the plan.</summary>
+    public DivergenceWindow? DivergenceWindow { get; init; }
+
     /// <summary>The scenario as one of its sets meets it.</summary>
     public Scenario In(ParameterSet set) =>
         set is { Faults.Count: 0, Liars.Count: 0, Processing: null, Protocol: null, Upgrade: null }

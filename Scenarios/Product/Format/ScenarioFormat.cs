@@ -58,6 +58,9 @@ public sealed record WrittenScenario(
 
     /// <summary>Strategies against cases, if asked for.</summary>
     public WrittenGrid? Grid { get; init; }
+
+    /// <summary>The window in which divergence is counted; null to derive it from the plan.</summary>
+    public DivergenceWindow? DivergenceWindow { get; init; }
 }
 
 /// <summary>An entry of <c>scenarios</c>, and the file that lists them.</summary>
@@ -149,7 +152,8 @@ public static class ScenarioFormat
     public static readonly Section<WrittenScenario> Section = new("a scenario",
         [Name, Question, World, .. WorldFormat.Fields, State, Outages, Faults, Liars, Upgrade, CalmFrom,
             OtherWorldFormat.Conditions, AssumptionFormat.Assumed, Challenge, Seeds, Length, Warmup, Sets,
-            SweepFormat.Sweep, TuneFormat.Tune, Decides, LimitFormat.Limits, Expect, MayHalt, Margins, Map, Grid],
+            SweepFormat.Sweep, TuneFormat.Tune, Decides, LimitFormat.Limits, Expect, MayHalt, Margins, Map, Grid,
+            DivergenceWindowFormat.Key],
         Build);
 
     private static readonly Field<long> Version = new("format", Scalars.Whole(1, 2),
@@ -190,6 +194,7 @@ public static class ScenarioFormat
                 at.Or(Margins, Criteria.Usual.Margins)),
             Map = at.Or(Map, null!),
             Grid = at.Or(Grid, null!),
+            DivergenceWindow = at.Or(DivergenceWindowFormat.Key, null!),
             Tune = at.Or(TuneFormat.Tune, null!),
             Upgrade = at.Layer(Upgrade),
             State = at.Or(State, null!),
@@ -221,6 +226,8 @@ public static class ScenarioFormat
             throw condition.Error("a map or a grid has conditions of its own; leave out 'conditions'");
         if (scenario is { Limits: [{ At: var limit }, ..] } and not { Map: null, Grid: null })
             throw limit.Error("the sets of a map or a grid are its cells; leave out 'limits'");
+        if (at.Has(DivergenceWindowFormat.Key) && scenario is { Upgrade: null, Grid: null })
+            throw at.Error("this scenario has no 'upgrade'; leave out 'divergence-window'", DivergenceWindowFormat.Key);
         foreach (WrittenLimit one in scenario.Limits) one.Check(scenario);
         scenario.Map?.Check(scenario.Sets);
         scenario.Grid?.Check(scenario);

@@ -156,6 +156,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             Sets = sets,
             Map = text.Map is { } map ? new ScenarioMap(map) : null,
             Grid = grid,
+            DivergenceWindow = text.DivergenceWindow,
             Seeds = text.Seeds,
             HasBareSeed = text.HasBareSeed,
             Length = text.Length,

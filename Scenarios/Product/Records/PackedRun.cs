@@ -18,6 +18,7 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
     private const string Figures = "metrics";
     private const string Starts = "starts";
     private const string Upgrade = "upgrade";
+    private const string Divergence = "divergence";
 
     /// <summary>The bytes of a run.</summary>
     public byte[] Write(RunRecord record)
@@ -50,6 +51,7 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
             ForkedSince = RunJson.Time(course[7]),
             Starts = UpgradeJson.Starts(root.TryGetProperty(Starts, out JsonElement starts) ? starts : null),
             Upgrade = UpgradeJson.Course(root.TryGetProperty(Upgrade, out JsonElement upgrade) ? upgrade : null, ended),
+            Divergence = DivergenceJson.Log(root.TryGetProperty(Divergence, out JsonElement log) ? log : null),
         };
         Checkpoint[] checkpoints = [.. root.GetProperty(Marks).EnumerateArray().Chunk(2)
             .Select(mark => new Checkpoint(new View(mark[0].GetUInt64()), mark[1].GetString()!))];
@@ -76,6 +78,7 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
         };
         if (UpgradeJson.Of(run.Starts) is { } starts) text[Starts] = starts;
         if (UpgradeJson.Of(run.Upgrade) is { } upgrade) text[Upgrade] = upgrade;
+        if (DivergenceJson.Of(run.Divergence) is { } log) text[Divergence] = log;
         return JsonSerializer.SerializeToUtf8Bytes(text, RecordJson.Default.JsonNode);
     }
 

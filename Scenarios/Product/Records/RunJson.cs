@@ -29,6 +29,7 @@ internal sealed class RunJson
     public required ViewsJson Views { get; init; }
     public JsonElement? Starts { get; init; }
     public JsonElement? Upgrade { get; init; }
+    public JsonElement? Divergence { get; init; }
 
     public static RunJson Of(string format, RunRecord record)
     {
@@ -54,6 +55,7 @@ internal sealed class RunJson
             Views = ViewsJson.Of(run.Views),
             Starts = Element(UpgradeJson.Of(run.Starts)),
             Upgrade = Element(UpgradeJson.Of(run.Upgrade)),
+            Divergence = Element(DivergenceJson.Of(run.Divergence)),
         };
     }
 
@@ -69,6 +71,7 @@ internal sealed class RunJson
             ForkedSince = Time(ForkedSince_ns),
             Starts = UpgradeJson.Starts(Starts),
             Upgrade = UpgradeJson.Course(Upgrade, new SimTime(EndedAt_ns)),
+            Divergence = DivergenceJson.Log(Divergence),
         });
 
     /// <remarks>JSON has no word for what is not a number; null stands for it.</remarks>

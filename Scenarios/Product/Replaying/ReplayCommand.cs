@@ -26,22 +26,24 @@ public sealed class ReplayCommand(OneRun one, TextWriter output, TextWriter erro
         ViewRange range = views is null ? ViewRange.All : Range(views);
         int index = node is null ? -1 : IndexOf(node);
         output.Write($"replay of {one.Run.Name}{(node is null ? "" : $", as {node} lives it")}\n");
+        DivergenceMarks marks = new(output, one.Run.Spec, range, node);
         View highest;
         string digest;
         if (node is null)
         {
             var timeline = new RunTimeline(output, directory, range);
-            digest = one.Again(timeline, error, cancel);
+            digest = one.Again([timeline, marks], error, cancel);
             highest = timeline.Highest;
         }
         else
         {
             var timeline = new NodeTimeline(output, directory, range, index);
-            digest = one.Again(timeline, error, cancel);
+            digest = one.Again([timeline, marks], error, cancel);
             highest = timeline.Highest;
         }
 
         if (range.First > highest || range.Last < directory.FirstView) throw Outside(range.First, directory, highest);
+        marks.Recap(output);
         output.Write($"{digest}\n");
         return ExitCode.Ok;
     }
@@ -139,9 +141,11 @@ public sealed class OneRun(PlannedRun run, string results)
     /// <summary>Makes the run again and holds its digest against the record.</summary>
     /// <exception cref="InvariantViolation">The record says something else.</exception>
     /// <returns>A sentence about the digest.</returns>
-    public string Again(IProbe probe, TextWriter error, CancellationToken cancel)
+    public string Again(IProbe probe, TextWriter error, CancellationToken cancel) => Again([probe], error, cancel);
+
+    internal string Again(IReadOnlyList<IProbe> probes, TextWriter error, CancellationToken cancel)
     {
-        string digest = Simulation.Run(Run.Spec, [probe], cancel: cancel).Digest;
+        string digest = Simulation.Run(Run.Spec, probes, cancel: cancel).Digest;
         var records = RecordStore.In(results, line => error.Write(line + "\n"));
         if (records.Find(Run) is not { } record)
             return $"digest {digest}; {results} has no record of this run by this build";

@@ -21,6 +21,7 @@ public sealed class Batch(
     ScenarioFile file, RunOptions options, TextWriter output, TextWriter error, int? columns)
 {
     private readonly List<FinishedRun> broken = [];
+    private readonly Dictionary<string, OnRecord> reported = new(StringComparer.Ordinal);
     private bool hasBroken;
 
     /// <summary>All runs of the file, under the names that watched or unwatched runs have.</summary>
@@ -62,6 +63,9 @@ public sealed class Batch(
     /// <summary>Whether what is on record is reported. A part of a study says nothing by itself.</summary>
     public bool IsReported { get; init; } = true;
 
+    /// <summary>Gets a line for each scenario, and is written last; null for none.</summary>
+    internal FileSummary? Summary { get; init; }
+
     /// <summary>Notes what is likely not meant, makes what is missing, reports, and tells what failed.</summary>
     /// <param name="chosen">The runs that are asked for. What the plan has of them in other worlds is made too.</param>
     /// <param name="report">Tells of one scenario, and returns a line for every missed expectation.</param>
@@ -84,6 +88,7 @@ public sealed class Batch(
             options.HasFigures || file.Scenarios.Any(one => one.Format.HasFigures), options.Shard)
         {
             FilesOf = name => scenarios[name].First() is var one ? one.Format.CsvFiles(one) : null!,
+            RunsOf = reported.GetValueOrDefault,
         };
         long begun = Stopwatch.GetTimestamp();
         TimeSpan before = Environment.CpuUsage.TotalTime;
@@ -109,8 +114,11 @@ public sealed class Batch(
                     Others = [.. others[scenario.Name].Select(other =>
                         OnRecord.Of(other, Plan, folder.Records, isWhole: false) with { Asked = asked })],
                 };
+                reported.Clear();
+                reported.Add(scenario.Name, records);
                 if (records.Runs.Count > 0) missed.AddRange(report(records, folder));
                 else if (broken.Any(done => done.Run.Scenario == scenario)) Head(records);
+                Summary?.Add(records, finished.Count(done => done.Run.Scenario == scenario && done.Failure != null));
             }
 
             if (!Page.IsEmpty)
@@ -122,6 +130,7 @@ public sealed class Batch(
             int code = Conclude(finished, missed, folder);
             output.Write(Cost.Line(finished, Environment.CpuUsage.TotalTime - before, execution.CpuBeside,
                 Stopwatch.GetElapsedTime(begun)));
+            Summary?.Write(output);
             return code;
         }
         catch (OperationCanceledException)
@@ -208,18 +217,32 @@ public sealed class Batch(
     {
         output.Write("\n");
         string first = string.Concat(on.Others.Prepend(on).SelectMany(FirstLines).Select(line => line + "\n"));
-        output.Write($"{first}{on.Scenario.Name}: {on.Scenario.Question}\n\n");
-        return table => table with { Title = first + table.Title };
+        output.Write($"{first}{on.Scenario.Name}: {on.Scenario.Question}\n");
+        if (on.Divergence is not { } divergence)
+        {
+            output.Write("\n");
+            return table => table with { Title = first + table.Title };
+        }
+
+        DivergenceAnswer.WriteTerminal(output, divergence, columns);
+        string answer = DivergenceAnswer.Markdown(divergence, on.Scenario.Question);
+        return table => table with { Title = first + answer + table.Title };
     }
 
-    private IEnumerable<string> FirstLines(OnRecord on)
+    /// <param name="on">The runs of a scenario.</param>
+    /// <param name="place">0 for the scenario itself, more for its variants.</param>
+    private IEnumerable<string> FirstLines(OnRecord on, int place)
     {
         (string, string)[] ended = [.. broken.Where(done => done.Run.Scenario == on.Scenario)
             .Select(done => (done.Run.Set.Name, done.Failure!.Line))];
         OnRecord asked = on.OfAsked;
         hasBroken |= ended.Length > 0 || BrokenChains.IsMissed(on.Scenario, asked.Measured)
             || (!on.Scenario.Format.MayEndEarly && CutShort.Lines(asked).Any());
-        return [.. BrokenChains.Lines(on.Scenario, on.Measured, ended), .. CutShort.Lines(on)];
+        // A divergence answer begins with its own halts.
+        Measurement[] told = place == 0 && on.Divergence is not null
+            ? [.. on.Measured.Select(run => run with { Halted = null, UnsealedSince = null })]
+            : on.Measured;
+        return [.. BrokenChains.Lines(on.Scenario, told, ended), .. CutShort.Lines(on)];
     }
 
     /// <summary>Shows a table as its width allows.</summary>
@@ -276,15 +299,25 @@ public sealed class Batch(
     {
         var study = GridReport.Of(on, grid);
         Func<SummaryTable, SummaryTable> headed = Head(on);
-        foreach (string told in GridAnswer.Of(study)) output.Write(told + "\n");
-        output.Write("\n");
-        Show(GridTables.Headline(study));
+        if (study.Scoreboard.Count > 0) Show(GridTables.Headline(study));
         SummaryTable[] tables = [.. GridTables.Of(study).Select(on.WithLength)];
         string derived = folder.Write(options.File, study, [headed(tables[0]), .. tables.Skip(1)], on.Measured);
         Page.Add(on, study);
-        output.Write(FormattableString.Invariant($"\n{on.Runs.Count} of {on.Planned} runs on record; "));
-        output.Write($"all tables (grid.md, grid.csv, scoreboard.csv) and every start: {derived}\n");
-        WriteReplay(on.Runs[0].Run);
+        if (study.Scoreboard.Count > 0) output.Write("\n");
+        WriteFiles(on, derived);
+    }
+
+    /// <summary>Says where the divergence results are, and how to replay the first run in which a node diverged.
+    /// </summary>
+    internal void WriteFiles(OnRecord on, string derived)
+    {
+        string figure = options.HasFigures || on.Scenario.Format.HasFigures
+            ? "divergence.png and .svg"
+            : "--figures adds a plot";
+        output.Write($"Results: {derived} (divergence.md, divergence-rates.csv, divergence-cases.csv; {figure})\n");
+        RunKey? diverged = on.Divergence?.Arms.SelectMany(arm => arm.Cases)
+            .FirstOrDefault(one => one.Case.Divergence is not null)?.Run;
+        WriteReplay(on.Runs.FirstOrDefault(run => run.Run.Key == diverged, on.Runs[0]).Run);
     }
 
     /// <summary>How to see one of the runs again.</summary>

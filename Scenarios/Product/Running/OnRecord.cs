@@ -33,8 +33,14 @@ public sealed record OnRecord(
 
         // The course of some views would be taken for that of all.
         if (runs.Any(run => run.Item2.IsPacked)) runs = [.. runs.Select(run => (run.Item1, run.Item2.Compact()))];
-        return new OnRecord(scenario, planned.Length, runs);
+        return new OnRecord(scenario, planned.Length, runs)
+        {
+            Divergence = DivergenceEvaluation.Of(planned, runs),
+        };
     }
+
+    /// <summary>How often nodes diverged in all of the scenario's cached runs; null without an upgrade.</summary>
+    public DivergenceResult? Divergence { get; private init; }
 
     /// <summary>The same scenario in other worlds.</summary>
     public IReadOnlyList<OnRecord> Others { get; init; } = [];

@@ -90,8 +90,7 @@ public sealed class PageReport(IReadOnlyList<PlannedRun> plan, PageCommand repea
     /// <summary>Adds a grid.</summary>
     public void Add(OnRecord on, GridStudy grid) =>
         Add(on, Alone(on, Software.Of(on.Measured, ["strategy", "case", "sensitivity"], ScenarioGrid.PartsOf),
-            new Tables([.. GridTables.Of(grid).Select(on.WithLength)])) with
-        { Answer = GridAnswer.Of(grid) });
+            new Tables([.. GridTables.Of(grid).Select(on.WithLength)])));
 
     /// <summary>All scenarios of the file that have something to show.</summary>
     /// <param name="before">What the page has. A scenario that was changed since then is left out.</param>
@@ -109,14 +108,16 @@ public sealed class PageReport(IReadOnlyList<PlannedRun> plan, PageCommand repea
         new(on.Scenario.Name, on.Scenario.Question, [], null, [], repeat, [.. pictures.OfType<Panel>()], null);
 
     private void Add(OnRecord on, PageScenario scenario) =>
-        made[on.Scenario.Name] = PageBlock.Of(scenario, KeyOf(on.Scenario));
+        made[on.Scenario.Name] = PageBlock.Of(
+            on.Divergence is { } divergence ? scenario.With(divergence) : scenario, KeyOf(on.Scenario));
 
     /// <summary>The hash of what a scenario asks and of all that decides its runs.</summary>
     private string KeyOf(Scenario scenario)
     {
         string[] lines =
         [
-            scenario.Question, .. scenario.Criteria.Decides,
+            scenario.Question, .. scenario.Criteria.Decides, $"{scenario.DivergenceWindow?.From.Nanoseconds}",
+            $"{scenario.DivergenceWindow?.Until.Nanoseconds}",
             .. scenario.Criteria.Margins.Select(margin => $"{margin.Key} {margin.Value}"),
             .. plan.Where(run => run.Scenario == scenario).Select(run => $"{run.Set.Name} {run.Id}"),
         ];

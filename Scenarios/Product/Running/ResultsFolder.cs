@@ -43,6 +43,9 @@ public sealed class ResultsFolder
     /// <summary>The CSV files that a scenario was promised.</summary>
     public Func<string, CsvFiles> FilesOf { get; init; } = _ => CsvFiles.Today;
 
+    /// <summary>The runs of the scenario that is being reported, by its name; null for any other.</summary>
+    internal Func<string, OnRecord?> RunsOf { get; init; } = _ => null;
+
     /// <summary>Whether a report could not be written.</summary>
     public bool HasFailed { get; private set; }
 
@@ -72,6 +75,7 @@ public sealed class ResultsFolder
             reports.Page("compare.md", table);
             reports.Text("compare.csv", text => FilesOf(judged.Study.Scenario).Compare(text, judged, runs));
             reports.Figure("decides", () => DecidesPlot.Of(judged, runs));
+            WriteDivergence(reports, FilesOf(judged.Study.Scenario), RunsOf(judged.Study.Scenario)?.Measured ?? []);
             reports.Figure("compare", differences);
         });
 
@@ -239,12 +243,24 @@ public sealed class ResultsFolder
         reports.Text("runs.csv", text => files.Runs(text, runs));
     }
 
-    /// <remarks>Only where processes started again, or first ones were exposed.</remarks>
-    private static void WriteDivergence(ReportFolder reports, CsvFiles files, IReadOnlyList<Measurement> runs)
+    /// <remarks>The files of starts only where processes started again, or first ones were exposed.</remarks>
+    private void WriteDivergence(ReportFolder reports, CsvFiles files, IReadOnlyList<Measurement> runs)
     {
-        if (RatesTable.Of(runs) is not { } rates) return;
-        reports.Page("divergence.md", rates);
-        reports.Text("divergence.csv", text => files.Divergence(text, runs));
+        SummaryTable[] tables = RatesTable.Of(runs) is { } starts ? [starts] : [];
+        if (tables.Length > 0) reports.Text("divergence.csv", text => files.Divergence(text, runs));
+        if (runs.Count > 0 && RunsOf(runs[0].Key.Scenario) is { Divergence: { } result } on)
+        {
+            tables = [.. DivergenceTable.Details(result), .. tables];
+            tables[0] = tables[0] with
+            {
+                Title = DivergenceAnswer.Markdown(result, on.Scenario.Question) + tables[0].Title,
+            };
+            reports.Text("divergence-cases.csv", text => DivergenceCasesCsv.Write(text, result));
+            reports.Text("divergence-rates.csv", text => DivergenceRatesCsv.Write(text, result));
+            reports.Figure("divergence", () => new DivergencePlot(result));
+        }
+
+        if (tables.Length > 0) reports.Page("divergence.md", tables);
     }
 
     private void EnsureWritable()

@@ -37,6 +37,7 @@ public sealed class RunCommand(RunOptions options, TextWriter output, TextWriter
             Progressed = Progressed,
             IsReported = options.Shard is null,
             IsContinued = options.Shard is not null,
+            Summary = new FileSummary(),
         };
         IReadOnlyList<PlannedRun> asked = options.Selection.Of(batch.Plan);
         if (options.Shard is not null) Shard.RefuseSearches(asked);
@@ -80,7 +81,9 @@ public sealed class RunCommand(RunOptions options, TextWriter output, TextWriter
         output.Write(FormattableString.Invariant($"\n{on.Runs.Count} of {on.Planned} runs on record; "));
         output.Write($"all metrics (summary.md), every run{(on.HasViews ? " and every view" : "")}: {derived}\n");
         batch.Page.Add(on, judged);
-        batch.WriteReplay(on.Runs[0].Run);
+        batch.Summary?.Judge(judged);
+        if (on.Divergence is null) batch.WriteReplay(on.Runs[0].Run);
+        else batch.WriteFiles(on, derived);
         return
         [
             .. Expected.Missed(scenario, on.OfAsked.Measured),

@@ -1,0 +1,240 @@
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>How often nodes diverged in a scenario with an upgrade. Every output format renders this.</summary>
+/// <param name="Scenario">The scenario's name.</param>
+/// <param name="Window">The period that is counted.</param>
+/// <param name="Nodes">The size of the network.</param>
+/// <param name="Arms">What is compared: strategies, cells or parameter sets. At least one.</param>
+public sealed record DivergenceResult(
+    string Scenario, DivergenceWindow Window, int Nodes, IReadOnlyList<DivergenceArm> Arms)
+{
+    /// <summary>The role whose rates lead the answer.</summary>
+    public Role MainRole { get; init; } = Role.Execution;
+
+    /// <summary>Whether the arms differ in their upgrade strategy alone.</summary>
+    public bool ComparesStrategies { get; init; }
+
+    /// <summary>What the scenario assumes, in sentences.</summary>
+    public IReadOnlyList<string> Assumptions { get; init; } = [];
+
+    /// <summary>Evaluates the runs of a scenario.</summary>
+    /// <param name="scenario">Its name.</param>
+    /// <param name="window">The period to count.</param>
+    /// <param name="nodes">The network.</param>
+    /// <param name="arms">Each with at least one run that has a <see cref="Measurement.Divergence"/>.</param>
+    public static DivergenceResult Of(
+        string scenario, DivergenceWindow window, IReadOnlyList<NodeSpec> nodes, IReadOnlyList<ArmRuns> arms)
+    {
+        HashSet<Role> needFirstStarts = [.. arms.SelectMany(arm => arm.Runs).SelectMany(run => run.Divergence!.Cases)
+            .Where(one => one is { Kind: CaseKind.FirstStart, Divergence: not null }).Select(one => one.Role)];
+        return new DivergenceResult(scenario, window, nodes.Count,
+            [.. arms.Select(arm => DivergenceArm.Of(arm, window, nodes, needFirstStarts))]);
+    }
+}
+
+/// <summary>The runs of one strategy, cell or parameter set.</summary>
+/// <param name="Name">What reports call it.</param>
+/// <param name="Runs">Its runs that have a result.</param>
+/// <param name="Planned">How many runs it has in the plan.</param>
+/// <param name="Drawback">What speaks against it whatever its runs show; null for nothing.</param>
+public sealed record ArmRuns(string Name, IReadOnlyList<Measurement> Runs, int Planned, string? Drawback = null);
+
+/// <summary>How often nodes diverged under one strategy, cell or parameter set.</summary>
+public sealed record DivergenceArm
+{
+    public required string Name { get; init; }
+
+    /// <summary>Its name in commands and CSV files.</summary>
+    public required string Set { get; init; }
+
+    /// <summary>Runs that are counted: all with a result, except those whose chain forked.</summary>
+    public required int Runs { get; init; }
+
+    public required int PlannedRuns { get; init; }
+
+    /// <summary>Runs in which two blocks of one height were finalized.</summary>
+    public required int ForkedRuns { get; init; }
+
+    public required string? Drawback { get; init; }
+
+    /// <summary>Every case of every run, counted or not.</summary>
+    public required IReadOnlyList<WindowedCase> Cases { get; init; }
+
+    /// <summary>The roles that the network has.</summary>
+    public required IReadOnlyList<RoleDivergence> Roles { get; init; }
+
+    /// <summary>Runs in which any node diverged in the window.</summary>
+    public required Frequency RunsWithDivergence { get; init; }
+
+    /// <summary>Runs that ended with finalization or sealing stalled.</summary>
+    public required IReadOnlyList<RunHalt> Halts { get; init; }
+
+    public required Frequency RunsHalted { get; init; }
+
+    /// <summary>Runs that entered epoch fallback mode.</summary>
+    public required Frequency RunsInFallback { get; init; }
+
+    /// <summary>Runs without a halt in which a planned change of the rules never took effect.</summary>
+    public required int RunsNotActivated { get; init; }
+
+    /// <summary>The most epoch switchovers that any run had in the window.</summary>
+    public required int Switchovers { get; init; }
+
+    /// <summary>The earliest end of a run that did not reach the end of the window; null if all did.</summary>
+    public required SimTime? EndedEarlyAt { get; init; }
+
+    /// <summary>Stalls of finalization, execution and sealing that began by the end of the window.</summary>
+    public required IReadOnlyList<LayerStalls> Stalls { get; init; }
+
+    /// <summary>Planned operator actions that were not carried out, over all runs.</summary>
+    public required int SkippedActions { get; init; }
+
+    /// <summary>Nodes that diverged only before or after the window, over all runs.</summary>
+    public int NodesOutsideWindow => Cases.Where(one => one.Case.Divergence is not null)
+        .GroupBy(one => (one.Run, one.Case.Node)).Count(node => !node.Any(one => one.DivergedInWindow));
+
+    /// <summary>A role's part; null if the network lacks the role.</summary>
+    public RoleDivergence? Of(Role role) => Roles.FirstOrDefault(one => one.Role == role);
+
+    internal static DivergenceArm Of(
+        ArmRuns arm, DivergenceWindow window, IReadOnlyList<NodeSpec> nodes, IReadOnlySet<Role> needFirstStarts)
+    {
+        Measurement[] runs = [.. arm.Runs.Where(run => run.ForkedSince is null)];
+        WindowedCase[][] cases = [.. runs.Select(run => WindowedCase.Of(run, window)
+            .Where(one => one.Case.Kind != CaseKind.FirstStart || needFirstStarts.Contains(one.Case.Role)).ToArray())];
+        return new DivergenceArm
+        {
+            Name = arm.Name,
+            Set = arm.Runs[0].Key.Set,
+            Runs = runs.Length,
+            PlannedRuns = arm.Planned,
+            ForkedRuns = arm.Runs.Count - runs.Length,
+            Drawback = arm.Drawback,
+            Cases = [.. cases.SelectMany(run => run)],
+            Roles = [.. nodes.CountBy(node => node.Role).OrderBy(role => role.Key)
+                .Select(role => RoleDivergence.Of(role.Key, role.Value, cases))],
+            RunsWithDivergence = Frequency.OfRuns(cases.Select(run => run.Any(one => one.DivergedInWindow))),
+            Halts = [.. runs.Select(RunHalt.Of).OfType<RunHalt>()],
+            RunsHalted = Frequency.OfRuns(runs.Select(run => RunHalt.Of(run) is not null)),
+            RunsInFallback = Frequency.OfRuns(runs.Select(run => run.Divergence!.FallbackAt is not null)),
+            RunsNotActivated = runs.Count(run =>
+                run.Halted is null && run.Upgrade!.Changes.Any(change => change.PassedAt is null)),
+            Switchovers = runs.Select(run => run.Divergence!.Switchovers
+                .Count(at => at >= window.From && at <= window.Until)).DefaultIfEmpty().Max(),
+            EndedEarlyAt = runs.Where(run => run.Halted is null && run.Upgrade!.End < window.Until)
+                .Min(run => (SimTime?)run.Upgrade!.End),
+            Stalls = [.. runs.SelectMany(run => run.Upgrade!.Layers)
+                .GroupBy(layer => layer.Name, StringComparer.Ordinal)
+                .Select(layer => LayerStalls.Of(layer.Key, layer, window))],
+            SkippedActions = (int)runs.Sum(run => run["skipped-operator-actions"] ?? 0),
+        };
+    }
+}
+
+/// <summary>So many events in so many cases, nodes or runs.</summary>
+/// <param name="Events">The numerator.</param>
+/// <param name="Total">The denominator.</param>
+/// <param name="Rate">Their ratio with its 95% confidence interval, clustered by run; null if the total is 0.</param>
+public sealed record Frequency(int Events, int Total, Estimate? Rate)
+{
+    internal static Frequency Of(IReadOnlyList<(int Events, int Cases)> runs) =>
+        new(runs.Sum(run => run.Events), runs.Sum(run => run.Cases), ClusteredRate.Of(runs));
+
+    internal static Frequency OfRuns(IEnumerable<bool> runs) => Of([.. runs.Select(isSo => (isSo ? 1 : 0, 1))]);
+}
+
+/// <summary>How often cases of one kind diverged.</summary>
+/// <param name="Kind">The kind.</param>
+/// <param name="Diverged">Diverged cases of all counted ones.</param>
+/// <param name="Censored">Counted cases that might still have diverged. With any, the rate is a lower bound.</param>
+public sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored);
+
+/// <summary>How often the nodes of one role diverged.</summary>
+/// <param name="Role">The role.</param>
+/// <param name="Nodes">Distinct nodes that diverged in the window, of all nodes of the role, summed over runs.</param>
+/// <param name="Kinds">The kinds that have counted cases.</param>
+/// <param name="TimesToDetection">Seconds for each divergence in the window, censored at the end of its run.</param>
+public sealed record RoleDivergence(
+    Role Role, Frequency Nodes, IReadOnlyList<KindRate> Kinds, IReadOnlyList<Bounded> TimesToDetection)
+{
+    /// <summary>The Kaplan-Meier median in seconds; null without a divergence.</summary>
+    public Bounded? MedianTimeToDetection => TimesToDetection.Count == 0 ? null : KaplanMeier.Median(TimesToDetection);
+
+    /// <summary>A kind's rate; null if it has no counted case.</summary>
+    public KindRate? Of(CaseKind kind) => Kinds.FirstOrDefault(one => one.Kind == kind);
+
+    internal static RoleDivergence Of(Role role, int nodes, WindowedCase[][] all)
+    {
+        WindowedCase[][] runs = [.. all.Select(run => run.Where(one => one.Case.Role == role).ToArray())];
+        return new RoleDivergence(role,
+            Frequency.Of([.. runs.Select(run => (run.Where(one => one.DivergedInWindow)
+                .DistinctBy(one => one.Case.Node, StringComparer.Ordinal).Count(), nodes))]),
+            [.. Enum.GetValues<CaseKind>().Select(RateOf).Where(rate => rate.Diverged.Total > 0)],
+            [.. runs.SelectMany(run => run).Where(one => one.DivergedInWindow)
+                .Select(one => one.TimeToDetection!.Value)]);
+
+        KindRate RateOf(CaseKind kind)
+        {
+            CaseOutcome[][] counted = [.. runs.Select(run =>
+                run.Where(one => one.Case.Kind == kind && one.IsCounted).Select(one => one.Outcome).ToArray())];
+            return new KindRate(kind,
+                Frequency.Of([.. counted.Select(run => (run.Count(one => one == CaseOutcome.Diverged), run.Length))]),
+                counted.Sum(run => run.Count(one => one == CaseOutcome.Censored)));
+        }
+    }
+}
+
+/// <summary>What was stalled at the end of a run.</summary>
+public enum HaltKind : byte
+{
+    /// <summary>Finalization, after consensus nodes found two conflicting sealable results.</summary>
+    ExecutionFork,
+
+    /// <summary>Finalization, for another reason and for good.</summary>
+    Finalization,
+
+    /// <summary>Finalization, which may resume after a timeout.</summary>
+    FinalizationMayResume,
+
+    /// <summary>Sealing, while blocks were still finalized.</summary>
+    Sealing,
+}
+
+/// <summary>A run that ended with finalization or sealing stalled.</summary>
+/// <param name="Seed">The run's seed.</param>
+/// <param name="Kind">What was stalled.</param>
+/// <param name="Since">Since when.</param>
+public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
+{
+    internal static RunHalt? Of(Measurement run)
+    {
+        if (run.Halted is not { } halt)
+            return run.UnsealedSince is { } since ? new RunHalt(run.Key.Seed, HaltKind.Sealing, since) : null;
+        bool hasFork = run.Starts.Any(start => start.Detections.Any(found => found.By == Detector.Suppressor
+            && found.AtSeconds + Layer.Tolerance.TotalSeconds >= halt.Since.TotalSeconds));
+        return new RunHalt(run.Key.Seed, hasFork ? HaltKind.ExecutionFork
+            : halt.Timeout is null ? HaltKind.Finalization
+            : HaltKind.FinalizationMayResume, halt.Since);
+    }
+}
+
+/// <summary>Stalls longer than <see cref="Layer.Tolerance"/> of finalization, execution or sealing.</summary>
+/// <param name="Name">Which: finality, execution or sealing.</param>
+/// <param name="Resumed">The longest stall of each run in which all of them ended.</param>
+/// <param name="Unresolved">Runs that ended during one.</param>
+public sealed record LayerStalls(string Name, IReadOnlyList<SimDuration> Resumed, int Unresolved)
+{
+    internal static LayerStalls Of(string name, IEnumerable<LayerCourse> runs, DivergenceWindow window)
+    {
+        Outage[][] stalled = [.. runs.Select(run => run.Standstills.Where(stall =>
+                stall.From + Layer.Tolerance < window.Until && !(stall.Until < window.From)).ToArray())
+            .Where(run => run.Length > 0)];
+        return new LayerStalls(name, [.. stalled.Where(run => run[^1].Until is not null)
+                .Select(run => run.Max(stall => stall.Until!.Value - stall.From))],
+            stalled.Count(run => run[^1].Until is null));
+    }
+}

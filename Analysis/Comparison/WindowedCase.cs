@@ -1,0 +1,77 @@
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>How a case stands when the window closes. The first three count in rates.</summary>
+public enum CaseOutcome : byte
+{
+    /// <summary>The node diverged in the window.</summary>
+    Diverged,
+
+    /// <summary>It did not.</summary>
+    NotDiverged,
+
+    /// <summary>It had not yet when a halt or the end of the run cut the case short, or was still exposed.</summary>
+    Censored,
+
+    /// <summary>Censored from its beginning: the node processed no block, as after a halt.</summary>
+    NotObserved,
+
+    /// <summary>The node had diverged before.</summary>
+    AlreadyDiverged,
+
+    /// <summary>It began before the window, or too late in it to be followed.</summary>
+    OutsideWindow,
+}
+
+/// <summary>A case as a window counts it.</summary>
+/// <param name="Run">Its run.</param>
+/// <param name="Case">The case.</param>
+/// <param name="Outcome">How it stands when the window closes.</param>
+/// <param name="DivergedInWindow">Whether it has a divergence in the window, whenever the case itself began.</param>
+/// <param name="RunEnd">When its run ended.</param>
+public sealed record WindowedCase(
+    RunKey Run, DivergenceCase Case, CaseOutcome Outcome, bool DivergedInWindow, SimTime RunEnd)
+{
+    /// <summary>Whether it is in the denominator of a rate.</summary>
+    public bool IsCounted => Outcome <= CaseOutcome.Censored;
+
+    /// <summary>Seconds from the divergence to its detection, censored at the end of the run; null without one.
+    /// </summary>
+    public Bounded? TimeToDetection => Case.Divergence is not { } divergence ? null
+        : new Bounded(((divergence.DetectedAt ?? RunEnd) - divergence.At).TotalSeconds,
+            divergence.DetectedAt is null ? Bound.AtLeast : Bound.None);
+
+    /// <summary>The cases of a run with an upgrade. Nothing after the window's end changes an outcome.</summary>
+    internal static IEnumerable<WindowedCase> Of(Measurement run, DivergenceWindow window)
+    {
+        UpgradeCourse course = run.Upgrade!;
+        SimTime close = SimTime.Min(window.Until, course.End);
+        SimTime? cut = HaltAt(close, course) ?? (close < window.Until ? close : null);
+        foreach (DivergenceCase one in run.Divergence!.Cases)
+        {
+            bool hasDiverged = one.Divergence?.At is { } at && at >= window.From && at <= close;
+            yield return new WindowedCase(run.Key, one, OutcomeOf(one, hasDiverged), hasDiverged, course.End);
+        }
+
+        CaseOutcome OutcomeOf(DivergenceCase one, bool hasDiverged)
+        {
+            bool isEarly = one.Kind == CaseKind.FirstStart ? one.EndedAt < window.From : one.BeganAt < window.From;
+            if (isEarly || one.BeganAt > window.LastEntry) return CaseOutcome.OutsideWindow;
+            if (one.WasDiverged) return CaseOutcome.AlreadyDiverged;
+            if (hasDiverged) return CaseOutcome.Diverged;
+            bool isOpen = !(one.EndedAt <= (cut ?? close));
+            if (isOpen && !(one.ObservedAt <= close)) return CaseOutcome.NotObserved;
+            bool isExposed = one.Exposure is { } exposure && exposure.From <= close && !(exposure.Until <= close);
+            return isExposed || (isOpen && cut is not null) ? CaseOutcome.Censored : CaseOutcome.NotDiverged;
+        }
+    }
+
+    /// <summary>Since when finalization or execution is stalled at a time; null if neither is.</summary>
+    private static SimTime? HaltAt(SimTime at, UpgradeCourse course) => course.Layers
+        .Where(layer => layer.Name is "finality" or "execution").SelectMany(layer => layer.Standstills)
+        .Where(stall => stall.From + Layer.Tolerance < at && !(stall.Until <= at))
+        .Min(stall => (SimTime?)stall.From);
+}

@@ -1,0 +1,210 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.ProtocolState;
+
+namespace FlowSim.Analysis.Divergence;
+
+/// <summary>Turns what nodes report into cases, and tells each node's cases what it processed.</summary>
+/// <remarks>The definitions are in docs/divergence.md.</remarks>
+internal sealed class CaseRecorder
+{
+    private readonly Scene scene;
+    private readonly StartRecorder starts;
+    private readonly List<DivergenceCase> all = [];
+    private readonly NodeCases[] nodes;
+    private readonly Downtime[] down;
+    private readonly HashSet<(int Node, int Change)> onOldVersion = [];
+    private readonly Dictionary<BlockId, List<int>> rejectedBy = [];
+    private readonly Dictionary<string, Height> mismatches = new(StringComparer.Ordinal);
+    private readonly List<SimTime> switchovers = [];
+    private readonly HashSet<int> activated = [];
+    private Height final;
+    private ulong epoch;
+    private SimTime? fallbackAt;
+
+    /// <param name="scene">What is known of the run.</param>
+    /// <param name="starts">Hears of each notice first.</param>
+    /// <param name="diverged">Told of each new divergence.</param>
+    public CaseRecorder(Scene scene, StartRecorder starts, Action<DivergenceCase> diverged)
+    {
+        (this.scene, this.starts) = (scene, starts);
+        nodes = [.. scene.Run.Nodes.Select(node => new NodeCases(node, all, diverged))];
+        down = new Downtime[nodes.Length];
+    }
+
+    /// <summary>All cases so far.</summary>
+    public DivergenceLog Log()
+    {
+        ILookup<string, Detection> detections = starts.Closed()
+            .SelectMany(start => start.Detections.Select(found => (start.Node, Found: found)))
+            .ToLookup(one => one.Node, one => one.Found, StringComparer.Ordinal);
+        return new DivergenceLog([.. all.Select(one => one.Divergence is { } divergence
+            ? one with { Divergence = Detected(one.Node, divergence, detections[one.Node]) }
+            : one)], switchovers, fallbackAt);
+    }
+
+    /// <summary>A node states something; the scene has the image of its previous process still.</summary>
+    public void On(int node, Notice notice, SimTime at)
+    {
+        switch (notice)
+        {
+            case Notice.Finalized { Block: var block }:
+                Finalized(node, block, at);
+                break;
+            case Notice.Ending { Cause: var cause }:
+                down[node] = new Downtime { Cause = cause };
+                if (cause == StopCause.Outdated) nodes[node].Observe(at);
+                break;
+            case Notice.Installed { Image: var image } when !scene.IsUp(node):
+                down[node] = down[node] with { Installed = image };
+                break;
+            case Notice.Mended:
+                down[node] = down[node] with { IsMended = true };
+                break;
+            case Notice.Restored:
+                down[node] = down[node] with { Disk = CaseKind.Restore };
+                break;
+            case Notice.Cloned:
+                down[node] = down[node] with { Disk = CaseKind.Copy };
+                break;
+            case Notice.Runs runs:
+                Started(node, runs, at);
+                break;
+            case Notice.Bootstrapped { Head.Height: var head }
+                when !nodes[node].HasBegun || head != scene.Root?.Height:
+                nodes[node].Open(CaseKind.Join, NameOf(scene.ImageOf(node)), at);
+                break;
+            case Notice.StateMismatch { Block: var block }:
+                Mismatched(node, block, at);
+                break;
+            case Notice.ScriptExecuted { Answer: { } answer, At.Result: var result } script:
+                Process(node, result,
+                    scene.BehaviourOf(node, result).Key != scene.Specification.Of(result.Height, result.State).Key,
+                    answer != scene.Lineage.Answer(result, script.Content), at);
+                break;
+            case Notice.StateChanged { Before: KeyValueSnapshot before, After: KeyValueSnapshot after }:
+                EpochChanged(before.Epochs, after.Epochs, at);
+                break;
+        }
+    }
+
+    /// <summary>A node executed a block, or verified a chunk of a result, or ran a script on it.</summary>
+    public void Process(int node, ExecutionResult result, bool isExposed, bool isWrong, SimTime at)
+    {
+        // Nodes execute certified blocks, so an old one can pass the activation before that is finalized.
+        if (isExposed && activated.Count < scene.Specification.Changes.Count)
+        {
+            int due = scene.Specification.ImageFor(result.Height, result.State);
+            for (int change = 0; change < scene.Specification.Changes.Count; change++)
+            {
+                if (!activated.Contains(change) && scene.Specification.Changes[change].Image == due)
+                    OpenIfOld(node, change, at);
+            }
+        }
+
+        nodes[node].Process(result.Height, isExposed, isWrong, at);
+    }
+
+    private void Started(int node, Notice.Runs runs, SimTime at)
+    {
+        (Downtime since, down[node]) = (down[node], default);
+        // A joiner's process polls for a snapshot first; its case begins when it has one.
+        if (scene.Run.Nodes[node].FirstEpoch > 0 && runs.Head.Value == 0) return;
+        CaseKind? kind = nodes[node].HasBegun ? since.KindOf(runs.Image != scene.ImageOf(node))
+            : at == SimTime.Zero ? CaseKind.FirstStart
+            : CaseKind.Join;
+        if (kind is null) return;
+        nodes[node].Open(kind.Value, NameOf(runs.Image), at);
+        if (kind == CaseKind.Copy && starts.HasWrongState(node))
+            nodes[node].Process(runs.Head, isExposed: false, isWrong: true, at);
+    }
+
+    private void Finalized(int node, Block block, SimTime at)
+    {
+        if (scene.RoleOf(node) != Role.Execution) nodes[node].Observe(at);
+        if (scene.RoleOf(node) is Role.Consensus or Role.Collection)
+            nodes[node].Process(block.Height, isExposed: false, isWrong: false, at);
+        if (block.Height <= final) return;
+        final = block.Height;
+        if (rejectedBy.Remove(block.Id, out List<int>? rejecting))
+        {
+            foreach (int one in rejecting) Mismatched(one, block, at);
+        }
+
+        if (scene.Passed == activated.Count) return;
+        IReadOnlyList<Trigger> triggers = scene.Triggers();
+        for (int change = 0; change < triggers.Count; change++)
+        {
+            if (!triggers[change].IsPassed || !activated.Add(change)) continue;
+            for (int one = 0; one < nodes.Length; one++) OpenIfOld(one, change, at);
+        }
+    }
+
+    private void OpenIfOld(int node, int change, SimTime at)
+    {
+        int image = scene.ImageOf(node);
+        int next = scene.IsUp(node) ? image : down[node].Installed ?? image;
+        if (nodes[node].HasBegun && !scene.Specification.IsNewFor(scene.Specification.Changes[change], next)
+            && onOldVersion.Add((node, change)))
+            nodes[node].Open(CaseKind.OldVersion, NameOf(image), at);
+    }
+
+    /// <remarks>A consensus node that rejects a proposal may be right. It has diverged once that block is finalized.
+    /// </remarks>
+    private void Mismatched(int node, Block block, SimTime at)
+    {
+        if (scene.RoleOf(node) == Role.Consensus && block.Height > final)
+        {
+            if (!rejectedBy.TryGetValue(block.Id, out List<int>? by)) rejectedBy.Add(block.Id, by = []);
+            by.Add(node);
+            return;
+        }
+
+        mismatches.TryAdd(scene.Run.Nodes[node].Name, block.Height);
+        nodes[node].Process(block.Height, isExposed: false, isWrong: true, at);
+    }
+
+    private void EpochChanged(EpochState before, EpochState after, SimTime at)
+    {
+        if (after.Phase == EpochPhase.Fallback && before.Phase != EpochPhase.Fallback) fallbackAt ??= at;
+        if (after.Current.Counter == before.Current.Counter || after.Current.Counter <= epoch) return;
+        epoch = after.Current.Counter;
+        switchovers.Add(at);
+    }
+
+    private NodeDivergence Detected(string node, NodeDivergence divergence, IEnumerable<Detection> detections)
+    {
+        if (mismatches.TryGetValue(node, out Height height) && height.Value == divergence.Height)
+            return divergence with { DetectedAt = divergence.At, DetectedBy = Detector.StateMismatch };
+        double until = divergence.RepairedAt?.TotalSeconds ?? double.PositiveInfinity;
+        return detections.Where(found => found.AtSeconds >= divergence.At.TotalSeconds && found.AtSeconds <= until)
+            .MinBy(found => found.AtSeconds) is { } first
+            ? divergence with
+            {
+                DetectedAt = new SimTime((long)Math.Round(first.AtSeconds * SimDuration.NanosecondsPerSecond)),
+                DetectedBy = first.By,
+            }
+            : divergence;
+    }
+
+    private string NameOf(int image) => scene.Run.Upgrade!.Images[image].Name;
+
+    /// <summary>Why a node is down, and what its operator has done to it since.</summary>
+    /// <param name="Cause">Why its process ended.</param>
+    /// <param name="Installed">The image that was installed meanwhile.</param>
+    /// <param name="Disk">Whether its disk was restored or copied.</param>
+    /// <param name="IsMended">Whether a recovery step changed its disk.</param>
+    private readonly record struct Downtime(StopCause? Cause, int? Installed, CaseKind? Disk, bool IsMended)
+    {
+        /// <summary>The case that the next start begins; null for an automatic restart after the node exited itself.
+        /// </summary>
+        public CaseKind? KindOf(bool hasOtherImage)
+        {
+            if (Disk is { } replaced) return replaced;
+            bool isAccident = Cause is StopCause.Crash or StopCause.Fault && Installed is null;
+            if (hasOtherImage) return isAccident ? CaseKind.Restart : CaseKind.Upgrade;
+            return Cause is StopCause.Failure or StopCause.Outdated && Installed is null && !IsMended
+                ? null
+                : CaseKind.Restart;
+        }
+    }
+}

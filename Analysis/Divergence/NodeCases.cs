@@ -1,0 +1,117 @@
+using FlowSim.Analysis.Measures;
+
+namespace FlowSim.Analysis.Divergence;
+
+/// <summary>The cases of one node: decides when the node diverges, which case that belongs to, and when it is repaired.
+/// </summary>
+/// <param name="node">The node.</param>
+/// <param name="all">The cases of all nodes, which it adds to and updates.</param>
+/// <param name="diverged">Told of each new divergence.</param>
+internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<DivergenceCase> diverged)
+{
+    private int latest = -1;
+
+    /// <summary>The latest case that changed the node's image, its disk or the rules that apply to it.</summary>
+    private int cause = -1;
+
+    /// <summary>The case of the exposure in progress, and the heights that it covers so far.</summary>
+    private (int Case, Height First, Height Last)? exposure;
+
+    /// <summary>The unrepaired divergence: its case, the height to get past, and whether wrong rules caused it.
+    /// </summary>
+    private (int Case, Height Height, bool WasExposed)? wrong;
+
+    private string imageAtDivergence = "";
+
+    /// <summary>Whether the node is part of the network: it has started with the run, or has joined.</summary>
+    public bool HasBegun => latest >= 0;
+
+    /// <summary>Begins a case.</summary>
+    public void Open(CaseKind kind, string image, SimTime at)
+    {
+        bool hasNewRules = !HasBegun || kind == CaseKind.OldVersion
+            || !string.Equals(image, all[latest].Image, StringComparison.Ordinal);
+        if (hasNewRules) EndExposure(at);
+        if (HasBegun) EndLatest(at);
+        latest = all.Count;
+        all.Add(new DivergenceCase(node.Name, node.Role, kind, image, at)
+        {
+            WasDiverged = wrong is not null,
+            // Stopping at the boundary is this case's correct outcome, and takes no further block.
+            ObservedAt = kind == CaseKind.OldVersion ? at : null,
+        });
+        if (hasNewRules || kind != CaseKind.Restart) cause = latest;
+    }
+
+    /// <summary>The node has shown how its latest case goes.</summary>
+    public void Observe(SimTime at)
+    {
+        if (HasBegun && all[latest].ObservedAt is null) all[latest] = all[latest] with { ObservedAt = at };
+    }
+
+    /// <summary>The node executed a block, verified a chunk, ran a script or computed a protocol state.</summary>
+    /// <param name="height">The block's height.</param>
+    /// <param name="isExposed">Whether it used other rules than the specified ones.</param>
+    /// <param name="isWrong">Whether the state or result is wrong.</param>
+    /// <param name="at">When.</param>
+    public void Process(Height height, bool isExposed, bool isWrong, SimTime at)
+    {
+        if (!HasBegun) return;
+        Observe(at);
+        if (isExposed) Expose(height, at);
+        else if (height > exposure?.Last) EndExposure(at);
+        if (isWrong) Diverge(height, isExposed, at);
+        else if (wrong is { } open && IsRepairedBy(open, height, isExposed)) Repair(open.Case, at);
+    }
+
+    private void Expose(Height height, SimTime at)
+    {
+        // A lower height than any so far means that a later case has rewound the node.
+        if (exposure is { } current && (height >= current.First || current.Case == cause))
+        {
+            exposure = current with { Last = height > current.Last ? height : current.Last };
+            return;
+        }
+
+        EndExposure(at);
+        exposure = (cause, height, height);
+        all[cause] = all[cause] with { Exposure = new Outage(all[cause].Exposure?.From ?? at, null) };
+    }
+
+    private void EndExposure(SimTime at)
+    {
+        if (exposure is not { Case: var of }) return;
+        all[of] = all[of] with { Exposure = new Outage(all[of].Exposure!.Value.From, at) };
+        exposure = null;
+    }
+
+    private void EndLatest(SimTime at) => all[latest] = all[latest] with { EndedAt = all[latest].EndedAt ?? at };
+
+    private void Diverge(Height height, bool isExposed, SimTime at)
+    {
+        if (wrong is not null) return;
+        int of = isExposed ? exposure!.Value.Case : latest;
+        (wrong, imageAtDivergence) = ((of, height, isExposed), all[latest].Image);
+        EndLatest(at);
+        NodeDivergence? relapse = all[of].Divergence;
+        all[of] = all[of] with
+        {
+            Divergence = relapse is null ? new NodeDivergence(at, height.Value) : relapse with { RepairedAt = null },
+        };
+        if (relapse is null) diverged(all[of]);
+    }
+
+    /// <remarks>A wrong state carries over from block to block, so one correct block at or above the first wrong one
+    /// proves a repair. Verdicts and scripts are independent of each other and mostly correct even under wrong rules,
+    /// so there the cause must be gone too.</remarks>
+    private bool IsRepairedBy((int Case, Height Height, bool WasExposed) open, Height height, bool isExposed) =>
+        height >= open.Height && (node.Role is not (Role.Verification or Role.Access)
+            || (!isExposed && exposure is null && (open.WasExposed
+                || !string.Equals(imageAtDivergence, all[latest].Image, StringComparison.Ordinal))));
+
+    private void Repair(int of, SimTime at)
+    {
+        all[of] = all[of] with { Divergence = all[of].Divergence! with { RepairedAt = at } };
+        wrong = null;
+    }
+}

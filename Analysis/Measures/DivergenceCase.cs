@@ -1,0 +1,79 @@
+namespace FlowSim.Analysis.Measures;
+
+/// <summary>What happened to a node at the beginning of a case.</summary>
+/// <remarks>Run records store the number, so a new kind goes last.</remarks>
+public enum CaseKind : byte
+{
+    /// <summary>Its operator restarted it with another image.</summary>
+    Upgrade,
+
+    /// <summary>It crashed or was stopped, and started again with whatever image was on its disk.</summary>
+    Restart,
+
+    /// <summary>It started from a backup of its own disk.</summary>
+    Restore,
+
+    /// <summary>It started from a copy of another node's disk.</summary>
+    Copy,
+
+    /// <summary>It bootstrapped from a root snapshot, as a new node or after losing its disk.</summary>
+    Join,
+
+    /// <summary>It was still on the old version at activation.</summary>
+    OldVersion,
+
+    /// <summary>It started with the run. Only nodes that diverge before any other case need this kind.</summary>
+    FirstStart,
+}
+
+/// <summary>One upgrade, restart, restore, copy or join of a node, or one node on the old version at activation.
+/// </summary>
+/// <param name="Node">The node's name.</param>
+/// <param name="Role">Its role.</param>
+/// <param name="Kind">What happened to it.</param>
+/// <param name="Image">The image that it ran from then on.</param>
+/// <param name="BeganAt">When the process started, or the new rules were activated.</param>
+public sealed record DivergenceCase(string Node, Role Role, CaseKind Kind, string Image, SimTime BeganAt)
+{
+    /// <summary>Whether the node had diverged before and was not yet repaired. Rates leave such events out.</summary>
+    public bool WasDiverged { get; init; }
+
+    /// <summary>When the node first processed a block, or stopped itself as too old; null if it did neither.</summary>
+    public SimTime? ObservedAt { get; init; }
+
+    /// <summary>When the node's next case began or the node diverged; null if neither happened.</summary>
+    public SimTime? EndedAt { get; init; }
+
+    /// <summary>While this case made the node use other rules than the specified ones; null if it never did.</summary>
+    public Outage? Exposure { get; init; }
+
+    /// <summary>The divergence that belongs to this case; null for none.</summary>
+    public NodeDivergence? Divergence { get; init; }
+}
+
+/// <summary>A node's state or result turns wrong.</summary>
+/// <param name="At">When.</param>
+/// <param name="Height">The first wrong block.</param>
+public sealed record NodeDivergence(SimTime At, ulong Height)
+{
+    /// <summary>When any node first noticed; null if none had by the end of the run.</summary>
+    public SimTime? DetectedAt { get; init; }
+
+    /// <summary>How it was noticed.</summary>
+    public Detector DetectedBy { get; init; }
+
+    /// <summary>When the node was correct again; null if it was not by the end of the run.</summary>
+    public SimTime? RepairedAt { get; init; }
+}
+
+/// <summary>All cases of one run, before any window is applied, and the epoch events around them.</summary>
+/// <param name="Cases">In the order in which they began.</param>
+/// <param name="Switchovers">When the first block of each new epoch was finalized.</param>
+/// <param name="FallbackAt">When the network first entered epoch fallback mode; null if it never did.</param>
+public sealed record DivergenceLog(
+    IReadOnlyList<DivergenceCase> Cases, IReadOnlyList<SimTime> Switchovers, SimTime? FallbackAt)
+{
+    /// <summary>Distinct nodes that diverged at any time.</summary>
+    public int DivergedNodes => Cases.Where(one => one.Divergence is not null).Select(one => one.Node)
+        .Distinct(StringComparer.Ordinal).Count();
+}

@@ -1,0 +1,211 @@
+using System.Text.Json;
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The sentences of a divergence result, shared by the terminal, Markdown and HTML.</summary>
+public static class DivergenceText
+{
+    private const int MostWords = 25;
+
+    /// <summary>With more arms than these, a short report has one line per kind of failure.</summary>
+    private const int MostNamed = 4;
+
+    /// <summary>For instance <c>40 nodes, 3 strategies x 20 seeds, 1 epoch switchover</c>.</summary>
+    public static string Size(DivergenceResult result)
+    {
+        int seeds = result.Arms.Max(arm => arm.Runs + arm.ForkedRuns);
+        int switchovers = result.Arms.Max(arm => arm.Switchovers);
+        return Invariant($"{result.Nodes} nodes, ") + (result.Arms.Count > 1 ? $"{Arms(result)} x " : "")
+            + Count(seeds, "seed") + (switchovers > 0 ? $", {Count(switchovers, "epoch switchover")}" : "");
+    }
+
+    /// <summary>Halts first, then all else that a reader must know before any rate.</summary>
+    /// <param name="result">The result.</param>
+    /// <param name="isShort">Whether many arms with one kind of failure share a line.</param>
+    public static IReadOnlyList<string> Failures(DivergenceResult result, bool isShort) =>
+    [
+        .. result.Arms.SelectMany(arm => FailuresOf(arm).Select(failure => (Arm: arm, Failure: failure)))
+            .OrderBy(one => one.Failure.Rank).GroupBy(one => one.Failure.Label, StringComparer.Ordinal)
+            .SelectMany(same => isShort && same.DistinctBy(one => one.Arm.Name, StringComparer.Ordinal).Count()
+                    is > MostNamed and var arms
+                ? [Invariant($"{same.Key}  in {arms} of {Arms(result)}, listed in divergence.md. ")
+                    + $"{same.First().Arm.Name}: {same.First().Failure.Text}"]
+                : same.Select(one =>
+                    $"{same.Key}  {(result.Arms.Count > 1 ? $"{one.Arm.Name}: " : "")}{one.Failure.Text}")),
+    ];
+
+    /// <summary>The answer in at most 25 words.</summary>
+    public static string Answer(DivergenceResult result)
+    {
+        DivergenceArm[] counted = [.. result.Arms.Where(arm => arm.Runs > 0)];
+        DivergenceArm[] clean = [.. counted.Where(arm => arm.RunsWithDivergence.Events == 0)];
+        DivergenceArm[] diverged = [.. counted.Where(arm => arm.RunsWithDivergence.Events > 0)];
+        if (counted.Length == 0) return "No run can be counted.";
+        string none = "No node diverged" + (clean.Any(arm => arm.NodesOutsideWindow > 0) ? " in the window"
+            : clean.Any(arm => arm.Halts.Count > 0) ? " before a halt" : "");
+        if (diverged.Length == 0)
+        {
+            return counted.Length == 1 ? $"{none} in {Count(clean[0].Runs, "run")}."
+                : $"{none} under any of the {Arms(result, counted.Length)}.";
+        }
+
+        if (result.Arms is [var only])
+        {
+            RoleDivergence role = Leading(result, only);
+            return Invariant($"{role.Nodes.Events} of {role.Nodes.Total} {NodesOf(role.Role)} diverged{Cause(role)}")
+                + (only.Runs > 1 ? Invariant($", in {only.RunsWithDivergence.Events} of {only.Runs} runs.") : ".");
+        }
+
+        string first = clean.Length > 0 ? $"{none} under {Joined(clean.Select(arm => arm.Name), "or")}. " : "";
+        DivergenceArm worst = diverged.MaxBy(arm =>
+            (Leading(result, arm).Role == result.MainRole, Leading(result, arm).Nodes.Rate!.Value))!;
+        return ((string[])
+        [
+            first + Clauses(result, diverged, hasCauses: true),
+            first + Clauses(result, diverged, hasCauses: false),
+        ]).FirstOrDefault(text => text.Split(' ').Length <= MostWords)
+            ?? Invariant($"Nodes diverged under {diverged.Length} of {Arms(result, counted.Length)}. Worst: ")
+                + $"{worst.Name}, with {Share(Leading(result, worst), isNamed: true)}.";
+    }
+
+    /// <summary>What speaks against the arms in which no node diverged.</summary>
+    public static IEnumerable<string> Drawbacks(DivergenceResult result) => result.Arms
+        .Where(arm => arm.RunsWithDivergence.Events == 0 && arm.Drawback is not null)
+        .Select(arm => arm.Drawback!).Distinct(StringComparer.Ordinal);
+
+    /// <summary>The window, what was left out, and what the scenario assumes.</summary>
+    public static IEnumerable<string> Limits(DivergenceResult result)
+    {
+        DivergenceWindow window = result.Window;
+        yield return $"Window: {Seconds(window.From)} to {Seconds(window.Until)} s; cases that began by "
+            + $"{Seconds(window.LastEntry)} s count. Rates hold for this window only.";
+        if (result.Arms.Min(arm => arm.EndedEarlyAt) is { } end)
+        {
+            yield return $"Runs ended at {Seconds(end)} s, before the window did, so rates may still change. Set "
+                + $"the duration to {Seconds(window.Until)} s, or shorten divergence-window.";
+        }
+
+        // A longer run has more random restarts and restores outside the window; they are no part of the upgrade.
+        WindowedCase[] cases = [.. result.Arms.SelectMany(arm => arm.Cases).Where(one =>
+            one.Outcome != CaseOutcome.OutsideWindow || one.Case.Kind is CaseKind.Upgrade or CaseKind.Join)];
+        string[] leftOut =
+        [
+            .. Left(CaseOutcome.AlreadyDiverged, "of nodes that had diverged before"),
+            .. Left(CaseOutcome.NotObserved, "censored before the node processed a block, as after a halt"),
+            .. Left(CaseOutcome.OutsideWindow, "upgrades or joins outside the window"),
+        ];
+        if (leftOut.Length > 0) yield return $"Cases not counted (all roles): {string.Join("; ", leftOut)}.";
+        (int have, int planned) = (result.Arms.Sum(arm => arm.Runs), result.Arms.Sum(arm => arm.PlannedRuns));
+        if (have < planned) yield return Invariant($"{have} of {planned} planned runs are counted.");
+        if (!DivergenceTable.HasRates(result))
+            yield return "Counts only: a rate with a confidence interval takes more seeds.";
+        foreach (string assumption in result.Assumptions) yield return assumption;
+
+        string[] Left(CaseOutcome outcome, string why) =>
+            cases.Count(one => one.Outcome == outcome) is > 0 and var count ? [Invariant($"{count} {why}")] : [];
+    }
+
+    /// <summary>One line for the summary of a file: failures, then diverged nodes by arm.</summary>
+    public static string Summary(DivergenceResult result)
+    {
+        string failures = string.Concat(result.Arms.SelectMany(FailuresOf).OrderBy(failure => failure.Rank)
+            .Select(failure => failure.Label).Distinct(StringComparer.Ordinal).Select(label => label switch
+            {
+                "HALT" => Invariant($"HALT in {result.Arms.Sum(arm => arm.Halts.Count)} of ")
+                    + $"{Count(result.Arms.Sum(arm => arm.Runs), "run")}; ",
+                _ => $"{label}; ",
+            }));
+        Role[] roles = [.. result.Arms.Where(arm => arm.RunsWithDivergence.Events > 0)
+            .Select(arm => Leading(result, arm).Role).Distinct()];
+        if (roles is not [var role] || result.Arms.Count is 1 or > MostNamed) return failures + Answer(result);
+        return $"{failures}diverged {NodesOf(role)}: " + string.Join(", ", result.Arms.Select(arm =>
+            Invariant($"{arm.Name} {arm.Of(role)!.Nodes.Events}/{arm.Of(role)!.Nodes.Total}")));
+    }
+
+    /// <summary>The name of a kind, role or outcome in tables and CSV files: <c>old-version</c>.</summary>
+    public static string NameOf<T>(T value)
+        where T : struct, Enum => JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());
+
+    internal static string NodesOf(Role role) => $"{NameOf(role)} nodes";
+
+    internal static string Count(int count, string what) => Invariant($"{count} {what}{(count == 1 ? "" : "s")}");
+
+    internal static string Seconds(SimTime at) => Invariant($"{at.TotalSeconds:0}");
+
+    private static IEnumerable<(int Rank, string Label, string Text)> FailuresOf(DivergenceArm arm)
+    {
+        foreach (IGrouping<HaltKind, RunHalt> halts in arm.Halts.GroupBy(halt => halt.Kind).OrderBy(same => same.Key))
+        {
+            string when = $"{Runs(halts.Count())}, at {TimeRange.Text([.. halts.Select(halt => halt.Since)])}";
+            yield return (0, "HALT", halts.Key switch
+            {
+                HaltKind.ExecutionFork => $"finalization stopped {when} (conflicting execution results).",
+                HaltKind.Finalization => $"finalization stopped {when}.",
+                HaltKind.FinalizationMayResume => $"finalization stalled {when}; it may resume after a timeout.",
+                HaltKind.Sealing => $"sealing stopped {when}.",
+                _ => throw new InvalidOperationException($"{halts.Key} has no text"),
+            });
+        }
+
+        if (arm.ForkedRuns > 0)
+            yield return (1, "FORK", $"the chain forked in {Count(arm.ForkedRuns, "run")}, which no rate counts.");
+        if (arm.RunsInFallback.Events > 0)
+            yield return (2, "EFM", $"the network entered epoch fallback mode {Runs(arm.RunsInFallback.Events)}.");
+        if (arm.RunsNotActivated > 0)
+            yield return (3, "NOT ACTIVATED", $"the new rules never took effect {Runs(arm.RunsNotActivated)}.");
+        if (arm.NodesOutsideWindow > 0)
+        {
+            yield return (4, "OUTSIDE WINDOW", $"{Count(arm.NodesOutsideWindow, "node")} diverged outside the window "
+                + "and no rate counts them; widen divergence-window.");
+        }
+
+        if (arm.SkippedActions > 0)
+        {
+            yield return (5, "SKIPPED", $"{Count(arm.SkippedActions, "operator action")} could not be carried out; "
+                + "flowsim replay says why.");
+        }
+
+        string Runs(int count) => Invariant($"in {count} of {Count(arm.Runs, "run")}");
+    }
+
+    /// <summary>For instance <c>Under hcu, 17 of 160 execution nodes diverged (all restores); under rolling, 94 of 160
+    /// (mostly upgrades).</c></summary>
+    private static string Clauses(DivergenceResult result, DivergenceArm[] arms, bool hasCauses)
+    {
+        RoleDivergence[] roles = [.. arms.Select(arm => Leading(result, arm))];
+        return string.Join("; ", arms.Select((arm, i) => $"{(i == 0 ? "Under" : "under")} {arm.Name}, "
+            + Share(roles[i], isNamed: i == 0 || roles[i].Role != roles[i - 1].Role)
+            + (i == 0 ? " diverged" : "") + (hasCauses ? Cause(roles[i]) : ""))) + ".";
+    }
+
+    private static string Share(RoleDivergence role, bool isNamed) =>
+        Invariant($"{role.Nodes.Events} of {role.Nodes.Total}") + (isNamed ? $" {NodesOf(role.Role)}" : "");
+
+    /// <summary>The kind of case that more than half of a role's divergences belong to.</summary>
+    private static string Cause(RoleDivergence role)
+    {
+        KindRate? most = role.Kinds.MaxBy(kind => kind.Diverged.Events);
+        if (most is null || 2 * most.Diverged.Events <= role.TimesToDetection.Count) return "";
+        string share = most.Diverged.Events == role.TimesToDetection.Count ? "" : "mostly ";
+        return $" ({share}" + most.Kind switch
+        {
+            CaseKind.OldVersion => "left behind",
+            CaseKind.FirstStart => "from the start",
+            CaseKind.Copy => "after copies",
+            var kind => $"after {NameOf(kind)}s",
+        } + ")";
+    }
+
+    /// <summary>The main role if any of its nodes diverged, otherwise the role with the most.</summary>
+    private static RoleDivergence Leading(DivergenceResult result, DivergenceArm arm) =>
+        arm.Of(result.MainRole) is { Nodes.Events: > 0 } main ? main : arm.Roles.MaxBy(role => role.Nodes.Events)!;
+
+    private static string Arms(DivergenceResult result, int? count = null) =>
+        Invariant($"{count ?? result.Arms.Count} {(result.ComparesStrategies ? "strategies" : "sets")}");
+
+    internal static string Joined(IEnumerable<string> names, string word) => names.ToArray() is var all
+        && all.Length == 1 ? all[0] : $"{string.Join(", ", all[..^1])} {word} {all[^1]}";
+}

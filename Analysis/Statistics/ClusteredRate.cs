@@ -1,0 +1,62 @@
+using MathNet.Numerics.Distributions;
+
+namespace FlowSim.Analysis.Statistics;
+
+/// <summary>A rate of events per case with a 95% confidence interval whose sampling unit is the run.</summary>
+/// <remarks>
+/// Each end adds one worst-case run to the sample (all of its cases are events, or none), and takes the quantile of the
+/// beta distribution with the mean and variance that the rate has under Dirichlet weights on the runs. With one case
+/// per run, or runs of one size whose cases all go the same way, that is the Clopper-Pearson interval over runs. The
+/// added run keeps the coverage when nodes fail together in a few runs that a small sample does not contain; an
+/// interval from the sample variance alone does not.
+/// </remarks>
+internal static class ClusteredRate
+{
+    private const double Tail = (1 - Estimate.Confidence) / 2;
+
+    /// <summary>The rate; null without cases. Its n is the number of runs with cases.</summary>
+    /// <param name="runs">Events and cases of each run.</param>
+    public static Estimate? Of(IEnumerable<(int Events, int Cases)> runs)
+    {
+        (double Events, double Cases)[] sample =
+            [.. runs.Where(run => run.Cases > 0).Select(run => ((double)run.Events, (double)run.Cases))];
+        if (sample.Length == 0) return null;
+        double cases = sample.Sum(run => run.Cases);
+        double rate = sample.Sum(run => run.Events) / cases;
+        // The size of the run that a randomly chosen case is in.
+        double size = sample.Sum(run => run.Cases * run.Cases) / cases;
+        return new Estimate(rate, rate == 0 ? 0 : Quantile([.. sample, (0, size)], Tail),
+            rate == 1 ? 1 : Quantile([.. sample, (size, size)], 1 - Tail), "share", sample.Length);
+    }
+
+    private static double Quantile((double Events, double Cases)[] runs, double probability)
+    {
+        double cases = runs.Sum(run => run.Cases);
+        double mean = runs.Sum(run => run.Events) / cases;
+        double effectiveRuns = cases * cases / runs.Sum(run => run.Cases * run.Cases);
+        double squares = runs.Sum(run => (run.Events - mean * run.Cases) * (run.Events - mean * run.Cases));
+        double variance = squares / (cases * cases) * effectiveRuns / (effectiveRuns + 1);
+        double concentration = mean * (1 - mean) / variance - 1;
+        return Beta.InvCDF(mean * concentration, (1 - mean) * concentration, probability);
+    }
+}
+
+/// <summary>The median of times of which some are right-censored.</summary>
+internal static class KaplanMeier
+{
+    /// <summary>The median; if the survival curve stays above one half, the longest time as a lower bound.</summary>
+    /// <param name="times">At least one; censored ones are lower bounds.</param>
+    public static Bounded Median(IReadOnlyList<Bounded> times)
+    {
+        Bounded[] ordered = [.. times.OrderBy(time => time.Value).ThenBy(time => time.Bound != Bound.None)];
+        double survival = 1;
+        for (int i = 0; i < ordered.Length; i++)
+        {
+            if (ordered[i].Bound != Bound.None) continue;
+            survival *= 1 - 1.0 / (ordered.Length - i);
+            if (survival <= 0.5 + Estimate.Rounding) return ordered[i];
+        }
+
+        return new Bounded(ordered[^1].Value, Bound.AtLeast);
+    }
+}

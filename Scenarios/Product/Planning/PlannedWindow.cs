@@ -1,0 +1,129 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Divergence;
+using FlowSim.Epochs;
+using FlowSim.Executing;
+using FlowSim.Faults;
+using FlowSim.Specs;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>The window in which a scenario counts divergence: the one in its file, or one around its planned steps.
+/// </summary>
+/// <remarks>It is the same for all sets, and reads neither the duration nor the outcome of any run.</remarks>
+internal static class PlannedWindow
+{
+    /// <summary>How long before the first step the window opens, and its length if nothing is planned.</summary>
+    private static readonly SimDuration Lead = SimDuration.FromSeconds(300);
+
+    private static readonly SimDuration Step = SimDuration.FromSeconds(10);
+
+    /// <summary>Rollouts are drawn under these many fixed seeds, so that the scenario's own do not move the window.
+    /// </summary>
+    private const ulong ReferenceSeeds = 20;
+
+    /// <summary>Heights fall behind their target times while nodes restart. An allowance, in percent.</summary>
+    private const int Lateness = 15;
+
+    /// <summary>The window of a scenario with an upgrade.</summary>
+    /// <param name="runs">Its planned runs, at least one of each set.</param>
+    public static DivergenceWindow Of(IReadOnlyList<PlannedRun> runs)
+    {
+        if (runs[0].Scenario.DivergenceWindow is { } written) return written;
+        Window[] steps = [.. runs.DistinctBy(run => run.Set).Where(run => run.Spec.Upgrade is not null)
+            .SelectMany(StepsOf).DefaultIfEmpty(new Window(SimTime.Zero, SimTime.Zero + Lead))];
+        long from = SimTime.Max(SimTime.Zero, steps.Min(step => step.From) - Lead).Nanoseconds / Step.Nanoseconds;
+        long last = steps.Max(step => step.Until).Nanoseconds / Step.Nanoseconds + 1;
+        return new DivergenceWindow(
+            SimTime.Zero + Step.Times(from), SimTime.Zero + Step.Times(last) + DivergenceWindow.FollowUp);
+    }
+
+    /// <summary>Each planned step, from its beginning until the nodes that it restarts process blocks again.</summary>
+    private static IEnumerable<Window> StepsOf(PlannedRun run)
+    {
+        RunSpec spec = run.Spec;
+        UpgradeSpec upgrade = spec.Upgrade!;
+        OperatorSpec operators = upgrade.Operators;
+        SimDuration load = spec.Pipeline is not { } pipeline ? SimDuration.Zero
+            : Slow(pipeline.Execution.Ledger == LedgerPlace.InProcess
+                ? spec.Processing.LoadState
+                : spec.Processing.ReachLedger);
+        SimDuration migration = operators.Migrations.Select(role => Slow(role.Time)).DefaultIfEmpty().Max();
+        SimDuration swap = Slow(operators.SwapDelay) + migration + load;
+        foreach (Rollout rollout in upgrade.Rollouts)
+        {
+            yield return new Window(
+                rollout.From - rollout.Lead, rollout.From + LengthOf(rollout, spec) + Load(rollout.Nodes));
+        }
+
+        foreach (OperatorAct act in upgrade.Acts)
+        {
+            SimDuration down = act.Nodes.Members.ToArray().Select(node =>
+                Slow(operators.DowntimeOf(spec.Nodes[node].Role))).DefaultIfEmpty().Max();
+            yield return new Window(act.At, act.Restarts ? act.At + down + migration + Load(act.Nodes) : act.At);
+        }
+
+        foreach (NodeFault fault in spec.NodeFaults)
+        {
+            if (fault is { Effect.IsDown: true, During.Until: var back } && back != SimTime.Never)
+                yield return new Window(back, back + Load(fault.Nodes));
+        }
+
+        if (upgrade.Strategy.Spork is { } spork) yield return new Window(spork.At, spork.At + spork.Preparation + swap);
+        ulong stops = (upgrade.Strategy as HeightCoordinatedUpgrade)?.Others?.Farthest ?? 0;
+        foreach (ulong activation in Activations(run))
+        {
+            yield return new Window(PlannedLength.TimeOf(activation, run.Set),
+                LateTimeOf(activation + stops, run) + (upgrade.Releases.Count > 0 ? swap : SimDuration.Zero));
+        }
+
+        foreach (Bug bug in upgrade.Images.SelectMany(image => image.Bugs).Where(bug => bug.From.Value > 0))
+            yield return new Window(PlannedLength.TimeOf(bug.From.Value, run.Set), LateTimeOf(bug.From.Value, run));
+        foreach (int epoch in spec.Nodes.Select(node => node.FirstEpoch).Where(epoch => epoch > 0).Distinct())
+            yield return Joining(epoch, run);
+
+        SimDuration Load(NodeSet nodes) =>
+            nodes.Members.ToArray().Any(node => spec.Nodes[node].Role == Role.Execution) ? load : SimDuration.Zero;
+    }
+
+    /// <summary>The heights or views from which other rules are planned to apply.</summary>
+    private static IEnumerable<ulong> Activations(PlannedRun run) =>
+    [
+        .. (run.Met.Protocol?.Governance ?? []).Select(act => act.NewSoftwareFrom).OfType<ulong>(),
+        .. Specification.Of(run.Spec).Changes.OfType<SpecifiedChange.FromHeight>().Select(one => one.Height.Value),
+    ];
+
+    private static Window Joining(int epoch, PlannedRun run)
+    {
+        ProtocolSpec protocol = run.Spec.Protocol!;
+        ulong before = (ulong)(epoch - 1) * run.Set.Epoch.Views;
+        ulong view = protocol.Joining.Phase switch
+        {
+            JoinPhase.AtOnce => 0,
+            JoinPhase.Setup => before + protocol.StakingViewsOf(epoch - 1),
+            _ => before + run.Set.Epoch.Views,
+        };
+        return new Window(PlannedLength.TimeOf(view, run.Set), LateTimeOf(view, run) + protocol.Joining.PollInterval);
+    }
+
+    private static SimDuration LengthOf(Rollout rollout, RunSpec spec)
+    {
+        SimDuration longest = SimDuration.Zero;
+        for (ulong seed = 1; seed <= ReferenceSeeds; seed++)
+        {
+            RolloutPlan plan = new(rollout, spec.Upgrade!, spec.Nodes, new Luck(seed));
+            SimDuration length = SimDuration.Zero;
+            for (int wave = 0; wave < plan.Waves; wave++)
+                length += plan.LengthOf(wave) + (wave + 1 < plan.Waves ? plan.SoakOf(wave) : SimDuration.Zero);
+            longest = SimDuration.Max(longest, length);
+        }
+
+        return longest;
+    }
+
+    private static SimTime LateTimeOf(ulong view, PlannedRun run) =>
+        SimTime.Zero + (PlannedLength.TimeOf(view, run.Set) - SimTime.Zero).Times(100 + Lateness, 100);
+
+    /// <summary>The 99th percentile.</summary>
+    private static SimDuration Slow(Quantiles time) => new(time.Value(ulong.MaxValue / 100 * 99));
+}

@@ -1,0 +1,60 @@
+using System.Text.Json.Nodes;
+using FlowSim.Analysis.Measures;
+
+namespace FlowSim.Scenarios.Records;
+
+/// <summary>A <see cref="DivergenceLog"/> as a member of a run record. Records of earlier releases lack it.</summary>
+internal static class DivergenceJson
+{
+    private const string Cases = "cases";
+    private const string Switchovers = "switchovers_ns";
+    private const string Fallback = "fallbackAt_ns";
+
+    /// <summary>Cells of a case that was neither exposed nor diverged.</summary>
+    private const int Plain = 8;
+
+    public static JsonObject? Of(DivergenceLog? log) => log is null ? null : new JsonObject
+    {
+        [Cases] = new JsonArray([.. log.Cases.Select(Row)]),
+        [Switchovers] = new JsonArray([.. log.Switchovers.Select(at => (JsonNode)at.Nanoseconds)]),
+        [Fallback] = log.FallbackAt?.Nanoseconds,
+    };
+
+    public static DivergenceLog? Log(JsonElement? stored) => stored is not { } log ? null : new DivergenceLog(
+        [.. log.GetProperty(Cases).EnumerateArray().Select(row => Case([.. row.EnumerateArray()]))],
+        [.. log.GetProperty(Switchovers).EnumerateArray().Select(at => new SimTime(at.GetInt64()))],
+        Time(log.GetProperty(Fallback)));
+
+    private static JsonArray Row(DivergenceCase one)
+    {
+        NodeDivergence? divergence = one.Divergence;
+        JsonNode?[] row =
+        [
+            one.Node, (int)one.Role, (int)one.Kind, one.Image, one.BeganAt.Nanoseconds, one.WasDiverged ? 1 : 0,
+            one.ObservedAt?.Nanoseconds, one.EndedAt?.Nanoseconds, one.Exposure?.From.Nanoseconds,
+            one.Exposure?.Until?.Nanoseconds, divergence?.At.Nanoseconds, divergence?.Height,
+            divergence?.DetectedAt?.Nanoseconds, (int?)divergence?.DetectedBy, divergence?.RepairedAt?.Nanoseconds,
+        ];
+        return new JsonArray(one is { Exposure: null, Divergence: null } ? row[..Plain] : row);
+    }
+
+    private static DivergenceCase Case(JsonElement[] row) => new(string.Intern(row[0].GetString()!),
+        (Role)row[1].GetByte(), (CaseKind)row[2].GetByte(), string.Intern(row[3].GetString()!), Time(row[4])!.Value)
+    {
+        WasDiverged = row[5].GetByte() != 0,
+        ObservedAt = Time(row[6]),
+        EndedAt = Time(row[7]),
+        Exposure = row.Length > Plain && Time(row[8]) is { } from ? new Outage(from, Time(row[9])) : null,
+        Divergence = row.Length > Plain && Time(row[10]) is { } at
+            ? new NodeDivergence(at, row[11].GetUInt64())
+            {
+                DetectedAt = Time(row[12]),
+                DetectedBy = (Detector)row[13].GetByte(),
+                RepairedAt = Time(row[14]),
+            }
+            : null,
+    };
+
+    private static SimTime? Time(JsonElement value) =>
+        value.ValueKind == JsonValueKind.Null ? null : new SimTime(value.GetInt64());
+}

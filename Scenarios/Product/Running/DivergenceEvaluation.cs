@@ -1,0 +1,46 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Records;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>From the runs of a scenario to its divergence result.</summary>
+internal static class DivergenceEvaluation
+{
+    /// <summary>The result; null if no run has an upgrade.</summary>
+    /// <param name="planned">All runs of the scenario.</param>
+    /// <param name="runs">Those that have a result.</param>
+    public static DivergenceResult? Of(
+        IReadOnlyList<PlannedRun> planned, IReadOnlyList<(PlannedRun Run, RunRecord Record)> runs)
+    {
+        var bySet = runs.Where(run => run.Record.Measurement.Divergence is not null)
+            .GroupBy(run => run.Run.Set.Name, StringComparer.Ordinal).ToArray();
+        if (bySet.Length == 0) return null;
+        Scenario scenario = planned[0].Scenario;
+        // Cases of a grid that only select other starts for grid.md are the same runs.
+        var sets = bySet.DistinctBy(set => scenario.Grid is null ? set.Key
+            : $"{ScenarioGrid.PartsOf(set.Key)[0]} {string.Join(' ', set.Select(run => run.Run.Id))}",
+            StringComparer.Ordinal).ToArray();
+        int[] parts = scenario.Grid is null ? [] : [0, .. Enumerable.Range(1, 2).Where(part => sets.Select(set =>
+            ScenarioGrid.PartsOf(set.Key)[part]).Distinct(StringComparer.Ordinal).Skip(1).Any())];
+        ArmRuns[] arms =
+        [
+            .. sets.Select(set => new ArmRuns(
+                scenario.Grid is null ? set.Key : string.Join('+', parts.Select(i => ScenarioGrid.PartsOf(set.Key)[i])),
+                [.. set.Select(run => run.Record.Measurement)], scenario.Seeds.Count, DrawbackOf(set.First().Run))),
+        ];
+        return DivergenceResult.Of(scenario.Name, PlannedWindow.Of(planned), scenario.Nodes, arms) with
+        {
+            MainRole = scenario.Grid?.Text.Role ?? Role.Execution,
+            ComparesStrategies = parts is [0],
+            Assumptions = scenario.StudyAssumptions,
+        };
+    }
+
+    private static string? DrawbackOf(PlannedRun run) =>
+        run.Met.Upgrade is { WrittenStrategy.Kind: { Ahead: { } ahead, Name: var strategy } } upgrade
+            && upgrade.Images.Any(image => image.Behaviours.Count > 0)
+            ? $"Drawback of {strategy}: it is ahead of flow-go, {ahead}."
+            : null;
+}
