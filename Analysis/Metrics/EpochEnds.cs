@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Statistics;
+using FlowSim.ProtocolState;
 using FlowSim.Specs;
 using static FlowSim.Analysis.Measures.Criterion;
 using static FlowSim.Analysis.Measures.MarginReasons;
@@ -93,16 +94,20 @@ public sealed class Joins
 
     private readonly RunSpec spec;
     private readonly double[] readyAt;
+
+    /// <summary>By node, when the first epoch began that it is a member of: later than planned after a recovery.
+    /// </summary>
     private readonly double[] beganAt;
     private readonly List<int> joined = [];
     private ulong highest;
+    private ulong? epoch;
 
     public Joins(RunSpec spec)
     {
         this.spec = spec;
         readyAt = new double[spec.Nodes.Count];
         Array.Fill(readyAt, double.NaN);
-        beganAt = new double[spec.Epochs.Count];
+        beganAt = new double[spec.Nodes.Count];
         Array.Fill(beganAt, double.NaN);
     }
 
@@ -118,8 +123,7 @@ public sealed class Joins
         if (block.Height.Value > highest)
         {
             highest = block.Height.Value;
-            if (block.State is { EpochCounter: var epoch } && epoch < (ulong)beganAt.Length
-                && double.IsNaN(beganAt[epoch])) beganAt[epoch] = at.TotalSeconds;
+            if (block.State is KeyValueSnapshot state && state.EpochCounter != epoch) Begin(state.Epochs.Current, at);
         }
 
         if (double.IsNaN(readyAt[node]) && spec.Nodes[node].FirstEpoch > 0 && block.Height.Value + Near >= highest)
@@ -134,17 +138,25 @@ public sealed class Joins
         Bound bound = Bound.None;
         foreach (int node in joined)
         {
-            int first = spec.Nodes[node].FirstEpoch;
-            if (first >= beganAt.Length || double.IsNaN(beganAt[first])) continue;
+            if (double.IsNaN(beganAt[node])) continue;
             bool isReady = !double.IsNaN(readyAt[node]);
             if (!isReady) bound = Bound.AtMost;
-            double margin = beganAt[first] - (isReady ? readyAt[node] : end.TotalSeconds);
+            double margin = beganAt[node] - (isReady ? readyAt[node] : end.TotalSeconds);
             late += margin < 0 || !isReady ? 1 : 0;
             least = Math.Min(least, margin);
         }
 
         sheet.Put(EpochMetrics.LateJoiners, late);
         if (double.IsFinite(least)) sheet.Put(EpochMetrics.JoinerMargin, new Bounded(least, bound));
+    }
+
+    private void Begin(EpochEntry begun, SimTime at)
+    {
+        epoch = begun.Counter;
+        foreach (Participant member in begun.Setup.Participants)
+        {
+            if (double.IsNaN(beganAt[member.Id.Index])) beganAt[member.Id.Index] = at.TotalSeconds;
+        }
     }
 }
 

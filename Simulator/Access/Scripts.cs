@@ -96,7 +96,7 @@ internal static class Recoveries
         ulong counter = current.Counter + 1 + asked.CounterAhead;
         var first = new View(current.FinalView.Value + 1 + asked.FirstViewAhead);
         return new ContractCall.RecoverEpoch(planner.Recovery(
-            counter, first, keys, current.Timing.TargetEndTimeSeconds, current.Ejected, asked.Shape))
+            current.Setup, counter, first, keys, current.Timing.TargetEndTimeSeconds, current.Ejected, asked.Shape))
         {
             KeepsSchedule = asked.KeepsSchedule,
         };

@@ -90,7 +90,8 @@ public sealed class ClusterPlan
         return ofEpoch[epoch][ClusterAssignment.Route(id, ofEpoch[epoch].Length)];
     }
 
-    /// <summary>An epoch has begun: whoever was ejected before it was set up is in none of its clusters.</summary>
+    /// <summary>An epoch has begun: its clusters are those of the protocol state. They differ from the plan after an
+    /// ejection, and in a recovered epoch.</summary>
     /// <param name="epoch">Which one.</param>
     /// <param name="state">The protocol state of its first block; null in worlds without one.</param>
     public void Begin(int epoch, CommittedState? state)
@@ -99,8 +100,9 @@ public sealed class ClusterPlan
         for (int i = 0; i < ofEpoch[epoch].Length; i++)
         {
             int cluster = ofEpoch[epoch][i].Index;
-            if (state.Clusters[i].Count == members[cluster].Count) continue;
-            foreach (NodeId planned in members[cluster]) clusterOf[epoch][planned.Index] = -1;
+            if (state.Clusters[i].SequenceEqual(members[cluster])) continue;
+            foreach (NodeId planned in members[cluster])
+                if (clusterOf[epoch][planned.Index] == cluster) clusterOf[epoch][planned.Index] = -1;
             foreach (NodeId member in state.Clusters[i]) clusterOf[epoch][member.Index] = cluster;
             members[cluster] = state.Clusters[i];
             chains[cluster] = ChainOf(epoch, i, state.Clusters[i]);

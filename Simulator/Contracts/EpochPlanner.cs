@@ -62,9 +62,22 @@ public sealed record EpochPlanner(EpochTable Table, ContractsSpec Spec)
 
     /// <summary>What governance makes up when the contracts failed to prepare an epoch.</summary>
     /// <remarks>
-    /// FlowEpoch.cdc, recoverEpoch, with what flow-go's tools prepare for it: the planned members, certificates signed
-    /// by whole clusters, and the keys of the group that has some. Beyond the plan it takes the last planned members.
+    /// FlowEpoch.cdc, recoverEpoch, with what flow-go's tool prepares for it (cmd/bootstrap/run/epochs.go): the current
+    /// epoch's members that are not ejected, in new clusters that have all signed, and the current keys. Who was to join
+    /// or leave does so with the next regular epoch.
     /// </remarks>
+    /// <param name="current">The epoch that is extended.</param>
+    /// <param name="counter">Number of the recovered epoch.</param>
+    /// <param name="first">Its first view: the one after the current epoch, extensions included.</param>
+    /// <param name="keys">The current epoch's commit: its keys are used again.</param>
+    /// <param name="endSeconds">Planned end of the current epoch, extensions included, whole seconds.</param>
+    /// <param name="without">Who is ejected and may not come back.</param>
+    /// <param name="own">Its own lengths; null for those that every epoch has.</param>
+    public ServiceEvent.EpochRecover Recovery(ServiceEvent.EpochSetup current, ulong counter, View first,
+        ServiceEvent.EpochCommit keys, ulong endSeconds, IReadOnlyList<NodeId> without, EpochShape? own = null) =>
+        Recovery(Table.With(current.Participants, IndexOf(counter)), counter, first, keys, endSeconds, without, own);
+
+    /// <summary>The same where the current epoch, that of the keys, has its planned members.</summary>
     /// <param name="counter">Number of the epoch.</param>
     /// <param name="first">Its first view: the one after the current epoch, extensions included.</param>
     /// <param name="keys">The current epoch's commit: its keys are used again.</param>
@@ -72,20 +85,28 @@ public sealed record EpochPlanner(EpochTable Table, ContractsSpec Spec)
     /// <param name="without">Who is ejected and may not come back.</param>
     /// <param name="own">Its own lengths; null for those that every epoch has.</param>
     public ServiceEvent.EpochRecover Recovery(ulong counter, View first, ServiceEvent.EpochCommit keys,
-        ulong endSeconds, IReadOnlyList<NodeId> without, EpochShape? own = null)
+        ulong endSeconds, IReadOnlyList<NodeId> without, EpochShape? own = null) =>
+        Recovery(Table.With(Table[IndexOf(keys.Counter)].Members, IndexOf(counter)), counter, first, keys, endSeconds,
+            without, own);
+
+    private ServiceEvent.EpochRecover Recovery(PlannedEpoch members, ulong counter, View first,
+        ServiceEvent.EpochCommit keys, ulong endSeconds, IReadOnlyList<NodeId> without, EpochShape? own)
     {
         EpochShape shape = own ?? new EpochShape(Spec.Views, Spec.StakingViews, Spec.TargetDurationSeconds);
         ServiceEvent.EpochSetup setup = Setup(counter, first, Final(first, shape.Views), shape.StakingViews,
-            shape.TargetDurationSeconds, endSeconds + shape.TargetDurationSeconds, without);
+            shape.TargetDurationSeconds, endSeconds + shape.TargetDurationSeconds, without, members);
         return new ServiceEvent.EpochRecover(setup, keys with { Counter = counter, ClusterVotes = setup.Clusters });
     }
+
+    /// <summary>An epoch's place in the table; beyond the plan the last.</summary>
+    private int IndexOf(ulong counter) => (int)ulong.Min(counter, (ulong)Table.Count - 1);
 
     private static View Final(View first, ulong views) => new(first.Value + views - 1);
 
     private ServiceEvent.EpochSetup Setup(ulong counter, View first, View final, ulong stakingViews,
-        ulong durationSeconds, ulong endSeconds, IReadOnlyList<NodeId> without)
+        ulong durationSeconds, ulong endSeconds, IReadOnlyList<NodeId> without, PlannedEpoch? members = null)
     {
-        PlannedEpoch planned = Table[(int)ulong.Min(counter, (ulong)Table.Count - 1)];
+        PlannedEpoch planned = members ?? Table[IndexOf(counter)];
         ulong phase = first.Value + stakingViews - 1;
         var views = new EpochViews(first, new View(phase += Spec.DkgPhaseViews),
             new View(phase += Spec.DkgPhaseViews), new View(phase + Spec.DkgPhaseViews), final);
@@ -130,6 +151,8 @@ public sealed record ContractsSpec
 public sealed class EpochTable
 {
     private readonly PlannedEpoch[] epochs;
+    private readonly Luck luck;
+    private readonly int clusters;
 
     /// <param name="nodes">The population; a node is a member in the epochs that it names.</param>
     /// <param name="luck">The draws of the run.</param>
@@ -138,19 +161,18 @@ public sealed class EpochTable
     /// <exception cref="ArgumentException">An epoch has fewer collection nodes than clusters.</exception>
     public EpochTable(IReadOnlyList<NodeSpec> nodes, Luck luck, int epochs, int clusters)
     {
-        this.epochs = new PlannedEpoch[epochs];
-        for (int epoch = 0; epoch < epochs; epoch++)
-        {
-            Participant[] members = MembersOf(nodes, epoch);
-            this.epochs[epoch] = new PlannedEpoch(members, Form(members, luck, epoch, clusters),
-                EpochRandomness.Leaders(luck, epoch));
-        }
+        (this.epochs, this.luck, this.clusters) = (new PlannedEpoch[epochs], luck, clusters);
+        for (int epoch = 0; epoch < epochs; epoch++) this.epochs[epoch] = With(MembersOf(nodes, epoch), epoch);
     }
 
     /// <summary>How many epochs are planned.</summary>
     public int Count => epochs.Length;
 
     public PlannedEpoch this[int epoch] => epochs[epoch];
+
+    /// <summary>An epoch with some members, in clusters by its own randomness.</summary>
+    internal PlannedEpoch With(IReadOnlyList<Participant> members, int epoch) =>
+        new(members, Form(members, luck, epoch, clusters), EpochRandomness.Leaders(luck, epoch));
 
     private static Participant[] MembersOf(IReadOnlyList<NodeSpec> nodes, int epoch)
     {
@@ -165,7 +187,7 @@ public sealed class EpochTable
         return [.. members];
     }
 
-    private static NodeId[][] Form(Participant[] members, Luck luck, int epoch, int clusters)
+    private static NodeId[][] Form(IReadOnlyList<Participant> members, Luck luck, int epoch, int clusters)
     {
         NodeId[] collectors = Participants.WithWeight(members, Role.Collection);
         if (collectors.Length == 0) return [];

@@ -147,11 +147,17 @@ internal sealed class Audiences
     private readonly NodeId[] identities;
     private readonly int[][] addresses;
     private readonly int[][] all;
+    private readonly IReadOnlyList<IReadOnlyList<NodeId>> clusters;
+
+    /// <summary>The members of each cluster as they were when its audience was last brought up to date.</summary>
+    private readonly IReadOnlyList<NodeId>[] known;
 
     /// <param name="nodes">The population.</param>
-    /// <param name="clusters">The members of each cluster, epoch by epoch.</param>
+    /// <param name="clusters">The members of each cluster, epoch by epoch; a recovered epoch replaces the planned ones.
+    /// </param>
     public Audiences(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<IReadOnlyList<NodeId>> clusters)
     {
+        (this.clusters, known) = (clusters, [.. clusters]);
         identities = NodeSpec.Identities(nodes);
         addresses = new int[nodes.Count][];
         Everyone = new int[nodes.Count];
@@ -176,13 +182,26 @@ internal sealed class Audiences
     public int[] Consensus { get; }
 
     /// <summary>The nodes that an audience stands for.</summary>
-    public int[] Of(Audience audience) => all[audience.Index];
+    /// <remarks>A planned member that is left out of its cluster still gets its messages, and ignores them.</remarks>
+    public int[] Of(Audience audience)
+    {
+        int cluster = audience.Index - Audience.Fixed;
+        if (cluster >= 0 && !ReferenceEquals(known[cluster], clusters[cluster])) Admit(cluster);
+        return all[audience.Index];
+    }
 
     /// <summary>Under which identity a node signs.</summary>
     public NodeId IdentityOf(int node) => identities[node];
 
     /// <summary>The nodes that go by an identity: one, or several twins.</summary>
     public int[] AddressesOf(NodeId identity) => addresses[identity.Index];
+
+    private void Admit(int cluster)
+    {
+        known[cluster] = clusters[cluster];
+        all[Audience.Fixed + cluster] =
+            [.. all[Audience.Fixed + cluster].Union(known[cluster].SelectMany(member => addresses[member.Index]))];
+    }
 
     private int[] OfRole(IReadOnlyList<NodeSpec> nodes, Role role) =>
         [.. Everyone.Where(i => nodes[i].Role == role)];

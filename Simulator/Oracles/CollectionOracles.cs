@@ -137,6 +137,7 @@ internal sealed class ClusterChains(Cast cast) : Oracle(
         {
             case Notice.Finalized { Block: var block }:
                 final[entry.Node.Index] = block.Height.Value;
+                if (firstHeights[plan.EpochOf(block)] is null) plan.Begin(plan.EpochOf(block), block.State);
                 firstHeights[plan.EpochOf(block)] ??= block.Height.Value;
                 break;
             case Notice.Bootstrapped { Head: var head }:

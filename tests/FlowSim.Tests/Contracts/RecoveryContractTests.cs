@@ -45,9 +45,19 @@ public sealed class RecoveryContractTests
     }
 
     [Test]
-    public void A_recovery_beyond_the_plan_has_the_last_planned_members() =>
-        Assert.That(Planner.Recovery(90, new View(300), Keys, 400, []).Setup.Participants,
-            Is.EqualTo(Planner.Table[4].Members));
+    public void A_recovery_has_the_current_members_whoever_was_to_join_or_leave([Values(1UL, 90UL)] ulong counter)
+    {
+        EpochPlanner planner = Planned([.. Nodes.Select((node, i) =>
+            i is 0 or 4 ? node with { FirstEpoch = 1 } : i is 1 or 5 ? node with { LastEpoch = 0 } : node)]);
+        ServiceEvent.EpochSetup current = RootOf(planner).Clock.Current;
+        ServiceEvent.EpochCommit keys = EpochPlanner.RootCommit(current);
+        ServiceEvent.EpochSetup setup = planner.Recovery(current, counter, new View(300), keys, 400, [new(6)]).Setup;
+        Assert.That(setup.Participants.Select(member => member.Id.Index),
+            Is.EqualTo(Enumerable.Range(0, Nodes.Length).Except([0, 4, 6])));
+        Assert.That(setup.Clusters.SelectMany(cluster => cluster).Select(node => node.Index),
+            Is.EquivalentTo(new[] { 5, 7, 8, 9 }));
+        Assert.That(planner.Recovery(counter, new View(300), keys, 400, [new(6)]).Setup.Key, Is.EqualTo(setup.Key));
+    }
 
     [Test]
     public void A_recovery_that_nobody_prepared_is_none()

@@ -8,6 +8,9 @@ public sealed class EpochRecoveryTests
     /// <summary>The last view of the first epoch with one extension.</summary>
     private const ulong OnceExtended = EpochWorld.Views + EpochWorld.Extension;
 
+    /// <summary>The first view of the epoch after a recovered one that begins there.</summary>
+    private const ulong Regular = OnceExtended + EpochWorld.Views;
+
     private static readonly (EventVerdict, EpochEventFault) Taken = (EventVerdict.Processed, EpochEventFault.None);
 
     [Test]
@@ -98,26 +101,23 @@ public sealed class EpochRecoveryTests
         });
     }
 
-    /// <summary>One leaves and one joins with the epoch that fails to be prepared: the recovered one has both.
-    /// </summary>
-    /// <remarks>The joiner has no share of the old keys, with which the recovered epoch goes on.</remarks>
+    /// <summary>One is to leave and one to join with the epoch that fails to be prepared.</summary>
     [Test]
-    public void Who_was_to_join_or_leave_does_so_with_the_recovered_epoch()
+    public void Who_was_to_join_or_leave_does_so_with_the_epoch_after_the_recovered_one()
     {
-        EpochLife life = EpochLife.Of(EpochWorld.Of(1,
+        EpochLife life = EpochLife.Of(EpochWorld.Of(2,
             EpochWorld.Consensus((0, 0), (0, Stays), (0, Stays), (0, Stays), (0, Stays), (0, Stays), (0, Stays),
                 (1, Stays)), EpochWorld.Recover(140))
-            .Down(50, 55, DiskLoss.Nothing, 1, 2).Down(65, 70, DiskLoss.Nothing, 3, 4).Until(OnceExtended + 25));
-        Message.Vote[] votes = [.. life.Heard<Notice.Voted>()
-            .Where(e => e.Node == 7 && e.Notice.Vote.View.Value >= OnceExtended).Select(e => e.Notice.Vote)];
+            .Down(50, 55, DiskLoss.Nothing, 1, 2).Down(65, 70, DiskLoss.Nothing, 3, 4).Until(Regular + 25));
+        Message.Vote[] votes = [.. life.Heard<Notice.Voted>().Where(e => e.Node == 7).Select(e => e.Notice.Vote)];
         Assert.Multiple(() =>
         {
             Assert.That(Verdicts(life), Is.EqualTo(new[] { Taken }));
             Assert.That(life.Voters(EpochWorld.Views, OnceExtended - 1), Is.EqualTo(Enumerable.Range(0, 7)),
                 "in the extension the old committee");
-            Assert.That(life.Voters(OnceExtended, OnceExtended + 25), Is.EqualTo(Enumerable.Range(1, 7)));
-            Assert.That(votes, Is.Not.Empty.And.All.Property(nameof(Message.Vote.HasBeaconShare)).False);
-            Assert.That(life.FinalViewOf(0), Is.EqualTo(life.Head.View.Value));
+            Assert.That(life.Voters(OnceExtended, Regular - 1), Is.EqualTo(Enumerable.Range(0, 7)));
+            Assert.That(life.Voters(Regular, Regular + 25), Is.EqualTo(Enumerable.Range(1, 7)));
+            Assert.That(votes, Is.Not.Empty.And.All.Property(nameof(Message.Vote.HasBeaconShare)).True);
         });
     }
 
