@@ -336,9 +336,8 @@ public sealed class LaterProcessing(RunSpec run, Scene scene)
             case VersionRecord.BlockState:
                 return block.Image;
             case VersionRecord.Beacons when VersionAnswers.OfBeacons(told, block.Height) is { } version:
-                // What the contract has before any boundary fits no image: it is the software from before.
-                return int.Max(0, images.ToList().FindIndex(image =>
-                    image.Version is { } own && own.CompareTo(SemanticVersion.Parse(version)) == 0));
+                // Before any boundary the contract has 0.0.0: that is the first image, with a version or without.
+                return version is "0.0.0" ? 0 : SpecifiedChange.ImageMeeting(images, version) ?? 0;
             default:
                 return null;
         }

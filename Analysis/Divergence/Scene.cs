@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Measures;
+using FlowSim.ProtocolState;
 using FlowSim.Specs;
 using FlowSim.Upgrades;
 
@@ -11,11 +12,7 @@ public sealed class Scene
 
     private readonly bool[] isUp;
     private readonly int[] images;
-    private readonly SimTime?[] passed;
-    private readonly Height?[] announced;
-    private readonly Height?[] firsts;
-    private readonly SimTime?[] emitted;
-    private readonly SimTime?[] sealedAt;
+    private readonly Dictionary<SpecifiedChange, Progress> progress = [];
     private readonly Specification specification;
 
     public Scene(RunSpec run)
@@ -26,11 +23,6 @@ public sealed class Scene
         images = new int[run.Nodes.Count];
         for (int node = 0; node < images.Length && node < run.Upgrade!.Initial.Count; node++)
             images[node] = run.Upgrade.Initial[node];
-        passed = new SimTime?[specification.Changes.Count];
-        announced = new Height?[passed.Length];
-        (emitted, sealedAt) = (new SimTime?[passed.Length], new SimTime?[passed.Length]);
-        firsts = new Height?[passed.Length];
-        for (int i = 0; i < firsts.Length; i++) firsts[i] = specification.FirstOf(specification.Changes[i]);
         Beacons = new KnownBeacons(run);
         Lineage = new Lineage(specification, new Luck(run.Seed).For("sensitive chunk"));
         Availability = new Availability(run.Nodes.Count);
@@ -59,7 +51,7 @@ public sealed class Scene
     public Block? Root { get; private set; }
 
     /// <summary>How many of the changes took effect: the network has finalized a block beyond them.</summary>
-    public int Passed => passed.Count(at => at is not null);
+    public int Passed => specification.Changes.Count(change => ProgressOf(change).Passed is not null);
 
     /// <summary>Version boundaries whose announcement is sealed, as last heard.</summary>
     public IReadOnlyList<VersionBoundary> Boundaries { get; private set; } = [];
@@ -75,20 +67,19 @@ public sealed class Scene
     public Behaviour BehaviourOf(int node, ExecutionResult result) =>
         specification.BehaviourOf(images[node], result.Height, result.State, Beacons.Of(node));
 
-    /// <summary>The changes as the network stands to them.</summary>
-    public IReadOnlyList<Trigger> Triggers()
-    {
-        var triggers = new Trigger[passed.Length];
-        for (int i = 0; i < triggers.Length; i++)
-            triggers[i] = new Trigger(specification.Changes[i], firsts[i], firsts[i] <= Final, announced[i]);
-        return triggers;
-    }
+    /// <summary>The changes as the network stands to them; one that is refused has no height and never passes.
+    /// </summary>
+    public IReadOnlyList<Trigger> Triggers() =>
+    [
+        .. specification.Changes.Select(change =>
+            new Trigger(change, FirstOf(change), FirstOf(change) <= Final, ProgressOf(change).Announced)),
+    ];
 
     /// <summary>When which change was announced and took effect.</summary>
     public IReadOnlyList<RuleChange> Changes() =>
     [
-        .. specification.Changes.Select((change, i) => new RuleChange(Run.Upgrade!.Images[change.Image].Name,
-            firsts[i]?.Value, emitted[i], sealedAt[i], passed[i])),
+        .. specification.Changes.Select(change => new RuleChange(Run.Upgrade!.Images[change.Image].Name,
+            FirstOf(change)?.Value, ProgressOf(change).Emitted, ProgressOf(change).Sealed, ProgressOf(change).Passed)),
     ];
 
     /// <summary>Nodes that are up with an image that is not meant for what a final block has been beyond for a minute.
@@ -96,9 +87,9 @@ public sealed class Scene
     public int OutdatedNodes(SimTime at)
     {
         SpecifiedChange? last = null;
-        for (int i = 0; i < passed.Length; i++)
+        foreach (SpecifiedChange change in specification.Changes)
         {
-            if (passed[i] is { } since && since + Grace <= at) last = specification.Changes[i];
+            if (ProgressOf(change).Passed is { } since && since + Grace <= at) last = change;
         }
 
         if (last is null) return 0;
@@ -117,7 +108,10 @@ public sealed class Scene
     internal void HasExecuted(ExecutionResult result, SimTime at)
     {
         if (result.Height > Executed) Executed = result.Height;
-        foreach (ServiceEvent one in result.ServiceEvents) Announce(one, emitted, at);
+        foreach (ServiceEvent one in result.ServiceEvents)
+        {
+            foreach (Progress announced in AnnouncedBy(one)) announced.Emitted ??= at;
+        }
     }
 
     /// <summary>A block became final, which no node had at its height.</summary>
@@ -125,10 +119,11 @@ public sealed class Scene
     {
         Final = block.Height;
         Availability.Finality.Reach(block.Height, at);
+        specification.Finalized(block);
         Place(block);
-        for (int i = 0; i < passed.Length; i++)
+        foreach (SpecifiedChange change in specification.Changes)
         {
-            if (firsts[i] <= Final) passed[i] ??= at;
+            if (FirstOf(change) <= Final) ProgressOf(change).Passed ??= at;
         }
     }
 
@@ -140,18 +135,19 @@ public sealed class Scene
         Sealed = ((Payload.Main)spork.Root.Payload!).LastSeal.Height;
         specification.Learn(spork.FirstExecuted);
         Availability.BeginAnew(spork.FirstExecuted);
-        for (int i = 0; i < firsts.Length; i++) firsts[i] ??= specification.FirstOf(specification.Changes[i]);
         Place(spork.Root);
     }
 
     /// <summary>Where changes begin that only blocks can tell of.</summary>
     private void Place(Block block)
     {
-        for (int i = 0; i < firsts.Length; i++)
+        foreach (SpecifiedChange change in specification.Changes)
         {
-            if (firsts[i] is null && specification.Applies(specification.Changes[i], block)) firsts[i] = block.Height;
+            if (FirstOf(change) is null && specification.Applies(change, block)) ProgressOf(change).First = block.Height;
         }
     }
+
+    private Height? FirstOf(SpecifiedChange change) => specification.FirstOf(change) ?? ProgressOf(change).First;
 
     /// <summary>A seal became final, which none was at its height.</summary>
     internal void SealFinalized(Seal seal, Block within, SimTime at)
@@ -161,19 +157,41 @@ public sealed class Scene
         foreach (ServiceEvent one in seal.Result.ServiceEvents)
         {
             if (one is ServiceEvent.VersionBeacon beacon) Boundaries = beacon.Boundaries;
-            Announce(one, announced, within.Height);
-            Announce(one, sealedAt, at);
+            if (IsRejected(one, within)) continue;
+            foreach (Progress announced in AnnouncedBy(one))
+            {
+                announced.Announced ??= within.Height;
+                announced.Sealed ??= at;
+            }
         }
     }
 
-    /// <summary>Notes a first announcement.</summary>
-    private void Announce<T>(ServiceEvent one, T?[] first, T here)
-        where T : struct
+    /// <summary>Whether the protocol state of the block that seals a request for a version has not scheduled it.
+    /// </summary>
+    private static bool IsRejected(ServiceEvent one, Block within) =>
+        one is ServiceEvent.Activation asked && within.State is KeyValueSnapshot state
+        && (asked is ServiceEvent.ExecutionVersionUpgrade ? state.Execution.Upgrade : state.Upgrade)?.Version
+            != asked.NewVersion;
+
+    private IEnumerable<Progress> AnnouncedBy(ServiceEvent one) =>
+        specification.Possible.Where(change => change.IsAnnouncedBy(one)).Select(ProgressOf);
+
+    private Progress ProgressOf(SpecifiedChange change) =>
+        progress.TryGetValue(change, out Progress? known) ? known : progress[change] = new Progress();
+
+    /// <summary>How far a change has got; each is the first time.</summary>
+    private sealed class Progress
     {
-        for (int i = 0; i < first.Length; i++)
-        {
-            if (specification.Changes[i].IsAnnouncedBy(one)) first[i] ??= here;
-        }
+        public SimTime? Emitted { get; set; }
+
+        public SimTime? Sealed { get; set; }
+
+        public Height? Announced { get; set; }
+
+        /// <summary>The first final height beyond it, where only blocks can tell.</summary>
+        public Height? First { get; set; }
+
+        public SimTime? Passed { get; set; }
     }
 }
 

@@ -1,3 +1,4 @@
+using FlowSim.Contracts;
 using FlowSim.ProtocolState;
 using FlowSim.Specs;
 using FlowSim.Upgrades;
@@ -7,44 +8,61 @@ namespace FlowSim.Analysis.Divergence;
 /// <summary>How each image executes each block, and how every node should: the recorder's measure.</summary>
 /// <remarks>
 /// The strategy answers the first question, as it does for nodes. The changes of the second are written in the run's
-/// upgrade, or else the strategy knows them. Without any, the first image's rules apply throughout. Bugs of images are
-/// no part of either answer.
+/// upgrade, or else the strategy derives them from what the contracts and the protocol state grant. Without any, the
+/// first image's rules apply throughout. Bugs of images are no part of either answer.
 /// </remarks>
 public sealed class Specification
 {
     private readonly IReadOnlyList<Image> images;
     private readonly Strategy strategy;
 
+    /// <summary>Null where the changes are written.</summary>
+    private readonly GrantedVersions? granted;
+
+    /// <summary>The version that each boundary in force demands, by its change.</summary>
+    private readonly Dictionary<SpecifiedChange, string> minimums = [];
+
+    /// <summary>The changes without the boundaries that the contract refused.</summary>
+    private IReadOnlyList<SpecifiedChange> standing = [];
+
     /// <summary>What somebody knows whom beacons reach at once.</summary>
-    private readonly SealedBeacons atOnce = new();
+    private SealedBeacons atOnce = new();
 
     private Height? sporked;
 
-    private Specification(IReadOnlyList<Image> images, Strategy strategy, IReadOnlyList<SpecifiedChange> changes)
+    private Specification(UpgradeSpec upgrade, ProtocolSpec? protocol)
     {
-        (this.images, this.strategy, Changes) = (images, strategy, changes);
-        foreach (SpecifiedChange change in changes)
+        (images, strategy) = (upgrade.Images, upgrade.Strategy);
+        if (upgrade.Specified.Count > 0)
         {
-            if (change is not SpecifiedChange.FromHeight { Height: var height }
-                || images[change.Image].Version is not { } version) continue;
-            atOnce.Add(new SealedBeacon(
-                new ServiceEvent.VersionBeacon([new VersionBoundary(height, version.ToString())], 0), height));
+            Possible = Changes = upgrade.Specified;
+            Stand(upgrade.Specified);
+            return;
         }
+
+        granted = new GrantedVersions(protocol);
+        Possible =
+        [
+            .. strategy.Changes(images, granted.Asked).Union(
+                granted.Asked.OfType<ContractCall.SetBoundary>().SelectMany(set => strategy.Changes(images, [set]))),
+        ];
+        Follow(granted);
     }
 
-    /// <summary>Where the specified image changes, in order.</summary>
-    public IReadOnlyList<SpecifiedChange> Changes { get; }
+    /// <summary>Where the specified image changes, in order, as far as the run has shown.</summary>
+    /// <remarks>The list changes when the contract refuses a call: a boundary whose deletion came too late enters it. A
+    /// refused boundary stays in it, and never applies, unless another change brings its image.</remarks>
+    public IReadOnlyList<SpecifiedChange> Changes { get; private set; } = [];
+
+    /// <summary>Every change that may ever be among <see cref="Changes"/>.</summary>
+    internal IReadOnlyList<SpecifiedChange> Possible { get; }
 
     /// <summary>What a run's upgrade is meant to be.</summary>
     /// <param name="run">A run with an upgrade.</param>
-    public static Specification Of(RunSpec run)
-    {
-        UpgradeSpec upgrade = run.Upgrade!;
-        List<ContractCall> asked = [];
-        foreach (GovernanceAct act in run.Protocol?.Governance ?? []) asked.Add(act.Call);
-        return new Specification(upgrade.Images, upgrade.Strategy,
-            upgrade.Specified.Count > 0 ? upgrade.Specified : upgrade.Strategy.Changes(upgrade.Images, asked));
-    }
+    public static Specification Of(RunSpec run) => new(run.Upgrade!, run.Protocol);
+
+    /// <summary>Whether the contract or the protocol state has refused a change for good.</summary>
+    public bool IsRefused(SpecifiedChange change) => !standing.Contains(change) || granted?.HasLapsed(change) == true;
 
     /// <summary>The behaviour by which every node should execute a block.</summary>
     /// <param name="height">The block's height.</param>
@@ -56,23 +74,27 @@ public sealed class Specification
     public int ImageFor(Height height, CommittedState? state)
     {
         int image = 0;
-        foreach (SpecifiedChange change in Changes)
+        foreach (SpecifiedChange change in standing)
         {
-            if (change.Applies(height, state, sporked)) image = change.Image;
+            if (!change.Applies(height, state, sporked)) continue;
+            // A boundary is a minimum: it does not take back the newer image of a protocol version.
+            if (image == 0 || change is not SpecifiedChange.FromHeight || !IsNewer(image, change)) image = change.Image;
         }
 
         return image;
     }
 
-    /// <summary>Whether a block is beyond every change.</summary>
+    /// <summary>Whether a block is beyond every change that is granted; never if all are refused.</summary>
     public bool IsBeyondAll(Height height, CommittedState? state)
     {
-        foreach (SpecifiedChange change in Changes)
+        bool isBeyondOne = Changes.Count == 0;
+        foreach (SpecifiedChange change in standing)
         {
-            if (!change.Applies(height, state, sporked)) return false;
+            if (change.Applies(height, state, sporked)) isBeyondOne = true;
+            else if (!IsRefused(change)) return false;
         }
 
-        return true;
+        return isBeyondOne;
     }
 
     /// <summary>The behaviour by which somebody with an image executes a block who knows all beacons.</summary>
@@ -87,9 +109,20 @@ public sealed class Specification
     public Behaviour BehaviourOf(int image, Height height, CommittedState? state, SealedBeacons known) =>
         strategy.BehavioursOf(images[image], known).Of(height, state);
 
-    /// <summary>Whether an image is meant for what comes after a change: the change's own or a newer version.</summary>
-    public bool IsNewFor(SpecifiedChange change, int image) => image == change.Image
-        || (images[image].Version is { } own && images[change.Image].Version is { } due && own.CompareTo(due) >= 0);
+    /// <summary>Whether an image is meant for what comes after a change: the change's own, one that meets its
+    /// boundary, or one that is at least as new and handles its version.</summary>
+    public bool IsNewFor(SpecifiedChange change, int image)
+    {
+        if (image == change.Image) return true;
+        if (minimums.TryGetValue(change, out string? minimum)) return images[image].Meets(minimum);
+        return images[image].Version is { } own && images[change.Image].Version is { } due && own.CompareTo(due) >= 0
+            && change switch
+            {
+                SpecifiedChange.FromVersion from => images[image].Protocol.NewestRead >= from.Version,
+                SpecifiedChange.FromExecutionVersion from => images[image].Execution.NewestRead >= from.Version,
+                _ => true,
+            };
+    }
 
     /// <summary>The version of a block's protocol state; 0 in worlds without one.</summary>
     public static ulong VersionOf(CommittedState? state) => (state as KeyValueSnapshot)?.Version ?? 0;
@@ -100,10 +133,53 @@ public sealed class Specification
 
     /// <summary>Whether a block is beyond a change.</summary>
     public bool Applies(SpecifiedChange change, Block block) =>
-        change.Applies(block.Height, block.State, sporked);
+        standing.Contains(change) && change.Applies(block.Height, block.State, sporked);
 
-    /// <summary>The first height beyond a change; null as long as only blocks can tell.</summary>
-    public Height? FirstOf(SpecifiedChange change) => change.First(sporked);
+    /// <summary>The first height beyond a change; null as long as only blocks can tell, and if it is refused.
+    /// </summary>
+    public Height? FirstOf(SpecifiedChange change) => standing.Contains(change) ? change.First(sporked) : null;
+
+    /// <summary>The next block is final.</summary>
+    internal void Finalized(Block block)
+    {
+        if (granted?.Finalized(block) == true) Follow(granted);
+    }
+
+    /// <summary>A block is executed.</summary>
+    internal void Executed(ExecutionResult result)
+    {
+        if (granted?.Executed(result) == true) Follow(granted);
+    }
+
+    private bool IsNewer(int image, SpecifiedChange change) =>
+        minimums.ContainsKey(change) && images[image].Version?.CompareTo(images[change.Image].Version) > 0;
+
+    private void Follow(GrantedVersions chain)
+    {
+        minimums.Clear();
+        foreach (VersionBoundary boundary in chain.Boundaries)
+        {
+            if (SpecifiedChange.ImageMeeting(images, boundary.Version) is { } image)
+                minimums[new SpecifiedChange.FromHeight(boundary.Height, image)] = boundary.Version;
+        }
+
+        Stand(strategy.Changes(images, [.. chain.Asked.Where(call => !BoundaryCalls.IsOne(call)),
+            .. chain.Boundaries.Select(boundary => new ContractCall.SetBoundary(boundary))]));
+        Changes = [.. standing, .. strategy.Changes(images, chain.Asked)
+            .Where(asked => standing.All(change => change.Image != asked.Image))];
+    }
+
+    private void Stand(IReadOnlyList<SpecifiedChange> changes)
+    {
+        (standing, atOnce) = (changes, new SealedBeacons());
+        foreach (SpecifiedChange.FromHeight change in changes.OfType<SpecifiedChange.FromHeight>())
+        {
+            if ((minimums.GetValueOrDefault(change) ?? images[change.Image].Version?.ToString()) is not { } version)
+                continue;
+            atOnce.Add(new SealedBeacon(
+                new ServiceEvent.VersionBeacon([new VersionBoundary(change.Height, version)], 0), change.Height));
+        }
+    }
 }
 
 /// <summary>One result of a block: who came to it, what it should have been, and how it was judged.</summary>
@@ -187,6 +263,7 @@ public sealed class Lineage(Specification specification, Luck.Purpose sensitivit
     /// <summary>What a result should have been.</summary>
     public ResultFacts Hold(ExecutionResult result)
     {
+        specification.Executed(result);
         Behaviour behaviour = specification.Of(result.Height, result.State);
         (Commitment end, bool isHeir) = known.TryGetValue(result.PreviousId, out (BlockId Block, bool IsWrong) previous)
             ? (specified[previous.Block], previous.IsWrong)

@@ -10,6 +10,7 @@ namespace FlowSim.Analysis.Timeline;
 public sealed class RunTimeline(TextWriter text, NodeDirectory directory, ViewRange range) : IProbe
 {
     private readonly Milestones milestones = new(directory);
+    private readonly ContractRefusals refusals = new(directory.Spec.Protocol);
     private readonly HashSet<(Type Kind, ulong Subject, ulong Detail)> told = [];
 
     /// <summary>The newest view any member entered.</summary>
@@ -22,6 +23,10 @@ public sealed class RunTimeline(TextWriter text, NodeDirectory directory, ViewRa
         View view = NoticeText.ViewOf(entry.Notice) ?? View.Max(Highest, directory.FirstView);
         if (!IsRoutine(entry.Notice) && IsNews(entry, view) && range.Contains(view) && Line(entry, view) is { } line)
             Write(text, entry.At, view, line);
+        foreach (string refusal in refusals.In(entry.Notice))
+        {
+            if (range.Contains(view)) Write(text, entry.At, view, refusal);
+        }
     }
 
     /// <summary>One line of a timeline.</summary>

@@ -53,12 +53,8 @@ public sealed record SystemContracts(
                 return this with { Dkg = Dkg!.With(result) };
             case ContractCall.ClusterVote vote when Clock.Phase == ContractPhase.Setup:
                 return this with { Clusters = Clusters!.With(vote) };
-            case ContractCall.SetBoundary set:
-                return this with { Versions = Versions.Set(set.Boundary, height) };
-            case ContractCall.DeleteBoundary delete:
-                return this with { Versions = Versions.Delete(delete.Height, height) };
-            case ContractCall.SetFreezePeriod freeze:
-                return this with { Versions = Versions.Freeze(freeze.Blocks, height) };
+            case ContractCall.SetBoundary or ContractCall.DeleteBoundary or ContractCall.SetFreezePeriod:
+                return this with { Versions = Versions.After(call, height) };
             case ContractCall.Emit emit:
                 events.Add(emit.Event);
                 return emit.Event is ServiceEvent.EjectNode eject
@@ -164,6 +160,15 @@ public sealed record VersionTable
 
     /// <summary>A table without versions.</summary>
     public static VersionTable Empty(ulong freezePeriod) => new([new VersionBoundary(default, "0.0.0")], freezePeriod);
+
+    /// <summary>After a call; the same object if it is refused, or for another contract.</summary>
+    internal VersionTable After(ContractCall call, Height at) => call switch
+    {
+        ContractCall.SetBoundary set => Set(set.Boundary, at),
+        ContractCall.DeleteBoundary delete => Delete(delete.Height, at),
+        ContractCall.SetFreezePeriod freeze => Freeze(freeze.Blocks, at),
+        _ => this,
+    };
 
     /// <summary>Adds a boundary, or gives one another version; the same object if it is too near.</summary>
     public VersionTable Set(VersionBoundary boundary, Height at)

@@ -29,6 +29,10 @@ public sealed record Image(string Name, SemanticVersion? Version, VersionSupport
     /// <summary>How it executes where no version is asked: by its first behaviour, every block alike.</summary>
     public Behaviour ForEveryBlock => Behaviours.Count == 0 ? Behaviour.Specified : Behaviours[0].Behaviour;
 
+    /// <summary>Whether it was built as a boundary's version or a newer one.</summary>
+    public bool Meets(string minimum) =>
+        SemanticVersion.Parse(minimum) is { } parsed && Version?.CompareTo(parsed) >= 0;
+
     /// <summary>Whether it reads messages of a kind as another image sends them.</summary>
     public bool Reads(MessageKind kind, Image sender)
     {

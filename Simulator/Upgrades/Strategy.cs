@@ -279,19 +279,17 @@ public sealed record WhenReadyUpgrade(long SharePerMillion, ulong Within) : Stra
 
     public override IBehaviours BehavioursOf(Image image, SealedBeacons known) => new ImageBehaviours(image);
 
-    /// <remarks>The versions that images know beyond the one that a chain begins with.</remarks>
+    /// <remarks>Versions are activated one by one, as far as images handle them. Counted are those that take another
+    /// image, and those that a behaviour is for.</remarks>
     public override IReadOnlyList<SpecifiedChange> Changes(
         IReadOnlyList<Image> images, IReadOnlyList<ContractCall> asked)
     {
-        SortedDictionary<ulong, SpecifiedChange> changes = [];
-        for (int i = 0; i < images.Count; i++)
-        {
-            ulong newest = images[i].Protocol.NewestRead;
-            if (newest > KeyValueSnapshot.DefaultVersion)
-                changes.TryAdd(newest, new SpecifiedChange.FromVersion(newest, i));
-        }
-
-        return [.. changes.Values];
+        SortedSet<ulong> versions =
+        [
+            KeyValueSnapshot.DefaultVersion + 1, .. images.Select(image => image.Protocol.NewestRead + 1),
+            .. images.SelectMany(image => image.Behaviours).Select(entry => entry.ProtocolVersion).OfType<ulong>(),
+        ];
+        return [.. SpecifiedChange.OfProtocol(images, versions.Where(one => one > KeyValueSnapshot.DefaultVersion))];
     }
 }
 

@@ -64,54 +64,84 @@ public abstract record SpecifiedChange(int Image)
 
     /// <summary>The changes that governance asks for: versions of the protocol, versions of execution, then boundaries.
     /// </summary>
-    /// <remarks>A boundary is for the image of its version, a protocol version for the first image that reads it. A
-    /// request that the contracts refuse counts as if they granted it; a scenario can write its own changes instead.
-    /// </remarks>
+    /// <remarks>Every call counts as granted: recorders pass only the boundaries that the contract holds, and a version
+    /// applies only to blocks that have it.</remarks>
     /// <param name="images">The images of the run.</param>
     /// <param name="asked">The calls of governance, in order.</param>
     public static IReadOnlyList<SpecifiedChange> AskedFor(
         IReadOnlyList<Image> images, IReadOnlyList<ContractCall> asked)
     {
         SortedList<Height, SpecifiedChange> boundaries = [];
-        SortedList<ulong, SpecifiedChange> versions = [];
-        SortedList<ulong, SpecifiedChange> ofExecution = [];
+        SortedSet<ulong> versions = [];
+        SortedSet<ulong> ofExecution = [];
         foreach (ContractCall call in asked)
         {
             switch (call)
             {
                 case ContractCall.SetBoundary { Boundary: var boundary }:
                     boundaries.Remove(boundary.Height);
-                    if (Find(images, image => IsOf(image, boundary.Version)) is { } built)
-                        boundaries.Add(boundary.Height, new FromHeight(boundary.Height, built));
+                    if (ImageMeeting(images, boundary.Version) is { } meeting)
+                        boundaries.Add(boundary.Height, new FromHeight(boundary.Height, meeting));
                     break;
                 case ContractCall.DeleteBoundary { Height: var height }:
                     boundaries.Remove(height);
                     break;
                 case ContractCall.Emit { Event: ServiceEvent.ProtocolStateVersionUpgrade upgrade }:
-                    if (Find(images, image => image.Protocol.Reads(upgrade.NewVersion)) is { } reading)
-                        versions[upgrade.NewVersion] = new FromVersion(upgrade.NewVersion, reading);
+                    versions.Add(upgrade.NewVersion);
                     break;
                 case ContractCall.Emit { Event: ServiceEvent.ExecutionVersionUpgrade upgrade }:
-                    if (Find(images, image => image.Execution.Reads(upgrade.NewVersion)) is { } executing)
-                        ofExecution[upgrade.NewVersion] = new FromExecutionVersion(upgrade.NewVersion, executing);
+                    ofExecution.Add(upgrade.NewVersion);
                     break;
             }
         }
 
-        return [.. versions.Values, .. ofExecution.Values, .. boundaries.Values];
+        return
+        [
+            .. OfProtocol(images, versions),
+            .. ImagesFor(images, ofExecution, image => image.Execution, entry => entry.ExecutionVersion)
+                .Select(one => new FromExecutionVersion(one.Version, one.Image)),
+            .. boundaries.Values,
+        ];
     }
 
-    private static bool IsOf(Image image, string version) =>
-        SemanticVersion.Parse(version) is { } parsed && image.Version?.CompareTo(parsed) == 0;
-
-    private static int? Find(IReadOnlyList<Image> images, Predicate<Image> fits)
+    /// <summary>The number of the image that a version boundary specifies; null if none is new enough.</summary>
+    /// <remarks>A boundary is a minimum. It specifies the oldest image that meets it, or leaves the first image
+    /// specified if that does. Of images with one version the first counts.</remarks>
+    /// <param name="images">The images of the run.</param>
+    /// <param name="minimum">The boundary's version.</param>
+    public static int? ImageMeeting(IReadOnlyList<Image> images, string minimum)
     {
-        for (int i = 0; i < images.Count; i++)
+        int? oldest = null;
+        for (int i = 0; i < images.Count && oldest != 0; i++)
         {
-            if (fits(images[i])) return i;
+            if (images[i].Meets(minimum)
+                && (oldest is not { } other || images[i].Version!.CompareTo(images[other].Version) < 0)) oldest = i;
         }
 
-        return null;
+        return oldest;
+    }
+
+    /// <summary>The changes that some versions of the protocol state bring, in ascending order.</summary>
+    internal static IEnumerable<SpecifiedChange> OfProtocol(IReadOnlyList<Image> images, IEnumerable<ulong> versions) =>
+        ImagesFor(images, versions, image => image.Protocol, entry => entry.ProtocolVersion)
+            .Select(one => new FromVersion(one.Version, one.Image));
+
+    /// <summary>For each version the first image that handles it.</summary>
+    /// <remarks>An image that is specified before may handle the next version without knowing its rules. The first
+    /// image with a behaviour for that version, if there is one, then has them.</remarks>
+    private static IEnumerable<(ulong Version, int Image)> ImagesFor(IReadOnlyList<Image> images,
+        IEnumerable<ulong> versions, Func<Image, VersionSupport> support, Func<ImageBehaviour, ulong?> condition)
+    {
+        int before = 0;
+        foreach (ulong version in versions)
+        {
+            int[] able = [.. Enumerable.Range(0, images.Count).Where(i => support(images[i]).Reads(version))];
+            if (able.Length == 0) continue;
+            before = able[0] > before ? able[0] : able.FirstOrDefault(
+                i => images[i].Behaviours.Any(entry => condition(entry) == version),
+                able.Contains(before) ? before : able[0]);
+            yield return (version, before);
+        }
     }
 
     /// <summary>From a height on: what a version boundary means.</summary>

@@ -20,7 +20,7 @@ public sealed class SpecificationTests
         Assert.That(Keys(Of(boundary)), Is.EqualTo(new[] { 0UL, 7UL }));
         Assert.That(Keys(Of(boundary, new ContractCall.DeleteBoundary(new Height(50)))), Is.All.Zero);
         Assert.That(Keys(Of(new ContractCall.SetBoundary(new VersionBoundary(new Height(50), "0.43.0")))),
-            Is.All.Zero, "no image is of that version");
+            Is.All.Zero, "no image is that new");
     }
 
     [Test]
@@ -89,6 +89,7 @@ public sealed class SpecificationTests
         {
             StakingViews = 10,
             DkgPhaseViews = 10,
+            FreezePeriod = 10,
             Governance = [.. calls.Select(call => new GovernanceAct(SimTime.Zero, call))],
         },
         Upgrade = new UpgradeSpec

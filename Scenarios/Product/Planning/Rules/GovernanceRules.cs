@@ -141,33 +141,6 @@ internal static class GovernanceRules
             + $"the next one; allowed here: {allowed}, or, if that is the point, any with 'specified'");
     }
 
-    /// <summary>What contracts or nodes turn down if views come by their targets.</summary>
-    public static IEnumerable<Note> TooLate(PlannedRun run)
-    {
-        if (run.Met.Protocol is not { } protocol) yield break;
-        ulong freeze = protocol.Spec.FreezePeriod;
-        foreach (WrittenGovernance act in protocol.Governance.OrderBy(act => act.Time))
-        {
-            ulong view = PlannedLength.ViewAt(act.Time, run.Set);
-            if (act.Call is ContractCall.SetFreezePeriod period) freeze = period.Blocks;
-            if (act.Call is ContractCall.SetBoundary { Boundary.Height.Value: var height } && height <= view + freeze)
-                yield return At(act, FormattableString.Invariant($"height {view}, so that the contract refuses ")
-                    + FormattableString.Invariant($"{height} within the freeze period of {freeze} blocks; write a ")
-                    + FormattableString.Invariant($"height above {view + freeze}"));
-            if (act.ActiveView is { } active && active <= view + protocol.Spec.SafetyThreshold)
-                yield return At(act, FormattableString.Invariant($"view {view}, so that nodes turn down ")
-                    + FormattableString.Invariant($"{active} within the safety threshold of ")
-                    + FormattableString.Invariant($"{protocol.Spec.SafetyThreshold} views; write a view above ")
-                    + FormattableString.Invariant($"{view + protocol.Spec.SafetyThreshold}"));
-        }
-    }
-
-    private static Note At(WrittenGovernance act, string text)
-    {
-        string line = FormattableString.Invariant($"line {act.Written.At.Line}");
-        return new Note(line, $"{line}: at {PlannedLength.Format(act.Time)} the chain is by its targets at {text}");
-    }
-
     /// <summary>Whether the consensus nodes that stop at a boundary leave enough others to certify blocks.</summary>
     /// <remarks>Nodes that a rollout reaches before do not stop, whatever image it gives them.</remarks>
     public static IEnumerable<Note> ConsensusStops(PlannedRun run)

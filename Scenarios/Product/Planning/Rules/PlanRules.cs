@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Planning;
 /// <remarks>
 /// Refused is what contradicts itself, or can never take effect: a number out of such a plan would answer another
 /// question than its author's. What the protocol itself answers, as a boundary in the freeze period, stays possible,
-/// but whoever asks for it says what is specified. Noted is what contradicts nothing, but cannot work as its author may
+/// and is noted. Noted too is what contradicts nothing, but cannot work as its author may
 /// mean it. Rules that look at the same speak in this order, and what is refused by one is not shown to the next.
 /// No rule is that keys have values of their form, or that a choice of nodes means somebody: reading says the one, and
 /// <see cref="NodeSelection"/> the other.
@@ -79,7 +79,7 @@ internal static class PlanRules
         new Noted<PlannedRun>(OperatorRules.LateRecovery),
         new Noted<PlannedRun>(StrategyRules.LateSpork),
         new Noted<PlannedRun>(ImageRules.NoWayBack),
-        new Noted<PlannedRun>(GovernanceRules.TooLate),
+        new Noted<PlannedRun>(TimingRules.TooLate),
         new Noted<PlannedRun>(GovernanceRules.ConsensusStops),
         new Noted<PlannedRun>(StrategyRules.TooFewTurns),
         new Noted<PlannedRun>(StrategyRules.AheadOfFlowGo),

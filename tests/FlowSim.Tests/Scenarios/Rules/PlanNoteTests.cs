@@ -16,10 +16,16 @@ public sealed class PlanNoteTests
     }
 
     [TestCase("height: 80, version", "height: 79, version", "")]
-    [TestCase("height: 80, version", "height: 36, version", "")]
-    [TestCase("height: 80, version", "height: 35, version", "  note: line 19: at 20s the chain is by its targets at "
-        + "height 25, so that the contract refuses 35 within the freeze period of 10 blocks; write a height above "
-        + "35\n")]
+    [TestCase("height: 80, version", "height: 44, version", "")]
+    [TestCase("height: 80, version", "height: 43, version", "  note: line 19: the transaction sent at 20s is sealed "
+        + "near height 43, so nodes may learn of it only when execution has reached height 43; write a height above "
+        + "43, or send it earlier\n")]
+    [TestCase("height: 80, version", "height: 36, version", "  note: line 19: the transaction sent at 20s is executed "
+        + "near height 32, so the contract will refuse the boundary for 0.42.0 at height 36: it is not more than the "
+        + "freeze period of 10 blocks ahead; write a height above 43, or send it earlier\n")]
+    [TestCase("- { at: 1s,", "- { at: 2s, extension-views: 59 }\n        - { at: 1s,", "  note: line 18: the "
+        + "transaction sent at 2s is sealed near view 21, so nodes will reject extensions of 59 views, less than twice "
+        + "the safety threshold; write 60 or more\n")]
     [TestCase(Quick, "workload: { rate: 0.5 } }", "  note: an execution node restarts at 0s at the earliest; typically "
         + "it takes 10s and then 10m0s until it executes, and the run is over at 5m0s; write a longer 'duration', or "
         + "the switch 'ledger: service'\n")]
@@ -57,9 +63,10 @@ public sealed class PlanNoteTests
         notes + "  note: 'when-ready' is ahead of flow-go, whose blocks do not say that, and whose execution does not "
         + "follow the protocol version yet\n");
 
-    [TestCase("view: 120", "view: 56", "")]
-    [TestCase("view: 120", "view: 55", "  note: line 15: at 20s the chain is by its targets at view 25, so that nodes "
-        + "turn down 55 within the safety threshold of 30 views; write a view above 55\n")]
+    [TestCase("view: 120", "view: 74", "")]
+    [TestCase("view: 120", "view: 73", "  note: line 15: the transaction sent at 20s is sealed near view 43, so nodes "
+        + "may reject view 73, which is within the safety threshold of 30 views; write a view above 73, or send it "
+        + "earlier\n")]
     [TestCase("      rollouts:", "        - { name: spare, version: 0.43.0 }\n      rollouts:",
         "  note: no node gets image 'spare'; write a rollout or release for it, or remove it\n")]
     [TestCase("          protocol-versions: [0, 3]", "          protocol-versions: [0, 3]\n          schema: 1",

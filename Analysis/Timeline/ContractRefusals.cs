@@ -1,0 +1,25 @@
+using FlowSim.Contracts;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Timeline;
+
+/// <summary>Tells of governance transactions that the version beacon contract reverts: no node reports them.</summary>
+/// <param name="protocol">The run's protocol; null in worlds without contracts.</param>
+internal sealed class ContractRefusals(ProtocolSpec? protocol)
+{
+    private readonly BoundaryCalls contract = new(VersionTable.Empty(protocol?.FreezePeriod ?? 0));
+    private Height final;
+
+    /// <summary>A line for each such transaction in a block that is final for the first time.</summary>
+    public IReadOnlyList<string> In(Notice notice)
+    {
+        if (notice is not Notice.Finalized { Block: var block } || block.Height <= final) return [];
+        final = block.Height;
+        return
+        [
+            .. BoundaryCalls.In(block).Select(call => contract.Execute(call, final)).OfType<RevertedCall>()
+                .Select(reverted => FormattableString.Invariant(
+                    $"in the block at height {final.Value} the contract refuses {reverted.Subject}: {reverted.Reason}")),
+        ];
+    }
+}

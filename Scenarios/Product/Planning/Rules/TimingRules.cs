@@ -1,0 +1,115 @@
+using FlowSim.Contracts;
+using FlowSim.ProtocolState;
+using FlowSim.Scenarios.Format;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Which governance transactions the contracts or the protocol state refuse if views keep to their target.
+/// </summary>
+/// <remarks>The forecast is made twice, with fast and with slow transactions: what only one refuses may be refused.
+/// </remarks>
+internal static class TimingRules
+{
+    private static readonly Latency Fast = new(SimDuration.Zero, 2, SimDuration.Zero, 8);
+
+    /// <remarks>Above the slowest of those simulated in mainnet-2025; a test holds that.</remarks>
+    private static readonly Latency Slow = new(SimDuration.FromSeconds(3), 4, SimDuration.FromSeconds(6), 11);
+
+    public static IEnumerable<Note> TooLate(PlannedRun run)
+    {
+        if (run.Met.Protocol is not { } protocol) yield break;
+        Forecast fast = new(run, protocol, Fast);
+        Forecast slow = new(run, protocol, Slow);
+        foreach (WrittenGovernance act in protocol.Governance.OrderBy(act => act.Time))
+        {
+            (Trouble? early, Trouble? late) = (fast.Of(act), slow.Of(act));
+            if ((late ?? early) is not { } trouble) continue;
+            string line = Invariant($"line {act.Written.At.Line}");
+            bool isCertain = string.Equals(early?.What, late?.What, StringComparison.Ordinal);
+            yield return new Note(line, $"{line}: the transaction sent at {PlannedLength.Format(act.Time)} is "
+                + $"{trouble.When}, so {trouble.Who} {(isCertain ? "will" : "may")} {trouble.What}; {trouble.Advice}");
+        }
+    }
+
+    /// <summary>From a transaction's submission until the block that executes it, and until the one that seals that:
+    /// each a time and some blocks more.</summary>
+    private sealed record Latency(SimDuration Execution, ulong ExecutionBlocks, SimDuration Seal, ulong SealBlocks);
+
+    private sealed record Trouble(string When, string Who, string What, string Advice);
+
+    /// <summary>The contracts and the protocol state under one latency; acts come in the order of their times.
+    /// </summary>
+    private sealed class Forecast(PlannedRun run, WrittenProtocol protocol, Latency latency)
+    {
+        private readonly BoundaryCalls contract = new(VersionTable.Empty(protocol.Spec.FreezePeriod));
+        private ComponentVersion ofProtocol = new(protocol.Spec.Version, null);
+        private ComponentVersion ofExecution;
+
+        public Trouble? Of(WrittenGovernance act)
+        {
+            ulong executed = PlannedLength.ViewAt(act.Time + latency.Execution, run.Set) + latency.ExecutionBlocks;
+            ulong sealedIn = PlannedLength.ViewAt(act.Time + latency.Seal, run.Set) + latency.SealBlocks;
+            if (BoundaryCalls.IsOne(act.Call)) return OfBoundary(act.Call!, executed, sealedIn);
+            if (act.Call is not ContractCall.Emit { Event: var asked }) return null;
+            string when = Invariant($"sealed near view {sealedIn}");
+            ulong threshold = protocol.Spec.SafetyThreshold;
+            if (act.ActiveView is { } active && active <= sealedIn + threshold)
+                return new Trouble(when, "nodes",
+                    Invariant($"reject view {active}, which is within the safety threshold of {threshold} views"),
+                    Invariant($"write a view above {sealedIn + threshold}, or send it earlier"));
+            ulong shortest = KeyValueSnapshot.ShortestExtension(threshold);
+            return asked switch
+            {
+                ServiceEvent.SetEpochExtensionViewCount { Value: var views } when views < shortest => new Trouble(
+                    when, "nodes", Invariant($"reject extensions of {views} views, less than twice the safety threshold"),
+                    Invariant($"write {shortest} or more")),
+                ServiceEvent.ExecutionVersionUpgrade upgrade => OfVersion(ref ofExecution, upgrade, sealedIn, when),
+                // With signals of readiness the version also rises without governance.
+                ServiceEvent.ProtocolStateVersionUpgrade upgrade when run.Spec.Upgrade?.Strategy.Readiness is null =>
+                    OfVersion(ref ofProtocol, upgrade, sealedIn, when),
+                _ => null,
+            };
+        }
+
+        private static Trouble? OfVersion(
+            ref ComponentVersion state, ServiceEvent.Activation asked, ulong sealedIn, string when)
+        {
+            ulong current = state.At(new View(sealedIn - 1));
+            if (asked.NewVersion == current + 1)
+            {
+                state = new ComponentVersion(current, new VersionUpgrade(asked.NewVersion, asked.ActiveView));
+                return null;
+            }
+
+            return new Trouble(when, "nodes",
+                Invariant($"reject version {asked.NewVersion}, as the chain has version {current} then"),
+                state.Upgrade is not { ActivationView.Value: var view } due || (asked.NewVersion != due.Version
+                    && asked.NewVersion != due.Version + 1) ? Invariant($"write version {current + 1}")
+                : asked.NewVersion == due.Version ? Invariant($"send it so that it is sealed before view {view}")
+                : Invariant($"send it once version {due.Version} is active, after view {view}"));
+        }
+
+        private Trouble? OfBoundary(ContractCall call, ulong executed, ulong sealedIn)
+        {
+            if (contract.Execute(call, new Height(executed)) is { } reverted)
+                return new Trouble(Invariant($"executed near height {executed}"), "the contract",
+                    $"refuse {reverted.Subject}: {reverted.Reason}", call switch
+                    {
+                        ContractCall.SetBoundary => "write a height above "
+                            + Invariant($"{ulong.Max(executed + reverted.Table.FreezePeriod, sealedIn)}, or send it ")
+                            + "earlier",
+                        _ when reverted.FindsNothing => "remove this act",
+                        ContractCall.DeleteBoundary => "the boundary then stands: send the deletion earlier",
+                        _ => "send it before the boundary is set",
+                    });
+            Height? height = (call as ContractCall.SetBoundary)?.Boundary.Height
+                ?? (call as ContractCall.DeleteBoundary)?.Height;
+            return height?.Value <= sealedIn
+                ? new Trouble(Invariant($"sealed near height {sealedIn}"), "nodes",
+                    Invariant($"learn of it only when execution has reached height {height.Value.Value}"),
+                    Invariant($"write a height above {sealedIn}, or send it earlier"))
+                : null;
+        }
+    }
+}

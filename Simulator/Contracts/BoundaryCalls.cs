@@ -1,0 +1,67 @@
+using System.Diagnostics;
+
+namespace FlowSim.Contracts;
+
+/// <summary>A call of the version beacon contract that was reverted.</summary>
+/// <param name="Call">The call.</param>
+/// <param name="At">The height of the block that executed it.</param>
+/// <param name="Table">The contract's table then.</param>
+public sealed record RevertedCall(ContractCall Call, Height At, VersionTable Table)
+{
+    /// <summary>What was asked, for instance <c>the deletion of the boundary at height 120</c>.</summary>
+    public string Subject => Call switch
+    {
+        ContractCall.SetBoundary { Boundary: var set } =>
+            FormattableString.Invariant($"the boundary for {set.Version} at height {set.Height.Value}"),
+        ContractCall.DeleteBoundary delete =>
+            FormattableString.Invariant($"the deletion of the boundary at height {delete.Height.Value}"),
+        ContractCall.SetFreezePeriod freeze =>
+            FormattableString.Invariant($"a freeze period of {freeze.Blocks} blocks"),
+        _ => throw new UnreachableException(),
+    };
+
+    /// <summary>Whether it deletes a boundary that is not in the table; otherwise it came too late.</summary>
+    public bool FindsNothing => Call is ContractCall.DeleteBoundary { Height: var height }
+        && Table.Boundaries.All(boundary => boundary.Height != height);
+
+    /// <summary>Why the contract refused it.</summary>
+    public string Reason => FindsNothing ? "there is no such boundary"
+        : Call is ContractCall.SetFreezePeriod freeze
+            ? FormattableString.Invariant($"the boundary at height {Table.Boundaries[Table.Upcoming].Height.Value} is ")
+                + FormattableString.Invariant($"within {ulong.Max(freeze.Blocks, Table.FreezePeriod)} blocks")
+            : FormattableString.Invariant($"it is not more than the freeze period of {Table.FreezePeriod} blocks ahead");
+}
+
+/// <summary>The version beacon contract along one chain of blocks, for observers and forecasts.</summary>
+/// <remarks>It needs no execution node: the table follows from the transactions of the blocks alone.</remarks>
+/// <param name="table">The table before the first block.</param>
+public sealed class BoundaryCalls(VersionTable table)
+{
+    /// <summary>The table after the calls so far.</summary>
+    public VersionTable Table { get; private set; } = table;
+
+    /// <summary>Whether a call is for this contract.</summary>
+    public static bool IsOne(ContractCall? call) =>
+        call is ContractCall.SetBoundary or ContractCall.DeleteBoundary or ContractCall.SetFreezePeriod;
+
+    /// <summary>The calls for this contract in a block, in the order of execution.</summary>
+    public static IReadOnlyList<ContractCall> In(Block block)
+    {
+        List<ContractCall>? calls = null;
+        foreach (Guarantee guarantee in (block.Payload as Payload.Main)?.Guarantees ?? [])
+        {
+            foreach (Transaction transaction in guarantee.Collection.Transactions)
+                if (IsOne(transaction.Call)) (calls ??= []).Add(transaction.Call!);
+        }
+
+        return calls ?? [];
+    }
+
+    /// <summary>Executes a call in a block; null if the contract grants it. Heights must not fall.</summary>
+    public RevertedCall? Execute(ContractCall call, Height at)
+    {
+        VersionTable before = Table.Heartbeat(new Height(ulong.Max(at.Value, 1) - 1)).Next;
+        Table = before.After(call, at);
+        return ReferenceEquals(Table, before) ? new RevertedCall(call, at, before) : null;
+    }
+}
