@@ -98,20 +98,24 @@ public sealed record Audit(string Scenario, int Runs, int Studies, int MostSeeds
             {
                 string name = metric.Metric.Name;
                 JudgedMetric of = truth[name];
-                if (Sizes.Contains(seeds)) Hold(metric.Baseline.Estimate, of.Baseline.Estimate, seeds, name);
+                if (Sizes.Contains(seeds)) Hold(Printed(metric.Baseline), Printed(of.Baseline), seeds, name);
                 for (int i = 0; i < metric.Others.Count; i++)
                 {
                     string kind = $"{name} of {metric.Others[i].Figure.Set}";
                     if (Sizes.Contains(seeds))
                     {
-                        Hold(metric.Others[i].Figure.Estimate, of.Others[i].Figure.Estimate, seeds, kind);
-                        Hold(metric.Others[i].Difference, of.Others[i].Difference, seeds, $"{kind} less the baseline");
+                        Hold(Printed(metric.Others[i].Figure), Printed(of.Others[i].Figure), seeds, kind);
+                        Hold(metric.Metric.CountsCases ? null : metric.Others[i].Difference, of.Others[i].Difference,
+                            seeds, $"{kind} less the baseline");
                     }
 
                     Judge(metric.Others[i], of.Others[i], of.Margin, kind);
                 }
             }
         }
+
+        /// <summary>Of a count of failures, reports print the interval for the share of runs with any.</summary>
+        private static Estimate? Printed(SetFigure figure) => figure.Any?.Share ?? figure.Estimate;
 
         private void Hold(Estimate? printed, Estimate? all, int seeds, string kind)
         {

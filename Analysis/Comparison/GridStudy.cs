@@ -132,6 +132,9 @@ public sealed record GridCell(
     /// <summary>The runs of its strategy and case at the lowest sensitivity.</summary>
     public IReadOnlyList<Measurement> Exposures { get; init; } = [];
 
+    /// <summary>How long its undetected starts were observed; null if there are none.</summary>
+    internal FollowUp? FollowUp { get; init; }
+
     /// <summary>What the network lost of one thing; null without runs.</summary>
     public GridLoss? LossOf(MetricDefinition metric) => LossOf(metric, Measured, First);
 
@@ -177,6 +180,7 @@ public sealed record GridCell(
         {
             Measured = runs,
             First = baseline,
+            FollowUp = Comparison.FollowUp.Of(runs, start => Counts(start, one, role)),
         };
     }
 

@@ -24,6 +24,12 @@ public sealed record SetFigure(string Set, int Runs, Estimate? Estimate)
     /// <summary>Runs with at least one case, for a metric that counts cases.</summary>
     public int? RunsWithCase { get; init; }
 
+    /// <summary>The same as a share with its interval; null for other metrics, and if no run was measured.</summary>
+    internal RunsWithAny? Any { get; init; }
+
+    /// <summary>For a count of undetected starts, how long they were observed; otherwise null.</summary>
+    internal FollowUp? FollowUp { get; init; }
+
     /// <summary>Quantiles of the magnitude over the runs that were measured, for metrics that have them.</summary>
     public IReadOnlyList<RunQuantile> Magnitudes { get; init; } = [];
 
@@ -39,6 +45,8 @@ public sealed record SetFigure(string Set, int Runs, Estimate? Estimate)
                 : Beside(estimate, mean!, metric.Criterion.Margin.InUnit(estimate.Value)),
             Worst = WorstOf(runs, metric.Criterion.Good),
             RunsWithCase = metric.CountsCases ? runs.Count(run => run.Value != 0) : null,
+            Any = metric.CountsCases ? RunsWithAny.Of(runs) : null,
+            FollowUp = Comparison.FollowUp.Of(set.Runs, metric),
             Magnitudes = metric.HasQuantiles ? MagnitudesOf(runs) : [],
         };
     }
@@ -56,6 +64,7 @@ public sealed record SetFigure(string Set, int Runs, Estimate? Estimate)
             : null;
 
     /// <summary>The mean number of cases, which are so rare that their median says nothing.</summary>
+    /// <remarks>Its interval remains for the released CSV columns. Reports print <see cref="Any"/> instead.</remarks>
     private static Estimate? Cases(IReadOnlyList<Bounded> runs, string unit)
     {
         if (runs.Count > 0 && runs.All(run => run is { Value: 0 or 1, Bound: Bound.None }))

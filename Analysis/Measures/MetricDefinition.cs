@@ -53,6 +53,14 @@ public sealed record MetricDefinition(
 
     /// <summary>The name with its unit, as a column is headed.</summary>
     public string Heading => $"{Name} [{Unit}]";
+
+    /// <summary>An estimate as reports show it. The mean of a count of failures loses its interval, which does not
+    /// reach its nominal coverage; an open end remains, as it marks a censored value.</summary>
+    public Estimate Reported(Estimate estimate) => !CountsCases ? estimate : estimate with
+    {
+        Low = double.IsInfinity(estimate.Low) ? estimate.Low : double.NaN,
+        High = double.IsInfinity(estimate.High) ? estimate.High : double.NaN,
+    };
 }
 
 /// <summary>Which way a metric is good.</summary>

@@ -81,8 +81,8 @@ public sealed record Answer(IReadOnlyList<string> Sentences, string? Against)
             ? "run by run "
             : "";
         return $"{of.Called} {Exchange(of, other.Figure, metric.Baseline)}"
-            + (other.Difference is not { } difference ? "" : FormattableString.Invariant(
-                $" ({pairs}{difference.ToBareText(of.Decimals, isDifference: true)}")
+            + (other.Difference is not { } difference ? "" : $" ({(of.CountsCases ? "mean " : pairs)}"
+                + of.Reported(difference).ToBareText(of.Decimals, isDifference: true)
                 + FormattableString.Invariant(
                     $"{Estimate.MeanText(other.MeanBeside, of.Decimals, isDifference: true)}, n={difference.N})"));
     }

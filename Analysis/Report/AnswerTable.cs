@@ -28,10 +28,11 @@ public static class AnswerTable
         IReadOnlyList<JudgedMetric> shown = Shown(judged, named);
         string n = FormattableString.Invariant($"n={judged.Study.Seeds}");
         return sets.Count == 1
-            ? Table(judged, ["metric", $"median, {n}"],
-                [.. shown.Select(metric =>
-                    (string[])[metric.Metric.Heading, Cell(judged, metric.Baseline, metric.Metric)])])
-            : Table(judged, ["metric", sets[0], sets[1], $"difference, {n}", "verdict"],
+            ? Table(judged, shown, ["metric", $"{StackedTable.Statistic(shown)}, {n}"],
+                [.. shown.Select(metric => (string[])[metric.Metric.Heading, metric.Baseline.Any is { } any
+                    ? CountText.Long(metric.Baseline, any, metric.Metric)
+                    : Cell(judged, metric.Baseline, metric.Metric)])])
+            : Table(judged, shown, ["metric", sets[0], sets[1], $"difference, {n}", "verdict"],
                 [.. shown.Select(metric => RowOf(judged, metric, metric.Others[0]))]);
     }
 
@@ -58,7 +59,8 @@ public static class AnswerTable
             rows.Add([FormattableString.Invariant($"{more} more"), "", "", ""]);
         }
 
-        return Table(judged, [metric.Metric.Heading, FormattableString.Invariant($"median, n={judged.Study.Seeds}"),
+        return Table(judged, [metric], [metric.Metric.Heading,
+            FormattableString.Invariant($"{StackedTable.Statistic([metric])}, n={judged.Study.Seeds}"),
             $"− {judged.Study.Sets[0]}", "verdict"], rows);
     }
 
@@ -74,9 +76,9 @@ public static class AnswerTable
                 StackedTable.VerdictText(metric.Others[set - 1])];
     }
 
-    private static SummaryTable Table(
-        JudgedStudy judged, IReadOnlyList<string> header, IReadOnlyList<IReadOnlyList<string>> rows) =>
-        new("", header, rows, [.. SummaryTable.LoadNotes(judged.Study)]);
+    private static SummaryTable Table(JudgedStudy judged, IReadOnlyList<JudgedMetric> shown,
+        IReadOnlyList<string> header, IReadOnlyList<IReadOnlyList<string>> rows) =>
+        new("", header, rows, [.. SummaryTable.LoadNotes(judged.Study), .. CountText.UndetectedNotes(shown)]);
 
     /// <summary>What the scenario names comes first, then what the sets differ in, by margins; a lone set has what
     /// went wrong before what only some worlds have, and that before what all have.</summary>
@@ -118,23 +120,25 @@ public static class StackedTable
     public static SummaryTable Of(JudgedStudy judged, Predicate<MetricDefinition> isShown)
     {
         int seeds = judged.Study.Seeds;
-        List<IReadOnlyList<string>> rows = [];
-        foreach (JudgedMetric metric in judged.Metrics)
-        {
-            if (isShown(metric.Metric)) rows.AddRange(RowsOf(metric, seeds));
-        }
-
-        string[] header =
-            ["metric", FormattableString.Invariant($"median, n={seeds}"), $"− {judged.Study.Sets[0]}", "verdict"];
+        JudgedMetric[] shown = [.. judged.Metrics.Where(metric => isShown(metric.Metric))];
+        List<IReadOnlyList<string>> rows = [.. shown.SelectMany(metric => RowsOf(metric, seeds))];
+        string statistic = FormattableString.Invariant($"{Statistic(shown)}, n={seeds}");
+        string[] header = ["metric", statistic, $"− {judged.Study.Sets[0]}", "verdict"];
         string[] far = rows.Any(row => row[1].EndsWith('*'))
             ? ["*: the worst run lies far outside the interval; the file with all metrics has it"]
             : [];
         return new SummaryTable(CompareTable.TitleOf(judged), header, rows,
         [
             "first line of a metric: its unit, what counts as equal, and which way is good", .. far,
-            .. CompareTable.NotesOf(judged),
+            .. CountText.UndetectedNotes(shown), .. CompareTable.NotesOf(judged),
         ]);
     }
+
+    /// <summary>The heading of a column of values. Counts of failures are means, and each says so.</summary>
+    internal static string Statistic(IReadOnlyList<JudgedMetric> shown) =>
+        !shown.Any(metric => metric.Metric.CountsCases) ? "median"
+        : shown.All(metric => metric.Metric.CountsCases) ? "per run"
+        : "median unless marked";
 
     /// <summary>Unit, margin and good direction of a metric, and a row per set.</summary>
     private static IEnumerable<IReadOnlyList<string>> RowsOf(JudgedMetric metric, int seeds)
@@ -158,6 +162,7 @@ public static class StackedTable
     internal static string DifferenceText(Judged other, MetricDefinition of, int seeds) =>
         other.Difference is not { } difference ? "-"
         : difference.Bound == Bound.InPart ? "unknown"
+        : of.CountsCases ? CountText.Difference(difference, of) + RunsText(difference, seeds)
         : difference.ToCellText(of.Decimals, isDifference: true)
             + Estimate.MeanText(other.MeanBeside, of.Decimals, isDifference: true) + RunsText(difference, seeds);
 
@@ -171,10 +176,9 @@ public static class StackedTable
         SetFigure figure, MetricDefinition metric, int seeds, bool hasInterval = true, string far = "*")
     {
         if (figure.Estimate is not { } estimate) return "-";
+        if (figure.Any is { } any) return CountText.Short(figure, any, metric);
         string text = (hasInterval ? estimate.ToCellText(metric.Decimals) : estimate.ToValueText(metric.Decimals))
             + Estimate.MeanText(figure.MeanBeside, metric.Decimals) + RunsText(estimate, seeds);
-        if (figure.RunsWithCase is > 0 and { } runs && runs < estimate.N)
-            return text + FormattableString.Invariant($", {runs} {(runs == 1 ? "run" : "runs")}");
         return estimate.Bound == Bound.InPart ? $"{text} until it stood still"
             : SummaryTable.FarOff(figure, metric) is null ? text
             : text + far;

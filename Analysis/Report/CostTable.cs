@@ -18,7 +18,7 @@ public static class CostTable
         new("n", "Those in which the metric was measured.", row => row.Set.Figure.Estimate?.N ?? 0),
         new("typical", "The median run; of what should never happen, the mean number per run.",
             row => row.Set.Figure.Estimate?.Value),
-        new("low", "Lower end of its interval.", row => row.Set.Figure.Estimate?.Low),
+        new("low", "Lower end of its interval. " + CompareCsv.CountCaveat, row => row.Set.Figure.Estimate?.Low),
         new("high", "Upper end.", row => row.Set.Figure.Estimate?.High),
         new("cost", "The same set there less in calm, at the median seed. Empty for calm.", row => row.Set.Cost?.Value),
         new("cost-low", "Lower end of its interval.", row => row.Set.Cost?.Low),
@@ -36,7 +36,10 @@ public static class CostTable
     {
         int decimals = study.Metric.Decimals;
         string what = study.Conditions.Count == 0 ? "" : " in calm, and what each condition costs";
-        string chance = isShort ? "in brackets: may be chance; all intervals: conditions.md"
+        string chance = study.Metric.CountsCases
+                ? "means per run, without intervals; costs are differences from calm, seed by seed"
+                    + (isShort ? "; in brackets: may be chance" : "")
+            : isShort ? "in brackets: may be chance; all intervals: conditions.md"
             : "costs are differences from calm, seed by seed; an interval that holds 0 may be chance";
         return new SummaryTable(FormattableString.Invariant($"{study.Metric.Heading}{what} ({study.Seeds} seeds)"),
             ["set", study.Here, .. study.Conditions, .. shortlist is null ? (string[])[] : ["limits"]],
@@ -55,7 +58,7 @@ public static class CostTable
             ]);
 
         string Text(Estimate? figure, bool isDifference) => figure is null ? "-"
-            : !isShort ? figure.ToCellText(decimals, isDifference)
+            : !isShort ? study.Metric.Reported(figure).ToCellText(decimals, isDifference)
             : isDifference && MayBeChance(figure) ? $"({figure.ToValueText(decimals, isDifference)})"
             : figure.ToValueText(decimals, isDifference);
     }

@@ -25,53 +25,52 @@ public static class GridTables
         .. grid.Scoreboard.Count > 0 ? (IEnumerable<SummaryTable>)[Scores(grid)] : [],
         .. grid.Sensitivities.Select(sensitivity => Manifest(grid, sensitivity)),
         .. grid.Sensitivities.Select(sensitivity => AfterAnHour(grid, sensitivity)),
-        Matrix(grid, $"exposed, share of starts at sensitivity {Text(grid.Sensitivities[^1])}",
-            ExposedNotes, (cell, _) => ShareText(cell.Exposed), grid.Sensitivities[^1]),
+        Exposed(grid, grid.Sensitivities[^1]),
         .. grid.Sensitivities.Select(sensitivity => Undetected(grid, sensitivity)),
         .. grid.Sensitivities.Select(sensitivity => Found(grid, sensitivity)),
         .. GridCell.Losses.Select(metric => Lost(grid, metric)),
     ];
 
-    private static readonly string[] ExposedNotes =
-    [
-        "those that ran another behaviour than the specified one on a block or chunk; at the lowest sensitivity, where "
-            + "fewest end over being wrong",
-    ];
+    private static SummaryTable Exposed(GridStudy grid, double sensitivity) => Matrix(grid, "exposed starts",
+        [
+            "starts that executed or verified a block with the wrong rules; at the lowest sensitivity, where the "
+                + "fewest nodes exit after diverging",
+            RatesTable.StartsNote,
+        ], (cell, _) => CountText.OfStarts(cell.Exposed, cell.Starts), sensitivity);
 
-    private static SummaryTable Manifest(GridStudy grid, double sensitivity) => Matrix(grid,
-        $"manifest divergence, share of starts at sensitivity {Text(sensitivity)}",
-        ["those that came to a wrong result, counted: share [95 % interval] of starts"],
-        (cell, _) => cell.Starts == 0 ? None : $"{ShareText(cell.Manifest)} of {cell.Starts}", sensitivity);
+    private static SummaryTable Manifest(GridStudy grid, double sensitivity) => Matrix(grid, "diverged starts",
+        ["starts with a wrong state or result", RatesTable.StartsNote],
+        (cell, _) => CountText.OfStarts(cell.Manifest, cell.Starts), sensitivity);
 
     private static SummaryTable AfterAnHour(GridStudy grid, double sensitivity) => Matrix(grid,
-        $"wrong state within an hour of wrong rules, chance at sensitivity {Text(sensitivity)}",
+        "expected share of starts that diverge within an hour of exposure",
         [
-            "for a node that is early, late or behind by an hour of the chain, whatever it was in these runs: mean "
-                + "over starts of 1 − (1 − s)^k ± 95 % interval over runs, k the chunks of an hour's blocks if the "
-                + "start executed any by the wrong rules, else 0",
+            "extrapolated to a node that is early, late or behind by an hour: the mean of 1 − (1 − s)^k over all "
+                + "starts, ± half of its 95% CI; k is the number of chunks in an hour if the start was exposed, else 0",
+            RatesTable.StartsNote,
         ], (cell, _) => cell.AfterAnHour is { } chance ? chance.ToShortText(3) : None, sensitivity);
 
     private static SummaryTable Undetected(GridStudy grid, double sensitivity) => Matrix(grid,
-        $"never detected, share of the manifest at sensitivity {Text(sensitivity)}",
-        ["what nothing found until the run's end; - where nothing was manifest"],
-        (cell, _) => ShareText(cell.Undetected), sensitivity);
+        $"diverged starts {CountText.NotDetected}",
+        ["censored: a longer run may detect them; - where no start diverged", RatesTable.StartsNote],
+        (cell, _) => CountText.OfStarts(cell.Undetected, CountText.Successes(cell.Manifest, cell.Starts))
+            + CountText.Followed(cell.FollowUp), sensitivity);
 
-    private static SummaryTable Found(GridStudy grid, double sensitivity) => Matrix(grid,
-        $"time until a wrong state is found (s) at sensitivity {Text(sensitivity)}",
+    private static SummaryTable Found(GridStudy grid, double sensitivity) => Matrix(grid, "time to detection (s)",
         [
-            "from a run's first wrong block until somebody found it: median over runs [interval]; - where nothing was "
-                + "wrong",
+            "from a run's first wrong block to its detection: median over runs [CI of at least 90%]; a run that ends "
+                + "first is censored and ranks last; - where no start diverged",
         ],
         (cell, _) => cell.Found is not { } found ? None
-            : double.IsInfinity(found.Value) ? "not found in most runs"
+            : double.IsInfinity(found.Value) ? $"censored: {CountText.NotDetected} in half of the runs or more"
             : found.ToCellText(0), sensitivity);
 
     private static SummaryTable Lost(GridStudy grid, MetricDefinition metric) => Matrix(grid,
-        $"{metric.Name} (s per run) at sensitivity {Text(grid.Sensitivities[0])}",
+        $"{metric.Name} (s per run)",
         [
             metric.Meaning,
-            $"mean ± 95 % interval over runs; in brackets what is beyond the same strategy's '{grid.Cases[0].Name}', "
-                + "paired by seed",
+            $"mean ± half of its 95% CI; in parentheses the difference from the same strategy's '{grid.Cases[0].Name}'"
+                + ", paired by seed; censored: the run ended first, so the mean is a bound",
         ], (cell, _) => LossText(cell, metric), grid.Sensitivities[0]);
 
     private static SummaryTable Matrix(
@@ -85,7 +84,9 @@ public static class GridTables
                 text(grid.Cell(strategy, one, sensitivity), strategy))]);
         }
 
-        return new SummaryTable($"{grid.Scenario}: {title}", ["case", "starts of", .. grid.Strategies], rows,
+        string change = double.IsNaN(sensitivity) ? "with each behaviour's own sensitivity"
+            : FormattableString.Invariant($"if the new rules change {100 * sensitivity:0.#######}% of chunks");
+        return new SummaryTable($"{grid.Scenario}: {title}, {change}", ["case", "starts of", .. grid.Strategies], rows,
             [.. notes, CoverageText(grid, sensitivity)]);
     }
 
@@ -141,9 +142,12 @@ public static class GridTables
     private static string CoverageText(GridStudy grid, double sensitivity)
     {
         int[] runs = [.. grid.Cells.Where(cell => cell.Sensitivity.Equals(sensitivity)).Select(cell => cell.Runs)];
-        string whose = grid.Role is { } role ? $" at {role.ToString().ToLowerInvariant()} nodes" : "";
-        return FormattableString.Invariant($"n = {runs.Min()} to {runs.Max()} runs per cell of {grid.Seeds} planned; ")
-            + $"starts{whose}; the run is the unit of every interval; how long operators take is an assumption";
+        string count = runs.Min() < runs.Max() ? FormattableString.Invariant($"{runs.Min()} to {runs.Max()} runs")
+            : runs[0] == 1 ? "1 run" : FormattableString.Invariant($"{runs[0]} runs");
+        string planned = runs.Min() < grid.Seeds ? FormattableString.Invariant($" of {grid.Seeds} planned") : "";
+        string whose = grid.Role is { } role ? $"; only starts of {role.ToString().ToLowerInvariant()} nodes" : "";
+        return $"{count} per cell{planned}{whose}; CIs are approximate and clustered by run; operators' response "
+            + "times are assumptions";
     }
 
     private static string LossText(GridCell cell, MetricDefinition metric)
@@ -151,18 +155,21 @@ public static class GridTables
         foreach (GridLoss loss in cell.Lost)
         {
             if (loss.Metric != metric || loss.Mean is not { } mean) continue;
-            string text = mean.ToBareText(1);
-            return loss.More is { } more ? $"{text} ({more.ToBareText(1, isDifference: true)})" : text;
+            return Text(mean, isDifference: false)
+                + (loss.More is { } more ? $" ({Text(more, isDifference: true)})" : "")
+                + (mean.Unfinished == 0 ? ""
+                    : FormattableString.Invariant($"; censored in {mean.Unfinished} of {mean.N} runs"));
         }
 
         return None;
     }
 
-    private static string ShareText(Estimate? share) => share is null ? None
-        : share.HasInterval ? FormattableString.Invariant($"{share.Value:F2} [{share.Low:F2}, {share.High:F2}]")
-        : FormattableString.Invariant($"{share.Value:F2}");
-
-    private static string Text(double sensitivity) => GridStudy.LabelOf(sensitivity);
+    private static string Text(Estimate seconds, bool isDifference) => seconds.Bound switch
+    {
+        Bound.None => seconds.ToCellText(1, isDifference),
+        Bound.InPart when isDifference => "unknown",
+        _ => seconds.ToValueText(1, isDifference),
+    };
 }
 
 /// <summary>What a grid says of its strategies, before any table: by what they differ in first.</summary>

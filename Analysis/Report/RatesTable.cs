@@ -8,8 +8,12 @@ namespace FlowSim.Analysis.Report;
 /// <summary>How often which class of starts goes wrong, set by set: strategies against rejoin classes.</summary>
 public static class RatesTable
 {
+    /// <summary>The caveat of every rate whose denominator is process starts.</summary>
+    internal const string StartsNote = "these rates count process starts, including each restart of a crash loop, so "
+        + "they depend on run length";
+
     private static readonly string[] Header =
-        ["set", "class", "starts", "exposed", "manifest", "manifest given exposure", "never detected"];
+        ["set", "class", "starts", "exposed", "diverged", "expected share diverged", CountText.NotDetected];
 
     /// <summary>The table of a scenario's runs; null when no run recorded any start.</summary>
     public static SummaryTable? Of(IReadOnlyList<Measurement> runs)
@@ -26,14 +30,16 @@ public static class RatesTable
         if (rows.Count == 0) return null;
         return new SummaryTable($"{runs[0].Key.Scenario}: divergence by class of start", Header, rows,
         [
-            "starts: their number, and the runs that have any. Of first starts only those that were exposed or wrong "
-                + "are listed, so their shares are of those",
-            "share [95 % interval]; the run is the unit: the interval is clustered by run (Wilson's where no run has "
-                + "two starts, Clopper and Pearson's over runs at 0 and 1)",
-            "manifest given exposure: the mean over starts of 1 − (1 − s)^k for k exposed chunks of sensitivity s ± "
-                + "half of its 95 % interval, clustered by run. It is exact where outcomes do not change k; a node "
-                + "that ends over being wrong has a smaller k",
-            "never detected: of the starts that came to a wrong result, those that nothing found until the run's end",
+            StartsNote,
+            "starts: their number, and the runs that have any. First starts count only if they were exposed or "
+                + "diverged",
+            "exposed: executed or verified a block with the wrong rules; diverged: had a wrong state or result",
+            "CIs are approximate and clustered by run (Wilson if no run has two starts; Clopper-Pearson over runs at "
+                + "0% and 100%)",
+            "expected share diverged: the mean of 1 − (1 − s)^k over all starts, exposed or not, for k exposed chunks "
+                + "and sensitivity s, ± half of its 95% CI (n runs). It leaves out bugs and inherited wrong states, "
+                + "and a node that exits after diverging has a smaller k",
+            $"{CountText.NotDetected}: of the diverged starts. Censored: a longer run may detect them",
         ]);
     }
 
@@ -58,16 +64,15 @@ public static class RatesTable
         if (starts == 0) return null;
         return
         [
-            set.Name, ClassMetrics.NameOf(of), FormattableString.Invariant($"{starts} in {withStarts} runs"),
-            TextOf(ClusteredProportion.Of(exposed)), TextOf(ClusteredProportion.Of(manifest)),
-            ClusteredProportion.OfChances(expected)!.ToShortText(4), TextOf(ClusteredProportion.Of(undetected)),
+            set.Name, ClassMetrics.NameOf(of), FormattableString.Invariant($"{starts} in {withStarts} run")
+                + (withStarts == 1 ? "" : "s"),
+            CountText.OfStarts(ClusteredProportion.Of(exposed), starts),
+            CountText.OfStarts(ClusteredProportion.Of(manifest), starts),
+            ClusteredProportion.OfChances(expected)!.ToShortText(4),
+            CountText.OfStarts(ClusteredProportion.Of(undetected), manifest.Sum(run => run.Item1))
+                + CountText.Followed(FollowUp.Of(set.Runs, start => start.Class == of)),
         ];
     }
-
-    private static string TextOf(Estimate? share) => share is null ? "-"
-        : share.HasInterval
-            ? FormattableString.Invariant($"{share.Value:F3} [{share.Low:F3}, {share.High:F3}] (n={share.N})")
-            : FormattableString.Invariant($"{share.Value:F3} (n={share.N}, no interval)");
 }
 
 /// <summary>When something was, over several runs.</summary>

@@ -20,7 +20,7 @@ public static class RobustnessTable
         new("n", "Those in which the metric was measured.", row => row.There.Figure.Estimate?.N ?? 0),
         new("typical", "The median run; of what should never happen, the mean number per run.",
             row => row.There.Figure.Estimate?.Value),
-        new("low", "Lower end of its interval.", row => row.There.Figure.Estimate?.Low),
+        new("low", "Lower end of its interval. " + CompareCsv.CountCaveat, row => row.There.Figure.Estimate?.Low),
         new("high", "Upper end.", row => row.There.Figure.Estimate?.High),
         new("better", "The best of the sets that are shown to be better there; empty for none.",
             row => row.There.Better?.Set),

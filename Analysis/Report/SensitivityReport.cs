@@ -138,7 +138,8 @@ public static class SensitivityTable
     [
         world.Assumption, world.Instead,
         world.Figure is { } figure ? SensitivityText.Number(answer, figure) : "-",
-        world.Moved?.ToBareText(answer.Question.Metric.Decimals, isDifference: true) ?? "",
+        world.Moved is not { } moved ? ""
+            : answer.Question.Metric.Reported(moved).ToBareText(answer.Question.Metric.Decimals, isDifference: true),
         world.Claim is null ? "" : CompareTable.Name(world),
     ];
 }

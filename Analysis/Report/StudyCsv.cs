@@ -9,6 +9,13 @@ namespace FlowSim.Analysis.Report;
 /// <summary>A judged study as a file: a line per metric and set, the baseline's with no difference.</summary>
 public static class CompareCsv
 {
+    /// <summary>What the columns of an interval hold for a mean count.</summary>
+    internal const string CountCaveat = "For a mean count, do not use it as a 95% CI: it is an interval for the share "
+        + "of runs with any if no run has more than 1, and otherwise a t interval with less than nominal coverage.";
+
+    /// <summary>How many columns precede <c>file</c> and <c>program</c>.</summary>
+    private const int Released = 21;
+
     public static readonly IReadOnlyList<Column<(Study In, JudgedMetric Of, SetFigure Figure, Judged? Set)>> Columns =
     [
         new("scenario", "The scenario.", row => row.In.Scenario),
@@ -20,13 +27,14 @@ public static class CompareCsv
         new("n", "Those in which the metric was measured.", row => row.Figure.Estimate?.N ?? 0),
         new("typical", "The median run; of what should never happen, the mean number per run.",
             row => row.Figure.Estimate?.Value),
-        new("low", "Lower end of its interval; `open` if it has none, as some runs ended first.",
+        new("low", "Lower end of its interval; `open` if it has none, as some runs ended first. " + CountCaveat,
             row => row.Figure.Estimate?.Low),
         new("high", "Upper end; `inf` if it has none.", row => row.Figure.Estimate?.High),
         new("worst", "The worst run.", row => row.Figure.Worst?.Value),
         new("pairs", "Seeds under which both sets were measured. This and what follows is empty for the baseline.",
             row => row.Set is { } set ? set.Sample?.N ?? 0 : null),
-        new("difference", "The set less the baseline, at the median pair.", row => row.Set?.Difference?.Value),
+        new("difference", "The set less the baseline, at the median pair; for a count of failures, the mean.",
+            row => row.Set?.Difference?.Value),
         new("difference-low", "Lower end of its interval.", row => row.Set?.Difference?.Low),
         new("difference-high", "Upper end.", row => row.Set?.Difference?.High),
         new("mean-difference", "The mean over the pairs, which the verdict is about.", row => row.Set?.Sample?.Mean),
@@ -37,9 +45,15 @@ public static class CompareCsv
         new("seeds-needed", "If undecided: seeds in all that would decide with a chance of 80 %.",
             row => row.Set?.SeedsNeeded),
         new("mean", "The mean over the runs; a bound, such as `>=12`, if some ended first.", row => row.Figure.Mean),
+        new("runs-with-any", "For a count of failures: the runs in which it is above 0. Follows `program`.",
+            row => row.Figure.Any?.Affected),
+        new("any-low95", "Lower end of the Clopper-Pearson 95% CI of their share of `n`.",
+            row => row.Figure.Any?.Share.Low),
+        new("any-high95", "Upper end; it counts censored runs as affected.", row => row.Figure.Any?.Share.High),
     ];
 
-    public static void Write(TextWriter text, JudgedStudy judged) => CsvFormat.Write(text, Columns,
+    public static void Write(TextWriter text, JudgedStudy judged) => CsvFormat.Write(text,
+        Columns.Take(Released), Columns.Skip(Released),
         from metric in judged.Metrics
         from set in metric.Others.Prepend(null)
         select (judged.Study, metric, set?.Figure ?? metric.Baseline, set));
@@ -65,7 +79,9 @@ public static class GridCsv
         .. Estimated("wrong-after-an-hour",
             "The chance to come to a wrong state within an hour of blocks, if a start executed any with the wrong "
                 + "rules.", cell => cell.AfterAnHour),
-        .. Estimated("never-detected", "The share of those with a wrong state that nobody noticed.",
+        .. Estimated("never-detected",
+            "The share of the diverged starts that was not detected by the end of the run. Censored: a longer run may "
+                + "detect them.",
             cell => cell.Undetected),
         .. Estimated("found-after", "Seconds from the first wrong block until somebody noticed it.",
             cell => cell.Found),

@@ -87,10 +87,15 @@ public sealed record SummaryTable(
     public static string FigureText(SetFigure figure, MetricDefinition metric)
     {
         if (figure.Estimate is not { } estimate) return NotMeasured;
+        if (figure.Any is { } any)
+        {
+            return CountText.Long(figure, any, metric) + CountText.Censoring(figure, metric)
+                + (any.Runs == figure.Runs ? "" : FormattableString.Invariant(
+                    $"; not measured in {figure.Runs - any.Runs}"));
+        }
+
         string text = estimate.ToText(metric.Decimals) + Estimate.MeanText(figure.MeanBeside, metric.Decimals);
         if (estimate.N != figure.Runs) text += FormattableString.Invariant($" of {figure.Runs} runs");
-        if (figure.RunsWithCase is > 0 and { } runs && runs < estimate.N)
-            return text + FormattableString.Invariant($", in {runs} {(runs == 1 ? "run" : "runs")}");
         return FarOff(figure, metric) is { } worst
             ? $"{text}, worst {Bounded.Sign(worst.Bound)}"
                 + worst.Value.ToString("F" + metric.Decimals.ToString(CultureInfo.InvariantCulture),
@@ -117,9 +122,7 @@ public sealed record SummaryTable(
     {
         yield return "median [interval] (n runs): the median of all possible runs lies in the interval in 9 of 10 "
             + "studies or more; \"-\" is not measured";
-        if (study.Metrics.Any(metric => metric.Sets.Any(figure => figure.RunsWithCase is not null
-            && figure.Estimate is { HasInterval: true, HasSpread: true })))
-            yield return "where single cases are counted: their mean over runs, with its 95 % interval";
+        if (study.Metrics.Any(metric => metric.Sets.Any(figure => figure.Any is not null))) yield return CountText.Note;
         foreach (string note in AlikeNotes(study)) yield return note;
     }
 
@@ -141,7 +144,8 @@ public sealed record SummaryTable(
             + FormattableString.Invariant($"{100 * load:0.#} %: what waits for that stage waits ")
             + "longer the longer the run is, so that its times are marked ≥";
 
-    private static bool IsAlike(SetFigure figure) => figure.Estimate is { HasInterval: true, HasSpread: false };
+    private static bool IsAlike(SetFigure figure) =>
+        figure is { Any: null, Estimate: { HasInterval: true, HasSpread: false } };
 
     /// <summary>How large a figure gets in the tail of runs, which its mean does not say.</summary>
     public static IEnumerable<string> MagnitudeNotes(Study study)
@@ -253,14 +257,19 @@ public static class CompareTable
         foreach (Judged other in metric.Others)
         {
             row.Add(SummaryTable.FigureText(other.Figure, of));
-            row.Add(other.Difference is not { } difference ? "-" : difference.ToSignedText(of.Decimals)
-                + Estimate.MeanText(other.MeanBeside, of.Decimals, isDifference: true));
+            row.Add(DifferenceText(other, of));
             row.Add(VerdictText(metric, other));
         }
 
         row.Add($"{metric.Criterion.Margin.Text(of.Unit)}, {metric.Criterion.Direction}");
         return row;
     }
+
+    private static string DifferenceText(Judged other, MetricDefinition of) =>
+        other is not { Difference: { } difference, Sample: var pairs } ? "-"
+        : of.CountsCases && pairs is not null ? CountText.Difference(difference, of)
+            + FormattableString.Invariant($"; higher in {pairs.Above}, lower in {pairs.Below} of {pairs.N} pairs")
+        : difference.ToSignedText(of.Decimals) + Estimate.MeanText(other.MeanBeside, of.Decimals, isDifference: true);
 
     internal static List<string> NotesOf(JudgedStudy judged) =>
     [

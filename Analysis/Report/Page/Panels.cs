@@ -109,14 +109,20 @@ public sealed record MarginRow(
         return new MarginRow(of.Name, FigureText.NameOf(of), of.Meaning,
             $"{metric.Criterion.Margin.Text(of.Unit)} counts as equal, {metric.Criterion.Direction}",
             metric.Others.Count == 0
-                ? [new MarginCell("", FigureText.Of(metric.Baseline.Estimate, of), null)]
+                ? [new MarginCell("", LoneText(metric.Baseline, of), null)]
                 : [.. metric.Others.Select(other => new MarginCell(CompareTable.Name(other),
-                    FigureText.OfDifference(other.Difference, of), PlaceOf(metric, other)))]);
+                    (of.CountsCases && other.Difference is not null ? "mean " : "")
+                        + FigureText.OfDifference(other.Difference, of), PlaceOf(metric, other)))]);
     }
+
+    private static string LoneText(SetFigure figure, MetricDefinition of) => figure.Any is { } any
+        ? CountText.Short(figure, any, of) + CountText.Censoring(figure, of)
+        : FigureText.Of(figure.Estimate, of);
 
     /// <summary>Where the difference and the ends of its interval lie, in margins.</summary>
     private static double?[]? PlaceOf(JudgedMetric metric, Judged other) =>
-        metric.Margin is > 0 and { } margin && other.Difference is { Bound: Bound.None } difference
+        metric.Margin is > 0 and { } margin && other.Difference is { Bound: Bound.None } estimate
+            && metric.Metric.Reported(estimate) is var difference
             ?
             [
                 .. ((double[])[difference.Low, difference.Value, difference.High]).Select(end => double.IsInfinity(end)

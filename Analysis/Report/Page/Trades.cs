@@ -33,7 +33,7 @@ public sealed record Trades(IReadOnlyList<string> Metrics, IReadOnlyList<double?
     {
         Estimate? figure = (set == 0 ? metric.Baseline : metric.Others[set - 1].Figure).Estimate;
         return figure is null ? null
-            : figure.HasInterval && double.IsFinite(figure.Low) && double.IsFinite(figure.High)
+            : !metric.Metric.CountsCases && double.IsFinite(figure.Low) && double.IsFinite(figure.High)
                 ? [figure.Value, figure.Low, figure.High]
                 : [figure.Value, figure.Value, figure.Value];
     }

@@ -38,7 +38,7 @@ kinds.software = (panel, scenario) => {
     const found = one.found.map(finding => 'Found at ' + time(finding.at) + ' by '
       + (finding.node === node.name ? 'itself' : finding.node) + ', ' + finders[finding.by] + '. ').join('');
     return 'runs ' + run.images[one.image] + ' since ' + time(one.from) + (one.came === '' ? '' : ' (' + one.came + ')') + '. '
-      + wrong + (one.wrong.length > 0 && one.found.length === 0 ? 'Nobody found it.' : found);
+      + wrong + (one.wrong.length > 0 && one.found.length === 0 ? 'Not detected by the end of the run.' : found);
   };
 
   const sayMany = (run, nodes, at) => {

@@ -39,7 +39,8 @@ public sealed record DecidesPlot(JudgedStudy Judged, IReadOnlyList<string> Sets)
             for (int set = 0; set < Sets.Count; set++, y--)
             {
                 ticks.AddMajor(y, Sets[set]);
-                if (SetThere.Of(Judged.Study.Sets[set], Metric, there)?.Figure.Estimate is not { } figure) continue;
+                if (SetThere.Of(Judged.Study.Sets[set], Metric, there)?.Figure.Estimate is not { } of) continue;
+                Estimate figure = Metric.Reported(of);
                 double end = figure.HasInterval && double.IsFinite(figure.High) ? figure.High : figure.Value;
                 most = Math.Max(most, end);
                 DrawBar(plot, figure, y, SetStyle.Of(set).Color);
@@ -47,8 +48,9 @@ public sealed record DecidesPlot(JudgedStudy Judged, IReadOnlyList<string> Sets)
             }
         }
 
+        string statistic = Metric.CountsCases ? "mean" : "median and its interval";
         PlotFrame.Apply(plot, Judged.Study.Scenario, string.Create(CultureInfo.InvariantCulture,
-            $"{Metric.Called}: median and its interval over {Judged.Study.Seeds} seeds"), Metric.Unit, "");
+            $"{Metric.Called}: {statistic} over {Judged.Study.Seeds} seeds"), Metric.Unit, "");
         plot.Axes.Left.TickGenerator = ticks;
         plot.HideGrid();
         plot.Axes.SetLimits(0, most > 0 ? most * 1.25 : 1, y + 0.4, 0.6);

@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
 using ScottPlot;
 using ScottPlot.Plottables;
 using ScottPlot.TickGenerators;
@@ -73,18 +74,21 @@ public sealed record ForestPlot(
     {
         string format = metric.Margin >= 100 ? "0" : metric.Margin >= 1 ? "0.##" : "0.####";
         string? margin = metric.Margin?.ToString(format, CultureInfo.InvariantCulture);
-        return $"{metric.Metric.Called}\n(equal within {margin} {metric.Metric.Unit})";
+        string mean = metric.Metric.CountsCases ? ", mean" : "";
+        return $"{metric.Metric.Called}{mean}\n(equal within {margin} {metric.Metric.Unit})";
     }
 
     private string Subtitle() => string.Create(CultureInfo.InvariantCulture,
-        $"against {Sets[0]}, seed by seed: median and its interval over {Judged.Study.Seeds} seeds");
+        $"against {Sets[0]}, seed by seed: median and its interval over {Judged.Study.Seeds} seeds")
+        + (Shown.Any(metric => metric.Metric.CountsCases) ? ", unless marked" : "");
 
     private static void DrawDifference(Plot plot, JudgedMetric metric, int set, double y)
     {
         Judged judged = metric.Others[set];
         SetStyle style = SetStyle.Of(set + 1);
-        if (judged.Difference is { } difference)
+        if (judged.Difference is { } estimate)
         {
+            Estimate difference = metric.Metric.Reported(estimate);
             double scale = metric.Margin!.Value;
             double middle = Clipped(difference.Value / scale);
             double low = difference.HasInterval ? Clipped(difference.Low / scale) : middle;

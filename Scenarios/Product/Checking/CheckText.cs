@@ -81,6 +81,9 @@ public static class CheckText
             [
                 .. more,
                 "before and tonight are medians of each night; a run changed by: the median over seeds, maybe another",
+                .. check.Moved.Any(one => one.Metric.CountsCases)
+                    ? (string[])["for counts of failures all three are means per run"]
+                    : [],
                 .. check.Moved.Any(one => one.Claim is Claim.Undecided)
                     ? (string[])["undecided: these runs moved; +n: about n more seeds say whether others would"]
                     : [],
@@ -174,7 +177,8 @@ public static class CheckText
         return
         [
             moved.Scenario, moved.Set, moved.Metric.Heading, moved.Before.ToValueText(decimals),
-            moved.Now.ToValueText(decimals), moved.Difference.ToSignedText(decimals),
+            moved.Now.ToValueText(decimals),
+            moved.Metric.Reported(moved.Difference).ToSignedText(decimals),
             CompareTable.Name(moved.Claim) + (moved.MoreSeeds is { } more ? Invariant($" +{more}") : ""),
         ];
     }

@@ -82,9 +82,10 @@ public sealed class ReportTests
         {
             Assert.That(figures["wait-to-finality-p99"],
                 Is.EqualTo("3.011 [3.006, 3.016] (n=20), mean 4.435, worst 31.500"));
-            Assert.That(figures["manifest-restarts"], Is.EqualTo("0.20 [0.00, 0.62] (n=20), in 1 run"));
-            Assert.That(figures["unrecovered"], Is.EqualTo("0.50 [0.27, 0.73] (n=20), in 10 runs"));
-            Assert.That(figures["undetected"], Is.EqualTo("0.00 [0.00, 0.17] (n=20)"));
+            Assert.That(figures["manifest-restarts"],
+                Is.EqualTo("mean 0.20; runs with any: 1 of 20 (95% CI 0.13 to 25%)"));
+            Assert.That(figures["unrecovered"], Is.EqualTo("mean 0.50; runs with any: 10 of 20 (95% CI 27 to 73%)"));
+            Assert.That(figures["undetected"], Is.EqualTo("mean 0.00; runs with any: 0 of 20 (95% CI 0 to 17%)"));
         }
     }
 

@@ -49,7 +49,7 @@ public sealed class StackedTableTests
                 Values = [new MetricValue("manifest-restarts", i == 7 ? 4 : 0)],
             }))];
         Assert.That(StackedTable.Of(JudgedStudy.Of(runs, Criteria.Usual), metric => metric.Name is "manifest-restarts")
-            .Rows[1][1], Is.EqualTo("0.20 [0.00, 0.62], 1 run"));
+            .Rows[1][1], Is.EqualTo("mean 0.20; 1/20 runs"));
     }
 
     /// <summary>Names and figures of the usual size: what the shipped scenarios print.</summary>

@@ -124,10 +124,10 @@ public sealed class ChanceTests
         using var text = new StringWriter();
         RatesTable.Of([Run("a", 1, false), Run("a", 2, true), Run("b", 1, false)])!.WriteText(text);
         Assert.That(text.ToString(), Does.Match(
-            @"\| a +\| returned-upgraded +\| 2 in 2 runs \| 1\.000 \[0\.158, 1\.000\] \(n=2\) "
-            + @"\| 0\.500 \[0\.095, 0\.905\] \(n=2\) "
-            + @"\| 0\.25 \(n=2, all alike\) +\| 1\.000 \[0\.025, 1\.000\] \(n=1\)"));
-        Assert.That(text.ToString(), Does.Match(@"\| b +\| returned-upgraded +\| 1 in 1 runs "));
+            @"\| a +\| returned-upgraded +\| 2 in 2 runs \| 2 of 2 \(100%; 95% CI 16 to 100%\) +"
+            + @"\| 1 of 2 \(50%; 95% CI 9\.5 to 90\.5%\) +"
+            + @"\| 0\.25 \(n=2, all alike\) +\| 1 of 1 \(100%; 95% CI 2\.5 to 100%\)"));
+        Assert.That(text.ToString(), Does.Match(@"\| b +\| returned-upgraded +\| 1 in 1 run "));
         Assert.That(RatesTable.Of([Run("a", 1, false) with { Starts = [] }]), Is.Null);
         using var csv = new StringWriter();
         DivergenceCsv.Write(csv, [Run("a", 2, true)]);

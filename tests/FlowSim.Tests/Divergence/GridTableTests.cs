@@ -3,28 +3,34 @@ namespace FlowSim.Tests.Divergence;
 /// <summary>Where each figure of a grid is written down; all cells and figures differ.</summary>
 public sealed class GridTableTests
 {
+    private const string All = ", if the new rules change 100% of chunks";
+    private const string Few = ", if the new rules change 1% of chunks";
     private static readonly GridCase First = new("calm", null);
     private static readonly GridCase Second = new("restored", RejoinClass.RestoredBackup);
     private static readonly GridStudy Grid = Study(Cell("a", First, 1, 1), Cell("a", First, 0.01, 2),
         Cell("a", Second, 1, 3), Cell("a", Second, 0.01, 4), Cell("b", First, 1, 5), Cell("b", First, 0.01, 6),
         Cell("b", Second, 1, 7), Cell("b", Second, 0.01, 8));
 
-    [TestCase("manifest divergence, share of starts at sensitivity 1", "0.21 [0.20, 0.22] of 1001",
-        "0.25 [0.24, 0.26] of 1005", "0.23 [0.22, 0.24] of 1003", "0.27 [0.26, 0.28] of 1007")]
-    [TestCase("manifest divergence, share of starts at sensitivity 0.01", "0.22 [0.21, 0.23] of 1002",
-        "0.26 [0.25, 0.27] of 1006", "0.24 [0.23, 0.25] of 1004", "0.28 [0.27, 0.29] of 1008")]
-    [TestCase("wrong state within an hour of wrong rules, chance at sensitivity 1", "0.31 ± 0.01 (n=3)",
+    [TestCase("diverged starts" + All,
+        "210 of 1001 (21%; 95% CI 20 to 22%)", "251 of 1005 (25%; 95% CI 24 to 26%)",
+        "231 of 1003 (23%; 95% CI 22 to 24%)", "272 of 1007 (27%; 95% CI 26 to 28%)")]
+    [TestCase("diverged starts" + Few,
+        "220 of 1002 (22%; 95% CI 21 to 23%)", "262 of 1006 (26%; 95% CI 25 to 27%)",
+        "241 of 1004 (24%; 95% CI 23 to 25%)", "282 of 1008 (28%; 95% CI 27 to 29%)")]
+    [TestCase("expected share of starts that diverge within an hour of exposure" + All, "0.31 ± 0.01 (n=3)",
         "0.35 ± 0.01 (n=3)", "0.33 ± 0.01 (n=3)", "0.37 ± 0.01 (n=3)")]
-    [TestCase("exposed, share of starts at sensitivity 0.01", "0.12 [0.11, 0.13]", "0.16 [0.15, 0.17]",
-        "0.14 [0.13, 0.15]", "0.18 [0.17, 0.19]")]
-    [TestCase("never detected, share of the manifest at sensitivity 1", "0.41 [0.40, 0.42]", "0.45 [0.44, 0.46]",
-        "0.43 [0.42, 0.44]", "0.47 [0.46, 0.48]")]
-    [TestCase("time until a wrong state is found (s) at sensitivity 1", "45 ± 1", "49 ± 1", "47 ± 1", "51 ± 1")]
-    [TestCase("execution-lost (s per run) at sensitivity 1", "51.0 ± 1.0 (+61.0 ± 1.0)", "55.0 ± 1.0 (+65.0 ± 1.0)",
+    [TestCase("exposed starts" + Few,
+        "120 of 1002 (12%; 95% CI 11 to 13%)", "161 of 1006 (16%; 95% CI 15 to 17%)",
+        "141 of 1004 (14%; 95% CI 13 to 15%)", "181 of 1008 (18%; 95% CI 17 to 19%)")]
+    [TestCase("diverged starts not detected by the end of the run" + All,
+        "86 of 210 (41%; 95% CI 40 to 42%)", "113 of 251 (45%; 95% CI 44 to 46%)",
+        "99 of 231 (43%; 95% CI 42 to 44%)", "128 of 272 (47%; 95% CI 46 to 48%)")]
+    [TestCase("time to detection (s)" + All, "45 ± 1", "49 ± 1", "47 ± 1", "51 ± 1")]
+    [TestCase("execution-lost (s per run)" + All, "51.0 ± 1.0 (+61.0 ± 1.0)", "55.0 ± 1.0 (+65.0 ± 1.0)",
         "53.0 ± 1.0 (+63.0 ± 1.0)", "57.0 ± 1.0 (+67.0 ± 1.0)")]
-    [TestCase("normal-after (s per run) at sensitivity 1", "71.0 ± 1.0 (-81.0 ± 1.0)", "75.0 ± 1.0 (-85.0 ± 1.0)",
+    [TestCase("normal-after (s per run)" + All, "71.0 ± 1.0 (-81.0 ± 1.0)", "75.0 ± 1.0 (-85.0 ± 1.0)",
         "73.0 ± 1.0 (-83.0 ± 1.0)", "77.0 ± 1.0 (-87.0 ± 1.0)")]
-    [TestCase("finality-lost (s per run) at sensitivity 1", "91.0", "95.0", "93.0", "97.0")]
+    [TestCase("finality-lost (s per run)" + All, "91.0", "95.0", "93.0", "97.0")]
     public void Each_figure_stands_at_its_strategy_and_case(string title, string aFirst, string bFirst, string aSecond,
         string bSecond)
     {
@@ -39,7 +45,7 @@ public sealed class GridTableTests
     {
         Assert.That(GridTables.Headline(Grid).Title, Is.EqualTo("g: scoreboard"));
         Assert.That(GridTables.Headline(Grid with { Scoreboard = [] }).Title,
-            Is.EqualTo("g: manifest divergence, share of starts at sensitivity 1"));
+            Is.EqualTo("g: diverged starts" + All));
     }
 
     /// <summary>Fourteen strategies beside each other took three hundred columns.</summary>
@@ -96,9 +102,20 @@ public sealed class GridTableTests
         GridStudy grid = new("g", ["a", "b"], [First], [1], null, 3, [absent, harmless], []);
         Assert.That(GridTables.Of(grid).Select(table => string.Join(' ', table.Rows[0].Skip(2))), Is.EqualTo(new[]
         {
-            "- 0.00 [0.00, 0.71] of 3", "- 0 (n=3, all alike)", "- 0.00 [0.00, 0.71]", "- -", "- -", "- -", "- -",
-            "- -",
+            "- 0 of 3 (0%; 95% CI 0 to 71%)", "- 0 (n=3, all alike)", "- 0 of 3 (0%; 95% CI 0 to 71%)", "- -", "- -",
+            "- -", "- -", "- -",
         }));
+    }
+
+    [Test]
+    public void A_censored_loss_is_a_bound_without_an_interval()
+    {
+        Estimate? mean = Estimate.OfMean([10, new Bounded(200, Bound.AtLeast), new Bounded(300, Bound.AtLeast)], "s");
+        GridCell cell = Empty("a") with { Lost = [new GridLoss(DivergenceMetrics.NormalAfter, mean, null)] };
+        SummaryTable table =
+            Table(new("g", ["a"], [First], [1], null, 3, [cell], []), "normal-after (s per run)" + All);
+        Assert.That(table.Rows[0][2], Is.EqualTo("≥ 170.0; censored in 2 of 3 runs"));
+        Assert.That(table.Notes[^1], Does.StartWith("3 runs per cell; "));
     }
 
     [Test]

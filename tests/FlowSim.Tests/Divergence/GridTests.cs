@@ -171,15 +171,14 @@ public sealed class GridTests
 
         var grid = new GridStudy("g", strategies, cases, [1], null, 1, cells,
             [new GridScore("safe", [], "hcu", 1, 1, 1), new GridScore("safe", [], "rolling", 0, 1, 1)]);
-        Assert.That(GridTables.Of(grid).Select(table => table.Title), Is.EqualTo(new[]
+        Assert.That(GridTables.Of(grid).Select(table => table.Title.Split(',')[0]), Is.EqualTo(new[]
         {
-            "g: scoreboard", "g: manifest divergence, share of starts at sensitivity 1",
-            "g: wrong state within an hour of wrong rules, chance at sensitivity 1",
-            "g: exposed, share of starts at sensitivity 1", "g: never detected, share of the manifest at sensitivity 1",
-            "g: time until a wrong state is found (s) at sensitivity 1",
-            "g: execution-lost (s per run) at sensitivity 1", "g: normal-after (s per run) at sensitivity 1",
-            "g: finality-lost (s per run) at sensitivity 1",
+            "g: scoreboard", "g: diverged starts",
+            "g: expected share of starts that diverge within an hour of exposure", "g: exposed starts",
+            "g: diverged starts not detected by the end of the run", "g: time to detection (s)",
+            "g: execution-lost (s per run)", "g: normal-after (s per run)", "g: finality-lost (s per run)",
         }));
+        Assert.That(GridTables.Of(grid)[1].Notes, Has.One.Contains("crash loop, so they depend on run length"));
         Assert.That(GridTables.Of(grid)[0].Rows[0],
             Is.EqualTo(new[] { "safe", "", "met (1 of 1)", "not met (0 of 1)" }));
         Assert.That(GridTables.Of(grid)[1].Rows[1].Take(2), Is.EqualTo(new[] { "restored", "restored-backup" }));

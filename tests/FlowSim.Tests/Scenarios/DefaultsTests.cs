@@ -68,15 +68,15 @@ public sealed class DefaultsTests
             (run.Set.Name, run.Spec.Upgrade!.Images[1].ForEveryBlock.SensitivityPerBillion)),
         Is.EqualTo(new[] { ($"one+all+{label}", one), ($"two+all+{label}", two) }));
 
-    [TestCase(Metering, "0.25", "0.25")]
-    [TestCase("behaviours: [ { name: fees, sensitivity: 1 } ]", "as-written", "")]
+    [TestCase(Metering, "if the new rules change 25% of chunks", "0.25")]
+    [TestCase("behaviours: [ { name: fees, sensitivity: 1 } ]", "with each behaviour's own sensitivity", "")]
     public void Reports_give_a_sensitivity_only_if_all_behaviours_have_it(string second, string label, string column)
     {
         using Tiny tiny = new(Grid(Metering, second));
         (int code, _, string error) = tiny.Call("run", "--workers", "1");
         Assert.That(code, Is.EqualTo(ExitCode.Ok), error);
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "grid.md")),
-            Does.Contain($"at sensitivity {label}").And.Not.Contain("NaN"));
+            Does.Contain(label).And.Not.Contain("NaN"));
         Assert.That(File.ReadLines(Path.Combine(tiny.Derived, "grid.csv")).Skip(1)
             .Select(row => string.Join(',', row.Split(',')[1..6])),
             Is.EqualTo(new[] { $"one,all,,{column},1", $"two,all,,{column},1" }));

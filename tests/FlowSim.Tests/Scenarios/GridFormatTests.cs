@@ -92,9 +92,10 @@ public sealed class GridFormatTests
             Assert.That(tiny.DerivedFiles().Keys, Is.EqualTo(new[]
                 { "divergence.csv", "divergence.md", "grid.csv", "grid.md", "runs.csv", "scoreboard.csv" }));
             string tables = File.ReadAllText(Path.Combine(tiny.Derived, "grid.md"));
-            Assert.That(tables, Does.Match(@"\| early +\| upgraded-early +\| 1\.00 \[0\.16, 1\.00\] of 2 \| 1\.00 \["));
+            Assert.That(tables, Does.Match(
+                @"\| early +\| upgraded-early +\| 2 of 2 \(100%; 95% CI 16 to 100%\) +\| \d+ of \d+ \(100%"));
             Assert.That(tables, Does.Match(@"\| away +\| restarted-unchanged at execution-003 +"
-                + @"\| 0\.00 \[0\.00, 0\.84\] of 4 \| 0\.00 \[0\.00, 0\.84\] of 2 \|"));
+                + @"\| 0 of 4 \(0%; 95% CI 0 to 84%\) +\| 0 of 2 \(0%; 95% CI 0 to 84%\) +\|"));
             Assert.That(output, Does.Contain(
                 "\ncases in which a start comes to a wrong result, best first: hcu 1 of 3; rolling 3 of 3\n"));
             Assert.That(output, Does.Match(@"\| held +\| +\| not met \(0 of 2\) \| not met \(0 of 2\) \|"));

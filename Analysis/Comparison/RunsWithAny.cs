@@ -1,0 +1,49 @@
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>In how many runs a count of failures is above zero.</summary>
+/// <remarks>
+/// Failures are rare and come in bursts, so a t interval for their mean covers far less than its nominal level. The
+/// Clopper-Pearson interval for this share is valid for any distribution of the counts.
+/// </remarks>
+/// <param name="Affected">Runs with a count above zero.</param>
+/// <param name="Censored">Runs that ended early with a count of zero: they might have had one.</param>
+/// <param name="Runs">Runs that were measured.</param>
+internal readonly record struct RunsWithAny(int Affected, int Censored, int Runs)
+{
+    /// <summary>The share with its 95 % CI. The upper end counts censored runs as affected.</summary>
+    public Estimate Share => Proportion.Exact(Affected, Runs) with
+    {
+        High = Proportion.Exact(Affected + Censored, Runs).High,
+    };
+
+    /// <summary>Counts runs; null without any.</summary>
+    public static RunsWithAny? Of(IReadOnlyList<Bounded> counts) => counts.Count == 0 ? null : new(
+        counts.Count(count => count.Value != 0), counts.Count(count => count is { Value: 0, High: > 0 }), counts.Count);
+}
+
+/// <summary>For how long diverged starts were observed without being detected: from the first wrong block to the end
+/// of the run. A longer run may detect them.</summary>
+internal readonly record struct FollowUp(double ShortestSeconds, double LongestSeconds)
+{
+    /// <summary>Whether a metric counts starts that were not detected by the end of the run.</summary>
+    public static bool Censors(MetricDefinition metric) =>
+        metric.Name.EndsWith(DivergenceMetrics.Undetected.Name, StringComparison.Ordinal);
+
+    /// <summary>The follow-up of the starts that a metric counts; null if it is not censored, or counts none.</summary>
+    public static FollowUp? Of(IEnumerable<Measurement> runs, MetricDefinition metric) => !Censors(metric) ? null
+        : Of(runs, start => metric == DivergenceMetrics.Undetected
+            || metric.Name.Equals($"{ClassMetrics.NameOf(start.Class)}-undetected", StringComparison.Ordinal));
+
+    /// <summary>The follow-up of some starts; null if all were detected, or a record lacks the end of its run.
+    /// </summary>
+    public static FollowUp? Of(IEnumerable<Measurement> runs, Func<ProcessStart, bool> counts)
+    {
+        double[] seconds = [.. runs.SelectMany(run => run.Starts.Where(start => start.IsUndetected && counts(start))
+            .Select(start => (run.Upgrade?.End.TotalSeconds ?? double.NaN) - start.ManifestAtSeconds))];
+        return seconds.Length == 0 || seconds.Any(double.IsNaN) ? null : new(seconds.Min(), seconds.Max());
+    }
+}

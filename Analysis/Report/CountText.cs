@@ -1,0 +1,77 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Counts of failures as text: the mean per run has no interval, the share of runs with any has one.</summary>
+internal static class CountText
+{
+    public const string Note = "counts of failures: the mean per run, without an interval, and the runs with a count "
+        + "above 0, with the Clopper-Pearson 95% CI of their share";
+
+    public const string NotDetected = "not detected by the end of the run";
+
+    /// <summary>For instance <c>mean 0.25; runs with any: 3 of 20 (95% CI 3 to 38%)</c>.</summary>
+    public static string Long(SetFigure figure, RunsWithAny any, MetricDefinition metric) =>
+        Invariant($"{Mean(figure, metric)}; runs with any: {AtLeast(any)}{any.Affected} of {any.Runs} ")
+        + $"(95% CI {Range(any.Share)})";
+
+    /// <summary>For a narrow column, for instance <c>mean 0.25; 3/20 runs</c>.</summary>
+    public static string Short(SetFigure figure, RunsWithAny any, MetricDefinition metric) =>
+        Invariant($"{Mean(figure, metric)}; {AtLeast(any)}{any.Affected}/{any.Runs} runs");
+
+    /// <summary>What the end of the run left open of a count, to append to it; mostly nothing.</summary>
+    public static string Censoring(SetFigure figure, MetricDefinition metric) =>
+        (figure.Estimate is { Unfinished: > 0 } mean ? Invariant($"; censored in {mean.Unfinished}") : "")
+        + (IsUndetected(figure, metric) ? $"; {NotDetected}{Followed(figure.FollowUp)}" : "");
+
+    /// <summary>The same as notes, for tables without room in their cells.</summary>
+    public static IEnumerable<string> UndetectedNotes(IEnumerable<JudgedMetric> metrics) =>
+        from metric in metrics
+        from figure in metric.Others.Select(other => other.Figure).Prepend(metric.Baseline)
+        where IsUndetected(figure, metric.Metric)
+        select $"{metric.Metric.Name} in {figure.Set}: {NotDetected}{Followed(figure.FollowUp)}";
+
+    /// <summary>For instance <c>mean +0.25</c>.</summary>
+    public static string Difference(Estimate difference, MetricDefinition metric) => difference.Bound == Bound.InPart
+        ? "unknown"
+        : $"mean {difference.ToValueText(metric.Decimals, isDifference: true)}";
+
+    /// <summary>A share of starts, for instance <c>34 of 1430 (2.4%; 95% CI 1.6 to 3.3%)</c>; a dash for none.
+    /// </summary>
+    public static string OfStarts(Estimate? share, int starts) => share is null ? "-"
+        : Invariant($"{Successes(share, starts)} of {starts} ({Percent(share.Value)}%")
+            + (share.HasInterval ? $"; 95% CI {Range(share)})" : ")");
+
+    /// <summary>The numerator of a share.</summary>
+    public static int Successes(Estimate? share, int trials) => (int)Math.Round((share?.Value ?? 0) * trials);
+
+    /// <summary>For instance <c> (followed for 20 to 30 s)</c>; empty if that is unknown.</summary>
+    public static string Followed(FollowUp? followUp)
+    {
+        if (followUp is not { } time) return "";
+        (string least, string most) = (Invariant($"{time.ShortestSeconds:0}"), Invariant($"{time.LongestSeconds:0}"));
+        return $" (followed for {(least.Equals(most, StringComparison.Ordinal) ? most : $"{least} to {most}")} s)";
+    }
+
+    private static bool IsUndetected(SetFigure figure, MetricDefinition metric) =>
+        figure.Any is { Affected: > 0 } && FollowUp.Censors(metric);
+
+    private static string Mean(SetFigure figure, MetricDefinition metric) =>
+        $"mean {figure.Estimate!.ToValueText(metric.Decimals)}";
+
+    private static string AtLeast(RunsWithAny any) => any.Censored > 0 ? "≥ " : "";
+
+    private static string Range(Estimate share) => $"{Percent(share.Low)} to {Percent(share.High)}%";
+
+    /// <summary>Two significant digits of the distance from 0 % or 100 %, so that only those two read as such.
+    /// </summary>
+    private static string Percent(double share)
+    {
+        double distance = 100 * Math.Min(share, 1 - share);
+        int decimals = distance > 0 ? Math.Clamp(1 - (int)Math.Floor(Math.Log10(distance)), 0, 6) : 0;
+        return (100 * share).ToString(Invariant($"F{decimals}"), CultureInfo.InvariantCulture);
+    }
+}
