@@ -1,7 +1,29 @@
 # What FlowSim answers today. `flowsim plan scenarios.yaml` lists the runs. Keys, units and defaults are in
-# `flowsim schema`. All numbers of the world, with their origins, are in Scenarios/Profiles/mainnet-2024.yaml.
+# `flowsim schema`. The networks' parameters and their sources are in Scenarios/Profiles.
 format: 2
 scenarios:
+  # A staged upgrade: three waves across an epoch switchover, under three strategies, with restarts, restores and
+  # joiners. A small network runs enough seeds for rates. The keys are explained in docs/divergence-study.md.
+  - name: staged-upgrade
+    question: How often do rolling or rejoining nodes diverge?
+    profile: mainnet-2025
+    nodes: { consensus: 8, collection: 2, execution: 6, verification: 5, access: 2 }
+    seeds: 1..20
+    upgrade-study: &staged
+      strategies: [hcu, protocol-version, rolling]
+      change: { chunks-affected: 1% }
+      rollout: { waves: [25%, 40%, rest], over: 3m, across: epoch-switchover }
+      restarts: { every: 30m }
+      restores: { every: 15m, backup-age: 1m..4m }
+      joiners: { share: 10%, on-old-image: 50% }
+
+  # The same study with mainnet's 409 nodes in five roles. Two seeds give counts, not rates.
+  - name: staged-upgrade-mainnet
+    question: How many of mainnet's nodes diverge in the same upgrade?
+    profile: mainnet-2025
+    seeds: 1..2
+    upgrade-study: *staged
+
   # One factor: the target view time τ0. The flags are the same for both sets, and wide enough for either target:
   # a controller limited to mainnet's 910 ms could not slow down to 1,250 ms.
   - name: view-time
@@ -82,7 +104,7 @@ scenarios:
       - { metric: epoch-end-error, min: -2.5, max: 2.5 }
 
   # For 100 s Virginia, Frankfurt and the rest do not hear each other: no side has a quorum. Read recovery-time:
-  # 162 s with KI 0.06; 1151 s with the shipped gain, whose swing leads the error out of ± 1 s again and again (n=12).
+  # it is long if the controller oscillates, because the error then leaves ± 1 s again and again.
   - name: partition
     question: How long does the controller take to make good 100 s in which no view could end?
     profile: mainnet-2024
@@ -100,8 +122,8 @@ scenarios:
         constants: { KI: 0.06 }
 
   # Seven nodes, as on testnet in 2024. Before August 2024 a leader's controller observed its own block when it was
-  # built, not when it was published; with few nodes a leader follows itself often. Read target-view-duration: to hold
-  # 0.80 s, controllers have to aim at 0.89 s.
+  # built, not when it was published; with few nodes a leader follows itself often. Read target-view-duration: it is
+  # what controllers have to aim at to hold 0.80 s.
   - name: seven-nodes
     question: How far below its own target does a small committee run if leaders observe their blocks too early?
     profile: testnet-2024

@@ -47,9 +47,9 @@ internal sealed class Processes
         Orders.Schedule(agenda, spec.Nodes.Count, spec.NodeFaults);
         operations?.Begin();
         new Accidents(spec.Nodes, new Luck(spec.Seed), operations, Take)
-            .Begin(spec.Outages, spec.Upgrade?.Operators.Crashes ?? []);
+            .Begin(spec.Outages, spec.Upgrade?.Operators.Crashes ?? [], IsSpared);
         if (spec.Upgrade is { Operators.Restores: { } rate } upgrade)
-            new RandomRestores(rate, upgrade, spec.Nodes, new Luck(spec.Seed), operations!, Take).Begin();
+            new RandomRestores(rate, upgrade, spec.Nodes, new Luck(spec.Seed), operations!, Take, IsSpared).Begin();
     }
 
     /// <summary>A node may have its first state now: the backups that wait for it are taken.</summary>
@@ -198,6 +198,9 @@ internal sealed class Processes
         Report(now, node, new Notice.Cloned(new NodeId(from)));
     }
 
+    private bool IsSpared(Role role, SimTime at) =>
+        spec.Upgrade is { Operators.QuietDkg: true } && DkgPeriods.DependsOn(role) && DkgPeriods.Contain(spec, at);
+
     /// <summary>Puts an order on the agenda; a fault that holds the node down is stronger than a start.
     /// </summary>
     private void Take(SimTime due, int node, Order order)
@@ -269,12 +272,13 @@ internal sealed class Accidents(
     /// <summary>The run begins. Outages and crashes are drawn apart, so that a node may have both.</summary>
     /// <param name="outages">Who is down for a while then; null for nobody.</param>
     /// <param name="crashes">Whose operators take as long as for any restart.</param>
-    public void Begin(Outages? outages, IReadOnlyList<CrashRate> crashes)
+    /// <param name="isSpared">Whether a crash in a role at a time is left out; it moves none of the others.</param>
+    public void Begin(Outages? outages, IReadOnlyList<CrashRate> crashes, Func<Role, SimTime, bool> isSpared)
     {
         foreach (CrashRate rate in crashes)
         {
             var crash = new Kind(Quantiles.Exponential(rate.MeanBetween.Nanoseconds), null,
-                luck.For("accident of a process"));
+                luck.For("accident of a process"), at => isSpared(rate.Role, at));
             for (int node = 0; node < nodes.Count; node++)
                 if (nodes[node].Role == rate.Role) Await(crash, SimTime.Zero, node, 0);
         }
@@ -304,7 +308,7 @@ internal sealed class Accidents(
         give(at, node, new Order.Attend(now =>
         {
             Await(kind, end, node, count + 1);
-            operations.Crash(now, node, kind.Lasting);
+            if (kind.IsLeftOut?.Invoke(now) != true) operations.Crash(now, node, kind.Lasting);
         }));
     }
 
@@ -312,5 +316,7 @@ internal sealed class Accidents(
     /// <param name="Until">How long a node is up before.</param>
     /// <param name="Lasting">How long it is down; null for as long as a restart takes.</param>
     /// <param name="Draws">The draws.</param>
-    private sealed record Kind(Quantiles Until, SimDuration? Lasting, Luck.Purpose Draws);
+    /// <param name="IsLeftOut">Whether one that is due at a time does not happen.</param>
+    private sealed record Kind(
+        Quantiles Until, SimDuration? Lasting, Luck.Purpose Draws, Predicate<SimTime>? IsLeftOut = null);
 }

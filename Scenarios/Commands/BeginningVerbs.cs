@@ -12,8 +12,9 @@ namespace FlowSim.Scenarios.Commands;
 /// <remarks>The files lie in the folder Beginnings; the first line of each says what it answers.</remarks>
 public static class NewVerb
 {
-    /// <summary>The kinds of question.</summary>
-    public static readonly IReadOnlyList<string> Kinds = InputFile.BuiltInNames("Beginnings", ".yaml");
+    /// <summary>The kinds of question; the main one comes first.</summary>
+    public static readonly IReadOnlyList<string> Kinds =
+        [.. InputFile.BuiltInNames("Beginnings", ".yaml").OrderBy(kind => kind is not "divergence")];
 
     /// <summary>The verb with its arguments.</summary>
     public static Command Of(TextWriter output)

@@ -251,16 +251,28 @@ public sealed class CommandLine
     {
         Argument<string> file = new("FILE") { Description = "A scenario file." };
         SelectionOptions which = new();
+        Option<bool> expand = new("--expand")
+        {
+            Description = "Print the file with each 'upgrade-study' replaced by the keys that it stands for.",
+        };
         Command verb = new("plan", "Check a scenario file and list its runs.")
         {
-            file, which.Scenario, which.Set, which.Seed,
+            file, which.Scenario, which.Set, which.Seed, expand,
         };
         verb.SetAction(parsed =>
         {
             Selection asked = which.Of(parsed);
-            IReadOnlyList<PlannedRun> plan =
-                Plan.Of(ScenarioFile.Load(parsed.GetRequiredValue(file), asked));
+            if (parsed.GetValue(expand) && asked is not { Set: null, Seed: null })
+                throw new ScenarioException("--expand prints whole scenarios; leave out --set and --seed");
+            ScenarioFile loaded = ScenarioFile.Load(parsed.GetRequiredValue(file), asked);
+            IReadOnlyList<PlannedRun> plan = Plan.Of(loaded);
             IReadOnlyList<PlannedRun> runs = asked.Of(plan);
+            if (parsed.GetValue(expand))
+            {
+                output.Write(ExpandedFile.TextOf(loaded, runs.Select(run => run.Scenario)));
+                return ExitCode.Ok;
+            }
+
             runs = [.. runs, .. OtherWorlds.Of(runs, plan)];
             PlanText.Write(output, runs);
             output.Write($"{LikelyTime.Text(runs, Environment.ProcessorCount)}\n");

@@ -42,6 +42,9 @@ public sealed record OperatorSpec
     /// <summary>How often nodes are restored from backups; null for never.</summary>
     public RestoreRate? Restores { get; init; }
 
+    /// <summary>Whether the roles that a DKG depends on have no random crashes and restores around it.</summary>
+    public bool QuietDkg { get; init; }
+
     /// <summary>How long a role's nodes are down for a restart.</summary>
     public Quantiles DowntimeOf(Role role) => RoleDowntime.Of(role, Downtimes) ?? Downtime;
 }

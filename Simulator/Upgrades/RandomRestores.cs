@@ -27,6 +27,7 @@ internal sealed class RandomRestores
     private readonly IReadOnlyList<NodeSpec> nodes;
     private readonly Operations operations;
     private readonly Action<SimTime, int, Order> give;
+    private readonly Func<Role, SimTime, bool> isSpared;
     private readonly ulong[] keys;
     private readonly Quantiles gap;
     private readonly Luck.Purpose gaps;
@@ -37,8 +38,9 @@ internal sealed class RandomRestores
     private readonly int firstBackup;
 
     public RandomRestores(RestoreRate rate, UpgradeSpec spec, IReadOnlyList<NodeSpec> nodes, Luck luck,
-        Operations operations, Action<SimTime, int, Order> give)
+        Operations operations, Action<SimTime, int, Order> give, Func<Role, SimTime, bool> isSpared)
     {
+        this.isSpared = isSpared;
         (this.rate, this.nodes, this.operations, this.give) = (rate, nodes, operations, give);
         (operators, firstBackup) = (spec.Operators, spec.Acts.Count);
         keys = NodeSpec.Keys(nodes);
@@ -60,7 +62,7 @@ internal sealed class RandomRestores
         if (at >= rate.During.Until) return;
         give(Before(at, rate.OldestBackup), node, new Order.Attend(_ =>
         {
-            if (at >= rate.During.From) Schedule(node, at, count);
+            if (at >= rate.During.From && !isSpared(nodes[node].Role, at)) Schedule(node, at, count);
             Await(node, at, count + 1);
         }));
     }

@@ -19,6 +19,9 @@ public sealed record Rollout(int Image, NodeSet Nodes, SimTime From)
     /// </summary>
     public IReadOnlyList<Wave> Waves { get; init; } = [];
 
+    /// <summary>The least time that a wave takes, however early its last node is back. Its soak comes on top.</summary>
+    public SimDuration WaveTime { get; init; }
+
     /// <summary>Whether the rollout ends when a node that it has changed ended by itself before its wave's soak was
     /// over.</summary>
     public bool IsGated { get; init; }
@@ -191,10 +194,10 @@ public sealed class RolloutPlan
     /// <summary>The changes of a wave, in the order of their times.</summary>
     public IReadOnlyList<RolloutStep> Wave(int wave) => waves[wave];
 
-    /// <summary>When a wave's last node is back, since the wave began.</summary>
+    /// <summary>When a wave's last node is back, since the wave began; at least the wave time.</summary>
     public SimDuration LengthOf(int wave)
     {
-        SimDuration last = SimDuration.Zero;
+        SimDuration last = rollout.WaveTime;
         foreach (RolloutStep step in waves[wave]) last = SimDuration.Max(last, step.Back);
         return last;
     }

@@ -1,3 +1,4 @@
+using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Upgrades;
 
@@ -74,14 +75,9 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
     {
         SimDuration height = MomentIn(order);
         string image = Rehearsal.ImageOf(order.Inventory.To);
-        string rules = RulesWith(Sensitivity);
-        Rehearsal planned = new("as-planned", "")
+        PlannedChange change = ChangeOf(order, height, Sensitivity);
+        Rehearsal planned = Planned(StrategySetup.Hcu, change) with
         {
-            Governance = FormattableString.Invariant($"{{ at: 1s, freeze-period: 10 }}, {{ at: 20s, version-boundary: ")
-                + FormattableString.Invariant($"{{ height: {ViewAt(order, height)}, ")
-                + $"version: {order.Inventory.To} }} }}",
-            New = rules,
-            Strategy = "name: hcu",
             Rollouts = Rollouts(order, height),
             Operators = "{ swap-delay: 0s }",
             Length = height + Half(order) + Rest,
@@ -117,7 +113,7 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
             {
                 // What is never sealed makes each further minute dearer to simulate.
                 Length = height + Rest,
-                Name = "bug", New = rules + ", bugs: [ { name: slip, chance: 0.002, effect: random-result } ]",
+                Name = "bug", New = planned.New + ", bugs: [ { name: slip, chance: 0.002, effect: random-result } ]",
                 If = "If the new version has a bug, and one chunk in 500 comes out differently on every node",
             },
         ];
@@ -132,15 +128,12 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
         yield return planned with
         {
             Name = "left-behind",
-            New = RulesWith(0.01),
+            New = StrategySetup.Hcu.NewImage(ChangeOf(order, height, 0.01)),
             Rollouts = Rollouts(order, height, behind),
             If = $"If {Words.Nodes(behind)} {(behind.Length == 1 ? "misses" : "miss")} this change too, and the new "
                 + "rules change one chunk in 100",
         };
     }
-
-    private static string RulesWith(double sensitivity) => FormattableString.Invariant(
-        $", behaviours: [ {{ name: new-rules, sensitivity: {sensitivity:0.######} }} ]");
 
     private static SimDuration Half(BriefOrder order) => new(order.Window.Nanoseconds / 2);
 }

@@ -82,6 +82,21 @@ public abstract class Playbook(string name, string moment)
     protected static long ViewAt(BriefOrder order, SimDuration at) =>
         (long)order.Lengths.ViewsIn((long)at.TotalSeconds);
 
+    /// <summary>The change to the order's version, with new rules from a time on.</summary>
+    private protected static PlannedChange ChangeOf(BriefOrder order, SimDuration at, double chunksAffected) =>
+        new(order.Inventory.To.ToString(), ViewAt(order, at), chunksAffected);
+
+    /// <summary>The upgrade as planned, without its rollouts and length.</summary>
+    /// <remarks>A brief is for today's flow-go, so it leaves out the strategy's options.</remarks>
+    private protected static Rehearsal Planned(StrategySetup setup, PlannedChange change) => new("as-planned", "")
+    {
+        Governance = setup.Governance(change),
+        Old = setup.OldSupport,
+        New = setup.NewImage(change),
+        Strategy = $"name: {setup.Name}",
+        Length = SimDuration.Zero,
+    };
+
     /// <summary>Words that begin a cell.</summary>
     protected static string Sentence(string text) => $"{char.ToUpperInvariant(text[0])}{text[1..]}";
 
@@ -235,15 +250,9 @@ internal sealed class ByProtocolVersion() : Playbook("protocol-version", "the st
         string rollout = $"{{ image: {Rehearsal.ImageOf(order.Inventory.To)}, from: {Rehearsal.Text(Start)}, "
             + $"window: {Rehearsal.Text(order.Window)}, "
             + $"waves: [ {{ canaries: 1, soak: {Rehearsal.Text(Soak)} }}, {{ rest: true }} ], gate: true";
-        const string rules = ", protocol-versions: [0, 3], "
-            + "behaviours: [ { name: new-rules, sensitivity: 0.0001, protocol-version: 3 } ]";
-        Rehearsal planned = new("as-planned", "")
+        PlannedChange change = ChangeOf(order, Switch(order), ByHeight.Sensitivity);
+        Rehearsal planned = Planned(StrategySetup.ProtocolVersion, change) with
         {
-            Governance = FormattableString.Invariant(
-                $"{{ at: 20s, protocol-version: {{ version: 3, view: {ViewAt(order, Switch(order))} }} }}"),
-            Old = ", protocol-versions: [0, 2]",
-            New = rules,
-            Strategy = "name: protocol-version",
             Rollouts = [rollout + " }"],
             Length = Switch(order) + Rest,
         };
@@ -252,7 +261,7 @@ internal sealed class ByProtocolVersion() : Playbook("protocol-version", "the st
             planned,
             planned with
             {
-                Name = "bug", New = rules + ", bugs: [ { name: slip, chance: 0.002, protocol-version: 2 } ]",
+                Name = "bug", New = planned.New + ", bugs: [ { name: slip, chance: 0.002, protocol-version: 2 } ]",
                 If = "If the new version has a bug, and executes one chunk in 500 wrongly under the old rules",
             },
             planned with

@@ -211,12 +211,17 @@ public static class BugFormat
     private static readonly Field<double> Chance = new("chance", Scalars.Real(0, 1),
         "Chance that it strikes a chunk: 0.002 is one chunk in 500.", true);
 
-    private static readonly Field<Func<ulong, long, Bug>> Effect = new("effect", Choices.Of("an effect",
-        [
-            ("wrong-result", (Func<ulong, long, Bug>)((key, chance) => new Bug.WrongResult(key, chance))),
-            ("random-result", (key, chance) => new Bug.RandomResult(key, chance)),
-            ("crash", (key, chance) => new Bug.Crash(key, chance)),
-        ]),
+    private static readonly IReadOnlyList<(string Name, Func<ulong, long, Bug> Make)> Effects =
+    [
+        ("wrong-result", (key, chance) => new Bug.WrongResult(key, chance)),
+        ("random-result", (key, chance) => new Bug.RandomResult(key, chance)),
+        ("crash", (key, chance) => new Bug.Crash(key, chance)),
+    ];
+
+    /// <summary>The values of <c>effect</c>; the first is its default.</summary>
+    internal static readonly IReadOnlyList<string> EffectNames = [.. Effects.Select(effect => effect.Name)];
+
+    private static readonly Field<Func<ulong, long, Bug>> Effect = new("effect", Choices.Of("an effect", Effects),
         "What comes of such a chunk. wrong-result: one wrong state at all nodes with the image. random-result: another "
             + "state at every node. crash: the process dies, and again after each restart with the image. Default "
             + "wrong-result.");

@@ -94,6 +94,9 @@ public sealed record WrittenChoice(
     Place At, IReadOnlyList<YamlScalar>? Names, Role? Role, YamlScalar? Region, YamlScalar? Operator, long? Count,
     long? SharePerMillion)
 {
+    /// <summary>Nodes that are left out, by name.</summary>
+    public IReadOnlyList<YamlScalar> Except { get; init; } = [];
+
     /// <summary>Whether a seed draws who is meant.</summary>
     public bool IsDrawn => Count is not null || SharePerMillion is not null;
 }
@@ -113,6 +116,9 @@ public static class ChoiceFormat
 
     private static readonly Field<YamlScalar> Operator = new("operator", Word, "Only nodes of this operator.");
 
+    private static readonly Field<IReadOnlyList<YamlScalar>> Except = new("except",
+        new ListShape<YamlScalar>("a list of at least one node's name", Word, 1, 10_000), "Without these nodes.");
+
     private static readonly Field<long> Count = new("count", Scalars.Whole(1, 10_000),
         "So many of them, drawn anew for every seed.");
 
@@ -120,7 +126,7 @@ public static class ChoiceFormat
         "Such a share of them, rounded down, drawn anew for every seed.");
 
     public static readonly Section<WrittenChoice> Section = new("a choice of nodes",
-        [Names, RoleField, Region, Operator, Count, Share], Build);
+        [Names, RoleField, Region, Operator, Except, Count, Share], Build);
 
     /// <summary>One side of a partition: a choice of nodes, or null for all that no other side has.</summary>
     public static readonly Shape<WrittenChoice?> Side = new EitherShape<WrittenChoice?>("a choice of nodes, or 'rest'",
@@ -132,11 +138,14 @@ public static class ChoiceFormat
         if (at.Has(Count) && at.Has(Share))
             throw at.Error("'count' and 'share' exclude each other; keep one", Share);
         if (!at.Has(Names) && !at.Has(RoleField) && !at.Has(Region) && !at.Has(Operator)
-            && !at.Has(Count) && !at.Has(Share))
+            && !at.Has(Except) && !at.Has(Count) && !at.Has(Share))
             throw at.Error("this chooses no node; write for instance { role: consensus }");
         return new WrittenChoice(at.At, at.Or(Names, null!), at.Has(RoleField) ? at.Get(RoleField) : null,
             at.Or(Region, null!), at.Or(Operator, null!), at.Has(Count) ? at.Get(Count) : null,
-            at.Has(Share) ? at.Get(Share) : null);
+            at.Has(Share) ? at.Get(Share) : null)
+        {
+            Except = at.Or(Except, []),
+        };
     }
 
     private static MappedShape<string, Role> RoleShape()

@@ -48,12 +48,17 @@ public static class OperatorFormat
         Scalars.Duration(SimDuration.FromSeconds(1), SimDuration.FromSeconds(3_660L * 86_400)),
         "Mean time between two accidents of a node. Default never.");
 
+    private static readonly Field<bool> QuietDkg = new("quiet-dkg", Scalars.Truth,
+        "Whether consensus, collection and access nodes have no random crashes and restores around a planned DKG. "
+            + "For short epochs, in which DKG phases leave no time for retries. Default false.");
+
     private static readonly Field<WrittenRestores> Restores = new("restores", RestoreFormat.Section,
         "Restores from backups at random times: a Poisson process per node. The node keeps its image; one that is down "
             + "or has not joined is left alone. Default none.");
 
     public static readonly Section<WrittenOperator> Section = new("operators",
-        [Downtime, .. Downtimes, .. Migrations, SwapDelay, Asleep, AsleepDelay, Restarts, .. Crashes, Restores], Build);
+        [Downtime, .. Downtimes, .. Migrations, SwapDelay, Asleep, AsleepDelay, Restarts, .. Crashes, QuietDkg,
+            Restores], Build);
 
     private static WrittenOperator Build(Values at)
     {
@@ -92,6 +97,7 @@ public static class OperatorFormat
             Asleep = at.Or(AsleepDelay, Assumed.Asleep),
             RestartsAfterFailure = at.Or(Restarts, Assumed.RestartsAfterFailure),
             Crashes = crashes,
+            QuietDkg = at.Or(QuietDkg, Assumed.QuietDkg),
         };
         return new WrittenOperator(spec, roles, asleep > 0 ? at.Node(Asleep)!.At : null, migrationAt)
         {

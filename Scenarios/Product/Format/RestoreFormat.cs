@@ -24,12 +24,18 @@ internal static class RestoreFormat
 
     private static readonly string Duration = GoDuration.Pattern.TrimStart('^').TrimEnd('$');
 
-    private static readonly Field<SimDuration> Every = new("every",
-        Scalars.Duration(SimDuration.FromSeconds(1), Longest), "Mean time between two restores of one node.", true);
+    /// <summary>The mean time between two random events at a node.</summary>
+    public static readonly Shape<SimDuration> Interval = Scalars.Duration(SimDuration.FromSeconds(1), Longest);
 
-    private static readonly Field<(SimDuration Youngest, SimDuration Oldest)> Age = new("backup-age",
+    /// <summary>The lowest and the highest age of a backup.</summary>
+    public static readonly Shape<(SimDuration Youngest, SimDuration Oldest)> Ages =
         new ScalarShape<(SimDuration, SimDuration)>(Expected, ParseAge,
-            () => new JsonObject { ["type"] = "string", ["pattern"] = $@"^{Duration}(\.\.{Duration})?$" }),
+            () => new JsonObject { ["type"] = "string", ["pattern"] = $@"^{Duration}(\.\.{Duration})?$" });
+
+    private static readonly Field<SimDuration> Every = new("every", Interval,
+        "Mean time between two restores of one node.", true);
+
+    private static readonly Field<(SimDuration Youngest, SimDuration Oldest)> Age = new("backup-age", Ages,
         "Age of the backup, uniformly distributed over the range. A backup older than the node's data is its earliest "
             + "state.", true);
 

@@ -30,6 +30,10 @@ public static class RolloutFormat
     private static readonly Field<long> MaxOffline = new("max-offline", Scalars.Percent,
         "Share of a role's weight that may be down at a time by the plan. Default all.");
 
+    private static readonly Field<SimDuration> WaveTime = new("wave-time", Scalars.Duration(SimDuration.Zero, Year),
+        "The least time that each wave takes before its soak, so that waves begin at fixed times. Default 0s: a wave "
+        + "ends when its last node is back.");
+
     private static readonly Field<long> Never = new("never", Scalars.Percent,
         "Chance that a node never changes. Default 0%.");
 
@@ -56,7 +60,7 @@ public static class RolloutFormat
         Field<IReadOnlyList<Wave>> waveField = new("waves", WaveFormat.ShapeOf(waves),
             "The waves in order; who is in none never changes. Default everybody in one.");
         return new Section<WrittenRollout>("a rollout", [Image, Of, From, .. paces.Select(kind => kind.Key), ByOperator,
-            waveField, Gate, MaxOffline, Never, Wrong, Lead, Restart], at => Build(at, paces, waveField));
+            waveField, WaveTime, Gate, MaxOffline, Never, Wrong, Lead, Restart], at => Build(at, paces, waveField));
     }
 
     private static WrittenRollout Build(
@@ -77,6 +81,7 @@ public static class RolloutFormat
                 Pace = PaceFormat.Read(at, paces),
                 IsByOperator = isByOperator,
                 Waves = waves,
+                WaveTime = at.Or(WaveTime, SimDuration.Zero),
                 IsGated = at.Or(Gate, false),
                 MaxOfflinePerMillion = at.Has(MaxOffline) ? at.Get(MaxOffline) : null,
                 NeverPerMillion = at.Or(Never, 0),
@@ -106,6 +111,8 @@ public static class RolloutFormat
         if (at.Or(Lead, SimDuration.Zero) > at.Get(From))
             throw at.Error("the image would be staged before the run begins; at most "
                 + $"{GoDuration.Format(at.Get(From))}, which is 'from'", Lead);
+        if (at.Has(WaveTime) && waves < FewestGated)
+            throw at.Error("'wave-time' delays the next wave, and there is only one; write two or more", WaveTime);
         if (at.Or(Gate, false) && waves < FewestGated)
             throw at.Error("a gate holds back the next wave, and there is only one; write two waves or more", Gate);
     }

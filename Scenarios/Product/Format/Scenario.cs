@@ -33,6 +33,9 @@ public sealed record Scenario
     /// <summary>What its <c>upgrade-study</c> assumes, in one or two sentences; empty without one.</summary>
     public IReadOnlyList<string> StudyAssumptions { get; init; } = [];
 
+    /// <summary>The keys that its <c>upgrade-study</c> expands to, with its other keys; null without one.</summary>
+    internal YamlMapping? Expansion { get; init; }
+
     public required ProcessingSpec Processing { get; init; }
 
     /// <summary>The transaction pipeline; null when blocks are empty.</summary>

@@ -53,6 +53,15 @@ public sealed record WrittenScenario(
     /// <summary>The search for other sets; null for none.</summary>
     public WrittenTune? Tune { get; init; }
 
+    /// <summary>Its <c>upgrade-study</c>; null without one, and after the expansion.</summary>
+    internal WrittenStudy? Study { get; init; }
+
+    /// <summary>All its keys as they are written.</summary>
+    internal YamlMapping? Source { get; init; }
+
+    /// <summary>What the study that it was expanded from left; null if it was written as it is.</summary>
+    internal ExpandedStudy? Expanded { get; init; }
+
     /// <summary>Two factors against an outcome, if asked for.</summary>
     public WrittenMap? Map { get; init; }
 
@@ -84,8 +93,9 @@ public static class ScenarioFormat
     };
 
     private static readonly Field<RunLength> Length = new("duration", LengthFormat.Section,
-        "How long each run is.", true)
+        "How long each run is. Optional with an 'upgrade-study'.", true)
     {
+        Unless = StudyFormat.Key,
         Example = "{ epochs: 1 }",
     };
 
@@ -153,7 +163,7 @@ public static class ScenarioFormat
         [Name, Question, World, .. WorldFormat.Fields, State, Outages, Faults, Liars, Upgrade, CalmFrom,
             OtherWorldFormat.Conditions, AssumptionFormat.Assumed, Challenge, Seeds, Length, Warmup, Sets,
             SweepFormat.Sweep, TuneFormat.Tune, Decides, LimitFormat.Limits, Expect, MayHalt, Margins, Map, Grid,
-            DivergenceWindowFormat.Key],
+            DivergenceWindowFormat.Key, StudyFormat.Key],
         Build);
 
     private static readonly Field<long> Version = new("format", Scalars.Whole(1, 2),
@@ -177,13 +187,15 @@ public static class ScenarioFormat
 
     private static WrittenScenario Build(Values at)
     {
+        if (at.Has(StudyFormat.Key)) StudyConflicts.Refuse(at.Only(Section.Fields));
         foreach (Field<YamlNode> field in WorldFormat.Fields) at.Layer(field);
         if (at.Has(TuneFormat.Tune) && at.Has(SweepFormat.Sweep))
             throw at.Error("'tune' looks for sets itself; keep 'tune' or 'sweep', or make a scenario of each",
                 TuneFormat.Tune);
         WrittenSet[] sets = [.. at.Or(Sets, []), .. at.Or(SweepFormat.Sweep, [])];
         WrittenScenario scenario = new(at.Placed(Name), at.At, at.Get(Question), at.Get(World),
-            at.Only(WorldFormat.Fields), at.Get(Seeds), at.Get(Length), at.Has(Warmup) ? (ulong)at.Get(Warmup) : null,
+            at.Only(WorldFormat.Fields), at.Get(Seeds), at.Or(Length, new RunLength(null, null, null)),
+            at.Has(Warmup) ? (ulong)at.Get(Warmup) : null,
             at.Node(Warmup)?.At ?? at.At, sets.Length > 0 ? sets : [SetFormat.Section.Read(SetFormat.Default(at.At))],
             at.Or(Expect, []), at.Or(Faults, []), at.Or(Liars, []))
         {
@@ -195,6 +207,8 @@ public static class ScenarioFormat
             Map = at.Or(Map, null!),
             Grid = at.Or(Grid, null!),
             DivergenceWindow = at.Or(DivergenceWindowFormat.Key, null!),
+            Study = at.Or(StudyFormat.Key, null!),
+            Source = at.Only(Section.Fields),
             Tune = at.Or(TuneFormat.Tune, null!),
             Upgrade = at.Layer(Upgrade),
             State = at.Or(State, null!),
@@ -226,7 +240,7 @@ public static class ScenarioFormat
             throw condition.Error("a map or a grid has conditions of its own; leave out 'conditions'");
         if (scenario is { Limits: [{ At: var limit }, ..] } and not { Map: null, Grid: null })
             throw limit.Error("the sets of a map or a grid are its cells; leave out 'limits'");
-        if (at.Has(DivergenceWindowFormat.Key) && scenario is { Upgrade: null, Grid: null })
+        if (at.Has(DivergenceWindowFormat.Key) && scenario is { Upgrade: null, Grid: null, Study: null })
             throw at.Error("this scenario has no 'upgrade'; leave out 'divergence-window'", DivergenceWindowFormat.Key);
         foreach (WrittenLimit one in scenario.Limits) one.Check(scenario);
         scenario.Map?.Check(scenario.Sets);

@@ -15,9 +15,15 @@ public static class UpgradeFormat
 
     private static readonly Field<WrittenChoice> Of = new("of", ChoiceFormat.Section, "Which nodes.", true);
 
+    private static readonly Field<long> Chance = new("chance", Scalars.Percent,
+        "Probability that each of these nodes starts with it, drawn per node and seed. Default 100%.");
+
     private static readonly Field<IReadOnlyList<WrittenInitial>> Initial = new("initial",
         new ListShape<WrittenInitial>("a list of images with their nodes", new Section<WrittenInitial>(
-            "an initial image", [Image, Of], at => new WrittenInitial(at.Get(Image), at.Get(Of))), 0, 1_000),
+            "an initial image", [Image, Of, Chance], at => new WrittenInitial(at.Get(Image), at.Get(Of))
+            {
+                ChancePerMillion = at.Has(Chance) ? at.Get(Chance) : null,
+            }), 0, 1_000),
         "Who starts with another image; of two entries for a node the last counts.");
 
     private static readonly Field<SimDuration> At = new("at",
@@ -116,7 +122,11 @@ public sealed record WrittenUpgrade(
 }
 
 /// <summary>Nodes that start with another image than the first.</summary>
-public sealed record WrittenInitial(YamlScalar Image, WrittenChoice Of);
+public sealed record WrittenInitial(YamlScalar Image, WrittenChoice Of)
+{
+    /// <summary>The probability that each of the nodes does; null for all of them.</summary>
+    public long? ChancePerMillion { get; init; }
+}
 
 /// <summary>An image comes out.</summary>
 /// <param name="Image">The image.</param>

@@ -45,6 +45,14 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
         return Of(choice, purpose, node => !names.Contains(node.Name), " that no earlier entry has");
     }
 
+    /// <summary>Each of some nodes with a probability, independently; before a seed is known all of them.</summary>
+    internal IEnumerable<int> Thinned(NodeSet some, long perMillion, string purpose)
+    {
+        IsDrawn = true;
+        return some.Members.ToArray().Where(node => luck is not { } seed
+            || Luck.Below(seed.For(purpose).Draw(Mix64.OfText(nodes[node].Name)), 1_000_000) < perMillion);
+    }
+
     /// <summary>All nodes.</summary>
     public NodeSet Everyone => new(nodes.Count, All());
 
@@ -98,6 +106,7 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
     private List<int> Candidates(WrittenChoice choice, Predicate<NodeSpec> isAble)
     {
         HashSet<string>? names = choice.Names is null ? null : Known(choice.Names);
+        HashSet<string>? except = choice.Except.Count == 0 ? null : Known(choice.Except);
         int? region = choice.Region is null ? null : Region(choice.Region);
         string? owner = choice.Operator is null ? null : OperatorOf(choice.Operator);
         List<int> candidates = [];
@@ -105,7 +114,7 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
         {
             NodeSpec node = nodes[i];
             if (isAble(node) && names?.Contains(node.Name) != false && node.Role == (choice.Role ?? node.Role)
-                && node.Region == (region ?? node.Region)
+                && node.Region == (region ?? node.Region) && except?.Contains(node.Name) != true
                 && string.Equals(node.Operator, owner ?? node.Operator, StringComparison.Ordinal))
                 candidates.Add(i);
         }

@@ -73,6 +73,7 @@ public static class PlanText
         foreach (PlannedRun run in runs) count += run.Scenario == scenario ? 1 : 0;
         to.Write(Line($"{scenario.Name}: {scenario.Question}"));
         to.Write(Line($"  {NodesOf(scenario)}; {Runs(count)}"));
+        foreach (string sentence in scenario.StudyAssumptions) to.Write(Line($"  {sentence}"));
         foreach (string written in scenario.Written) to.Write(Line($"  {written}"));
         WriteWorld(to, scenario);
         foreach (string note in PlanNotes.Of(runs.Where(run => run.Scenario == scenario)))

@@ -24,6 +24,11 @@ public static class Population
         return all;
     }
 
+    /// <summary>The round-trip times that a network names.</summary>
+    internal static RttMatrix MatrixOf(WrittenNetwork network, Closure files) =>
+        (MatrixName.IsPath(network.Rtt.Text) ? RttMatrix.Read(files.Include(network.Rtt)) : RttMatrix.Aws)
+            .With(network.ExtraRtt);
+
     /// <summary>Nodes without a region are spread as those of counts are, whatever the order of the list.</summary>
     private static List<NodeSpec> Listed(NodeList list, RttMatrix matrix, long[] shares)
     {

@@ -49,7 +49,10 @@ internal sealed class ResolvedUpgrade(
         {
             int image = IndexOf(entry.Image);
             starters.Add(Choose(entry.Of, $"initial {entry.Image.Text}"));
-            foreach (int node in starters[^1].Members) initial[node] = image;
+            IEnumerable<int> who = entry.ChancePerMillion is { } chance
+                ? cast.Thinned(starters[^1], chance, FormattableString.Invariant($"initial image {starters.Count}"))
+                : starters[^1].Members.ToArray();
+            foreach (int node in who) initial[node] = image;
         }
 
         var spec = new UpgradeSpec

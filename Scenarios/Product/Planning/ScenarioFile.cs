@@ -109,13 +109,14 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         Profile profile = Profile.Read(ProfileName.IsPath(text.Profile.Text)
             ? files.Include(text.Profile)
             : InputFile.BuiltIn("Profiles", $"{text.Profile.Text}.yaml"));
+        if (text.Study is { } study) text = StudyExpansion.Of(text, study, profile, files) with { Seeds = text.Seeds };
         OtherWorlds others = new(text, profile);
         (IReadOnlyList<OtherWorld> below, IReadOnlyList<OtherWorld> above) = others.LayersOf(otherwise);
         WorldLayers world = new(text, profile, [.. below.Select(other => other.World), text.World,
             .. above.Select(other => other.World)]);
         WrittenNetwork network = world.Read(NetworkFormat.Section, WorldFormat.Network);
         bool isOwn = MatrixName.IsPath(network.Rtt.Text);
-        RttMatrix matrix = (isOwn ? RttMatrix.Read(files.Include(network.Rtt)) : RttMatrix.Aws).With(network.ExtraRtt);
+        RttMatrix matrix = Population.MatrixOf(network, files);
         WrittenNodes who = world.Read(NodesFormat.Shape, WorldFormat.Nodes);
         NodeList? list = who.List is { } path ? NodeList.Read(files.Include(path)) : null;
         IReadOnlyList<NodeSpec> nodes = Population.Of(who, list, network, matrix, files);
@@ -137,9 +138,11 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             Notes =
             [
                 .. YamlMistake.CutAt(files.Root, text.QuestionAt), .. matrix.Notes, .. list?.Notes ?? [],
-                .. network.Notes(matrix, nodes),
+                .. network.Notes(matrix, nodes), .. text.Expanded?.Notes ?? [],
                 .. Flags.Notes(text.World.Find(WorldFormat.Parameters.Key)), .. text.Sets.SelectMany(set => set.Notes),
             ],
+            StudyAssumptions = text.Expanded?.Assumptions ?? [],
+            Expansion = text.Expanded?.Scenario,
             Network = network.Over(matrix),
             Written = world.Written,
             Processing = world.Processing(),

@@ -58,6 +58,7 @@ public static class BlockText
 
     private static string InLine(YamlNode node) => node switch
     {
+        YamlScalar { SaysNothing: true, Text: "" or "~" } => "null",
         YamlScalar scalar => Plain.IsMatch(scalar.Text)
             ? scalar.Text
             : JsonValue.Create(scalar.Text).ToJsonString(Quotes),

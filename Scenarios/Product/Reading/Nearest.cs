@@ -15,12 +15,15 @@ public static class Nearest
     /// <param name="lister">A command that prints a long list in full.</param>
     public static string Allowed(string written, IReadOnlyList<string> allowed, string? lister = null)
     {
-        if (allowed.Count <= LongestList)
-            return $"allowed: {string.Join(", ", allowed)}{Suggestion(written, allowed)}";
+        if (allowed.Count <= LongestList) return All(written, allowed);
         string all = lister is null ? "" : $" ({lister} lists all)";
         return FormattableString.Invariant($"the {Shown} nearest of {allowed.Count} allowed{all}: ")
             + $"{string.Join(", ", NearestOf(written, allowed))}{Suggestion(written, allowed)}";
     }
+
+    /// <summary>The same with the whole list, however long it is.</summary>
+    internal static string All(string written, IReadOnlyList<string> allowed) =>
+        $"allowed: {string.Join(", ", allowed)}{Suggestion(written, allowed)}";
 
     /// <summary>Whether two words differ in capitals, hyphens and underscores only, as <c>minTimeout</c> and
     /// <c>min-timeout</c> do.</summary>

@@ -22,12 +22,14 @@ public sealed class Section<T>(
     {
         JsonObject properties = [];
         JsonArray required = [];
+        JsonArray either = [];
         foreach (Field field in fields)
         {
             JsonObject schema = field.Shape.Schema(isPartial);
             schema["description"] = field.Description;
             properties[field.Key] = schema;
-            if (field.IsRequired) required.Add((JsonNode)field.Key);
+            if (field is { IsRequired: true, Unless: null }) required.Add((JsonNode)field.Key);
+            if (field is { IsRequired: true, Unless: { } other }) either.Add((JsonNode)AnyOf(field, other));
         }
 
         JsonObject whole = new()
@@ -37,6 +39,7 @@ public sealed class Section<T>(
             ["properties"] = properties,
         };
         if (required.Count > 0 && !isPartial) whole["required"] = required;
+        if (either.Count > 0 && !isPartial) whole["allOf"] = either;
         if (exactlyOne.Count > 0) whole[isPartial ? "anyOf" : "oneOf"] = Choices(isPartial);
         return whole;
     }
@@ -47,7 +50,7 @@ public sealed class Section<T>(
         YamlMapping mapping = Known(node);
         foreach (Field field in fields)
         {
-            if (field.IsRequired && mapping.Find(field.Key) is null)
+            if (field.IsRequired && mapping.Find(field.Key) is null && !field.IsWaivedIn(mapping))
                 throw mapping.At.Error($"{expected} lacks the key '{field.Key}'"
                     + (field.Example is null ? "" : $"; write for instance '{field.Key}: {field.Example}'"));
         }
@@ -104,7 +107,7 @@ public sealed class Section<T>(
             List<string> keys = Keys(fields);
             throw keys.Find(known => Nearest.IsSame(known, key)) is { } meant
                 ? new ScenarioException($"{said}; write '{meant}'")
-                : new ScenarioException($"{said}; {Nearest.Allowed(key, keys)}")
+                : new ScenarioException($"{said}; {Nearest.All(key, keys)}")
                 {
                     // Who slips by a letter means the key here, not one of another section.
                     Unknown = keys.Exists(known => Nearest.Distance(known, key) == 1) ? null : new UnknownKey(
@@ -182,6 +185,11 @@ public sealed class Section<T>(
         return false;
     }
 
+    private static JsonObject AnyOf(params Field[] needed) => new()
+    {
+        ["anyOf"] = new JsonArray([.. needed.Select(one => new JsonObject { ["required"] = new JsonArray(one.Key) })]),
+    };
+
     private JsonArray Choices(bool orNone)
     {
         JsonArray choices = [];
@@ -233,6 +241,11 @@ public abstract class Field(string key, Shape shape, string description, bool is
 
     /// <summary>What to write under it if in doubt; null if only the user can know.</summary>
     public string? Example { get; init; }
+
+    /// <summary>Another key of the section that makes a required one optional.</summary>
+    internal Field? Unless { get; init; }
+
+    internal bool IsWaivedIn(YamlMapping section) => Unless is { } other && section.Find(other.Key) is not null;
 }
 
 /// <summary>A key whose values have a type.</summary>

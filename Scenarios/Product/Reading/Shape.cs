@@ -94,6 +94,10 @@ public sealed class ScalarShape<T>(string expected, Func<string, T> parse,
 
     public override JsonObject Schema(bool isPartial) => schema();
 
+    /// <summary>The value of a text, for a shape that extends this one.</summary>
+    /// <exception cref="FormatException">It has none.</exception>
+    internal T Parse(string text) => parse(text);
+
     public override string TextOf(T value) => write?.Invoke(value) ?? base.TextOf(value);
 
     public override T Read(YamlNode node)

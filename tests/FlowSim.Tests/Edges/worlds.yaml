@@ -27,7 +27,7 @@ scenarios:
     calm-from: 13s
     faults:
       - { loss: 2%, from: { region: us-east-1 }, during: 3s..9s }
-      - { slow-link: { factor: 3, extra: 50ms }, to: { role: consensus }, during: 3s..8s }
+      - { slow-link: { factor: 3, extra: 50ms }, to: { role: consensus, except: [consensus-001] }, during: 3s..8s }
       - { duplicate: { chance: 1%, after: 100ms }, during: 0s..10s }
       - { partition: [ { region: eu-central-1 }, rest ], during: 11s..12s }
       - { crash: { nodes: [consensus-005] }, during: 7s..9s, loses: everything }
@@ -155,6 +155,7 @@ scenarios:
       extension-views: 20
       ejection: at-seal
       join-phase: committed
+      join-poll-interval: 5s
       require-beacon-key: true
       members: [ { of: { nodes: [access-002] }, joins: 1 } ]
       governance:
@@ -178,7 +179,7 @@ scenarios:
           schema: 0
           passes-over: [0.42.0]
       strategy: { name: hcu, knowledge: memory-only, verifiers: flag, stop-height: 10 }
-      initial: [ { image: new, of: { nodes: [access-001] } }, { image: older, of: { nodes: [access-002] } } ]
+      initial: [ { image: new, of: { nodes: [access-001] } }, { image: older, of: { nodes: [access-002] }, chance: 90% } ]
       releases: [ { image: new, at: 3s } ]
       rollouts:
         - image: new
@@ -186,6 +187,7 @@ scenarios:
           from: 3s
           window: 5s
           waves: [ { canaries: 1, soak: 2s }, { share: 75% }, { rest: true } ]
+          wave-time: 1s
           gate: true
           max-offline: 50%
           never: 2%
@@ -215,6 +217,7 @@ scenarios:
         execution-crash-every: 24h
         verification-crash-every: 24h
         access-crash-every: 24h
+        quiet-dkg: true
         restores: { every: 1m, backup-age: 1s..10s, of: { role: access }, during: 2s..20s }
       recovery:
         - when: no-seal
@@ -228,6 +231,20 @@ scenarios:
     seeds: 1
     duration: { time: 20s }
     sets: [ { name: base } ]
+
+  - name: studied
+    question: Why?
+    profile: mainnet-2025
+    nodes: { consensus: 5, collection: 3, execution: 4, verification: 4, access: 2 }
+    seeds: 1
+    upgrade-study:
+      strategies: [hcu]
+      change: { chunks-affected: 1%, bug: { chunks-affected: 0.3%, effect: crash } }
+      rollout: { waves: [25%, 40%, rest], over: 3m, across: epoch-switchover, max-offline: 30%, never: 5% }
+      restarts: { every: 30m }
+      restores: { every: 1h, backup-age: 1m..6m }
+      joiners: { share: 10%, on-old-image: 50% }
+      operators: { downtime: 5s, swap-delay: 5s }
 
   - name: moving
     question: Why?

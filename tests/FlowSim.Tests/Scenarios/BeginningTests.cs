@@ -12,9 +12,9 @@ public sealed class BeginningTests
             $"{path} is written. 'flowsim plan {path}' checks it, 'flowsim run {path}' answers it\n", "")));
         (int code, string plan, string error) = Call("plan", path);
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
-        Assert.That(plan, Does.Not.Contain("note:"));
+        Assert.That(WithoutFlowGoNotes(plan), Does.Not.Contain("note:"));
         (code, _, error) = Call("run", path, "--seed", "1", "--out", files.PathOf("results"));
-        Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
+        Assert.That((code, WithoutFlowGoNotes(error)), Is.EqualTo((ExitCode.Ok, "")));
     }
 
     [Test]
@@ -30,13 +30,17 @@ public sealed class BeginningTests
     [Test]
     public void A_mistake_is_one_line()
     {
-        Assert.That(Call("new").Error, Does.StartWith("new: name a kind of question: compare, map, "));
+        Assert.That(Call("new").Error, Does.StartWith("new: name a kind of question: divergence, compare, map, "));
         Assert.That(Call("new", "mpa").Error, Does.Match("^new: there is no kind 'mpa'; allowed: .*\n$"));
         using Written files = new();
         (int code, _, string error) = Call("new", "map", files.PathOf("nowhere/mine.yaml"));
         Assert.That(code, Is.EqualTo(ExitCode.BadInput));
         Assert.That(error, Does.Match("^[^\n]*mine.yaml: cannot be written [^\n]+\n$"));
     }
+
+    /// <summary>That flow-go lacks a strategy is said with every run of it.</summary>
+    private static string WithoutFlowGoNotes(string text) => string.Join('\n',
+        text.Split('\n').Where(line => !line.Contains("is ahead of flow-go", StringComparison.Ordinal)));
 
     private static (int Code, string Output, string Error) Call(params string[] words)
     {

@@ -12,8 +12,18 @@ public sealed class SchemaTests
     public void The_repositorys_scenarios_satisfy_both()
     {
         string path = Path.Combine(Repository(), "scenarios.yaml");
-        Assert.That(Plan.Of(ScenarioFile.Load(path)), Has.Count.EqualTo(157));
+        Assert.That(Plan.Of(ScenarioFile.Load(path)), Has.Count.EqualTo(223));
         Assert.That(Problem(Schema, Parse(File.ReadAllText(path))), Is.Null);
+    }
+
+    [Test]
+    public void Only_an_upgrade_study_can_do_without_a_duration()
+    {
+        string study = Studies.SomeStudy.Text("");
+        Assert.That(Problem(Schema, Parse(study)), Is.Null);
+        string without = study.Replace("upgrade-study: {  }", "may-halt: true", StringComparison.Ordinal);
+        Assert.That(Problem(Schema, Parse(without)), Is.Not.Null);
+        Assert.That(() => Written.Load(without), Throws.Exception.Message.Contains("lacks the key 'duration'"));
     }
 
     [Test]
@@ -83,7 +93,7 @@ public sealed class SchemaTests
     public void What_stands_in_several_places_is_defined_once()
     {
         string text = JsonSchema.Text();
-        Assert.That(text, Has.Length.LessThan(180_000));
+        Assert.That(text, Has.Length.LessThan(200_000));
         foreach ((string name, _) in Schema["$defs"]!.AsObject())
             Assert.That(Regex.Count(text, $"\"#/\\$defs/{name}\""), Is.GreaterThan(1), name);
     }
@@ -238,6 +248,7 @@ public sealed class SchemaTests
             "additionalProperties" => value!.AsObject().All(p => rule is JsonObject other
                 ? Problem(other, p.Value) is null
                 : schema["properties"]!.AsObject().ContainsKey(p.Key)),
+            "allOf" => rule.AsArray().All(s => Problem(s!.AsObject(), value) is null),
             "anyOf" => rule.AsArray().Any(s => Problem(s!.AsObject(), value) is null),
             "oneOf" => rule.AsArray().Count(s => Problem(s!.AsObject(), value) is null) == 1,
             "not" => Problem(rule.AsObject(), value) is not null,

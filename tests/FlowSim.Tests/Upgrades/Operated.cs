@@ -19,8 +19,9 @@ internal sealed class Operated
             luck, Give, (_, _, notice) => Reviews.Add((Notice.WaveReviewed)notice));
         for (int node = 0; node < nodes.Count; node++) Start(SimTime.Zero, node);
         operations.Begin();
-        new Accidents(nodes, luck, operations, Give).Begin(null, spec.Operators.Crashes);
-        if (spec.Operators.Restores is { } rate) new RandomRestores(rate, spec, nodes, luck, operations, Give).Begin();
+        new Accidents(nodes, luck, operations, Give).Begin(null, spec.Operators.Crashes, (_, _) => false);
+        if (spec.Operators.Restores is { } rate)
+            new RandomRestores(rate, spec, nodes, luck, operations, Give, (_, _) => false).Begin();
     }
 
     public Installations Installations { get; }

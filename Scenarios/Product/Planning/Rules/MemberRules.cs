@@ -51,16 +51,20 @@ internal static class MemberRules
         return epochs;
     }
 
+    /// <summary>The fewest nodes of each role that a pipeline works with, and why.</summary>
+    public static IReadOnlyList<(Role Role, int Least, string Why)> Needs(PipelineSpec spec) =>
+    [
+        (Role.Collection, spec.Clusters.Count, "a cluster needs at least one"),
+        (Role.Execution, LeastExecutors, "a seal needs receipts by two"),
+        (Role.Verification, spec.Verification.PerChunk, "so many check each chunk"),
+        (Role.Access, 1, "clients call one"),
+        (Role.Consensus, 1, "somebody makes blocks"),
+    ];
+
     private static void RefuseTooFew(
         PipelineSpec spec, Place at, string who, IReadOnlyList<NodeSpec> nodes, string instead = "")
     {
-        Require(Role.Collection, spec.Clusters.Count, "a cluster needs at least one");
-        Require(Role.Execution, LeastExecutors, "a seal needs receipts by two");
-        Require(Role.Verification, spec.Verification.PerChunk, "so many check each chunk");
-        Require(Role.Access, 1, "clients call one");
-        Require(Role.Consensus, 1, "somebody makes blocks");
-
-        void Require(Role role, int least, string why)
+        foreach ((Role role, int least, string why) in Needs(spec))
         {
             int count = nodes.Count(node => node is { Weight: > 0, TwinOf: null } && node.Role == role);
             if (count < least)

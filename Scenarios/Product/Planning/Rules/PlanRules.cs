@@ -19,6 +19,7 @@ internal static class PlanRules
     [
         // What is written: each set, then all of them.
         new Refused<(WrittenScenario, ParameterSet)>(QuestionRules.Length),
+        new Refused<(WrittenScenario, ParameterSet)>(StudyRules.ViewTime),
         new Refused<Scenario>(QuestionRules.Cases),
         new Refused<Scenario>(MemberRules.TooFewNodes),
         new Refused<Scenario>(MemberRules.Leaders),

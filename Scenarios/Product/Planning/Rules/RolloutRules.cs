@@ -148,7 +148,8 @@ internal static class RolloutRules
     private static SimTime EndOf(Rollout rollout)
     {
         SimTime end = rollout.From + (rollout.Pace.Everybody ?? SimDuration.Zero);
-        for (int wave = 0; wave + 1 < rollout.Waves.Count; wave++) end += rollout.Waves[wave].Soak;
+        for (int wave = 0; wave + 1 < rollout.Waves.Count; wave++)
+            end += rollout.Waves[wave].Soak + rollout.WaveTime;
         return end;
     }
 
@@ -162,7 +163,8 @@ internal static class RolloutRules
             WrittenInitial entry = plan.Text.Initial[i];
             NodeSet who = plan.Starters[i];
             Give(has, who, ImageName.IndexOf(entry.Image, plan.Spec.Images),
-                plan.IsSettled(entry.Of), entry.Image, "start with", "remove this entry, or choose others");
+                plan.IsSettled(entry.Of) && entry.ChancePerMillion is null, entry.Image, "start with",
+                "remove this entry, or choose others");
             if (plan.IsSettled(entry.Of)) RefuseReplaced(plan, i, who);
         }
 
@@ -207,7 +209,7 @@ internal static class RolloutRules
         for (int later = entry + 1; later < plan.Text.Initial.Count; later++)
         {
             WrittenInitial text = plan.Text.Initial[later];
-            if (!plan.IsSettled(text.Of)) continue;
+            if (!plan.IsSettled(text.Of) || text.ChancePerMillion is not null) continue;
             left.ExceptWith(plan.Starters[later].Members.ToArray());
             if (left.Count == 0)
                 throw plan.Text.Initial[entry].Image.At.Error(FormattableString.Invariant(

@@ -11,6 +11,8 @@ public sealed class PlanRuleTests
     private static readonly Dictionary<string, (string Scenario, string Words)> Examples = new(StringComparer.Ordinal)
     {
         ["QuestionRules.Length"] = (World("warmup-views: 375"), "the warm-up of 375 views leaves nothing of 375"),
+        ["StudyRules.ViewTime"] = (Studies.SomeStudy.Text("", "epoch: { target-view-time: 2s }"),
+            "views cannot keep to 2s"),
         ["QuestionRules.Cases"] = (Grid("{ name: two, of: { nodes: [nobody] } }"), "no node 'nobody'"),
         ["MemberRules.TooFewNodes"] = (World("nodes: { consensus: 4, collection: 1, execution: 1, verification: 3 }"),
             "the pipeline needs 2 execution nodes"),

@@ -1,0 +1,15 @@
+# How often do rolling or rejoining nodes diverge under each upgrade strategy?
+format: 2
+scenarios:
+  - name: divergence
+    question: How often do rolling or rejoining nodes diverge?
+    profile: mainnet-2025
+    nodes: { consensus: 8, collection: 2, execution: 6, verification: 5, access: 2 }   # remove for mainnet's 409
+    seeds: 1..20
+    upgrade-study:                                    # all keys: docs/divergence-study.md
+      strategies: [hcu, protocol-version, rolling]
+      change: { chunks-affected: 1% }                 # add a bug: bug: { chunks-affected: 0.3% }
+      rollout: { waves: [25%, 40%, rest], over: 3m, across: epoch-switchover }
+      restarts: { every: 30m }                        # per node
+      restores: { every: 15m, backup-age: 1m..4m }    # per execution, verification or access node
+      joiners: { share: 10%, on-old-image: 50% }      # half before the rollout, half after activation

@@ -1,0 +1,274 @@
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>An <c>upgrade-study</c> as written, with its defaults. Shares are in millionths.</summary>
+/// <param name="At">Where it is written.</param>
+/// <param name="Strategies">The strategies to compare.</param>
+/// <param name="Change">What the release changes.</param>
+/// <param name="Rollout">How nodes get it.</param>
+/// <param name="RestartsEvery">Mean time between two restarts of a node; null for none.</param>
+/// <param name="Restores">The low-level <c>restores</c> section; null for none.</param>
+/// <param name="Joiners">The new nodes; null for none.</param>
+/// <param name="Operators">The low-level <c>operators</c> section with the downtime and the swap delay.</param>
+internal sealed record WrittenStudy(
+    Place At, IReadOnlyList<StrategySetup> Strategies, StudyChange Change, StudyRollout Rollout,
+    SimDuration? RestartsEvery, YamlMapping? Restores, StudyJoiners? Joiners, YamlMapping Operators);
+
+/// <param name="ChunksAffected">The share of chunks whose result the new rules change.</param>
+/// <param name="Bug">The bug in the release; null for none.</param>
+internal sealed record StudyChange(long ChunksAffected, StudyBug? Bug);
+
+/// <param name="ChunksAffected">The share of chunks that trigger it.</param>
+/// <param name="Effect">Its effect, as the <c>bugs</c> of an image name it.</param>
+internal sealed record StudyBug(long ChunksAffected, string Effect);
+
+/// <param name="Due">The cumulative share of each role after each wave; the last is 100%.</param>
+/// <param name="Over">The time for all waves, and where it is written; null for the default.</param>
+/// <param name="CrossesSwitchover">Whether an epoch ends halfway through.</param>
+/// <param name="MaxOffline">The share of a role that may be down for it; null for the default.</param>
+/// <param name="Never">The probability that a node misses its wave.</param>
+internal sealed record StudyRollout(
+    IReadOnlyList<long> Due, (SimDuration Time, Place At)? Over, bool CrossesSwitchover, long? MaxOffline, long Never);
+
+/// <param name="Share">Their share of each role.</param>
+/// <param name="OnOldImage">The probability that one arrives with the old image.</param>
+internal sealed record StudyJoiners(long Share, long OnOldImage);
+
+/// <summary>The <c>upgrade-study</c> section.</summary>
+internal static class StudyFormat
+{
+    public const long Everything = 1_000_000;
+
+    private const long Percent = Everything / 100;
+    private const string Switchover = "epoch-switchover";
+
+    private static readonly SimDuration Second = SimDuration.FromSeconds(1);
+    private static readonly SimDuration Month = SimDuration.FromSeconds(30 * 86_400);
+
+    /// <summary>A percentage, or a fraction below 1; <c>1</c> alone could be either.</summary>
+    internal static readonly ScalarShape<long> Share = new("a share such as 1% or 0.01", ParseShare,
+        () => new JsonObject
+        {
+            ["anyOf"] = new JsonArray(Scalars.Percent.Schema(isPartial: false),
+                new JsonObject { ["type"] = "number", ["minimum"] = 0, ["maximum"] = 0.999999 }),
+        });
+
+    private static readonly Field<IReadOnlyList<StrategySetup>> Strategies = new("strategies",
+        new MappedShape<IReadOnlyList<YamlScalar>, IReadOnlyList<StrategySetup>>(
+            new ListShape<YamlScalar>("a list of at least one strategy", Scalars.Placed(Scalars.OneOf("a strategy",
+                [.. StrategyFormat.Kinds.Select(kind => kind.Name)])), 1, 100), (names, _) => SetupsOf(names)),
+        "The strategies to compare; each gets its own governance, images and rollout. A study cannot plan when-ready "
+            + "or spork. Default [hcu, protocol-version, rolling].");
+
+    private static readonly Field<long> Changed = new("chunks-affected", Share,
+        "Share of chunks whose result the new rules change. Default 1%.");
+
+    private static readonly Field<long> Triggered = new("chunks-affected", Share,
+        "Share of chunks that trigger the bug, before and after activation.", true)
+    {
+        Example = "0.3%",
+    };
+
+    private static readonly Field<string> Effect = new("effect", Scalars.OneOf("an effect", BugFormat.EffectNames),
+        "wrong-result: the same incorrect result at all nodes with the new image. random-result: a different one at "
+            + "each node. crash: the process exits. Default wrong-result.");
+
+    private static readonly Field<StudyBug> Bug = new("bug", new Section<StudyBug>("a bug in the release",
+        [Triggered, Effect], at => new StudyBug(at.Get(Triggered), at.Or(Effect, BugFormat.EffectNames[0]))),
+        "A bug in the new image. Default none.");
+
+    private static readonly Field<StudyChange> Change = new("change", new Section<StudyChange>("the change",
+        [Changed, Bug], at => new StudyChange(at.Or(Changed, Percent), at.Or(Bug, null!))),
+        "What the release changes.");
+
+    private static readonly Field<IReadOnlyList<long>> Waves = new("waves", StudyWaveFormat.Shape,
+        "The share of each role that each wave adds, or a number of equal waves. Default [25%, 40%, rest].");
+
+    private static readonly Field<SimDuration> Over = new("over", Scalars.Duration(Second, Month),
+        "The time for all waves; each gets an equal part. Default 3m, or as long as the waves need.");
+
+    private static readonly Field<string> Across = new("across", Scalars.OneOf("an event", [Switchover, "none"]),
+        "epoch-switchover: an epoch ends halfway through the rollout. Default none.");
+
+    private static readonly Field<long> MaxOffline = new("max-offline", Share,
+        "Share of a role's weight that the rollout takes offline at a time; at least one node. Default 25%.");
+
+    private static readonly Field<long> Never = new("never", Share,
+        "Probability that a node misses its wave and still runs the old image at activation. Default 0%.");
+
+    private static readonly Field<StudyRollout> Rollout = new("rollout",
+        new Section<StudyRollout>("the rollout of a study", [Waves, Over, Across, MaxOffline, Never], RolloutOf),
+        "How nodes get the new image before activation.");
+
+    private static readonly Field<SimDuration> RestartEvery = new("every", RestoreFormat.Interval,
+        "Mean time between two restarts of one node. Default 30m.");
+
+    private static readonly Field<SimDuration> Restarts = new("restarts", new Section<SimDuration>("random restarts",
+        [RestartEvery], at => at.Or(RestartEvery, SimDuration.FromSeconds(1_800))),
+        "Nodes of all roles crash at random times and restart with the image on disk. Default none.");
+
+    private static readonly Field[] RestoreKeys =
+    [
+        new Field<SimDuration>("every", RestoreFormat.Interval,
+            "Mean time between two restores of one node. Default 1h."),
+        new Field<(SimDuration, SimDuration)>("backup-age", RestoreFormat.Ages,
+            "Age of the backup, uniformly distributed over the range. Default 1m..6m."),
+    ];
+
+    private static readonly Field<YamlMapping> Restores = new("restores",
+        new Section<YamlMapping>("the restores of a study", RestoreKeys, RestoresOf),
+        "Execution, verification and access nodes are restored from backups at random times, and keep their image. "
+            + "Default none.");
+
+    private static readonly Field<long> JoinerShare = new("share", Share,
+        "Share of each role's nodes that join during the run, at most 50%; at least one node per role. Default 10%.");
+
+    private static readonly Field<long> OnOldImage = new("on-old-image", Share,
+        "Probability that a joiner arrives with the old image. Default 50%.");
+
+    private static readonly Field<StudyJoiners?> Joiners = new("joiners",
+        new Section<StudyJoiners?>("joiners", [JoinerShare, OnOldImage], JoinersOf),
+        "Nodes that bootstrap from a snapshot: half before the rollout, half after activation. Default none.");
+
+    private static readonly Field[] OperatorKeys =
+    [
+        new Field<Quantiles>("downtime", Distributions.OfLongDurations,
+            "How long a node is offline for an upgrade, restart or restore. Default 10s."),
+        new Field<Quantiles>("swap-delay", Distributions.OfLongDurations,
+            "From the exit of a node that is too old to its start with the new image. Default 20s."),
+    ];
+
+    private static readonly Field<YamlMapping> Operators = new("operators",
+        new Section<YamlMapping>("the operators of a study", OperatorKeys, at => at.Only(OperatorKeys)),
+        "How long operators take.");
+
+    public static readonly Field<WrittenStudy> Key = new("upgrade-study", new Section<WrittenStudy>("an upgrade study",
+        [Strategies, Change, Rollout, Restarts, Restores, Joiners, Operators], Build),
+        "How often do nodes diverge under each strategy? Expands into 'epoch', 'protocol', 'upgrade', 'grid' and "
+            + "'duration'; 'flowsim plan FILE --expand' prints the result.");
+
+    private static WrittenStudy Build(Values at)
+    {
+        YamlMapping nothing = new(at.At, []);
+        YamlMapping operators = Completed(at.Or(Operators, nothing), ("downtime", "10s"), ("swap-delay", "20s"));
+        OperatorFormat.Section.Read(operators);
+        return new WrittenStudy(at.At,
+            at.Or(Strategies, [StrategySetup.Hcu, StrategySetup.ProtocolVersion, StrategySetup.Rolling]),
+            at.Or(Change, Change.Read(nothing)), at.Or(Rollout, Rollout.Read(nothing)),
+            at.Has(Restarts) ? at.Get(Restarts) : null, at.Or(Restores, null!), at.Or(Joiners, null), operators);
+    }
+
+    private static List<StrategySetup> SetupsOf(IReadOnlyList<YamlScalar> names)
+    {
+        List<StrategySetup> setups = [];
+        foreach (YamlScalar name in names)
+        {
+            StrategySetup setup = StrategySetup.All.FirstOrDefault(one => one.Name.Equals(name.Text,
+                    StringComparison.Ordinal))
+                ?? throw name.At.Error($"a study cannot plan '{name.Text}': it has no activation height or view that "
+                    + "the other strategies could share; write it as a scenario with an 'upgrade' section, or choose "
+                    + $"from {string.Join(", ", StrategySetup.All.Select(one => one.Name))}");
+            if (setups.Contains(setup)) throw name.At.Error($"'{name.Text}' is listed twice; remove one");
+            setups.Add(setup);
+        }
+
+        return setups;
+    }
+
+    private static StudyRollout RolloutOf(Values at) => at.Or(Never, 0) == Everything
+        ? throw at.Error("with 'never: 100%' there is no rollout; write less", Never)
+        : new StudyRollout(at.Or(Waves, [25 * Percent, 65 * Percent, Everything]),
+            at.Node(Over) is { } over ? (at.Get(Over), over.At) : null, at.Or(Across, "") is Switchover,
+            at.Has(MaxOffline) ? at.Get(MaxOffline) : null, at.Or(Never, 0));
+
+    private static YamlMapping RestoresOf(Values at)
+    {
+        YamlMapping restores = Completed(at.Only(RestoreKeys), ("every", "1h"), ("backup-age", "1m..6m"));
+        RestoreFormat.Section.Read(restores);
+        return restores;
+    }
+
+    private static StudyJoiners? JoinersOf(Values at)
+    {
+        StudyJoiners joiners = new(at.Or(JoinerShare, 10 * Percent), at.Or(OnOldImage, 50 * Percent));
+        return joiners.Share > 50 * Percent
+            ? throw at.Error("joiners count among 'nodes', and the others must run the network until they arrive; "
+                + "write at most 50%", JoinerShare)
+            : joiners.Share > 0 ? joiners : null;
+    }
+
+    private static YamlMapping Completed(YamlMapping written, params (string Key, string Value)[] defaults) =>
+        defaults.Aggregate(written, (all, one) =>
+            all.With(one.Key, all.Find(one.Key) ?? new YamlScalar(written.At, one.Value, false)));
+
+    private static long ParseShare(string text)
+    {
+        if (Numeral.Plain(text) is { } plain
+            && decimal.TryParse(plain, NumberStyles.Float, CultureInfo.InvariantCulture, out decimal fraction)
+            && fraction is >= 0 and < 1)
+            return decimal.IsInteger(fraction * Everything)
+                ? (long)(fraction * Everything)
+                : throw new FormatException($"{text} is too precise; the smallest step is 0.0001%, one in a million");
+        return Scalars.Percent.Parse(text);
+    }
+}
+
+/// <summary>The <c>waves</c> of a study, read as the cumulative share after each wave.</summary>
+internal static class StudyWaveFormat
+{
+    private const int Most = 100;
+    private const long Everything = StudyFormat.Everything;
+
+    private const string Expected = "a list such as [25%, 40%, rest], or a number of waves";
+
+    /// <summary>Null is the rest.</summary>
+    private static readonly ScalarShape<long?> Wave = new("a share such as 25%, or 'rest'",
+        text => Nearest.Same(text, ["rest"]) is not null ? null
+            : text.Any(char.IsDigit) ? StudyFormat.Share.Parse(text)
+            : throw new FormatException($"'{text}' is not a wave; write a share such as 25%, or 'rest'"),
+        () => new JsonObject
+        {
+            ["anyOf"] = new JsonArray(
+                StudyFormat.Share.Schema(isPartial: false), new JsonObject { ["const"] = "rest" }),
+        });
+
+    private static readonly MappedShape<IReadOnlyList<long?>, IReadOnlyList<long>> List =
+        new(new ListShape<long?>(Expected, Wave, 1, Most), Cumulative);
+
+    public static readonly Shape<IReadOnlyList<long>> Shape = new EitherShape<IReadOnlyList<long>>(Expected,
+        new MappedShape<string, IReadOnlyList<long>>(new ScalarShape<string>(Expected, text => text,
+            () => Scalars.Whole(1, Most).Schema(isPartial: false)), Unbracketed), List, null);
+
+    private static IReadOnlyList<long> Unbracketed(string text, YamlNode node)
+    {
+        if (!Regex.IsMatch(text, @"^[0-9]+\z"))
+            return List.Read(new YamlList(node.At, [.. text.Split(',', StringSplitOptions.TrimEntries)
+                .Select(part => (YamlScalar)node with { Text = part })]));
+        int count = (int)Scalars.Whole(1, Most).Read(node);
+        return [.. Enumerable.Range(1, count).Select(wave => wave * Everything / count)];
+    }
+
+    private static IReadOnlyList<long> Cumulative(IReadOnlyList<long?> waves, YamlNode node)
+    {
+        List<long> due = [];
+        foreach ((long? share, YamlNode written) in waves.Zip(node.Each))
+        {
+            long before = due.LastOrDefault();
+            if (before == Everything)
+                throw written.At.Error("the waves before this one include all nodes; remove it");
+            if (share == 0) throw written.At.Error("this wave is empty; remove it");
+            due.Add(before + share ?? Everything);
+            if (due[^1] > Everything)
+                throw written.At.Error($"with this wave the shares add up to {Scalars.Percent.TextOf(due[^1])}; each "
+                    + "wave adds its share to those before, so write less, or 'rest'");
+        }
+
+        return due[^1] == Everything
+            ? due
+            : throw node.At.Error($"these waves include only {Scalars.Percent.TextOf(due[^1])} of the nodes; end with "
+                + "'rest' (for nodes that miss the rollout, write 'never: 5%' beside 'waves')");
+    }
+}

@@ -1,0 +1,28 @@
+using System.Text;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>A scenario file with every <c>upgrade-study</c> replaced by the keys that it stands for.</summary>
+public static class ExpandedFile
+{
+    /// <summary>The text of a file that has the same runs, if it is saved in the same folder.</summary>
+    /// <param name="file">The file.</param>
+    /// <param name="scenarios">Those of its scenarios that are wanted.</param>
+    public static string TextOf(ScenarioFile file, IEnumerable<Scenario> scenarios)
+    {
+        Scenario[] wanted = [.. scenarios.DistinctBy(scenario => scenario.NameInFile, StringComparer.Ordinal)];
+        StringBuilder text = new();
+        foreach (Scenario study in wanted.Where(scenario => scenario.Expansion is not null))
+        {
+            text.Append($"# {study.NameInFile} is an expanded upgrade study.\n");
+            foreach (string sentence in study.StudyAssumptions) text.Append($"# {sentence}\n");
+        }
+
+        return text + BlockText.Of(Yaml.Mapping(
+            ("format", Yaml.Word(wanted[0].Format.Number.ToString(CultureInfo.InvariantCulture))),
+            ("scenarios", Yaml.List([.. wanted.Select(scenario =>
+                scenario.Expansion ?? LoneScenario.Of(file.Files.Root, scenario.NameInFile))]))));
+    }
+}

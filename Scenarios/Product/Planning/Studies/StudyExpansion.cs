@@ -1,0 +1,153 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Expands an <c>upgrade-study</c> into the keys of an ordinary scenario with a grid.</summary>
+internal sealed class StudyExpansion
+{
+    private const string OldVersion = "0.41.0";
+    private const string NewVersion = "0.42.0";
+
+    private readonly WrittenStudy study;
+    private readonly StudyWorld world;
+    private readonly StudyWaves waves;
+    private readonly StudySchedule schedule;
+
+    private StudyExpansion(WrittenScenario text, WrittenStudy study, Profile profile, Closure files)
+    {
+        this.study = study;
+        world = new StudyWorld(text, study, profile, files);
+        waves = new StudyWaves(study, world);
+        schedule = new StudySchedule(study, world, waves);
+    }
+
+    /// <summary>The scenario that a study stands for.</summary>
+    /// <exception cref="ScenarioException">The study contradicts itself or the scenario's other keys.</exception>
+    public static WrittenScenario Of(WrittenScenario text, WrittenStudy study, Profile profile, Closure files)
+    {
+        StudyExpansion expansion = new(text, study, profile, files);
+        YamlMapping expanded = expansion.Over(text);
+        return ScenarioFormat.Section.Read(expanded) with
+        {
+            Expanded = new ExpandedStudy(expanded,
+                StudyText.Assumptions(study, expansion.world, expansion.waves, expansion.schedule),
+                [.. expansion.world.Notes, .. expansion.waves.Notes]),
+        };
+    }
+
+    /// <summary>Generated YAML as if all of it were written at one place of the user's file.</summary>
+    public static YamlNode Parse(Place at, string yaml) =>
+        MovedTo(at, YamlText.Parse(new InputFile(at.File, [], yaml)));
+
+    private static YamlNode MovedTo(Place at, YamlNode node) => node switch
+    {
+        YamlScalar scalar => new YamlScalar(at, scalar.Text, scalar.IsQuoted),
+        YamlList list => new YamlList(at, [.. list.Items.Select(item => MovedTo(at, item))]),
+        YamlMapping mapping => new YamlMapping(at, [.. mapping.Entries.Select(entry =>
+            new YamlEntry((YamlScalar)MovedTo(at, entry.Key), MovedTo(at, entry.Value)))]),
+        _ => throw new ArgumentOutOfRangeException(nameof(node)),
+    };
+
+    private YamlNode Parse(FormattableString yaml) => Parse(study.At, FormattableString.Invariant(yaml));
+
+    private YamlMapping Over(WrittenScenario text)
+    {
+        YamlMapping written = text.Source!;
+        SimDuration end = SimDuration.Max(schedule.WindowUntil,
+            (text.DivergenceWindow?.Until ?? SimTime.Zero) - SimTime.Zero);
+        if (written.Find("duration") is { } duration) RefuseShorter(text.Length, duration.At, end);
+        (string Key, YamlNode Value)[] defaults =
+        [
+            (DivergenceWindowFormat.Key.Key,
+                Parse($"{StudyText.Of(schedule.WindowFrom)}..{StudyText.Of(schedule.WindowUntil)}")),
+            ("duration", Parse($"{{ time: {StudyText.Of(end)} }}")),
+            ("may-halt", Parse($"true")),
+        ];
+        YamlMapping all = written.With(StudyFormat.Key.Key, null)
+            .With(WorldFormat.Pipeline.Key, world.Pipeline)
+            .With(WorldFormat.Epoch.Key, Epoch() with { At = written.Find(WorldFormat.Epoch.Key)?.At ?? study.At })
+            .With("state", schedule.FirstEpochViews == 0 ? null : Parse($"{{ view: 0, final-view: {
+                schedule.FirstEpochViews - 1}, staking-ends: {schedule.FirstStakingViews - 1} }}"))
+            .With(WorldFormat.Protocol.Key,
+                Layers.Merged(ProtocolFormat.Section, study.At, Protocol(), written.Find(WorldFormat.Protocol.Key)))
+            .With("upgrade", Upgrade())
+            .With("grid", Parse($"{{ strategies: [ {string.Join(", ", study.Strategies.Select(Strategy))} ] }}"));
+        return defaults.Aggregate(all, (mapping, one) => mapping.With(one.Key, mapping.Find(one.Key) ?? one.Value));
+    }
+
+    private void RefuseShorter(RunLength length, Place at, SimDuration end)
+    {
+        long first = schedule.FirstEpochViews > 0 ? schedule.FirstEpochViews : schedule.EpochViews;
+        long views = length.Views ?? first + ((length.Epochs ?? 1) - 1) * schedule.EpochViews;
+        if (length.Time is { } time ? time < end : (Int128)views * world.TargetView.Nanoseconds < end.Nanoseconds)
+            throw at.Error($"this study needs {StudyText.Of(end)} to follow the upgrade to its end; remove 'duration', "
+                + $"or write 'duration: {{ time: {StudyText.Of(end)} }}' or longer");
+    }
+
+    private YamlNode Epoch()
+    {
+        SimDuration length = schedule.TimeOf(schedule.EpochViews);
+        return length == StudySchedule.Seconds(length)
+            ? Parse($"{{ views: {schedule.EpochViews}, target-view-time: {GoDuration.FormatFlag(world.TargetView)} }}")
+            : Parse($"{{ views: {schedule.EpochViews}, target-duration: {Math.Round(length.TotalSeconds)}s }}");
+    }
+
+    private YamlNode Protocol()
+    {
+        string joiners = StudyText.Names(world.Joiners);
+        string members = world.Joiners.Count switch
+        {
+            0 => "",
+            1 => $"{{ of: {{ nodes: {joiners} }}, joins: 1 }}",
+            var count => FormattableString.Invariant($"{{ of: {{ nodes: {joiners}, count: {(count + 1) / 2} }}, ")
+                + $"joins: 1 }}, {{ of: {{ nodes: {joiners} }}, joins: 2 }}",
+        };
+        // flow-go's joiners poll once a minute, which is longer than a DKG phase here.
+        string joining = members.Length > 0 ? $", join-poll-interval: 2s, members: [ {members} ]" : "";
+        return Parse($"{{ staking-views: {schedule.StakingViews}, dkg-phase-views: {schedule.DkgPhaseViews
+            }, safety-threshold: {StudySchedule.SafetyThreshold}, extension-views: 100{joining} }}");
+    }
+
+    /// <summary>What all strategies share, so that they meet the same random events.</summary>
+    private YamlMapping Upgrade()
+    {
+        YamlMapping operators = study.Operators;
+        if (study.RestartsEvery is { } every)
+        {
+            foreach ((string role, _) in NodesFormat.Roles)
+                operators = operators.With($"{role}-crash-every", Parse($"{StudyText.Of(every)}"));
+        }
+
+        if (study is not { RestartsEvery: null, Restores: null })
+            operators = operators.With("quiet-dkg", Parse($"true"));
+
+        long onNew = world.Joiners.Count > 0 ? StudyFormat.Everything - study.Joiners!.OnOldImage : 0;
+        return new YamlMapping(study.At, [])
+            .With("initial", onNew == 0 ? null : Parse($"[ {{ image: new, of: {{ nodes: {
+                StudyText.Names(world.Joiners)} }}, chance: {Scalars.Percent.TextOf(onNew)} }} ]"))
+            .With("operators", operators.With("restores", study.Restores));
+    }
+
+    private string Strategy(StrategySetup setup)
+    {
+        PlannedChange change = new(NewVersion, schedule.Activation, study.Change.ChunksAffected / 1e6);
+        string bugs = study.Change.Bug is { } bug
+            ? FormattableString.Invariant(
+                $", bugs: [ {{ name: bug, chance: {bug.ChunksAffected / 1e6:0.######}, effect: {bug.Effect} }} ]")
+            : "";
+        IEnumerable<string> rollouts = NodesFormat.Roles.Select(role => role.Role).Except(setup.StopsAtActivation)
+            .Select(role => waves.RolloutOf(role, schedule.WavesFrom));
+        string governance = setup.Governance(change);
+        return $"{{ name: {setup.Name}, "
+            + (governance.Length > 0 ? $"protocol: {{ governance: [ {governance} ] }}, " : "")
+            + $"upgrade: {{ strategy: {{ name: {setup.Name}{setup.Options} }}, "
+            + $"images: [ {{ name: old, version: {OldVersion}{setup.OldSupport} }}, "
+            + $"{{ name: new, version: {NewVersion}{setup.NewImage(change)}{bugs} }} ], "
+            + (governance.Length > 0 ? "releases: [ { image: new, at: 0s } ], " : "")
+            + (setup.NeedsSpecified
+                ? FormattableString.Invariant($"specified: [ {{ image: new, from-height: {change.Activation} }} ], ")
+                : "")
+            + $"rollouts: [ {string.Join(", ", rollouts)} ] }} }}";
+    }
+}

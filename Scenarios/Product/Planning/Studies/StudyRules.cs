@@ -1,0 +1,31 @@
+using FlowSim.HotStuff;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>What an upgrade study needs of the scenario's parameters.</summary>
+internal static class StudyRules
+{
+    /// <summary>A network of mainnet's size that is spread over regions needs about half of it for a view.</summary>
+    private static readonly SimDuration ShortestView = SimDuration.FromMilliseconds(500);
+
+    /// <summary>Waves are planned in seconds, epochs and activation in views: views must keep to their target.
+    /// </summary>
+    public static void ViewTime((WrittenScenario Text, ParameterSet Set) read)
+    {
+        if (read.Text.Expanded is not { Scenario: var written }) return;
+        const string Why = "'upgrade-study' places epochs and activation by the target view time";
+        CruiseControlConfig cruise = read.Set.Parameters.CruiseControl;
+        Place epoch = written.Find(WorldFormat.Epoch.Key)!.At;
+        Place at = (written.Find(WorldFormat.Parameters.Key) ?? written.Find("sets"))?.At ?? epoch;
+        if (!cruise.Enabled)
+            throw at.Error($"{Why}, which only cruise control keeps; write 'cruise-ctl-enabled: true'");
+        SimDuration target = read.Set.Epoch.TargetView;
+        SimDuration least = SimDuration.Max(ShortestView, cruise.MinViewDuration);
+        if (target < least || target > cruise.MaxViewDuration)
+            throw (target < ShortestView ? epoch : at).Error($"{Why}, and views cannot keep to {StudyText.Of(target)} "
+                + $"here; write a 'target-view-time' of at least {StudyText.Of(least)} and at most "
+                + $"'cruise-ctl-max-view-duration', which is {StudyText.Of(cruise.MaxViewDuration)}");
+    }
+}

@@ -1,0 +1,113 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>The waves of an upgrade study as one rollout per role.</summary>
+/// <remarks>Every wave has a slot of the same length, and every node is back within its wave's slot. Roles do not
+/// wait for each other, so a strategy that leaves out a role changes no other node's wave or time.</remarks>
+internal sealed class StudyWaves
+{
+    private const long Everything = StudyFormat.Everything;
+    private const long UsualMaxOffline = Everything / 4;
+
+    private static readonly SimDuration UsualLength = SimDuration.FromSeconds(180);
+
+    private readonly StudyRollout rollout;
+    private readonly StudyWorld world;
+    private readonly Dictionary<Role, RoleWaves> roles;
+
+    /// <exception cref="ScenarioException">The waves do not fit into the time that the study gives them.</exception>
+    public StudyWaves(WrittenStudy study, StudyWorld world)
+    {
+        (rollout, this.world) = (study.Rollout, world);
+        roles = NodesFormat.Roles.ToDictionary(role => role.Role, role => Planned(role.Role));
+        (string name, Role slowest) = NodesFormat.Roles.MaxBy(role => roles[role.Role].Batches);
+        SimDuration least = world.Downtime.Times(roles[slowest].Batches * rollout.Due.Count);
+        if (rollout.Over is var (over, at) && over < least)
+            throw at.Error($"{StudyText.Of(over)} is too short for {Words.Count(rollout.Due.Count, "wave")}: the "
+                + FormattableString.Invariant($"largest wave of {name} nodes restarts in {roles[slowest].Batches} ")
+                + $"batch{(roles[slowest].Batches == 1 ? "" : "es")} of up to {StudyText.Of(world.Downtime)}; write "
+                + $"'over: {StudyText.Of(least)}' or more, a larger 'max-offline', or a shorter 'downtime' under "
+                + "'operators'");
+        Length = rollout.Over?.Time ?? SimDuration.Max(UsualLength, least);
+        Slot = SimDuration.FromMilliseconds(
+            Length.Nanoseconds / rollout.Due.Count / SimDuration.NanosecondsPerMillisecond);
+    }
+
+    /// <summary>The time for all waves.</summary>
+    public SimDuration Length { get; }
+
+    /// <summary>The time for one wave.</summary>
+    public SimDuration Slot { get; }
+
+    /// <summary>Roles for which the written <c>max-offline</c> is less than one node.</summary>
+    public IEnumerable<string> Notes
+    {
+        get
+        {
+            string[] raised = [.. NodesFormat.Roles.Where(role => roles[role.Role].IsRaised).Select(role => role.Name)];
+            if (rollout.MaxOffline is { } share && raised.Length > 0)
+                yield return $"'max-offline: {Scalars.Percent.TextOf(share)}' is less than one {Words.List(raised)} "
+                    + "node; these restart one at a time";
+        }
+    }
+
+    /// <summary>The entry of <c>rollouts</c> for a role.</summary>
+    /// <param name="role">The role.</param>
+    /// <param name="from">When the first wave of the study begins.</param>
+    public string RolloutOf(Role role, SimDuration from)
+    {
+        (IReadOnlyList<int> used, int batches, long? limit, _) = roles[role];
+        NodeSpec[] joiners = [.. world.Joiners.Where(node => node.Role == role)];
+        return $"{{ image: new, of: {{ role: {NodesFormat.NameOf(role)}"
+            + (joiners.Length > 0 ? $", except: {StudyText.Names(joiners)}" : "")
+            + $" }}, from: {StudyText.Of(from + Slot.Times(used[0]))}, "
+            + $"window: {StudyText.Of(Slot - world.Downtime.Times(batches))}"
+            + (limit is { } share ? $", max-offline: {Scalars.Percent.TextOf(share)}" : "")
+            + (rollout.Never > 0 ? $", never: {Scalars.Percent.TextOf(rollout.Never)}" : "")
+            + (used.Count > 1
+                ? $", wave-time: {StudyText.Of(Slot)}, waves: [ {string.Join(", ", Entries(used))} ] }}"
+                : " }");
+    }
+
+    /// <summary>A wave that adds no node of the role is left out, and its slot becomes a pause.</summary>
+    private IEnumerable<string> Entries(IReadOnlyList<int> used)
+    {
+        for (int i = 0; i + 1 < used.Count; i++)
+        {
+            long share = rollout.Due[used[i]] - (i == 0 ? 0 : rollout.Due[used[i - 1]]);
+            int skipped = used[i + 1] - used[i] - 1;
+            yield return $"{{ share: {Scalars.Percent.TextOf(share)}"
+                + (skipped > 0 ? $", soak: {StudyText.Of(Slot.Times(skipped))} }}" : " }");
+        }
+
+        yield return "{ rest: true }";
+    }
+
+    private RoleWaves Planned(Role role)
+    {
+        NodeSpec[] nodes = world.Founders(role);
+        int[] until = [.. rollout.Due.Select(due => new Upgrades.Wave.Share(due, default)
+            .Until(new Upgrades.Standing(role, 0, nodes.Length, due)))];
+        int[] sizes = [.. until.Select((last, wave) => last - (wave == 0 ? 0 : until[wave - 1]))];
+
+        // The limit is a share of the members; the key counts the weight of the joiners too.
+        long heaviest = nodes.Max(node => (long)node.Weight);
+        long allowed = (long)((Int128)nodes.Sum(node => (long)node.Weight) * (rollout.MaxOffline ?? UsualMaxOffline)
+            / Everything);
+        long limit = long.Max(allowed, heaviest);
+        long total = world.Nodes.Where(node => node.Role == role).Sum(node => (long)node.Weight);
+        long atOnce = limit / heaviest;
+        return new RoleWaves([.. Enumerable.Range(0, sizes.Length).Where(wave => sizes[wave] > 0)],
+            (int)((sizes.Max() + atOnce - 1) / atOnce),
+            atOnce < sizes.Max() ? (long)(((Int128)limit * Everything + total - 1) / total) : null,
+            allowed < heaviest);
+    }
+
+    /// <param name="Used">The waves that have nodes of the role.</param>
+    /// <param name="Batches">How many restarts in a row the largest of them can take.</param>
+    /// <param name="Limit">The value of <c>max-offline</c>; null if no wave can reach it.</param>
+    /// <param name="IsRaised">Whether the study's limit was less than one node.</param>
+    private sealed record RoleWaves(IReadOnlyList<int> Used, int Batches, long? Limit, bool IsRaised);
+}

@@ -1,0 +1,113 @@
+using FlowSim.Executing;
+using FlowSim.Network;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Specs;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>The network of an upgrade study: the scenario's keys over the study's defaults over the profile, and which
+/// nodes join later.</summary>
+internal sealed class StudyWorld
+{
+    /// <summary>A cluster of four keeps its quorum while one member restarts.</summary>
+    private const int ClusterSize = 4;
+
+    private readonly WrittenScenario text;
+    private readonly Profile profile;
+    private readonly List<string> notes = [];
+
+    /// <exception cref="ScenarioException">A role has too few nodes.</exception>
+    public StudyWorld(WrittenScenario text, WrittenStudy study, Profile profile, Closure files)
+    {
+        (this.text, this.profile) = (text, profile);
+        WrittenNetwork network = Read(NetworkFormat.Section, WorldFormat.Network);
+        WrittenNodes who = Read(NodesFormat.Shape, WorldFormat.Nodes);
+        Nodes = Population.Of(who, who.List is { } path ? NodeList.Read(files.Include(path)) : null, network,
+            Population.MatrixOf(network, files), files);
+        TargetView = Read(EpochFormat.Section, WorldFormat.Epoch).TargetView;
+
+        PipelineSpec smallest = PipelineFormat.Section.Read(PipelineWith(study, clusters: 1)).Spec;
+        Joiners = [.. NodesFormat.Roles.SelectMany(role => JoinersOf(role.Role, smallest, study.Joiners))];
+        YamlNode? usual = (profile.World.Find(WorldFormat.Pipeline.Key) as YamlMapping)?.Find("clusters");
+        Pipeline = PipelineWith(study, long.Clamp(Founders(Role.Collection).Length / ClusterSize, 1,
+            usual is null ? 1 : Scalars.Whole(1, long.MaxValue).Read(usual)));
+        PipelineSpec = Layers.Read(PipelineFormat.Section, text.At, profile.World.Find(WorldFormat.Pipeline.Key),
+            Pipeline).Spec;
+        ProcessingSpec processing = Layers.Read(ProcessingFormat.Section, text.At,
+            [
+                profile.World.Find(WorldFormat.Processing.Key), .. profile.Calibrations.Select(one => one.Layer),
+                text.World.Find(WorldFormat.Processing.Key), text.Sets[0].Processing,
+            ]);
+        LoadState = Long(PipelineSpec.Execution.Ledger == LedgerPlace.InProcess
+            ? processing.LoadState
+            : processing.ReachLedger);
+        OperatorSpec operators = OperatorFormat.Section.Read(study.Operators).Spec;
+        (Downtime, SwapDelay) = (Long(operators.Downtime), Long(operators.SwapDelay));
+    }
+
+    public IReadOnlyList<NodeSpec> Nodes { get; }
+
+    /// <summary>The nodes that are not members of the first epoch.</summary>
+    public IReadOnlyList<NodeSpec> Joiners { get; }
+
+    public SimDuration TargetView { get; }
+
+    /// <summary>The <c>pipeline</c> section of the expansion.</summary>
+    public YamlNode Pipeline { get; }
+
+    public PipelineSpec PipelineSpec { get; }
+
+    /// <summary>The downtime that the plan allows for.</summary>
+    public SimDuration Downtime { get; }
+
+    /// <summary>The swap delay that the plan allows for.</summary>
+    public SimDuration SwapDelay { get; }
+
+    /// <summary>The time that the plan allows for an execution node to load its state.</summary>
+    public SimDuration LoadState { get; }
+
+    /// <summary>Where the network could not follow the study to the letter.</summary>
+    public IReadOnlyList<string> Notes => notes;
+
+    /// <summary>The members of a role in the first epoch.</summary>
+    public NodeSpec[] Founders(Role role) => [.. Nodes.Where(node => node.Role == role).Except(Joiners)];
+
+    /// <summary>The 99th percentile of a duration, rounded up to milliseconds.</summary>
+    private static SimDuration Long(Quantiles time) => SimDuration.FromMilliseconds(
+        (time.Value(ulong.MaxValue / 100 * 99) + SimDuration.NanosecondsPerMillisecond - 1)
+        / SimDuration.NanosecondsPerMillisecond);
+
+    private T Read<T>(Shape<T> shape, Field field) =>
+        Layers.Read(shape, text.At, profile.World.Find(field.Key), text.World.Find(field.Key));
+
+    /// <summary>A light workload and fast restarts keep runs short. A profile of the user's own counts as written.
+    /// </summary>
+    private YamlNode PipelineWith(WrittenStudy study, long clusters) => Layers.Merged(PipelineFormat.Section, text.At,
+        StudyExpansion.Parse(study.At, FormattableString.Invariant(
+            $"{{ clusters: {clusters}, workload: {{ rate: 0.5 }}, switches: {{ ledger: service }} }}")),
+        ProfileName.IsPath(text.Profile.Text) ? profile.World.Find(WorldFormat.Pipeline.Key) : null,
+        text.World.Find(WorldFormat.Pipeline.Key));
+
+    /// <summary>The lightest nodes of a role join, and of equal ones the last by name.</summary>
+    private IEnumerable<NodeSpec> JoinersOf(Role role, PipelineSpec pipeline, StudyJoiners? joiners)
+    {
+        NodeSpec[] staked = [.. Nodes.Where(node => node.Role == role && node.Weight > 0)];
+        (int least, string why) = MemberRules.Needs(pipeline).Where(need => need.Role == role)
+            .Select(need => (need.Least, need.Why)).Single();
+        string name = NodesFormat.NameOf(role);
+        if (staked.Length < least)
+            throw (text.World.Find(WorldFormat.Nodes.Key) ?? text.Profile).At.Error(
+                $"an upgrade study needs at least {Words.Count(least, $"{name} node")}, as {why}; "
+                + FormattableString.Invariant($"'nodes' has {staked.Length}"));
+        if (joiners is null) return [];
+        int wanted = int.Max(1,
+            (int)((staked.Length * joiners.Share + StudyFormat.Everything / 2) / StudyFormat.Everything));
+        int count = int.Min(wanted, staked.Length - least);
+        if (count < wanted)
+            notes.Add(FormattableString.Invariant($"{count} of the {name} nodes join instead of {wanted}: the first ")
+                + FormattableString.Invariant($"epoch needs {least}; add {name} nodes under 'nodes'"));
+        return staked.OrderByDescending(node => node.Weight).TakeLast(count);
+    }
+}

@@ -1,0 +1,46 @@
+namespace FlowSim.Tests.Scenarios.Studies;
+
+/// <summary>Scenario files with an upgrade study.</summary>
+internal static class SomeStudy
+{
+    public const string Small = "nodes: { consensus: 5, collection: 3, execution: 4, verification: 5, access: 2 }";
+
+    /// <summary>A file with the study in line 6 and the other keys from line 7 on.</summary>
+    public static string Text(string study, params string[] keys) =>
+        "format: 2\nscenarios:\n  - name: study\n    question: Why?\n    profile: mainnet-2025\n"
+        + $"    upgrade-study: {{ {study} }}\n    "
+        + string.Join("\n    ", keys.Append(Small).Append("seeds: [1]").DistinctBy(key => key[..key.IndexOf(':')]))
+        + "\n";
+
+    public static IReadOnlyList<PlannedRun> Runs(string study, params string[] keys) =>
+        Plan.Of(ScenarioFile.Of("s.yaml", Text(study, keys)));
+
+    public static string StrategyOf(PlannedRun run) => run.Set.Upgrade!.WrittenStrategy.Name;
+
+    /// <summary>The notes on a plan, except that flow-go lacks a strategy.</summary>
+    public static string[] Warnings(IEnumerable<PlannedRun> runs) =>
+        [.. PlanNotes.Of(runs).Where(note => !note.Contains("is ahead of flow-go", StringComparison.Ordinal))];
+
+    /// <summary>When the rollouts take each node down and have it back.</summary>
+    public static IEnumerable<(int Node, int Wave, SimTime Down, SimTime Back)> Steps(RunSpec spec)
+    {
+        foreach (Rollout rollout in spec.Upgrade!.Rollouts)
+        {
+            RolloutPlan plan = new(rollout, spec.Upgrade, spec.Nodes, new Luck(spec.Seed));
+            SimTime begin = rollout.From;
+            for (int wave = 0; wave < plan.Waves; wave++)
+            {
+                foreach (RolloutStep step in plan.Wave(wave))
+                    yield return (step.Node, wave, begin + step.After, begin + step.Back);
+                begin += plan.LengthOf(wave) + plan.SoakOf(wave);
+            }
+        }
+    }
+
+    /// <summary>The first height or view under the new rules.</summary>
+    public static ulong ActivationOf(PlannedRun run) =>
+        run.Set.Protocol!.Governance.Max(act => act.NewSoftwareFrom)
+        ?? run.Set.Upgrade!.Specified.Select(change => change.Height)
+            .Concat(run.Spec.Upgrade!.Images[1].Behaviours.Select(behaviour => behaviour.FromHeight))
+            .Max()!.Value.Value;
+}
