@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using FlowSim.Epochs;
 using FlowSim.Faults;
 using FlowSim.Specs;
 using FlowSim.Upgrades;
@@ -21,6 +22,9 @@ internal sealed class Processes
     /// <summary>Backups of nodes that have no state yet.</summary>
     private readonly List<(int Node, int Backup)> waitingBackups = [];
 
+    /// <summary>The time of the order that is carried out.</summary>
+    private SimTime clock;
+
     /// <param name="spec">The run.</param>
     /// <param name="agenda">Where orders wait.</param>
     /// <param name="boot">Makes cores.</param>
@@ -36,7 +40,7 @@ internal sealed class Processes
         if (spec.Upgrade is { } upgrade)
         {
             operations = new Operations(upgrade, spec.Nodes, installations!, fleet.ChainOf,
-                node => fleet.DiskOf(node).Faults, new Luck(spec.Seed), Take, Report);
+                node => fleet.DiskOf(node).Faults, CanStart, new Luck(spec.Seed), Take, Report);
             migrations = new Migrations(upgrade.Operators, spec.Nodes, new Luck(spec.Seed));
         }
     }
@@ -64,6 +68,7 @@ internal sealed class Processes
     /// <summary>Does what is due to a node.</summary>
     public void CarryOut(SimTime now, int node, Order order)
     {
+        clock = now;
         observation.Deeds?.Invoke(new Deed(now, node, -1, order.GetType().Name), observation.Digest);
         observation.Digest.Add(World.Place(EventClass.Order, node, 0), (ulong)now.Nanoseconds, order.Number,
             (ulong)order.Image);
@@ -81,6 +86,7 @@ internal sealed class Processes
             case Order.Install:
                 installations!.Install(node, order.Image);
                 Report(now, node, new Notice.Installed(order.Image));
+                operations!.Installed(now, node);
                 break;
             case Order.ForgetMigration:
                 installations!.ForgetMigration(node, order.Image);
@@ -114,22 +120,47 @@ internal sealed class Processes
         }
     }
 
+    /// <summary>The run ends.</summary>
+    public void End(SimTime now) => operations?.End(now);
+
     /// <summary>A process ends.</summary>
-    public void Stop(SimTime now, int node, StopCause cause)
+    /// <param name="now">The time.</param>
+    /// <param name="node">Whose.</param>
+    /// <param name="cause">Why.</param>
+    /// <param name="why">What an outdated process stated as its reason.</param>
+    public void Stop(SimTime now, int node, StopCause cause, Notice? why = null)
     {
         fleet.Stop(node);
         if (operations is not null) Report(now, node, new Notice.Ending(cause));
         Report(now, node, new Notice.Stopped());
-        operations?.Stopped(now, node, cause);
+        operations?.Stopped(now, node, cause, Requirement(node, why));
     }
+
+    /// <summary>Which images meet the requirement that stopped a node; null if its reason does not tell.</summary>
+    private Predicate<Image>? Requirement(int node, Notice? why)
+    {
+        if (why is Notice.UnsupportedVersion needed)
+            return image => (needed.IsOfExecution ? image.Execution : image.Protocol).Reads(needed.Version);
+        if (why is not Notice.StoppedAtBoundary || installations!.ImageOf(node).Version is not { } own
+            || fleet.DiskOf(node).Written?.Engine is not KeeperDisk { Beacons: [.., var newest] }) return null;
+        SemanticVersion? required = newest.Beacon.Boundaries.Select(boundary => SemanticVersion.Parse(boundary.Version))
+            .FirstOrDefault(version => own.CompareTo(version) < 0);
+        return required is null ? null : image => !(image.Version?.CompareTo(required) < 0);
+    }
+
+    private bool CanStart(int node, SimTime at) => !IsSchemaTooNew(node) && fleet.DiskOf(node).MigratedAt <= at
+        && !Orders.IsHeldDown(node, at, spec.NodeFaults);
+
+    private bool IsSchemaTooNew(int node) => installations?.NextOf(node).Schema < fleet.DiskOf(node).Schema;
 
     private void Start(SimTime now, int node, DiskLoss lost)
     {
         bool isRestart = fleet.DiskOf(node).Written is not null;
         if (lost == DiskLoss.Everything) fleet.Wipe(node);
-        if (installations?.NextOf(node).Schema < fleet.DiskOf(node).Schema)
+        if (IsSchemaTooNew(node))
         {
-            Report(now, node, new Notice.RefusedToStart(installations.OnDisk(node)));
+            Report(now, node, new Notice.RefusedToStart(installations!.OnDisk(node)));
+            operations!.RefusedToStart(now, node);
             return;
         }
 
@@ -146,7 +177,7 @@ internal sealed class Processes
         if (installations is not null)
             Report(now, node, new Notice.Runs(installations.Running(node), fleet.DiskOf(node).Head));
         if (root is not null) Report(now, node, new Notice.Bootstrapped(root));
-        operations?.Started(node);
+        operations?.Started(now, node);
         agenda.Push(now, EventClass.Start, node, node, null);
         Bootstrapped(now, node);
     }
@@ -176,7 +207,7 @@ internal sealed class Processes
         }
 
         fleet.BackUp(node, order.Backup);
-        observation.Inform(new TraceEvent(now, new NodeId(node), new Notice.BackedUp(order.Backup)));
+        Report(now, node, new Notice.BackedUp(order.Backup));
     }
 
     /// <remarks>Only a spork leaves a restore without its backup.</remarks>
@@ -205,12 +236,18 @@ internal sealed class Processes
     /// </summary>
     private void Take(SimTime due, int node, Order order)
     {
-        if (order is Order.Start && Orders.IsHeldDown(node, due, spec.NodeFaults)) return;
-        agenda.Push(due, EventClass.Order, node, -1, order);
+        if (order is not Order.Start || !Orders.IsHeldDown(node, due, spec.NodeFaults))
+            agenda.Push(due, EventClass.Order, node, -1, order);
+        else if (operations is not null)
+            Report(clock, node, new Notice.Skipped(new OperatorAction(ActionKind.Start), SkipReason.HeldDown));
     }
 
-    private void Report(SimTime now, int node, Notice notice) =>
-        observation.Report(new TraceEvent(now, new NodeId(node), notice));
+    private void Report(SimTime now, int node, Notice notice)
+    {
+        var entry = new TraceEvent(now, new NodeId(node), notice);
+        if (notice is Notice.Skipped or Notice.BackedUp) observation.Inform(entry);
+        else observation.Report(entry);
+    }
 }
 
 /// <summary>Puts every process's start, and every crash and pause, on the agenda.</summary>
@@ -254,69 +291,4 @@ internal static class Orders
         if (fault.During.Until != SimTime.Never)
             agenda.Push(fault.During.Until, EventClass.Order, node, -1, new Order.Start(effect.Loses));
     }
-}
-
-/// <summary>Takes nodes down now and then, each by itself.</summary>
-/// <remarks>The time until a node's next accident is a draw by its own key and count, so neither other nodes nor what
-/// happens in the run change it. Where nodes have operators, those start it again; elsewhere it starts by itself.
-/// </remarks>
-/// <param name="nodes">The population.</param>
-/// <param name="luck">The draws of the run.</param>
-/// <param name="operations">The operators; null where there are none.</param>
-/// <param name="give">Takes an order for a node, and when it is due.</param>
-internal sealed class Accidents(
-    IReadOnlyList<NodeSpec> nodes, Luck luck, Operations? operations, Action<SimTime, int, Order> give)
-{
-    private readonly ulong[] keys = NodeSpec.Keys(nodes);
-
-    /// <summary>The run begins. Outages and crashes are drawn apart, so that a node may have both.</summary>
-    /// <param name="outages">Who is down for a while then; null for nobody.</param>
-    /// <param name="crashes">Whose operators take as long as for any restart.</param>
-    /// <param name="isSpared">Whether a crash in a role at a time is left out; it moves none of the others.</param>
-    public void Begin(Outages? outages, IReadOnlyList<CrashRate> crashes, Func<Role, SimTime, bool> isSpared)
-    {
-        foreach (CrashRate rate in crashes)
-        {
-            var crash = new Kind(Quantiles.Exponential(rate.MeanBetween.Nanoseconds), null,
-                luck.For("accident of a process"), at => isSpared(rate.Role, at));
-            for (int node = 0; node < nodes.Count; node++)
-                if (nodes[node].Role == rate.Role) Await(crash, SimTime.Zero, node, 0);
-        }
-
-        if (outages is null) return;
-        var outage = new Kind(Quantiles.Exponential(outages.Every.Nanoseconds), outages.Lasting,
-            luck.For("outage of a node"));
-        foreach (int node in outages.Nodes.Members) Await(outage, SimTime.Zero, node, 0);
-    }
-
-    /// <param name="kind">What happens.</param>
-    /// <param name="last">When the node's last one was over, or the start of the run.</param>
-    /// <param name="node">The node.</param>
-    /// <param name="count">How many it had before.</param>
-    private void Await(Kind kind, SimTime last, int node, ulong count)
-    {
-        SimTime at = last + new SimDuration(long.Max(1, kind.Until.Value(kind.Draws.About(keys[node]).Draw(count))));
-        SimTime end = at + (kind.Lasting ?? SimDuration.Zero);
-        if (operations is null)
-        {
-            give(at, node, new Order.Stop(StopCause.Crash));
-            give(end, node, new Order.Start());
-            give(end, node, new Order.Attend(_ => Await(kind, end, node, count + 1)));
-            return;
-        }
-
-        give(at, node, new Order.Attend(now =>
-        {
-            Await(kind, end, node, count + 1);
-            if (kind.IsLeftOut?.Invoke(now) != true) operations.Crash(now, node, kind.Lasting);
-        }));
-    }
-
-    /// <summary>What happens to nodes by accident.</summary>
-    /// <param name="Until">How long a node is up before.</param>
-    /// <param name="Lasting">How long it is down; null for as long as a restart takes.</param>
-    /// <param name="Draws">The draws.</param>
-    /// <param name="IsLeftOut">Whether one that is due at a time does not happen.</param>
-    private sealed record Kind(
-        Quantiles Until, SimDuration? Lasting, Luck.Purpose Draws, Predicate<SimTime>? IsLeftOut = null);
 }

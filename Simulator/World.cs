@@ -71,6 +71,7 @@ internal sealed class World
             while (RunSome()) cancel.ThrowIfCancellationRequested();
             end = observation.HasReachedStopView ? now : observation.End;
             inboxes?.Conclude(observation.HasReachedStopView ? last : new Event(end, EventClass.Call, 0, 0, 0, null));
+            processes.End(end);
             observation.Conclude(end);
         }
         catch (InvariantViolation broken)
@@ -250,8 +251,22 @@ internal sealed class World
             if (effect.Kind == EffectKind.Exit) exit ??= (StopCause)effect.Payload!;
         }
 
+        Notice? why = exit == StopCause.Outdated ? WhyOutdated() : null;
         effects.Clear();
-        if (exit is { } cause) processes.Stop(now, due.Node, cause);
+        if (exit is { } cause) processes.Stop(now, due.Node, cause, why);
+    }
+
+    /// <summary>The reason that a process states among the effects of the step with which it stops as outdated.
+    /// </summary>
+    private Notice? WhyOutdated()
+    {
+        for (int i = 0; i < effects.Count; i++)
+        {
+            if (effects[i].Payload is Notice why and (Notice.StoppedAtBoundary or Notice.UnsupportedVersion))
+                return why;
+        }
+
+        return null;
     }
 
     /// <summary>Takes a step into the digest.</summary>

@@ -130,7 +130,7 @@ public sealed record DivergenceArm
             Stalls = [.. runs.SelectMany(run => run.Upgrade!.Layers)
                 .GroupBy(layer => layer.Name, StringComparer.Ordinal)
                 .Select(layer => LayerStalls.Of(layer.Key, layer, window))],
-            SkippedActions = (int)runs.Sum(run => run["skipped-operator-actions"] ?? 0),
+            SkippedActions = (int)runs.Sum(run => run[Metrics.SkippedActions.Count.Name] ?? 0),
         };
     }
 }

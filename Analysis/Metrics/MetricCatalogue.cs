@@ -18,6 +18,7 @@ public static class MetricCatalogue
         ExecutionPauses.Kind,
         DivergenceObserver.Kind,
         FinalityLag.Kind,
+        SkippedActions.Kind,
     ];
 
     public static readonly IReadOnlyList<MetricDefinition> All = [.. Meters.SelectMany(meter => meter.Metrics)];

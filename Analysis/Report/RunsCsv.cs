@@ -19,7 +19,7 @@ public static class RunsCsv
 
     /// <summary>Metrics whose columns follow all others, so that released columns keep their positions. A new metric
     /// goes at the end of this list.</summary>
-    private static readonly MetricDefinition[] Appended = [DivergenceMetrics.DivergedNodes];
+    private static readonly MetricDefinition[] Appended = [DivergenceMetrics.DivergedNodes, SkippedActions.Count];
 
     public static readonly IReadOnlyList<Column<Measurement>> Columns =
     [

@@ -157,6 +157,7 @@ internal static class ProcessNotices
             $"runs image {ImageOf(runs.Image, directory)} from height {runs.Head.Value} on"),
         Notice.Installed installed => $"has image {ImageOf(installed.Image, directory)} installed for its next start",
         Notice.Ending ending => Of(ending.Cause),
+        Notice.Skipped skipped => SkippedText.Of(skipped),
         Notice.BackedUp => "is backed up",
         Notice.Restored restored => FormattableString.Invariant(
             $"gets another disk: its last finalized height was {restored.Lost.Value} and is now {restored.Head.Value}"),

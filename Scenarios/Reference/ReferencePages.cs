@@ -245,7 +245,7 @@ internal static class MetricsPage
         ("Consensus", [.. ConsensusObserver.Kind.Metrics, .. FinalityLag.Kind.Metrics]),
         ("Transactions, execution and seals", PipelineObserver.Kind.Metrics),
         ("Epochs and members", EpochObserver.Kind.Metrics),
-        ("Upgrades", [.. ExecutionPauses.Kind.Metrics, .. DivergenceObserver.Kind.Metrics]),
+        ("Upgrades", [.. ExecutionPauses.Kind.Metrics, .. DivergenceObserver.Kind.Metrics, SkippedActions.Count]),
     ];
 
     private static void Write(Page page, string heading, IEnumerable<MetricDefinition> metrics)

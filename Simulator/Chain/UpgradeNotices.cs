@@ -27,7 +27,8 @@ public enum Remedy : byte
     RollBack,
 
     /// <summary>A verification node forgets its verdicts on unsealed results, and verifies its chunks again.</summary>
-    /// <remarks>flow-go has no tool for that. A backup of before the incident does the same.</remarks>
+    /// <remarks>flow-go has no tool for that. The node takes the lowest heights first, which also frees chunk workers
+    /// that wait for the data of results that were rolled back.</remarks>
     VerifyAgain,
 
     /// <summary>A consensus node forgets the execution fork that it found (cmd/util/cmd/remove-execution-fork).

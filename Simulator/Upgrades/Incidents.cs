@@ -11,14 +11,15 @@ internal sealed class Incidents
     /// <summary>How often somebody looks at the chain.</summary>
     private static readonly SimDuration Interval = SimDuration.FromSeconds(10);
 
+    private readonly OperatorContext context;
     private readonly Watch[] watches;
     private readonly Installations installations;
     private readonly ChainView chain;
     private readonly Reactions reactions;
-    private readonly Action<SimTime, int, Action<SimTime>> attend;
-    private readonly Action<SimTime, int, IReadOnlyList<Order>> rework;
-    private readonly Action<SimTime, int, Notice> report;
-    private readonly bool[] hasFailed;
+
+    /// <summary>Who has failed, or got another image by a recovery, and has not been rolled back since.</summary>
+    private readonly bool[] isSuspect;
+
     private readonly bool[] isSeenTo;
 
     /// <summary>When a spork stops everybody, and when it usually has them back; never where none is planned.</summary>
@@ -26,36 +27,26 @@ internal sealed class Incidents
 
     private int count;
 
-    /// <param name="spec">What operators mean to do.</param>
-    /// <param name="installations">Which image is where.</param>
-    /// <param name="chain">What they read.</param>
-    /// <param name="reactions">How long they take.</param>
-    /// <param name="nodes">How many nodes there are.</param>
-    /// <param name="attend">Has something decided at a time, about a node.</param>
-    /// <param name="rework">Takes a node down, has the orders carried out, and starts it again.</param>
-    /// <param name="report">Takes what observers may know.</param>
-    public Incidents(UpgradeSpec spec, Installations installations, ChainView chain, Reactions reactions, int nodes,
-        Action<SimTime, int, Action<SimTime>> attend, Action<SimTime, int, IReadOnlyList<Order>> rework,
-        Action<SimTime, int, Notice> report)
+    public Incidents(OperatorContext context)
     {
-        watches = [.. spec.Recoveries.Select(plan => new Watch(plan))];
-        (this.installations, this.chain, this.reactions) = (installations, chain, reactions);
-        (this.attend, this.rework, this.report) = (attend, rework, report);
-        (hasFailed, isSeenTo) = (new bool[nodes], new bool[nodes]);
-        if (spec.Strategy.Spork is { } plan) spork = (plan.At, plan.At + plan.Preparation + reactions.Usual);
+        (this.context, installations, chain) = (context, context.Installations, context.Chain);
+        reactions = context.Reactions;
+        watches = [.. context.Spec.Recoveries.Select((plan, index) => new Watch(plan, index))];
+        (isSuspect, isSeenTo) = (new bool[context.Nodes.Count], new bool[context.Nodes.Count]);
+        if (context.Spec.Strategy.Spork is { } plan) spork = (plan.At, plan.At + plan.Preparation + reactions.Usual);
     }
 
     /// <summary>The run begins.</summary>
     public void Begin()
     {
         if (Array.Exists(watches, watch => watch.Plan.When != Alarm.NodeFailure))
-            attend(SimTime.Zero + Interval, 0, Look);
+            context.Attend(SimTime.Zero + Interval, 0, Look);
     }
 
     /// <summary>A node ended itself over something.</summary>
     public void Failed(SimTime now, int node)
     {
-        hasFailed[node] = true;
+        isSuspect[node] = true;
         if (isSeenTo[node]) return;
         foreach (Watch watch in watches)
         {
@@ -74,56 +65,104 @@ internal sealed class Incidents
             if (now >= spork.Stop) watch.Since = SimTime.Max(watch.Since, spork.Back);
             if (reached != watch.Reached) (watch.Reached, watch.Since) = (reached, now);
             else if (now >= watch.Since + watch.Plan.For && now >= watch.OpenUntil)
-                Open(now, watch, [.. Enumerable.Range(0, hasFailed.Length)]);
+                Open(now, watch, [.. Enumerable.Range(0, isSuspect.Length)]);
         }
 
-        attend(now + Interval, 0, Look);
+        context.Attend(now + Interval, 0, Look);
     }
 
     private void Open(SimTime now, Watch watch, int[] nodes)
     {
         int incident = count++;
-        report(now, nodes[0], new Notice.IncidentNoticed(incident));
+        context.Report(now, nodes[0], new Notice.IncidentNoticed(incident));
         SimTime known = now + reactions.Diagnosis(watch.Plan.Diagnosis, incident);
         watch.OpenUntil = known + watch.Plan.Steps.Max(step => step.After) + reactions.Usual + watch.Plan.For;
-        attend(known, nodes[0], due =>
+        OpenActions.Entry action = context.Actions.Open(nodes[0], new OperatorAction(ActionKind.Recovery, watch.Index));
+        context.Attend(known, nodes[0], due =>
         {
-            if (watch.Since <= now) Assign(now, due, watch.Plan, nodes, incident);
-            else watch.OpenUntil = due;
+            if (watch.Since <= now)
+            {
+                action.Done();
+                foreach (int node in nodes) Assign(now, due, watch, node, incident);
+                return;
+            }
+
+            action.Skip(due, now < spork.Stop && due >= spork.Stop ? SkipReason.Sporked : SkipReason.ChainResumed);
+            watch.OpenUntil = due;
         });
     }
 
-    /// <summary>Every operator hears what to do. What is due at one time is done in one restart.</summary>
-    private void Assign(SimTime noticed, SimTime now, RecoveryPlan plan, int[] nodes, int incident)
+    /// <summary>A node's operator hears what to do. What is due at one time is done in one restart.</summary>
+    private void Assign(SimTime noticed, SimTime now, Watch watch, int node, int incident)
     {
-        foreach (int node in nodes)
+        List<Duty> left = [.. watch.Plan.Steps.Index().Where(step => step.Item.Nodes.Contains(node))
+            .Select(step => new Duty(step.Item,
+                context.Actions.Open(node, new OperatorAction(ActionKind.RecoveryStep, watch.Index, step.Index))))];
+        foreach (SimDuration after in left.Select(duty => duty.Step.After).Distinct())
         {
-            foreach (IGrouping<SimDuration, RecoveryStep> steps in plan.Steps
-                .Where(step => step.Nodes.Contains(node)).GroupBy(step => step.After))
+            context.Attend(now + after + reactions.Response(node, incident), node, due =>
             {
-                attend(now + steps.Key + reactions.Response(node, incident), node,
-                    due => Act(due, node, noticed < spork.Stop && due >= spork.Stop ? [] : [.. steps]));
-            }
+                List<Duty> duties = left.FindAll(duty => duty.Step.After == after);
+                left.RemoveAll(duties.Contains);
+                if (left.Count == 0) isSeenTo[node] = false;
+                if (noticed >= spork.Stop || due < spork.Stop)
+                {
+                    Act(due, node, duties, left);
+                    return;
+                }
+
+                isSuspect[node] = false;
+                foreach (Duty duty in duties) duty.Action.Skip(due, SkipReason.Sporked);
+            });
         }
     }
 
-    private void Act(SimTime now, int node, RecoveryStep[] steps)
+    /// <summary>Carries out the steps that are due at a node.</summary>
+    /// <remarks>A roll-back is for a node that has failed, or that gets another image: before, with or after it. From
+    /// an install or a restart on, the operator follows nothing that was announced before.</remarks>
+    private void Act(SimTime now, int node, List<Duty> duties, List<Duty> later)
     {
-        Order[] orders = [.. steps.Select(step => step.Image).OfType<int>().Where(image => IsOther(node, image))
-            .Select(image => new Order.Install(image))];
-        bool isWrong = orders.Length > 0 || hasFailed[node];
-        orders = [.. orders, .. steps.Select(step => step.What).OfType<Remedy>()
-            .Where(what => isWrong || what != Remedy.RollBack).Select(what => new Order.Mend(what))];
-        hasFailed[node] = isSeenTo[node] = false;
-        if (orders.Length > 0) rework(now, node, orders);
+        List<Order> orders = [];
+        foreach (int image in duties.Select(duty => duty.Step.Image).OfType<int>())
+        {
+            context.Announcements.Revoke(node, now);
+            if (orders.Count > 0 || IsOther(node, image)) orders.Add(new Order.Install(image));
+        }
+
+        isSuspect[node] |= orders.Count > 0;
+        bool rollsBack = isSuspect[node] || later.Exists(duty => duty.Step.Image is { } image && IsOther(node, image));
+        foreach (Duty duty in duties)
+        {
+            if (duty.Step.What == Remedy.RollBack && !rollsBack)
+            {
+                duty.Action.Skip(now, SkipReason.NothingToRollBack);
+            }
+            else if (duty.Step.What is { } what)
+            {
+                if (!chain.HasRoot(node)) duty.Action.Skip(now, SkipReason.NoData);
+                orders.Add(new Order.Mend(what));
+                isSuspect[node] &= what != Remedy.RollBack;
+            }
+
+            duty.Action.Done();
+        }
+
+        if (orders.Count == 0) return;
+        context.Announcements.Revoke(node, now);
+        context.Restarts.Rework(now, node, orders);
     }
 
     private bool IsOther(int node, int image) =>
         installations.OnDisk(node) != image || installations.Running(node) != image;
 
+    /// <summary>A step that a node's operator has yet to take.</summary>
+    private sealed record Duty(RecoveryStep Step, OpenActions.Entry Action);
+
     /// <summary>What somebody has an eye on, for one plan.</summary>
-    private sealed class Watch(RecoveryPlan plan)
+    private sealed class Watch(RecoveryPlan plan, int index)
     {
+        public int Index => index;
+
         public RecoveryPlan Plan => plan;
 
         /// <summary>How far the chain has come.</summary>

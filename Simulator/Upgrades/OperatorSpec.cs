@@ -160,7 +160,7 @@ public sealed record RecoveryPlan(Alarm When, IReadOnlyList<RecoveryStep> Steps)
 /// <param name="After">How long after the diagnosis.</param>
 /// <param name="Image">Those that run another image restart with this one; null for none.</param>
 /// <param name="What">What is changed on their disks while they are down; null for nothing. Only those are rolled back
-/// that failed or get another image.</param>
+/// that failed or get another image, by this or any other step.</param>
 public sealed record RecoveryStep(NodeSet Nodes, SimDuration After, int? Image, Remedy? What);
 
 /// <summary>What is done to a node at a time, by a fault or by its operator.</summary>

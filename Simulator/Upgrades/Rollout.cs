@@ -22,8 +22,8 @@ public sealed record Rollout(int Image, NodeSet Nodes, SimTime From)
     /// <summary>The least time that a wave takes, however early its last node is back. Its soak comes on top.</summary>
     public SimDuration WaveTime { get; init; }
 
-    /// <summary>Whether the rollout ends when a node that it has changed ended by itself before its wave's soak was
-    /// over.</summary>
+    /// <summary>Whether the rollout ends when, at the end of a wave's soak, a node that it has changed has not come
+    /// back or has ended by itself.</summary>
     public bool IsGated { get; init; }
 
     /// <summary>Share of a role's weight that the rollout may take down at a time; null for no limit.</summary>
@@ -303,7 +303,7 @@ internal static class OfflineLimit
         foreach (RolloutStep step in steps)
         {
             NodeSpec node = nodes[step.Node];
-            UInt128 limit = TotalOf(node.Role, nodes) * (UInt128)perMillion / Million;
+            UInt128 limit = WeightOf(node.Role, nodes, perMillion);
             if (node.Weight > limit)
                 throw new ArgumentException($"{node.Name} alone is more than may be down at a time", nameof(steps));
             List<RolloutStep> beside = kept.FindAll(other => nodes[other.Node].Role == node.Role);
@@ -316,11 +316,12 @@ internal static class OfflineLimit
         return [.. kept];
     }
 
-    private static UInt128 TotalOf(Chain.Role role, IReadOnlyList<NodeSpec> nodes)
+    /// <summary>How much of a role's weight may be down.</summary>
+    public static UInt128 WeightOf(Role role, IReadOnlyList<NodeSpec> nodes, long perMillion)
     {
         UInt128 total = 0;
         foreach (NodeSpec node in nodes) total += node.Role == role ? node.Weight : 0;
-        return total;
+        return total * (UInt128)perMillion / Million;
     }
 
     /// <summary>When the first of those is back who are too many beside a restart; null when it fits.</summary>

@@ -29,6 +29,7 @@ public sealed class VerificationEngine : IEngine
     private int faults;
     private readonly Block newest;
     private readonly List<(ExecutionResult Result, int Chunk)> left = [];
+    private bool hasStarted;
     private bool hasEnded;
 
     /// <param name="start">What the node finds.</param>
@@ -61,10 +62,14 @@ public sealed class VerificationEngine : IEngine
         newest = start.Disk.Finalized;
     }
 
-    public object? Saved => new VerificationDisk(files.ToList(), [.. queue.ToList(), .. left], files.LastSeal, faults);
+    /// <remarks>A process that is stopped in the instant of its start leaves its work as it found it.</remarks>
+    public object? Saved => hasStarted
+        ? new VerificationDisk(files.ToList(), [.. queue.ToList(), .. left], files.LastSeal, faults)
+        : new VerificationDisk(files.ToList(), unfinished, files.LastSeal, faults, isToRepeat);
 
     public void Start(SimTime now, Effects into)
     {
+        hasStarted = true;
         stop.Finalized(newest);
         foreach ((ExecutionResult result, int chunk) in unfinished) Enqueue(result, chunk, into);
         foreach (ResultFile file in isToRepeat ? files.ToList() : []) Assign(file, into);

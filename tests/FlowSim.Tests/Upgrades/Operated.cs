@@ -5,6 +5,7 @@ internal sealed class Operated
 {
     private readonly PriorityQueue<Action, (SimTime At, int Order)> agenda = new();
     private readonly Operations operations;
+    private readonly List<Notice> notices = [];
     private int order;
 
     /// <param name="spec">What they mean to do.</param>
@@ -16,7 +17,7 @@ internal sealed class Operated
         Installations = new Installations(spec.Images, spec.Initial, nodes.Count);
         var luck = new Luck(seed);
         operations = new Operations(spec, nodes, Installations, _ => chain, node => Faults.GetValueOrDefault(node),
-            luck, Give, (_, _, notice) => Reviews.Add((Notice.WaveReviewed)notice));
+            (_, _) => true, luck, Give, (_, _, notice) => notices.Add(notice));
         for (int node = 0; node < nodes.Count; node++) Start(SimTime.Zero, node);
         operations.Begin();
         new Accidents(nodes, luck, operations, Give).Begin(null, spec.Operators.Crashes, (_, _) => false);
@@ -34,7 +35,7 @@ internal sealed class Operated
     /// <summary>How many chunks verification nodes have found fault with.</summary>
     public Dictionary<int, int> Faults { get; } = [];
 
-    public List<Notice.WaveReviewed> Reviews { get; } = [];
+    public List<Notice.WaveReviewed> Reviews => [.. notices.OfType<Notice.WaveReviewed>()];
 
     /// <summary>A process will end by itself.</summary>
     public Operated Ending(SimTime at, int node, StopCause cause)
@@ -60,17 +61,23 @@ internal sealed class Operated
 
     private void CarryOut(SimTime at, int node, Order due)
     {
-        if (due is Order.Install) Installations.Install(node, due.Image);
+        if (due is Order.Install) Install(at, node, due.Image);
         else if (due is Order.Start) Start(at, node);
         else if (due is Order.Stop stop) Stop(at, node, stop.Cause);
         else if (due is Order.Attend attend) attend.Act(at);
+    }
+
+    private void Install(SimTime at, int node, int image)
+    {
+        Installations.Install(node, image);
+        operations.Installed(at, node);
     }
 
     private void Start(SimTime at, int node)
     {
         Installations.Run(node);
         Starts.Add((at, node, Installations.Running(node)));
-        operations.Started(node);
+        operations.Started(at, node);
     }
 
     private void Stop(SimTime at, int node, StopCause cause)

@@ -48,14 +48,14 @@ public sealed class OvertakenTests
             Rollouts = [Rolled(1, from: 50, after: 450)],
         }, outdatedAt: 100), Is.EqualTo("400: 2"));
 
-    /// <summary>The operator takes 300 s to come, and finds a newer image there.</summary>
+    /// <summary>The swap would take 300 s; the node restarts as soon as a newer image is on its disk.</summary>
     [Test]
     public void A_rollout_that_was_followed_overtakes_a_release_of_before() => Assert.That(
         Restarts(SomeUpgrade.Spec with
         {
             Releases = [new Release(SimTime.FromSeconds(60), 1)],
             Rollouts = [Rolled(2, from: 200, after: 0) with { Restarts = false }],
-        }, outdatedAt: 100), Is.EqualTo("400: 2"));
+        }, outdatedAt: 100), Is.EqualTo("210: 2"));
 
     private static Rollout Rolled(int image, long from, long after) => new(image, One, SimTime.FromSeconds(from))
     {

@@ -1,0 +1,23 @@
+using FlowSim.Analysis.Measures;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>Counts the operator actions of a run that were not carried out.</summary>
+public sealed class SkippedActions : IMeter
+{
+    public static readonly MetricDefinition Count = new("skipped-operator-actions", "actions",
+        "Planned operator actions that were not carried out, one per node: acts, rollout steps, installations of "
+        + "releases, recovery steps, and restarts that a fault prevents. Those still pending when the run ends count "
+        + "too. `flowsim replay` gives the reason for each. Random crashes and restores are not operator actions.",
+        Criterion.NoneIsBest, Unfinished.Nothing, 2)
+    { IsOccasional = true };
+
+    public static readonly MeterKind Kind = new([Count], (_, _) => new SkippedActions())
+    { Needs = Requirement.Upgrade };
+
+    private int skipped;
+
+    public void On(in TraceEvent entry) => skipped += entry.Notice is Notice.Skipped ? 1 : 0;
+
+    public void Report(MetricSheet sheet, SimTime end, RunResult? result) => sheet.Put(Count, skipped);
+}

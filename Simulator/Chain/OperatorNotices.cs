@@ -1,0 +1,82 @@
+namespace FlowSim.Chain;
+
+/// <summary>Which part of an upgrade plan an operator action comes from.</summary>
+public enum ActionKind : byte
+{
+    /// <summary>An entry of the acts.</summary>
+    Act,
+
+    /// <summary>A node's step in a rollout.</summary>
+    RolloutStep,
+
+    /// <summary>The installation of a release at a node that stopped as outdated.</summary>
+    Release,
+
+    /// <summary>A whole recovery, before its diagnosis has said what to do at each node.</summary>
+    Recovery,
+
+    /// <summary>A step of a recovery at one node.</summary>
+    RecoveryStep,
+
+    /// <summary>The start of a node that is down.</summary>
+    Start,
+
+    Spork,
+}
+
+/// <summary>Something that an operator is to do at a node.</summary>
+/// <param name="Kind">Where it comes from.</param>
+/// <param name="Entry">The index of its act, rollout, release or recovery.</param>
+/// <param name="Step">The index of its wave or recovery step.</param>
+public readonly record struct OperatorAction(ActionKind Kind, int Entry = 0, int Step = 0);
+
+/// <summary>Why an operator action is not carried out.</summary>
+public enum SkipReason : byte
+{
+    /// <summary>The run ended first.</summary>
+    RunEnded,
+
+    /// <summary>The node is down already.</summary>
+    NodeDown,
+
+    /// <summary>The node, or the source of a copy, has never run or has not joined.</summary>
+    NoData,
+
+    /// <summary>A fault keeps the node down.</summary>
+    HeldDown,
+
+    /// <summary>The operator follows a later rollout, release, recovery or act.</summary>
+    Superseded,
+
+    /// <summary>The image on the node's disk is sufficient, or newer.</summary>
+    ImageOnDisk,
+
+    /// <summary>The rollout's gate has closed.</summary>
+    GateClosed,
+
+    /// <summary>Nodes that the rollout took down stay down, and its limit allows no more.</summary>
+    OfflineLimit,
+
+    /// <summary>The node has neither failed nor been given another image, so it is not rolled back.</summary>
+    NothingToRollBack,
+
+    /// <summary>No migration came up that could be forgotten.</summary>
+    NoMigration,
+
+    /// <summary>The chain resumed before the diagnosis was complete.</summary>
+    ChainResumed,
+
+    /// <summary>A spork has ended the incident.</summary>
+    Sporked,
+}
+
+/// <content>What operators leave undone.</content>
+public abstract partial record Notice
+{
+    /// <summary>An operator action is not carried out. Not part of the digest.</summary>
+    public sealed record Skipped(OperatorAction Action, SkipReason Reason) : Notice
+    {
+        public override void Into(TraceDigest digest) => digest.Add(121, (ulong)Action.Kind,
+            ((ulong)Action.Entry << 32) | (uint)Action.Step, (ulong)Reason);
+    }
+}

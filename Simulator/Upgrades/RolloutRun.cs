@@ -1,0 +1,202 @@
+namespace FlowSim.Upgrades;
+
+/// <summary>Carries out one rollout, wave by wave.</summary>
+/// <remarks>Steps keep the times of the <see cref="RolloutPlan"/> as long as nodes come back as planned. A node that
+/// the rollout took down counts against its offline limit until it is back, and again if it fails and nobody restarts
+/// it. Steps that do not fit wait in order, and the wave ends that much later.</remarks>
+internal sealed class RolloutRun
+{
+    private readonly OperatorContext context;
+    private readonly int index;
+    private readonly Rollout rollout;
+    private readonly RolloutPlan plan;
+    private readonly HealthGate gate;
+    private readonly OpenActions.Entry?[] open;
+    private readonly List<RolloutStep> waiting = [];
+
+    /// <summary>The nodes that were restarted, when, and whether they were stuck before.</summary>
+    private readonly List<(int Node, SimTime At, bool WasStuck)> changed = [];
+
+    private int wave;
+
+    /// <summary>When the wave's last node is back, as far as is known.</summary>
+    private SimTime waveEnd;
+
+    /// <summary>Whether the wave's review waits for steps that wait.</summary>
+    private bool isReviewDue;
+
+    /// <param name="context">The operators.</param>
+    /// <param name="index">Which rollout.</param>
+    /// <param name="faultsOf">How many chunk faults a verification node has reported.</param>
+    /// <param name="luck">The draws of the run.</param>
+    public RolloutRun(OperatorContext context, int index, Func<int, int> faultsOf, Luck luck)
+    {
+        (this.context, this.index, rollout) = (context, index, context.Spec.Rollouts[index]);
+        plan = new RolloutPlan(rollout, context.Spec, context.Nodes, luck);
+        gate = new HealthGate(context.Nodes.Count, faultsOf);
+        open = new OpenActions.Entry?[context.Nodes.Count];
+    }
+
+    private int Speaker => plan.Wave(wave).Count > 0 ? plan.Wave(wave)[0].Node : rollout.Nodes.Members[0];
+
+    /// <summary>The run begins.</summary>
+    public void Begin()
+    {
+        for (int each = 0; each < plan.Waves; each++)
+        {
+            foreach (RolloutStep step in plan.Wave(each))
+                open[step.Node] = context.Actions.Open(step.Node, new(ActionKind.RolloutStep, index, each));
+        }
+
+        BeginWave(rollout.From, SimTime.Zero);
+    }
+
+    /// <summary>A process has ended by itself.</summary>
+    public void Ended(int node) => gate.Ended(node);
+
+    /// <summary>A process is up: steps that wait may fit now.</summary>
+    public void Started(SimTime now)
+    {
+        if (waiting.Count == 0) return;
+        RolloutStep[] steps = [.. waiting];
+        waiting.Clear();
+        foreach (RolloutStep step in steps) Follow(now, step);
+        if (!isReviewDue || waiting.Count > 0) return;
+        isReviewDue = false;
+        Review(now);
+    }
+
+    /// <param name="from">When the wave begins.</param>
+    /// <param name="now">When it is planned.</param>
+    private void BeginWave(SimTime from, SimTime now)
+    {
+        foreach (RolloutStep step in plan.Wave(wave))
+        {
+            SimTime at = from + step.After;
+            SimTime staged = SimTime.Max(now, at - rollout.Lead);
+            if (staged < at || !rollout.Restarts) context.Attend(staged, step.Node, due => Stage(due, step));
+            if (rollout.Restarts) context.Attend(at, step.Node, due => Follow(due, step));
+        }
+
+        waveEnd = from + plan.LengthOf(wave);
+        context.Attend(waveEnd + plan.SoakOf(wave), Speaker, Review);
+    }
+
+    private void Stage(SimTime now, RolloutStep step)
+    {
+        bool follows = context.Announcements.TryFollow(step.Node, step.Image, rollout.From);
+        if (follows) context.Give(now, step.Node, new Order.Install(step.Image));
+        if (rollout.Restarts) return;
+        if (follows) open[step.Node]!.Done();
+        else open[step.Node]!.Skip(now, SkipReason.Superseded);
+    }
+
+    private void Follow(SimTime now, RolloutStep step)
+    {
+        OpenActions.Entry action = open[step.Node]!;
+        if (!Fits(now, step.Node))
+        {
+            action.Obstacle = SkipReason.OfflineLimit;
+            waiting.Add(step);
+        }
+        else if (context.Announcements.TryFollow(step.Node, step.Image, rollout.From))
+        {
+            action.Done();
+            changed.Add((step.Node, now, context.Restarts.IsStuck(step.Node, now)));
+            context.Restarts.Rework(now, step.Node, [new Order.Install(step.Image)], step.Downtime);
+            gate.Changed(step.Node, context.Chain.Final);
+            waveEnd = SimTime.Max(waveEnd, now + step.Downtime + step.Migration);
+        }
+        else
+        {
+            action.Skip(now, SkipReason.Superseded);
+        }
+    }
+
+    /// <summary>Whether the offline limit allows one more node to go down.</summary>
+    private bool Fits(SimTime now, int node)
+    {
+        if (rollout.MaxOfflinePerMillion is not { } limit) return true;
+        Role role = context.Nodes[node].Role;
+        UInt128 down = context.Nodes[node].Weight;
+        foreach ((int other, SimTime at, bool wasStuck) in changed)
+        {
+            if (context.Nodes[other].Role != role || wasStuck) continue;
+            if (!context.Restarts.HasReturned(other, at, now) || context.Restarts.IsAbandoned(other))
+                down += context.Nodes[other].Weight;
+        }
+
+        return down <= OfflineLimit.WeightOf(role, context.Nodes, limit);
+    }
+
+    private void Review(SimTime now)
+    {
+        if (now < waveEnd + plan.SoakOf(wave))
+        {
+            context.Attend(waveEnd + plan.SoakOf(wave), Speaker, Review);
+            return;
+        }
+
+        bool goesOn = !(rollout.IsGated && (IsAnyNodeLost(now) || gate.HasFailed(context.Chain)));
+        isReviewDue = goesOn && waiting.Count > 0;
+        if (isReviewDue) return;
+        context.Report(now, Speaker, new Notice.WaveReviewed(index, wave, goesOn));
+        if (!goesOn)
+        {
+            waiting.Clear();
+            foreach (OpenActions.Entry? action in open) action?.Skip(now, SkipReason.GateClosed);
+        }
+        else if (wave + 1 < plan.Waves)
+        {
+            wave++;
+            BeginWave(now, now);
+        }
+    }
+
+    /// <summary>Whether a node that was restarted has not come back, or is down for more than a restart.</summary>
+    private bool IsAnyNodeLost(SimTime now) => changed.Exists(one =>
+        !context.Restarts.HasReturned(one.Node, one.At, now) || context.Restarts.IsStuck(one.Node, now));
+}
+
+/// <summary>What tells whether a rollout goes well.</summary>
+/// <remarks>
+/// It does not if a node whom it has changed ended by itself, signed another result than others did or, as a
+/// verification node, found fault with a result; or if sealing lags. Operators see that at the node and on the chain.
+/// </remarks>
+/// <param name="nodes">How many nodes there are.</param>
+/// <param name="faultsOf">How many chunks a verification node has found fault with.</param>
+internal sealed class HealthGate(int nodes, Func<int, int> faultsOf)
+{
+    /// <summary>Final heights without a seal from which on sealing lags: where flow-go's emergency sealing would begin
+    /// (approvals/verifying_assignment_collector.go).</summary>
+    private const ulong LongestLag = 100;
+
+    private readonly bool[] isChanged = new bool[nodes];
+    private readonly int[] faultsBefore = new int[nodes];
+    private Height? from;
+    private bool hasEnded;
+
+    /// <summary>A node is changed while the chain is final up to a height.</summary>
+    public void Changed(int node, Height final)
+    {
+        isChanged[node] = true;
+        faultsBefore[node] = faultsOf(node);
+        from ??= final;
+    }
+
+    public void Ended(int node) => hasEnded |= isChanged[node];
+
+    public bool HasFailed(ChainView chain) => hasEnded || FoundFault()
+        || chain.Final.Value > chain.Sealed.Value + LongestLag
+        || (from is { } since && chain.Contradicts(node => isChanged[node], since));
+
+    private bool FoundFault()
+    {
+        for (int node = 0; node < isChanged.Length; node++)
+        {
+            if (isChanged[node] && faultsOf(node) > faultsBefore[node]) return true;
+        }
+
+        return false;
+    }
+}
