@@ -17,11 +17,11 @@ scenarios:
       restores: { every: 15m, backup-age: 1m..4m }
       joiners: { share: 10%, on-old-image: 50% }
 
-  # The same study with mainnet's 409 nodes in five roles. Two seeds give counts, not rates.
+  # The same study with mainnet's 409 nodes in five roles. One seed gives counts, not rates.
   - name: staged-upgrade-mainnet
     question: How many of mainnet's nodes diverge in the same upgrade?
     profile: mainnet-2025
-    seeds: 1..2
+    seeds: [1]
     upgrade-study: *staged
 
   # One factor: the target view time τ0. The flags are the same for both sets, and wide enough for either target:

@@ -71,9 +71,10 @@ internal sealed class StudySchedule
             throw study.At.Error("this study would last longer than a year; write shorter times");
         StakingViews = ViewsIn(secondSetup - switchover);
         EpochViews = Whole(StakingViews + ViewsIn(transition));
-        // Verification joiners are assigned chunks from their first epoch on.
+        // Late joiners on the old image are swapped; under hcu a verification node only once it is assigned a chunk.
         if (hasLateJoiners)
-            last = SimDuration.Max(last, SimDuration.Max(TimeOf(FirstEpochViews + EpochViews), settled + seal + swap));
+            last = SimDuration.Max(last, seal + SimDuration.Max(
+                settled + swap, TimeOf(FirstEpochViews + EpochViews) + world.SwapDelay));
         WindowFrom = world.Joiners.Count > 0 ? firstSetup - Scaled(2) : WavesFrom - Scaled(10);
         WindowUntil = Seconds(last + DivergenceWindow.FollowUp);
     }
