@@ -56,10 +56,10 @@ internal sealed class StudySchedule
         Activation = ViewsIn(WavesFrom + waves.Length + seal);
 
         // By then the nodes that stop at activation are back. Under hcu there are two swaps in a row: verification
-        // nodes reach the height only once the execution nodes are back.
+        // nodes reach the height only once the execution nodes are back. Catching up adds a quarter.
         SimDuration swap = world.SwapDelay + world.LoadState;
         SimDuration activated = ActivationTime + HeightLag(study, world);
-        SimDuration settled = activated + swap + seal + world.SwapDelay + seal;
+        SimDuration settled = activated + swap.Times(5, 4) + seal + world.SwapDelay + seal;
         SimDuration last = settled;
         if (study.Restores is { } restores)
             last = SimDuration.Max(last, activated + world.Downtime + world.LoadState
