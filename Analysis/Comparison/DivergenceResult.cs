@@ -151,12 +151,14 @@ public sealed record Frequency(int Events, int Total, Estimate? Rate)
 /// <param name="Kind">The kind.</param>
 /// <param name="Diverged">Diverged cases of all counted ones.</param>
 /// <param name="Censored">Counted cases that might still have diverged. With any, the rate is a lower bound.</param>
-public sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored);
+/// <param name="Uncounted">Events in the window that the rate leaves out: the node had diverged before, or processed no
+/// block.</param>
+public sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored, int Uncounted);
 
 /// <summary>How often the nodes of one role diverged.</summary>
 /// <param name="Role">The role.</param>
 /// <param name="Nodes">Distinct nodes that diverged in the window, of all nodes of the role, summed over runs.</param>
-/// <param name="Kinds">The kinds that have counted cases.</param>
+/// <param name="Kinds">The kinds that occurred in the window.</param>
 /// <param name="TimesToDetection">Seconds for each divergence in the window, censored at the end of its run.</param>
 public sealed record RoleDivergence(
     Role Role, Frequency Nodes, IReadOnlyList<KindRate> Kinds, IReadOnlyList<Bounded> TimesToDetection)
@@ -164,7 +166,7 @@ public sealed record RoleDivergence(
     /// <summary>The Kaplan-Meier median in seconds; null without a divergence.</summary>
     public Bounded? MedianTimeToDetection => TimesToDetection.Count == 0 ? null : KaplanMeier.Median(TimesToDetection);
 
-    /// <summary>A kind's rate; null if it has no counted case.</summary>
+    /// <summary>A kind's rate; null if it did not occur in the window.</summary>
     public KindRate? Of(CaseKind kind) => Kinds.FirstOrDefault(one => one.Kind == kind);
 
     internal static RoleDivergence Of(Role role, int nodes, WindowedCase[][] all)
@@ -173,7 +175,7 @@ public sealed record RoleDivergence(
         return new RoleDivergence(role,
             Frequency.Of([.. runs.Select(run => (run.Where(one => one.DivergedInWindow)
                 .DistinctBy(one => one.Case.Node, StringComparer.Ordinal).Count(), nodes))]),
-            [.. Enum.GetValues<CaseKind>().Select(RateOf).Where(rate => rate.Diverged.Total > 0)],
+            [.. Enum.GetValues<CaseKind>().Select(RateOf).Where(rate => rate.Diverged.Total + rate.Uncounted > 0)],
             [.. runs.SelectMany(run => run).Where(one => one.DivergedInWindow)
                 .Select(one => one.TimeToDetection!.Value)]);
 
@@ -183,7 +185,9 @@ public sealed record RoleDivergence(
                 run.Where(one => one.Case.Kind == kind && one.IsCounted).Select(one => one.Outcome).ToArray())];
             return new KindRate(kind,
                 Frequency.Of([.. counted.Select(run => (run.Count(one => one == CaseOutcome.Diverged), run.Length))]),
-                counted.Sum(run => run.Count(one => one == CaseOutcome.Censored)));
+                counted.Sum(run => run.Count(one => one == CaseOutcome.Censored)),
+                runs.Sum(run => run.Count(one => one.Case.Kind == kind
+                    && one.Outcome is CaseOutcome.AlreadyDiverged or CaseOutcome.NotObserved)));
         }
     }
 }

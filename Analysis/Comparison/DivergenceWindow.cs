@@ -5,9 +5,9 @@ namespace FlowSim.Analysis.Comparison;
 /// <param name="Until">When it closes.</param>
 public sealed record DivergenceWindow(SimTime From, SimTime Until)
 {
-    /// <summary>How long the last counted case is followed: time to catch up on a few minutes of blocks.</summary>
+    /// <summary>How long a case is followed at least: time to catch up on a few minutes of blocks.</summary>
     public static readonly SimDuration FollowUp = SimDuration.FromSeconds(60);
 
-    /// <summary>The latest time at which a counted case begins.</summary>
+    /// <summary>The latest time at which a counted restart, restore or copy begins.</summary>
     public SimTime LastEntry => Until - FollowUp;
 }

@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Statistics;
 
@@ -13,7 +12,7 @@ public enum CaseOutcome : byte
     /// <summary>It did not.</summary>
     NotDiverged,
 
-    /// <summary>It had not yet when a halt or the end of the run cut the case short, or was still exposed.</summary>
+    /// <summary>It had not yet when a halt, the end of the run or the end of the window cut the case short.</summary>
     Censored,
 
     /// <summary>Censored from its beginning: the node processed no block, as after a halt.</summary>
@@ -22,7 +21,7 @@ public enum CaseOutcome : byte
     /// <summary>The node had diverged before.</summary>
     AlreadyDiverged,
 
-    /// <summary>It began before the window, or too late in it to be followed.</summary>
+    /// <summary>It began before or after the window, or is a restart, restore or copy too late to be followed.</summary>
     OutsideWindow,
 }
 
@@ -35,6 +34,10 @@ public enum CaseOutcome : byte
 public sealed record WindowedCase(
     RunKey Run, DivergenceCase Case, CaseOutcome Outcome, bool DivergedInWindow, SimTime RunEnd)
 {
+    /// <summary>A shorter stall costs a case less than half of its follow-up, and is common after a few timeouts.
+    /// </summary>
+    private static readonly SimDuration ShortestHalt = DivergenceWindow.FollowUp.Times(1, 2);
+
     /// <summary>Whether it is in the denominator of a rate.</summary>
     public bool IsCounted => Outcome <= CaseOutcome.Censored;
 
@@ -59,19 +62,24 @@ public sealed record WindowedCase(
         CaseOutcome OutcomeOf(DivergenceCase one, bool hasDiverged)
         {
             bool isEarly = one.Kind == CaseKind.FirstStart ? one.EndedAt < window.From : one.BeganAt < window.From;
-            if (isEarly || one.BeganAt > window.LastEntry) return CaseOutcome.OutsideWindow;
+            bool isLate = one.BeganAt > window.LastEntry;
+            // Recurring events need a full follow-up. The steps of the upgrade itself are censored instead.
+            bool recurs = one.Kind is CaseKind.Restart or CaseKind.Restore or CaseKind.Copy;
+            if (isEarly || one.BeganAt > window.Until || (isLate && recurs)) return CaseOutcome.OutsideWindow;
             if (one.WasDiverged) return CaseOutcome.AlreadyDiverged;
             if (hasDiverged) return CaseOutcome.Diverged;
             bool isOpen = !(one.EndedAt <= (cut ?? close));
             if (isOpen && !(one.ObservedAt <= close)) return CaseOutcome.NotObserved;
             bool isExposed = one.Exposure is { } exposure && exposure.From <= close && !(exposure.Until <= close);
-            return isExposed || (isOpen && cut is not null) ? CaseOutcome.Censored : CaseOutcome.NotDiverged;
+            return isExposed || (isOpen && (cut is not null || isLate))
+                ? CaseOutcome.Censored
+                : CaseOutcome.NotDiverged;
         }
     }
 
     /// <summary>Since when finalization or execution is stalled at a time; null if neither is.</summary>
     private static SimTime? HaltAt(SimTime at, UpgradeCourse course) => course.Layers
         .Where(layer => layer.Name is "finality" or "execution").SelectMany(layer => layer.Standstills)
-        .Where(stall => stall.From + Layer.Tolerance < at && !(stall.Until <= at))
+        .Where(stall => stall.From + ShortestHalt < at && !(stall.Until <= at))
         .Min(stall => (SimTime?)stall.From);
 }

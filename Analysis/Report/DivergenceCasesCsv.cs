@@ -65,6 +65,8 @@ public static class DivergenceRatesCsv
         new("high95", "The upper end.", row => row.Frequency.Rate?.High),
         new("censored", "Cases in the denominator that might still have diverged; empty for nodes and runs.",
             row => row.Kind?.Censored.ToString(CultureInfo.InvariantCulture)),
+        new("uncounted", "Events in the window whose outcome is `already-diverged` or `not-observed`.",
+            row => row.Kind?.Uncounted.ToString(CultureInfo.InvariantCulture)),
         new("runs", "Runs that contribute to the denominator.", row => row.Frequency.Rate?.N ?? 0),
         new("window-from [s]", "When the window opens.", row => row.Result.Window.From.TotalSeconds),
         new("window-until [s]", "When it closes.", row => row.Result.Window.Until.TotalSeconds),

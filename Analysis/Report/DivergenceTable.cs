@@ -77,11 +77,10 @@ public static class DivergenceTable
         Row("runs: epoch fallback", arm => Cell(result, arm.RunsInFallback));
         foreach (string layer in arms.SelectMany(arm => arm.Stalls).Where(IsStalled).Select(stalls => stalls.Name)
             .Distinct(StringComparer.Ordinal).Where(layer => isWhole || IsNews(layer, arms)))
-            Row($"runs: {layer} stalled", arm => Stalled(StallsOf(arm, layer)));
+            Row($"runs: {layer} stalled", arm => Stalled(StallsOf(arm, layer), isWhole));
         if (rows.Any(row => row.Any(cell => cell.EndsWith('*'))))
         {
-            notes.Add("* Lower bound: includes censored cases, which a halt or the end of the run cut short, or which "
-                + "were still exposed to the wrong rules when the window closed.");
+            notes.Add("* Lower bound: includes censored cases, cut short by a halt or the end of the run or window.");
         }
 
         Role[] clean = [.. arms[0].Roles.Select(one => one.Role).Except(shown.Select(one => one.Role))];
@@ -135,7 +134,7 @@ public static class DivergenceTable
 
     private static string NotYet(RoleDivergence role) => role.TimesToDetection.Count == 0 ? None
         : Invariant($"{Undetected(role).Length}/{role.TimesToDetection.Count}")
-            + (Undetected(role) is { Length: > 0 } followed ? $" followed {Range(followed)} s" : "");
+            + (Undetected(role) is { Length: > 0 } followed ? $" after {Range(followed)} s" : "");
 
     private static bool IsStalled(LayerStalls stalls) => stalls.Unresolved + stalls.Resumed.Count > 0;
 
@@ -155,14 +154,16 @@ public static class DivergenceTable
 
     private static SimDuration Longest(LayerStalls stalls) => stalls.Resumed.DefaultIfEmpty().Max();
 
-    private static string Stalled(LayerStalls? stalls)
+    private static string Stalled(LayerStalls? stalls, bool isWhole)
     {
         if (stalls is null || !IsStalled(stalls)) return Invariant($"none over {Layer.Tolerance.TotalSeconds:0} s");
         return string.Join(", ", ((string?[])
         [
             stalls.Unresolved > 0 ? Invariant($"to the end in {stalls.Unresolved}") : null,
-            stalls.Resumed.Count > 0 ? Range([.. stalls.Resumed.Select(time => time.TotalSeconds)])
-                + Invariant($" s in {stalls.Resumed.Count}") : null,
+            stalls.Resumed.Count > 0 && (isWhole || stalls.Unresolved == 0)
+                ? Range([.. stalls.Resumed.Select(time => time.TotalSeconds)])
+                    + Invariant($" s in {stalls.Resumed.Count}")
+                : null,
         ]).OfType<string>());
     }
 

@@ -80,32 +80,32 @@ public static class DivergenceText
     public static IEnumerable<string> Limits(DivergenceResult result)
     {
         DivergenceWindow window = result.Window;
-        yield return $"Window: {Seconds(window.From)} to {Seconds(window.Until)} s; cases that began by "
-            + $"{Seconds(window.LastEntry)} s count. Rates hold for this window only.";
+        foreach (DivergenceArm arm in DivergenceTable.IsByArm(result) ? [] : result.Arms)
+        {
+            if (arm.Of(result.MainRole)?.Kinds.Where(kind => kind.Uncounted > 0).ToArray() is not [_, ..] kinds)
+                continue;
+            yield return $"Not counted{(result.Arms.Count > 1 ? $" under {arm.Name}" : "")}: "
+                + Joined(kinds.Select(kind => Invariant($"{kind.Uncounted} of ")
+                    + Count(kind.Uncounted + kind.Diverged.Total, $"{DivergenceTable.Label(kind.Kind)} case")), "and")
+                + $" of {NodesOf(result.MainRole)}, which had diverged before or processed no block, as after a halt.";
+        }
+
+        yield return $"Window: {Seconds(window.From)} to {Seconds(window.Until)} s, for restarts and restores to "
+            + $"{Seconds(window.LastEntry)} s. Their rates depend on it.";
         if (result.Arms.Min(arm => arm.EndedEarlyAt) is { } end)
         {
             yield return $"Runs ended at {Seconds(end)} s, before the window did, so rates may still change. Set "
                 + $"the duration to {Seconds(window.Until)} s, or shorten divergence-window.";
         }
 
-        // A longer run has more random restarts and restores outside the window; they are no part of the upgrade.
-        WindowedCase[] cases = [.. result.Arms.SelectMany(arm => arm.Cases).Where(one =>
-            one.Outcome != CaseOutcome.OutsideWindow || one.Case.Kind is CaseKind.Upgrade or CaseKind.Join)];
-        string[] leftOut =
-        [
-            .. Left(CaseOutcome.AlreadyDiverged, "of nodes that had diverged before"),
-            .. Left(CaseOutcome.NotObserved, "censored before the node processed a block, as after a halt"),
-            .. Left(CaseOutcome.OutsideWindow, "upgrades or joins outside the window"),
-        ];
-        if (leftOut.Length > 0) yield return $"Cases not counted (all roles): {string.Join("; ", leftOut)}.";
+        int outside = result.Arms.SelectMany(arm => arm.Cases).Count(one =>
+            one is { Outcome: CaseOutcome.OutsideWindow, Case.Kind: CaseKind.Upgrade or CaseKind.Join });
+        if (outside > 0) yield return Invariant($"Upgrades and joins outside the window, all roles: {outside}.");
         (int have, int planned) = (result.Arms.Sum(arm => arm.Runs), result.Arms.Sum(arm => arm.PlannedRuns));
         if (have < planned) yield return Invariant($"{have} of {planned} planned runs are counted.");
         if (!DivergenceTable.HasRates(result))
             yield return "Counts only: a rate with a confidence interval takes more seeds.";
         foreach (string assumption in result.Assumptions) yield return assumption;
-
-        string[] Left(CaseOutcome outcome, string why) =>
-            cases.Count(one => one.Outcome == outcome) is > 0 and var count ? [Invariant($"{count} {why}")] : [];
     }
 
     /// <summary>One line for the summary of a file: failures, then diverged nodes by arm.</summary>

@@ -11,8 +11,8 @@ internal static class DivergenceWindowFormat
 
     public static readonly Field<DivergenceWindow> Key = new("divergence-window",
         new MappedShape<Window, DivergenceWindow>(WindowFormat.Shape, Checked),
-        $"The period in which divergence is counted, such as 0s..10m. Cases that begin in its last {FollowUp} are not "
-            + "counted. Default: around the planned steps of the upgrade, whatever the duration.");
+        $"The period in which divergence is counted, such as 0s..10m. Restarts and restores in its last {FollowUp} "
+            + "are not counted. Default: around the planned steps of the upgrade, whatever the duration.");
 
     private static DivergenceWindow Checked(Window window, YamlNode written)
     {

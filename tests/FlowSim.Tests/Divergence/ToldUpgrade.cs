@@ -43,6 +43,8 @@ internal sealed class ToldUpgrade
 
     public IReadOnlyList<ProcessStart> Starts => observer.Starts;
 
+    public DivergenceLog Log => observer.Log;
+
     public Availability Availability => observer.Availability;
 
     public HistoryShares? History => observer.History;

@@ -1,0 +1,56 @@
+namespace FlowSim.Tests.Divergence;
+
+/// <summary>The 95% interval of a divergence rate covers the rate of a pool of runs, in samples from that pool.
+/// </summary>
+public sealed class CoverageTests
+{
+    private const int Samples = 600;
+
+    /// <summary>Diverged cases and cases of each run.</summary>
+    private static readonly Dictionary<string, Func<Random, (int, int)>> Pools = new(StringComparer.Ordinal)
+    {
+        ["independent"] = random => (Enumerable.Range(0, 7).Count(_ => random.NextDouble() < 0.3), 7),
+        ["rarely all together"] = random => (random.NextDouble() < 0.1 ? random.Next(4, 8) : 0, 7),
+        ["one always, rarely all"] = random => (random.NextDouble() < 0.08 ? 7 : 1, 7),
+        ["nearly always all"] = random => (random.NextDouble() < 0.9 ? 7 : 0, 7),
+        ["unequal runs, all or none"] = random => random.Next(5) is var cases && random.NextDouble() < 0.25
+            ? (cases, cases)
+            : (0, cases),
+        ["larger runs fail"] = random => random.NextDouble() < 0.1 ? (6, 6) : (0, random.Next(1, 4)),
+    };
+
+    private static IEnumerable<string> Names => Pools.Keys.Order(StringComparer.Ordinal);
+
+    [Test]
+    public void It_covers_at_least_93_percent(
+        [ValueSource(nameof(Names))] string name, [Values(5, 10, 20, 40)] int seeds)
+    {
+        Random random = new(seeds);
+        (int Diverged, int Cases)[] pool = [.. Enumerable.Range(0, 200).Select(_ => Pools[name](random))];
+        double truth = pool.Sum(run => run.Diverged) / (double)pool.Sum(run => run.Cases);
+        Estimate[] intervals = [.. Enumerable.Range(0, Samples)
+            .Select(_ => MadeUpRuns.Rate(random.GetItems(pool, seeds))).OfType<Estimate>()];
+        Assert.That(intervals.Count(one => one.Low <= truth && truth <= one.High) / (double)intervals.Length,
+            Is.AtLeast(0.93));
+    }
+
+    [TestCase(0, 1)]
+    [TestCase(17, 1)]
+    [TestCase(0, 7)]
+    [TestCase(3, 7)]
+    [TestCase(20, 7)]
+    public void Runs_whose_cases_all_go_one_way_give_the_Clopper_Pearson_interval(int failed, int cases)
+    {
+        Estimate rate = MadeUpRuns.Rate(Enumerable.Range(0, 20).Select(run => (run < failed ? cases : 0, cases)))!;
+        Estimate exact = Proportion.Exact(failed, 20);
+        Assert.That((double[])[rate.Low, rate.High], Is.EqualTo((double[])[exact.Low, exact.High]).Within(1e-9));
+    }
+
+    [Test]
+    public void Runs_that_agree_give_a_narrower_interval_than_runs_that_do_not()
+    {
+        Estimate alike = MadeUpRuns.Rate(Enumerable.Repeat((4, 8), 20))!;
+        Estimate apart = MadeUpRuns.Rate(Enumerable.Range(0, 20).Select(run => (run % 2 * 8, 8)))!;
+        Assert.That(alike.High - alike.Low, Is.LessThan((apart.High - apart.Low) / 2));
+    }
+}

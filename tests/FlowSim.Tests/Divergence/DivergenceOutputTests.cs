@@ -1,0 +1,142 @@
+using System.IO.Compression;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using FlowSim.Tests.Scenarios;
+
+namespace FlowSim.Tests.Divergence;
+
+/// <summary>What a user gets of a staged upgrade under three strategies, in every format.</summary>
+public sealed class DivergenceOutputTests
+{
+    private static readonly string[] Strategies = ["hcu", "protocol-version", "rolling"];
+
+    private Tiny tiny = null!;
+    private int code;
+    private string output = "";
+    private Dictionary<string, string>[] cases = [];
+
+    [OneTimeSetUp]
+    public void Run()
+    {
+        // Both cases of the grid are the same runs.
+        tiny = new Tiny(UpgradeTexts.Staged.But(("      strategies:\n",
+            "      cases: [ { name: all }, { name: restarted, class: restarted-unchanged } ]\n      strategies:\n")));
+        (code, output, _) = tiny.Run("--figures");
+        cases = Rows("divergence-cases.csv");
+    }
+
+    [OneTimeTearDown]
+    public void Clean() => tiny.Dispose();
+
+    [Test]
+    public void A_recount_of_the_cases_equals_the_printed_table_and_the_rates_file()
+    {
+        string[] table = [.. output.Split('\n').SkipWhile(line => line is not "execution nodes").Skip(1)
+            .TakeWhile(line => !line.Contains("distinct nodes", StringComparison.Ordinal))];
+        Assert.That(table, Has.Length.EqualTo(5));
+        foreach (string[] cells in table.Select(line => Regex.Split(line.Trim(), @" {3,}(?=\d+/|-)")))
+        {
+            Assert.That(cells.Skip(1).Select(cell => cell.Split(' ')[0]), Is.EqualTo(Strategies.Select(strategy =>
+                Recount(strategy, "execution", cells[0].Replace(' ', '-')) is var count and not "0/0" ? count : "-")));
+        }
+
+        Dictionary<string, string>[] rates = [.. Rows("divergence-rates.csv").Where(row => row["measure"] is "cases")];
+        Assert.That(rates.Select(row => $"{row["events"]}/{row["total"]}"),
+            Is.Not.Empty.And.EqualTo(rates.Select(row => Recount(row["label"], row["role"], row["kind"]))));
+    }
+
+    [Test]
+    public void Under_hcu_restores_diverge_and_plain_restarts_do_not()
+    {
+        Assert.That(cases.Where(row => Is(row, "hcu") && row["diverged"] is "1").Select(row => row["kind"]),
+            Is.Not.Empty.And.All.EqualTo("restore"));
+        Assert.That(Recount("hcu", "execution", "restart"), Does.Match("^0/[1-9]"));
+        Assert.That(cases.Where(row => Is(row, "protocol-version")).Select(row => row["diverged"]), Is.All.EqualTo("0"));
+    }
+
+    [Test]
+    public void Every_strategy_lists_its_joiners_and_restores([ValueSource(nameof(Strategies))] string strategy) =>
+        Assert.That(((string[])["join", "restore"]).Select(kind => cases.Count(row => Is(row, strategy)
+            && row["role"] is "execution" && string.Equals(row["kind"], kind, StringComparison.Ordinal))),
+            Is.All.EqualTo(3));
+
+    [Test]
+    public void The_halt_comes_before_the_answer_in_every_format()
+    {
+        const string halt = "HALT  rolling: finalization stopped in 3 of 3 runs";
+        const string answer = "No node diverged under protocol-version.";
+        Assert.That(code, Is.Zero);
+        foreach (string text in (string[])[output, Text("divergence.md"), Text("grid.md")])
+        {
+            Assert.That(text.IndexOf(halt, StringComparison.Ordinal),
+                Is.InRange(0, text.IndexOf(answer, StringComparison.Ordinal)));
+        }
+
+        PageBlock block = PageBlock.In(File.ReadAllText(Path.Combine(tiny.Results, "s.html"))).Single();
+        using ZLibStream packed = new(new MemoryStream(Convert.FromBase64String(block.Data)), CompressionMode.Decompress);
+        JsonNode page = JsonNode.Parse(packed)!;
+        Assert.That((string?)page["failures"]![0], Does.StartWith(halt));
+        Assert.That((string?)page["answer"]![0], Does.StartWith(answer));
+        Assert.That(Text("divergence.svg"), Does.Contain("rolling (halted in 3/3 runs)"));
+        Assert.That(Rows("divergence-rates.csv").Where(row => row["measure"] is "runs-halted")
+            .Select(row => row["events"]), Is.EqualTo((string[])["0", "0", "3"]));
+    }
+
+    [Test]
+    public void Replay_marks_the_first_wrong_block()
+    {
+        Dictionary<string, string> first = cases.First(row => row["diverged"] is "1");
+        string timeline = tiny.Call("replay", "--set", first["set"], "--seed", first["seed"]).Output;
+        Assert.That(Regex.Count(timeline,
+            $"DIVERGED {first["node"]}: first wrong block at height {first["first-wrong-height"]} "), Is.EqualTo(2));
+    }
+
+    [Test]
+    public void Cases_survive_both_kinds_of_record()
+    {
+        PlannedRun run = Plan.Of(Written.Load(UpgradeTexts.Restored))[0];
+        RunObserver observer = new(run.Key, run.Spec, 0);
+        var record = RunRecord.Of(run, Simulation.Run(run.Spec, [observer]), observer);
+        PackedRun shard = new(record.Build, [.. MetricCatalogue.All.Select(metric => metric.Name)]);
+        IReadOnlyList<DivergenceCase> simulated = record.Measurement.Divergence!.Cases;
+        Assert.That(simulated, Has.Some.Matches<DivergenceCase>(one => one.Divergence?.DetectedAt is not null));
+        Assert.That(RecordText.Read(RecordText.Write(record), run.Key).Measurement.Divergence!.Cases,
+            Is.EqualTo(simulated));
+        Assert.That(shard.Read(run.Id, shard.Write(record), run.Key).Measurement.Divergence!.Cases,
+            Is.EqualTo(simulated));
+    }
+
+    [Test]
+    public void A_file_of_several_scenarios_ends_with_a_line_for_each()
+    {
+        using Tiny two = new(UpgradeTexts.Restored + "\n" + Tiny.Text[(Tiny.Text.IndexOf('-') - 2)..]
+            .But(("name: tiny", "name: timeouts\n    decides: [finality-p50]"), ("min: 0.5", "min: 1.4")));
+        Assert.That(two.Run().Output.TrimEnd().Split('\n')[^2..], Has.ItemAt(0)
+            .StartsWith("tiny      2 of 8 execution nodes diverged")
+            .And.ItemAt(1).StartsWith("timeouts  MISSED expectations: 2; finality-p50: base "));
+    }
+
+    [TestCase("0s..", "needs an end")]
+    [TestCase("10s..70s", "must be longer than 1m")]
+    public void A_window_that_cannot_be_counted_is_refused(string window, string why) => Assert.That(
+        () => Written.Load($"{UpgradeTexts.Restored}\n    divergence-window: {window}"),
+        Throws.TypeOf<ScenarioException>().With.Message.Contains(why));
+
+    private static bool Is(Dictionary<string, string> row, string strategy) =>
+        row["set"].StartsWith(strategy + "+", StringComparison.Ordinal);
+
+    private string Recount(string strategy, string role, string kind)
+    {
+        Dictionary<string, string>[] counted = [.. cases.Where(row => Is(row, strategy)
+            && (row["role"], row["kind"], row["counted"]) == (role, kind, "1"))];
+        return FormattableString.Invariant($"{counted.Count(row => row["diverged"] is "1")}/{counted.Length}");
+    }
+
+    private string Text(string name) => File.ReadAllText(Path.Combine(tiny.Derived, name));
+
+    private Dictionary<string, string>[] Rows(string name)
+    {
+        string[][] lines = [.. Text(name).TrimEnd().Split('\n').Select(line => line.Split(','))];
+        return [.. lines.Skip(1).Select(line => lines[0].Zip(line).ToDictionary(StringComparer.Ordinal))];
+    }
+}

@@ -1,0 +1,107 @@
+using static FlowSim.Tests.Divergence.UpgradeTexts;
+
+namespace FlowSim.Tests.Divergence;
+
+/// <summary>Simulated rates against what is known of them: closed forms, and independence of the run's length.</summary>
+public sealed class DivergenceRateTests
+{
+    private const string Restore =
+        "{ act: restore-backup, of: { nodes: [execution-003] }, at: 110s, backup: 40s, image: new }";
+
+    private const string NewRules = "behaviours: [ { name: metering, sensitivity: 1 } ]";
+
+    [Test]
+    public void One_restored_node_diverges_once_at_any_duration([Values(150, 220, 880)] int seconds)
+    {
+        (DivergenceResult result, Measurement[] runs) = Simulated(Restored.But(Lasting(220, seconds)));
+        Assert.That(result.Rates().Where(rate => rate.Contains("Execution", StringComparison.Ordinal)),
+            Is.EqualTo((string[])["base Execution Upgrade 0/8", "base Execution Restore 2/2",
+                "base Execution OldVersion 0/8"]));
+        Assert.That(runs.Select(run => run["diverged-nodes"]), Is.All.EqualTo(1));
+        Assert.That(result.Arms[0].EndedEarlyAt is not null, Is.EqualTo(seconds < result.Window.Until.TotalSeconds));
+        if (seconds == 880) Assert.That(runs.Select(run => run["manifest-restarts"]), Is.All.GreaterThan(5));
+    }
+
+    [Test]
+    public void Time_to_detection_is_censored_where_the_run_ends_first()
+    {
+        RoleDivergence Executors(int seconds) =>
+            Simulated(Restored.But(Lasting(220, seconds))).Result.Arms[0].Of(Role.Execution)!;
+        Assert.That(Executors(150).TimesToDetection,
+            Has.Count.EqualTo(2).And.All.Matches<Bounded>(time => time is { Bound: Bound.AtLeast, Value: < 35 }));
+        Assert.That(Executors(220).TimesToDetection,
+            Has.Count.EqualTo(2).And.All.Matches<Bounded>(time => time is { Bound: Bound.None, Value: > 35 }));
+    }
+
+    [Test]
+    public void Restart_loops_after_a_halt_change_no_rate()
+    {
+        DivergenceResult[] results = [.. ((int[])[620, 1240])
+            .Select(seconds => Simulated(Staged.But(Lasting(620, seconds)), "rolling").Result)];
+        Assert.That(results[0].Arms[0].Halts.Select(halt => halt.Kind),
+            Is.EqualTo(Enumerable.Repeat(HaltKind.ExecutionFork, 3)));
+        Assert.That(results[1].Rates(), Is.EqualTo(results[0].Rates()));
+        Assert.That(results.Select(result => result.Arms[0].Roles.Sum(role => role.Nodes.Events)), Is.All.EqualTo(20));
+    }
+
+    [Test]
+    public void Running_beyond_the_window_changes_no_rate([Range(1, 8)] int seed)
+    {
+        Random random = new(seed);
+        string text = Restored.But(("seeds: 1..2", FormattableString.Invariant($"seeds: [{seed}]")),
+            ("sensitivity: 1 } ]", FormattableString.Invariant($"sensitivity: {Pick(1, 0.02)} }} ]")
+                + Pick("", ", bugs: [ { name: slip, chance: 0.004 } ]")),
+            (Restore, Pick(Restore, "{ act: stage, of: { role: execution, count: 2 }, at: 0s, image: new }",
+                "{ act: swap, of: { role: verification, count: 1 }, at: 50s, image: new }")),
+            ("swap-delay: 5s", "swap-delay: 5s, execution-crash-every: 3m, verification-crash-every: 3m, "
+                + "restores: { every: 5m, backup-age: 20s..2m }"));
+        DivergenceResult longer = Simulated(text.But(Lasting(220, 500))).Result;
+        DivergenceResult shortest = Simulated(text.But(Lasting(220, (int)longer.Window.Until.TotalSeconds))).Result;
+        Assert.That(shortest.Window, Is.EqualTo(longer.Window));
+        Assert.That(shortest.Rates(), Is.Not.Empty.And.EqualTo(longer.Rates()));
+        Assert.That(Censored(shortest), Is.EqualTo(Censored(longer)));
+
+        T Pick<T>(params T[] among) => among[random.Next(among.Length)];
+        static int Censored(DivergenceResult of) => of.Arms[0].Roles.Sum(role => role.Kinds.Sum(kind => kind.Censored));
+    }
+
+    [Test]
+    public void At_mainnet_size_the_answer_counts_nodes()
+    {
+        string text = Staged.But(("seeds: 1..3", "seeds: [1]"), ("clusters: 1, ", ""),
+            ("    nodes: { consensus: 10, collection: 6, execution: 8, verification: 12, access: 4 }\n", ""),
+            ("consensus, count: 1 }, joins", "consensus, share: 10% }, joins"),
+            ("collection, count: 1 }, joins", "collection, share: 10% }, joins"),
+            ("verification, count: 2 }, joins", "verification, share: 10% }, joins"),
+            ("access, count: 1 }, joins", "access, share: 10% }, joins"));
+        DivergenceResult rolling = Simulated(text, "rolling").Result;
+        Assert.That((rolling.Nodes, rolling.Arms[0].Halts.Count), Is.EqualTo((409, 1)));
+        Assert.That(DivergenceText.Answer(rolling), Does.StartWith("7 of 7 execution nodes diverged"));
+    }
+
+    /// <summary>A staged image diverges if the node crashes before the boundary: 1 - exp(-80 s / 240 s).</summary>
+    [Test]
+    public void A_staged_image_matches_its_closed_form() => AssertCovers(1 - Math.Exp(-80.0 / 240), 110,
+        (Restore, "{ act: stage, of: { nodes: [execution-003] }, at: 0s, image: new }"),
+        ("swap-delay: 5s", "swap-delay: 5s, execution-crash-every: 240s"));
+
+    /// <summary>A backup from 50 blocks before the boundary, of 1.08 chunks each: 1 - 0.99^54.</summary>
+    [Test]
+    public void A_restored_backup_matches_its_closed_form() =>
+        AssertCovers(1 - Math.Pow(0.99, 54), 150, ("sensitivity: 1 }", "sensitivity: 0.01 }"));
+
+    /// <summary>A bug on 0.3% of the chunks of the 30 s after the boundary, at 1.08 chunks in 0.8 s.</summary>
+    [Test]
+    public void A_bug_matches_its_closed_form() => AssertCovers(1 - Math.Pow(0.997, 30 * 1.08 / 0.8), 110,
+        ($"      mistakes: [ {Restore} ]\n", ""), (NewRules, "bugs: [ { name: slip, chance: 0.003 } ]"));
+
+    private static void AssertCovers(double expected, int seconds, params (string, string)[] changes)
+    {
+        Estimate share = Simulated(Restored.But([("seeds: 1..2", "seeds: 1..120"), Lasting(220, seconds), .. changes]))
+            .Result.Arms[0].RunsWithDivergence.Rate!;
+        Assert.That(expected, Is.InRange(share.Low, share.High));
+    }
+
+    private static (string, string) Lasting(int before, int seconds) =>
+        (FormattableString.Invariant($"time: {before}s"), FormattableString.Invariant($"time: {seconds}s"));
+}

@@ -1,0 +1,109 @@
+using static FlowSim.Tests.Divergence.MadeUpRuns;
+
+namespace FlowSim.Tests.Divergence;
+
+/// <summary>How the window counts cases, and what the result says first. The window is 100 to 400 s.</summary>
+public sealed class DivergenceResultTests
+{
+    private static IEnumerable<TestCaseData> Outcomes =>
+    [
+        Outcome("diverged", Run([Case(CaseKind.Restore, 200, 230)]), CaseOutcome.Diverged),
+        Outcome("diverged after the window", Run([Case(CaseKind.Restore, 200, 430)]), CaseOutcome.NotDiverged),
+        Outcome("before the window", Run([Case(CaseKind.Restart, 99)]), CaseOutcome.OutsideWindow),
+        Outcome("last restart", Run([Case(CaseKind.Restart, 340)]), CaseOutcome.NotDiverged),
+        Outcome("late restart", Run([Case(CaseKind.Restart, 341, 350)]), CaseOutcome.OutsideWindow),
+        Outcome("late upgrade", Run([Case(CaseKind.Upgrade, 341)]), CaseOutcome.Censored),
+        Outcome("upgrade after the window", Run([Case(CaseKind.Upgrade, 401)]), CaseOutcome.OutsideWindow),
+        Outcome("halt", Run([Case(CaseKind.Upgrade, 200)], haltedAt: 300), CaseOutcome.Censored),
+        Outcome("halt after the window", Run([Case(CaseKind.Upgrade, 200)], haltedAt: 410), CaseOutcome.NotDiverged),
+        Outcome("over before the halt",
+            Run([Case(CaseKind.Restart, 200) with { EndedAt = At(250) }], haltedAt: 300), CaseOutcome.NotDiverged),
+        Outcome("after the halt",
+            Run([Case(CaseKind.Upgrade, 310) with { ObservedAt = null }], haltedAt: 300), CaseOutcome.NotObserved),
+        Outcome("short run", Run([Case(CaseKind.Upgrade, 200)], end: 300), CaseOutcome.Censored),
+        Outcome("still exposed",
+            Run([Case(CaseKind.Upgrade, 200) with { Exposure = new Outage(At(200), At(450)) }]), CaseOutcome.Censored),
+        Outcome("no longer exposed",
+            Run([Case(CaseKind.Upgrade, 200) with { Exposure = new Outage(At(200), At(300)) }]),
+            CaseOutcome.NotDiverged),
+        Outcome("of a diverged node",
+            Run([Case(CaseKind.Restart, 200) with { WasDiverged = true }]), CaseOutcome.AlreadyDiverged),
+    ];
+
+    [TestCaseSource(nameof(Outcomes))]
+    public CaseOutcome A_case_has_its_outcome(Measurement run) => Result(run).Arms[0].Cases.Single().Outcome;
+
+    [Test]
+    public void A_divergence_outside_the_window_is_reported_above_the_answer()
+    {
+        DivergenceResult result = Result(Run([Case(CaseKind.Upgrade, 200, 450)]));
+        Assert.That((result.Arms[0].RunsWithDivergence.Events, result.Arms[0].NodesOutsideWindow), Is.EqualTo((0, 1)));
+        Assert.That(DivergenceText.Failures(result, isShort: true).Single(), Does.StartWith("OUTSIDE WINDOW"));
+        Assert.That(DivergenceText.Answer(result), Does.Contain("in the window"));
+    }
+
+    [Test]
+    public void First_starts_are_cases_only_where_one_of_them_diverged()
+    {
+        DivergenceCase clean = Case(CaseKind.FirstStart, 0, node: 2);
+        Assert.That(Result(Run([clean])).Arms[0].Cases, Is.Empty);
+        Assert.That(Result(Run([clean, Case(CaseKind.FirstStart, 0, 150)])).Arms[0].Of(Role.Execution)!
+            .Of(CaseKind.FirstStart)!.Diverged, Has.Property("Events").EqualTo(1).And.Property("Total").EqualTo(2));
+    }
+
+    [Test]
+    public void A_forked_run_is_named_and_counts_in_no_rate()
+    {
+        DivergenceResult result = Result(Run([Case(CaseKind.Upgrade, 200, 210)]) with { ForkedSince = At(150) });
+        Assert.That((result.Arms[0].Runs, result.Arms[0].ForkedRuns, result.Arms[0].Cases.Count), Is.EqualTo((0, 1, 0)));
+        using StringWriter text = new();
+        DivergenceAnswer.WriteTerminal(text, result, null);
+        Assert.That(text.ToString(), Does.Contain("FORK").And.Contain("No run can be counted."));
+    }
+
+    [Test]
+    public void Time_to_detection_is_a_Kaplan_Meier_median()
+    {
+        // Detected after 10, 40 and 50 s; undetected for 20 s. Survival: 3/4 at 10 s, 3/8 at 40 s.
+        RoleDivergence role = Result(Run([Detected(1, 10), Case(CaseKind.Upgrade, 200, 380, node: 2), Detected(3, 40),
+            Detected(4, 50)], end: 400)).Arms[0].Of(Role.Execution)!;
+        Assert.That(role.MedianTimeToDetection, Is.EqualTo(new Bounded(40, Bound.None)));
+        Assert.That(Result(Run([Case(CaseKind.Upgrade, 200, 370)], end: 400)).Arms[0].Of(Role.Execution)!
+            .MedianTimeToDetection, Is.EqualTo(new Bounded(30, Bound.AtLeast)));
+
+        static DivergenceCase Detected(int node, long after) => Case(CaseKind.Upgrade, 200, node: node) with
+        {
+            Divergence = new NodeDivergence(At(210), 7) { DetectedAt = At(210 + after) },
+        };
+    }
+
+    [Test]
+    public void Every_shape_of_result_has_a_short_answer_with_its_halts_first([Range(1, 9)] int arms)
+    {
+        Random random = new(arms);
+        for (int trial = 0; trial < 20; trial++)
+        {
+            int seeds = random.Next(1, 6);
+            DivergenceResult result = Result([.. from arm in Enumerable.Range(0, arms)
+                from seed in Enumerable.Range(1, seeds)
+                select Run([.. Enumerable.Range(0, random.Next(4)).Select(node => Case(
+                        (CaseKind)random.Next(6), 200, random.Next(8) == 0 ? 210 : null, node))],
+                    haltedAt: random.Next(6) == 0 ? 300 : null, seed: (ulong)seed,
+                    set: FormattableString.Invariant($"strategy-number-{arm}"))]);
+            using StringWriter terminal = new();
+            DivergenceAnswer.WriteTerminal(terminal, result, null);
+            string[] lines = terminal.ToString().Split('\n');
+            Assert.That(DivergenceText.Answer(result).Split(' '), Has.Length.AtMost(25));
+            Assert.That(lines, Has.All.Length.AtMost(100));
+            Assert.That(lines[2].StartsWith("HALT", StringComparison.Ordinal),
+                Is.EqualTo(result.Arms.Any(arm => arm.Halts.Count > 0)));
+            if (trial > 0) continue;
+            using MemoryStream figure = new();
+            new DivergencePlot(result).WriteSvg(figure);
+            Assert.That(figure.Length, Is.Positive);
+        }
+    }
+
+    private static TestCaseData Outcome(string name, Measurement run, CaseOutcome outcome) =>
+        new TestCaseData(run).SetArgDisplayNames(name).Returns(outcome);
+}
