@@ -15,13 +15,13 @@ public enum CaseOutcome : byte
     /// <summary>It had not yet when a halt, the end of the run or the end of the window cut the case short.</summary>
     Censored,
 
-    /// <summary>Censored from its beginning: the node processed no block, as after a halt.</summary>
+    /// <summary>A halt or the end of the run came before the node had processed a block.</summary>
     NotObserved,
 
     /// <summary>The node had diverged before.</summary>
     AlreadyDiverged,
 
-    /// <summary>It began before or after the window, or is a restart, restore or copy too late to be followed.</summary>
+    /// <summary>It began outside the window, or is a restart, restore or copy too late to be followed.</summary>
     OutsideWindow,
 }
 
@@ -69,7 +69,8 @@ public sealed record WindowedCase(
             if (one.WasDiverged) return CaseOutcome.AlreadyDiverged;
             if (hasDiverged) return CaseOutcome.Diverged;
             bool isOpen = !(one.EndedAt <= (cut ?? close));
-            if (isOpen && !(one.ObservedAt <= close)) return CaseOutcome.NotObserved;
+            if (isOpen && !(one.ObservedAt <= close))
+                return cut is null ? CaseOutcome.Censored : CaseOutcome.NotObserved;
             bool isExposed = one.Exposure is { } exposure && exposure.From <= close && !(exposure.Until <= close);
             return isExposed || (isOpen && (cut is not null || isLate))
                 ? CaseOutcome.Censored

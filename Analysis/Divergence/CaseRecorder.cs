@@ -120,7 +120,8 @@ internal sealed class CaseRecorder
 
     private void Finalized(int node, Block block, SimTime at)
     {
-        if (scene.RoleOf(node) != Role.Execution) nodes[node].Observe(at);
+        // An execution node that is too old for the chain may follow it without ever executing or exiting.
+        if (scene.RoleOf(node) != Role.Execution || IsOutdated(node)) nodes[node].Observe(at);
         if (scene.RoleOf(node) is Role.Consensus or Role.Collection)
             nodes[node].Process(block.Height, isExposed: false, isWrong: false, at);
         if (block.Height <= final) return;
@@ -138,6 +139,9 @@ internal sealed class CaseRecorder
             for (int one = 0; one < nodes.Length; one++) OpenIfOld(one, change, at);
         }
     }
+
+    private bool IsOutdated(int node) => activated.Count > 0 && activated.Any(change =>
+        !scene.Specification.IsNewFor(scene.Specification.Changes[change], scene.ImageOf(node)));
 
     private void OpenIfOld(int node, int change, SimTime at)
     {

@@ -87,7 +87,7 @@ public static class DivergenceText
             yield return $"Not counted{(result.Arms.Count > 1 ? $" under {arm.Name}" : "")}: "
                 + Joined(kinds.Select(kind => Invariant($"{kind.Uncounted} of ")
                     + Count(kind.Uncounted + kind.Diverged.Total, $"{DivergenceTable.Label(kind.Kind)} case")), "and")
-                + $" of {NodesOf(result.MainRole)}, which had diverged before or processed no block, as after a halt.";
+                + $" of {NodesOf(result.MainRole)}, which had already diverged or came too late to process a block.";
         }
 
         yield return $"Window: {Seconds(window.From)} to {Seconds(window.Until)} s, for restarts and restores to "

@@ -72,7 +72,7 @@ public sealed class ReportTests
             Values =
             [
                 new MetricValue("wait-to-finality-p99", seed == 7 ? 31.5 : 3 + 0.001 * seed),
-                new MetricValue("manifest-restarts", seed == 7 ? 4 : 0), new MetricValue("unrecovered", seed % 2),
+                new MetricValue("diverged-nodes", seed == 7 ? 4 : 0), new MetricValue("unrecovered", seed % 2),
                 new MetricValue("undetected", 0),
             ],
         })];
@@ -82,7 +82,7 @@ public sealed class ReportTests
         {
             Assert.That(figures["wait-to-finality-p99"],
                 Is.EqualTo("3.011 [3.006, 3.016] (n=20), mean 4.435, worst 31.500"));
-            Assert.That(figures["manifest-restarts"],
+            Assert.That(figures["diverged-nodes"],
                 Is.EqualTo("mean 0.20; runs with any: 1 of 20 (95% CI 0.13 to 25%)"));
             Assert.That(figures["unrecovered"], Is.EqualTo("mean 0.50; runs with any: 10 of 20 (95% CI 27 to 73%)"));
             Assert.That(figures["undetected"], Is.EqualTo("mean 0.00; runs with any: 0 of 20 (95% CI 0 to 17%)"));
@@ -107,7 +107,7 @@ public sealed class ReportTests
 
     /// <summary>Epochs fell back in every run, and the terminal showed nine other figures.</summary>
     [TestCase(90, "fallback-time")]
-    [TestCase(0, "manifest-restarts")]
+    [TestCase(0, "diverged-nodes")]
     public void WhatWentWrongComesFirst(double fallback, string first)
     {
         Measurement run = StudyTests.Run("base", 1, 0.8);
@@ -115,7 +115,7 @@ public sealed class ReportTests
         {
             Values =
             [
-                .. run.Values, new MetricValue("fallback-time", fallback), new MetricValue("manifest-restarts", 0),
+                .. run.Values, new MetricValue("fallback-time", fallback), new MetricValue("diverged-nodes", 0),
             ],
         };
         SummaryTable table = AnswerTable.Of(

@@ -4,7 +4,7 @@ namespace FlowSim.Tests.Divergence;
 /// </summary>
 public sealed class CoverageTests
 {
-    private const int Samples = 600;
+    private const int Samples = 2000;
 
     /// <summary>Diverged cases and cases of each run.</summary>
     private static readonly Dictionary<string, Func<Random, (int, int)>> Pools = new(StringComparer.Ordinal)
@@ -29,7 +29,7 @@ public sealed class CoverageTests
         (int Diverged, int Cases)[] pool = [.. Enumerable.Range(0, 200).Select(_ => Pools[name](random))];
         double truth = pool.Sum(run => run.Diverged) / (double)pool.Sum(run => run.Cases);
         Estimate[] intervals = [.. Enumerable.Range(0, Samples)
-            .Select(_ => MadeUpRuns.Rate(random.GetItems(pool, seeds))).OfType<Estimate>()];
+            .Select(_ => ClusteredRate.Of(random.GetItems(pool, seeds))).OfType<Estimate>()];
         Assert.That(intervals.Count(one => one.Low <= truth && truth <= one.High) / (double)intervals.Length,
             Is.AtLeast(0.93));
     }
@@ -41,7 +41,7 @@ public sealed class CoverageTests
     [TestCase(20, 7)]
     public void Runs_whose_cases_all_go_one_way_give_the_Clopper_Pearson_interval(int failed, int cases)
     {
-        Estimate rate = MadeUpRuns.Rate(Enumerable.Range(0, 20).Select(run => (run < failed ? cases : 0, cases)))!;
+        Estimate rate = ClusteredRate.Of(Enumerable.Range(0, 20).Select(run => (run < failed ? cases : 0, cases)))!;
         Estimate exact = Proportion.Exact(failed, 20);
         Assert.That((double[])[rate.Low, rate.High], Is.EqualTo((double[])[exact.Low, exact.High]).Within(1e-9));
     }
@@ -49,8 +49,8 @@ public sealed class CoverageTests
     [Test]
     public void Runs_that_agree_give_a_narrower_interval_than_runs_that_do_not()
     {
-        Estimate alike = MadeUpRuns.Rate(Enumerable.Repeat((4, 8), 20))!;
-        Estimate apart = MadeUpRuns.Rate(Enumerable.Range(0, 20).Select(run => (run % 2 * 8, 8)))!;
+        Estimate alike = ClusteredRate.Of(Enumerable.Repeat((4, 8), 20))!;
+        Estimate apart = ClusteredRate.Of(Enumerable.Range(0, 20).Select(run => (run % 2 * 8, 8)))!;
         Assert.That(alike.High - alike.Low, Is.LessThan((apart.High - apart.Low) / 2));
     }
 }

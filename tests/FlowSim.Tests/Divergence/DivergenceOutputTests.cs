@@ -48,15 +48,16 @@ public sealed class DivergenceOutputTests
     [Test]
     public void Under_hcu_restores_diverge_and_plain_restarts_do_not()
     {
-        Assert.That(cases.Where(row => Is(row, "hcu") && row["diverged"] is "1").Select(row => row["kind"]),
+        Assert.That(cases.Where(row => IsOf(row, "hcu") && row["diverged"] is "1").Select(row => row["kind"]),
             Is.Not.Empty.And.All.EqualTo("restore"));
         Assert.That(Recount("hcu", "execution", "restart"), Does.Match("^0/[1-9]"));
-        Assert.That(cases.Where(row => Is(row, "protocol-version")).Select(row => row["diverged"]), Is.All.EqualTo("0"));
+        Assert.That(cases.Where(row => IsOf(row, "protocol-version")).Select(row => row["diverged"]),
+            Is.All.EqualTo("0"));
     }
 
     [Test]
     public void Every_strategy_lists_its_joiners_and_restores([ValueSource(nameof(Strategies))] string strategy) =>
-        Assert.That(((string[])["join", "restore"]).Select(kind => cases.Count(row => Is(row, strategy)
+        Assert.That(((string[])["join", "restore"]).Select(kind => cases.Count(row => IsOf(row, strategy)
             && row["role"] is "execution" && string.Equals(row["kind"], kind, StringComparison.Ordinal))),
             Is.All.EqualTo(3));
 
@@ -73,7 +74,8 @@ public sealed class DivergenceOutputTests
         }
 
         PageBlock block = PageBlock.In(File.ReadAllText(Path.Combine(tiny.Results, "s.html"))).Single();
-        using ZLibStream packed = new(new MemoryStream(Convert.FromBase64String(block.Data)), CompressionMode.Decompress);
+        using ZLibStream packed =
+            new(new MemoryStream(Convert.FromBase64String(block.Data)), CompressionMode.Decompress);
         JsonNode page = JsonNode.Parse(packed)!;
         Assert.That((string?)page["failures"]![0], Does.StartWith(halt));
         Assert.That((string?)page["answer"]![0], Does.StartWith(answer));
@@ -99,7 +101,7 @@ public sealed class DivergenceOutputTests
         var record = RunRecord.Of(run, Simulation.Run(run.Spec, [observer]), observer);
         PackedRun shard = new(record.Build, [.. MetricCatalogue.All.Select(metric => metric.Name)]);
         IReadOnlyList<DivergenceCase> simulated = record.Measurement.Divergence!.Cases;
-        Assert.That(simulated, Has.Some.Matches<DivergenceCase>(one => one.Divergence?.DetectedAt is not null));
+        Assert.That(simulated, Has.Some.Matches<DivergenceCase>(one => one?.Divergence?.DetectedAt is not null));
         Assert.That(RecordText.Read(RecordText.Write(record), run.Key).Measurement.Divergence!.Cases,
             Is.EqualTo(simulated));
         Assert.That(shard.Read(run.Id, shard.Write(record), run.Key).Measurement.Divergence!.Cases,
@@ -122,12 +124,12 @@ public sealed class DivergenceOutputTests
         () => Written.Load($"{UpgradeTexts.Restored}\n    divergence-window: {window}"),
         Throws.TypeOf<ScenarioException>().With.Message.Contains(why));
 
-    private static bool Is(Dictionary<string, string> row, string strategy) =>
+    private static bool IsOf(Dictionary<string, string> row, string strategy) =>
         row["set"].StartsWith(strategy + "+", StringComparison.Ordinal);
 
     private string Recount(string strategy, string role, string kind)
     {
-        Dictionary<string, string>[] counted = [.. cases.Where(row => Is(row, strategy)
+        Dictionary<string, string>[] counted = [.. cases.Where(row => IsOf(row, strategy)
             && (row["role"], row["kind"], row["counted"]) == (role, kind, "1"))];
         return FormattableString.Invariant($"{counted.Count(row => row["diverged"] is "1")}/{counted.Length}");
     }

@@ -2,7 +2,7 @@ using static FlowSim.Tests.Divergence.UpgradeTexts;
 
 namespace FlowSim.Tests.Divergence;
 
-/// <summary>Simulated rates against what is known of them: closed forms, and independence of the run's length.</summary>
+/// <summary>Simulated rates match closed forms, and do not depend on the run's length.</summary>
 public sealed class DivergenceRateTests
 {
     private const string Restore =
@@ -36,11 +36,14 @@ public sealed class DivergenceRateTests
     [Test]
     public void Restart_loops_after_a_halt_change_no_rate()
     {
-        DivergenceResult[] results = [.. ((int[])[620, 1240])
-            .Select(seconds => Simulated(Staged.But(Lasting(620, seconds)), "rolling").Result)];
+        // The rules change at height 500, which the shortest run is planned to reach.
+        string text = Staged.But(("mistakes:", "mistakes: []"), ("- { act: restore", "# { act: restore"),
+            ("540", "500"));
+        DivergenceResult[] results = [.. ((int[])[420, 620, 1240])
+            .Select(seconds => Simulated(text.But(Lasting(620, seconds)), "rolling").Result)];
         Assert.That(results[0].Arms[0].Halts.Select(halt => halt.Kind),
             Is.EqualTo(Enumerable.Repeat(HaltKind.ExecutionFork, 3)));
-        Assert.That(results[1].Rates(), Is.EqualTo(results[0].Rates()));
+        Assert.That(results.Select(result => result.Rates()), Is.All.EqualTo(results[0].Rates()));
         Assert.That(results.Select(result => result.Arms[0].Roles.Sum(role => role.Nodes.Events)), Is.All.EqualTo(20));
     }
 

@@ -20,6 +20,7 @@ public sealed class DivergenceResultTests
             Run([Case(CaseKind.Restart, 200) with { EndedAt = At(250) }], haltedAt: 300), CaseOutcome.NotDiverged),
         Outcome("after the halt",
             Run([Case(CaseKind.Upgrade, 310) with { ObservedAt = null }], haltedAt: 300), CaseOutcome.NotObserved),
+        Outcome("still loading", Run([Case(CaseKind.Join, 310) with { ObservedAt = null }]), CaseOutcome.Censored),
         Outcome("short run", Run([Case(CaseKind.Upgrade, 200)], end: 300), CaseOutcome.Censored),
         Outcome("still exposed",
             Run([Case(CaseKind.Upgrade, 200) with { Exposure = new Outage(At(200), At(450)) }]), CaseOutcome.Censored),
@@ -55,7 +56,8 @@ public sealed class DivergenceResultTests
     public void A_forked_run_is_named_and_counts_in_no_rate()
     {
         DivergenceResult result = Result(Run([Case(CaseKind.Upgrade, 200, 210)]) with { ForkedSince = At(150) });
-        Assert.That((result.Arms[0].Runs, result.Arms[0].ForkedRuns, result.Arms[0].Cases.Count), Is.EqualTo((0, 1, 0)));
+        Assert.That((result.Arms[0].Runs, result.Arms[0].ForkedRuns, result.Arms[0].Cases.Count),
+            Is.EqualTo((0, 1, 0)));
         using StringWriter text = new();
         DivergenceAnswer.WriteTerminal(text, result, null);
         Assert.That(text.ToString(), Does.Contain("FORK").And.Contain("No run can be counted."));

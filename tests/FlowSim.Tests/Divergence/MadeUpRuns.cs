@@ -5,7 +5,8 @@ internal static class MadeUpRuns
 {
     public static readonly DivergenceWindow Window = new(At(100), At(400));
 
-    public static readonly IReadOnlyList<NodeSpec> Nodes = Worlds.FiveRoles.Spec.Nodes;
+    public static readonly IReadOnlyList<NodeSpec> Nodes =
+        [.. Worlds.FiveRoles.Spec.Nodes, .. Worlds.FiveRoles.Spec.Nodes.Where(node => node.Role == Role.Execution)];
 
     public static SimTime At(long seconds) => SimTime.FromSeconds(seconds);
 
@@ -32,10 +33,4 @@ internal static class MadeUpRuns
     public static DivergenceResult Result(params IReadOnlyList<Measurement> runs) => DivergenceResult.Of("made-up",
         Window, Nodes, [.. runs.GroupBy(run => run.Key.Set, StringComparer.Ordinal)
             .Select(set => new ArmRuns(set.Key, [.. set], set.Count()))]);
-
-    /// <summary>The upgrade rate of runs with so many diverged cases of so many.</summary>
-    public static Estimate? Rate(IEnumerable<(int Diverged, int Cases)> runs) => Result([.. runs.Select((run, seed) =>
-        Run([.. Enumerable.Range(0, run.Cases).Select(node =>
-            Case(CaseKind.Upgrade, 200, node < run.Diverged ? 210 : null, node))], seed: (ulong)seed))])
-        .Arms[0].Of(Role.Execution)!.Of(CaseKind.Upgrade)?.Diverged.Rate;
 }

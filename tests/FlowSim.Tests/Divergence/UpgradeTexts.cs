@@ -81,7 +81,8 @@ internal static class UpgradeTexts
                     strategy: { name: hcu, verifiers: like-execution }
                     releases: [ { image: new, at: 0s } ]
                     rollouts:
-                      - { image: new, of: { role: consensus }, from: 240s, window: 40s, max-offline: 25%, waves: *waves }
+                      - { image: new, of: { role: consensus }, from: 240s, window: 40s, max-offline: 25%,
+                          waves: *waves }
                       - { image: new, of: { role: collection }, from: 240s, window: 40s, max-offline: 25%,
                           waves: *waves }
                       - { image: new, of: { role: access }, from: 240s, window: 40s, max-offline: 25%, waves: *waves }

@@ -126,7 +126,7 @@ public sealed class ReleasedTests
         Assert.That(output, Does.Contain($"by flowsim build {program}").And.Contain("| block-rate ")
             .And.Contain("sets compared to shipped").And.Not.Contain("unnamed"));
         string[] now = File.ReadAllLines(Path.Combine(results, $"by-{program}", scenario, "runs.csv"));
-        Assert.That(now.Count(line => line.EndsWith($",flowsim build {program}", StringComparison.Ordinal)),
+        Assert.That(now.Count(line => line.Contains($",flowsim build {program},", StringComparison.Ordinal)),
             Is.EqualTo(runs));
         string[] before = File.ReadAllLines(Path.Combine(results, commit == Release.First ? "sample" : "nightly",
             scenario, "runs.csv"));

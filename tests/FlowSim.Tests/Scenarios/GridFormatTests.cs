@@ -90,14 +90,16 @@ public sealed class GridFormatTests
         {
             Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
             Assert.That(tiny.DerivedFiles().Keys, Is.EqualTo(new[]
-                { "divergence.csv", "divergence.md", "grid.csv", "grid.md", "runs.csv", "scoreboard.csv" }));
+            {
+                "divergence-cases.csv", "divergence-rates.csv", "divergence.csv", "divergence.md", "grid.csv",
+                "grid.md", "runs.csv", "scoreboard.csv",
+            }));
             string tables = File.ReadAllText(Path.Combine(tiny.Derived, "grid.md"));
             Assert.That(tables, Does.Match(
                 @"\| early +\| upgraded-early +\| 2 of 2 \(100%; 95% CI 16 to 100%\) +\| \d+ of \d+ \(100%"));
             Assert.That(tables, Does.Match(@"\| away +\| restarted-unchanged at execution-003 +"
                 + @"\| 0 of 4 \(0%; 95% CI 0 to 84%\) +\| 0 of 2 \(0%; 95% CI 0 to 84%\) +\|"));
-            Assert.That(output, Does.Contain(
-                "\ncases in which a start comes to a wrong result, best first: hcu 1 of 3; rolling 3 of 3\n"));
+            Assert.That(output, Does.Contain("Nodes diverged under 4 of 12 sets"));
             Assert.That(output, Does.Match(@"\| held +\| +\| not met \(0 of 2\) \| not met \(0 of 2\) \|"));
             Assert.That(File.ReadLines(Path.Combine(tiny.Derived, "grid.csv")).Count(), Is.EqualTo(13));
         }

@@ -92,8 +92,7 @@ public sealed class HaltTests
     {
         using Tiny tiny = new(Tidy.Repository.Text("Scenarios/Library/upgrades-by-version.yaml"));
         (_, string output, _) = tiny.Run("--scenario", "laggards-two-fifths", "--seed", "1");
-        Assert.That(output, Does.Match("laggards-two-fifths: the chain stopped with set base: no block became final "
-            + @"after \d+ s, in 1 of 1 runs"));
+        Assert.That(output, Does.Match(@"\nHALT  finalization stopped in 1 of 1 run, at \d+ s"));
     }
 
     /// <summary>Blocks go on becoming final without execution and verification, and nobody can rely on what they do.
