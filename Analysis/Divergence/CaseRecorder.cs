@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.ProtocolState;
+using FlowSim.Upgrades;
 
 namespace FlowSim.Analysis.Divergence;
 
@@ -12,11 +13,11 @@ internal sealed class CaseRecorder
     private readonly List<DivergenceCase> all = [];
     private readonly NodeCases[] nodes;
     private readonly Downtime[] down;
-    private readonly HashSet<(int Node, int Change)> onOldVersion = [];
+    private readonly HashSet<(int Node, SpecifiedChange Change)> onOldVersion = [];
     private readonly Dictionary<BlockId, List<int>> rejectedBy = [];
     private readonly Dictionary<string, Height> mismatches = new(StringComparer.Ordinal);
     private readonly List<SimTime> switchovers = [];
-    private readonly HashSet<int> activated = [];
+    private readonly List<SpecifiedChange> activated = [];
     private Height final;
     private ulong epoch;
     private SimTime? fallbackAt;
@@ -91,12 +92,12 @@ internal sealed class CaseRecorder
     public void Process(int node, ExecutionResult result, bool isExposed, bool isWrong, SimTime at)
     {
         // Nodes execute certified blocks, so an old one can pass the activation before that is finalized.
-        if (isExposed && activated.Count < scene.Specification.Changes.Count)
+        if (isExposed)
         {
-            int due = scene.Specification.ImageFor(result.Height, result.State);
-            for (int change = 0; change < scene.Specification.Changes.Count; change++)
+            Specification specified = scene.Specification;
+            foreach (SpecifiedChange change in specified.Changes)
             {
-                if (!activated.Contains(change) && scene.Specification.Changes[change].Image == due)
+                if (!activated.Contains(change) && change.Image == specified.ImageFor(result.Height, result.State))
                     OpenIfOld(node, change, at);
             }
         }
@@ -132,23 +133,22 @@ internal sealed class CaseRecorder
         }
 
         if (scene.Passed == activated.Count) return;
-        IReadOnlyList<Trigger> triggers = scene.Triggers();
-        for (int change = 0; change < triggers.Count; change++)
+        foreach (Trigger trigger in scene.Triggers())
         {
-            if (!triggers[change].IsPassed || !activated.Add(change)) continue;
-            for (int one = 0; one < nodes.Length; one++) OpenIfOld(one, change, at);
+            if (!trigger.IsPassed || activated.Contains(trigger.Change)) continue;
+            activated.Add(trigger.Change);
+            for (int one = 0; one < nodes.Length; one++) OpenIfOld(one, trigger.Change, at);
         }
     }
 
-    private bool IsOutdated(int node) => activated.Count > 0 && activated.Any(change =>
-        !scene.Specification.IsNewFor(scene.Specification.Changes[change], scene.ImageOf(node)));
+    private bool IsOutdated(int node) =>
+        activated.Count > 0 && !scene.Specification.IsNewFor(activated[^1], scene.ImageOf(node));
 
-    private void OpenIfOld(int node, int change, SimTime at)
+    private void OpenIfOld(int node, SpecifiedChange change, SimTime at)
     {
         int image = scene.ImageOf(node);
         int next = scene.IsUp(node) ? image : down[node].Installed ?? image;
-        if (nodes[node].HasBegun && !scene.Specification.IsNewFor(scene.Specification.Changes[change], next)
-            && onOldVersion.Add((node, change)))
+        if (nodes[node].HasBegun && !scene.Specification.IsNewFor(change, next) && onOldVersion.Add((node, change)))
             nodes[node].Open(CaseKind.OldVersion, NameOf(image), at);
     }
 
