@@ -21,10 +21,9 @@ internal static class ClusteredRate
         (double Events, double Cases)[] sample =
             [.. runs.Where(run => run.Cases > 0).Select(run => ((double)run.Events, (double)run.Cases))];
         if (sample.Length == 0) return null;
-        double cases = sample.Sum(run => run.Cases);
-        double rate = sample.Sum(run => run.Events) / cases;
-        // The size of the run that a randomly chosen case is in.
-        double size = sample.Sum(run => run.Cases * run.Cases) / cases;
+        double rate = sample.Sum(run => run.Events) / sample.Sum(run => run.Cases);
+        // Runs that fail may also have more cases, so the worst case is as large as the largest run.
+        double size = sample.Max(run => run.Cases);
         return new Estimate(rate, rate == 0 ? 0 : Quantile([.. sample, (0, size)], Tail),
             rate == 1 ? 1 : Quantile([.. sample, (size, size)], 1 - Tail), "share", sample.Length);
     }

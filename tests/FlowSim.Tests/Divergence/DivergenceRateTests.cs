@@ -36,9 +36,7 @@ public sealed class DivergenceRateTests
     [Test]
     public void Restart_loops_after_a_halt_change_no_rate()
     {
-        // The rules change at height 500, which the shortest run is planned to reach.
-        string text = Staged.But(("mistakes:", "mistakes: []"), ("- { act: restore", "# { act: restore"),
-            ("540", "500"));
+        string text = Staged.But(("mistakes:", "mistakes: []"), ("- { act: restore", "# { act: restore"));
         DivergenceResult[] results = [.. ((int[])[420, 620, 1240])
             .Select(seconds => Simulated(text.But(Lasting(620, seconds)), "rolling").Result)];
         Assert.That(results[0].Arms[0].Halts.Select(halt => halt.Kind),
