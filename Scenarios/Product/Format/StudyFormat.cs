@@ -106,8 +106,9 @@ internal static class StudyFormat
     private static readonly Field<SimDuration> RestartEvery = new("every", RestoreFormat.Interval,
         "Mean time between two restarts of one node. Default 30m.");
 
-    private static readonly Field<SimDuration> Restarts = new("restarts", new Section<SimDuration>("random restarts",
-        [RestartEvery], at => at.Or(RestartEvery, SimDuration.FromSeconds(1_800))),
+    private static readonly Field<SimDuration?> Restarts = new("restarts", OrNone("{ every: 30m }",
+        new Section<SimDuration?>("the restarts of a study", [RestartEvery],
+            at => at.Or(RestartEvery, SimDuration.FromSeconds(1_800)))),
         "Nodes of all roles crash at random times and restart with the image on disk. Default none.");
 
     private static readonly Field[] RestoreKeys =
@@ -118,8 +119,8 @@ internal static class StudyFormat
             "Age of the backup, uniformly distributed over the range. Default 1m..6m."),
     ];
 
-    private static readonly Field<YamlMapping> Restores = new("restores",
-        new Section<YamlMapping>("the restores of a study", RestoreKeys, RestoresOf),
+    private static readonly Field<YamlMapping?> Restores = new("restores", OrNone("{ every: 1h, backup-age: 1m..6m }",
+        new Section<YamlMapping?>("the restores of a study", RestoreKeys, RestoresOf)),
         "Execution, verification and access nodes are restored from backups at random times, and keep their image. "
             + "Default none.");
 
@@ -129,8 +130,8 @@ internal static class StudyFormat
     private static readonly Field<long> OnOldImage = new("on-old-image", Share,
         "Probability that a joiner arrives with the old image. Default 50%.");
 
-    private static readonly Field<StudyJoiners?> Joiners = new("joiners",
-        new Section<StudyJoiners?>("joiners", [JoinerShare, OnOldImage], JoinersOf),
+    private static readonly Field<StudyJoiners?> Joiners = new("joiners", OrNone("{ share: 10%, on-old-image: 50% }",
+        new Section<StudyJoiners?>("the joiners of a study", [JoinerShare, OnOldImage], JoinersOf)),
         "Nodes that bootstrap from a snapshot: half before the rollout, half after activation. Default none.");
 
     private static readonly Field[] OperatorKeys =
@@ -158,7 +159,16 @@ internal static class StudyFormat
         return new WrittenStudy(at.At,
             at.Or(Strategies, [StrategySetup.Hcu, StrategySetup.ProtocolVersion, StrategySetup.Rolling]),
             at.Or(Change, Change.Read(nothing)), at.Or(Rollout, Rollout.Read(nothing)),
-            at.Has(Restarts) ? at.Get(Restarts) : null, at.Or(Restores, null!), at.Or(Joiners, null), operators);
+            at.Or(Restarts, null), at.Or(Restores, null), at.Or(Joiners, null), operators);
+    }
+
+    /// <summary>A section, or the word <c>none</c> for null.</summary>
+    private static EitherShape<T?> OrNone<T>(string example, Section<T?> section)
+    {
+        string expected = $"a mapping such as {example}, or 'none'";
+        return new EitherShape<T?>(expected, new MappedShape<string, T?>(
+            Scalars.OneOf("a mapping", ["none"], meant: _ => $"write for instance {example}, or 'none'"),
+            (_, _) => default), null, section);
     }
 
     private static List<StrategySetup> SetupsOf(IReadOnlyList<YamlScalar> names)

@@ -31,6 +31,7 @@ public sealed class StudyFormatTests
     [TestCase("restarts: {}, restores: {}, joiners: {}", "restarts: { every: 30m }, "
         + "restores: { every: 1h, backup-age: 1m..6m }, joiners: { share: 10%, on-old-image: 50% }")]
     [TestCase("joiners: { share: 0% }", "")]
+    [TestCase("restarts: none, restores: None, joiners: none", "")]
     [TestCase("change: { chunks-affected: 2 % }", "change: { chunks-affected: 2% }")]
     [TestCase("change: { chunks-affected: 0.02 }", "change: { chunks-affected: 2% }")]
     [TestCase("change: { chunks-affected: 1e-6 }", "change: { chunks-affected: 0.0001% }")]
@@ -53,6 +54,7 @@ public sealed class StudyFormatTests
     [TestCase("rollout: { waves: [25%, 50%] }", "include only 75% of the nodes; end with 'rest'")]
     [TestCase("rollout: { waves: [rest, 10%] }", "the waves before this one include all nodes")]
     [TestCase("rollout: { over: 30s }", "write 'over: 1m' or more")]
+    [TestCase("restarts: 30m", "write for instance { every: 30m }, or 'none'")]
     [TestCase("joiners: { share: 60% }", "write at most 50%")]
     [TestCase("restores: { backup-age: 6m..1m }", "write the lower age first")]
     [TestCase("restores: { every: 1s, backup-age: 1h }", "'backup-age' can be at most 1000 times 'every'")]
