@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Tests.Scenarios;

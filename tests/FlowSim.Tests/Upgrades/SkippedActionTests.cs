@@ -1,5 +1,3 @@
-using FlowSim.Analysis.Timeline;
-
 namespace FlowSim.Tests.Upgrades;
 
 /// <summary>No operator action is dropped silently.</summary>
