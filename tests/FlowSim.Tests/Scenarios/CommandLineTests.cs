@@ -18,7 +18,7 @@ public sealed class CommandLineTests
 
     [TestCase("plan", "flowsim: Required argument 'FILE' missing for command: 'plan'")]
     [TestCase("plan a --scenaro b",
-        "flowsim: plan does not know '--scenaro'; allowed: --scenario, --set, --seed "
+        "flowsim: plan does not know '--scenaro'; allowed: --scenario, --set, --seed, --expand "
         + "(did you mean '--scenario'?)")]
     [TestCase("plan no.yaml", "there is no file 'no.yaml'")]
     [TestCase("schema x", "flowsim: schema does not know 'x'; allowed: --for")]
