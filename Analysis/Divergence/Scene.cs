@@ -143,7 +143,8 @@ public sealed class Scene
     {
         foreach (SpecifiedChange change in specification.Changes)
         {
-            if (FirstOf(change) is null && specification.Applies(change, block)) ProgressOf(change).First = block.Height;
+            if (FirstOf(change) is null && specification.Applies(change, block))
+                ProgressOf(change).First = block.Height;
         }
     }
 

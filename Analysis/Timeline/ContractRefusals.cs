@@ -18,8 +18,8 @@ internal sealed class ContractRefusals(ProtocolSpec? protocol)
         return
         [
             .. BoundaryCalls.In(block).Select(call => contract.Execute(call, final)).OfType<RevertedCall>()
-                .Select(reverted => FormattableString.Invariant(
-                    $"in the block at height {final.Value} the contract refuses {reverted.Subject}: {reverted.Reason}")),
+                .Select(reverted => FormattableString.Invariant($"in the block at height {final.Value} the contract ")
+                    + $"refuses {reverted.Subject}: {reverted.Reason}"),
         ];
     }
 }

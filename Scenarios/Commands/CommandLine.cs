@@ -80,7 +80,7 @@ public sealed class CommandLine
         }
         catch (ScenarioException mistake)
         {
-            return Tell(error, mistake.Message, ExitCode.BadInput);
+            return Tell(error, mistake.Report(), ExitCode.BadInput);
         }
         catch (Exception failed) when (failed is IOException or UnauthorizedAccessException)
         {

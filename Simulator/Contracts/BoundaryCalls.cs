@@ -29,7 +29,8 @@ public sealed record RevertedCall(ContractCall Call, Height At, VersionTable Tab
         : Call is ContractCall.SetFreezePeriod freeze
             ? FormattableString.Invariant($"the boundary at height {Table.Boundaries[Table.Upcoming].Height.Value} is ")
                 + FormattableString.Invariant($"within {ulong.Max(freeze.Blocks, Table.FreezePeriod)} blocks")
-            : FormattableString.Invariant($"it is not more than the freeze period of {Table.FreezePeriod} blocks ahead");
+            : FormattableString.Invariant(
+                $"it is not more than the freeze period of {Table.FreezePeriod} blocks ahead");
 }
 
 /// <summary>The version beacon contract along one chain of blocks, for observers and forecasts.</summary>

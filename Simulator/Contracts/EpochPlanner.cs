@@ -63,8 +63,8 @@ public sealed record EpochPlanner(EpochTable Table, ContractsSpec Spec)
     /// <summary>What governance makes up when the contracts failed to prepare an epoch.</summary>
     /// <remarks>
     /// FlowEpoch.cdc, recoverEpoch, with what flow-go's tool prepares for it (cmd/bootstrap/run/epochs.go): the current
-    /// epoch's members that are not ejected, in new clusters that have all signed, and the current keys. Who was to join
-    /// or leave does so with the next regular epoch.
+    /// epoch's members that are not ejected, in new clusters that have all signed, and the current keys. Who was to
+    /// join or leave does so with the next regular epoch.
     /// </remarks>
     /// <param name="current">The epoch that is extended.</param>
     /// <param name="counter">Number of the recovered epoch.</param>

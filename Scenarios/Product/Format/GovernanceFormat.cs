@@ -68,7 +68,8 @@ public static class GovernanceFormat
 
     private static readonly Field<ContractCall> Recover = new("recover", new Section<ContractCall>("a recovery",
         [CounterAhead, ViewAhead, Views, Staking, Duration, KeepsSchedule], RecoveryOf),
-        "Makes up the next epoch after fallback: { } takes counter and view from the chain as it then is.");
+        "Makes up the next epoch after fallback: { } takes counter and view from the chain as it then is. Its members "
+            + "are the current epoch's, less those ejected.");
 
     private static readonly Field<long> Extension = new("extension-views", Scalars.Whole(1, Most),
         "Sets by how many views fallback extends an epoch.");
@@ -93,7 +94,7 @@ public static class GovernanceFormat
 
     private static readonly Field<ContractCall> Boundary = new("version-boundary",
         new Section<ContractCall>("a version boundary", [Height, Software], BoundaryOf),
-        "Asks for a version of the execution software from a height on.");
+        "Asks for a minimum version of the execution software from a height on.");
 
     private static readonly Field<long> Delete = new("delete-boundary", Scalars.Whole(0, Most),
         "Takes the boundary at a height back.");

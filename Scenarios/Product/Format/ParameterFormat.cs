@@ -179,6 +179,8 @@ public sealed class RelativeDuration(SimDuration least, SimDuration most) : Shap
             new JsonObject { ["type"] = "string", ["pattern"] = Pattern }),
     };
 
+    internal override bool IsReadLater => true;
+
     public override SimDuration Read(YamlNode node) => plain.Read(node);
 
     /// <remarks>As operators write it on a command line.</remarks>

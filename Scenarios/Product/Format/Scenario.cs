@@ -120,6 +120,9 @@ public sealed record Scenario
     /// <summary>The metrics that answer its question, where they are written.</summary>
     public required IReadOnlyList<YamlScalar> Decides { get; init; }
 
+    /// <summary>Plan rules that are skipped while the other errors of a refused file are looked for.</summary>
+    internal IReadOnlyList<string> Unchecked { get; init; } = [];
+
     /// <summary>What rules sets out.</summary>
     public required IReadOnlyList<WrittenLimit> Limits { get; init; }
 

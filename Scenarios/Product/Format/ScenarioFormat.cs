@@ -35,6 +35,9 @@ public sealed record WrittenScenario(
     /// <summary>What may be otherwise in its world, beside what the profile says.</summary>
     public required IReadOnlyList<Assumption> Assumed { get; init; }
 
+    /// <summary>Plan rules that are skipped while the other errors of a refused file are looked for.</summary>
+    internal IReadOnlyList<string> Unchecked { get; init; } = [];
+
     /// <summary>What rules sets out.</summary>
     public required IReadOnlyList<WrittenLimit> Limits { get; init; }
 

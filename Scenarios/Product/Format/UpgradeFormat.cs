@@ -51,7 +51,7 @@ public static class UpgradeFormat
 
     private static readonly Field<IReadOnlyList<WrittenSpecified>> Specified = new("specified", SpecifiedFormat.Shape,
         "Which image executes as it should from where on, for those who count divergences; the first does before. "
-        + "Default what governance asks, and else the first throughout.");
+        + "Default what the chain grants governance, and else the first throughout.");
 
     public static readonly Section<WrittenUpgrade> Section = SectionOf(StrategyFormat.Kinds);
 

@@ -55,6 +55,19 @@ public static class Plan
     /// <param name="isWatched">Whether oracles are to watch.</param>
     public static IReadOnlyList<PlannedRun> Of(ScenarioFile file, bool isWatched = true)
     {
+        try
+        {
+            return RunsOf(file, isWatched);
+        }
+        catch (ScenarioException first)
+        {
+            Diagnosis.Offer(first, file.Files);
+            throw;
+        }
+    }
+
+    private static List<PlannedRun> RunsOf(ScenarioFile file, bool isWatched)
+    {
         List<PlannedRun> runs = [];
         foreach (Scenario scenario in file.Scenarios)
         {

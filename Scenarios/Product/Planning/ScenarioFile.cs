@@ -51,10 +51,36 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
     public static ScenarioFile Of(Closure files, int leastSeeds = 0, IReadOnlyList<string>? others = null,
         IReadOnlyList<ulong>? moreSeeds = null)
     {
+        try
+        {
+            YamlNode written = YamlText.Parse(files.Root);
+            return Of(files, FileFormat.Of(written), TextsOf(written), leastSeeds, others, moreSeeds);
+        }
+        catch (ScenarioException first)
+        {
+            Diagnosis.Offer(first, files);
+            throw;
+        }
+    }
+
+    /// <summary>One scenario in place of those of a file, without some plan rules.</summary>
+    internal static ScenarioFile Of(
+        Closure files, FileFormat format, YamlMapping scenario, IReadOnlyList<string> skipped) =>
+        Of(files, format, [ScenarioFormat.Section.Read(scenario) with { Unchecked = skipped }], 0, null, null);
+
+    /// <summary>An unknown key's error with the section where the key belongs, if there is one.</summary>
+    internal static ScenarioException WithHome(ScenarioException wrong) =>
+        wrong.Unknown is { } unknown && Home.Of(ScenarioFormat.Section, unknown.Key) is { } home
+            ? wrong.Reworded($"{unknown.Said}; it belongs {home}"
+                + (unknown.Near is { } near ? $" (or did you mean '{near}'?)" : ""))
+            : wrong;
+
+    private static ScenarioFile Of(Closure files, FileFormat format, IReadOnlyList<WrittenScenario> texts,
+        int leastSeeds, IReadOnlyList<string>? others, IReadOnlyList<ulong>? moreSeeds)
+    {
         ILookup<string, string?> worlds = (others ?? []).Select(OtherWorlds.Parts)
             .ToLookup(other => other.Scenario, other => other.World, StringComparer.Ordinal);
         List<Scenario> scenarios = [];
-        (FileFormat format, IReadOnlyList<WrittenScenario> texts) = TextsOf(files.Root);
         foreach (WrittenScenario text in texts)
         {
             WrittenScenario extended = text with
@@ -76,18 +102,15 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         return [.. seeds, .. Enumerable.Range(1, Math.Max(0, least - seeds.Count)).Select(i => last + (ulong)i)];
     }
 
-    private static (FileFormat Format, IReadOnlyList<WrittenScenario> Scenarios) TextsOf(InputFile file)
+    private static IReadOnlyList<WrittenScenario> TextsOf(YamlNode written)
     {
-        YamlNode written = YamlText.Parse(file);
         try
         {
-            return (FileFormat.Of(written), ScenarioFormat.File.Read(OldNames.Replaced(written)));
+            return ScenarioFormat.File.Read(OldNames.Replaced(written));
         }
-        catch (ScenarioException wrong) when (wrong.Unknown is { } unknown
-            && Home.Of(ScenarioFormat.Section, unknown.Key) is { } home)
+        catch (ScenarioException wrong) when (wrong.Unknown is not null)
         {
-            throw new ScenarioException($"{unknown.Said}; it belongs {home}"
-                + (unknown.Near is { } near ? $" (or did you mean '{near}'?)" : ""));
+            throw WithHome(wrong);
         }
     }
 
@@ -99,12 +122,13 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         }
         catch (ScenarioException wrong) when (YamlMistake.OneNumberAt(files.Root, wrong.At) is { } number)
         {
-            throw new ScenarioException($"{wrong.Message}; if one number is meant, write {number}");
+            throw wrong.Reworded($"{wrong.Message}; if one number is meant, write {number}");
         }
     }
 
     private static Scenario Resolve(WrittenScenario text, FileFormat format, Closure files, string? otherwise)
     {
+        IReadOnlyList<string> skipped = text.Unchecked;
         text = text with { State = text.State?.Read(files.Include) };
         Profile profile = Profile.Read(ProfileName.IsPath(text.Profile.Text)
             ? files.Include(text.Profile)
@@ -173,6 +197,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             Limits = text.Limits,
             Criteria = text.Criteria,
             Tune = text.Tune,
+            Unchecked = skipped,
         };
         PlanRules.Refuse(scenario);
         ParameterSet[] alike = [.. scenario.Sets.Where(set => scenario.Grid is null && set.Protocol is null)];

@@ -52,7 +52,11 @@ public static class Nearest
     }
 
     /// <summary>" (did you mean 'x'?)", or nothing when no word is close.</summary>
-    public static string Suggestion(string written, IReadOnlyList<string> words)
+    public static string Suggestion(string written, IReadOnlyList<string> words) =>
+        Closest(written, words) is { } best ? $" (did you mean '{best}'?)" : "";
+
+    /// <summary>The word that may be meant; null when none is close.</summary>
+    internal static string? Closest(string written, IReadOnlyList<string> words)
     {
         string? best = null;
         int least = Math.Min(3, Math.Max(1, written.Length / 2)) + 1;
@@ -66,8 +70,7 @@ public static class Nearest
             least = distance;
         }
 
-        best ??= ByWords(written, words);
-        return best is null ? "" : $" (did you mean '{best}'?)";
+        return best ?? ByWords(written, words);
     }
 
     private static string Letters(string word) => string.Concat(

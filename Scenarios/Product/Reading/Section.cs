@@ -48,15 +48,8 @@ public sealed class Section<T>(
     public override T Read(YamlNode node)
     {
         YamlMapping mapping = Known(node);
-        foreach (Field field in fields)
-        {
-            if (field.IsRequired && mapping.Find(field.Key) is null && !field.IsWaivedIn(mapping))
-                throw mapping.At.Error($"{expected} lacks the key '{field.Key}'"
-                    + (field.Example is null ? "" : $"; write for instance '{field.Key}: {field.Example}'"));
-        }
-
-        if (exactlyOne.Count > 0 && Chosen(mapping) is null)
-            throw mapping.At.Error($"{expected} needs one of {Names(exactlyOne)}");
+        if (Missing(mapping).FirstOrDefault() is { } missing) throw missing;
+        RefuseNoChoice(mapping);
         return build(new Values(mapping));
     }
 
@@ -93,31 +86,83 @@ public sealed class Section<T>(
         return above with { Entries = entries };
     }
 
+    internal override bool IsReadLater => fields.Any(one => one.Shape is { IsReadLater: true, Fields.Count: 0 });
+
+    /// <remarks>A key that is missing is no error of its own if an unknown one may stand for it.</remarks>
+    internal override IEnumerable<ScenarioException> MistakesInside(YamlNode node, bool isComplete)
+    {
+        if (node is not YamlMapping mapping) yield break;
+        YamlEntry[] unknown = [.. mapping.Entries.Where(entry => FieldOf(entry.Key) is null)];
+        foreach (YamlEntry entry in unknown) yield return Unknown(mapping, entry);
+        if (MistakeOf(mapping.RefuseDuplicates) is { } twice) yield return twice;
+        foreach (YamlEntry entry in Said(mapping).Entries)
+        {
+            foreach (ScenarioException inner in FieldOf(entry.Key)?.Shape.Mistakes(entry.Value, isComplete) ?? [])
+                yield return inner;
+        }
+
+        if (!isComplete) yield break;
+        foreach (ScenarioException missing in Missing(Said(mapping)))
+        {
+            if (!unknown.Select(entry => MeantBy(entry.Key.Text)).Contains(missing.Lacking)) yield return missing;
+        }
+
+        if (unknown.Length == 0 && MistakeOf(() => RefuseNoChoice(Said(mapping))) is { } none) yield return none;
+    }
+
+    private IEnumerable<ScenarioException> Missing(YamlMapping mapping) => fields
+        .Where(field => field.IsRequired && mapping.Find(field.Key) is null && !field.IsWaivedIn(mapping))
+        .Select(field => new ScenarioException($"{mapping.At}: {expected} lacks the key '{field.Key}'"
+            + (field.Example is null ? "" : $"; write for instance '{field.Key}: {field.Example}'"))
+        {
+            At = mapping.At.AsTuple,
+            Lacking = field.Key,
+        });
+
+    private void RefuseNoChoice(YamlMapping mapping)
+    {
+        if (exactlyOne.Count > 0 && Chosen(mapping) is null)
+            throw mapping.At.Error($"{expected} needs one of {Names(exactlyOne)}");
+    }
+
     private YamlMapping Known(YamlNode node)
     {
         if (node is not YamlMapping mapping) throw Unexpected(node);
         foreach (YamlEntry entry in mapping.Entries)
         {
-            if (FieldOf(entry.Key) is not null) continue;
-            string key = entry.Key.Text;
-            if (!mapping.Entries.Any(other => IsChoice(other.Key.Text)) && ChoiceWith(key) is { } choice)
-                throw entry.Key.At.Error($"{expected} needs one of {Names(exactlyOne)}; '{key}' stands under that, "
-                    + $"as in '{choice.Key}: {{ {key}: … }}'");
-            string said = $"{entry.Key.At}: unknown key '{key}' in {expected}";
-            List<string> keys = Keys(fields);
-            throw keys.Find(known => Nearest.IsSame(known, key)) is { } meant
-                ? new ScenarioException($"{said}; write '{meant}'")
-                : new ScenarioException($"{said}; {Nearest.All(key, keys)}")
-                {
-                    // Who slips by a letter means the key here, not one of another section.
-                    Unknown = keys.Exists(known => Nearest.Distance(known, key) == 1) ? null : new UnknownKey(
-                        key, said, keys.Find(known => known.EndsWith($"-{key}", StringComparison.Ordinal))),
-                };
+            if (FieldOf(entry.Key) is null) throw Unknown(mapping, entry);
         }
 
         mapping.RefuseDuplicates();
         return Said(mapping);
     }
+
+    private ScenarioException Unknown(YamlMapping mapping, YamlEntry entry)
+    {
+        string key = entry.Key.Text;
+        if (!mapping.Entries.Any(other => IsChoice(other.Key.Text)) && ChoiceWith(key) is { } choice)
+            return entry.Key.At.Error($"{expected} needs one of {Names(exactlyOne)}; '{key}' stands under that, "
+                + $"as in '{choice.Key}: {{ {key}: … }}'");
+        string said = $"{entry.Key.At}: unknown key '{key}' in {expected}";
+        List<string> keys = Keys(fields);
+        string? meant = MeantBy(key);
+        bool isSame = meant is not null && Nearest.IsSame(meant, key);
+        return new ScenarioException(isSame ? $"{said}; write '{meant}'" : $"{said}; {Nearest.All(key, keys)}")
+        {
+            At = entry.Key.At.AsTuple,
+            Meant = meant is not null && mapping.Find(meant) is null
+                && FieldOf(entry.Key with { Text = meant })!.Shape.Takes(entry.Value) ? meant : null,
+            // Who slips by a letter means the key here, not one of another section.
+            Unknown = isSame || keys.Exists(known => Nearest.Distance(known, key) == 1) ? null
+                : new UnknownKey(key, said, keys.Find(known => known.EndsWith($"-{key}", StringComparison.Ordinal)))
+                {
+                    IsForeign = meant is null,
+                },
+        };
+    }
+
+    private string? MeantBy(string key) =>
+        Keys(fields).Find(known => Nearest.IsSame(known, key)) ?? Nearest.Closest(key, Keys(fields));
 
     /// <summary>Without the keys that say nothing, such as <c>faults:</c> with all its entries commented out.</summary>
     private YamlMapping Said(YamlMapping mapping) => mapping.Entries.Any(IsEmpty)
@@ -224,94 +269,4 @@ public sealed class Section<T>(
     }
 
     private static string Names(IReadOnlyList<Field> of) => string.Join(", ", Keys(of));
-}
-
-/// <summary>A key of a section: its name, what may stand under it, and what it means.</summary>
-public abstract class Field(string key, Shape shape, string description, bool isRequired)
-{
-    public string Key => key;
-
-    public Shape Shape => shape;
-
-    /// <summary>One sentence for editors.</summary>
-    public string Description => description;
-
-    /// <summary>Whether a complete section must have it.</summary>
-    public bool IsRequired => isRequired;
-
-    /// <summary>What to write under it if in doubt; null if only the user can know.</summary>
-    public string? Example { get; init; }
-
-    /// <summary>Another key of the section that makes a required one optional.</summary>
-    internal Field? Unless { get; init; }
-
-    internal bool IsWaivedIn(YamlMapping section) => Unless is { } other && section.Find(other.Key) is not null;
-}
-
-/// <summary>A key whose values have a type.</summary>
-public sealed class Field<T>(string key, Shape<T> shape, string description, bool isRequired = false)
-    : Field(key, shape, description, isRequired)
-{
-    /// <summary>Reads what stands under the key.</summary>
-    public T Read(YamlNode node) => shape.Read(node);
-
-    /// <summary>A value as a user writes it there.</summary>
-    public string TextOf(T value) => shape.TextOf(value);
-}
-
-/// <summary>What stands in a section, asked for by field.</summary>
-public sealed class Values(YamlMapping mapping)
-{
-    /// <summary>Where the section begins.</summary>
-    public Place At => mapping.At;
-
-    public bool Has(Field field) => mapping.Find(field.Key) is not null;
-
-    /// <summary>The value of a key that must be there.</summary>
-    public T Get<T>(Field<T> field) => field.Read(mapping.Find(field.Key)
-        ?? throw new InvalidOperationException($"'{field.Key}' is read as required and not declared so"));
-
-    /// <summary>The value of a key, or what holds when it is missing.</summary>
-    public T Or<T>(Field<T> field, T otherwise) =>
-        mapping.Find(field.Key) is { } node ? field.Read(node) : otherwise;
-
-    /// <summary>The value of a key that must be there, with its place.</summary>
-    public YamlScalar Placed(Field<string> field) => (YamlScalar)Node(field)! with { Text = Get(field) };
-
-    /// <summary>What stands under a key, unread.</summary>
-    public YamlNode? Node(Field field) => mapping.Find(field.Key);
-
-    /// <summary>A part to be merged with other layers, checked; null when it is missing.</summary>
-    public YamlNode? Layer(Field<YamlNode> field) =>
-        mapping.Find(field.Key) is { } node ? field.Read(node) : null;
-
-    /// <summary>The part of the section with these keys only.</summary>
-    public YamlMapping Only(IReadOnlyList<Field> fields)
-    {
-        List<YamlEntry> entries = [];
-        foreach (YamlEntry entry in mapping.Entries)
-        {
-            foreach (Field field in fields)
-            {
-                if (string.Equals(field.Key, entry.Key.Text, StringComparison.Ordinal)) entries.Add(entry);
-            }
-        }
-
-        return mapping with { Entries = entries };
-    }
-
-    /// <summary>A mistake in what the fields mean together, at the first of them that the user
-    /// wrote.</summary>
-    /// <remarks>A field from a lower layer, such as a profile, is not what its user can mend.</remarks>
-    public ScenarioException Error(string message, params IReadOnlyList<Field> about)
-    {
-        foreach (Field field in about)
-        {
-            if (mapping.Find(field.Key) is { } node
-                && string.Equals(node.At.File, mapping.At.File, StringComparison.Ordinal))
-                return node.At.Error(message);
-        }
-
-        return mapping.At.Error(message);
-    }
 }

@@ -32,6 +32,44 @@ public abstract class Shape
     /// key.</summary>
     public virtual YamlNode Merge(YamlNode lower, YamlNode upper) => upper;
 
+    /// <summary>Whether a value may refer to others, so that it can be checked where it stands but not read.</summary>
+    internal virtual bool IsReadLater => false;
+
+    /// <summary>All errors of a node: those of its parts, or, if they have none, the first of the whole.</summary>
+    /// <param name="node">What is written.</param>
+    /// <param name="isComplete">Whether no other layer adds to it.</param>
+    internal IEnumerable<ScenarioException> Mistakes(YamlNode node, bool isComplete)
+    {
+        bool arePartsRight = true;
+        foreach (ScenarioException mistake in MistakesInside(node, isComplete))
+        {
+            arePartsRight = false;
+            yield return mistake;
+        }
+
+        if (arePartsRight && MistakeOf(() => Examine(node, isComplete && !IsReadLater)) is { } own) yield return own;
+    }
+
+    /// <summary>The errors of a node's parts, each looked at alone.</summary>
+    internal virtual IEnumerable<ScenarioException> MistakesInside(YamlNode node, bool isComplete) => [];
+
+    /// <summary>Reads a complete node, and checks any other.</summary>
+    internal virtual void Examine(YamlNode node, bool isComplete) => Check(node);
+
+    /// <summary>What a check refuses; null if it passes.</summary>
+    private protected static ScenarioException? MistakeOf(Action check)
+    {
+        try
+        {
+            check();
+            return null;
+        }
+        catch (ScenarioException mistake)
+        {
+            return mistake;
+        }
+    }
+
     /// <summary>The error for a node of another kind, with what to write if that can be told.</summary>
     protected ScenarioException Unexpected(YamlNode node)
     {
@@ -50,18 +88,7 @@ public abstract class Shape
     };
 
     /// <summary>Whether a node has this shape.</summary>
-    public bool Takes(YamlNode node)
-    {
-        try
-        {
-            Check(node);
-            return true;
-        }
-        catch (ScenarioException)
-        {
-            return false;
-        }
-    }
+    public bool Takes(YamlNode node) => MistakeOf(() => Check(node)) is null;
 }
 
 /// <summary>A shape whose texts mean values of a type.</summary>
@@ -76,6 +103,12 @@ public abstract class Shape<T> : Shape
     public virtual string TextOf(T value) => throw new NotSupportedException($"nobody writes {Expected}");
 
     public override void Check(YamlNode node) => Read(node);
+
+    internal override void Examine(YamlNode node, bool isComplete)
+    {
+        if (isComplete) Read(node);
+        else Check(node);
+    }
 }
 
 /// <summary>A single value read by a function of its text.</summary>
@@ -157,6 +190,12 @@ public sealed class ListShape<T>(string expected, Shape<T> item, int least, int 
         Items(node);
     }
 
+    /// <remarks>Layers replace lists, so an entry is always complete.</remarks>
+    internal override IEnumerable<ScenarioException> MistakesInside(YamlNode node, bool isComplete) =>
+        node is YamlList list && list.Items.Count <= most
+            ? list.Items.SelectMany(inner => item.Mistakes(inner, isComplete: true))
+            : [];
+
     /// <summary>A value without its brackets, or several with commas between them.</summary>
     protected override IEnumerable<YamlNode> Guesses(YamlNode node) => node switch
     {
@@ -237,6 +276,10 @@ public sealed class TableShape<T>(string expected, Shape<T> value, ScalarShape<s
         return rows;
     }
 
+    internal override IEnumerable<ScenarioException> MistakesInside(YamlNode node, bool isComplete) =>
+        ((node as YamlMapping)?.Entries ?? []).SelectMany(entry =>
+            (key?.Mistakes(entry.Key, isComplete: true) ?? []).Concat(value.Mistakes(entry.Value, isComplete: true)));
+
     public override YamlNode Merge(YamlNode lower, YamlNode upper) =>
         mergesKeys && lower is YamlMapping below && upper is YamlMapping above
             ? above with
@@ -244,101 +287,4 @@ public sealed class TableShape<T>(string expected, Shape<T> value, ScalarShape<s
                 Entries = [.. below.Entries.Where(entry => above.Find(entry.Key.Text) is null), .. above.Entries],
             }
             : upper;
-}
-
-/// <summary>A shape whose value is turned into another type, or refused with a message.</summary>
-/// <param name="of">The shape.</param>
-/// <param name="map">Turns a value.</param>
-/// <param name="back">Turns it back, to write it; null if nobody does.</param>
-public sealed class MappedShape<TFrom, T>(Shape<TFrom> of, Func<TFrom, YamlNode, T> map, Func<T, TFrom>? back = null)
-    : Shape<T>
-{
-    public override string Expected => of.Expected;
-
-    public override string Allowed => of.Allowed;
-
-    public override IReadOnlyList<Shape> Inner => [of];
-
-    public override bool TakesNothing => of.TakesNothing;
-
-    public override JsonObject Schema(bool isPartial) => of.Schema(isPartial);
-
-    public override T Read(YamlNode node) => map(of.Read(node), node);
-
-    public override string TextOf(T value) => back is null ? base.TextOf(value) : of.TextOf(back(value));
-
-    public override void Check(YamlNode node)
-    {
-        of.Check(node);
-    }
-
-    public override YamlNode Merge(YamlNode lower, YamlNode upper) => of.Merge(lower, upper);
-}
-
-/// <summary>A choice told apart by the kind of node: a single value, a list or a mapping.</summary>
-public sealed class EitherShape<T>(
-    string expected, Shape<T>? scalar, Shape<T>? list, Shape<T>? mapping) : Shape<T>
-{
-    public override string Expected => expected;
-
-    public override IReadOnlyList<Shape> Inner
-    {
-        get
-        {
-            List<Shape> shapes = [];
-            if (scalar is not null) shapes.Add(scalar);
-            if (list is not null) shapes.Add(list);
-            if (mapping is not null) shapes.Add(mapping);
-            return shapes;
-        }
-    }
-
-    public override JsonObject Schema(bool isPartial)
-    {
-        JsonArray choices = [];
-        foreach (Shape shape in Inner) choices.Add((JsonNode)shape.Schema(isPartial));
-        return new JsonObject { ["anyOf"] = choices };
-    }
-
-    public override T Read(YamlNode node) => Of(node).Read(node);
-
-    public override string TextOf(T value) => scalar?.TextOf(value) ?? base.TextOf(value);
-
-    public override void Check(YamlNode node) => Of(node).Check(node);
-
-    public override YamlNode Merge(YamlNode lower, YamlNode upper) =>
-        lower is YamlMapping && upper is YamlMapping && mapping is not null
-            ? mapping.Merge(lower, upper)
-            : upper;
-
-    private Shape<T> Of(YamlNode node) => node switch
-    {
-        YamlScalar { Text.Length: > 0 } => scalar,
-        YamlList => list,
-        YamlMapping => mapping,
-        _ => null,
-    } ?? throw Unexpected(node);
-}
-
-/// <summary>Another shape, checked but not yet read, because layers above it may still override
-/// parts.</summary>
-public sealed class UnreadShape(Shape of) : Shape<YamlNode>
-{
-    public override string Expected => of.Expected;
-
-    public override string Allowed => of.Allowed;
-
-    public override IReadOnlyList<Shape> Inner => [of];
-
-    public override bool TakesNothing => true;
-
-    public override JsonObject Schema(bool isPartial) => of.Schema(isPartial: true);
-
-    public override YamlNode Read(YamlNode node)
-    {
-        of.Check(node);
-        return node;
-    }
-
-    public override YamlNode Merge(YamlNode lower, YamlNode upper) => of.Merge(lower, upper);
 }

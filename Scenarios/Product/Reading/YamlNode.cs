@@ -116,7 +116,10 @@ public sealed record YamlEntry(YamlScalar Key, YamlNode Value);
 public readonly record struct Place(string File, int Line, int Column)
 {
     /// <summary>The mistake found here.</summary>
-    public ScenarioException Error(string message) => new($"{this}: {message}") { At = (File, Line, Column) };
+    public ScenarioException Error(string message) => new($"{this}: {message}") { At = AsTuple };
+
+    /// <summary>As a <see cref="ScenarioException"/> has it.</summary>
+    internal (string File, int Line, int Column) AsTuple => (File, Line, Column);
 
     /// <summary>The spot some columns further on the same line.</summary>
     public Place Right(int columns) => this with { Column = Column + columns };

@@ -56,8 +56,9 @@ public sealed class WatchCommand(RunOptions options, int? port, TextWriter outpu
         }
         catch (ScenarioException wrong)
         {
-            error.Write(wrong.Message + "\n");
-            server.Tell(wrong.Message, isWrong: true);
+            string report = wrong.Report();
+            error.Write(report + "\n");
+            server.Tell(report, isWrong: true);
         }
     }
 

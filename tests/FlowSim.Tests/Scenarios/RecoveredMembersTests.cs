@@ -59,7 +59,8 @@ public sealed class RecoveredMembersTests
 
         public void On(in TraceEvent entry)
         {
-            if (entry.Notice is not Notice.Finalized { Block: { State.EpochCounter: 1 } block } || block.Height <= final)
+            if (entry.Notice is not Notice.Finalized { Block: { State.EpochCounter: 1 } block }
+                || block.Height <= final)
                 return;
             var payload = (Payload.Main)block.Payload!;
             (final, Blocks, Seals) = (block.Height, Blocks + 1, Seals + payload.Seals.Count);

@@ -71,11 +71,11 @@ public sealed class Written : IDisposable
 
     public ScenarioFile Load() => ScenarioFile.Load(PathOf("s.yaml"));
 
-    /// <summary>The message of the mistake in s.yaml, without the folder.</summary>
+    /// <summary>All that is reported of the mistakes in s.yaml, without the folder.</summary>
     public string Mistake()
     {
         ScenarioException mistake = Assert.Throws<ScenarioException>(() => Load())!;
-        return mistake.Message.Replace(folder + Path.DirectorySeparatorChar, "", StringComparison.Ordinal);
+        return mistake.Report().Replace(folder + Path.DirectorySeparatorChar, "", StringComparison.Ordinal);
     }
 
     /// <summary>Reads a text as a scenario file.</summary>

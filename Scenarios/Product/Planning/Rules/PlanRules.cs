@@ -10,6 +10,7 @@ namespace FlowSim.Scenarios.Planning;
 /// question than its author's. What the protocol itself answers, as a boundary in the freeze period, stays possible,
 /// and is noted. Noted too is what contradicts nothing, but cannot work as its author may
 /// mean it. Rules that look at the same speak in this order, and what is refused by one is not shown to the next.
+/// A rule that refuses the absence of something is named in <see cref="Draft"/>, which removes what is wrong.
 /// No rule is that keys have values of their form, or that a choice of nodes means somebody: reading says the one, and
 /// <see cref="NodeSelection"/> the other.
 /// </remarks>
@@ -80,6 +81,9 @@ internal static class PlanRules
         new Noted<PlannedRun>(OperatorRules.LateRecovery),
         new Noted<PlannedRun>(StrategyRules.LateSpork),
         new Noted<PlannedRun>(ImageRules.NoWayBack),
+        new Noted<PlannedRun>(BehaviourRules.EarlyRollout),
+        new Noted<PlannedRun>(BehaviourRules.Untied),
+        new Noted<PlannedRun>(BehaviourRules.Unspecified),
         new Noted<PlannedRun>(TimingRules.TooLate),
         new Noted<PlannedRun>(GovernanceRules.ConsensusStops),
         new Noted<PlannedRun>(StrategyRules.TooFewTurns),
@@ -89,8 +93,31 @@ internal static class PlanRules
     /// <exception cref="ScenarioException">What the first rule says that refuses it.</exception>
     public static void Refuse<T>(T planned)
     {
-        foreach (Refused<T> rule in All.OfType<Refused<T>>()) rule.Refuse(planned);
+        IReadOnlyList<string> skipped = ScenarioOf(planned)?.Unchecked ?? [];
+        foreach (Refused<T> rule in All.OfType<Refused<T>>().Where(rule => !skipped.Contains(rule.Name)))
+        {
+            try
+            {
+                rule.Refuse(planned);
+            }
+            catch (ScenarioException wrong)
+            {
+                wrong.Rule ??= rule.Name;
+                throw;
+            }
+        }
     }
+
+    private static Scenario? ScenarioOf(object? planned) => planned switch
+    {
+        Scenario scenario => scenario,
+        SharedWorld world => world.Scenario,
+        ValueTuple<Scenario, ParameterSet> set => set.Item1,
+        PlannedUpgrade upgrade => upgrade.Scenario,
+        ResolvedScenario resolved => resolved.Scenario,
+        PlannedRun[] runs => runs[0].Scenario,
+        _ => null,
+    };
 
     /// <summary>What all rules note about it.</summary>
     public static IEnumerable<Note> Notes<T>(T planned) =>

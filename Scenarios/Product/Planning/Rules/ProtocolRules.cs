@@ -48,7 +48,8 @@ internal static class ProtocolRules
             if (set.Epoch.Views <= needed)
                 throw protocol.At.Error(FormattableString.Invariant(
                     $"staking, three phases and the safety threshold take {needed} views; an epoch must have more, ")
-                    + FormattableString.Invariant($"and that of {set.Name} has {set.Epoch.Views}"));
+                    + (scenario.Grid is null ? $"and that of {set.Name}" : "and this one")
+                    + FormattableString.Invariant($" has {set.Epoch.Views}"));
         }
     }
 

@@ -24,7 +24,8 @@ internal static class RolloutRules
             plan.PlannedLength.Refuse(entry.AtAt, entry.At);
             if (plan.OutdatedFrom is null)
                 throw at.Error("releases are for nodes that say that they are too old, and none ever does here: that "
-                    + "takes a version-boundary with the strategy 'hcu', or a protocol-version");
+                    + "takes a version-boundary with the strategy 'hcu', or a protocol-version"
+                    + (plan.Scenario.Grid is null ? "" : "; write 'releases' under the strategies that have one"));
         }
     }
 
@@ -89,7 +90,7 @@ internal static class RolloutRules
         for (int wave = 0; wave < everybody.Waves; wave++)
         {
             string? problem = Problem(rollout.Waves[wave], rollout, plan.Nodes)
-                ?? (everybody.Wave(wave).Count == 0 ? Left(rollout.Waves[wave]) : null);
+                ?? (everybody.Wave(wave).Count == 0 ? Left(rollout, wave, plan.Nodes) : null);
             if (problem is not null) throw text.WavesAt[wave].Error(problem);
         }
     }
@@ -107,9 +108,22 @@ internal static class RolloutRules
             : null;
     }
 
-    private static string Left(Wave wave) => wave is Wave.Share
-        ? "this share adds nobody to the waves before; write more, or remove it"
-        : "nobody is left for this wave: those before have them all; remove it";
+    private static string Left(Rollout rollout, int wave, IReadOnlyList<NodeSpec> nodes)
+    {
+        IGrouping<Role, NodeSpec>[] roles =
+            [.. rollout.Nodes.Members.ToArray().Select(node => nodes[node]).GroupBy(node => node.Role)];
+        if (rollout.Waves[wave] is not Wave.Share)
+            return $"no {string.Join(" or ", roles.Select(role => NodesFormat.NameOf(role.Key)))} node is left for "
+                + "this wave: those before have them all; remove it";
+        decimal due = rollout.Waves.Take(wave + 1).Sum(one => one.RaisePerMillion) / 10_000m;
+        string of = string.Join(" or of the ", roles.Select(role => rollout.IsByOperator
+            ? FormattableString.Invariant($"{role.DistinctBy(node => node.Operator).Count()} operators of ")
+                + $"{NodesFormat.NameOf(role.Key)} nodes"
+            : FormattableString.Invariant($"{role.Count()} {NodesFormat.NameOf(role.Key)} nodes")));
+        return FormattableString.Invariant($"this share adds nobody: {due:0.####}% of the {of} rounds to ")
+            + (wave == 0 ? "none" : "no more than the waves before have")
+            + "; write more or 'canaries: 1', or remove it";
+    }
 
     /// <summary>No two rollouts change one node to different images over the same time.</summary>
     /// <remarks>The end of a rollout by habits is open, and that of waves comes later by all downtimes: only what is

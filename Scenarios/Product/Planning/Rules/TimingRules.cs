@@ -62,7 +62,8 @@ internal static class TimingRules
             return asked switch
             {
                 ServiceEvent.SetEpochExtensionViewCount { Value: var views } when views < shortest => new Trouble(
-                    when, "nodes", Invariant($"reject extensions of {views} views, less than twice the safety threshold"),
+                    when, "nodes",
+                        Invariant($"reject extensions of {views} views, less than twice the safety threshold"),
                     Invariant($"write {shortest} or more")),
                 ServiceEvent.ExecutionVersionUpgrade upgrade => OfVersion(ref ofExecution, upgrade, sealedIn, when),
                 // With signals of readiness the version also rises without governance.

@@ -22,15 +22,16 @@ public sealed class OperationContradictionTests
         "s.yaml:40:68: each of these nodes has an operator of its own, so this decides nothing; write by: node, or "
         + "a node list with operators")]
     [TestCase("{ rest: true } ]", "{ rest: true }, { canaries: 1 } ]",
-        "s.yaml:37:91: nobody is left for this wave: those before have them all; remove it")]
+        "s.yaml:37:91: no verification node is left for this wave: those before have them all; remove it")]
     [TestCase("{ rest: true } ]", "{ role: access } ]",
         "s.yaml:37:75: this rollout has no access nodes; remove the wave, or change 'of'")]
     [TestCase("{ canaries: 1,", "{ canaries: 7,",
         "s.yaml:37:20: no role has 7 nodes in this rollout, at most 6; write fewer, or { rest: true }")]
     [TestCase("{ share: 50%,", "{ share: 10%,",
-        "s.yaml:37:48: this share adds nobody to the waves before; write more, or remove it")]
+        "s.yaml:37:48: this share adds nobody: 10% of the 6 verification nodes rounds to no more than the waves before "
+        + "have; write more or 'canaries: 1', or remove it")]
     [TestCase("{ share: 50%,", "{ role: verification,",
-        "s.yaml:37:83: nobody is left for this wave: those before have them all; remove it")]
+        "s.yaml:37:83: no verification node is left for this wave: those before have them all; remove it")]
     [TestCase("of: { role: consensus }, from: 200s", "of: { role: verification }, from: 70s",
         "s.yaml:40:61: verification-001 gets image 'new' over the same time by the rollout of line 35, 40s to "
         + "1m30s; begin after it, or exclude the node")]

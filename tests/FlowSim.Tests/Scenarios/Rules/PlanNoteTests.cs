@@ -147,6 +147,8 @@ public sealed class PlanNoteTests
 
     private static void AssertNoted(string text, string from, string to, string notes)
     {
+        // These worlds change rules in ways that have notes of their own.
+        text = System.Text.RegularExpressions.Regex.Replace(text, "sensitivity: [0-9.]+", "sensitivity: 0");
         using StringWriter plan = new();
         PlanText.Write(plan, Contradictory.Planned(
             text.Replace("workload: { rate: 0.5 } }", Quick, StringComparison.Ordinal), from, to));

@@ -88,6 +88,12 @@ public sealed class PlanRuleTests
         ["StrategyRules.LateSpork"] = (Spork("290s"), "the spork stops all nodes"),
         ["ImageRules.NoWayBack"] = (ByVersion("behaviours:\n", "schema: 1\n          behaviours:\n"),
             "does not start once 'new' has migrated"),
+        ["BehaviourRules.EarlyRollout"] = (AtHeight("window: 30s", "window: 20s"),
+            "apply the new rules to old blocks"),
+        ["BehaviourRules.Untied"] = (ByVersion("view: 120", "view: 119"), "'cheaper' is not tied to the activation"),
+        ["BehaviourRules.Unspecified"] = (World("upgrade: { rollouts: [ { image: new, from: 8s } ], " + Images.Replace(
+            "0.42.0", "0.42.0, behaviours: [ { name: fees, sensitivity: 1 } ]", StringComparison.Ordinal) + " }"),
+            "'specified: [ { image: new, from-height: 11 } ]'"),
         ["TimingRules.TooLate"] = (AtHeight("height: 80, version", "height: 35, version"),
             "the contract will refuse the boundary"),
         ["GovernanceRules.ConsensusStops"] = (AtHeight("verifiers: flag, stop-height: 80",

@@ -28,7 +28,9 @@ public sealed class VersionContradictionTests
     [TestCase("      governance:\n        - { at: 20s, protocol-version: { version: 3, view: 120 } }\n    upgrade:\n"
         + "      strategy: { name: protocol-version }\n",
         "    upgrade:\n      releases: [ { image: new, at: 0s } ]\n",
-        "s.yaml:29:29: no block ever has version 3; those that governance asks for and the chain begins with: 2")]
+        "s.yaml:15:28: releases are for nodes that say that they are too old, and none ever does here: that takes a "
+        + "version-boundary with the strategy 'hcu', or a protocol-version\n"
+        + "s.yaml:29:29: no block ever has version 3; those that governance asks for and the chain begins with: 2")]
     [TestCase("sensitivity: 0.5, protocol-version: 3", "sensitivity: 0.5, protocol-version: 4",
         "s.yaml:24:69: the image does not handle version 4 of the protocol state and ends at such a block; allowed: "
         + "0 to 3 (see protocol-versions)")]

@@ -1,0 +1,188 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Finds all independent errors of a scenario file that has been refused for one.</summary>
+/// <remarks>Loading stops at the first error, and rules rely on that. So each scenario, and each cell of a grid, is
+/// loaded again without what was wrong (<see cref="Draft"/>), until it loads or the rest depends on an error.</remarks>
+/// <param name="files">The file and what it includes.</param>
+internal sealed class Diagnosis(Closure files)
+{
+    /// <summary>More errors than these are not shown.</summary>
+    private const int Most = 20;
+
+    /// <summary>Cells of a grid beyond these are not examined, so that a refusal stays quick.</summary>
+    private const int MostCells = 400;
+
+    private readonly List<ScenarioException> found = [];
+
+    /// <summary>Lets the error that a file was refused for report all others, too.</summary>
+    public static void Offer(ScenarioException first, Closure files) =>
+        first.FindAll = () => new Diagnosis(files).Lines(first);
+
+    private IReadOnlyList<string> Lines(ScenarioException first)
+    {
+        try
+        {
+            Examine(YamlText.Parse(files.Root));
+        }
+        catch (ScenarioException)
+        {
+            // It is no YAML, or of a later format: nothing more can be said of it.
+            return [first.Message];
+        }
+
+        // Loading knows more than the format alone, for instance a metric's name in format 1.
+        if (!found.Exists(error => TextOf(error).StartsWith(TextOf(first), StringComparison.Ordinal)))
+        {
+            found.RemoveAll(error => error.At is not null && error.At == first.At);
+            found.Add(first);
+        }
+
+        string[] lines =
+        [
+            .. found.OrderBy(error => !string.Equals(error.At?.File, files.Root.Name, StringComparison.Ordinal))
+                .ThenBy(error => error.At?.File, StringComparer.Ordinal).ThenBy(error => error.At?.Line)
+                .ThenBy(error => error.At?.Column).Select(error => error.Message).Distinct(StringComparer.Ordinal),
+        ];
+        return lines.Length <= Most ? lines : [.. lines[..Most], ScenarioException.OneLine(
+            FormattableString.Invariant($"{files.Root.Name}: there are more errors; these are the first {Most}"))];
+    }
+
+    private void Examine(YamlNode written)
+    {
+        FileFormat format = FileFormat.Of(written);
+        if (format.Number == 1) written = OldNames.Replaced(written);
+        found.AddRange(ScenarioFormat.File.Mistakes(written, isComplete: true).Select(ScenarioFile.WithHome)
+            .DistinctBy(error => error.Message, StringComparer.Ordinal).Take(Most + 1));
+        if ((written as YamlMapping)?.Find("scenarios") is not { } list
+            || (list is YamlList && found.Exists(error => error.At == list.At.AsTuple))) return;
+        YamlMapping[] scenarios = [.. list.Each.OfType<YamlMapping>()];
+        try
+        {
+            ScenarioFormat.RefuseSameNames(
+                "scenario", [.. scenarios.Select(one => one.Find("name")).OfType<YamlScalar>()], name => name);
+        }
+        catch (ScenarioException twice)
+        {
+            found.Add(twice);
+        }
+
+        foreach (YamlMapping scenario in scenarios.DistinctBy(one => one.At))
+        {
+            if (found.Where(error => error.At?.Line < scenario.At.Line).DistinctBy(error => error.At).Count() > Most)
+                break;
+            // Strategies and cases of a grid are also checked against each other.
+            if (scenario.Find("grid") is not null) Readable(new Draft(scenario, []));
+            ExamineCells(scenario, format);
+        }
+    }
+
+    /// <summary>The scenario without its errors of format; null if the rest depends on one.</summary>
+    private Draft? Readable(Draft draft)
+    {
+        for (int round = 0; round <= Most; round++)
+        {
+            ScenarioException[] errors =
+                [.. ScenarioFormat.Section.Mistakes(draft.Scenario, isComplete: true).Take(Most + 1)];
+            if (errors.Length == 0) return draft;
+            found.AddRange(errors.Where(error => !IsKnown(error, found)).Select(ScenarioFile.WithHome).ToArray());
+            Draft? next = draft;
+            foreach (ScenarioException error in errors) next = next?.Without(error);
+            if (next is null) return null;
+            draft = next;
+        }
+
+        return null;
+    }
+
+    private void ExamineCells(YamlMapping scenario, FileFormat format)
+    {
+        List<(Cell Cell, ScenarioException Error)> errors = [];
+        List<Cell> cells = [];
+        foreach (Cell cell in Cell.Of(scenario).Take(MostCells))
+        {
+            if (Readable(new Draft(cell.Scenario, [])) is not { } draft) continue;
+            cells.Add(cell);
+            errors.AddRange(ErrorsOf(draft, format).Select(error => (cell, error)));
+            if (errors.DistinctBy(one => one.Error.At).Count() > Most) break;
+        }
+
+        // An error about a whole section is placed at its topmost layer, which differs from cell to cell.
+        foreach (var same in errors.GroupBy(one =>
+            one.Cell.BeginsSection(one.Error) ? (null, TextOf(one.Error)) : (one.Error.At, one.Error.Rule)))
+        {
+            ScenarioException error = same.MinBy(one => one.Error.At?.Line).Error;
+            string where = Where([.. same.Select(one => one.Cell).Distinct()], [.. cells]);
+            found.Add(where.Length == 0 ? error : error.Reworded($"{error.Message} ({where})"));
+        }
+    }
+
+    private List<ScenarioException> ErrorsOf(Draft first, FileFormat format)
+    {
+        List<ScenarioException> errors = [];
+        for (Draft? draft = first; draft is not null && errors.Count <= Most;)
+        {
+            try
+            {
+                Plan.Of(ScenarioFile.Of(files, format, draft.Scenario, draft.Unchecked));
+                break;
+            }
+            catch (ScenarioException error)
+            {
+                if (errors.Select(known => known.Message).Contains(error.Message)) break;
+                errors.Add(error);
+                draft = draft.Without(error);
+            }
+        }
+
+        return errors;
+    }
+
+    /// <summary>What an error says after its place.</summary>
+    private static string TextOf(ScenarioException error) =>
+        error.Message[(error.Message.IndexOf(": ", StringComparison.Ordinal) + 1)..];
+
+    private static bool IsKnown(ScenarioException error, List<ScenarioException> known) =>
+        known.Exists(other => other.At == error.At);
+
+    /// <summary>Which cells of a grid have an error; nothing if all have it.</summary>
+    private static string Where(Cell[] some, Cell[] all)
+    {
+        if (some.Length == all.Length) return "";
+        string?[] strategies = [.. some.Select(cell => cell.Strategy).Distinct(StringComparer.Ordinal)];
+        string?[] cases = [.. some.Select(cell => cell.Case).Distinct(StringComparer.Ordinal)];
+        string ofStrategies = Named("strategy", "strategies", strategies);
+        string ofCases = Named("case", "cases", cases);
+        return some.Length == all.Count(cell => strategies.Contains(cell.Strategy)) ? $"in {ofStrategies}"
+            : some.Length == all.Count(cell => cases.Contains(cell.Case)) ? $"in {ofCases}"
+            : some.Length == strategies.Length * cases.Length ? $"in {ofStrategies} with {ofCases}"
+            : FormattableString.Invariant($"in strategy '{some[0].Strategy}' with case '{some[0].Case}', and in ")
+                + FormattableString.Invariant($"{some.Length - 1} more of the grid's cells");
+    }
+
+    private static string Named(string one, string several, string?[] names) =>
+        $"{(names.Length == 1 ? one : several)} {string.Join(", ", names.Select(name => $"'{name}'"))}";
+
+    /// <summary>A scenario with one strategy and one case of its grid; without a grid the whole scenario.</summary>
+    private sealed record Cell(YamlMapping Scenario, string? Strategy, string? Case)
+    {
+        public static IEnumerable<Cell> Of(YamlMapping scenario) =>
+            scenario.Find("grid") is not YamlMapping grid || grid.Find("strategies") is not YamlList strategies
+                ? [new Cell(scenario, null, null)]
+                : from strategy in strategies.Items
+                  from one in grid.Find("cases") is YamlList cases ? cases.Items : (IEnumerable<YamlNode?>)[null]
+                  let alone = grid.With("scoreboard", null).With("strategies", Yaml.List(strategy))
+                  select new Cell(scenario.With("grid", one is null ? alone : alone.With("cases", Yaml.List(one))),
+                      NameOf(strategy), NameOf(one));
+
+        /// <summary>Whether an error is placed at a layer of <c>protocol</c> or <c>upgrade</c> itself.</summary>
+        public bool BeginsSection(ScenarioException error) => Scenario.Find("grid") is YamlMapping grid
+            && grid.Entries.SelectMany(entry => entry.Value.Each).OfType<YamlMapping>().Append(Scenario)
+                .Any(layer => layer.Find("protocol")?.At.AsTuple == error.At
+                    || layer.Find("upgrade")?.At.AsTuple == error.At);
+
+        private static string? NameOf(YamlNode? layer) => ((layer as YamlMapping)?.Find("name") as YamlScalar)?.Text;
+    }
+}

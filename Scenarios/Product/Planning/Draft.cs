@@ -1,0 +1,180 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>A scenario from which errors are taken out, so that the rest can be checked. It is never simulated.
+/// </summary>
+/// <param name="Scenario">What is left of it.</param>
+/// <param name="Unchecked">The plan rules that would take the absence of what was removed for an error.</param>
+internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Unchecked)
+{
+    /// <summary>No part lies deeper: a behaviour of an image of a grid's strategy.</summary>
+    private const int Deepest = 7;
+
+    private const string Metrics = "QuestionRules.Metrics";
+    private const string NothingNew = "RolloutRules.NothingNew";
+    private const string Habits = "OperatorRules.Habits";
+    private const string Releases = "RolloutRules.Releases";
+    private const string Boundaries = "GovernanceRules.Boundaries";
+    private const string Versions = "GovernanceRules.Versions";
+
+    private static readonly string[] NeedGovernance =
+        ["StrategyRules.Awaited", Releases, NothingNew, "ImageRules.Specified", "ImageRules.Bugs"];
+
+    /// <summary>What can be removed, by the end of its path, and the rules that then cannot be trusted.</summary>
+    private static readonly (string Path, string[] Rules)[] Parts =
+    [
+        (".faults[]", [Metrics]), (".liars[]", [Metrics]), (".outages", [Metrics]), (".expect[]", []),
+        (".limits[]", []), (".margins", []), (".calm-from", []), (".may-halt", []), (".warmup-views", []),
+        (".processing", []), (".challenge", []), (".tune", []), (".divergence-window", []), (".grid.scoreboard", []),
+        (".grid.role", []), (".grid.sensitivities", []), (".cases[].class", []), (".cases[].of", []),
+        (".protocol.members[]", [Metrics]), (".protocol.governance[]", [Metrics, .. NeedGovernance]),
+        (".upgrade.rollouts[]", [NothingNew]), (".upgrade.mistakes[]", [NothingNew]),
+        (".upgrade.releases[]", [NothingNew, Habits]), (".upgrade.recovery[]", [Habits, Metrics]),
+        (".upgrade.initial[]", [NothingNew, "ImageRules.First"]), (".upgrade.operators", []),
+        (".upgrade.specified", [Boundaries, Versions]), (".images[].behaviours[]", ["StrategyRules.HeightInImage"]),
+        (".images[].bugs[]", []), (".images[].messages", []), (".images[].parameters", []),
+    ];
+
+    /// <summary>Rules that no later rule relies on, and the rules that would repeat their error in other words.
+    /// </summary>
+    private static readonly (string Rule, string[] Rules)[] Skippable =
+    [
+        ("StrategyRules.Awaited", NeedGovernance), ("StrategyRules.HeightInImage", []), ("ImageRules.First", []),
+        ("ImageRules.BesideBehaviours", []), ("ParameterRules.NoStart", []),
+        ("ProtocolRules.ShortEpochs", ["ImageRules.Behaviours", "ImageRules.Bugs", "ImageRules.Specified",
+            "OperatorRules.Recoveries", "OperatorRules.AbsentNodes", "MemberRules.ThinEpochs", Metrics]),
+    ];
+
+    /// <summary>Required keys on which no rule depends, with a value that will do.</summary>
+    private static readonly (string Key, string Value)[] Fillers =
+        [("name", "unnamed"), ("question", "Why?"), ("seeds", "1")];
+
+    /// <summary>The names of all rules that are mentioned here.</summary>
+    internal static IEnumerable<string> RuleNames =>
+        Parts.SelectMany(part => part.Rules).Concat(Skippable.SelectMany(one => one.Rules.Append(one.Rule)));
+
+    /// <summary>The draft without an error; null if what else is found might only follow from it.</summary>
+    public Draft? Without(ScenarioException error)
+    {
+        if (error.At is not var (file, line, column)) return null;
+        Place at = new(file, line, column);
+        if (error.Rule is null && !Holds(Scenario, at, [])) return this;
+        if (error.Meant is { } key && ReferenceEquals(ScenarioFile.WithHome(error), error))
+            return this with
+            {
+                Scenario = (YamlMapping)Renamed(Scenario, at, key, new(ReferenceEqualityComparer.Instance)),
+            };
+        if (Filled(error, at) is { } filled) return this with { Scenario = filled };
+        List<string> rules = [];
+        List<YamlNode> removed = [];
+        var left = (YamlMapping)Pruned(Scenario, "", 0, at, rules, removed)!;
+        if (removed.Count > 0) return new Draft(left, [.. Unchecked, .. rules]);
+        return Array.Find(Skippable, one => string.Equals(one.Rule, error.Rule, StringComparison.Ordinal))
+            is ({ } rule, { } others) ? this with { Unchecked = [.. Unchecked, rule, .. others] } : null;
+    }
+
+    /// <summary>The scenario with another value, or none, under one of its own keys; null if that does not help.
+    /// </summary>
+    private YamlMapping? Filled(ScenarioException error, Place at)
+    {
+        foreach ((string key, string value) in Fillers)
+        {
+            if (Scenario.Find(key) is { } wrong ? Holds(wrong, at, []) : at == Scenario.At
+                && string.Equals(error.Lacking, key, StringComparison.Ordinal))
+                return Scenario.With(key, Yaml.Word(value));
+        }
+
+        if (error.Unknown is { IsForeign: true, Key: var unknown } && Scenario.Entries.Any(entry => entry.Key.At == at)
+            && Home.Of(ScenarioFormat.Section, unknown) is null) return Scenario.With(unknown, null);
+        return Scenario.Find("decides") is { } decides && Holds(decides, at, [])
+            ? Scenario.With("decides", null).With("challenge", null).With("tune", null)
+            : null;
+    }
+
+    /// <summary>A node without the parts that hold a place; null if it is one itself.</summary>
+    private static YamlNode? Pruned(
+        YamlNode node, string path, int depth, Place at, List<string> rules, List<YamlNode> removed)
+    {
+        if (depth > Deepest || !Holds(node, at, [])) return node;
+        if (Array.Find(Parts, part => path.EndsWith(part.Path, StringComparison.Ordinal)).Rules is { } untrusted)
+        {
+            rules.AddRange(untrusted);
+            removed.Add(node);
+            return null;
+        }
+
+        YamlNode? Inner(YamlNode inner, string step) => Pruned(inner, path + step, depth + 1, at, rules, removed);
+        if (node is YamlList list)
+        {
+            if (path.EndsWith(".governance", StringComparison.Ordinal)) rules.AddRange(AfterAct(list, at));
+            return list with { Items = [.. list.Items.Select(item => Inner(item, "[]")).OfType<YamlNode>()] };
+        }
+
+        if (node is not YamlMapping mapping) return node;
+        if (path is ".sets[]" && WithoutParameters(mapping, at) is { } plain)
+        {
+            removed.Add(node);
+            return plain;
+        }
+
+        return mapping with
+        {
+            Entries = [.. from entry in mapping.Entries
+                          let value = Inner(entry.Value, $".{entry.Key.Text}")
+                          where value is not null
+                          select entry with { Value = value }],
+        };
+    }
+
+    /// <summary>A set without its flags and constants, if the place is among them: they depend on each other.</summary>
+    private static YamlMapping? WithoutParameters(YamlMapping set, Place at)
+    {
+        ILookup<bool, YamlEntry> entries = set.Entries.ToLookup(entry =>
+            ParameterFormat.Written.Any(field => string.Equals(field.Key, entry.Key.Text, StringComparison.Ordinal)));
+        return entries[true].Any(entry => Holds(entry.Value, at, []))
+            ? set with { Entries = [.. entries[false]] } : null;
+    }
+
+    /// <summary>The rules about later acts of governance that cannot be trusted without the act at a place.</summary>
+    private static IEnumerable<string> AfterAct(YamlList acts, Place at)
+    {
+        static bool Has(YamlNode act, params string[] keys) => keys.Any(key => (act as YamlMapping)?.Find(key) is { });
+        foreach (YamlNode act in acts.Items.Where(act => Holds(act, at, [])))
+        {
+            if (Has(act, "eject", "recover", "extension-views", "parameters")) continue;
+            if (!Has(act, "version-boundary", "delete-boundary", "freeze-period")) yield return Versions;
+            if (Has(act, "version-boundary") ? acts.Items.Any(other => Has(other, "delete-boundary"))
+                : !Has(act, "protocol-version", "execution-version")) yield return Boundaries;
+        }
+    }
+
+    /// <remarks>Aliases make one node stand in many places; it is looked at once.</remarks>
+    private static YamlNode Renamed(YamlNode node, Place at, string key, Dictionary<YamlNode, YamlNode> done)
+    {
+        if (node is YamlScalar) return node;
+        if (done.TryGetValue(node, out YamlNode? known)) return known;
+        return done[node] = node switch
+        {
+            YamlList list => list with { Items = [.. list.Items.Select(item => Renamed(item, at, key, done))] },
+            YamlMapping mapping => mapping with
+            {
+                Entries = [.. mapping.Entries.Select(entry => new YamlEntry(
+                    entry.Key.At == at ? entry.Key with { Text = key } : entry.Key,
+                    Renamed(entry.Value, at, key, done)))],
+            },
+            _ => node,
+        };
+    }
+
+    private static bool Holds(YamlNode node, Place at, HashSet<object> seen) => node.At == at || node switch
+    {
+        YamlScalar scalar => at with { Column = scalar.At.Column } == scalar.At && at.Column > scalar.At.Column
+            && at.Column <= scalar.At.Column + scalar.Text.Length,
+        YamlList list => seen.Add(list.Items) && list.Items.Any(item => Holds(item, at, seen)),
+        YamlMapping mapping => seen.Add(mapping.Entries)
+            && mapping.Entries.Any(entry => entry.Key.At == at || Holds(entry.Value, at, seen)),
+        _ => false,
+    };
+}

@@ -1,0 +1,145 @@
+using FlowSim.ProtocolState;
+using FlowSim.Scenarios.Format;
+using FlowSim.Upgrades;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Plans in which nodes diverge because of how the change of behaviour is written, whatever operators do.
+/// </summary>
+/// <remarks>What stands under <c>mistakes</c> or <c>initial</c> is meant to be what it is.</remarks>
+internal static class BehaviourRules
+{
+    /// <summary>Under <c>hcu</c> a rollout gives nodes that execute or verify the new rules before their height.
+    /// </summary>
+    /// <remarks>flow-go's verification nodes do not stop, so a window around the height is the best plan for them.
+    /// </remarks>
+    public static IEnumerable<Note> EarlyRollout(PlannedRun run)
+    {
+        if (run.Spec.Upgrade is not { Strategy: HeightCoordinatedUpgrade } upgrade) yield break;
+        SpecifiedChange.FromHeight[] changes = [.. ChangesOf(run).OfType<SpecifiedChange.FromHeight>()];
+        foreach ((WrittenRollout text, Rollout rollout) in run.Met.Upgrade!.Rollouts.Zip(upgrade.Rollouts))
+        {
+            ILookup<bool, SpecifiedChange.FromHeight> passed =
+                changes.ToLookup(change => PlannedLength.TimeOf(change.Height.Value, run.Set) <= rollout.From);
+            Behaviour own = upgrade.Images[rollout.Image].ForEveryBlock;
+            if (!rollout.Restarts || RolesIn(rollout, run) is not [_, ..] roles
+                || !Differ(own, upgrade.Images[passed[true].LastOrDefault()?.Image ?? 0].ForEveryBlock)
+                || passed[false].FirstOrDefault(change => upgrade.Images[change.Image].ForEveryBlock == own)
+                    is not { Height.Value: var height }) continue;
+            SimTime due = PlannedLength.TimeOf(height, run.Set);
+            if (roles is [Role.Verification] && rollout.From + (rollout.Pace.Everybody ?? default) >= due)
+                continue;
+            string stop = roles.Contains(Role.Verification) ? " and 'verifiers: like-execution' in the strategy" : "";
+            yield return new Note(Invariant($"early rollout {text.FromAt.Line}"),
+                Invariant($"line {text.FromAt.Line}: {string.Join(" and ", roles.Select(NodesFormat.NameOf))} nodes ")
+                + $"get '{text.Image.Text}' from {PlannedLength.Format(rollout.From)} on, before "
+                + Invariant($"height {height} (planned for {PlannedLength.Format(due)}). ")
+                + "Under 'hcu' they then apply the new rules to old blocks and diverge; roll out only the other "
+                + "roles, as in 'of: { role: consensus }', and let these change at the height, with "
+                + $"'releases: [ {{ image: {text.Image.Text}, at: 0s }} ]'{stop}");
+        }
+    }
+
+    /// <summary>A behaviour does not begin with the version or height that the strategy goes by.</summary>
+    public static IEnumerable<Note> Untied(PlannedRun run)
+    {
+        if (run.Met.Upgrade is not { WrittenStrategy.Kind: { Condition: { } condition } kind } text
+            || run.Spec.Upgrade is not { Strategy: not RollingUpgrade } upgrade) yield break;
+        foreach (int index in ImageRules.Given(upgrade, node => Executes(run.Spec.Nodes[node].Role)))
+        {
+            (Image image, WrittenImage written) = (upgrade.Images[index], text.ImageTexts[index]);
+            Behaviour own = AtFirst(image, run);
+            (string tie, string handles) = Tie(run, condition.Key, image);
+            int entry = image.Behaviours.ToList().FindIndex(one => one.Behaviour == own);
+            if (Differ(own, AtFirst(upgrade.Images[0], run)) && upgrade.Images.Take(index).All(
+                earlier => earlier.Behaviours.All(one => one.Behaviour != own)))
+            {
+                int line = (entry < 0 ? written.Name : written.Behaviours[entry].Name).At.Line;
+                yield return new Note($"untied {image.Name}", Invariant($"line {line}: ") + (entry < 0
+                    ? $"'{image.Name}' lacks the behaviour of '{upgrade.Images[0].Name}' for blocks before the "
+                        + "activation, so nodes that get it in time diverge; list that behaviour last, after one with "
+                        + tie
+                    : $"'{written.Behaviours[entry].Name.Text}' is not tied to the activation, so under '{kind.Name}' "
+                        + $"nodes with '{image.Name}' apply it to earlier blocks too, and diverge; write {tie} in the "
+                        + "behaviour") + handles);
+            }
+
+            foreach (WrittenImageBehaviour never in written.Behaviours.Where(one => IsNeverActive(one.Value, run)))
+            {
+                yield return new Note($"never {never.Name.Text}", Invariant($"line {never.ConditionAt.Line}: ")
+                    + $"'{never.Name.Text}' never applies, as governance does not ask for its version; write {tie}");
+            }
+        }
+    }
+
+    /// <summary>Under <c>rolling</c> nothing says from where on the new rules are the right ones.</summary>
+    public static IEnumerable<Note> Unspecified(PlannedRun run)
+    {
+        if (run.Spec.Upgrade is not { Strategy: RollingUpgrade } upgrade) yield break;
+        Image[] specified = [upgrade.Images[0], .. ChangesOf(run).Select(change => upgrade.Images[change.Image])];
+        foreach (Rollout rollout in upgrade.Rollouts.Where(rollout => RolesIn(rollout, run).Length > 0)
+            .OrderBy(rollout => rollout.From).DistinctBy(rollout => rollout.Image))
+        {
+            Image image = upgrade.Images[rollout.Image];
+            if (!specified.All(other => Differ(AtFirst(image, run), AtFirst(other, run)))) continue;
+            yield return new Note($"unspecified {image.Name}", $"'{image.Name}' changes the rules, and under 'rolling' "
+                + "nothing says from which height on they are the right ones, so every node with it counts as diverged "
+                + $"on the chunks that they change; write for instance 'specified: [ {{ image: {image.Name}, "
+                + Invariant($"from-height: {PlannedLength.ViewAt(rollout.From, run.Set) + 1} }} ]', or put an ")
+                + "unintended change under the image's 'bugs'");
+        }
+    }
+
+    private static IEnumerable<ContractCall> Asked(PlannedRun run) =>
+        (run.Spec.Protocol?.Governance ?? []).OrderBy(act => act.At).Select(act => act.Call);
+
+    private static IReadOnlyList<SpecifiedChange> ChangesOf(PlannedRun run) => run.Spec.Upgrade!.Specified.Count > 0
+        ? run.Spec.Upgrade.Specified
+        : run.Spec.Upgrade.Strategy.Changes(run.Spec.Upgrade.Images, [.. Asked(run)]);
+
+    private static bool Executes(Role role) => role is Role.Execution or Role.Verification;
+
+    private static Role[] RolesIn(Rollout rollout, PlannedRun run) =>
+        [.. rollout.Nodes.Members.ToArray().Select(node => run.Spec.Nodes[node].Role)
+            .Where(Executes).Distinct().Order()];
+
+    /// <summary>Whether some chunk comes out differently under two behaviours.</summary>
+    private static bool Differ(Behaviour one, Behaviour other) =>
+        one != other && one.SensitivityPerBillion + other.SensitivityPerBillion > 0;
+
+    /// <summary>How an image executes the first blocks of the run.</summary>
+    private static Behaviour AtFirst(Image image, PlannedRun run) => image.FirstOf(entry =>
+        entry is { ExecutionVersion: null or 0, FromHeight: null, FromVersion: null }
+        && (entry.ProtocolVersion is null || entry.ProtocolVersion == run.Spec.Protocol?.Version));
+
+    private static ulong[] VersionsAsked<T>(PlannedRun run)
+        where T : ServiceEvent.Activation =>
+        [.. Asked(run).OfType<ContractCall.Emit>().Select(emit => emit.Event).OfType<T>()
+            .Select(one => one.NewVersion)];
+
+    private static string[] BoundariesAsked(PlannedRun run) =>
+        [.. Asked(run).OfType<ContractCall.SetBoundary>().Select(set => set.Boundary.Version)];
+
+    private static bool IsNeverActive(ImageBehaviour entry, PlannedRun run) =>
+        (run.Spec.Upgrade!.Strategy.Readiness is null && entry.ProtocolVersion
+            > VersionsAsked<ServiceEvent.ProtocolStateVersionUpgrade>(run)
+                .Append(run.Spec.Protocol?.Version ?? 0).Max())
+        || entry.ExecutionVersion > VersionsAsked<ServiceEvent.ExecutionVersionUpgrade>(run).Append(0UL).Max()
+        || (entry.FromVersion is { } from
+            && BoundariesAsked(run).All(version => from.CompareTo(SemanticVersion.Parse(version)) > 0));
+
+    /// <summary>The condition to write in a behaviour, and what the image then lacks, if anything.</summary>
+    private static (string Tie, string Handles) Tie(PlannedRun run, string key, Image image)
+    {
+        if (key is "from-version") return ($"'{key}: {BoundariesAsked(run).FirstOrDefault()}'", "");
+        if (ChangesOf(run).OfType<SpecifiedChange.FromHeight>().FirstOrDefault() is { } change && key is "from-height")
+            return (Invariant($"'{key}: {change.Height.Value}'"), "");
+        (ulong version, VersionSupport support) = key is "execution-version"
+            ? (VersionsAsked<ServiceEvent.ExecutionVersionUpgrade>(run).FirstOrDefault(1UL), image.Execution)
+            : (VersionsAsked<ServiceEvent.ProtocolStateVersionUpgrade>(run)
+                .FirstOrDefault((run.Spec.Protocol?.Version ?? 0) + 1), image.Protocol);
+        return (Invariant($"'{key}: {version}'"),
+            support.Reads(version) ? "" : Invariant($", and '{key}s: [{support.Oldest}, {version}]' in the image"));
+    }
+}

@@ -1,0 +1,109 @@
+using System.Text.Json.Nodes;
+
+namespace FlowSim.Scenarios.Reading;
+
+/// <summary>A shape whose value is turned into another type, or refused with a message.</summary>
+/// <param name="of">The shape.</param>
+/// <param name="map">Turns a value.</param>
+/// <param name="back">Turns it back, to write it; null if nobody does.</param>
+public sealed class MappedShape<TFrom, T>(Shape<TFrom> of, Func<TFrom, YamlNode, T> map, Func<T, TFrom>? back = null)
+    : Shape<T>
+{
+    public override string Expected => of.Expected;
+
+    public override string Allowed => of.Allowed;
+
+    public override IReadOnlyList<Shape> Inner => [of];
+
+    public override bool TakesNothing => of.TakesNothing;
+
+    public override JsonObject Schema(bool isPartial) => of.Schema(isPartial);
+
+    public override T Read(YamlNode node) => map(of.Read(node), node);
+
+    public override string TextOf(T value) => back is null ? base.TextOf(value) : of.TextOf(back(value));
+
+    public override void Check(YamlNode node)
+    {
+        of.Check(node);
+    }
+
+    internal override IEnumerable<ScenarioException> MistakesInside(YamlNode node, bool isComplete) =>
+        of.MistakesInside(node, isComplete);
+
+    public override YamlNode Merge(YamlNode lower, YamlNode upper) => of.Merge(lower, upper);
+}
+
+/// <summary>A choice told apart by the kind of node: a single value, a list or a mapping.</summary>
+public sealed class EitherShape<T>(
+    string expected, Shape<T>? scalar, Shape<T>? list, Shape<T>? mapping) : Shape<T>
+{
+    public override string Expected => expected;
+
+    public override IReadOnlyList<Shape> Inner
+    {
+        get
+        {
+            List<Shape> shapes = [];
+            if (scalar is not null) shapes.Add(scalar);
+            if (list is not null) shapes.Add(list);
+            if (mapping is not null) shapes.Add(mapping);
+            return shapes;
+        }
+    }
+
+    public override JsonObject Schema(bool isPartial)
+    {
+        JsonArray choices = [];
+        foreach (Shape shape in Inner) choices.Add((JsonNode)shape.Schema(isPartial));
+        return new JsonObject { ["anyOf"] = choices };
+    }
+
+    public override T Read(YamlNode node) => Of(node).Read(node);
+
+    public override string TextOf(T value) => scalar?.TextOf(value) ?? base.TextOf(value);
+
+    public override void Check(YamlNode node) => Of(node).Check(node);
+
+    internal override IEnumerable<ScenarioException> MistakesInside(YamlNode node, bool isComplete) =>
+        (node is YamlList ? list : node is YamlMapping ? mapping : null)?.MistakesInside(node, isComplete) ?? [];
+
+    public override YamlNode Merge(YamlNode lower, YamlNode upper) =>
+        lower is YamlMapping && upper is YamlMapping && mapping is not null
+            ? mapping.Merge(lower, upper)
+            : upper;
+
+    private Shape<T> Of(YamlNode node) => node switch
+    {
+        YamlScalar { Text.Length: > 0 } => scalar,
+        YamlList => list,
+        YamlMapping => mapping,
+        _ => null,
+    } ?? throw Unexpected(node);
+}
+
+/// <summary>Another shape, checked but not yet read, because layers above it may still override
+/// parts.</summary>
+public sealed class UnreadShape(Shape of) : Shape<YamlNode>
+{
+    public override string Expected => of.Expected;
+
+    public override string Allowed => of.Allowed;
+
+    public override IReadOnlyList<Shape> Inner => [of];
+
+    public override bool TakesNothing => true;
+
+    public override JsonObject Schema(bool isPartial) => of.Schema(isPartial: true);
+
+    public override YamlNode Read(YamlNode node)
+    {
+        of.Check(node);
+        return node;
+    }
+
+    internal override IEnumerable<ScenarioException> MistakesInside(YamlNode node, bool isComplete) =>
+        of.MistakesInside(node, isComplete: false);
+
+    public override YamlNode Merge(YamlNode lower, YamlNode upper) => of.Merge(lower, upper);
+}
