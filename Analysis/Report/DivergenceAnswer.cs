@@ -82,14 +82,14 @@ public static class DivergenceAnswer
         }
     }
 
-    /// <summary>Pads the cells of the form <c>3/7 43% (10-82)</c> so that their rates line up.</summary>
+    /// <summary>Pads the cells of the form <c>3/7 = 43% (10-82)</c> so that their rates line up.</summary>
     private static void AlignRates(List<string[]> lines, int column)
     {
         (string[] Line, string[] Parts)[] rates = [.. lines.Skip(1).Select(line => (line, line[column].Split(' ')))
-            .Where(cell => cell.Item2 is [_, [.., '%'], _])];
-        int width = rates.Select(cell => cell.Parts[0].Length + cell.Parts[1].Length).DefaultIfEmpty().Max() + 1;
+            .Where(cell => cell.Item2 is [_, "=", _, _])];
+        int width = rates.Select(cell => cell.Parts[0].Length + cell.Parts[2].Length).DefaultIfEmpty().Max() + 1;
         foreach ((string[] line, string[] parts) in rates)
-            line[column] = $"{parts[0]}{parts[1].PadLeft(width - parts[0].Length)} {parts[2]}";
+            line[column] = $"{parts[0]}{parts[2].PadLeft(width - parts[0].Length)} {parts[3]}";
     }
 
     private static IEnumerable<string> Wrapped(string line, int width, string indent)

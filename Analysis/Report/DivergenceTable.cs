@@ -108,7 +108,7 @@ public static class DivergenceTable
 
     private static string Cell(DivergenceResult result, Frequency frequency) =>
         frequency.Rate is not { } rate ? None
-        : HasRates(result) ? $"{Counts(frequency)} {Percent(rate.Value)}% ({Percent(rate.Low)}-{Percent(rate.High)})"
+        : HasRates(result) ? $"{Counts(frequency)} = {Percent(rate.Value)}% ({Percent(rate.Low)}-{Percent(rate.High)})"
         : Counts(frequency);
 
     internal static string Counts(Frequency frequency) => Invariant($"{frequency.Events}/{frequency.Total}");

@@ -10,7 +10,7 @@ public static class DivergenceText
 {
     private const int MostWords = 25;
 
-    /// <summary>With more arms than these, a short report has one line per kind of failure.</summary>
+    /// <summary>A short report names no more arms than these in one statement.</summary>
     private const int MostNamed = 4;
 
     /// <summary>For instance <c>40 nodes, 3 strategies x 20 seeds, 1 epoch switchover</c>.</summary>
@@ -24,18 +24,9 @@ public static class DivergenceText
 
     /// <summary>Halts first, then all else that a reader must know before any rate.</summary>
     /// <param name="result">The result.</param>
-    /// <param name="isShort">Whether many arms with one kind of failure share a line.</param>
+    /// <param name="isShort">Whether to name only the first few arms that have a kind of failure.</param>
     public static IReadOnlyList<string> Failures(DivergenceResult result, bool isShort) =>
-    [
-        .. result.Arms.SelectMany(arm => FailuresOf(arm).Select(failure => (Arm: arm, Failure: failure)))
-            .OrderBy(one => one.Failure.Rank).GroupBy(one => one.Failure.Label, StringComparer.Ordinal)
-            .SelectMany(same => isShort && same.DistinctBy(one => one.Arm.Name, StringComparer.Ordinal).Count()
-                    is > MostNamed and var arms
-                ? [Invariant($"{same.Key}  in {arms} of {Arms(result)}, listed in divergence.md. ")
-                    + $"{same.First().Arm.Name}: {same.First().Failure.Text}"]
-                : same.Select(one =>
-                    $"{same.Key}  {(result.Arms.Count > 1 ? $"{one.Arm.Name}: " : "")}{one.Failure.Text}")),
-    ];
+        DivergenceFailures.Lines(result, isShort ? MostNamed : int.MaxValue);
 
     /// <summary>The answer in at most 25 words.</summary>
     public static string Answer(DivergenceResult result)
@@ -80,14 +71,11 @@ public static class DivergenceText
     public static IEnumerable<string> Limits(DivergenceResult result)
     {
         DivergenceWindow window = result.Window;
-        foreach (DivergenceArm arm in DivergenceTable.IsByArm(result) ? [] : result.Arms)
+        string[] uncounted = [.. result.Arms.Select(arm => Uncounted(result, arm)).OfType<string>()];
+        if (uncounted.Length > 0 && !DivergenceTable.IsByArm(result))
         {
-            if (arm.Of(result.MainRole)?.Kinds.Where(kind => kind.Uncounted > 0).ToArray() is not [_, ..] kinds)
-                continue;
-            yield return $"Not counted{(result.Arms.Count > 1 ? $" under {arm.Name}" : "")}: "
-                + Joined(kinds.Select(kind => Invariant($"{kind.Uncounted} of ")
-                    + Count(kind.Uncounted + kind.Diverged.Total, $"{DivergenceTable.Label(kind.Kind)} case")), "and")
-                + $" of {NodesOf(result.MainRole)}, which had already diverged or came too late to process a block.";
+            yield return $"Not counted, as the {NameOf(result.MainRole)} node had already diverged or the case came "
+                + $"too late for it to process a block: {string.Join("; ", uncounted)}.";
         }
 
         yield return $"Window: {Seconds(window.From)} to {Seconds(window.Until)} s, for restarts and restores to "
@@ -111,13 +99,7 @@ public static class DivergenceText
     /// <summary>One line for the summary of a file: failures, then diverged nodes by arm.</summary>
     public static string Summary(DivergenceResult result)
     {
-        string failures = string.Concat(result.Arms.SelectMany(FailuresOf).OrderBy(failure => failure.Rank)
-            .Select(failure => failure.Label).Distinct(StringComparer.Ordinal).Select(label => label switch
-            {
-                "HALT" => Invariant($"HALT in {result.Arms.Sum(arm => arm.Halts.Count)} of ")
-                    + $"{Count(result.Arms.Sum(arm => arm.Runs), "run")}; ",
-                _ => $"{label}; ",
-            }));
+        string failures = string.Concat(DivergenceFailures.Labels(result).Select(label => $"{label}; "));
         Role[] roles = [.. result.Arms.Where(arm => arm.RunsWithDivergence.Events > 0)
             .Select(arm => Leading(result, arm).Role).Distinct()];
         if (roles is not [var role] || result.Arms.Count is 1 or > MostNamed) return failures + Answer(result);
@@ -135,41 +117,12 @@ public static class DivergenceText
 
     internal static string Seconds(SimTime at) => Invariant($"{at.TotalSeconds:0}");
 
-    private static IEnumerable<(int Rank, string Label, string Text)> FailuresOf(DivergenceArm arm)
-    {
-        foreach (IGrouping<HaltKind, RunHalt> halts in arm.Halts.GroupBy(halt => halt.Kind).OrderBy(same => same.Key))
-        {
-            string when = $"{Runs(halts.Count())}, at {TimeRange.Text([.. halts.Select(halt => halt.Since)])}";
-            yield return (0, "HALT", halts.Key switch
-            {
-                HaltKind.ExecutionFork => $"finalization stopped {when} (conflicting execution results).",
-                HaltKind.Finalization => $"finalization stopped {when}.",
-                HaltKind.FinalizationMayResume => $"finalization stalled {when}; it may resume after a timeout.",
-                HaltKind.Sealing => $"sealing stopped {when}.",
-                _ => throw new InvalidOperationException($"{halts.Key} has no text"),
-            });
-        }
-
-        if (arm.ForkedRuns > 0)
-            yield return (1, "FORK", $"the chain forked in {Count(arm.ForkedRuns, "run")}, which no rate counts.");
-        if (arm.RunsInFallback.Events > 0)
-            yield return (2, "EFM", $"the network entered epoch fallback mode {Runs(arm.RunsInFallback.Events)}.");
-        if (arm.RunsNotActivated > 0)
-            yield return (3, "NOT ACTIVATED", $"the new rules never took effect {Runs(arm.RunsNotActivated)}.");
-        if (arm.NodesOutsideWindow > 0)
-        {
-            yield return (4, "OUTSIDE WINDOW", $"{Count(arm.NodesOutsideWindow, "node")} diverged outside the window "
-                + "and no rate counts them; widen divergence-window.");
-        }
-
-        if (arm.SkippedActions > 0)
-        {
-            yield return (5, "SKIPPED", $"{Count(arm.SkippedActions, "operator action")} could not be carried out; "
-                + "flowsim replay says why.");
-        }
-
-        string Runs(int count) => Invariant($"in {count} of {Count(arm.Runs, "run")}");
-    }
+    /// <summary>For instance <c>61 upgrades and 17 restores under rolling</c>; null if all cases count.</summary>
+    private static string? Uncounted(DivergenceResult result, DivergenceArm arm) =>
+        arm.Of(result.MainRole)?.Kinds.Where(kind => kind.Uncounted > 0).ToArray() is [_, ..] kinds
+            ? Joined(kinds.Select(kind => Count(kind.Uncounted, NounOf(kind.Kind))), "and")
+                + (result.Arms.Count > 1 ? $" under {arm.Name}" : "")
+            : null;
 
     /// <summary>For instance <c>Under hcu, 17 of 160 execution nodes diverged (all restores); under rolling, 94 of 160
     /// (mostly upgrades).</c></summary>
@@ -180,6 +133,9 @@ public static class DivergenceText
             + Share(roles[i], isNamed: i == 0 || roles[i].Role != roles[i - 1].Role)
             + (i == 0 ? " diverged" : "") + (hasCauses ? Cause(roles[i]) : ""))) + ".";
     }
+
+    private static string NounOf(CaseKind kind) =>
+        kind is CaseKind.Copy or CaseKind.OldVersion or CaseKind.FirstStart ? $"{NameOf(kind)} case" : NameOf(kind);
 
     private static string Share(RoleDivergence role, bool isNamed) =>
         Invariant($"{role.Nodes.Events} of {role.Nodes.Total}") + (isNamed ? $" {NodesOf(role.Role)}" : "");

@@ -2,6 +2,7 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Records;
+using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Running;
 
@@ -34,8 +35,26 @@ internal static class DivergenceEvaluation
         {
             MainRole = scenario.Grid?.Text.Role ?? Role.Execution,
             ComparesStrategies = parts is [0],
-            Assumptions = scenario.StudyAssumptions,
+            Assumptions = scenario.StudyAssumptions.Count > 0 ? scenario.StudyAssumptions
+                : AssumptionsOf([.. sets.SelectMany(set => set.First().Run.Spec.Upgrade!.Images)]),
         };
+    }
+
+    /// <summary>Rates scale with the share of chunks that images differ on, so the answer states it.</summary>
+    private static string[] AssumptionsOf(Image[] images)
+    {
+        string? rules = Percents(images.SelectMany(image => image.Behaviours)
+            .Select(entry => entry.Behaviour.SensitivityPerBillion));
+        string? bugs = Percents(images.SelectMany(image => image.Bugs).Select(bug => bug.ChancePerBillion));
+        return rules is null && bugs is null
+            ? ["No image has other rules or a bug."]
+            : [(rules is null ? "Assumes unchanged rules" : $"Assumes rules that change {rules} of chunks")
+                + (bugs is null ? ", and no bug." : $", and bugs that affect {bugs} of chunks.")];
+
+        static string? Percents(IEnumerable<long> perBillion) => perBillion.Any()
+            ? string.Join(" or ", perBillion.Distinct().OrderDescending()
+                .Select(share => FormattableString.Invariant($"{share / 1e7:0.#######}%")))
+            : null;
     }
 
     private static string? DrawbackOf(PlannedRun run) =>

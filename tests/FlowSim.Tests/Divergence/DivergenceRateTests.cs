@@ -37,8 +37,10 @@ public sealed class DivergenceRateTests
     public void Restart_loops_after_a_halt_change_no_rate()
     {
         string text = Staged.But(("mistakes:", "mistakes: []"), ("- { act: restore", "# { act: restore"));
+        text = text[..text.IndexOf("- name: hcu", StringComparison.Ordinal)]
+            + text[text.IndexOf("- name: rolling", StringComparison.Ordinal)..];
         DivergenceResult[] results = [.. ((int[])[420, 620, 1240])
-            .Select(seconds => Simulated(text.But(Lasting(620, seconds)), "rolling").Result)];
+            .Select(seconds => Simulated(text.But(Lasting(620, seconds))).Result)];
         Assert.That(results[0].Arms[0].Halts.Select(halt => halt.Kind),
             Is.EqualTo(Enumerable.Repeat(HaltKind.ExecutionFork, 3)));
         Assert.That(results.Select(result => result.Rates()), Is.All.EqualTo(results[0].Rates()));

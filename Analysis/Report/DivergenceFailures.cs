@@ -1,0 +1,89 @@
+using FlowSim.Analysis.Comparison;
+using static System.FormattableString;
+using static FlowSim.Analysis.Report.DivergenceText;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The lines above a divergence answer: halts, and all else that a rate alone would hide.</summary>
+internal static class DivergenceFailures
+{
+    private const string Halt = "HALT";
+
+    /// <summary>Everything but halts, the gravest first. Each has one line for all arms.</summary>
+    private static readonly Problem[] Problems =
+    [
+        new("FORK", "The chain forked, and no rate counts those runs", arm => arm.ForkedRuns,
+            (count, arm) => OfRuns(count, arm.Runs + count)),
+        new("EFM", "The network entered epoch fallback mode", arm => arm.RunsInFallback.Events,
+            (count, arm) => OfRuns(count, arm.Runs)),
+        new("NOT ACTIVATED", "The new rules never took effect", arm => arm.RunsNotActivated,
+            (count, arm) => OfRuns(count, arm.Runs)),
+        new("OUTSIDE WINDOW", "Nodes diverged outside divergence-window, and no rate counts them",
+            arm => arm.NodesOutsideWindow, (count, _) => Count(count, "node")),
+        new("SKIPPED", "Operator actions were not carried out (flowsim replay says why)", arm => arm.SkippedActions,
+            (count, _) => Count(count, "action")),
+    ];
+
+    /// <summary>The lines.</summary>
+    /// <param name="result">The result.</param>
+    /// <param name="mostNamed">How many arms are named for one kind of failure.</param>
+    public static IReadOnlyList<string> Lines(DivergenceResult result, int mostNamed)
+    {
+        DivergenceArm[] halted = [.. result.Arms.Where(arm => arm.Halts.Count > 0)];
+        List<string> lines = [];
+        if (halted.Length > 1)
+        {
+            lines.Add($"{Halt}  The chain halted in {HaltedRuns(result)}"
+                + (halted.Length > mostNamed ? Invariant($", under {halted.Length} sets: see divergence.md.") : "."));
+        }
+
+        if (halted.Length <= mostNamed)
+        {
+            lines.AddRange(halted.SelectMany(arm => HaltsOf(arm).Select(text =>
+                $"{Halt}  {(result.Arms.Count > 1 ? $"{arm.Name}: " : "")}{text}")));
+        }
+
+        foreach (Problem problem in Problems)
+        {
+            string[] counts = [.. result.Arms.Where(arm => problem.CountOf(arm) > 0).Select(arm =>
+                problem.TextOf(problem.CountOf(arm), arm) + (result.Arms.Count > 1 ? $" under {arm.Name}" : ""))];
+            if (counts.Length == 0) continue;
+            lines.Add($"{problem.Label}  {problem.What}: {string.Join(", ", counts.Take(mostNamed))}"
+                + (counts.Length > mostNamed ? Invariant($", and under {counts.Length - mostNamed} more.") : "."));
+        }
+
+        return lines;
+    }
+
+    /// <summary>The same in a few words each.</summary>
+    public static IEnumerable<string> Labels(DivergenceResult result) =>
+    [
+        .. result.Arms.Any(arm => arm.Halts.Count > 0) ? (string[])[$"{Halt} in {HaltedRuns(result)}"] : [],
+        .. Problems.Where(problem => result.Arms.Any(arm => problem.CountOf(arm) > 0)).Select(one => one.Label),
+    ];
+
+    private static IEnumerable<string> HaltsOf(DivergenceArm arm) =>
+        from halts in arm.Halts.GroupBy(halt => halt.Kind).OrderBy(same => same.Key)
+        let when = $"in {OfRuns(halts.Count(), arm.Runs)}, at {TimeRange.Text([.. halts.Select(halt => halt.Since)])}"
+        select halts.Key switch
+        {
+            HaltKind.ExecutionFork => $"finalization stopped {when} (execution fork).",
+            HaltKind.Finalization => $"finalization stopped {when}.",
+            HaltKind.FinalizationMayResume => $"finalization stalled {when}; it may resume after a timeout.",
+            HaltKind.Sealing => $"sealing stopped {when}.",
+            _ => throw new InvalidOperationException($"{halts.Key} has no text"),
+        };
+
+    private static string HaltedRuns(DivergenceResult result) =>
+        OfRuns(result.Arms.Sum(arm => arm.Halts.Count), result.Arms.Sum(arm => arm.Runs));
+
+    private static string OfRuns(int count, int runs) => Invariant($"{count} of {Count(runs, "run")}");
+
+    /// <summary>A kind of failure.</summary>
+    /// <param name="Label">Begins its line.</param>
+    /// <param name="What">What happened.</param>
+    /// <param name="CountOf">How often it did under an arm.</param>
+    /// <param name="TextOf">That number with its unit.</param>
+    private sealed record Problem(
+        string Label, string What, Func<DivergenceArm, int> CountOf, Func<int, DivergenceArm, string> TextOf);
+}
