@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Statistics;
 
@@ -189,56 +188,5 @@ public sealed record RoleDivergence(
                 runs.Sum(run => run.Count(one => one.Case.Kind == kind
                     && one.Outcome is CaseOutcome.AlreadyDiverged or CaseOutcome.NotObserved)));
         }
-    }
-}
-
-/// <summary>What was stalled at the end of a run.</summary>
-public enum HaltKind : byte
-{
-    /// <summary>Finalization, after consensus nodes found two conflicting sealable results.</summary>
-    ExecutionFork,
-
-    /// <summary>Finalization, for another reason and for good.</summary>
-    Finalization,
-
-    /// <summary>Finalization, which may resume after a timeout.</summary>
-    FinalizationMayResume,
-
-    /// <summary>Sealing, while blocks were still finalized.</summary>
-    Sealing,
-}
-
-/// <summary>A run that ended with finalization or sealing stalled.</summary>
-/// <param name="Seed">The run's seed.</param>
-/// <param name="Kind">What was stalled.</param>
-/// <param name="Since">Since when.</param>
-public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
-{
-    internal static RunHalt? Of(Measurement run)
-    {
-        if (run.Halted is not { } halt)
-            return run.UnsealedSince is { } since ? new RunHalt(run.Key.Seed, HaltKind.Sealing, since) : null;
-        bool hasFork = run.Starts.Any(start => start.Detections.Any(found => found.By == Detector.Suppressor
-            && found.AtSeconds + Layer.Tolerance.TotalSeconds >= halt.Since.TotalSeconds));
-        return new RunHalt(run.Key.Seed, hasFork ? HaltKind.ExecutionFork
-            : halt.Timeout is null ? HaltKind.Finalization
-            : HaltKind.FinalizationMayResume, halt.Since);
-    }
-}
-
-/// <summary>Stalls longer than <see cref="Layer.Tolerance"/> of finalization, execution or sealing.</summary>
-/// <param name="Name">Which: finality, execution or sealing.</param>
-/// <param name="Resumed">The longest stall of each run in which all of them ended.</param>
-/// <param name="Unresolved">Runs that ended during one.</param>
-public sealed record LayerStalls(string Name, IReadOnlyList<SimDuration> Resumed, int Unresolved)
-{
-    internal static LayerStalls Of(string name, IEnumerable<LayerCourse> runs, DivergenceWindow window)
-    {
-        Outage[][] stalled = [.. runs.Select(run => run.Standstills.Where(stall =>
-                stall.From + Layer.Tolerance < window.Until && !(stall.Until < window.From)).ToArray())
-            .Where(run => run.Length > 0)];
-        return new LayerStalls(name, [.. stalled.Where(run => run[^1].Until is not null)
-                .Select(run => run.Max(stall => stall.Until!.Value - stall.From))],
-            stalled.Count(run => run[^1].Until is null));
     }
 }

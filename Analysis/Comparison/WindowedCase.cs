@@ -34,10 +34,6 @@ public enum CaseOutcome : byte
 public sealed record WindowedCase(
     RunKey Run, DivergenceCase Case, CaseOutcome Outcome, bool DivergedInWindow, SimTime RunEnd)
 {
-    /// <summary>A shorter stall costs a case less than half of its follow-up, and is common after a few timeouts.
-    /// </summary>
-    private static readonly SimDuration ShortestHalt = DivergenceWindow.FollowUp.Times(1, 2);
-
     /// <summary>Whether it is in the denominator of a rate.</summary>
     public bool IsCounted => Outcome <= CaseOutcome.Censored;
 
@@ -52,7 +48,8 @@ public sealed record WindowedCase(
     {
         UpgradeCourse course = run.Upgrade!;
         SimTime close = SimTime.Min(window.Until, course.End);
-        SimTime? cut = HaltAt(close, course) ?? (close < window.Until ? close : null);
+        SimTime? cut = RunHalt.StalledSince(course, close, "finality", "execution")
+            ?? (close < window.Until ? close : null);
         foreach (DivergenceCase one in run.Divergence!.Cases)
         {
             bool hasDiverged = one.Divergence?.At is { } at && at >= window.From && at <= close;
@@ -77,10 +74,4 @@ public sealed record WindowedCase(
                 : CaseOutcome.NotDiverged;
         }
     }
-
-    /// <summary>Since when finalization or execution is stalled at a time; null if neither is.</summary>
-    private static SimTime? HaltAt(SimTime at, UpgradeCourse course) => course.Layers
-        .Where(layer => layer.Name is "finality" or "execution").SelectMany(layer => layer.Standstills)
-        .Where(stall => stall.From + ShortestHalt < at && !(stall.Until <= at))
-        .Min(stall => (SimTime?)stall.From);
 }

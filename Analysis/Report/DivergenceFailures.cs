@@ -69,7 +69,7 @@ internal static class DivergenceFailures
         {
             HaltKind.ExecutionFork => $"finalization stopped {when} (execution fork).",
             HaltKind.Finalization => $"finalization stopped {when}.",
-            HaltKind.FinalizationMayResume => $"finalization stalled {when}; it may resume after a timeout.",
+            HaltKind.FinalizationMayResume => $"finalization stalled {when}, until the end; it may resume.",
             HaltKind.Sealing => $"sealing stopped {when}.",
             _ => throw new InvalidOperationException($"{halts.Key} has no text"),
         };

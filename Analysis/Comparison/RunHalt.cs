@@ -1,0 +1,66 @@
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>What was stalled at the end of a run.</summary>
+public enum HaltKind : byte
+{
+    /// <summary>Finalization, after consensus nodes found two conflicting sealable results.</summary>
+    ExecutionFork,
+
+    /// <summary>Finalization, for another reason and for good.</summary>
+    Finalization,
+
+    /// <summary>Finalization, which may resume after a timeout or a restart.</summary>
+    FinalizationMayResume,
+
+    /// <summary>Sealing, while blocks were still finalized.</summary>
+    Sealing,
+}
+
+/// <summary>A run that ended with finalization or sealing stalled.</summary>
+/// <param name="Seed">The run's seed.</param>
+/// <param name="Kind">What was stalled.</param>
+/// <param name="Since">Since when.</param>
+public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
+{
+    /// <summary>A shorter stall costs a case less than half of its follow-up, and is common after a few timeouts.
+    /// </summary>
+    private static readonly SimDuration Shortest = DivergenceWindow.FollowUp.Times(1, 2);
+
+    /// <remarks><see cref="Measurement.Halted"/> waits for the network after each planned restart, so during a rollout
+    /// it misses a stall that has begun shortly before the end.</remarks>
+    internal static RunHalt? Of(Measurement run)
+    {
+        if ((run.Halted?.Since ?? StalledSince(run.Upgrade!, run.Upgrade!.End, "finality")) is not { } since)
+            return run.UnsealedSince is { } unsealed ? new RunHalt(run.Key.Seed, HaltKind.Sealing, unsealed) : null;
+        bool hasFork = run.Starts.Any(start => start.Detections.Any(found => found.By == Detector.Suppressor
+            && found.AtSeconds + Layer.Tolerance.TotalSeconds >= since.TotalSeconds));
+        return new RunHalt(run.Key.Seed, hasFork ? HaltKind.ExecutionFork
+            : run.Halted is { Timeout: null } ? HaltKind.Finalization
+            : HaltKind.FinalizationMayResume, since);
+    }
+
+    /// <summary>Since when one of some layers is halted at a time; null if none is.</summary>
+    internal static SimTime? StalledSince(UpgradeCourse course, SimTime at, params string[] layers) => course.Layers
+        .Where(layer => layers.Contains(layer.Name, StringComparer.Ordinal)).SelectMany(layer => layer.Standstills)
+        .Where(stall => stall.From + Shortest < at && !(stall.Until <= at)).Min(stall => (SimTime?)stall.From);
+}
+
+/// <summary>Stalls longer than <see cref="Layer.Tolerance"/> of finalization, execution or sealing.</summary>
+/// <param name="Name">Which: finality, execution or sealing.</param>
+/// <param name="Resumed">The longest stall of each run in which all of them ended.</param>
+/// <param name="Unresolved">Runs that ended during one.</param>
+public sealed record LayerStalls(string Name, IReadOnlyList<SimDuration> Resumed, int Unresolved)
+{
+    internal static LayerStalls Of(string name, IEnumerable<LayerCourse> runs, DivergenceWindow window)
+    {
+        Outage[][] stalled = [.. runs.Select(run => run.Standstills.Where(stall =>
+                stall.From + Layer.Tolerance < window.Until && !(stall.Until < window.From)).ToArray())
+            .Where(run => run.Length > 0)];
+        return new LayerStalls(name, [.. stalled.Where(run => run[^1].Until is not null)
+                .Select(run => run.Max(stall => stall.Until!.Value - stall.From))],
+            stalled.Count(run => run[^1].Until is null));
+    }
+}
