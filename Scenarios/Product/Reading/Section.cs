@@ -93,6 +93,12 @@ public sealed class Section<T>(
     {
         if (node is not YamlMapping mapping) yield break;
         YamlEntry[] unknown = [.. mapping.Entries.Where(entry => FieldOf(entry.Key) is null)];
+        if (Unbracketed(mapping) is { } list)
+        {
+            yield return list;
+            yield break;
+        }
+
         foreach (YamlEntry entry in unknown) yield return Unknown(mapping, entry);
         if (MistakeOf(mapping.RefuseDuplicates) is { } twice) yield return twice;
         foreach (YamlEntry entry in Said(mapping).Entries)
@@ -130,11 +136,29 @@ public sealed class Section<T>(
         if (node is not YamlMapping mapping) throw Unexpected(node);
         foreach (YamlEntry entry in mapping.Entries)
         {
-            if (FieldOf(entry.Key) is null) throw Unknown(mapping, entry);
+            if (FieldOf(entry.Key) is null) throw Unbracketed(mapping) ?? Unknown(mapping, entry);
         }
 
         mapping.RefuseDuplicates();
         return Said(mapping);
+    }
+
+    /// <summary>YAML reads <c>{ waves: 25%, rest }</c> as two keys, the second without a value.</summary>
+    private ScenarioException? Unbracketed(YamlMapping mapping)
+    {
+        foreach ((int index, YamlEntry entry) in mapping.Entries.Index())
+        {
+            YamlScalar[] more = [.. mapping.Entries.Skip(index + 1)
+                .TakeWhile(next => next.Value is YamlScalar { Text: "" } && FieldOf(next.Key) is null)
+                .Select(next => next.Key)];
+            if (more.Length == 0 || entry.Value is not YamlScalar first) continue;
+            YamlList list = new(first.At, [first, .. more]);
+            if (FieldOf(entry.Key)?.Shape.Takes(list) == true)
+                return first.At.Error("inside { } a list needs its brackets; write "
+                    + $"'{entry.Key.Text}: {FlowText.Of(list)}'");
+        }
+
+        return null;
     }
 
     private ScenarioException Unknown(YamlMapping mapping, YamlEntry entry)

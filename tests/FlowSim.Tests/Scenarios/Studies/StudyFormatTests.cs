@@ -53,6 +53,8 @@ public sealed class StudyFormatTests
     [TestCase("rollout: { waves: [25%, 50%, 100%] }", "the shares add up to 175%")]
     [TestCase("rollout: { waves: [25%, 50%] }", "include only 75% of the nodes; end with 'rest'")]
     [TestCase("rollout: { waves: [rest, 10%] }", "the waves before this one include all nodes")]
+    [TestCase("rollout: { waves: 25%, 40%, rest, over: 3m }", "write 'waves: [25%, 40%, rest]'")]
+    [TestCase("strategies: hcu, rolling", "write 'strategies: [hcu, rolling]'")]
     [TestCase("rollout: { over: 30s }", "write 'over: 1m' or more")]
     [TestCase("restarts: 30m", "write for instance { every: 30m }, or 'none'")]
     [TestCase("joiners: { share: 60% }", "write at most 50%")]
