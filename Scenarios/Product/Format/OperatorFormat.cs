@@ -44,9 +44,14 @@ public static class OperatorFormat
     private static readonly Field<bool> Restarts = new("restart-after-failure", Scalars.Truth,
         "Whether a node that ended over a failure starts again with the image on disk. Default true.");
 
-    private static readonly IReadOnlyList<Field<SimDuration>> Crashes = PerRole("crash-every",
-        Scalars.Duration(SimDuration.FromSeconds(1), SimDuration.FromSeconds(3_660L * 86_400)),
-        "Mean time between two accidents of a node. Default never.");
+    private static readonly Shape<SimDuration> Interval =
+        Scalars.Duration(SimDuration.FromSeconds(1), SimDuration.FromSeconds(3_660L * 86_400));
+
+    private static readonly Field<SimDuration> Crash = new("crash-every", Interval,
+        "Mean time between two random crashes of a node of any role. Default never.");
+
+    private static readonly IReadOnlyList<Field<SimDuration>> Crashes = PerRole("crash-every", Interval,
+        "The same for these; default that of all.");
 
     private static readonly Field<bool> QuietDkg = new("quiet-dkg", Scalars.Truth,
         "Whether consensus, collection and access nodes have no random crashes and restores around a planned DKG. "
@@ -57,7 +62,7 @@ public static class OperatorFormat
             + "or has not joined is left alone. Default none.");
 
     public static readonly Section<WrittenOperator> Section = new("operators",
-        [Downtime, .. Downtimes, .. Migrations, SwapDelay, Asleep, AsleepDelay, Restarts, .. Crashes, QuietDkg,
+        [Downtime, .. Downtimes, .. Migrations, SwapDelay, Asleep, AsleepDelay, Restarts, Crash, .. Crashes, QuietDkg,
             Restores], Build);
 
     private static WrittenOperator Build(Values at)
@@ -84,7 +89,8 @@ public static class OperatorFormat
 
             if (at.Node(Crashes[i]) is { } crash) roles.Add((role, crash.At));
             if (at.Has(Downtimes[i])) downtimes.Add(new RoleDowntime(role, at.Get(Downtimes[i])));
-            if (at.Has(Crashes[i])) crashes.Add(new CrashRate(role, at.Get(Crashes[i])));
+            Field<SimDuration> rate = at.Has(Crashes[i]) ? Crashes[i] : Crash;
+            if (at.Has(rate)) crashes.Add(new CrashRate(role, at.Get(rate)));
         }
 
         OperatorSpec spec = new()

@@ -131,7 +131,7 @@ internal sealed class Diagnosis(Closure files)
             }
             catch (ScenarioException error)
             {
-                if (errors.Select(known => known.Message).Contains(error.Message)) break;
+                if (errors.Select(known => known.Message).Contains(error.Message, StringComparer.Ordinal)) break;
                 errors.Add(error);
                 draft = draft.Without(error);
             }

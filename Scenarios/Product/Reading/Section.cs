@@ -110,7 +110,8 @@ public sealed class Section<T>(
         if (!isComplete) yield break;
         foreach (ScenarioException missing in Missing(Said(mapping)))
         {
-            if (!unknown.Select(entry => MeantBy(entry.Key.Text)).Contains(missing.Lacking)) yield return missing;
+            if (!unknown.Select(entry => MeantBy(entry.Key.Text)).Contains(missing.Lacking, StringComparer.Ordinal))
+                yield return missing;
         }
 
         if (unknown.Length == 0 && MistakeOf(() => RefuseNoChoice(Said(mapping))) is { } none) yield return none;

@@ -212,6 +212,7 @@ scenarios:
         asleep: 10%
         asleep-delay: 8s
         restart-after-failure: false
+        crash-every: 24h
         collection-crash-every: 24h
         consensus-crash-every: 24h
         execution-crash-every: 24h

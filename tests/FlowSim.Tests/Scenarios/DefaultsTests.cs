@@ -40,6 +40,16 @@ public sealed class DefaultsTests
     }
 
     [Test]
+    public void One_crash_rate_holds_for_every_role_without_its_own()
+    {
+        string Id(string rates) => Plan.Of(Written.Load(Plain
+            + $"    upgrade: {{ images: [ {{ name: old, version: 0.41.0 }} ], operators: {{ {rates} }} }}"))[0].Id;
+        Assert.That(Id("crash-every: 30m, execution-crash-every: 5m"), Is.EqualTo(Id("execution-crash-every: 5m, "
+            + "consensus-crash-every: 30m, collection-crash-every: 30m, verification-crash-every: 30m, "
+            + "access-crash-every: 30m")).And.Not.EqualTo(Id("crash-every: 30m")));
+    }
+
+    [Test]
     public void A_sweep_gets_no_base_set() => Assert.That(
         Written.Load(Plain + "    sweep: { target-view-time: [700ms, 900ms] }").Scenarios[0].Sets,
         Has.Count.EqualTo(2));

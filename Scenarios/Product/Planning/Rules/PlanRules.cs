@@ -94,8 +94,9 @@ internal static class PlanRules
     public static void Refuse<T>(T planned)
     {
         IReadOnlyList<string> skipped = ScenarioOf(planned)?.Unchecked ?? [];
-        foreach (Refused<T> rule in All.OfType<Refused<T>>().Where(rule => !skipped.Contains(rule.Name)))
+        foreach (Refused<T> rule in All.OfType<Refused<T>>())
         {
+            if (skipped.Contains(rule.Name, StringComparer.Ordinal)) continue;
             try
             {
                 rule.Refuse(planned);

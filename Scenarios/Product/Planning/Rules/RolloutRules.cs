@@ -116,10 +116,11 @@ internal static class RolloutRules
             return $"no {string.Join(" or ", roles.Select(role => NodesFormat.NameOf(role.Key)))} node is left for "
                 + "this wave: those before have them all; remove it";
         decimal due = rollout.Waves.Take(wave + 1).Sum(one => one.RaisePerMillion) / 10_000m;
-        string of = string.Join(" or of the ", roles.Select(role => rollout.IsByOperator
-            ? FormattableString.Invariant($"{role.DistinctBy(node => node.Operator).Count()} operators of ")
-                + $"{NodesFormat.NameOf(role.Key)} nodes"
-            : FormattableString.Invariant($"{role.Count()} {NodesFormat.NameOf(role.Key)} nodes")));
+        int Deciders(IEnumerable<NodeSpec> role) =>
+            role.DistinctBy(node => rollout.IsByOperator ? node.Operator : node.Name, StringComparer.Ordinal).Count();
+        IGrouping<Role, NodeSpec> largest = roles.MaxBy(Deciders)!;
+        string of = FormattableString.Invariant($"{Deciders(largest)} {(rollout.IsByOperator ? "operators of " : "")}")
+            + $"{NodesFormat.NameOf(largest.Key)} nodes{(roles.Length > 1 ? ", the largest role here," : "")}";
         return FormattableString.Invariant($"this share adds nobody: {due:0.####}% of the {of} rounds to ")
             + (wave == 0 ? "none" : "no more than the waves before have")
             + "; write more or 'canaries: 1', or remove it";
