@@ -97,7 +97,8 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
     private static YamlNode? Pruned(
         YamlNode node, string path, int depth, Place at, List<string> rules, List<YamlNode> removed)
     {
-        if (depth > Deepest || !Holds(node, at, [])) return node;
+        // Another world that has lost a part may change nothing any more, which is refused.
+        if (depth > Deepest || path is ".conditions" or ".assumed" || !Holds(node, at, [])) return node;
         if (Array.Find(Parts, part => path.EndsWith(part.Path, StringComparison.Ordinal)).Rules is { } untrusted)
         {
             rules.AddRange(untrusted);

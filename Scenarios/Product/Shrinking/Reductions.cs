@@ -12,8 +12,9 @@ internal static class Reductions
         @"^/((faults|liars)\[\]|outages|upgrade|(parameters|network|processing)/[^/]+|sets\[\]/(?!name)[^/]+"
         + @"|pipeline/(behaviours\[\]|switches/[^/]+)|protocol/(governance|members)\[\])$");
 
-    /// <summary>What stays: without it the world, or a choice of nodes, has more nodes.</summary>
-    private static readonly Regex Bound = new("^/nodes|/(role|region|operator|count|share)$");
+    /// <summary>What stays: without it the world, or a choice of nodes, has more nodes; and the set, by whose
+    /// name the run is found.</summary>
+    private static readonly Regex Bound = new(@"^/nodes|/(role|region|operator|count|share)$|^/sets(\[\]|\[\]/name)?$");
 
     /// <summary>Amounts that are no size: less of them is not simpler.</summary>
     private static readonly Regex NoSize = new(

@@ -212,7 +212,6 @@ scenarios:
         asleep: 10%
         asleep-delay: 8s
         restart-after-failure: false
-        crash-every: 24h
         collection-crash-every: 24h
         consensus-crash-every: 24h
         execution-crash-every: 24h
@@ -429,7 +428,7 @@ scenarios:
           behaviours: [ { name: metering, sensitivity: 0.5 } ]
           bugs: [ { name: slip, chance: 0.1 } ]
       strategy: { name: rolling }
-      operators: { downtime: 2s }
+      operators: { downtime: 2s, crash-every: 24h }
     seeds: 1
     duration: { time: 10s }
     sets: [ { name: base } ]

@@ -166,7 +166,8 @@ public sealed class AdversityTests
     [TestCase("twin-region: eu-west-1", "twin-region: eu-west-9",
         "s.yaml:41:62: region 'eu-west-9' is not in the matrix Data/aws.csv; the 8 nearest of 33 allowed: eu-west-1, "
         + "eu-west-2, eu-west-3, us-west-1, us-west-2, ca-west-1, us-east-1, us-east-2 (did you mean 'eu-west-1'?)")]
-    [TestCase("calm-from: 40s", "calm-from: 39s", "s.yaml:29:60: 0s..40s reaches beyond calm-from, 39s")]
+    [TestCase("calm-from: 40s", "calm-from: 39s", "s.yaml:29:60: 0s..40s reaches beyond calm-from, 39s\n"
+        + "s.yaml:30:66: 30s..40s reaches beyond calm-from, 39s\ns.yaml:35:68: 0s..40s reaches beyond calm-from, 39s")]
     public void A_mistake_is_one_line_with_its_place(string from, string to, string message)
     {
         using Written files = new Written().With("s.yaml", Written.StormyBut(from, to));
