@@ -69,13 +69,17 @@ public sealed record DivergenceArm
     /// <summary>Runs in which any node diverged in the window.</summary>
     public required Frequency RunsWithDivergence { get; init; }
 
-    /// <summary>Runs that ended with finalization or sealing stalled.</summary>
+    /// <summary>Every halt, in the window or after it.</summary>
     public required IReadOnlyList<RunHalt> Halts { get; init; }
 
+    /// <summary>Runs that were halted when the window closed.</summary>
     public required Frequency RunsHalted { get; init; }
 
-    /// <summary>Runs that entered epoch fallback mode.</summary>
+    /// <summary>Runs that had entered epoch fallback mode when the window closed.</summary>
     public required Frequency RunsInFallback { get; init; }
+
+    /// <summary>Runs that entered it later.</summary>
+    public required int LateFallbacks { get; init; }
 
     /// <summary>Runs without a halt in which a planned change of the rules never took effect.</summary>
     public required int RunsNotActivated { get; init; }
@@ -117,9 +121,10 @@ public sealed record DivergenceArm
             Roles = [.. nodes.CountBy(node => node.Role).OrderBy(role => role.Key)
                 .Select(role => RoleDivergence.Of(role.Key, role.Value, cases))],
             RunsWithDivergence = Frequency.OfRuns(cases.Select(run => run.Any(one => one.DivergedInWindow))),
-            Halts = [.. runs.Select(RunHalt.Of).OfType<RunHalt>()],
-            RunsHalted = Frequency.OfRuns(runs.Select(run => RunHalt.Of(run) is not null)),
-            RunsInFallback = Frequency.OfRuns(runs.Select(run => run.Divergence!.FallbackAt is not null)),
+            Halts = [.. runs.Select(run => RunHalt.Of(run, window)).OfType<RunHalt>()],
+            RunsHalted = Frequency.OfRuns(runs.Select(run => RunHalt.Of(run, window) is { IsInWindow: true })),
+            RunsInFallback = Frequency.OfRuns(runs.Select(run => run.Divergence!.FallbackAt <= window.Until)),
+            LateFallbacks = runs.Count(run => run.Divergence!.FallbackAt > window.Until),
             RunsNotActivated = runs.Count(run =>
                 run.Halted is null && run.Upgrade!.Changes.Any(change => change.PassedAt is null)),
             Switchovers = runs.Select(run => run.Divergence!.Switchovers

@@ -17,9 +17,12 @@ public enum HaltKind : byte
 
     /// <summary>Sealing, while blocks were still finalized.</summary>
     Sealing,
+
+    /// <summary>Nothing: finalization or sealing was halted when the window closed, and resumed later.</summary>
+    Resumed,
 }
 
-/// <summary>A run that ended with finalization or sealing stalled.</summary>
+/// <summary>A run whose finalization or sealing was stalled at its end, or when the window closed.</summary>
 /// <param name="Seed">The run's seed.</param>
 /// <param name="Kind">What was stalled.</param>
 /// <param name="Since">Since when.</param>
@@ -29,11 +32,34 @@ public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
     /// </summary>
     private static readonly SimDuration Shortest = DivergenceWindow.FollowUp.Times(1, 2);
 
+    /// <summary>Whether the halt was established when the window closed. Only those count in the rate of halts, which
+    /// so does not depend on the duration.</summary>
+    public bool IsInWindow { get; private init; }
+
+    internal static RunHalt? Of(Measurement run, DivergenceWindow window)
+    {
+        UpgradeCourse course = run.Upgrade!;
+        RunHalt? atEnd = AtEnd(run);
+        SimTime? atClose = course.End < window.Until ? atEnd?.Since : HaltedSince(course, window.Until);
+        if (atClose is not { } since) return atEnd;
+        HaltKind kind = HaltedSince(course, course.End) is null ? HaltKind.Resumed : HaltKind.Sealing;
+        return (atEnd ?? new RunHalt(run.Key.Seed, kind, since)) with { IsInWindow = true };
+    }
+
+    /// <summary>Since when finalization or execution is halted at a time, which cuts cases short; null if neither is.
+    /// </summary>
+    internal static SimTime? CutSince(UpgradeCourse course, SimTime at) =>
+        StalledSince(course, at, Shortest, "finality", "execution");
+
+    /// <remarks>Sealing trails execution, and pauses for longer in an ordinary upgrade.</remarks>
+    private static SimTime? HaltedSince(UpgradeCourse course, SimTime at) =>
+        StalledSince(course, at, Shortest, "finality") ?? StalledSince(course, at, Shortest + Shortest, "sealing");
+
     /// <remarks><see cref="Measurement.Halted"/> waits for the network after each planned restart, so during a rollout
     /// it misses a stall that has begun shortly before the end.</remarks>
-    internal static RunHalt? Of(Measurement run)
+    private static RunHalt? AtEnd(Measurement run)
     {
-        if ((run.Halted?.Since ?? StalledSince(run.Upgrade!, run.Upgrade!.End, "finality")) is not { } since)
+        if ((run.Halted?.Since ?? StalledSince(run.Upgrade!, run.Upgrade!.End, Shortest, "finality")) is not { } since)
             return run.UnsealedSince is { } unsealed ? new RunHalt(run.Key.Seed, HaltKind.Sealing, unsealed) : null;
         bool hasFork = run.Starts.Any(start => start.Detections.Any(found => found.By == Detector.Suppressor
             && found.AtSeconds + Layer.Tolerance.TotalSeconds >= since.TotalSeconds));
@@ -42,10 +68,10 @@ public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
             : HaltKind.FinalizationMayResume, since);
     }
 
-    /// <summary>Since when one of some layers is halted at a time; null if none is.</summary>
-    internal static SimTime? StalledSince(UpgradeCourse course, SimTime at, params string[] layers) => course.Layers
-        .Where(layer => layers.Contains(layer.Name, StringComparer.Ordinal)).SelectMany(layer => layer.Standstills)
-        .Where(stall => stall.From + Shortest < at && !(stall.Until <= at)).Min(stall => (SimTime?)stall.From);
+    private static SimTime? StalledSince(UpgradeCourse course, SimTime at, SimDuration least, params string[] layers) =>
+        course.Layers.Where(layer => layers.Contains(layer.Name, StringComparer.Ordinal))
+            .SelectMany(layer => layer.Standstills).Where(stall => stall.From + least < at && !(stall.Until <= at))
+            .Min(stall => (SimTime?)stall.From);
 }
 
 /// <summary>Stalls longer than <see cref="Layer.Tolerance"/> of finalization, execution or sealing.</summary>

@@ -48,8 +48,7 @@ public sealed record WindowedCase(
     {
         UpgradeCourse course = run.Upgrade!;
         SimTime close = SimTime.Min(window.Until, course.End);
-        SimTime? cut = RunHalt.StalledSince(course, close, "finality", "execution")
-            ?? (close < window.Until ? close : null);
+        SimTime? cut = RunHalt.CutSince(course, close) ?? (close < window.Until ? close : null);
         foreach (DivergenceCase one in run.Divergence!.Cases)
         {
             bool hasDiverged = one.Divergence?.At is { } at && at >= window.From && at <= close;

@@ -14,8 +14,8 @@ internal static class DivergenceFailures
     [
         new("FORK", "The chain forked, and no rate counts those runs", arm => arm.ForkedRuns,
             (count, arm) => OfRuns(count, arm.Runs + count)),
-        new("EFM", "The network entered epoch fallback mode", arm => arm.RunsInFallback.Events,
-            (count, arm) => OfRuns(count, arm.Runs)),
+        new("EFM", "The network entered epoch fallback mode", arm => arm.RunsInFallback.Events + arm.LateFallbacks,
+            (count, arm) => OfRuns(count, arm.Runs) + Late(arm.LateFallbacks)),
         new("NOT ACTIVATED", "The new rules never took effect", arm => arm.RunsNotActivated,
             (count, arm) => OfRuns(count, arm.Runs)),
         new("OUTSIDE WINDOW", "Nodes diverged outside divergence-window, and no rate counts them",
@@ -65,17 +65,21 @@ internal static class DivergenceFailures
     private static IEnumerable<string> HaltsOf(DivergenceArm arm) =>
         from halts in arm.Halts.GroupBy(halt => halt.Kind).OrderBy(same => same.Key)
         let when = $"in {OfRuns(halts.Count(), arm.Runs)}, at {TimeRange.Text([.. halts.Select(halt => halt.Since)])}"
+            + Late(halts.Count(halt => !halt.IsInWindow))
         select halts.Key switch
         {
             HaltKind.ExecutionFork => $"finalization stopped {when} (execution fork).",
             HaltKind.Finalization => $"finalization stopped {when}.",
             HaltKind.FinalizationMayResume => $"finalization stalled {when}, until the end; it may resume.",
             HaltKind.Sealing => $"sealing stopped {when}.",
+            HaltKind.Resumed => $"the chain halted {when}, and resumed after the window.",
             _ => throw new InvalidOperationException($"{halts.Key} has no text"),
         };
 
     private static string HaltedRuns(DivergenceResult result) =>
         OfRuns(result.Arms.Sum(arm => arm.Halts.Count), result.Arms.Sum(arm => arm.Runs));
+
+    private static string Late(int runs) => runs == 0 ? "" : Invariant($" ({runs} too late for the window)");
 
     private static string OfRuns(int count, int runs) => Invariant($"{count} of {Count(runs, "run")}");
 

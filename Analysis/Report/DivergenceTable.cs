@@ -99,7 +99,7 @@ public static class DivergenceTable
             [
                 arm.Name, arm.Of(result.MainRole) is { } main ? Cell(result, main.Nodes) : None,
                 Invariant($"{arm.Roles.Where(role => role.Role != result.MainRole).Sum(role => role.Nodes.Events)}"),
-                Counts(arm.RunsWithDivergence), Counts(arm.RunsHalted),
+                Counts(arm.RunsWithDivergence), Invariant($"{arm.Halts.Count}/{arm.Runs}"),
             ]),
         ], ["Rates by role and kind of case are in divergence.md."]);
 

@@ -78,7 +78,8 @@ public sealed record DivergencePlot(DivergenceResult Result) : Picture
             : null;
     }
 
-    private static string HaltsOf(DivergenceArm arm) => $"halted in {DivergenceTable.Counts(arm.RunsHalted)} runs";
+    private static string HaltsOf(DivergenceArm arm) =>
+        FormattableString.Invariant($"halted in {arm.Halts.Count}/{arm.Runs} runs");
 
     private static string Labelled(DivergenceArm arm) =>
         arm.Halts.Count > 0 ? $"{arm.Name} ({HaltsOf(arm)})" : arm.Name;

@@ -63,6 +63,7 @@ public sealed class DivergenceRateTests
         Assert.That(shortest.Window, Is.EqualTo(longer.Window));
         Assert.That(shortest.Rates(), Is.Not.Empty.And.EqualTo(longer.Rates()));
         Assert.That(Censored(shortest), Is.EqualTo(Censored(longer)));
+        Assert.That(shortest.Arms[0].RunsHalted, Is.EqualTo(longer.Arms[0].RunsHalted));
 
         T Pick<T>(params T[] among) => among[random.Next(among.Length)];
         static int Censored(DivergenceResult of) => of.Arms[0].Roles.Sum(role => role.Kinds.Sum(kind => kind.Censored));

@@ -55,6 +55,27 @@ public sealed class DivergenceResultTests
     }
 
     [Test]
+    public void A_halt_or_fallback_after_the_window_is_named_and_changes_no_rate()
+    {
+        DivergenceResult result =
+            Result(Run([], haltedAt: 420) with { Divergence = new DivergenceLog([], [], At(410)) });
+        Assert.That((result.Arms[0].RunsHalted.Events, result.Arms[0].RunsInFallback.Events), Is.EqualTo((0, 0)));
+        Assert.That(DivergenceText.Failures(result, isShort: true),
+            Has.Count.EqualTo(2).And.All.Contain("(1 too late for the window)"));
+    }
+
+    [Test]
+    public void A_halt_that_ends_after_the_window_counts_as_it_would_in_a_shorter_run()
+    {
+        Outage[] stall = [new Outage(At(300), At(450))];
+        DivergenceArm arm = Result(Run([]) with
+        {
+            Upgrade = new UpgradeCourse(At(500), [], [new LayerCourse("finality", stall, stall)]),
+        }).Arms[0];
+        Assert.That((arm.RunsHalted.Events, arm.Halts.Single().Kind), Is.EqualTo((1, HaltKind.Resumed)));
+    }
+
+    [Test]
     public void First_starts_are_cases_only_where_one_of_them_diverged()
     {
         DivergenceCase clean = Case(CaseKind.FirstStart, 0, node: 2);
