@@ -26,12 +26,19 @@ public sealed class CoverageTests
         [ValueSource(nameof(Names))] string name, [Values(5, 10, 20, 40)] int seeds)
     {
         Random random = new(seeds);
-        (int Diverged, int Cases)[] pool = [.. Enumerable.Range(0, 200).Select(_ => Pools[name](random))];
+        Assert.That(Coverage([.. Enumerable.Range(0, 200).Select(_ => Pools[name](random))], seeds), Is.AtLeast(0.93));
+    }
+
+    /// <summary>The share of samples from a pool whose interval contains the pool's rate.</summary>
+    internal static double Coverage((int Diverged, int Cases)[] pool, int seeds)
+    {
+        Random random = new(1);
         double truth = pool.Sum(run => run.Diverged) / (double)pool.Sum(run => run.Cases);
         Estimate[] intervals = [.. Enumerable.Range(0, Samples)
             .Select(_ => ClusteredRate.Of(random.GetItems(pool, seeds))).OfType<Estimate>()];
-        Assert.That(intervals.Count(one => one.Low <= truth && truth <= one.High) / (double)intervals.Length,
-            Is.AtLeast(0.93));
+        double coverage = intervals.Count(one => one.Low <= truth && truth <= one.High) / (double)intervals.Length;
+        TestContext.Out.WriteLine(FormattableString.Invariant($"coverage at {seeds} seeds: {coverage:F3}"));
+        return coverage;
     }
 
     [TestCase(0, 1)]

@@ -94,16 +94,29 @@ public sealed class DivergenceRateTests
     public void A_restored_backup_matches_its_closed_form() =>
         AssertCovers(1 - Math.Pow(0.99, 54), 150, ("sensitivity: 1 }", "sensitivity: 0.01 }"));
 
-    /// <summary>A bug on 0.3% of the chunks of the 30 s after the boundary, at 1.08 chunks in 0.8 s.</summary>
+    /// <summary>A bug on 0.3% of the chunks of the 30 s after the boundary, at 1.08 chunks in 0.8 s. It strikes all
+    /// execution nodes of a run together, which is the hard case for the interval of a rate.</summary>
     [Test]
-    public void A_bug_matches_its_closed_form() => AssertCovers(1 - Math.Pow(0.997, 30 * 1.08 / 0.8), 110,
-        ($"      mistakes: [ {Restore} ]\n", ""), (NewRules, "bugs: [ { name: slip, chance: 0.003 } ]"));
-
-    private static void AssertCovers(double expected, int seconds, params (string, string)[] changes)
+    public void A_bug_matches_its_closed_form_and_intervals_cover_its_rate()
     {
-        Estimate share = Simulated(Restored.But([("seeds: 1..2", "seeds: 1..120"), Lasting(220, seconds), .. changes]))
-            .Result.Arms[0].RunsWithDivergence.Rate!;
+        DivergenceArm arm = AssertCovers(1 - Math.Pow(0.997, 30 * 1.08 / 0.8), 110,
+            ($"      mistakes: [ {Restore} ]\n", ""), (NewRules, "bugs: [ { name: slip, chance: 0.003 } ]"));
+        (int, int)[] pool = [.. arm.Cases
+            .Where(one => one is { IsCounted: true, Case: { Role: Role.Execution, Kind: CaseKind.Upgrade } })
+            .GroupBy(one => one.Run).Select(run => (run.Count(one => one.DivergedInWindow), run.Count()))];
+        Assert.That(pool, Has.Some.EqualTo((4, 4)));
+        Assert.That(((int[])[5, 10, 20, 40]).Select(seeds => CoverageTests.Coverage(pool, seeds)),
+            Is.All.AtLeast(0.93));
+    }
+
+    private static DivergenceArm AssertCovers(double expected, int seconds, params (string, string)[] changes)
+    {
+        DivergenceArm arm = Simulated(
+            Restored.But([("seeds: 1..2", "seeds: 1..120"), Lasting(220, seconds), .. changes])).Result.Arms[0];
+        Estimate share = arm.RunsWithDivergence.Rate!;
+        TestContext.Out.WriteLine(FormattableString.Invariant($"{expected:F3} expected, {share}"));
         Assert.That(expected, Is.InRange(share.Low, share.High));
+        return arm;
     }
 
     private static (string, string) Lasting(int before, int seconds) =>
