@@ -211,7 +211,7 @@ public sealed record Ranking(IReadOnlyList<RankedGroup> Groups, IReadOnlyList<Se
                 [.. from set in @group
                     from other in @group
                     where set < other
-                    select metric.Against[set][other - set - 1].Claim],
+                    select ClaimOf(metric, set, other)],
                 [.. from set in @group
                     from other in @group
                     where Lead(metric, set, other) > 0
@@ -226,7 +226,7 @@ public sealed record Ranking(IReadOnlyList<RankedGroup> Groups, IReadOnlyList<Se
     /// </summary>
     internal static int Lead(JudgedMetric metric, int set, int other) => set == other ? 0
         : set > other ? -Lead(metric, other, set)
-        : metric.Against[set][other - set - 1].Claim switch
+        : ClaimOf(metric, set, other) switch
         {
             Claim.Worse => 1,
             Claim.Better => -1,
@@ -234,6 +234,11 @@ public sealed record Ranking(IReadOnlyList<RankedGroup> Groups, IReadOnlyList<Se
                 or Claim.Differs => 0,
             var claim => throw new InvalidOperationException($"{claim} has no order"),
         };
+
+    /// <summary>The verdict on a later set against an earlier one. A metric that does not decide is tested against the
+    /// baseline only, so its other pairs are undecided.</summary>
+    private static Claim ClaimOf(JudgedMetric metric, int set, int later) =>
+        set < metric.Against.Count ? metric.Against[set][later - set - 1].Claim : Claim.Undecided;
 }
 
 /// <summary>Sets that are shown in no order as a whole.</summary>

@@ -54,6 +54,15 @@ public sealed class RankingTests
         Assert.That(RankingText.Of(judged, judged.Metrics[0]), Is.Null);
     }
 
+    [Test]
+    public void AMetricThatDoesNotDecideIsOrderedAgainstTheBaselineOnly()
+    {
+        JudgedStudy judged = Judged("lost-views", Runs("a", 1), Runs("b", 2), Runs("c", 3));
+        JudgedMetric other = judged.Metrics.First(one => one.Metric.Name is Decides);
+        Assert.That((Ranking.Lead(other, 1, 2), Ranking.Lead(other, 2, 1)), Is.EqualTo((0, 0)));
+        Assert.That(Ranking.Of(judged, other)!.Groups[^1].Claims, Has.Member(Claim.Undecided));
+    }
+
     /// <summary>Figures per view flatter a set that stood still, whether it is the baseline or not.</summary>
     [TestCase("base", 1.0, 2.0)]
     [TestCase("other", 2.0, 1.0)]
