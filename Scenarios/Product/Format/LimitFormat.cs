@@ -15,6 +15,9 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="In">Where it holds; none for everywhere.</param>
 public sealed record WrittenLimit(Limit Limit, Place At, YamlScalar? Than, IReadOnlyList<YamlScalar> In)
 {
+    /// <summary>The limit as comparisons apply it.</summary>
+    internal SetLimit AsSetLimit => new(Limit, Than?.Text, [.. In.Select(condition => condition.Text)]);
+
     /// <summary>Refuses sets and conditions that the scenario has not.</summary>
     public void Check(WrittenScenario scenario)
     {
@@ -154,7 +157,7 @@ public static class AmountFormat
     };
 
     private static string Advice(MetricDefinition metric) =>
-        $"write {metric.Name} for the {metric.Called}; docs/reference/metrics.md has all";
+        $"write {metric.Name} for the {metric.Called}; 'flowsim schema' lists all metrics";
 
     private static JsonObject Schema(string pattern) => new()
     {

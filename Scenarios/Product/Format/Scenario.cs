@@ -56,6 +56,11 @@ public sealed record Scenario
     /// <summary>What is otherwise in its world; null for the world that its file says.</summary>
     public string? World { get; init; }
 
+    /// <summary>The conditions that apply, separated by commas, or calm; a varied assumption is no condition.</summary>
+    internal string Condition =>
+        World?.Split(',').Where(part => !part.Contains('=', StringComparison.Ordinal)).ToArray()
+            is { Length: > 0 } conditions ? string.Join(',', conditions) : JudgedThere.Calm;
+
     /// <summary>Its name in the file, where the world is no part of it.</summary>
     public string NameInFile => World is null ? Name : Name[..^(World.Length + 1)];
 

@@ -119,17 +119,14 @@ public sealed record OnRecord(
     private Shortlist? Shortlist => Limits.Count == 0 ? null : Shortlist.Of(
         Limits, [new RunsThere(Condition, Comparable), .. UnderConditions], Scenario.Criteria.Deciding);
 
-    /// <summary>Under which condition these runs are; an assumption that is otherwise is none.</summary>
-    private string Condition => WorldParts.Where(part => !part.Contains('=', StringComparison.Ordinal)).ToArray()
-        is { Length: > 0 } conditions ? string.Join(',', conditions) : CostTable.Calm;
+    private string Condition => Scenario.Condition;
 
     private string[] WorldParts => Scenario.World?.Split(',') ?? [];
 
     /// <summary>The limits that hold here, or under a condition that was run.</summary>
     private IReadOnlyList<SetLimit> Limits =>
     [
-        .. Scenario.Limits.Select(limit =>
-                new SetLimit(limit.Limit, limit.Than?.Text, [.. limit.In.Select(condition => condition.Text)]))
+        .. Scenario.Limits.Select(limit => limit.AsSetLimit)
             .Where(limit => limit.HoldsIn(Condition) || UnderConditions.Any(there => limit.HoldsIn(there.Condition))),
     ];
 

@@ -1,5 +1,4 @@
 using System.Threading;
-using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;
@@ -112,9 +111,7 @@ public sealed class TrialRuns(
     private static bool IsBroken(
         WrittenLimit limit, PlannedRun run, Measurement measured, Func<string, Scenario, Measurement?> made)
     {
-        string condition = run.Scenario.World ?? JudgedThere.Calm;
-        if (!new SetLimit(limit.Limit, limit.Than?.Text, [.. limit.In.Select(one => one.Text)]).HoldsIn(condition))
-            return false;
+        if (!limit.AsSetLimit.HoldsIn(run.Scenario.Condition)) return false;
         Bounded? figure = measured.Find(limit.Limit.Metric.Name);
         if (limit.Than is { } than)
             figure = made(than.Text, run.Scenario)?.Find(limit.Limit.Metric.Name) is { } other

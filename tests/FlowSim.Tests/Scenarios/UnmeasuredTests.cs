@@ -43,6 +43,70 @@ public sealed class UnmeasuredTests
             $"s.yaml:15:9: {metric} cannot be measured here, as it takes {takes}; name another metric"));
     }
 
+    /// <summary>Only the condition has a fault that ends.</summary>
+    private const string Outage = """
+        format: 2
+        scenarios:
+          - name: tiny
+            question: Which set should run?
+            profile: testnet-2024
+            nodes: { consensus: 4 }
+            epoch: { views: 60, target-view-time: 800ms }
+            seeds: 1..5
+            duration: { epochs: 1 }
+            conditions:
+              - { name: outage, faults: [ { crash: { role: consensus, count: 1 }, during: 10s..15s } ] }
+              - { name: late, epoch: { behind-schedule: 1s } }
+
+        """;
+
+    private const string Sweep = "    sweep: { hotstuff-min-timeout: [1s, 2s] }\n";
+
+    [TestCase("recovery-time", "min: 0", false)]
+    [TestCase("recovery-time", "max: 1", true)]
+    [TestCase("unrecovered", "max: 1", false)]
+    [TestCase("unrecovered", "min: 5", true)]
+    public void A_limit_needs_its_metric_only_where_it_holds(string metric, string bound, bool isBroken)
+    {
+        using Tiny tiny = new($"{Outage}{Sweep}    limits: [ {{ metric: {metric}, {bound}, in: [outage] }} ]\n");
+        (int code, _, string error) = tiny.Run();
+        Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
+        IReadOnlyList<PlannedRun> plan = Plan.Of(ScenarioFile.Load(tiny.Scenario));
+        var store = RecordStore.In(tiny.Results, Assert.Fail);
+        OnRecord[] all = [.. plan.Select(run => run.Scenario).Distinct().Select(one => OnRecord.Of(one, plan, store))];
+        Assert.That((all[0] with { Others = all[1..] }).Judged.Shortlist!.Sets.Select(set => (set.IsIn, set.IsOut)),
+            Is.EqualTo(new[] { (!isBroken, isBroken), (!isBroken, isBroken) }));
+    }
+
+    [Test]
+    public void A_search_runs_with_a_limit_in_a_condition()
+    {
+        using Tiny tiny = new(Outage + """
+                tune: { runs: 800, ranges: { KI: 0.01..1 } }
+                limits: [ { metric: recovery-time, max: 100, in: [outage] } ]
+                decides: [wait-to-finality-p99]
+            """);
+        (int code, _, string error) = tiny.Run();
+        Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
+        Assert.That(Path.Combine(tiny.Results, "s", "tiny-proposals.yaml"), Does.Exist);
+    }
+
+    [TestCase("limits: [ { metric: recovery-time, max: 100 } ]", "in the base case ('calm')", "list under 'in'")]
+    [TestCase("limits: [ { metric: recovery-time, max: 9, in: [outage, late] } ]", "under 'late'", "list under 'in'")]
+    [TestCase("decides: [recovery-time]", "in the base case ('calm')", "name another metric")]
+    public void A_refusal_names_the_condition_that_lacks_the_metric(string line, string where, string fix) =>
+        Assert.That(() => Plan.Of(Written.Load($"{Outage}{Sweep}    {line}\n")), Throws.TypeOf<ScenarioException>()
+            .With.Message.Contains($"recovery-time cannot be measured {where}, ").And.Message.Contains($"; {fix}"));
+
+    [TestCase("limits: [ { metric: tx-finality-p50, max: 100, in: [calm] } ]")]
+    [TestCase("expect: [ { metric: tx-finality-p50, max: 100 } ]")]
+    public void A_condition_may_lack_what_only_the_base_case_is_checked_for(string line)
+    {
+        string text = World.Replace("METRIC", "lost-views", StringComparison.Ordinal)
+            + $"\n    conditions: [ {{ name: idle, pipeline: {{ workload: {{ rate: 0 }} }} }} ]\n    {line}\n";
+        Assert.That(Plan.Of(Written.Load(text)), Has.Count.EqualTo(8));
+    }
+
     /// <summary>Nobody is refused a metric that the run would have had.</summary>
     [TestCase("rate: 0.5", "rate: 0")]
     [TestCase("duration: { views: 70 }", "duration: { views: 50 }")]

@@ -9,6 +9,8 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>What a scenario asks, and whether its runs can answer it.</summary>
 internal static class QuestionRules
 {
+    private const string OtherMetric = "name another metric";
+
     /// <summary>A run has views, and some of them count.</summary>
     public static void Length((WrittenScenario Text, ParameterSet Set) read)
     {
@@ -30,13 +32,18 @@ internal static class QuestionRules
     }
 
     /// <summary>Some run can have each metric that is asked for: else all of them would be made for nothing.</summary>
+    /// <remarks>The runs are those of one condition. A limit needs its metric only where it holds, and an expectation
+    /// only in the scenario as written.</remarks>
     public static void Metrics(PlannedRun[] runs)
     {
         Scenario scenario = runs[0].Scenario;
         foreach (YamlScalar decides in scenario.Decides)
             RefuseUnmeasured(decides.At, MetricCatalogue.Named(decides.Text), runs);
-        foreach (WrittenLimit limit in scenario.Limits) RefuseUnmeasured(limit.At, limit.Limit.Metric, runs);
-        foreach (Expectation expected in scenario.Expectations.Where(_ => !scenario.Format.MayExpectAnything))
+        foreach (WrittenLimit limit in scenario.Limits.Where(limit => limit.AsSetLimit.HoldsIn(scenario.Condition)))
+            RefuseUnmeasured(limit.At, limit.Limit.Metric, runs, scenario.Conditions.Count == 0 ? OtherMetric
+                : $"list under 'in' only the conditions that have that, or {OtherMetric}");
+        foreach (Expectation expected in scenario.Expectations.Where(_ =>
+            scenario is { World: null, Format.MayExpectAnything: false }))
             RefuseUnmeasured(expected.At, MetricCatalogue.Named(expected.Metric),
                 [.. runs.Where(run => expected.Set is null || IsOf(run, expected.Set))]);
         if (scenario.Map?.Text is { } map) RefuseUnmeasured(map.OutcomeAt, map.Outcome.Metric, runs);
@@ -52,12 +59,17 @@ internal static class QuestionRules
         }
     }
 
-    private static void RefuseUnmeasured(Place at, MetricDefinition metric, PlannedRun[] runs)
+    private static void RefuseUnmeasured(Place at, MetricDefinition metric, PlannedRun[] runs, string fix = OtherMetric)
     {
         Requirement?[] lacking = [.. runs.Select(run => MetricCatalogue.Lacking(metric, run.Spec))];
-        if (lacking.Length > 0 && lacking.All(need => need is not null))
-            throw at.Error($"{metric.Name} cannot be measured here, as it takes {lacking[0]!.Text}; "
-                + "name another metric");
+        if (lacking.Length == 0 || lacking.Any(need => need is null)) return;
+        string where = runs[0].Scenario switch
+        {
+            { World: { } world } => $"under '{world}'",
+            { Conditions.Count: > 0 } => "in the base case ('calm')",
+            _ => "here",
+        };
+        throw at.Error($"{metric.Name} cannot be measured {where}, as it takes {lacking[0]!.Text}; {fix}");
     }
 
     private static bool IsOf(PlannedRun run, string set) => string.Equals(run.Set.Name, set, StringComparison.Ordinal);
