@@ -1,15 +1,14 @@
-using System.Diagnostics;
 using System.Threading;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>How far the runs are: one line that is rewritten on a terminal, a line for each tenth elsewhere.</summary>
-/// <remarks>Long runs are told of on the way, every few seconds.</remarks>
+/// <summary>How far the runs are: one line that is rewritten on a terminal; in a pipe, a line every ten seconds at
+/// most.</summary>
+/// <remarks>A failed run is not progress: it gets its line at once.</remarks>
 public sealed class Progress : IDisposable
 {
     private const string ClearLine = "\r\u001b[K";
     private static readonly TimeSpan Often = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan Seldom = TimeSpan.FromSeconds(30);
 
     private readonly int total;
     private readonly TextWriter output;
@@ -17,8 +16,11 @@ public sealed class Progress : IDisposable
     private readonly int workers;
     private readonly Action<string>? told;
     private readonly Lock gate = new();
-    private readonly long begun = Stopwatch.GetTimestamp();
-    private long last = Stopwatch.GetTimestamp();
+    private readonly TimeProvider clock;
+    private readonly ProgressThrottle pipe;
+    private readonly long begun;
+    private long last;
+    private string note = "";
     private int done;
     private int simulated;
     private double share;
@@ -29,7 +31,17 @@ public sealed class Progress : IDisposable
     /// <param name="workers">Runs at a time.</param>
     /// <param name="told">Gets the line too; null for nobody.</param>
     public Progress(int total, TextWriter output, bool isTerminal, int workers, Action<string>? told)
+        : this(total, output, isTerminal, workers, told, TimeProvider.System)
     {
+    }
+
+    /// <summary>The same with another clock.</summary>
+    internal Progress(
+        int total, TextWriter output, bool isTerminal, int workers, Action<string>? told, TimeProvider clock)
+    {
+        this.clock = clock;
+        pipe = new ProgressThrottle(clock);
+        begun = clock.GetTimestamp();
         this.total = total;
         this.output = output;
         this.isTerminal = isTerminal;
@@ -49,8 +61,7 @@ public sealed class Progress : IDisposable
             Rewrite();
             if (isTerminal || run.IsReused) return;
             if (run.Failure is not null) output.Write(Line(run));
-            // Each tenth of the runs, and not twice for one: few runs have fewer lines.
-            else if (10 * done / total > 10 * (done - 1) / total) output.Write($"{Text}\n");
+            else WriteIfDue();
         }
     }
 
@@ -60,9 +71,18 @@ public sealed class Progress : IDisposable
         lock (gate)
         {
             share = part;
-            if (Stopwatch.GetElapsedTime(last) < (isTerminal || told is not null ? Often : Seldom)) return;
-            Rewrite();
-            if (!isTerminal && told is null) output.Write($"{Text}\n");
+            if (clock.GetElapsedTime(last) >= Often) Rewrite();
+            if (!isTerminal) WriteIfDue();
+        }
+    }
+
+    /// <summary>An interim result: a line of its own on a terminal, part of the next progress line in a pipe.</summary>
+    internal void Note(string text)
+    {
+        lock (gate)
+        {
+            if (isTerminal) output.Write($"{ClearLine}{text}\n");
+            else note = $"; {text}";
         }
     }
 
@@ -71,9 +91,16 @@ public sealed class Progress : IDisposable
         if (isTerminal) output.Write(ClearLine);
     }
 
+    private void WriteIfDue()
+    {
+        if (!pipe.TryPass()) return;
+        output.Write($"{Text}{note}\n");
+        note = "";
+    }
+
     private void Rewrite()
     {
-        last = Stopwatch.GetTimestamp();
+        last = clock.GetTimestamp();
         if (isTerminal) output.Write(ClearLine + Text);
         told?.Invoke(Text);
     }
@@ -90,7 +117,7 @@ public sealed class Progress : IDisposable
     {
         double begunToo = share * Math.Min(workers, total - done);
         if (simulated + begunToo == 0 || done == total) return "";
-        double pace = Stopwatch.GetElapsedTime(begun).TotalSeconds / (simulated + begunToo);
+        double pace = clock.GetElapsedTime(begun).TotalSeconds / (simulated + begunToo);
         return FormattableString.Invariant($", about {Math.Ceiling(pace * (total - done - begunToo))} s left");
     }
 }

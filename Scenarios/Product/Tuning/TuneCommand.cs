@@ -20,8 +20,6 @@ namespace FlowSim.Scenarios.Tuning;
 /// <param name="columns">Width of the terminal; null if output goes elsewhere.</param>
 public sealed class TuneCommand(RunOptions options, TextWriter output, TextWriter error, int? columns)
 {
-    private const string ClearLine = "\r\u001b[K";
-
     /// <summary>Told how far the runs are; null for nobody.</summary>
     public Action<string>? Progressed { get; init; }
 
@@ -90,10 +88,10 @@ public sealed class TuneCommand(RunOptions options, TextWriter output, TextWrite
         void Tell(Point best)
         {
             IReadOnlyList<string> changes = tuned.Changes(best);
-            output.Write((columns is null ? "" : ClearLine) + "so far: "
+            progress.Note("so far: "
                 + (changes.Count == 0 ? $"{scenario.Sets[0].Name} is ahead" : string.Join(", ",
                     scenario.Criteria.Deciding.Decides.Select(MetricCatalogue.Named).Zip(search.Means(best), Amount))
-                    + $" with {string.Join(", ", changes)}") + "\n");
+                    + $" with {string.Join(", ", changes)}"));
         }
 
         string Amount(MetricDefinition aim, double margins)

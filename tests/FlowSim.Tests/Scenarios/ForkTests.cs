@@ -40,7 +40,7 @@ public sealed class ForkTests
             (int code, string output, _) = tiny.Run();
             string told = $"\n\ntiny: the chain forked{where}: two blocks of one height became final, after .* s; "
                 + $"do not use its figures, in {runs} of {runs} runs\ntiny: Does it remember";
-            Assert.That(output, isFork ? Does.Match(told) : Does.Not.Contain("the chain forked"));
+            Assert.That($"\n{output}", isFork ? Does.Match(told) : Does.Not.Contain("the chain forked"));
             Assert.That(code, Is.EqualTo(isFork ? ExitCode.ExpectationMissed : ExitCode.Ok));
         }
     }

@@ -122,7 +122,7 @@ public sealed class HaltTests
             """);
         (int code, string output, _) = tiny.Run();
         Assert.That(code, Is.EqualTo(isMissed ? ExitCode.ExpectationMissed : ExitCode.Ok));
-        Assert.That(output, isMissed || more.Length > 0
+        Assert.That($"\n{output}", isMissed || more.Length > 0
             ? Does.Match(@"\n\ntiny: sealing stood still with set shipped: no block was sealed after 2\d s, "
                 + @"in 1 of 1 runs; emergency sealing was off, as flow-go has it by default\ntiny: Does it seal\?\n")
             : Does.Not.Contain("stood still"));
@@ -154,7 +154,8 @@ public sealed class HaltTests
                 sets: [ { name: shipped } ]
             """);
         (int code, string output, _) = tiny.Run();
-        Assert.That(output, Does.Match(@"\n\ntiny: the chain forked with set shipped: two blocks of one height became "
+        Assert.That($"\n{output}",
+            Does.Match(@"\n\ntiny: the chain forked with set shipped: two blocks of one height became "
             + @"final, after \d+( to \d+)? s; do not use its figures, in 1 of 1 runs\ntiny: Does it live\?\n"));
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
     }

@@ -127,7 +127,8 @@ public sealed class MapTests
         using Tiny tiny = new(Edited("during: 0s..", "during: 2000s.."));
         (int code, string output, _) = tiny.Run();
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
-        Assert.That(output, Does.Contain("\n\ntiny: the crash of line 16 never came, in 8 of 8 runs: they were over "
+        Assert.That($"\n{output}",
+            Does.Contain("\n\ntiny: the crash of line 16 never came, in 8 of 8 runs: they were over "
             + "before 33m20s; write 'duration: { time: 34m20s }' or longer\ntiny: How many"));
         Assert.That(output, Does.Match(@"\| slow +\| 35 % +\| 0 of 0 \| - +\| 0 +\| 2 +\| - "));
     }

@@ -18,7 +18,8 @@ public sealed class MissedFaultTests
         bool isLate = during.StartsWith("100h", StringComparison.Ordinal);
         const string Told = "tiny: the loss of line 7 never came, in 1 of 1 runs with set base: they were over before "
             + "100h0m0s; write 'duration: { time: 101h1m0s }' or longer\n";
-        Assert.That(output.Contains($"\n\n{Told}tiny: Does it run?\n", StringComparison.Ordinal), Is.EqualTo(isLate));
+        Assert.That($"\n{output}".Contains($"\n\n{Told}tiny: Does it run?\n", StringComparison.Ordinal),
+            Is.EqualTo(isLate));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "summary.md")).StartsWith(Told,
             StringComparison.Ordinal), Is.EqualTo(isLate));
         Assert.That(code, Is.EqualTo(isLate ? ExitCode.ExpectationMissed : ExitCode.Ok));
@@ -52,7 +53,8 @@ public sealed class MissedFaultTests
             .Where(line => line.StartsWith("| quick ", StringComparison.Ordinal))
             .Select(line => line.Split('|')[^2].Trim())];
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
-        Assert.That(output, Does.Contain("\n\ntiny: the crash of line 10 never came, in 5 of 5 runs with set quick: "
+        Assert.That($"\n{output}",
+            Does.Contain("\n\ntiny: the crash of line 10 never came, in 5 of 5 runs with set quick: "
             + "they were over before 35s; write 'duration: { time: 1m35s }' or longer\ntiny: Which"));
         Assert.That(verdicts, Is.Not.Empty.And.All.AnyOf("incomplete", "not measured"));
         Assert.That(output, Does.Match("identical|equivalent|undecided"), "the others are compared");

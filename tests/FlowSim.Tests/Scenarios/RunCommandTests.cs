@@ -234,11 +234,11 @@ public sealed class RunCommandTests
         whole.Run();
         using Tiny tiny = new();
         using CancellationTokenSource source = new();
-        using CancelAfterFirstLine output = new(source);
+        using CancelAfterFirstRun output = new(source);
         using StringWriter error = new();
         var which = new Selection(null, null, null);
         var options = new RunOptions(tiny.Scenario, which, tiny.Results, 1, IsFresh: false, IsWatched: true);
-        int code = new RunCommand(options, output, error, null).Run(source.Token);
+        int code = new RunCommand(options, output, error, 200).Run(source.Token);
         Assert.That(code, Is.EqualTo(ExitCode.Interrupted));
         Assert.That(error.ToString(), Is.EqualTo(
             $"interrupted: 1 of 4 runs are on record in {tiny.Results}; run the same command again to go on\n"));
@@ -263,7 +263,8 @@ public sealed class RunCommandTests
         File.WriteAllText(tiny.PathOf("m.csv"), "from\\to_rtt_ms,x\nx,1\n");
         (int code, string output, _) = tiny.Run("--seed", "1");
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
-        Assert.That(output, Does.Contain("\n\ntiny: the epochs were used up before the time was over, in 1 of 1 runs "
+        Assert.That($"\n{output}",
+            Does.Contain("\n\ntiny: the epochs were used up before the time was over, in 1 of 1 runs "
             + "with set slow; write longer epochs\ntiny: Does it run?\n"));
     }
 
@@ -280,8 +281,11 @@ public sealed class RunCommandTests
     }
 
     /// <summary>Asks for the end as soon as a run is reported.</summary>
-    private sealed class CancelAfterFirstLine(CancellationTokenSource source) : StringWriter
+    private sealed class CancelAfterFirstRun(CancellationTokenSource source) : StringWriter
     {
-        public override void Write(string? value) => source.Cancel();
+        public override void Write(string? value)
+        {
+            if (value?.Contains("1/4 runs", StringComparison.Ordinal) == true) source.Cancel();
+        }
     }
 }

@@ -35,7 +35,7 @@ public sealed class RunLengthTests
     {
         using Tiny tiny = new(With(fault, set));
         (int code, string output, _) = tiny.Run();
-        Assert.That(output, Does.Contain("\n\ntiny: Does it get there?\n"));
+        Assert.That($"\n{output}", Does.Contain("\n\ntiny: Does it get there?\n"));
         Assert.That(code, Is.EqualTo(ExitCode.Ok));
         Assert.That(HighestViews(tiny), Is.EqualTo(new[] { 31, 31 }));
     }
@@ -47,7 +47,7 @@ public sealed class RunLengthTests
     {
         using Tiny tiny = new(With(fault, "hotstuff-min-timeout: 1045ms"));
         (int code, string output, _) = tiny.Run();
-        Assert.That(output, Does.Match(
+        Assert.That($"\n{output}", Does.Match(
             "\n\ntiny: the chain stopped with set one: no block became final after .* s, in 2 of 2 runs\ntiny: Does"));
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
         Assert.That(HighestViews(tiny), Is.All.LessThan(31));

@@ -1,0 +1,74 @@
+namespace FlowSim.Tests.Scenarios;
+
+/// <summary>In a pipe, progress is a line every ten seconds at most.</summary>
+public sealed class ProgressTests
+{
+    private static readonly FinishedRun Run = new(Plan.Of(Written.Load(Tiny.Text))[0], 0, null, false, TimeSpan.Zero);
+
+    [TestCase(90, new int[0])]
+    [TestCase(350, new[] { 29, 58, 87 })]
+    [TestCase(1_000, new[] { 10, 20, 30, 40, 50, 60, 70, 80, 90, 100 })]
+    public void Short_runs_share_a_line(int millisecondsPerRun, int[] reported)
+    {
+        ManualClock clock = new();
+        using StringWriter pipe = new();
+        using Progress progress = new(100, pipe, isTerminal: false, 1, null, clock);
+        for (int run = 0; run < 100; run++)
+        {
+            clock.Milliseconds += millisecondsPerRun;
+            progress.Finished(Run);
+            progress.Within(0);
+        }
+
+        Assert.That(LinesOf(pipe).Select(line => int.Parse(line.Split('/')[0], CultureInfo.InvariantCulture)),
+            Is.EqualTo(reported));
+    }
+
+    [Test]
+    public void A_long_run_is_reported_on_the_way([Values] bool hasListener)
+    {
+        ManualClock clock = new();
+        using StringWriter pipe = new();
+        using Progress progress = new(1, pipe, isTerminal: false, 1, hasListener ? _ => { } : null, clock);
+        for (int second = 1; second < 40; second++)
+        {
+            clock.Milliseconds += 1_000;
+            progress.Within(second / 40.0);
+        }
+
+        Assert.That(LinesOf(pipe), Is.EqualTo(new[]
+        {
+            "0/1 runs, 25 % of the next, about 30 s left", "0/1 runs, 50 % of the next, about 20 s left",
+            "0/1 runs, 75 % of the next, about 10 s left",
+        }));
+    }
+
+    [Test]
+    public void The_latest_interim_result_joins_the_next_line()
+    {
+        ManualClock clock = new();
+        using StringWriter pipe = new();
+        using Progress progress = new(2, pipe, isTerminal: false, 1, null, clock);
+        progress.Note("first");
+        progress.Note("second");
+        for (int run = 0; run < 2; run++)
+        {
+            clock.Milliseconds += 10_000;
+            progress.Finished(Run);
+        }
+
+        Assert.That(LinesOf(pipe), Is.EqualTo(new[] { "1/2 runs, about 10 s left; second", "2/2 runs" }));
+    }
+
+    private static string[] LinesOf(StringWriter pipe) =>
+        pipe.ToString().Split('\n', StringSplitOptions.RemoveEmptyEntries);
+
+    private sealed class ManualClock : TimeProvider
+    {
+        public long Milliseconds { get; set; }
+
+        public override long TimestampFrequency => 1_000;
+
+        public override long GetTimestamp() => Milliseconds;
+    }
+}
