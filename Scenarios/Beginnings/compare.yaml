@@ -3,7 +3,7 @@ format: 2
 scenarios:
   - name: compare
     question: Does a longer timeout help when nodes are away?      # what the report says above the answer
-    profile: mainnet-2024                                          # the world; others: docs/write-a-scenario.md
+    profile: mainnet-2024                                          # the network; 'flowsim schema' lists all profiles
     # Without this line there are 94 consensus nodes, as on mainnet. Twenty are enough to try things out.
     nodes: { consensus: 20, collection: 0, execution: 0, verification: 0, access: 0 }
     epoch: { views: 500, target-view-time: 800ms }                 # short, as most answers do not need a week

@@ -6,7 +6,7 @@ scenarios:
     profile: mainnet-2025
     nodes: { consensus: 8, collection: 2, execution: 6, verification: 5, access: 2 }   # remove for mainnet's 409
     seeds: 1..20
-    upgrade-study:                                    # all keys: docs/divergence-study.md
+    upgrade-study:                                    # 'flowsim schema' describes all keys
       strategies: [hcu, protocol-version, rolling]
       change: { chunks-affected: 1% }                 # add a bug: bug: { chunks-affected: 0.3% }
       rollout: { waves: [25%, 40%, rest], over: 3m, across: epoch-switchover }

@@ -1,9 +1,9 @@
-# Has anything changed since last night?
+# Have the results changed since the accepted baseline?
 format: 2
 scenarios:
   - name: usual                                                    # nothing goes wrong, in all roles
     question: Are transactions sealed as soon as they were?
-    profile: mainnet-2025                                          # the world; others: docs/write-a-scenario.md
+    profile: mainnet-2025                                          # the network; 'flowsim schema' lists all profiles
     nodes: { consensus: 20, collection: 12, execution: 4, verification: 5, access: 2 }
     epoch: { views: 1000, target-view-time: 800ms }
     seeds: 1..10                                                   # one shows a change, ten that it is worse

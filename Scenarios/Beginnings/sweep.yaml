@@ -1,4 +1,4 @@
-# Which value is best, whatever goes wrong?
+# Which value of a parameter is best under all fault conditions?
 format: 2
 scenarios:
   - name: sweep

@@ -1,4 +1,4 @@
-# Which nodes come to a wrong state when the software changes?
+# Which nodes diverge in one scripted upgrade, and who detects it?
 format: 2
 scenarios:
   - name: upgrade
@@ -19,7 +19,7 @@ scenarios:
       images:
         - { name: old, version: 0.41.0 }
         - { name: new, version: 0.42.0, behaviours: [ { name: metering, sensitivity: 1 } ] }   # on every chunk
-      strategy: { name: hcu, verifiers: like-execution }           # others: docs/plan-an-upgrade.md
+      strategy: { name: hcu, verifiers: like-execution }           # 'flowsim schema' lists all strategies
       releases: [ { image: new, at: 0s } ]                         # a node that stops as too old gets the newest
       mistakes:                                                    # what an operator does wrong
         - { act: restore-backup, of: { nodes: [execution-003] }, at: 110s, backup: 40s, image: new }

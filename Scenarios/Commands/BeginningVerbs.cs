@@ -5,6 +5,7 @@ using System.Text.RegularExpressions;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
+using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Commands;
 
@@ -27,11 +28,12 @@ public static class NewVerb
         kind.CompletionSources.Add([.. Kinds]);
         Argument<string?> file = new("FILE")
         {
-            Description = "Where to write it; default: KIND.yaml in this folder.",
+            Description = "The file to write (default: KIND.yaml).",
             Arity = ArgumentArity.ZeroOrOne,
         };
         Command verb = new("new", $"""
-            Write a commented scenario file to begin with, for a kind of question:
+            Create a scenario file from a template.
+            Each template is commented and answers one kind of question:
             {string.Join('\n', Kinds.Select(one => $"  {one,-14}{QuestionOf(one)}"))}
             """)
         {
@@ -65,7 +67,12 @@ public static class NewVerb
         if (!isNew)
             throw new ScenarioException(
                 $"{path}: is there already; name another file, as in 'flowsim new {kind} mine.yaml'");
-        output.Write($"{path} is written. 'flowsim plan {path}' checks it, 'flowsim run {path}' answers it\n");
+        string file = Batch.Quoted(path);
+        output.Write($"Wrote {path}. Next:\n  flowsim plan {file}  # check the file and list its runs\n");
+        output.Write(kind is "nightly"
+            ? $"  flowsim check {file} --accept \"first baseline\"  # save the results as the baseline\n"
+                + $"  flowsim check {file}  # later: compare with the baseline\n"
+            : $"  flowsim run {file}  # simulate and print the answer\n");
     }
 
     private static string QuestionOf(string kind) =>
@@ -88,10 +95,16 @@ internal static class SchemaVerb
     {
         Option<string?> file = new("--for")
         {
-            Description = $"Put the schema beside this scenario file, as {Name}, and name it in the file's first line, "
+            Description = $"Write {Name} next to this scenario file, and refer to it in the file's first line, "
                 + "where editors look for it.",
         };
-        Command verb = new("schema", "Print the JSON Schema of scenario files, for editors.") { file };
+        Command verb = new("schema", """
+            Print the JSON Schema of scenario files: all keys, metrics and profiles.
+            Editors use it for completion and to show each key's description; --for sets that up.
+            """)
+        {
+            file,
+        };
         verb.SetAction(parsed =>
         {
             if (parsed.GetValue(file) is { } scenario) PutBeside(scenario, output);
@@ -165,8 +178,10 @@ internal static partial class CompletionVerb
         Argument<string> shell = new("SHELL") { Description = $"One of {string.Join(", ", Scripts.Keys)}." };
         shell.CompletionSources.Add([.. Scripts.Keys]);
         Argument<string[]> asked = new("LINE") { Arity = new ArgumentArity(0, 2), Hidden = true };
-        Command verb = new("completion",
-            "Print what completes flowsim's commands in a shell; its first line says where to put it.")
+        Command verb = new("completion", """
+            Print a shell completion script.
+            Its first line says how to install it.
+            """)
         {
             shell, asked,
         };

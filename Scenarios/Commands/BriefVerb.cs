@@ -19,64 +19,64 @@ internal static class BriefVerb
         };
         Option<string?> rtt = new("--rtt")
         {
-            Description = "Round-trip times between your regions: a table of yours. Default those between AWS's.",
+            Description = "A CSV file of round-trip times between your regions (default: AWS regions).",
         };
         Option<string?> placement = new("--placement")
         {
-            Description = "Where nodes are whose region the list does not say, as in \"frankfurt: 60%, tokyo: 40%\".",
+            Description = "Placement of nodes that have no region in the list, as in \"frankfurt: 60%, tokyo: 40%\".",
         };
-        Option<string> to = new("--to") { Description = "The version that nodes get.", Required = true };
+        Option<string> to = new("--to") { Description = "The version to upgrade to.", Required = true };
         Option<string> strategy = new("--strategy")
         {
-            Description = $"How the network changes: {string.Join(", ", Playbook.All.Select(one => one.Name))}.",
+            Description = $"The upgrade strategy: {string.Join(", ", Playbook.All.Select(one => one.Name))}.",
             Required = true,
         };
         Option<string> window = new("--window")
         {
-            Description = "How long operators have to change their nodes, as in 30m or \"14 days\". Default 30m.",
+            Description = "How long operators have to upgrade, as in 30m or \"14 days\".",
             DefaultValueFactory = _ => "30m",
         };
         Option<string?> at = new("--at")
         {
-            Description = "When it is to be, UTC, as in \"2027-01-13 14:00\": the height, the start or the stop. The "
-                + "page then has times of the day.",
+            Description = "Time of the upgrade height, the rollout start or the spork, in UTC, as in \"2027-01-13 "
+                + "14:00\". The runbook then shows clock times.",
         };
         Option<string?> height = new("--height")
         {
-            Description = "With hcu, the height on the real chain, for the page. Simulated heights are others.",
+            Description = "With hcu: the upgrade height on the real chain. Only shown in the runbook; the simulation "
+                + "uses its own heights.",
         };
         Option<string?> announced = new("--announced")
         {
-            Description = "Where it is announced, for the page: a channel or an address.",
+            Description = "The channel or address of the announcement, for the runbook.",
         };
         Option<string?> call = new("--call")
         {
-            Description = "Whom operators call if something goes wrong, for the page.",
+            Description = "Whom operators contact if something goes wrong, for the runbook.",
         };
         Option<string?> epochEnds = new("--epoch-ends")
         {
-            Description = "When the present epoch ends, UTC. The page then says whether nodes restart while the keys "
-                + "for the next one are made. Goes with --at.",
+            Description = "End of the current epoch, in UTC. The runbook then says whether nodes restart during the "
+                + "DKG. Requires --at.",
         };
         Option<string?> snapshot = new("--snapshot")
         {
-            Description = "A file that 'flow snapshot save' wrote, in place of --epoch-ends: it also tells of epoch "
-                + "fallback. Goes with --at.",
+            Description = "A file from 'flow snapshot save', instead of --epoch-ends; also detects epoch fallback "
+                + "mode (EFM). Requires --at.",
         };
         Option<string> profile = new("--profile")
         {
-            Description = "The world that the nodes stand in.",
+            Description = "The built-in network profile.",
             DefaultValueFactory = _ => "mainnet-2025",
         };
         Option<string?> seeds = new("--seeds")
         {
-            Description = "How often the upgrade is simulated as planned; half as often with each thing that may be "
-                + "otherwise. Default 10.",
+            Description = "Seeds for the upgrade as planned; each variant uses half as many (default: 10).",
         };
         MakingOptions making = new();
         Command verb = new("brief", """
-            Write a page for operators: what an upgrade of their nodes costs on the day, and what to check before.
-            What is on record in the results folder is not simulated again.
+            Write an upgrade runbook for node operators, from your node list.
+            Simulates the upgrade, and reports its impact and what to check beforehand. Cached runs are reused.
             """)
         {
             nodes, to, strategy, window, at, height, announced, call, epochEnds, snapshot, profile, rtt, placement,

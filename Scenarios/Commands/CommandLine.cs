@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.CommandLine.Help;
 using FlowSim.Scenarios.Evidence.Conformance;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
@@ -18,13 +19,8 @@ public sealed class CommandLine
     private readonly TextWriter output;
     private readonly TextWriter error;
     private readonly int? columns;
-    private readonly RootCommand root = new($"""
-        FlowSim simulates the Flow network: how block timing, finality and throughput follow from protocol parameters.
-        An error is one line; with FLOWSIM_TRACE=1 in the environment an internal error also prints its stack trace.
-
-        Exit codes:
-        {string.Join('\n', ExitCode.All.Select(code => $"  {code.Code,-4} {code.Meaning}"))}
-        """);
+    private readonly RootCommand root = new(
+        "FlowSim simulates the Flow network: consensus timing, finality, throughput and upgrades.");
 
     private CommandLine(TextWriter output, TextWriter error, int? columns)
     {
@@ -54,13 +50,14 @@ public sealed class CommandLine
         root.Subcommands.Add(UpkeepVerbs.Pack(output, error));
         root.Subcommands.Add(UpkeepVerbs.Unpack(output));
         root.Subcommands.Add(ConformVerb());
-        root.Subcommands.Add(MeasuringVerbs.Bench(output, error));
-        root.Subcommands.Add(MeasuringVerbs.Validate(output, error));
+        root.Subcommands.Add(MeasuringVerbs.Bench(output, error, columns));
+        root.Subcommands.Add(MeasuringVerbs.Validate(output, error, columns));
         root.Subcommands.Add(SchemaVerb.Of(output));
         root.Subcommands.Add(CompletionVerb.Of(root, output));
         root.Subcommands.Add(WorkerVerb.Of(output));
         root.Subcommands.Add(DiffVerb.Answering(output, error));
         root.Subcommands.Add(ReferencePages.Verb(root));
+        root.Options.OfType<HelpOption>().Single().Action = new Help(output, columns);
     }
 
     /// <summary>The verbs, to describe or parse command lines without carrying them out.</summary>
@@ -112,7 +109,7 @@ public sealed class CommandLine
 
     private int Run(IReadOnlyList<string> args)
     {
-        if (args.Count == 0) return Refuse(ShortHelp());
+        if (args.Count == 0) return Tell(error, new Help(error, columns).TextOf(root).TrimEnd(), ExitCode.BadInput);
         if (args is ["--version"])
         {
             output.Write($"{Build.Name}\n");
@@ -128,13 +125,6 @@ public sealed class CommandLine
             Error = error,
             EnableDefaultExceptionHandler = false,
         });
-    }
-
-    private string ShortHelp()
-    {
-        IEnumerable<string> verbs = root.Subcommands.Where(verb => !verb.Hidden)
-            .Select(verb => string.Join(' ', [verb.Name, .. verb.Arguments.Select(argument => argument.Name)]));
-        return $"usage: flowsim {string.Join(" | ", verbs)} | --version; flowsim VERB --help explains a verb";
     }
 
     private int Refuse(string line) => Tell(error, ScenarioException.OneLine(line), ExitCode.BadInput);
@@ -153,12 +143,12 @@ public sealed class CommandLine
             }
 
             words.AddRange(["--version", "--help"]);
-            return $"unknown verb '{word}'; {Nearest.Allowed(word, words)}";
+            return $"unknown command '{word}'; {Nearest.Allowed(word, words)}";
         }
 
         if (word.EndsWith(".yaml", StringComparison.Ordinal))
             return $"{verb.Name} takes one file at a time, not '{word}' too";
-        if (verb.Options.Count == 0) return $"{verb.Name} takes nothing more than it has before '{word}'";
+        if (verb.Options.Count == 0) return $"{verb.Name} does not take the argument '{word}'";
         foreach (Option option in verb.Options) words.Add(option.Name);
         return $"{verb.Name} does not know '{word}'; {Nearest.Allowed(word, words)}";
     }
@@ -170,11 +160,13 @@ public sealed class CommandLine
         MakingOptions making = new();
         Option<string?> shard = new("--shard")
         {
-            Description = "Make only a part of the runs, as in 3/40, and report nothing: 'flowsim shards' has more.",
+            Description = "Simulate only this shard, as in 3/40, and write no reports. See 'flowsim shards --help'.",
         };
         Command verb = new("run", """
-            Make the runs of a scenario file, compare its sets, check its expectations.
-            What is on record in the results folder is not simulated again; Ctrl-C loses only unfinished runs.
+            Simulate a scenario file and print the answer to its question.
+            Compares the parameter sets, checks the expectations and writes the reports. Cached runs are reused,
+            so Ctrl-C loses only unfinished runs. To choose the baseline set or the metrics, or to add seeds
+            until the result is conclusive, use 'compare'.
             """)
         {
             file, which.Scenario, which.Set, which.Seed, making.Results, making.Workers, making.Fresh, making.Unwatched,
@@ -200,14 +192,20 @@ public sealed class CommandLine
         Argument<string> file = new("FILE") { Description = "A scenario file." };
         SelectionOptions which = new();
         Option<string> results = MakingOptions.ResultsOption();
-        Option<string?> views = new("--views") { Description = "Only these views: a..b, or one." };
-        Option<string?> node = new("--node") { Description = "Look through this node: all it does and gets." };
+        Option<string?> views = new("--views")
+        {
+            Description = "Only these views: a range such as 40..42, or one view.",
+        };
+        Option<string?> node = new("--node") { Description = "Show everything that this node does and receives." };
         Option<string?> headers = new("--headers")
         {
-            Description = "Write the headers of its final blocks to this file in place of the timeline: FILE.json as "
-                + "access nodes answer, FILE.csv with views and leaders.",
+            Description = "Write the finalized block headers to this file instead of printing the timeline: "
+                + "FILE.json in the format of access nodes, FILE.csv with views and leaders.",
         };
-        Command verb = new("replay", "Make one run again and print it as a timeline.")
+        Command verb = new("replay", """
+            Print one simulated run as a timeline of events.
+            Simulates the run again from its seed. To re-simulate the history of a real network, use 'relive'.
+            """)
         {
             file, which.Scenario, which.Set, which.Seed, results, views, node, headers,
         };
@@ -233,7 +231,10 @@ public sealed class CommandLine
         Argument<string> view = new("VIEW") { Description = "The view to explain." };
         SelectionOptions which = new();
         Option<string> results = MakingOptions.ResultsOption();
-        Command verb = new("explain", "Make one run again and say why a view was lost, late or well.")
+        Command verb = new("explain", """
+            Explain why one view of a simulated run timed out, was late or succeeded.
+            Simulates the run again from its seed. 'replay' shows all views.
+            """)
         {
             file, view, which.Scenario, which.Set, which.Seed, results,
         };
@@ -253,9 +254,12 @@ public sealed class CommandLine
         SelectionOptions which = new();
         Option<bool> expand = new("--expand")
         {
-            Description = "Print the file with each 'upgrade-study' replaced by the keys that it stands for.",
+            Description = "Print the file with each 'upgrade-study' expanded into ordinary scenario keys.",
         };
-        Command verb = new("plan", "Check a scenario file and list its runs.")
+        Command verb = new("plan", """
+            Check a scenario file for errors and list its runs, without simulating.
+            Also prints the assumptions, any warnings and an estimate of the time.
+            """)
         {
             file, which.Scenario, which.Set, which.Seed, expand,
         };
@@ -292,8 +296,18 @@ public sealed class CommandLine
 
     private Command ConformVerb()
     {
-        Argument<string> folder = new("DIR") { Description = "A folder of recorded answers, or one family of it." };
-        Command verb = new("conform", "Replay flow-go's recorded answers against the types that runs use.") { folder };
+        Argument<string> folder = new("DIR")
+        {
+            Description = "A folder of test vectors, or the subfolder of one family.",
+        };
+        Command verb = new("conform", """
+            Test FlowSim's protocol rules against test vectors recorded from flow-go.
+            The vectors are not installed with FlowSim; they come with its source code. To compare whole
+            simulations with measurements, use 'validate'.
+            """)
+        {
+            folder,
+        };
         verb.SetAction(parsed => ConformCommand.Run(parsed.GetRequiredValue(folder), output, error));
         return verb;
     }
@@ -322,7 +336,7 @@ public sealed class CommandLine
         {
             if (word.Length == 0) throw new ScenarioException($"{option}: a name is missing in '{list}'");
             if (words.IndexOf(word) != words.LastIndexOf(word))
-                throw new ScenarioException($"{option}: '{word}' stands twice in '{list}'");
+                throw new ScenarioException($"{option}: '{word}' is listed twice in '{list}'");
         }
 
         return words;

@@ -29,25 +29,27 @@ internal static class ExportVerb
         MakingOptions making = new();
         Option<string?> to = new("--to")
         {
-            Description = "What to write; default: the folder FILE-parquet, FILE.openmetrics or FILE.pftrace.",
+            Description = "The output path (default: the folder FILE-parquet, FILE.openmetrics or FILE.pftrace).",
         };
         Option<string?> node = new("--node")
         {
-            Description = "With openmetrics and perfetto, only this node.",
+            Description = "With openmetrics or perfetto: only this node.",
         };
         Option<string?> every = new("--every")
         {
-            Description = "With openmetrics, how often nodes are asked, as in 5s; default 15s.",
+            Description = "With openmetrics: the scrape interval, as in 5s (default: 15s).",
         };
         Option<string?> at = new("--at")
         {
-            Description = "With openmetrics, when runs begin, UTC, as in \"2027-01-13 14:00\": so they lie beside the "
-                + "real network's time. Default 2026-01-01 00:00.",
+            Description = "With openmetrics: the start time of the runs, in UTC, as in \"2027-01-13 14:00\", to "
+                + "align them with real data (default: 2026-01-01 00:00).",
         };
         Command verb = new("export", """
-            Write runs for other tools.
-            parquet has the runs on record as tables for notebooks and databases; openmetrics what Prometheus would have
-            got from the nodes, by flow-go's names; perfetto one run as a trace.
+            Export runs as Parquet tables, Prometheus metrics or a Perfetto trace.
+            FORMAT is one of:
+              parquet       The cached runs, as tables for notebooks and databases.
+              openmetrics   What Prometheus would scrape from the nodes, with flow-go's metric names.
+              perfetto      One run, as a trace.
             """)
         {
             format, file, which.Scenario, which.Set, which.Seed, to, node, every, at, making.Results,

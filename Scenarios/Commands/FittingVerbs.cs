@@ -15,20 +15,22 @@ internal static class FittingVerbs
     {
         Argument<string[]> files = new("FILES")
         {
-            Description = "Block headers, as JSON of access nodes or a table with heights and times; metrics under "
-                + "flow-go's names, as Prometheus answers or as nodes serve them; what 'ping' prints.",
+            Description = "Block headers (JSON from access nodes, or a table of heights and times), flow-go metrics "
+                + "(Prometheus query results or scrapes), or 'ping' output.",
             Arity = ArgumentArity.OneOrMore,
         };
         Option<string> profile = new("--profile")
         {
-            Description = "The world to begin with, by name or as a file. What it names under 'assumed' is asked.",
+            Description = "The profile to start from, by name or as a file. The assumptions under its 'assumed' are "
+                + "tested.",
             DefaultValueFactory = _ => "mainnet-2024",
         };
-        Option<string?> seeds = new("--seeds") { Description = "Runs of each world that may be it. Default 4." };
+        Option<string?> seeds = new("--seeds") { Description = "Seeds per candidate model (default: 4)." };
         MakingOptions making = new();
         Command verb = new("fit", """
-            Say what your network's own data settle, contradict and leave open of what a world assumes, and write a
-            profile of the network. Simulates each world that may be it; what is on record is not simulated again.
+            Calibrate a profile to a real network's block headers, metrics and ping times.
+            Simulates each candidate model, reports which assumptions the data confirm, contradict or leave
+            open, and writes a profile of the network. Cached runs are reused.
             """)
         {
             files, profile, seeds, making.Results, making.Workers,
@@ -58,22 +60,22 @@ internal static class FittingVerbs
         };
         Option<string?> flags = new("--flags")
         {
-            Description = "Other flags of consensus nodes to try on the same days, as in "
-                + "\"--hotstuff-min-timeout=1300ms\".",
+            Description = "Consensus node flags to try on the same period, as in \"--hotstuff-min-timeout=1300ms\".",
         };
         Option<string> profile = new("--profile")
         {
-            Description = "The world that they are played in, by name or as a file that 'fit' wrote.",
+            Description = "The profile, by name or as a file written by 'fit'.",
             DefaultValueFactory = _ => "mainnet-2024",
         };
         Option<string?> seeds = new("--seeds")
         {
-            Description = "How often the days are played. Default 3, or 8 with --flags, which a verdict takes.",
+            Description = "Number of seeds (default: 3, or 8 with --flags, which a verdict needs).",
         };
         MakingOptions making = new();
         Command verb = new("relive", """
-            Play your network's last days again from its block headers: who was away when, and which leaders were late.
-            Then the same days with other flags. Writes a scenario of them that you can change and run.
+            Re-simulate a real network's history from its block headers, with other flags too.
+            Infers which nodes were offline and which leaders were late, and writes a scenario file that you can
+            edit and run. To print the timeline of a simulated run, use 'replay'.
             """)
         {
             files, flags, profile, seeds, making.Results, making.Workers,

@@ -14,28 +14,28 @@ public sealed record MakingOptions
 
     public Option<string?> Workers { get; } = new("--workers")
     {
-        Description = "Runs at a time; default: one per processor.",
+        Description = "Number of parallel runs (default: one per processor).",
     };
 
     public Option<bool> Fresh { get; } = new("--fresh")
     {
-        Description = "Simulate again what is on record, and compare.",
+        Description = "Simulate cached runs again and verify that the results are the same.",
     };
 
     public Option<bool> Unwatched { get; } = new("--no-oracles")
     {
-        Description = "Do not check invariants on the way; for measuring speed.",
+        Description = "Skip the invariant checks, to measure speed.",
     };
 
     public Option<bool> Figures { get; } = new("--figures")
     {
-        Description = "Draw figures for papers and slides too, as PNG and SVG.",
+        Description = "Also write plots, as PNG and SVG.",
     };
 
     public Option<string?> Engine { get; } = new("--engine")
     {
-        Description = "wheel is FlowSim's own event queue, the default; simsharp repeats every run on SimSharp and "
-            + "compares digests.",
+        Description = "The event queue: wheel (default), or simsharp, which repeats every run on SimSharp and "
+            + "compares the digests.",
     };
 
     public RunOptions Of(ParseResult parsed, string file, Selection selection) => new(file, selection,
@@ -57,7 +57,7 @@ public sealed record MakingOptions
     /// <summary>The option of every verb that reads or writes results.</summary>
     public static Option<string> ResultsOption() => new("--out")
     {
-        Description = "The results folder.",
+        Description = "The results folder, which also caches runs.",
         DefaultValueFactory = _ => ResultsFolder.Usual,
     };
 }
@@ -75,7 +75,7 @@ public sealed record SelectionOptions
 
     public Option<string?> Seed { get; } = new("--seed")
     {
-        Description = "Only this seed, also if the file does not name it.",
+        Description = "Only this seed, even if the file does not list it.",
     };
 
     public Selection Of(ParseResult parsed)

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Text;
 using FlowSim.Scenarios.Evidence.Benching;
 using FlowSim.Scenarios.Evidence.Validation;
 using FlowSim.Scenarios.Planning;
@@ -10,13 +11,19 @@ namespace FlowSim.Scenarios.Commands;
 internal static class MeasuringVerbs
 {
     /// <summary>How fast it is.</summary>
-    public static Command Bench(TextWriter output, TextWriter error)
+    public static Command Bench(TextWriter output, TextWriter error, int? columns)
     {
-        Option<bool> quick = new("--quick") { Description = "Seconds instead of minutes; says nothing about speed." };
-        Option<bool> week = new("--week") { Description = "Run a week of mainnet whole, too." };
-        Option<bool> parallel = new("--parallel") { Description = "Compare one worker with two, too." };
-        Option<string?> json = new("--json") { Description = "Write the figures to this file, too." };
-        Command verb = new("bench", "Measure FlowSim's own speed and memory, with the method.")
+        Option<bool> quick = new("--quick")
+        {
+            Description = "A smoke test that takes seconds; its timings are not meaningful.",
+        };
+        Option<bool> week = new("--week") { Description = "Also simulate a full week of mainnet." };
+        Option<bool> parallel = new("--parallel") { Description = "Also compare one worker with two." };
+        Option<string?> json = new("--json") { Description = "Also write the results to this JSON file." };
+        Command verb = new("bench", """
+            Benchmark FlowSim's speed and memory use.
+            Prints the method with the results.
+            """)
         {
             quick, week, parallel, json,
         };
@@ -24,7 +31,8 @@ internal static class MeasuringVerbs
         {
             BenchOptions options = new(parsed.GetValue(quick), parsed.GetValue(week), parsed.GetValue(parallel),
                 parsed.GetValue(json));
-            return Interruption.Guard(error, cancel => new BenchCommand(options, output, error).Run(cancel));
+            return Interruption.Guard(error, cancel =>
+                new BenchCommand(options, output, StagesTo(error, columns)).Run(cancel));
         });
         return verb;
     }
@@ -32,14 +40,15 @@ internal static class MeasuringVerbs
     /// <summary>How far its verdicts hold.</summary>
     public static Command Audit(TextWriter output, TextWriter error, int? columns)
     {
-        Argument<string> file = new("FILE") { Description = "A scenario file with some hundred seeds." };
+        Argument<string> file = new("FILE") { Description = "A scenario file with several hundred seeds." };
         SelectionOptions which = new();
         MakingOptions making = new();
-        Option<string?> studies = new("--studies") { Description = "Studies to draw of each scenario; default 200." };
-        Option<string?> seeds = new("--seeds") { Description = "Seeds until each study ends; default 60." };
+        Option<string?> studies = new("--studies") { Description = "Studies to draw per scenario (default: 200)." };
+        Option<string?> seeds = new("--seeds") { Description = "Seeds per study (default: 60)." };
         Command verb = new("audit", """
-            Measure how far intervals and verdicts hold: draw small studies from many runs, look at each after every
-            seed, and count what they say falsely. A promise that is not kept ends with exit code 1.
+            Test FlowSim's statistics: confidence interval coverage and false verdict rate.
+            Draws small studies from many runs, evaluates each after every seed, and counts its errors, using
+            the full sample as the reference. Exits with code 1 if a nominal coverage or error rate is not met.
             """)
         {
             file, which.Scenario, studies, seeds, making.Results, making.Workers,
@@ -64,9 +73,10 @@ internal static class MeasuringVerbs
         SelectionOptions which = new();
         MakingOptions making = new();
         Command verb = new("robustness", """
-            Try every parameter set under every condition, with each assumption as it is and otherwise. Say what the
-            worst case of each set is, and what it takes until another set is the one to take.
-            A world that turns the answer ends with exit code 1.
+            Find each parameter set's worst case over all conditions and assumptions.
+            Simulates every set under every condition, with each assumption as stated and varied, and reports
+            where another set wins. Exits with code 1 if a model variant reverses the verdict. To rank the
+            assumptions by effect, use 'sensitivity'.
             """)
         {
             file, which.Scenario, making.Results, making.Workers,
@@ -88,9 +98,10 @@ internal static class MeasuringVerbs
         SelectionOptions which = new();
         MakingOptions making = new();
         Command verb = new("sensitivity", """
-            Say which assumption about its world moves a scenario's answer most, and whether any turns it: set each
-            otherwise that the profile or the scenario names under 'assumed', one at a time and all together.
-            An assumption that turns a verdict ends with exit code 1.
+            Rank the model assumptions by effect and report any that reverse the verdict.
+            Sensitivity analysis: varies each assumption that the profile or the scenario lists under 'assumed',
+            one at a time and all together. Exits with code 1 if one reverses a verdict, or may. To find the
+            worst case of each parameter set, use 'robustness'.
             """)
         {
             file, which.Scenario, making.Results, making.Workers,
@@ -106,29 +117,52 @@ internal static class MeasuringVerbs
     }
 
     /// <summary>How right it is.</summary>
-    public static Command Validate(TextWriter output, TextWriter error)
+    public static Command Validate(TextWriter output, TextWriter error, int? columns)
     {
-        Option<string?> only = new("--only") { Description = "Only this family of figures." };
-        Option<string?> page = new("--out") { Description = "The page to write; default results/VALIDATION.md." };
-        Option<string?> workers = new("--workers") { Description = "Runs at a time; default: one per processor." };
+        Option<string?> only = new("--only") { Description = "Only this family of reference values." };
+        Option<string?> page = new("--out") { Description = "The report to write (default: results/VALIDATION.md)." };
+        Option<string?> workers = new("--workers")
+        {
+            Description = "Number of parallel runs (default: one per processor).",
+        };
         Command verb = new("validate", """
-            Hold FlowSim against every published or closed-form figure and write VALIDATION.md.
-            A figure that is not reproduced is a finding and no failure: the exit code is 0.
+            Test FlowSim's results against published measurements and closed-form values.
+            Writes a Markdown report. A value that is not reproduced is reported, and the exit code is still 0.
+            To check a scenario file for errors, use 'plan'.
             """)
         {
             only, page, workers,
         };
         verb.SetAction(parsed => Interruption.Guard(error, cancel => new ValidateCommand(
-            PublishedFigures.All, output, error).Run(parsed.GetValue(only), PageOf(parsed.GetValue(page)),
+            PublishedFigures.All, output, StagesTo(error, columns)).Run(
+            parsed.GetValue(only), PageOf(parsed.GetValue(page)),
             (int)CommandLine.Number("--workers", parsed.GetValue(workers), 1, 1024, Environment.ProcessorCount),
             cancel)));
         return verb;
     }
+
+    /// <summary>Where a command names its stages, a line per write: all on a terminal, throttled in a pipe.</summary>
+    private static TextWriter StagesTo(TextWriter error, int? columns) =>
+        columns is null ? new Throttled(error) : error;
 
     /// <summary>The default page lies in the results folder, which may not be there yet.</summary>
     private static string PageOf(string? asked)
     {
         if (asked is null) Directory.CreateDirectory("results");
         return asked ?? Path.Combine("results", "VALIDATION.md");
+    }
+
+    private sealed class Throttled(TextWriter pipe) : TextWriter
+    {
+        private readonly ProgressThrottle throttle = new(TimeProvider.System);
+
+        public override Encoding Encoding => pipe.Encoding;
+
+        public override void Write(char value) => pipe.Write(value);
+
+        public override void Write(string? value)
+        {
+            if (throttle.TryPass()) pipe.Write(value);
+        }
     }
 }

@@ -18,9 +18,9 @@ internal static class RecoverVerb
     {
         Option<string?> snapshot = new("--snapshot")
         {
-            Description = "A file that 'flow snapshot save' wrote: it has all figures of the network's state.",
+            Description = "A file from 'flow snapshot save', which provides the protocol state.",
         };
-        Option<string?> view = new("--view") { Description = "The view that the network is in." };
+        Option<string?> view = new("--view") { Description = "The network's current view." };
         Option<string?> final = new("--final-view")
         {
             Description = "The last view of the current epoch, extensions included.",
@@ -28,48 +28,49 @@ internal static class RecoverVerb
         Option<string?> counter = new("--counter") { Description = "The current epoch's counter." };
         Option<string?> at = new("--at")
         {
-            Description = "When the view was read, UTC, as in \"2026-11-25 20:00\". The page then has times of the "
-                + "day.",
+            Description = "When the view was read, in UTC, as in \"2026-11-25 20:00\". The runbook then shows clock "
+                + "times.",
         };
         Option<string?> targetEnd = new("--target-end")
         {
-            Description = "The protocol state's target end of the current epoch, extensions included, in UNIX seconds. "
-                + "Goes with --at. Default: as if the network kept to its plan.",
+            Description = "The current epoch's target end time in the protocol state, extensions included, in UNIX "
+                + "seconds. Requires --at (default: the network is on schedule).",
         };
         Option<string?> duration = new("--duration")
         {
-            Description = "How long the new epoch is to last. Default: as long as any.",
+            Description = "Duration of the recovery epoch (default: that of a regular epoch).",
         };
         Option<string?> end = new("--end")
         {
-            Description = "When it is to end, UTC, in place of --duration. Goes with --at.",
+            Description = "End of the recovery epoch, in UTC, instead of --duration. Requires --at.",
         };
         Option<string?> extensions = new("--extensions")
         {
-            Description = "How often fallback has extended the epoch. Default 1.",
+            Description = "Number of epoch extensions so far (default: 1).",
         };
         Option<string?> rate = new("--rate")
         {
-            Description = "Views a second at present. Default: as planned.",
+            Description = "Current view rate, in views per second (default: the target rate).",
         };
         Option<string?> after = new("--after-staking")
         {
-            Description = "Views of the new epoch that follow its staking phase: more than three phases of the key "
-                + "generation and twice the safety threshold. Default: half as many again.",
+            Description = "Views of the recovery epoch after its staking phase. Must exceed three DKG phases plus "
+                + "twice the safety threshold (default: 1.5 times that).",
         };
         Option<string> profile = new("--profile")
         {
-            Description = "The world that the network is like: its epochs, phases and thresholds.",
+            Description = "The built-in profile that provides epoch lengths, phases and thresholds.",
             DefaultValueFactory = _ => "testnet-2026",
         };
         Option<string?> seeds = new("--seeds")
         {
-            Description = "How often each shortest view is simulated. Default 3.",
+            Description = "Seeds per simulated minimum view duration (default: 3).",
         };
         MakingOptions making = new();
         Command verb = new("recover", """
-            Write a page for those who bring a network out of epoch fallback: what to submit, until when, and what
-            holds if that is missed. It also says whether blocks run away afterwards, and what prevents it.
+            Write a runbook for recovering from epoch fallback mode (EFM).
+            Says what to submit, by when, and what applies if that deadline is missed. Also says whether the
+            block rate surges afterwards, and how to prevent it. Needs --snapshot, or --view and --final-view.
             """)
         {
             snapshot, view, final, counter, at, targetEnd, duration, end, extensions, rate, after, profile, seeds,

@@ -20,17 +20,21 @@ public static class CompareVerb
         Argument<string> file = new("FILE") { Description = "A scenario file." };
         SelectionOptions which = new();
         MakingOptions making = new();
-        Option<string?> baseline = new("--baseline") { Description = "The set to compare to; default: the first." };
-        Option<string?> sets = new("--sets") { Description = "Only these sets: a,b,c." };
+        Option<string?> baseline = new("--baseline")
+        {
+            Description = "The parameter set to compare with (default: the first).",
+        };
+        Option<string?> sets = new("--sets") { Description = "Only these parameter sets: a,b,c." };
         Option<string?> metrics = new("--metrics") { Description = "Show these metrics: a,b,c." };
-        Option<bool> all = new("--all-metrics") { Description = "Show every metric, not the headlines only." };
+        Option<bool> all = new("--all-metrics") { Description = "Show all metrics, not only the headline metrics." };
         Option<string?> until = new("--until-decided")
         {
-            Description = "Add seeds until what the scenario's 'decides' names is decided, up to this many.",
+            Description = "Add seeds, up to this many, until the primary metrics ('decides') have a verdict.",
         };
         Command verb = new("compare", """
-            Make the runs that are missing and judge sets against a baseline: better, worse, equivalent, undecided.
-            Of a scenario with a map, print the map.
+            Compare parameter sets in detail: choose the baseline set, metrics and seeds.
+            Simulates the missing runs, like 'run', and gives each set a verdict per metric: better, worse,
+            equivalent or undecided. For a scenario with a map, prints the map.
             """)
         {
             file, which.Scenario, baseline, sets, metrics, all, until, making.Results, making.Workers, making.Fresh,
@@ -64,30 +68,31 @@ internal static class CheckVerb
     {
         Argument<string> file = new("FILE")
         {
-            Description = "A scenario file. FILE.baseline beside it has what its runs should come to.",
+            Description = "A scenario file. Its baseline file is next to it, with the extension .baseline.",
         };
         SelectionOptions which = new();
         MakingOptions making = new();
         Option<string?> accept = new("--accept")
         {
-            Description = "Take what tonight's runs came to for right, and say why.",
+            Description = "Save the current results as the baseline, with this reason.",
         };
         Option<string?> seeds = new("--new-seeds")
         {
-            Description = "Try each set under so many seeds of this night, too, for broken invariants and chains that "
-                + "stop.",
+            Description = "Also simulate each set with this many new seeds, derived from the date, to find invariant "
+                + "violations and halts.",
         };
         Option<string?> budget = new("--budget")
         {
-            Description = "Stop after this time, as in 45m. A night that is not finished ends with exit code 75.",
+            Description = "Time limit, as in 45m. An unfinished check exits with code 75.",
         };
         Option<string?> night = new("--night")
         {
-            Description = "The night to repeat, as in 2026-12-23; default: today, UTC.",
+            Description = "Repeat the check of this date, as in 2026-12-23 (default: today, UTC).",
         };
         Command verb = new("check", """
-            Make the runs of a scenario file and hold each against the baseline: silence if all is as it was.
-            What changed ends with exit code 1, until somebody accepts it.
+            Regression test: compare a scenario's results with its accepted baseline file.
+            Create or update the baseline file with --accept. A change exits with code 1 until it is accepted.
+            To check a file for errors use 'plan'; to test FlowSim itself use 'validate', 'conform' or 'audit'.
             """)
         {
             file, which.Scenario, accept, seeds, budget, night, making.Results, making.Workers,
@@ -144,10 +149,11 @@ public static class WatchVerb
         Argument<string> file = new("FILE") { Description = "A scenario file." };
         SelectionOptions which = new();
         MakingOptions making = new();
-        Option<string?> port = new("--port") { Description = "Where the page is; default: any free port." };
+        Option<string?> port = new("--port") { Description = "The local port to serve on (default: any free port)." };
         Command verb = new("watch", """
-            Show the answer on a page that this machine's browser opens, and anew whenever the file is saved.
-            What is missing is run, a few seeds first. Wrong input shows as its line. Ctrl-C ends it.
+            Serve the HTML report locally and update it whenever the file is saved.
+            Simulates the missing runs, a few seeds first. Errors in the file are shown with their line. Ctrl-C
+            stops the server.
             """)
         {
             file, which.Scenario, port, making.Results, making.Workers,

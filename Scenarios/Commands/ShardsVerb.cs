@@ -24,13 +24,17 @@ internal static class ShardsVerb
         MakingOptions making = new();
         Option<string?> parts = new("--parts")
         {
-            Description = "How many parts the study has; default: parts of about five minutes.",
+            Description = "Number of shards (default: about five minutes of work per shard).",
         };
-        Option<string?> runs = new("--runs") { Description = "With verify, how many runs to repeat; default 20." };
+        Option<string?> runs = new("--runs") { Description = "With verify: number of runs to repeat (default: 20)." };
         Command verb = new("shards", """
-            Make a study of any size on a cluster, in parts.
-            slurm, parallel and kubernetes print the script that makes all parts; missing lists the parts to repeat;
-            verify makes some runs again on this machine and compares.
+            Split a large study into shards for a cluster.
+            WHAT is one of:
+              slurm         Print a Slurm script that simulates all shards.
+              parallel      Print the same for GNU parallel.
+              kubernetes    Print the same as a Kubernetes job.
+              missing       List the shards that lack runs.
+              verify        Repeat some runs on this machine and compare the results.
             """)
         {
             what, file, which.Scenario, which.Set, parts, runs, making.Results, making.Workers,

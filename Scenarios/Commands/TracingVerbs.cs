@@ -16,13 +16,14 @@ public static class DiffVerb
         SelectionOptions which = new();
         Option<string> older = new("--older")
         {
-            Description = "The older program: flowsim or flowsim.dll, its folder, or the sources where it was built.",
+            Description = "The older build: flowsim or flowsim.dll, its folder, or the source folder in which it was "
+                + "built.",
             Required = true,
         };
         Command verb = new("diff", """
-            Find where two builds begin to differ: the first run that an older program makes otherwise, the first view
-            in which the two part, what happens there first, and how each explains the view.
-            If every message is the same, name the figures that differ.
+            Find the first view in which two FlowSim builds simulate a run differently.
+            Prints the first event that differs and each build's explanation of the view. If the traces are
+            identical, lists the metrics that differ.
             """)
         {
             file, older, which.Scenario, which.Set, which.Seed,
@@ -73,12 +74,13 @@ public static class ShrinkVerb
         SelectionOptions which = new();
         Option<string> to = new("--to")
         {
-            Description = $"The file to write; default {Usual}.",
+            Description = "The scenario file to write.",
             DefaultValueFactory = _ => Usual,
         };
         Command verb = new("shrink", """
-            Write the smallest scenario in which a run still fails in the same way: an invariant broke, the chain or its
-            sealing stopped, or an expectation is missed. Ctrl-C keeps the smallest so far.
+            Reduce a failing run to a minimal scenario that fails in the same way.
+            A run fails if it violates an invariant, if finalization or sealing halts, or if it misses an
+            expectation. Ctrl-C keeps the smallest scenario so far.
             """)
         {
             file, which.Scenario, which.Set, which.Seed, to,

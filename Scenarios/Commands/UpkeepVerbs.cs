@@ -12,19 +12,20 @@ internal static class UpkeepVerbs
         Option<string> results = MakingOptions.ResultsOption();
         Option<bool> prune = new("--prune")
         {
-            Description = "Delete the records of other programs, unless they were used within a day.",
+            Description = "Delete the cached runs of other builds, unless used within the last day.",
         };
         Option<string?> keep = new("--keep")
         {
-            Description = "Keep the records of these programs too: a,b,c, as the list names them.",
+            Description = "With --prune: also keep these builds, as listed: a,b,c.",
         };
         Option<string?> program = new("--program")
         {
-            Description = "Show the runs of this program, as the list names it: compared, and as files.",
+            Description = "Compare and write reports for the cached runs of this build, as listed.",
         };
         Command verb = new("records", """
-            List what is on record in the results folder, by the program that simulated it.
-            Each version of FlowSim simulates anew, as rules change. What another one has left can be shown.
+            List or prune the cached runs in the results folder.
+            Runs are cached per FlowSim build, because the simulated rules may change between builds. The runs
+            of another build can be shown, but are not reused.
             """)
         {
             results, prune, keep, program,
@@ -39,11 +40,14 @@ internal static class UpkeepVerbs
     public static Command Pack(TextWriter output, TextWriter error)
     {
         Argument<string> file = new("FILE") { Description = "A scenario file." };
-        Option<string?> zip = new("--to") { Description = "The zip to write; default: FILE.zip in this folder." };
+        Option<string?> zip = new("--to")
+        {
+            Description = "The zip file to write (default: FILE.zip in the current folder).",
+        };
         Option<string> results = MakingOptions.ResultsOption();
         Command verb = new("pack", """
-            Pack a scenario file for a colleague: with the files that it mentions, its baseline and the records of its
-            runs, in one zip.
+            Bundle a scenario file and its cached runs in a zip file, to share them.
+            Includes the files that the scenario refers to, and its baseline file.
             """)
         {
             file, zip, results,
@@ -60,10 +64,14 @@ internal static class UpkeepVerbs
     /// <summary>Runs of a colleague.</summary>
     public static Command Unpack(TextWriter output)
     {
-        Argument<string> zip = new("ZIP") { Description = "A zip that 'flowsim pack' wrote." };
-        Option<string?> folder = new("--to") { Description = "The folder to make; default: named as the zip." };
+        Argument<string> zip = new("ZIP") { Description = "A zip file written by 'flowsim pack'." };
+        Option<string?> folder = new("--to")
+        {
+            Description = "The folder to create (default: the name of the zip file).",
+        };
         Command verb = new("unpack", """
-            Open what a colleague packed: check every file, and say which program simulated it and how to go on.
+            Extract a zip file written by 'pack'.
+            Verifies every file, and prints which build simulated the runs and what to do next.
             """)
         {
             zip, folder,

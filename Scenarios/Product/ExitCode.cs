@@ -6,27 +6,27 @@ namespace FlowSim.Scenarios;
 /// <summary>What the process tells its caller; the whole table.</summary>
 public static class ExitCode
 {
-    [Description("All went well.")]
+    [Description("Success.")]
     public const int Ok = 0;
 
-    [Description("An expectation was missed, a chain or its sealing stopped or stood still that may not, or a run "
-        + "ended before a fault began or its time was over. A run is not as its baseline has it. A verdict turns in "
-        + "another world, or may. Parts of a study lack runs. Or a chain forked or broke, as more nodes lie or lost "
-        + "their disks than the protocol tolerates.")]
+    [Description("A check failed; the output says which. An expectation was missed, finalization or sealing halted "
+        + "or stalled unexpectedly, or a run ended early or before a fault began. Results differ from the baseline "
+        + "file. A model variant reverses a verdict, or may. Shards lack runs. Or the chain forked or broke because "
+        + "more nodes were Byzantine or lost their disks than the protocol tolerates.")]
     public const int ExpectationMissed = 1;
 
-    [Description("A mistake in a file or on the command line. Nothing was written.")]
+    [Description("Invalid input file or command line. Nothing was written.")]
     public const int BadInput = 2;
 
-    [Description("FlowSim is wrong: a run broke a check that the protocol must pass, or came out differently when it "
-        + "was repeated. Do not use the numbers.")]
+    [Description("Internal error: a run violated a protocol invariant or was not reproducible. Do not use the "
+        + "results.")]
     public const int Inconsistent = 3;
 
-    [Description("A file could not be read or written (disk full), or a worker process was lost (killed, out of "
-        + "memory). Finished runs are kept; the same command goes on from there.")]
+    [Description("A file could not be read or written (disk full), a worker process was lost (killed, out of "
+        + "memory), or a time limit was reached. Finished runs are cached; repeat the command to resume.")]
     public const int InputOutputFailure = 75;
 
-    [Description("Interrupted. Finished runs are kept; the same command goes on from there.")]
+    [Description("Interrupted. Finished runs are cached; repeat the command to resume.")]
     public const int Interrupted = 130;
 
     /// <summary>All of them with their descriptions, rising.</summary>

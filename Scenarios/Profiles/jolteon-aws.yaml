@@ -40,11 +40,11 @@ processing:
 calibration:
   constant: validate
   cost: 100ms
-  fitted-on: consensus latency 515 ± 4 ms (five runs) at n = 50; the model gives 515.1 ± 1.9 ms (n=40). Repeat it with
-    Validation/fit-jolteon.yaml
+  fitted-on: consensus latency 515 ± 4 ms (five runs) at n = 50; the model gives 515.1 ± 1.9 ms (n=40)
+  # Repeat the fit with Validation/fit-jolteon.yaml in FlowSim's source code.
   predicts: 513 ms at n = 10 and 514 ms at n = 20, where 845 ± 191 and 609 ± 25 ms were measured, as batches that wait to
     fill are not modelled, and on the paper's branch 373 and 385 ms. With nodes off it is half of what was measured. All
-    missed; see 'jolteon' in VALIDATION.md
+    missed; see 'flowsim validate'
 
 epoch:
   views: 756000         # without meaning here: the controller is off

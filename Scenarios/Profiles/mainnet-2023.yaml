@@ -54,7 +54,7 @@ calibration:
   cost: 6.6ms
   fitted-on: mainnet-2024, whose 1.5 ms it is, times 4.4 for the signature library of 2023; nothing of this world
   predicts: protocol runtime 1,047 ms (n=10), 27 % more than the 827 ms published for April and May 2023. How many
-    nodes the committee had then is not published (Validation/protocol-runtime.yaml)
+    nodes the committee had then is not published   # source code: Validation/protocol-runtime.yaml
 
 epoch:
   views: 483000         # [source] cruisectl/README.md: views per week, which makes 1.25217 s per view

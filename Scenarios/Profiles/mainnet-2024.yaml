@@ -68,9 +68,10 @@ calibration:
   constant: check-signature
   cost: 1.5ms
   fitted-on: protocol runtime 218 ms since and some 530 ms before, at 94 nodes (working group, 2024-03-28). The model
-    gives 203 ms, 7 % less, and 537 ms, 1 % more (n=10); repeat it with Validation/fit-mainnet-2024.yaml
+    gives 203 ms, 7 % less, and 537 ms, 1 % more (n=10)
+  # Repeat the fit with Validation/fit-mainnet-2024.yaml in FlowSim's source code.
   predicts: protocol runtime 100 ms at 7 nodes and 343 ms at 202, where none is published; see mainnet-2023 for one
-    that is (n=10; Validation/protocol-runtime.yaml)
+    that is (n=10)   # source code: Validation/protocol-runtime.yaml
 
 epoch:
   views: 756000         # [source] onflow/service-account, transactions/adjust-epoch-length, 2024-09-04: 0.8 s a view

@@ -42,7 +42,7 @@ calibration:
   constant: check-signature
   cost: 1.5ms
   fitted-on: mainnet-2024, whose constant it is; nothing of this world
-  predicts: protocol runtime 42 ms (n=10; Validation/protocol-runtime.yaml); none is published
+  predicts: protocol runtime 42 ms (n=10); none is published   # source code: Validation/protocol-runtime.yaml
 
 epoch:
   # [source] The heights at which testnet's sporks of August 2024 to February 2026 began (onflow/flow sporks.json) give

@@ -92,7 +92,7 @@ public sealed record InputFile(string Name, byte[] Bytes, string Text)
             ?? throw new InvalidOperationException($"the build lacks {folder}/{file}");
         using MemoryStream copy = new();
         stream.CopyTo(copy);
-        return Of($"{folder}/{file}", copy.ToArray());
+        return Of($"{file} (built in)", copy.ToArray());
     }
 
     /// <summary>A message without line breaks.</summary>

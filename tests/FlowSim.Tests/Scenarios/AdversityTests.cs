@@ -164,7 +164,8 @@ public sealed class AdversityTests
         "s.yaml:38:29: 'selective-sender' lacks the key 'to', which says whom it favours")]
     [TestCase("margin: 50ms", "every: 50ms", "s.yaml:39:59: 'every' means nothing to 'late-leader'; remove it")]
     [TestCase("twin-region: eu-west-1", "twin-region: eu-west-9",
-        "s.yaml:41:62: region 'eu-west-9' is not in the matrix Data/aws.csv; the 8 nearest of 33 allowed: eu-west-1, "
+        "s.yaml:41:62: region 'eu-west-9' is not in the matrix aws.csv (built in); "
+        + "the 8 nearest of 33 allowed: eu-west-1, "
         + "eu-west-2, eu-west-3, us-west-1, us-west-2, ca-west-1, us-east-1, us-east-2 (did you mean 'eu-west-1'?)")]
     [TestCase("calm-from: 40s", "calm-from: 39s", "s.yaml:29:60: 0s..40s reaches beyond calm-from, 39s\n"
         + "s.yaml:30:66: 30s..40s reaches beyond calm-from, 39s\ns.yaml:35:68: 0s..40s reaches beyond calm-from, 39s")]

@@ -8,9 +8,12 @@ public sealed class BeginningTests
     {
         using Written files = new();
         string path = files.PathOf("mine.yaml");
-        Assert.That(Call("new", kind, path), Is.EqualTo((ExitCode.Ok,
-            $"{path} is written. 'flowsim plan {path}' checks it, 'flowsim run {path}' answers it\n", "")));
-        (int code, string plan, string error) = Call("plan", path);
+        (int code, string next, string error) = Call("new", kind, path);
+        Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
+        string file = Batch.Quoted(path);
+        Assert.That(next, Does.Contain($"flowsim plan {file} ")
+            .And.Contain(kind is "nightly" ? $"flowsim check {file} --accept " : $"flowsim run {file} "));
+        (code, string plan, error) = Call("plan", path);
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
         Assert.That(WithoutFlowGoNotes(plan), Does.Not.Contain("note:"));
         (code, _, error) = Call("run", path, "--seed", "1", "--out", files.PathOf("results"));

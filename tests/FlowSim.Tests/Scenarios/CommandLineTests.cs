@@ -10,9 +10,8 @@ public sealed class CommandLineTests
     {
         string[] verbs = [.. CommandLine.Verbs.Subcommands.Where(verb => !verb.Hidden).Select(verb => verb.Name)];
         Assert.That(verbs, Has.Length.GreaterThan(10).And.None.EqualTo(Worker.Verb));
-        Assert.That(Run("").Error, Does.StartWith("usage: flowsim new KIND FILE | brief NODES | recover | run FILE | ")
-            .And.EndsWith(" | schema | completion SHELL LINE | --version; flowsim VERB --help explains a verb\n"));
-        Assert.That(Run("pln x").Error, Is.EqualTo("flowsim: unknown verb 'pln'; allowed: "
+        Assert.That(Run(""), Is.EqualTo((ExitCode.BadInput, "", Run("--help").Output)));
+        Assert.That(Run("pln x").Error, Is.EqualTo("flowsim: unknown command 'pln'; allowed: "
             + $"{string.Join(", ", verbs)}, --version, --help (did you mean 'plan'?)\n").NoClip);
     }
 

@@ -5,6 +5,34 @@ public sealed class CompareCommandTests
 {
     private const string Margins = Tiny.Text + "\n    margins: { finality-p50: 20ms, block-rate: 1%, lost-views: 2 }\n";
 
+    /// <summary>Format 1 draws plots without being asked.</summary>
+    [TestCase("compare", 1)]
+    [TestCase("compare", 2)]
+    [TestCase("run", 2)]
+    public void Three_sets_without_a_primary_metric_are_plotted(string verb, int format)
+    {
+        using Tiny tiny = new(FormattableString.Invariant($$"""
+            format: {{format}}
+            scenarios:
+              - name: tiny
+                question: Which of three view times is best?
+                profile: mainnet-2025
+                nodes: { consensus: 7, collection: 4, execution: 3, verification: 5, access: 2 }
+                pipeline: { clusters: 1, workload: { rate: 2 } }
+                epoch: { views: 60, target-view-time: 800ms }
+                seeds: 1..3
+                duration: { views: 50 }
+                sets:
+                  - { name: a }
+                  - { name: b, epoch: { target-view-time: 650ms } }
+                  - { name: c, epoch: { target-view-time: 500ms } }
+            """));
+        string[] figures = format == 1 ? [] : ["--figures"];
+        (int code, _, string error) = tiny.Call(verb, ["--workers", "1", .. figures]);
+        Assert.That(code, Is.EqualTo(ExitCode.Ok), error);
+        Assert.That(tiny.DerivedFiles().Keys, Is.SupersetOf(new[] { "decides.png", "decides.svg" }));
+    }
+
     [Test]
     public void It_runs_what_is_missing_and_judges()
     {
@@ -93,7 +121,7 @@ public sealed class CompareCommandTests
     [TestCase("--sets base,slo",
         "--sets: scenario tiny has no set 'slo'; allowed: base, slow (did you mean 'slow'?); "
         + "--scenario picks a scenario")]
-    [TestCase("--sets base,base", "--sets: 'base' stands twice in 'base,base'")]
+    [TestCase("--sets base,base", "--sets: 'base' is listed twice in 'base,base'")]
     [TestCase("--sets base,", "--sets: a name is missing in 'base,'")]
     [TestCase("--baseline bas",
         "--baseline: scenario tiny has no set 'bas'; allowed: base, slow (did you mean 'base'?); "

@@ -30,7 +30,8 @@ public sealed class MistakenTableTests
         "n.csv:2:3: unknown role 'concensus'; allowed: collection, consensus, execution, "
         + "verification, access (did you mean 'consensus'?)")]
     [TestCase("id,role,weight,region,operator\na,consensus,100,us-east-9,x\n",
-        "n.csv:2:17: region 'us-east-9' is not in the matrix Data/aws.csv; the 8 nearest of 33 allowed: "
+        "n.csv:2:17: region 'us-east-9' is not in the matrix aws.csv (built in); "
+        + "the 8 nearest of 33 allowed: "
         + "us-east-1, us-east-2, us-west-1, us-west-2, sa-east-1, ap-east-1, ap-east-2, eu-west-1 (did you mean "
         + "'us-east-1'?)")]
     [TestCase("id,role,weight,region,operator\na,consensus,-1,us-east-1,x\n",

@@ -1,0 +1,100 @@
+using System.CommandLine;
+using System.CommandLine.Invocation;
+using System.Text;
+using FlowSim.Scenarios.Reference;
+using FlowSim.Scenarios.Workers;
+
+namespace FlowSim.Scenarios.Commands;
+
+/// <summary>What <c>--help</c> prints: the commands in groups, or one command with its options and examples.</summary>
+/// <param name="output">Gets the text.</param>
+/// <param name="columns">Width of the terminal; null in a pipe.</param>
+internal sealed class Help(TextWriter output, int? columns) : SynchronousCommandLineAction
+{
+    private const int Narrowest = 50;
+    private const int Widest = 100;
+
+    private readonly int width = Math.Clamp(columns ?? Widest, Narrowest, Widest);
+
+    /// <summary>Help needs none of a command's required arguments.</summary>
+    public override bool ClearsParseErrors => true;
+
+    public override int Invoke(ParseResult parseResult)
+    {
+        output.Write(TextOf(parseResult.CommandResult.Command));
+        return ExitCode.Ok;
+    }
+
+    /// <summary>The help of a command, or the overview for the root.</summary>
+    public string TextOf(Command verb) =>
+        string.Join('\n', (verb is RootCommand ? Overview(verb) : Details(verb)).Where(part => part.Length > 0));
+
+    private IEnumerable<string> Overview(Command root)
+    {
+        yield return Wrapped("", root.Description!);
+        yield return Wrapped("Usage: ", "flowsim COMMAND [options]")
+            + Rows("", [("flowsim COMMAND --help", "Show a command's options and examples."),
+                ("flowsim --version", "Show the version and build.")]);
+        int longest = root.Subcommands.Where(verb => !verb.Hidden).Max(verb => verb.Name.Length);
+        foreach (CommandGroup group in CommandGuide.Groups)
+            yield return Rows(group.Title,
+                [.. group.In(root).Select(verb => (verb.Name.PadRight(longest), CommandGuide.SummaryOf(verb)))]);
+        yield return Rows("Environment", [($"{Failure.TraceVariable}=1", "Print the stack trace of internal errors.")]);
+        yield return Rows("Exit codes",
+            [.. ExitCode.All.Select(code => (code.Code.ToString(CultureInfo.InvariantCulture), code.Meaning))]);
+    }
+
+    private IEnumerable<string> Details(Command verb)
+    {
+        Argument[] arguments = [.. verb.Arguments.Where(argument => !argument.Hidden)];
+        yield return Wrapped("", CommandGuide.SummaryOf(verb));
+        yield return Wrapped("", CommandGuide.DetailsOf(verb)) + Rows("", CommandGuide.ChoicesOf(verb));
+        yield return Wrapped("Usage: ", string.Join(' ',
+        [
+            "flowsim", verb.Name, .. arguments.Select(UsageOf),
+            .. verb.Options.Where(option => option.Required).Select(UsageOf),
+            verb.Options.Any(option => !option.Required) ? "[options]" : "",
+        ]));
+        // Never wrapped, so that they can be pasted.
+        if (CommandGuide.ExamplesOf(verb) is { Count: > 0 } examples)
+            yield return $"Examples:\n{string.Concat(examples.Select(example => $"  {example}\n"))}";
+        yield return Rows("Arguments", [.. arguments.Select(argument => (argument.Name, argument.Description ?? ""))]);
+        yield return Rows("Options",
+            [.. verb.Options.Select(option => (UsageOf(option), CommandGuide.TextOf(option)))]);
+    }
+
+    private static string UsageOf(Argument argument) =>
+        argument.Arity.MaximumNumberOfValues > 1 ? $"{argument.Name}..."
+        : argument.Arity.MinimumNumberOfValues == 0 ? $"[{argument.Name}]"
+        : argument.Name;
+
+    private static string UsageOf(Option option) =>
+        option.ValueType == typeof(bool) ? option.Name : $"{option.Name} VALUE";
+
+    private string Rows(string title, IReadOnlyList<(string Name, string Text)> rows)
+    {
+        if (rows.Count == 0) return "";
+        int longest = rows.Max(row => row.Name.Length);
+        return (title.Length == 0 ? "" : $"{title}:\n")
+            + string.Concat(rows.Select(row => Wrapped($"  {row.Name.PadRight(longest)}  ", row.Text)));
+    }
+
+    /// <summary>A text after a label, continued below its own first word.</summary>
+    private string Wrapped(string label, string text)
+    {
+        StringBuilder lines = new();
+        string line = label;
+        foreach (string word in text.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries))
+        {
+            if (line.Length > label.Length && line.Length + word.Length > width)
+            {
+                lines.Append(line.TrimEnd()).Append('\n');
+                line = new string(' ', label.Length);
+            }
+
+            line += word + " ";
+        }
+
+        return line.Length == 0 ? "" : lines.Append(line.TrimEnd()).Append('\n').ToString();
+    }
+}

@@ -1,0 +1,104 @@
+using System.CommandLine;
+
+namespace FlowSim.Scenarios.Reference;
+
+/// <summary>What the help and the reference page share: the commands in groups, and their examples.</summary>
+/// <remarks>A command's description is a one-line summary, then details, then optionally indented rows that explain
+/// the values of its first argument.</remarks>
+internal static class CommandGuide
+{
+    /// <summary>Every visible command once, the everyday ones first. Examples follow the command's name.</summary>
+    public static readonly IReadOnlyList<CommandGroup> Groups =
+    [
+        new("Everyday commands",
+        [
+            ("new", ["compare", "divergence"]),
+            ("plan", ["compare.yaml"]),
+            ("run", ["compare.yaml", "compare.yaml --set longer --seed 1"]),
+            ("watch", ["compare.yaml"]),
+            ("check", ["nightly.yaml --accept \"first baseline\"", "nightly.yaml"]),
+            ("replay", ["compare.yaml --set longer --seed 1 --views 40..42"]),
+        ]),
+        new("Analyze a study",
+        [
+            ("compare", ["compare.yaml --baseline longer --until-decided 60"]),
+            ("sensitivity", ["compare.yaml"]),
+            ("robustness", ["sweep.yaml"]),
+        ]),
+        new("Work with a real network",
+        [
+            ("brief", ["nodes.csv --to 0.50.0 --strategy hcu --window 30m"]),
+            ("recover", ["--view 137142984 --final-view 137220565 --counter 3277 --extensions 38"]),
+            ("fit", ["headers.json metrics.json ping.txt"]),
+            ("relive", ["week.csv --flags \"--hotstuff-min-timeout=1300ms\""]),
+        ]),
+        new("Debug a run",
+        [
+            ("explain", ["compare.yaml 41 --set longer --seed 1"]),
+            ("shrink", ["nightly.yaml --scenario tenth-off --seed 1"]),
+            ("diff", ["nightly.yaml --older ../older"]),
+        ]),
+        new("Scale and share",
+        [
+            ("shards", ["slurm compare.yaml --parts 4", "missing compare.yaml --parts 4"]),
+            ("records", ["", "--prune"]),
+            ("export", ["parquet compare.yaml", "perfetto compare.yaml --set longer --seed 1"]),
+            ("pack", ["compare.yaml"]),
+            ("unpack", ["compare.zip"]),
+        ]),
+        new("Test FlowSim itself",
+        [
+            ("validate", [""]),
+            ("conform", ["vectors"]),
+            ("audit", ["compare.yaml --studies 100 --seeds 20"]),
+            ("bench", ["--json bench.json"]),
+        ]),
+        new("Editor and shell",
+        [
+            ("schema", ["--for compare.yaml"]),
+            ("completion", ["bash"]),
+        ]),
+    ];
+
+    /// <summary>The command in one line.</summary>
+    public static string SummaryOf(Command verb) => LinesOf(verb)[0];
+
+    /// <summary>The paragraph after the summary.</summary>
+    public static string DetailsOf(Command verb) => string.Join('\n', LinesOf(verb)[1..].Where(line => !IsRow(line)));
+
+    /// <summary>The values of the first argument, if the description explains them.</summary>
+    public static IReadOnlyList<(string Name, string Meaning)> ChoicesOf(Command verb) =>
+    [
+        .. LinesOf(verb).Where(IsRow).Select(line => line.Trim().Split(' ', 2, StringSplitOptions.TrimEntries))
+            .Select(row => (row[0], row[1])),
+    ];
+
+    /// <summary>Whole command lines; none for a hidden command.</summary>
+    public static IReadOnlyList<string> ExamplesOf(Command verb) =>
+    [
+        .. Groups.SelectMany(group => group.Commands)
+            .Where(entry => string.Equals(entry.Name, verb.Name, StringComparison.Ordinal))
+            .SelectMany(entry => entry.Examples).Select(example => $"flowsim {verb.Name} {example}".TrimEnd()),
+    ];
+
+    /// <summary>An option's description, with its default or the fact that it is required.</summary>
+    public static string TextOf(Option option) =>
+        option.Required ? $"{option.Description} Required."
+        : option.HasDefaultValue && option.GetDefaultValue() is string value
+            ? $"{option.Description!.TrimEnd('.')} (default: {value})."
+        : option.Description ?? "";
+
+    private static string[] LinesOf(Command verb) => (verb.Description ?? "").ReplaceLineEndings("\n").Split('\n');
+
+    private static bool IsRow(string line) => line.StartsWith(' ');
+}
+
+/// <summary>Commands under one heading of the help.</summary>
+/// <param name="Title">The heading.</param>
+/// <param name="Commands">Their names, each with the arguments of its examples.</param>
+internal sealed record CommandGroup(string Title, IReadOnlyList<(string Name, string[] Examples)> Commands)
+{
+    /// <summary>These commands of a command line.</summary>
+    public IEnumerable<Command> In(Command root) => Commands.SelectMany(entry =>
+        root.Subcommands.Where(verb => string.Equals(verb.Name, entry.Name, StringComparison.Ordinal)));
+}

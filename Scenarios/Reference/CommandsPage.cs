@@ -1,0 +1,41 @@
+using System.CommandLine;
+using System.CommandLine.Help;
+
+namespace FlowSim.Scenarios.Reference;
+
+/// <summary>Every command with its options, and what its exit code says.</summary>
+internal static class CommandsPage
+{
+    /// <summary>The page.</summary>
+    public static string Text(Command root)
+    {
+        Page page = new("Commands and exit codes", """
+            `flowsim` is the installed command, or `./flowsim` in a clone: [Install](../../README.md).
+            """);
+        page.Table(["group", "command", "purpose"],
+        [
+            .. from heading in CommandGuide.Groups
+               from verb in heading.In(root)
+               select (IReadOnlyList<string>)[heading.Title, $"`{verb.Name}`", CommandGuide.SummaryOf(verb)],
+        ]);
+        foreach (Command verb in CommandGuide.Groups.SelectMany(group => group.In(root))) Write(page, verb);
+        page.Heading("Exit codes");
+        page.Table(["code", "meaning"], ExitCode.All.Select(IReadOnlyList<string> (code) =>
+            [code.Code.ToString(CultureInfo.InvariantCulture), code.Meaning]));
+        return page.ToString();
+    }
+
+    private static void Write(Page page, Command verb)
+    {
+        page.Heading(string.Join(' ', ["flowsim", verb.Name, .. verb.Arguments.Select(argument => argument.Name)]));
+        page.Line($"{CommandGuide.SummaryOf(verb)}\n{CommandGuide.DetailsOf(verb)}");
+        if (CommandGuide.ChoicesOf(verb) is { Count: > 0 } choices)
+            page.Table([verb.Arguments[0].Name, "meaning"], choices.Select(IReadOnlyList<string> (choice) =>
+                [$"`{choice.Name}`", choice.Meaning]));
+        page.Line($"```sh\n{string.Join('\n', CommandGuide.ExamplesOf(verb))}\n```");
+        Option[] options = [.. verb.Options.Where(option => option is not HelpOption)];
+        if (options.Length == 0) return;
+        page.Table(["option", "meaning"], options.Select(IReadOnlyList<string> (option) =>
+            [$"`{option.Name}{(option.ValueType == typeof(bool) ? "" : " …")}`", CommandGuide.TextOf(option)]));
+    }
+}
