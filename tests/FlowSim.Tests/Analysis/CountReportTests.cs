@@ -69,7 +69,7 @@ public sealed class CountReportTests
             Does.Match(@"manifest-restarts.*\| mean 0\.25; runs with any: 3 of 20 \(95% CI 3\.2 to 38%"));
         Assert.That(output, Does.Not.Contain("| median, n="));
         Assert.That(Report(files, "divergence.md"), Does.Contain("| expected share diverged")
-            .And.Contain("crash loop, so they depend on run length").And.Not.Contain("given exposure"));
+            .And.Contain("crash loop, so they depend on run length"));
     }
 
     [TestCase(150, true)]
@@ -96,7 +96,6 @@ public sealed class CountReportTests
         foreach (string text in (string[])[output, Report(files, "summary.md"), Report(files, "divergence.md")])
         {
             Assert.That(text.Contains(censored, StringComparison.Ordinal), Is.EqualTo(isCensored), text);
-            Assert.That(text, Does.Not.Contain("never detected"));
         }
 
         Assert.That(Report(files, "summary.md").Contains(

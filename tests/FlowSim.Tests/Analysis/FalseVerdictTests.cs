@@ -45,14 +45,10 @@ public sealed class FalseVerdictTests
         // 5 % and two standard errors of the count
         Assert.That(ShareFalse(world, studies: 1_000, mostSeeds: 60), Is.LessThan(0.064));
 
-    /// <summary>The same more exactly, and for longer.</summary>
-    [Test, Explicit("takes a minute")]
-    public void A_larger_simulation()
-    {
-        foreach (World world in Worlds)
-            TestContext.Out.WriteLine(FormattableString.Invariant($"{world}: {ShareFalse(world, 20_000, 60):P1} by 60 ")
-                + FormattableString.Invariant($"seeds, {ShareFalse(world, 5_000, 200):P1} by 200"));
-    }
+    [TestCaseSource(nameof(Worlds))]
+    public void The_rate_holds_up_to_200_seeds(World world) =>
+        // 5 % and two standard errors of the count
+        Assert.That(ShareFalse(world, studies: 400, mostSeeds: 200), Is.LessThan(0.072));
 
     /// <summary>Ten seeds tell what most runs do, and never that a set is better.</summary>
     [Test]

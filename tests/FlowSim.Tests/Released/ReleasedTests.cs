@@ -214,7 +214,7 @@ public sealed class ReleasedTests
             baseline, File.ReadAllText(baseline).Replace("baseline 1", "baseline 3", StringComparison.Ordinal));
         (int code, _, string error) = then.Call("check", then.PathOf("nightly.yaml"), "--out", then.PathOf("now"));
         Assert.That(code, Is.EqualTo(ExitCode.BadInput));
-        Assert.That(error, Does.Contain("written by another version of FlowSim").And.Not.Contain("delete"));
+        Assert.That(error, Does.Contain("written by another version of FlowSim").And.Not.Contain("--accept"));
     }
 
     [Test]

@@ -174,7 +174,13 @@ public sealed class ThirdReleaseTests
 /// <summary>A step in archiving a release.</summary>
 public sealed class NextRelease
 {
-    [Test, Explicit("Writes surface.txt beside the test assembly.")]
-    public void Write_the_surface() =>
-        File.WriteAllLines(Path.Combine(TestContext.CurrentContext.TestDirectory, "surface.txt"), Surface.Lines());
+    /// <summary>Writes surface.txt beside the test assembly.</summary>
+    [Test]
+    public void Write_the_surface()
+    {
+        string path = Path.Combine(TestContext.CurrentContext.TestDirectory, "surface.txt");
+        File.WriteAllLines(path, Surface.Lines());
+        Assert.That(File.ReadLines(path).Select(line => line.Split(' ')[0]).Distinct(StringComparer.Ordinal),
+            Is.EquivalentTo(new[] { "choice", "command", "exit", "flag", "key", "metric", "value", "word" }));
+    }
 }

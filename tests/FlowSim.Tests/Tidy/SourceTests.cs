@@ -10,6 +10,11 @@ public sealed class SourceTests
 
     private static readonly string[] Sources = Repository.Files(".cs");
 
+    /// <summary>An attribute, named argument or call that keeps a test from running; a skip at run time is allowed.
+    /// </summary>
+    private static readonly Regex SwitchedOff =
+        new(@"(^\s*|[\[,]\s*|\)\.)(Explicit|Ignore)(Attribute)?\s*[\](,=]");
+
     [Test]
     public void The_sources_are_found() => Assert.That(Sources, Has.Length.GreaterThan(100)
         .And.Some.StartsWith("Simulator/").And.Some.StartsWith("Analysis/").And.Some.StartsWith("Scenarios/"));
@@ -60,8 +65,42 @@ public sealed class SourceTests
     [Test]
     public void Nothing_is_left_for_later()
     {
-        var later = new Regex(@"\b(TO[D]O|FIX[M]E|HAC[K]|XX[X]|NotImplemente[d])|^\s*\[(Ignore|Explicit)\b");
+        var later = new Regex(@"\b(TO[D]O|FIX[M]E|HAC[K]|XX[X]|NotImplemente[d])");
         Assert.That(Repository.Offences(Sources, later.IsMatch), Is.Empty);
+    }
+
+    [Test]
+    public void No_test_is_switched_off() => Assert.That(Repository.Offences(Sources, SwitchedOff.IsMatch), Is.Empty);
+
+    [TestCase("[Test, OFF(\"slow\")]")]
+    [TestCase("    [OFF]")]
+    [TestCase("[Test][OFF]")]
+    [TestCase("[TestCase(1, OFF = true)]")]
+    [TestCase("        OFF = \"slow\")]")]
+    [TestCase("new TestCaseData(1).OFF()")]
+    public void Every_way_to_switch_a_test_off_is_found(string line) => Assert.That(
+        ((string[])["Explicit", "Ignore"]).Select(word => line.Replace("OFF", word, StringComparison.Ordinal)),
+        Has.All.Match(SwitchedOff.ToString()));
+
+    /// <summary>A check that a phrase is absent cannot fail once the product has reworded that phrase.</summary>
+    [Test]
+    public void A_phrase_that_a_test_excludes_is_one_that_the_product_has()
+    {
+        string product = string.Join('\n', Repository.Files(".cs", ".js", ".html")
+            .Where(path => !path.StartsWith("tests/", StringComparison.Ordinal))
+            .SelectMany(path => Repository.Text(path).Split('\n'))
+            .Where(line => !line.TrimStart().StartsWith("//", StringComparison.Ordinal)));
+        product = Regex.Replace(product, @"""\s*\+ \$?""", "")
+            + string.Join('\n', MetricCatalogue.All.Select(metric => metric.Name));
+        var excluded = new Regex(@"\bNot\.(?:Contain|StartWith|EndWith)\(""((?:[^""\\]|\\.)*)""");
+        // Quoted names, numbers and punctuation are filled in at run time.
+        IEnumerable<string> PhrasesOf(string line) => excluded.Matches(line)
+            .SelectMany(check => Regex.Split(check.Groups[1].Value, @"'[^']*'|\\.|[^A-Za-z -]"))
+            .Select(phrase => phrase.Trim()).Where(phrase => phrase.Length > 3);
+        string[] tests = [.. Sources.Where(path => path.StartsWith("tests/", StringComparison.Ordinal))];
+        Assert.That(Repository.Offences(tests, line => PhrasesOf(line).Any()), Is.Not.Empty);
+        Assert.That(Repository.Offences(tests,
+            line => PhrasesOf(line).Any(phrase => !product.Contains(phrase, StringComparison.Ordinal))), Is.Empty);
     }
 
     [Test]
