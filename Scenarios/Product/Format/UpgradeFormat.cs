@@ -184,7 +184,13 @@ public static class ActFormat
 
     private static readonly Field<WrittenChoice> Of = new("of", ChoiceFormat.Section, "At which nodes.", true);
 
-    private static readonly Field<SimDuration> At = new("at", Scalars.Duration(SimDuration.Zero, Year), "When.", true);
+    private static readonly ScalarShape<SimDuration> Time = Scalars.Duration(SimDuration.Zero, Year);
+
+    private static readonly Field<SimDuration> At = new("at", new ScalarShape<SimDuration>(Time.Expected,
+        text => text.Contains("..", StringComparison.Ordinal)
+            ? throw new FormatException($"'{text}' is a period, and an act has one time; for random times write "
+                + "'restores: { every: 1h, backup-age: 1m..6m }' or 'crash-every: 30m' under 'operators'")
+            : Time.Parse(text), () => Time.Schema(isPartial: false), Time.Allowed, Time.TextOf), "When.", true);
 
     private static readonly Field<YamlScalar> Image = new("image", ImageName.Shape,
         "Which image; after restore-backup and clone-database default the one on disk.");

@@ -124,6 +124,11 @@ public sealed class DivergenceOutputTests
         () => Written.Load($"{UpgradeTexts.Restored}\n    divergence-window: {window}"),
         Throws.TypeOf<ScenarioException>().With.Message.Contains(why));
 
+    [Test]
+    public void An_act_at_a_random_time_points_to_random_restores() => Assert.That(
+        () => Written.Load(UpgradeTexts.Restored.But(("at: 110s", "at: 100s..200s"))),
+        Throws.TypeOf<ScenarioException>().With.Message.Contains("'restores: { every:"));
+
     private static bool IsOf(Dictionary<string, string> row, string strategy) =>
         row["set"].StartsWith(strategy + "+", StringComparison.Ordinal);
 
