@@ -81,6 +81,15 @@ public sealed record DivergenceArm
     /// <summary>Runs that entered it later.</summary>
     public required int LateFallbacks { get; init; }
 
+    /// <summary>Runs that had sealed an incorrect result when the window closed.</summary>
+    public required Frequency RunsWithWrongSeal { get; init; }
+
+    /// <summary>Runs that sealed their first one later.</summary>
+    public required int LateWrongSeals { get; init; }
+
+    /// <summary>Whether nodes used wrong rules that could have changed a result.</summary>
+    public required bool HasHarmfulExposure { get; init; }
+
     /// <summary>Runs without a halt in which a planned change of the rules never took effect.</summary>
     public required int RunsNotActivated { get; init; }
 
@@ -119,12 +128,15 @@ public sealed record DivergenceArm
             Drawback = arm.Drawback,
             Cases = [.. cases.SelectMany(run => run)],
             Roles = [.. nodes.CountBy(node => node.Role).OrderBy(role => role.Key)
-                .Select(role => RoleDivergence.Of(role.Key, role.Value, cases))],
+                .Select(role => RoleDivergence.Of(role.Key, role.Value, cases, window))],
             RunsWithDivergence = Frequency.OfRuns(cases.Select(run => run.Any(one => one.DivergedInWindow))),
             Halts = [.. runs.Select(run => RunHalt.Of(run, window)).OfType<RunHalt>()],
             RunsHalted = Frequency.OfRuns(runs.Select(run => RunHalt.Of(run, window) is { IsInWindow: true })),
             RunsInFallback = Frequency.OfRuns(runs.Select(run => run.Divergence!.FallbackAt <= window.Until)),
             LateFallbacks = runs.Count(run => run.Divergence!.FallbackAt > window.Until),
+            RunsWithWrongSeal = Frequency.OfRuns(runs.Select(run => run.Divergence!.WrongSealAt <= window.Until)),
+            LateWrongSeals = runs.Count(run => run.Divergence!.WrongSealAt > window.Until),
+            HasHarmfulExposure = runs.Any(run => run.Starts.Any(start => start.IsExposed && start.ManifestChance > 0)),
             RunsNotActivated = runs.Count(run =>
                 run.Halted is null && run.Upgrade!.Changes.Any(change => change.PassedAt is null)),
             Switchovers = runs.Select(run => run.Divergence!.Switchovers
@@ -162,10 +174,11 @@ public sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored, i
 /// <summary>How often the nodes of one role diverged.</summary>
 /// <param name="Role">The role.</param>
 /// <param name="Nodes">Distinct nodes that diverged in the window, of all nodes of the role, summed over runs.</param>
+/// <param name="Exposed">The same for nodes that used the wrong rules in the window, with or without effect.</param>
 /// <param name="Kinds">The kinds that occurred in the window.</param>
 /// <param name="TimesToDetection">Seconds for each divergence in the window, censored at the end of its run.</param>
-public sealed record RoleDivergence(
-    Role Role, Frequency Nodes, IReadOnlyList<KindRate> Kinds, IReadOnlyList<Bounded> TimesToDetection)
+public sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Exposed, IReadOnlyList<KindRate> Kinds,
+    IReadOnlyList<Bounded> TimesToDetection)
 {
     /// <summary>The Kaplan-Meier median in seconds; null without a divergence.</summary>
     public Bounded? MedianTimeToDetection => TimesToDetection.Count == 0 ? null : KaplanMeier.Median(TimesToDetection);
@@ -173,15 +186,17 @@ public sealed record RoleDivergence(
     /// <summary>A kind's rate; null if it did not occur in the window.</summary>
     public KindRate? Of(CaseKind kind) => Kinds.FirstOrDefault(one => one.Kind == kind);
 
-    internal static RoleDivergence Of(Role role, int nodes, WindowedCase[][] all)
+    internal static RoleDivergence Of(Role role, int nodes, WindowedCase[][] all, DivergenceWindow window)
     {
         WindowedCase[][] runs = [.. all.Select(run => run.Where(one => one.Case.Role == role).ToArray())];
-        return new RoleDivergence(role,
-            Frequency.Of([.. runs.Select(run => (run.Where(one => one.DivergedInWindow)
-                .DistinctBy(one => one.Case.Node, StringComparer.Ordinal).Count(), nodes))]),
+        return new RoleDivergence(role, NodesWith(one => one.DivergedInWindow),
+            NodesWith(one => one.Case.Exposure is { } time && time.From <= window.Until && !(time.Until < window.From)),
             [.. Enum.GetValues<CaseKind>().Select(RateOf).Where(rate => rate.Diverged.Total + rate.Uncounted > 0)],
             [.. runs.SelectMany(run => run).Where(one => one.DivergedInWindow)
                 .Select(one => one.TimeToDetection!.Value)]);
+
+        Frequency NodesWith(Func<WindowedCase, bool> isSo) => Frequency.Of([.. runs.Select(run =>
+            (run.Where(isSo).DistinctBy(one => one.Case.Node, StringComparer.Ordinal).Count(), nodes))]);
 
         KindRate RateOf(CaseKind kind)
         {

@@ -53,7 +53,7 @@ public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
 
     /// <remarks>Sealing trails execution, and pauses for longer in an ordinary upgrade.</remarks>
     private static SimTime? HaltedSince(UpgradeCourse course, SimTime at) =>
-        StalledSince(course, at, Shortest, "finality") ?? StalledSince(course, at, Shortest + Shortest, "sealing");
+        CutSince(course, at) ?? StalledSince(course, at, Shortest + Shortest, "sealing");
 
     /// <remarks><see cref="Measurement.Halted"/> waits for the network after each planned restart, so during a rollout
     /// it misses a stall that has begun shortly before the end.</remarks>
@@ -76,13 +76,13 @@ public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
 
 /// <summary>Stalls longer than <see cref="Layer.Tolerance"/> of finalization, execution or sealing.</summary>
 /// <param name="Name">Which: finality, execution or sealing.</param>
-/// <param name="Resumed">The longest stall of each run in which all of them ended.</param>
+/// <param name="Resumed">The longest stall of each run in which all of them ended; stalls that touch are one.</param>
 /// <param name="Unresolved">Runs that ended during one.</param>
 public sealed record LayerStalls(string Name, IReadOnlyList<SimDuration> Resumed, int Unresolved)
 {
     internal static LayerStalls Of(string name, IEnumerable<LayerCourse> runs, DivergenceWindow window)
     {
-        Outage[][] stalled = [.. runs.Select(run => run.Standstills.Where(stall =>
+        Outage[][] stalled = [.. runs.Select(run => Outage.Union(run.Standstills).Where(stall =>
                 stall.From + Layer.Tolerance < window.Until && !(stall.Until < window.From)).ToArray())
             .Where(run => run.Length > 0)];
         return new LayerStalls(name, [.. stalled.Where(run => run[^1].Until is not null)

@@ -21,6 +21,7 @@ internal sealed class CaseRecorder
     private Height final;
     private ulong epoch;
     private SimTime? fallbackAt;
+    private SimTime? wrongSealAt;
 
     /// <param name="scene">What is known of the run.</param>
     /// <param name="starts">Hears of each notice first.</param>
@@ -40,7 +41,8 @@ internal sealed class CaseRecorder
             .ToLookup(one => one.Node, one => one.Found, StringComparer.Ordinal);
         return new DivergenceLog([.. all.Select(one => one.Divergence is { } divergence
             ? one with { Divergence = Detected(one.Node, divergence, detections[one.Node]) }
-            : one)], switchovers, fallbackAt);
+            : one)], switchovers, fallbackAt)
+        { WrongSealAt = wrongSealAt };
     }
 
     /// <summary>A node states something; the scene has the image of its previous process still.</summary>
@@ -56,13 +58,13 @@ internal sealed class CaseRecorder
                 if (cause == StopCause.Outdated) nodes[node].Observe(at);
                 break;
             case Notice.Installed { Image: var image } when !scene.IsUp(node):
-                down[node] = down[node] with { Installed = image };
+                down[node] = down[node] with { Installed = image, InstalledAt = at };
                 break;
             case Notice.Mended:
                 down[node] = down[node] with { IsMended = true };
                 break;
             case Notice.Restored:
-                down[node] = down[node] with { Disk = CaseKind.Restore };
+                down[node] = down[node] with { Disk = CaseKind.Restore, ReplacedAt = at };
                 break;
             case Notice.Cloned:
                 down[node] = down[node] with { Disk = CaseKind.Copy };
@@ -114,7 +116,11 @@ internal sealed class CaseRecorder
             : at == SimTime.Zero ? CaseKind.FirstStart
             : CaseKind.Join;
         if (kind is null) return;
-        nodes[node].Open(kind.Value, NameOf(runs.Image), at);
+        // An upgrade that overlaps a restore is a case too. Before activation it exposes the node; after, the restore.
+        CaseKind[] kinds = !since.HasSeparateUpgrade || runs.Image == scene.ImageOf(node) ? [kind.Value]
+            : activated.Count == 0 ? [kind.Value, CaseKind.Upgrade]
+            : [CaseKind.Upgrade, kind.Value];
+        foreach (CaseKind one in kinds) nodes[node].Open(one, NameOf(runs.Image), at);
         if (kind == CaseKind.Copy && starts.HasWrongState(node))
             nodes[node].Process(runs.Head, isExposed: false, isWrong: true, at);
     }
@@ -127,6 +133,11 @@ internal sealed class CaseRecorder
             nodes[node].Process(block.Height, isExposed: false, isWrong: false, at);
         if (block.Height <= final) return;
         final = block.Height;
+        foreach (Seal seal in (block.Payload as Payload.Main)?.Seals ?? [])
+        {
+            if (scene.Lineage.EndOf(seal.BlockId) is { } correct && correct != seal.Result.End) wrongSealAt ??= at;
+        }
+
         if (rejectedBy.Remove(block.Id, out List<int>? rejecting))
         {
             foreach (int one in rejecting) Mismatched(one, block, at);
@@ -199,6 +210,13 @@ internal sealed class CaseRecorder
     /// <param name="IsMended">Whether a recovery step changed its disk.</param>
     private readonly record struct Downtime(StopCause? Cause, int? Installed, CaseKind? Disk, bool IsMended)
     {
+        public SimTime InstalledAt { get; init; }
+
+        public SimTime ReplacedAt { get; init; }
+
+        /// <summary>Whether one action replaced the disk and another installed an image.</summary>
+        public bool HasSeparateUpgrade => Disk is not null && Installed is not null && InstalledAt != ReplacedAt;
+
         /// <summary>The case that the next start begins; null for an automatic restart after the node exited itself.
         /// </summary>
         public CaseKind? KindOf(bool hasOtherImage)

@@ -73,6 +73,9 @@ public sealed record NodeDivergence(SimTime At, ulong Height)
 public sealed record DivergenceLog(
     IReadOnlyList<DivergenceCase> Cases, IReadOnlyList<SimTime> Switchovers, SimTime? FallbackAt)
 {
+    /// <summary>When the first seal of an incorrect result was finalized; null if none was.</summary>
+    public SimTime? WrongSealAt { get; init; }
+
     /// <summary>Distinct nodes that diverged at any time.</summary>
     public int DivergedNodes => Cases.Where(one => one.Divergence is not null).Select(one => one.Node)
         .Distinct(StringComparer.Ordinal).Count();

@@ -53,8 +53,8 @@ public static class DivergenceRatesCsv
         new("scenario", "The scenario.", row => row.Result.Scenario),
         new("set", "The parameter set; in a map or a grid the cell.", row => row.Arm.Set),
         new("label", "Its heading in the table, such as the strategy.", row => row.Arm.Name),
-        new("measure", "`cases` or `nodes` that diverged; or `runs-diverged`, `runs-halted`, `runs-in-fallback`.",
-            row => row.Measure),
+        new("measure", "`cases` or `nodes` that diverged, `nodes-exposed`, `runs-diverged`, `runs-with-wrong-seal`, "
+            + "`runs-halted` or `runs-in-fallback`.", row => row.Measure),
         new("role", "The role; empty for runs.", row => row.Role is { } role ? DivergenceText.NameOf(role) : null),
         new("kind", "The kind of case; empty for nodes and runs.",
             row => row.Kind is { } of ? DivergenceText.NameOf(of.Kind) : null),
@@ -77,8 +77,10 @@ public static class DivergenceRatesCsv
         [
             .. arm.Roles.SelectMany(role => role.Kinds
                 .Select(kind => new RateRow(result, arm, "cases", kind.Diverged, role.Role, kind))
-                .Append(new RateRow(result, arm, "nodes", role.Nodes, role.Role))),
+                .Append(new RateRow(result, arm, "nodes", role.Nodes, role.Role))
+                .Append(new RateRow(result, arm, "nodes-exposed", role.Exposed, role.Role))),
             new(result, arm, "runs-diverged", arm.RunsWithDivergence),
+            new(result, arm, "runs-with-wrong-seal", arm.RunsWithWrongSeal),
             new(result, arm, "runs-halted", arm.RunsHalted),
             new(result, arm, "runs-in-fallback", arm.RunsInFallback),
         ]));

@@ -14,6 +14,10 @@ internal static class DivergenceFailures
     [
         new("FORK", "The chain forked, and no rate counts those runs", arm => arm.ForkedRuns,
             (count, arm) => OfRuns(count, arm.Runs + count)),
+        new("SEALED", "Incorrect results were sealed", arm => arm.RunsWithWrongSeal.Events + arm.LateWrongSeals,
+            (count, arm) => OfRuns(count, arm.Runs) + Late(arm.LateWrongSeals)),
+        new("EXPOSED", "Nodes ran the wrong rules, and only chance kept them from diverging", Unharmed,
+            (count, _) => Count(count, "node")),
         new("EFM", "The network entered epoch fallback mode", arm => arm.RunsInFallback.Events + arm.LateFallbacks,
             (count, arm) => OfRuns(count, arm.Runs) + Late(arm.LateFallbacks)),
         new("NOT ACTIVATED", "The new rules never took effect", arm => arm.RunsNotActivated,
@@ -62,10 +66,17 @@ internal static class DivergenceFailures
         .. Problems.Where(problem => result.Arms.Any(arm => problem.CountOf(arm) > 0)).Select(one => one.Label),
     ];
 
+    /// <summary>Exposed nodes of an arm in which no node diverged, though any of them could have.</summary>
+    public static int Unharmed(DivergenceArm arm) => arm is { HasHarmfulExposure: true, RunsWithDivergence.Events: 0 }
+        ? arm.Roles.Sum(role => role.Exposed.Events)
+        : 0;
+
     private static IEnumerable<string> HaltsOf(DivergenceArm arm) =>
         from halts in arm.Halts.GroupBy(halt => halt.Kind).OrderBy(same => same.Key)
         let when = $"in {OfRuns(halts.Count(), arm.Runs)}, at {TimeRange.Text([.. halts.Select(halt => halt.Since)])}"
-            + Late(halts.Count(halt => !halt.IsInWindow))
+            + (halts.Count(halt => !halt.IsInWindow) is > 0 and var late
+                ? Invariant($" ({late} not established by the end of the window)")
+                : "")
         select halts.Key switch
         {
             HaltKind.ExecutionFork => $"finalization stopped {when} (execution fork).",
@@ -79,7 +90,7 @@ internal static class DivergenceFailures
     private static string HaltedRuns(DivergenceResult result) =>
         OfRuns(result.Arms.Sum(arm => arm.Halts.Count), result.Arms.Sum(arm => arm.Runs));
 
-    private static string Late(int runs) => runs == 0 ? "" : Invariant($" ({runs} too late for the window)");
+    private static string Late(int runs) => runs == 0 ? "" : Invariant($" ({runs} after the window)");
 
     private static string OfRuns(int count, int runs) => Invariant($"{count} of {Count(runs, "run")}");
 

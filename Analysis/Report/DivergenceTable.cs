@@ -36,6 +36,10 @@ public static class DivergenceTable
         }),
     ];
 
+    /// <summary>A table of process starts, with a title that keeps it from being read as divergence rates.</summary>
+    public static SummaryTable OfStarts(SummaryTable table) =>
+        table with { Title = $"Process starts, not divergence rates. {table.Title}" };
+
     /// <summary>Whether there are enough runs to print rates beside the counts.</summary>
     internal static bool HasRates(DivergenceResult result) => result.Arms.Max(arm => arm.Runs) >= FewestRuns;
 
@@ -52,7 +56,7 @@ public static class DivergenceTable
     internal static string Label(CaseKind kind) => DivergenceText.NameOf(kind).Replace('-', ' ');
 
     private static string Title(DivergenceResult result) => HasRates(result)
-        ? "Diverged / all cases, rate (95% CI, clustered by run)"
+        ? "Diverged / all cases, rate (95% CI in %, clustered by run)"
         : "Diverged / all cases";
 
     private static SummaryTable ByKind(DivergenceResult result, IReadOnlyList<DivergenceArm> arms, bool isWhole)
@@ -66,6 +70,8 @@ public static class DivergenceTable
             foreach (CaseKind kind in kinds) Row(group + Label(kind), arm => Cell(result, arm.Of(role)!.Of(kind)));
             Row(group + "distinct nodes", arm => Cell(result, arm.Of(role)!.Nodes));
             if (!isWhole && role != result.MainRole) continue;
+            if (arms.Any(arm => arm.Of(role)!.Exposed.Events > 0))
+                Row(group + "ran wrong rules", arm => Cell(result, arm.Of(role)!.Exposed));
             if (arms.Any(arm => arm.Of(role)!.Nodes.Events > 0))
                 Row(group + "time to detection", arm => Detection(arm.Of(role)!));
             if (arms.Any(arm => Undetected(arm.Of(role)!).Length > 0))
@@ -73,6 +79,8 @@ public static class DivergenceTable
         }
 
         Row("runs: any divergence", arm => Cell(result, arm.RunsWithDivergence));
+        if (arms.Any(arm => arm.RunsWithWrongSeal.Events > 0))
+            Row("runs: incorrect seal", arm => Cell(result, arm.RunsWithWrongSeal));
         Row("runs: halted", arm => Cell(result, arm.RunsHalted));
         Row("runs: epoch fallback", arm => Cell(result, arm.RunsInFallback));
         foreach (string layer in arms.SelectMany(arm => arm.Stalls).Where(IsStalled).Select(stalls => stalls.Name)
@@ -92,7 +100,7 @@ public static class DivergenceTable
     }
 
     private static SummaryTable ByArm(DivergenceResult result) => new(
-        HasRates(result) ? "Distinct nodes that diverged, rate (95% CI, clustered by run)" : "Nodes that diverged",
+        HasRates(result) ? "Distinct nodes that diverged, rate (95% CI in %, clustered by run)" : "Nodes that diverged",
         ["", DivergenceText.NodesOf(result.MainRole), "others", "runs with any", "halted"],
         [
             .. result.Arms.Select(arm => (string[])
@@ -159,10 +167,10 @@ public static class DivergenceTable
         if (stalls is null || !IsStalled(stalls)) return Invariant($"none over {Layer.Tolerance.TotalSeconds:0} s");
         return string.Join(", ", ((string?[])
         [
-            stalls.Unresolved > 0 ? Invariant($"to the end in {stalls.Unresolved}") : null,
+            stalls.Unresolved > 0 ? $"to the end in {DivergenceText.Count(stalls.Unresolved, "run")}" : null,
             stalls.Resumed.Count > 0 && (isWhole || stalls.Unresolved == 0)
                 ? Range([.. stalls.Resumed.Select(time => time.TotalSeconds)])
-                    + Invariant($" s in {stalls.Resumed.Count}")
+                    + $" s in {DivergenceText.Count(stalls.Resumed.Count, "run")}"
                 : null,
         ]).OfType<string>());
     }

@@ -37,6 +37,15 @@ public static class DivergenceText
         if (counted.Length == 0) return "No run can be counted.";
         string none = "No node diverged" + (clean.Any(arm => arm.NodesOutsideWindow > 0) ? " in the window"
             : clean.Any(arm => arm.Halts.Count > 0) ? " before a halt" : "");
+        DivergenceArm[] lucky = [.. clean.Where(arm => DivergenceFailures.Unharmed(arm) > 0)];
+        if (diverged.Length == 0 && lucky.Length > 0)
+        {
+            return $"{none}, but {Count(lucky.Sum(DivergenceFailures.Unharmed), "node")} ran the wrong rules"
+                + (result.Arms.Count == 1 ? "" : " under " + (lucky.Length > 2 ? Arms(result, lucky.Length)
+                    : Joined(lucky.Select(arm => arm.Name), "and"))) + " and could have.";
+        }
+
+        clean = [.. clean.Except(lucky)];
         if (diverged.Length == 0)
         {
             return counted.Length == 1 ? $"{none} in {Count(clean[0].Runs, "run")}."
@@ -76,6 +85,14 @@ public static class DivergenceText
         {
             yield return $"Not counted, as the {NameOf(result.MainRole)} node had already diverged or the case came "
                 + $"too late for it to process a block: {string.Join("; ", uncounted)}.";
+        }
+
+        int unlisted = result.Arms.SelectMany(arm => arm.Cases)
+            .Count(one => one is { DivergedInWindow: true, IsCounted: false });
+        if (unlisted > 0)
+        {
+            yield return $"The rows of kinds lack {Count(unlisted, "divergence")} whose case is not counted, such as a "
+                + "restore in the last minute of the window. Distinct nodes and runs count all.";
         }
 
         yield return $"Window: {Seconds(window.From)} to {Seconds(window.Until)} s, for restarts and restores to "

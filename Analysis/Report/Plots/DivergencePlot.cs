@@ -63,11 +63,12 @@ public sealed record DivergencePlot(DivergenceResult Result) : Picture
 
         return
         [
-            .. from shown in DivergenceTable.Shown(result, arms, isWhole: false)
-               from kind in shown.Kinds
-               select new Band($"{DivergenceText.NameOf(shown.Role)}: {DivergenceTable.Label(kind)}",
-                   [.. arms.Select(arm => arm.Of(shown.Role)!.Of(kind) is { } rate
-                       ? Of(rate.Diverged, rate.Censored > 0) : null)]),
+            .. DivergenceTable.Shown(result, arms, isWhole: false).SelectMany(shown => shown.Kinds
+                .Select(kind => new Band($"{DivergenceText.NameOf(shown.Role)}: {DivergenceTable.Label(kind)}",
+                    [.. arms.Select(arm => arm.Of(shown.Role)!.Of(kind) is { } rate
+                        ? Of(rate.Diverged, rate.Censored > 0) : null)]))
+                .Append(new Band($"{DivergenceText.NameOf(shown.Role)}: distinct nodes",
+                    [.. arms.Select(arm => Of(arm.Of(shown.Role)!.Nodes))]))),
             new(arms is [var only] && only.Halts.Count > 0
                 ? $"runs with any divergence\n({HaltsOf(only)})"
                 : "runs with any divergence", [.. arms.Select(arm => Of(arm.RunsWithDivergence))]),

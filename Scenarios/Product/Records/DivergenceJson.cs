@@ -9,6 +9,7 @@ internal static class DivergenceJson
     private const string Cases = "cases";
     private const string Switchovers = "switchovers_ns";
     private const string Fallback = "fallbackAt_ns";
+    private const string WrongSeal = "wrongSealAt_ns";
 
     /// <summary>Cells of a case that was neither exposed nor diverged.</summary>
     private const int Plain = 8;
@@ -18,12 +19,14 @@ internal static class DivergenceJson
         [Cases] = new JsonArray([.. log.Cases.Select(Row)]),
         [Switchovers] = new JsonArray([.. log.Switchovers.Select(at => (JsonNode)at.Nanoseconds)]),
         [Fallback] = log.FallbackAt?.Nanoseconds,
+        [WrongSeal] = log.WrongSealAt?.Nanoseconds,
     };
 
     public static DivergenceLog? Log(JsonElement? stored) => stored is not { } log ? null : new DivergenceLog(
         [.. log.GetProperty(Cases).EnumerateArray().Select(row => Case([.. row.EnumerateArray()]))],
         [.. log.GetProperty(Switchovers).EnumerateArray().Select(at => new SimTime(at.GetInt64()))],
-        Time(log.GetProperty(Fallback)));
+        Time(log.GetProperty(Fallback)))
+    { WrongSealAt = Time(log.GetProperty(WrongSeal)) };
 
     private static JsonArray Row(DivergenceCase one)
     {

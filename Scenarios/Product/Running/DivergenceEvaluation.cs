@@ -60,6 +60,6 @@ internal static class DivergenceEvaluation
     private static string? DrawbackOf(PlannedRun run) =>
         run.Met.Upgrade is { WrittenStrategy.Kind: { Ahead: { } ahead, Name: var strategy } } upgrade
             && upgrade.Images.Any(image => image.Behaviours.Count > 0)
-            ? $"Drawback of {strategy}: it is ahead of flow-go, {ahead}."
+            ? $"Drawback of {strategy}: it is not implemented in flow-go, {ahead}."
             : null;
 }

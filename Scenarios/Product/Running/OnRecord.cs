@@ -42,6 +42,9 @@ public sealed record OnRecord(
     /// <summary>How often nodes diverged in all of the scenario's cached runs; null without an upgrade.</summary>
     public DivergenceResult? Divergence { get; private init; }
 
+    /// <summary>Whether it is an <c>upgrade-study</c>, whose reports leave out the tables of process starts.</summary>
+    internal bool IsStudy => Scenario.StudyAssumptions.Count > 0;
+
     /// <summary>The same scenario in other worlds.</summary>
     public IReadOnlyList<OnRecord> Others { get; init; } = [];
 

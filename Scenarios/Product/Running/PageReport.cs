@@ -90,7 +90,7 @@ public sealed class PageReport(IReadOnlyList<PlannedRun> plan, PageCommand repea
     /// <summary>Adds a grid.</summary>
     public void Add(OnRecord on, GridStudy grid) =>
         Add(on, Alone(on, Software.Of(on.Measured, ["strategy", "case", "sensitivity"], ScenarioGrid.PartsOf),
-            new Tables([.. GridTables.Of(grid).Select(on.WithLength)])));
+            on.IsStudy ? null : new Tables([.. GridTables.Of(grid).Select(on.WithLength)])));
 
     /// <summary>All scenarios of the file that have something to show.</summary>
     /// <param name="before">What the page has. A scenario that was changed since then is left out.</param>

@@ -250,7 +250,7 @@ public sealed class ResultsFolder
         if (tables.Length > 0) reports.Text("divergence.csv", text => files.Divergence(text, runs));
         if (runs.Count > 0 && RunsOf(runs[0].Key.Scenario) is { Divergence: { } result } on)
         {
-            tables = [.. DivergenceTable.Details(result), .. tables];
+            tables = [.. DivergenceTable.Details(result), .. on.IsStudy ? [] : tables.Select(DivergenceTable.OfStarts)];
             tables[0] = tables[0] with
             {
                 Title = DivergenceAnswer.Markdown(result, on.Scenario.Question) + tables[0].Title,

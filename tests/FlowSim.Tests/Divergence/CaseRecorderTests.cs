@@ -68,6 +68,16 @@ public sealed class CaseRecorderTests
         Assert.That(Cases(Executor), Is.EqualTo("Upgrade Restore@1"));
     }
 
+    [TestCase(true, "Restore@1")]
+    [TestCase(false, "Restore Upgrade@1")]
+    public void An_image_is_part_of_a_restore_only_if_one_act_does_both(bool isOneAct, string cases)
+    {
+        run.Stop(Executor).Say(Executor, new Notice.Restored(default, default)).Wait(isOneAct ? 0 : 3);
+        run.SayNow(Executor, new Notice.Installed(1)).Start(Executor, 1, isRestart: true);
+        run.Execute(Executor, 1, run.Finalize());
+        Assert.That(Cases(Executor), Is.EqualTo(cases));
+    }
+
     [Test]
     public void A_node_counts_again_only_after_its_repair()
     {

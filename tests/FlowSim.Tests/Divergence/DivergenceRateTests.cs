@@ -69,6 +69,26 @@ public sealed class DivergenceRateTests
         static int Censored(DivergenceResult of) => of.Arms[0].Roles.Sum(role => role.Kinds.Sum(kind => kind.Censored));
     }
 
+    [TestCase("0.000001", true)]
+    [TestCase("0", false)]
+    public void Exposure_without_divergence_is_named_if_a_chunk_could_have_differed(string share, bool isNamed)
+    {
+        DivergenceResult result = Simulated(Restored.But(("sensitivity: 1 }", $"sensitivity: {share} }}"))).Result;
+        RoleDivergence executors = result.Arms[0].Of(Role.Execution)!;
+        Assert.That((executors.Nodes.Events, executors.Exposed.Events), Is.EqualTo((0, 2)));
+        Assert.That(DivergenceText.Answer(result).Contains("2 nodes ran the wrong rules", StringComparison.Ordinal),
+            Is.EqualTo(isNamed));
+    }
+
+    [Test]
+    public void An_incorrect_result_that_is_sealed_is_a_failure()
+    {
+        DivergenceResult result = Simulated(Restored.But((NewRules, "bugs: [ { name: slip, chance: 0.2 } ]"))).Result;
+        Assert.That(DivergenceText.Failures(result, isShort: true),
+            Has.Some.EqualTo("SEALED  Incorrect results were sealed: 2 of 2 runs."));
+        Assert.That(Simulated(Restored).Result.Arms[0].RunsWithWrongSeal.Events, Is.Zero);
+    }
+
     [Test]
     public void At_mainnet_size_the_answer_counts_nodes()
     {

@@ -61,7 +61,7 @@ public sealed class DivergenceResultTests
             Result(Run([], haltedAt: 420) with { Divergence = new DivergenceLog([], [], At(410)) });
         Assert.That((result.Arms[0].RunsHalted.Events, result.Arms[0].RunsInFallback.Events), Is.EqualTo((0, 0)));
         Assert.That(DivergenceText.Failures(result, isShort: true),
-            Has.Count.EqualTo(2).And.All.Contain("(1 too late for the window)"));
+            Has.Count.EqualTo(2).And.All.Match(@"\(1 [a-z ]+ the window\)"));
     }
 
     [Test]
