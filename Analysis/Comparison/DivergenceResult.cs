@@ -30,8 +30,10 @@ public sealed record DivergenceResult(
     {
         HashSet<Role> needFirstStarts = [.. arms.SelectMany(arm => arm.Runs).SelectMany(run => run.Divergence!.Cases)
             .Where(one => one is { Kind: CaseKind.FirstStart, Divergence: not null }).Select(one => one.Role)];
-        return new DivergenceResult(scenario, window, nodes.Count,
-            [.. arms.Select(arm => DivergenceArm.Of(arm, window, nodes, needFirstStarts))]);
+        Role[] roles = [.. arms.SelectMany(arm => arm.Nodes ?? nodes).Select(node => node.Role).Distinct().Order()];
+        return new DivergenceResult(scenario, window, nodes.Count, [.. arms.Select(arm => DivergenceArm.Of(arm, window,
+            [.. roles.Select(role => (role, (arm.Nodes ?? nodes).Count(node => node.Role == role)))],
+            needFirstStarts))]);
     }
 }
 
@@ -40,14 +42,21 @@ public sealed record DivergenceResult(
 /// <param name="Runs">Its runs that have a result.</param>
 /// <param name="Planned">How many runs it has in the plan.</param>
 /// <param name="Drawback">What speaks against it whatever its runs show; null for nothing.</param>
-public sealed record ArmRuns(string Name, IReadOnlyList<Measurement> Runs, int Planned, string? Drawback = null);
+public sealed record ArmRuns(string Name, IReadOnlyList<Measurement> Runs, int Planned, string? Drawback = null)
+{
+    /// <summary>Its network, if a condition changes the scenario's.</summary>
+    public IReadOnlyList<NodeSpec>? Nodes { get; init; }
+}
 
 /// <summary>How often nodes diverged under one strategy, cell or parameter set.</summary>
 public sealed record DivergenceArm
 {
     public required string Name { get; init; }
 
-    /// <summary>Its name in commands and CSV files.</summary>
+    /// <summary>Its scenario in commands and CSV files, with the condition if it has one.</summary>
+    public required string Scenario { get; init; }
+
+    /// <summary>Its set there.</summary>
     public required string Set { get; init; }
 
     /// <summary>Runs that are counted: all with a result, except those whose chain forked.</summary>
@@ -113,7 +122,7 @@ public sealed record DivergenceArm
     public RoleDivergence? Of(Role role) => Roles.FirstOrDefault(one => one.Role == role);
 
     internal static DivergenceArm Of(
-        ArmRuns arm, DivergenceWindow window, IReadOnlyList<NodeSpec> nodes, IReadOnlySet<Role> needFirstStarts)
+        ArmRuns arm, DivergenceWindow window, (Role Role, int Nodes)[] roles, IReadOnlySet<Role> needFirstStarts)
     {
         Measurement[] runs = [.. arm.Runs.Where(run => run.ForkedSince is null)];
         WindowedCase[][] cases = [.. runs.Select(run => WindowedCase.Of(run, window)
@@ -121,14 +130,14 @@ public sealed record DivergenceArm
         return new DivergenceArm
         {
             Name = arm.Name,
+            Scenario = arm.Runs[0].Key.Scenario,
             Set = arm.Runs[0].Key.Set,
             Runs = runs.Length,
             PlannedRuns = arm.Planned,
             ForkedRuns = arm.Runs.Count - runs.Length,
             Drawback = arm.Drawback,
             Cases = [.. cases.SelectMany(run => run)],
-            Roles = [.. nodes.CountBy(node => node.Role).OrderBy(role => role.Key)
-                .Select(role => RoleDivergence.Of(role.Key, role.Value, cases, window))],
+            Roles = [.. roles.Select(role => RoleDivergence.Of(role.Role, role.Nodes, cases, window))],
             RunsWithDivergence = Frequency.OfRuns(cases.Select(run => run.Any(one => one.DivergedInWindow))),
             Halts = [.. runs.Select(run => RunHalt.Of(run, window)).OfType<RunHalt>()],
             RunsHalted = Frequency.OfRuns(runs.Select(run => RunHalt.Of(run, window) is { IsInWindow: true })),
@@ -176,7 +185,7 @@ public sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored, i
 /// <param name="Nodes">Distinct nodes that diverged in the window, of all nodes of the role, summed over runs.</param>
 /// <param name="Exposed">The same for nodes that used the wrong rules in the window, with or without effect.</param>
 /// <param name="Kinds">The kinds that occurred in the window.</param>
-/// <param name="TimesToDetection">Seconds for each divergence in the window, censored at the end of its run.</param>
+/// <param name="TimesToDetection">Seconds for each divergence in the window, censored where it went undetected.</param>
 public sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Exposed, IReadOnlyList<KindRate> Kinds,
     IReadOnlyList<Bounded> TimesToDetection)
 {

@@ -49,17 +49,16 @@ public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
     /// <summary>Since when finalization or execution is halted at a time, which cuts cases short; null if neither is.
     /// </summary>
     internal static SimTime? CutSince(UpgradeCourse course, SimTime at) =>
-        StalledSince(course, at, Shortest, "finality", "execution");
+        StalledSince(course, at, "finality", "execution");
 
-    /// <remarks>Sealing trails execution, and pauses for longer in an ordinary upgrade.</remarks>
     private static SimTime? HaltedSince(UpgradeCourse course, SimTime at) =>
-        CutSince(course, at) ?? StalledSince(course, at, Shortest + Shortest, "sealing");
+        CutSince(course, at) ?? StalledSince(course, at, "sealing");
 
     /// <remarks><see cref="Measurement.Halted"/> waits for the network after each planned restart, so during a rollout
     /// it misses a stall that has begun shortly before the end.</remarks>
     private static RunHalt? AtEnd(Measurement run)
     {
-        if ((run.Halted?.Since ?? StalledSince(run.Upgrade!, run.Upgrade!.End, Shortest, "finality")) is not { } since)
+        if ((run.Halted?.Since ?? StalledSince(run.Upgrade!, run.Upgrade!.End, "finality")) is not { } since)
             return run.UnsealedSince is { } unsealed ? new RunHalt(run.Key.Seed, HaltKind.Sealing, unsealed) : null;
         bool hasFork = run.Starts.Any(start => start.Detections.Any(found => found.By == Detector.Suppressor
             && found.AtSeconds + Layer.Tolerance.TotalSeconds >= since.TotalSeconds));
@@ -68,9 +67,9 @@ public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
             : HaltKind.FinalizationMayResume, since);
     }
 
-    private static SimTime? StalledSince(UpgradeCourse course, SimTime at, SimDuration least, params string[] layers) =>
+    private static SimTime? StalledSince(UpgradeCourse course, SimTime at, params string[] layers) =>
         course.Layers.Where(layer => layers.Contains(layer.Name, StringComparer.Ordinal))
-            .SelectMany(layer => layer.Standstills).Where(stall => stall.From + least < at && !(stall.Until <= at))
+            .SelectMany(layer => layer.Standstills).Where(stall => stall.From + Shortest < at && !(stall.Until <= at))
             .Min(stall => (SimTime?)stall.From);
 }
 

@@ -37,10 +37,10 @@ public sealed record WindowedCase(
     /// <summary>Whether it is in the denominator of a rate.</summary>
     public bool IsCounted => Outcome <= CaseOutcome.Censored;
 
-    /// <summary>Seconds from the divergence to its detection, censored at the end of the run; null without one.
-    /// </summary>
+    /// <summary>Seconds from the divergence to its detection, censored at the repair or the end of the run; null
+    /// without one.</summary>
     public Bounded? TimeToDetection => Case.Divergence is not { } divergence ? null
-        : new Bounded(((divergence.DetectedAt ?? RunEnd) - divergence.At).TotalSeconds,
+        : new Bounded(((divergence.DetectedAt ?? divergence.RepairedAt ?? RunEnd) - divergence.At).TotalSeconds,
             divergence.DetectedAt is null ? Bound.AtLeast : Bound.None);
 
     /// <summary>The cases of a run with an upgrade. Nothing after the window's end changes an outcome.</summary>
@@ -57,7 +57,7 @@ public sealed record WindowedCase(
 
         CaseOutcome OutcomeOf(DivergenceCase one, bool hasDiverged)
         {
-            bool isEarly = one.Kind == CaseKind.FirstStart ? one.EndedAt < window.From : one.BeganAt < window.From;
+            bool isEarly = one.BeganAt < window.From;
             bool isLate = one.BeganAt > window.LastEntry;
             // Recurring events need a full follow-up. The steps of the upgrade itself are censored instead.
             bool recurs = one.Kind is CaseKind.Restart or CaseKind.Restore or CaseKind.Copy;

@@ -91,7 +91,9 @@ internal sealed class CaseRecorder
     }
 
     /// <summary>A node executed a block, or verified a chunk of a result, or ran a script on it.</summary>
-    public void Process(int node, ExecutionResult result, bool isExposed, bool isWrong, SimTime at)
+    /// <param name="isInherited">Whether the state that it began with was wrong already.</param>
+    public void Process(
+        int node, ExecutionResult result, bool isExposed, bool isWrong, SimTime at, bool isInherited = false)
     {
         // Nodes execute certified blocks, so an old one can pass the activation before that is finalized.
         if (isExposed)
@@ -104,7 +106,8 @@ internal sealed class CaseRecorder
             }
         }
 
-        nodes[node].Process(result.Height, isExposed, isWrong, at);
+        nodes[node].Process(result.Height, isExposed, isWrong, at,
+            isBug: !isInherited && scene.Run.Upgrade!.Images[scene.ImageOf(node)].Bugs.Count > 0);
     }
 
     private void Started(int node, Notice.Runs runs, SimTime at)

@@ -212,7 +212,7 @@ public sealed class DivergenceObserver : IMeter
         var execution = new ExecutedBlock(node, facts, at,
             scene.BehaviourOf(node, result).Key != facts.Specified.Key, isSealed ? seal.End : null);
         starts.Executed(in execution);
-        cases.Process(node, result, execution.IsExposed, facts.IsWrong, at);
+        cases.Process(node, result, execution.IsExposed, facts.IsWrong, at, facts.IsHeir);
         foreach (IOutcome outcome in outcomes) outcome.Executed(scene, in execution);
     }
 

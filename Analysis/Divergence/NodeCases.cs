@@ -21,6 +21,9 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
     /// </summary>
     private (int Case, Height Height, bool WasExposed)? wrong;
 
+    /// <summary>The case that brought the node's image, and the first height that it processed with it.</summary>
+    private (int Case, Height? First) installed;
+
     private string imageAtDivergence = "";
 
     /// <summary>Whether the node is part of the network: it has started with the run, or has joined.</summary>
@@ -29,8 +32,9 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
     /// <summary>Begins a case.</summary>
     public void Open(CaseKind kind, string image, SimTime at)
     {
-        bool hasNewRules = !HasBegun || kind == CaseKind.OldVersion
-            || !string.Equals(image, all[latest].Image, StringComparison.Ordinal);
+        bool hasNewImage = !HasBegun || !string.Equals(image, all[latest].Image, StringComparison.Ordinal);
+        bool hasNewRules = hasNewImage || kind == CaseKind.OldVersion;
+        if (hasNewImage) installed = (all.Count, null);
         if (hasNewRules) EndExposure(at);
         if (HasBegun) EndLatest(at);
         latest = all.Count;
@@ -54,13 +58,19 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
     /// <param name="isExposed">Whether it used other rules than the specified ones.</param>
     /// <param name="isWrong">Whether the state or result is wrong.</param>
     /// <param name="at">When.</param>
-    public void Process(Height height, bool isExposed, bool isWrong, SimTime at)
+    /// <param name="isBug">Whether a bug of its image explains a wrong result.</param>
+    public void Process(Height height, bool isExposed, bool isWrong, SimTime at, bool isBug = false)
     {
         if (!HasBegun) return;
         Observe(at);
         if (isExposed) Expose(height, at);
         else if (height > exposure?.Last) EndExposure(at);
-        if (isWrong) Diverge(height, isExposed, at);
+        installed.First ??= height;
+        int of = isExposed ? exposure!.Value.Case
+            : !isBug ? latest
+            : height < installed.First ? cause
+            : installed.Case;
+        if (isWrong) Diverge(of, height, isExposed, at);
         else if (wrong is { } open && IsRepairedBy(open, height, isExposed)) Repair(open.Case, at);
     }
 
@@ -87,10 +97,9 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
 
     private void EndLatest(SimTime at) => all[latest] = all[latest] with { EndedAt = all[latest].EndedAt ?? at };
 
-    private void Diverge(Height height, bool isExposed, SimTime at)
+    private void Diverge(int of, Height height, bool isExposed, SimTime at)
     {
         if (wrong is not null) return;
-        int of = isExposed ? exposure!.Value.Case : latest;
         (wrong, imageAtDivergence) = ((of, height, isExposed), all[latest].Image);
         EndLatest(at);
         NodeDivergence? relapse = all[of].Divergence;

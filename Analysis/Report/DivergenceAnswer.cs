@@ -36,9 +36,7 @@ public static class DivergenceAnswer
         foreach (string paragraph in (string[])[$"{result.Scenario}: {Literal(question)}", DivergenceText.Size(result),
             .. DivergenceText.Failures(result, isShort: false), $"**{DivergenceText.Answer(result)}**"])
             text.Write(paragraph + "\n\n");
-        SummaryTable table = WithNotes(result);
-        (table with { Notes = [.. table.Notes.Select(note => note.StartsWith('*') ? $"\\{note}" : note)] })
-            .WriteText(text);
+        WithNotes(result).WriteText(text);
         return text + "\n";
     }
 

@@ -50,7 +50,7 @@ public static class DivergenceRatesCsv
 {
     public static readonly IReadOnlyList<Column<RateRow>> Columns =
     [
-        new("scenario", "The scenario.", row => row.Result.Scenario),
+        new("scenario", "The scenario.", row => row.Arm.Scenario),
         new("set", "The parameter set; in a map or a grid the cell.", row => row.Arm.Set),
         new("label", "Its heading in the table, such as the strategy.", row => row.Arm.Name),
         new("measure", "`cases` or `nodes` that diverged, `nodes-exposed`, `runs-diverged`, `runs-with-wrong-seal`, "

@@ -75,7 +75,7 @@ public static class DivergenceTable
             if (arms.Any(arm => arm.Of(role)!.Nodes.Events > 0))
                 Row(group + "time to detection", arm => Detection(arm.Of(role)!));
             if (arms.Any(arm => Undetected(arm.Of(role)!).Length > 0))
-                Row(group + "not detected yet", arm => NotYet(arm.Of(role)!));
+                Row(group + "not detected", arm => NotYet(arm.Of(role)!));
         }
 
         Row("runs: any divergence", arm => Cell(result, arm.RunsWithDivergence));
@@ -88,12 +88,16 @@ public static class DivergenceTable
             Row($"runs: {layer} stalled", arm => Stalled(StallsOf(arm, layer), isWhole));
         if (rows.Any(row => row.Any(cell => cell.EndsWith('*'))))
         {
-            notes.Add("* Lower bound: includes censored cases, cut short by a halt or the end of the run or window.");
+            notes.Add("Rates with * are lower bounds: a halt, or the end of the run or window, censored some cases.");
         }
 
         Role[] clean = [.. arms[0].Roles.Select(one => one.Role).Except(shown.Select(one => one.Role))];
         if (clean.Length > 0)
-            notes.Add($"No {DivergenceText.Joined(clean.Select(DivergenceText.NameOf), "or")} node diverged.");
+        {
+            notes.Add($"No {DivergenceText.Joined(clean.Select(DivergenceText.NameOf), "or")} node diverged"
+                + (arms.Any(arm => arm.NodesOutsideWindow > 0) ? " in the window." : "."));
+        }
+
         return new SummaryTable(Title(result), ["", .. arms.Select(arm => arm.Name)], rows, notes);
 
         void Row(string label, Func<DivergenceArm, string> cell) => rows.Add([label, .. arms.Select(cell)]);
@@ -107,7 +111,7 @@ public static class DivergenceTable
             [
                 arm.Name, arm.Of(result.MainRole) is { } main ? Cell(result, main.Nodes) : None,
                 Invariant($"{arm.Roles.Where(role => role.Role != result.MainRole).Sum(role => role.Nodes.Events)}"),
-                Counts(arm.RunsWithDivergence), Invariant($"{arm.Halts.Count}/{arm.Runs}"),
+                Counts(arm.RunsWithDivergence), Counts(arm.RunsHalted),
             ]),
         ], ["Rates by role and kind of case are in divergence.md."]);
 

@@ -49,14 +49,16 @@ public static class DivergenceText
         if (diverged.Length == 0)
         {
             return counted.Length == 1 ? $"{none} in {Count(clean[0].Runs, "run")}."
-                : $"{none} under any of the {Arms(result, counted.Length)}.";
+                : $"{none} under {(counted.Length == 2 ? "either" : "any")} of the {Arms(result, counted.Length)}.";
         }
 
         if (result.Arms is [var only])
         {
             RoleDivergence role = Leading(result, only);
             return Invariant($"{role.Nodes.Events} of {role.Nodes.Total} {NodesOf(role.Role)} diverged{Cause(role)}")
-                + (only.Runs > 1 ? Invariant($", in {only.RunsWithDivergence.Events} of {only.Runs} runs.") : ".");
+                + (only.Runs > 1
+                    ? Invariant($". {only.RunsWithDivergence.Events} of {only.Runs} runs had a divergence.")
+                    : ".");
         }
 
         string first = clean.Length > 0 ? $"{none} under {Joined(clean.Select(arm => arm.Name), "or")}. " : "";

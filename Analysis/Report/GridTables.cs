@@ -38,7 +38,8 @@ public static class GridTables
             RatesTable.StartsNote,
         ], (cell, _) => CountText.OfStarts(cell.Exposed, cell.Starts), sensitivity);
 
-    private static SummaryTable Manifest(GridStudy grid, double sensitivity) => Matrix(grid, "diverged starts",
+    private static SummaryTable Manifest(GridStudy grid, double sensitivity) => Matrix(grid,
+        "diverged process starts (not a divergence rate)",
         ["starts with a wrong state or result", RatesTable.StartsNote],
         (cell, _) => CountText.OfStarts(cell.Manifest, cell.Starts), sensitivity);
 

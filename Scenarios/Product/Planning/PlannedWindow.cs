@@ -30,13 +30,18 @@ internal static class PlannedWindow
     public static DivergenceWindow Of(IReadOnlyList<PlannedRun> runs)
     {
         if (runs[0].Scenario.DivergenceWindow is { } written) return written;
-        Window[] steps = [.. runs.DistinctBy(run => run.Set).Where(run => run.Spec.Upgrade is not null)
-            .SelectMany(StepsOf).DefaultIfEmpty(new Window(SimTime.Zero, SimTime.Zero + Lead))];
+        Window[] steps = [.. runs.DistinctBy(run => (run.Key.Scenario, run.Key.Set))
+            .Where(run => run.Spec.Upgrade is not null).SelectMany(StepsOf)
+            .DefaultIfEmpty(new Window(SimTime.Zero, SimTime.Zero + Lead))];
         long from = SimTime.Max(SimTime.Zero, steps.Min(step => step.From) - Lead).Nanoseconds / Step.Nanoseconds;
         long last = steps.Max(step => step.Until).Nanoseconds / Step.Nanoseconds + 1;
         return new DivergenceWindow(
             SimTime.Zero + Step.Times(from), SimTime.Zero + Step.Times(last) + DivergenceWindow.FollowUp);
     }
+
+    /// <summary>How long after activation the window waits for restores of backups from before it.</summary>
+    public static SimDuration RestoreTail(RestoreRate rate) =>
+        SimDuration.Min(rate.OldestBackup, SimDuration.FromSeconds(600));
 
     /// <summary>Each planned step, from its beginning until the nodes that it restarts process blocks again.</summary>
     private static IEnumerable<Window> StepsOf(PlannedRun run)
@@ -50,6 +55,8 @@ internal static class PlannedWindow
                 : spec.Processing.ReachLedger);
         SimDuration migration = operators.Migrations.Select(role => Slow(role.Time)).DefaultIfEmpty().Max();
         SimDuration swap = Slow(operators.SwapDelay) + migration + load;
+        if (upgrade.Initial.Any(image => image != 0) || upgrade.Images[0].Bugs.Count > 0)
+            yield return new Window(SimTime.Zero, SimTime.Zero + load);
         foreach (Rollout rollout in upgrade.Rollouts)
         {
             yield return new Window(
@@ -71,10 +78,13 @@ internal static class PlannedWindow
 
         if (upgrade.Strategy.Spork is { } spork) yield return new Window(spork.At, spork.At + spork.Preparation + swap);
         ulong stops = (upgrade.Strategy as HeightCoordinatedUpgrade)?.Others?.Farthest ?? 0;
+        SimDuration restores = operators.Restores is not { } rate ? SimDuration.Zero
+            : RestoreTail(rate) + Slow(operators.DowntimeOf(Role.Execution)) + load;
         foreach (ulong activation in Activations(run))
         {
             yield return new Window(PlannedLength.TimeOf(activation, run.Set),
-                LateTimeOf(activation + stops, run) + (upgrade.Releases.Count > 0 ? swap : SimDuration.Zero));
+                LateTimeOf(activation + stops, run)
+                    + SimDuration.Max(restores, upgrade.Releases.Count > 0 ? swap : SimDuration.Zero));
         }
 
         foreach (Bug bug in upgrade.Images.SelectMany(image => image.Bugs).Where(bug => bug.From.Value > 0))

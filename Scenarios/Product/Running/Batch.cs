@@ -114,6 +114,7 @@ public sealed class Batch(
                     Others = [.. others[scenario.Name].Select(other =>
                         OnRecord.Of(other, Plan, folder.Records, isWhole: false) with { Asked = asked })],
                 };
+                records = records.WithVariants(Plan);
                 reported.Clear();
                 reported.Add(scenario.Name, records);
                 if (records.Runs.Count > 0) missed.AddRange(report(records, folder));
@@ -216,7 +217,8 @@ public sealed class Batch(
     public Func<SummaryTable, SummaryTable> Head(OnRecord on)
     {
         output.Write("\n");
-        string first = string.Concat(on.Others.Prepend(on).SelectMany(FirstLines).Select(line => line + "\n"));
+        string first = string.Concat(on.Others.Prepend(on).SelectMany(one => FirstLines(one, on.Divergence))
+            .Select(line => line + "\n"));
         output.Write($"{first}{on.Scenario.Name}: {on.Scenario.Question}\n");
         if (on.Divergence is not { } divergence)
         {
@@ -229,9 +231,7 @@ public sealed class Batch(
         return table => table with { Title = first + answer + table.Title };
     }
 
-    /// <param name="on">The runs of a scenario.</param>
-    /// <param name="place">0 for the scenario itself, more for its variants.</param>
-    private IEnumerable<string> FirstLines(OnRecord on, int place)
+    private IEnumerable<string> FirstLines(OnRecord on, DivergenceResult? divergence)
     {
         (string, string)[] ended = [.. broken.Where(done => done.Run.Scenario == on.Scenario)
             .Select(done => (done.Run.Set.Name, done.Failure!.Line))];
@@ -239,7 +239,9 @@ public sealed class Batch(
         hasBroken |= ended.Length > 0 || BrokenChains.IsMissed(on.Scenario, asked.Measured)
             || (!on.Scenario.Format.MayEndEarly && CutShort.Lines(asked).Any());
         // A divergence answer begins with its own halts.
-        Measurement[] told = place == 0 && on.Divergence is not null
+        bool isTold = divergence?.Arms.Any(arm => on.Scenario.Name.Equals(arm.Scenario, StringComparison.Ordinal))
+            ?? false;
+        Measurement[] told = isTold
             ? [.. on.Measured.Select(run => run with { Halted = null, UnsealedSince = null })]
             : on.Measured;
         return [.. BrokenChains.Lines(on.Scenario, told, ended), .. CutShort.Lines(on)];
@@ -291,7 +293,8 @@ public sealed class Batch(
         Page.Add(on, study);
         output.Write(FormattableString.Invariant($"\n{on.Runs.Count} of {on.Planned} runs on record; "));
         output.Write($"the map (map.md, map.csv) and every run: {derived}\n");
-        WriteReplay(on.Runs[0].Run);
+        if (on.Divergence is null) WriteReplay(on.Runs[0].Run);
+        else WriteFiles(on, derived);
     }
 
     /// <summary>Writes and shows the grid of a scenario that is one.</summary>
@@ -317,7 +320,7 @@ public sealed class Batch(
         output.Write($"Results: {derived} (divergence.md, divergence-rates.csv, divergence-cases.csv; {figure})\n");
         RunKey? diverged = on.Divergence?.Arms.SelectMany(arm => arm.Cases)
             .FirstOrDefault(one => one.Case.Divergence is not null)?.Run;
-        WriteReplay(on.Runs.FirstOrDefault(run => run.Run.Key == diverged, on.Runs[0]).Run);
+        WriteReplay(Plan.FirstOrDefault(run => run.Key == diverged, on.Runs[0].Run));
     }
 
     /// <summary>How to see one of the runs again.</summary>

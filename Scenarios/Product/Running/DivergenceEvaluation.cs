@@ -10,13 +10,14 @@ namespace FlowSim.Scenarios.Running;
 internal static class DivergenceEvaluation
 {
     /// <summary>The result; null if no run has an upgrade.</summary>
-    /// <param name="planned">All runs of the scenario.</param>
+    /// <param name="planned">All runs of the scenario, and then of any variants of it.</param>
     /// <param name="runs">Those that have a result.</param>
     public static DivergenceResult? Of(
         IReadOnlyList<PlannedRun> planned, IReadOnlyList<(PlannedRun Run, RunRecord Record)> runs)
     {
         var bySet = runs.Where(run => run.Record.Measurement.Divergence is not null)
-            .GroupBy(run => run.Run.Set.Name, StringComparer.Ordinal).ToArray();
+            .GroupBy(run => run.Run.Set.Name + VariantOf(run.Run, planned[0].Scenario), StringComparer.Ordinal)
+            .ToArray();
         if (bySet.Length == 0) return null;
         Scenario scenario = planned[0].Scenario;
         // Cases of a grid that only select other starts for grid.md are the same runs.
@@ -29,7 +30,8 @@ internal static class DivergenceEvaluation
         [
             .. sets.Select(set => new ArmRuns(
                 scenario.Grid is null ? set.Key : string.Join('+', parts.Select(i => ScenarioGrid.PartsOf(set.Key)[i])),
-                [.. set.Select(run => run.Record.Measurement)], scenario.Seeds.Count, DrawbackOf(set.First().Run))),
+                [.. set.Select(run => run.Record.Measurement)], scenario.Seeds.Count, DrawbackOf(set.First().Run))
+            { Nodes = set.First().Run.Scenario.Nodes }),
         ];
         return DivergenceResult.Of(scenario.Name, PlannedWindow.Of(planned), scenario.Nodes, arms) with
         {
@@ -39,6 +41,9 @@ internal static class DivergenceEvaluation
                 : AssumptionsOf([.. sets.SelectMany(set => set.First().Run.Spec.Upgrade!.Images)]),
         };
     }
+
+    private static string VariantOf(PlannedRun run, Scenario scenario) =>
+        run.Scenario == scenario ? "" : $"@{run.Scenario.World}";
 
     /// <summary>Rates scale with the share of chunks that images differ on, so the answer states it.</summary>
     private static string[] AssumptionsOf(Image[] images)

@@ -42,6 +42,19 @@ public sealed record OnRecord(
     /// <summary>How often nodes diverged in all of the scenario's cached runs; null without an upgrade.</summary>
     public DivergenceResult? Divergence { get; private init; }
 
+    /// <summary>The same with the runs under its conditions and challenges in its divergence result.</summary>
+    /// <param name="plan">All runs of its file.</param>
+    internal OnRecord WithVariants(IReadOnlyList<PlannedRun> plan)
+    {
+        OnRecord[] all = [this, .. In([.. Scenario.Conditions, .. Scenario.Challenge])];
+        return all.Length == 1 || Divergence is null ? this : this with
+        {
+            Divergence = DivergenceEvaluation.Of(
+                [.. all.SelectMany(one => plan.Where(run => run.Scenario == one.Scenario))],
+                [.. all.SelectMany(one => one.Runs)]),
+        };
+    }
+
     /// <summary>Whether it is an <c>upgrade-study</c>, whose reports leave out the tables of process starts.</summary>
     internal bool IsStudy => Scenario.StudyAssumptions.Count > 0;
 

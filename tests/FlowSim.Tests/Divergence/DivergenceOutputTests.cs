@@ -125,6 +125,20 @@ public sealed class DivergenceOutputTests
         Throws.TypeOf<ScenarioException>().With.Message.Contains(why));
 
     [Test]
+    public void A_divergence_under_a_condition_is_in_the_answer_and_the_files()
+    {
+        using Tiny conditions = new(UpgradeTexts.Restored.But(
+            ("act: restore-backup", "act: stage"), ("at: 110s, backup: 40s", "at: 0s")) + """
+
+                decides: [diverged-nodes]
+                conditions: [ { name: crashy, faults: [ { crash: { nodes: [execution-003] }, during: 30s..35s } ] } ]
+            """);
+        Assert.That(conditions.Run().Output, Does.Contain("Under base@crashy, 2 of 8 execution nodes diverged"));
+        Assert.That(File.ReadLines(Path.Combine(conditions.Derived, "divergence-cases.csv")),
+            Has.Exactly(2).Match("^tiny@crashy,base,.*,restart,.*,diverged,"));
+    }
+
+    [Test]
     public void An_act_at_a_random_time_points_to_random_restores() => Assert.That(
         () => Written.Load(UpgradeTexts.Restored.But(("at: 110s", "at: 100s..200s"))),
         Throws.TypeOf<ScenarioException>().With.Message.Contains("'restores: { every:"));

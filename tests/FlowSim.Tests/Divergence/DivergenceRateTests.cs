@@ -90,6 +90,27 @@ public sealed class DivergenceRateTests
     }
 
     [Test]
+    public void A_bug_belongs_to_the_upgrade_that_brought_it_not_to_a_later_restart()
+    {
+        string[] rates = Simulated(Restored.But((NewRules, "bugs: [ { name: slip, chance: 1, from-height: 170 } ]"),
+            (Restore, "{ act: crash, of: { nodes: [execution-003] }, at: 115s }"))).Result.Rates();
+        Assert.That(rates, Does.Contain("base Execution Upgrade 8/8").And.Contain("base Execution Restart 0/2"));
+    }
+
+    [Test]
+    public void The_window_covers_nodes_that_start_on_other_rules_and_backups_from_before_activation()
+    {
+        DivergenceWindow Of(params (string, string)[] changes) =>
+            PlannedWindow.Of(Plan.Of(ScenarioFile.Of("s.yaml", Restored.But([Lasting(220, 900), .. changes]))));
+        (string, string)[] late = [("height: 100", "height: 800"), ("at: 110s", "at: 700s")];
+        Assert.That(Of(late).From.TotalSeconds, Is.GreaterThan(300));
+        Assert.That(Of([.. late, ("releases:", "initial: [ { image: new, of: { nodes: [execution-001] } } ]\n"
+            + "      releases:")]).From, Is.EqualTo(SimTime.Zero));
+        Assert.That(Of(("swap-delay: 5s", "swap-delay: 5s, restores: { every: 5m, backup-age: 3m..6m }"))
+            .LastEntry.TotalSeconds, Is.GreaterThan(80 + 360));
+    }
+
+    [Test]
     public void At_mainnet_size_the_answer_counts_nodes()
     {
         string text = Staged.But(("seeds: 1..3", "seeds: [1]"), ("clusters: 1, ", ""),

@@ -80,8 +80,10 @@ public sealed class DivergenceResultTests
     {
         DivergenceCase clean = Case(CaseKind.FirstStart, 0, node: 2);
         Assert.That(Result(Run([clean])).Arms[0].Cases, Is.Empty);
-        Assert.That(Result(Run([clean, Case(CaseKind.FirstStart, 0, 150)])).Arms[0].Of(Role.Execution)!
-            .Of(CaseKind.FirstStart)!.Diverged, Has.Property("Events").EqualTo(1).And.Property("Total").EqualTo(2));
+        DivergenceResult result = DivergenceResult.Of("made-up", MadeUpRuns.Window with { From = SimTime.Zero }, Nodes,
+            [new ArmRuns("a", [Run([clean, Case(CaseKind.FirstStart, 0, 150)])], 1)]);
+        Assert.That(result.Arms[0].Of(Role.Execution)!.Of(CaseKind.FirstStart)!.Diverged,
+            Has.Property("Events").EqualTo(1).And.Property("Total").EqualTo(2));
     }
 
     [Test]
@@ -104,6 +106,13 @@ public sealed class DivergenceResultTests
         Assert.That(role.MedianTimeToDetection, Is.EqualTo(new Bounded(40, Bound.None)));
         Assert.That(Result(Run([Case(CaseKind.Upgrade, 200, 370)], end: 400)).Arms[0].Of(Role.Execution)!
             .MedianTimeToDetection, Is.EqualTo(new Bounded(30, Bound.AtLeast)));
+
+        DivergenceCase repaired = Case(CaseKind.Upgrade, 200) with
+        {
+            Divergence = new NodeDivergence(At(210), 7) { RepairedAt = At(230) },
+        };
+        Assert.That(Result(Run([repaired])).Arms[0].Of(Role.Execution)!.MedianTimeToDetection,
+            Is.EqualTo(new Bounded(20, Bound.AtLeast)));
 
         static DivergenceCase Detected(int node, long after) => Case(CaseKind.Upgrade, 200, node: node) with
         {

@@ -91,6 +91,29 @@ internal static class BehaviourRules
         }
     }
 
+    /// <summary>Like flow-go, an old image computes the first state of the next protocol version before it stops.
+    /// </summary>
+    public static IEnumerable<Note> StopsLate(PlannedRun run)
+    {
+        if (run.Spec.Upgrade is not { Strategy: ProtocolVersionUpgrade } upgrade) yield break;
+        Image[] left = [.. Enumerable.Range(0, run.Spec.Nodes.Count).Where(node => Executes(run.Spec.Nodes[node].Role)
+                && !upgrade.Rollouts.Any(rollout => rollout.Nodes.Contains(node) && rollout.NeverPerMillion == 0))
+            .Select(upgrade.FirstOf).Distinct()];
+        foreach (SpecifiedChange.FromVersion change in ChangesOf(run).OfType<SpecifiedChange.FromVersion>())
+        {
+            Behaviour due = upgrade.Images[change.Image].BehaviourFor(change.Version);
+            foreach (Image old in left.Where(image => image.Protocol is var handles
+                && handles.NewestRead < change.Version && change.Version <= handles.NewestMade
+                && Differ(image.BehaviourFor(change.Version), due)))
+            {
+                yield return new Note($"stops late {old.Name}", $"like flow-go, '{old.Name}' stops only after the "
+                    + Invariant($"first block of protocol version {change.Version}, so nodes that still run it can ")
+                    + "diverge on that block; roll the new image out to them, or write 'protocol-versions: "
+                    + Invariant($"[{old.Protocol.Oldest}, {old.Protocol.NewestRead}]' for an image that stops before"));
+            }
+        }
+    }
+
     private static IEnumerable<ContractCall> Asked(PlannedRun run) =>
         (run.Spec.Protocol?.Governance ?? []).OrderBy(act => act.At).Select(act => act.Call);
 

@@ -84,6 +84,7 @@ internal static class PlanRules
         new Noted<PlannedRun>(BehaviourRules.EarlyRollout),
         new Noted<PlannedRun>(BehaviourRules.Untied),
         new Noted<PlannedRun>(BehaviourRules.Unspecified),
+        new Noted<PlannedRun>(BehaviourRules.StopsLate),
         new Noted<PlannedRun>(TimingRules.TooLate),
         new Noted<PlannedRun>(GovernanceRules.ConsensusStops),
         new Noted<PlannedRun>(StrategyRules.TooFewTurns),

@@ -16,9 +16,6 @@ internal sealed class StudySchedule
     /// <summary>Views before an epoch's end by which the next must be committed.</summary>
     public const long SafetyThreshold = 20;
 
-    /// <summary>How long after activation the window waits for restores of backups from before it.</summary>
-    private static readonly SimDuration LongestRestoreTail = SimDuration.FromSeconds(600);
-
     private static readonly SimDuration Longest = SimDuration.FromSeconds(360 * 86_400);
 
     /// <summary>The view time for which the lengths below are chosen; they grow with a longer one.</summary>
@@ -63,7 +60,7 @@ internal sealed class StudySchedule
         SimDuration last = settled;
         if (study.Restores is { } restores)
             last = SimDuration.Max(last, activated + world.Downtime + world.LoadState
-                + SimDuration.Min(RestoreFormat.Section.Read(restores).Rate.OldestBackup, LongestRestoreTail));
+                + PlannedWindow.RestoreTail(RestoreFormat.Section.Read(restores).Rate));
 
         bool hasLateJoiners = world.Joiners.Count > 1;
         SimDuration secondSetup = hasLateJoiners ? settled : last + DivergenceWindow.FollowUp + seal + seal;

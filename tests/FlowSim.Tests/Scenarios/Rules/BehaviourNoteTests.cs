@@ -43,6 +43,17 @@ public sealed class BehaviourNoteTests
         Plan(Boundary, Stop, Metering, "rollouts: [ { image: new, of: { role: consensus }, from: 30s, window: 30s } ], "
             + "releases: [ { image: new, at: 0s } ]"));
 
+    [Test]
+    public void An_old_image_executes_the_first_block_of_the_next_version()
+    {
+        string image = $"protocol-versions: [0, 3], {Behaviour("protocol-version: 3")}";
+        const string consensus = "rollouts: [ { image: new, of: { role: consensus }, from: 30s, window: 30s } ], "
+            + "releases: [ { image: new, at: 0s } ]";
+        AssertMistake(Plan(Protocol, "protocol-version", image, consensus, "{ name: old, version: 0.41.0 }"),
+            "'protocol-versions: [0, 2]'", Plan(Protocol, "protocol-version", image, consensus,
+                "{ name: old, version: 0.41.0, protocol-versions: [0, 2] }"));
+    }
+
     [TestCase(Protocol, "protocol-version", "protocol-versions: [0, 3], ", "protocol-version: 3")]
     [TestCase("", "when-ready, share: 100%, within: 30", "protocol-versions: [0, 3], ", "protocol-version: 3")]
     [TestCase(Execution, "component-versions", "execution-versions: [0, 1], ", "execution-version: 1")]

@@ -94,6 +94,13 @@ public sealed class PlanRuleTests
         ["BehaviourRules.Unspecified"] = (World("upgrade: { rollouts: [ { image: new, from: 8s } ], " + Images.Replace(
             "0.42.0", "0.42.0, behaviours: [ { name: fees, sensitivity: 1 } ]", StringComparison.Ordinal) + " }"),
             "'specified: [ { image: new, from-height: 11 } ]'"),
+        ["BehaviourRules.StopsLate"] = (World("protocol: { staking-views: 170, dkg-phase-views: 15, "
+            + "safety-threshold: 30, extension-views: 100, "
+            + "governance: [ { at: 20s, protocol-version: { version: 3, view: 120 } } ] }",
+            "upgrade: { strategy: { name: protocol-version }, releases: [ { image: new, at: 0s } ], " + Images.Replace(
+                "0.42.0", "0.42.0, protocol-versions: [0, 3], "
+                    + "behaviours: [ { name: fees, sensitivity: 1, protocol-version: 3 } ]", StringComparison.Ordinal)
+                + " }"), "stops only after the first block of protocol version 3"),
         ["TimingRules.TooLate"] = (AtHeight("height: 80, version", "height: 35, version"),
             "the contract will refuse the boundary"),
         ["GovernanceRules.ConsensusStops"] = (AtHeight("verifiers: flag, stop-height: 80",
