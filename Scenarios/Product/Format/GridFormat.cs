@@ -115,7 +115,10 @@ public static class GridFormat
     private static readonly Field<IReadOnlyList<double>> Sensitivities = new("sensitivities",
         new ListShape<double>("a list of at least one sensitivity", Scalars.Real(0, 1), 1, 100),
         "In place of the sensitivities of all behaviours of images, falling: [1, 0.01, 0.0001]. Default: each "
-        + "behaviour keeps the sensitivity written in its image.");
+        + "behaviour keeps the sensitivity written in its image.")
+    {
+        Synonyms = ["chunks-affected"],
+    };
 
     private static readonly Field<YamlScalar> Criterion = new("name",
         Scalars.Placed(Scalars.Text), "What is judged.", true);

@@ -57,7 +57,10 @@ public static class ImageFormat
         "Images with behaviours of one name differ from the specified one on the same chunks.", true);
 
     private static readonly Field<double> Sensitivity = new("sensitivity", Scalars.Real(0, 1),
-        "Chance that a chunk comes out otherwise; 0 never, 1 always.", true);
+        "Chance that a chunk comes out otherwise; 0 never, 1 always.", true)
+    {
+        Synonyms = ["chunks-affected", "chance"],
+    };
 
     internal static readonly Field<long> ForVersion = new("protocol-version", Scalars.Whole(0, LastVersion),
         "For blocks of this version of the protocol state only. Default for all.");
@@ -209,7 +212,10 @@ public static class BugFormat
         "Images with bugs of one name fail on the same chunks.", true);
 
     private static readonly Field<double> Chance = new("chance", Scalars.Real(0, 1),
-        "Chance that it strikes a chunk: 0.002 is one chunk in 500.", true);
+        "Chance that it strikes a chunk: 0.002 is one chunk in 500.", true)
+    {
+        Synonyms = ["chunks-affected", "sensitivity"],
+    };
 
     private static readonly IReadOnlyList<(string Name, Func<ulong, long, Bug> Make)> Effects =
     [

@@ -63,7 +63,10 @@ public static class OperatorFormat
 
     public static readonly Section<WrittenOperator> Section = new("operators",
         [Downtime, .. Downtimes, .. Migrations, SwapDelay, Asleep, AsleepDelay, Restarts, Crash, .. Crashes, QuietDkg,
-            Restores], Build);
+            Restores], Build)
+    {
+        KeyAdvice = KeyHints.InOperators,
+    };
 
     private static WrittenOperator Build(Values at)
     {

@@ -46,7 +46,10 @@ public static class PipelineFormat
         "Execution or verification nodes that have it.", true);
 
     private static readonly Field<double> Sensitivity = new("sensitivity", Scalars.Real(0, 1),
-        "Chance that a chunk comes out otherwise; 0 never, 1 always.", true);
+        "Chance that a chunk comes out otherwise; 0 never, 1 always.", true)
+    {
+        Synonyms = ["chunks-affected", "chance"],
+    };
 
     private static readonly Field<IReadOnlyList<WrittenBehaviour>> Behaviours = new("behaviours",
         new ListShape<WrittenBehaviour>("a list of behaviours", new Section<WrittenBehaviour>(

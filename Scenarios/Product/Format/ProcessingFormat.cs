@@ -115,7 +115,18 @@ public static class Distributions
             uniform, exponential, lognormal);
         MappedShape<long, Quantiles> constant = new(amount, (value, _) => Quantiles.Constant(value),
             cost => cost.IsConstant ? cost.Least : throw new NotSupportedException("this is no constant"));
-        return new EitherShape<Quantiles>(expected, constant, null, form);
+        return new EitherShape<Quantiles>(expected, constant, null, form) { Advice = node => AsUniform(node, amount) };
+    }
+
+    /// <summary>How to write a range or a pair as a distribution; null for anything else.</summary>
+    private static string? AsUniform(YamlNode node, Shape<long> amount)
+    {
+        IReadOnlyList<YamlNode> ends = node is YamlScalar range && WindowFormat.EndsOf(range.Text) is var (low, high)
+            ? [range with { Text = low }, range with { Text = high }]
+            : node.Each;
+        return ends is [YamlScalar first, YamlScalar last] && ends.All(amount.Takes) && !amount.Takes(node)
+            ? $"for a range write {{ uniform: [{first.Text}, {last.Text}] }}"
+            : null;
     }
 
     private static Section<Quantiles> Lognormal(Shape<long> amount, double widestSigma)

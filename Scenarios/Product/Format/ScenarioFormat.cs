@@ -167,7 +167,10 @@ public static class ScenarioFormat
             OtherWorldFormat.Conditions, AssumptionFormat.Assumed, Challenge, Seeds, Length, Warmup, Sets,
             SweepFormat.Sweep, TuneFormat.Tune, Decides, LimitFormat.Limits, Expect, MayHalt, Margins, Map, Grid,
             DivergenceWindowFormat.Key, StudyFormat.Key],
-        Build);
+        Build)
+    {
+        IsRefused = StudyConflicts.IsRefused,
+    };
 
     private static readonly Field<long> Version = new("format", Scalars.Whole(1, 2),
         "Version of the format: 2. Files of format 1 are read and judged as they were.", true)

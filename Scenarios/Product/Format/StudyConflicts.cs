@@ -25,6 +25,11 @@ internal static class StudyConflicts
         "members", "governance",
     ];
 
+    /// <summary>Whether a scenario has a study that refuses a key whatever stands under it.</summary>
+    public static bool IsRefused(YamlMapping scenario, string key) =>
+        scenario.Find(StudyFormat.Key.Key) is not null
+        && Derived.Concat(OtherQuestions).Contains(key, StringComparer.Ordinal);
+
     /// <exception cref="ScenarioException">The scenario has such a key.</exception>
     public static void Refuse(YamlMapping scenario)
     {

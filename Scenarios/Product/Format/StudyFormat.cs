@@ -56,6 +56,14 @@ internal static class StudyFormat
                 new JsonObject { ["type"] = "number", ["minimum"] = 0, ["maximum"] = 0.999999 }),
         });
 
+    private static readonly ScalarShape<long> ChunkShare =
+        new(Share.Expected, ParseShare, () => Share.Schema(isPartial: false))
+        {
+            Advice = node => node is YamlList { Items.Count: > 1 }
+                ? "a study has one share; to compare several, write one scenario for each"
+                : null,
+        };
+
     private static readonly Field<IReadOnlyList<StrategySetup>> Strategies = new("strategies",
         new MappedShape<IReadOnlyList<YamlScalar>, IReadOnlyList<StrategySetup>>(
             new ListShape<YamlScalar>("a list of at least one strategy", Scalars.Placed(Scalars.OneOf("a strategy",
@@ -63,12 +71,16 @@ internal static class StudyFormat
         "The strategies to compare; each gets its own governance, images and rollout. A study cannot plan when-ready "
             + "or spork. Default [hcu, protocol-version, rolling].");
 
-    private static readonly Field<long> Changed = new("chunks-affected", Share,
-        "Share of chunks whose result the new rules change. Default 1%.");
+    private static readonly Field<long> Changed = new("chunks-affected", ChunkShare,
+        "Share of chunks whose result the new rules change. Default 1%.")
+    {
+        Synonyms = ["sensitivity", "sensitivities", "chance"],
+    };
 
-    private static readonly Field<long> Triggered = new("chunks-affected", Share,
+    private static readonly Field<long> Triggered = new("chunks-affected", ChunkShare,
         "Share of chunks that trigger the bug, before and after activation.", true)
     {
+        Synonyms = ["chance", "sensitivity"],
         Example = "0.3%",
     };
 
@@ -81,7 +93,7 @@ internal static class StudyFormat
         "A bug in the new image. Default none.");
 
     private static readonly Field<StudyChange> Change = new("change", new Section<StudyChange>("the change",
-        [Changed, Bug], at => new StudyChange(at.Or(Changed, Percent), at.Or(Bug, null!))),
+        [Changed, Bug], at => new StudyChange(at.Or(Changed, Percent), at.Or(Bug, null!))) { Advice = KeyHints.Empty },
         "What the release changes.");
 
     private static readonly Field<IReadOnlyList<long>> Waves = new("waves", StudyWaveFormat.Shape,
@@ -100,7 +112,10 @@ internal static class StudyFormat
         "Probability that a node misses its wave and still runs the old image at activation. Default 0%.");
 
     private static readonly Field<StudyRollout> Rollout = new("rollout",
-        new Section<StudyRollout>("the rollout of a study", [Waves, Over, Across, MaxOffline, Never], RolloutOf),
+        new Section<StudyRollout>("the rollout of a study", [Waves, Over, Across, MaxOffline, Never], RolloutOf)
+        {
+            Advice = KeyHints.Empty,
+        },
         "How nodes get the new image before activation.");
 
     private static readonly Field<SimDuration> RestartEvery = new("every", RestoreFormat.Interval,
@@ -143,11 +158,19 @@ internal static class StudyFormat
     ];
 
     private static readonly Field<YamlMapping> Operators = new("operators",
-        new Section<YamlMapping>("the operators of a study", OperatorKeys, at => at.Only(OperatorKeys)),
+        new Section<YamlMapping>("the operators of a study", OperatorKeys, at => at.Only(OperatorKeys))
+        {
+            Advice = KeyHints.Empty,
+            KeyAdvice = KeyHints.InStudy,
+        },
         "How long operators take.");
 
     public static readonly Field<WrittenStudy> Key = new("upgrade-study", new Section<WrittenStudy>("an upgrade study",
-        [Strategies, Change, Rollout, Restarts, Restores, Joiners, Operators], Build),
+        [Strategies, Change, Rollout, Restarts, Restores, Joiners, Operators], Build)
+        {
+            Advice = KeyHints.Empty,
+            KeyAdvice = KeyHints.InStudy,
+        },
         "How often do nodes diverge under each strategy? Expands into 'epoch', 'protocol', 'upgrade', 'grid' and "
             + "'duration'; 'flowsim plan FILE --expand' prints the result.");
 

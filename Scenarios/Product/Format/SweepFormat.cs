@@ -104,7 +104,10 @@ public static class SetFormat
 
     public static readonly Section<WrittenSet> Section = new("a parameter set",
         [Name, .. ParameterFormat.Written, WorldFormat.Epoch, WorldFormat.Protocol,
-            WorldFormat.Processing], Build);
+            WorldFormat.Processing], Build)
+    {
+        KeyAdvice = KeyHints.InSet,
+    };
 
     /// <summary>The name of the only set of a scenario that has neither <c>sets</c> nor <c>sweep</c>.</summary>
     internal const string DefaultName = "base";

@@ -62,7 +62,10 @@ public static class UpgradeFormat
             "By which rules the software changes.");
         return new Section<WrittenUpgrade>("upgrade",
             [Images, strategy, Initial, Releases, Rollouts, Mistakes, Recovery, Operators, Specified],
-            at => Build(at, at.Or(strategy, StrategyFormat.Default(at.At))));
+            at => Build(at, at.Or(strategy, StrategyFormat.Default(at.At))))
+        {
+            KeyAdvice = KeyHints.InUpgrade,
+        };
     }
 
     private static WrittenUpgrade Build(Values at, WrittenStrategy strategy)

@@ -83,7 +83,7 @@ public static class PlanText
     }
 
     private static string NodesOf(Scenario scenario) => FormattableString.Invariant(
-        $"{scenario.Profile}, {scenario.Nodes.Count} nodes ({ByRole(scenario.Nodes)})");
+        $"{scenario.Profile}, {Words.Count(scenario.Nodes.Count, "node")} ({ByRole(scenario.Nodes)})");
 
     private static void WriteWorld(TextWriter to, Scenario scenario)
     {
@@ -96,10 +96,11 @@ public static class PlanText
         if (scenario.Upgrade is { } upgrade) WriteUpgrade(to, upgrade);
         if (scenario.Grid is { Text: var grid, KeepsSensitivities: var isAsWritten })
         {
-            to.Write(Line($"  grid: {grid.Strategies.Count} strategies × {grid.Cases.Count} cases"));
+            string strategies = Words.Count(grid.Strategies.Count, "strategy", "strategies");
+            to.Write(Line($"  grid: {strategies} × {Words.Count(grid.Cases.Count, "case")}"));
             string at = isAsWritten
                 ? "at the sensitivities of the images"
-                : FormattableString.Invariant($"× {grid.Sensitivities.Count} sensitivities");
+                : $"× {Words.Count(grid.Sensitivities.Count, "sensitivity", "sensitivities")}";
             to.Write(Line($"    {at}; how long operators take is an assumption"));
         }
     }
@@ -107,7 +108,8 @@ public static class PlanText
     private static void WritePipeline(TextWriter to, WrittenPipeline pipeline)
     {
         decimal rate = pipeline.Spec.Workload.CallsPerThousandSeconds / 1_000m;
-        to.Write(Line($"  pipeline: {rate:0.###} calls per second, {pipeline.Spec.Clusters.Count} clusters"));
+        string clusters = Words.Count(pipeline.Spec.Clusters.Count, "cluster");
+        to.Write(Line($"  pipeline: {rate:0.###} call{(rate == 1 ? "" : "s")} per second, {clusters}"));
         to.Write(Line($"  emergency sealing: {PipelineSwitches.EmergencyText(pipeline)}"));
         foreach (WrittenBehaviour behaviour in pipeline.Behaviours)
             WriteBehaviour(to, behaviour);
@@ -145,7 +147,8 @@ public static class PlanText
         to.Write(Line($"  strategy: {upgrade.WrittenStrategy.Name}"));
         if (upgrade.Strategy.Spork is { } spork)
             to.Write(Line($"  spork: after {spork.At.TotalSeconds:0.###} s, to {upgrade.Images[spork.Image].Name}"));
-        to.Write(Line($"  upgrade: {upgrade.Rollouts.Count} rollouts, {upgrade.Acts.Count} acts beside"));
+        string acts = Words.Count(upgrade.Acts.Count, "operator action");
+        to.Write(Line($"  upgrade: {Words.Count(upgrade.Rollouts.Count, "rollout")}, {acts} under 'mistakes'"));
         if (upgrade.WrittenOperator.Restores is { Rate: var rate })
             to.Write(Line($"  restores: per node every {GoDuration.Format(rate.MeanBetween)} on average"));
         if (upgrade.Recoveries.Count > 0)

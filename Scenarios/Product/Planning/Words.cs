@@ -35,8 +35,11 @@ public static class Words
     };
 
     /// <summary>For instance <c>1 node</c>, <c>2 nodes</c>.</summary>
-    public static string Count(int number, string one) =>
-        FormattableString.Invariant($"{number} {one}{(number == 1 ? "" : "s")}");
+    public static string Count(int number, string one) => Count(number, one, one + "s");
+
+    /// <summary>The same for a noun with another plural.</summary>
+    internal static string Count(int number, string one, string several) =>
+        FormattableString.Invariant($"{number} {(number == 1 ? one : several)}");
 
     /// <summary>All names of some nodes, short if they are numbered: <c>verification-003, 004 and 007</c>.</summary>
     public static string Nodes(IEnumerable<NodeSpec> nodes) => Nodes(nodes.Select(node => node.Name));

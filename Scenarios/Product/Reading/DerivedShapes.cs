@@ -75,7 +75,7 @@ public sealed class EitherShape<T>(
 
     private Shape<T> Of(YamlNode node) => node switch
     {
-        YamlScalar { Text.Length: > 0 } => scalar,
+        YamlScalar { Text.Length: > 0 } when Advice?.Invoke(node) is null => scalar,
         YamlList => list,
         YamlMapping => mapping,
         _ => null,

@@ -19,6 +19,10 @@ public abstract class Field(string key, Shape shape, string description, bool is
     /// <summary>Another key of the section that makes a required one optional.</summary>
     internal Field? Unless { get; init; }
 
+    /// <summary>What other sections call the same thing. These keys are refused here, with this one as the fix.
+    /// </summary>
+    internal IReadOnlyList<string> Synonyms { get; init; } = [];
+
     internal bool IsWaivedIn(YamlMapping section) => Unless is { } other && section.Find(other.Key) is not null;
 }
 

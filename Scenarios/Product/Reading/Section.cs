@@ -18,6 +18,12 @@ public sealed class Section<T>(
 
     public override IReadOnlyList<Shape> Inner => ShapesOf(fields);
 
+    /// <summary>What to write instead of an unknown key and its value; null to look for a similar key.</summary>
+    internal Func<YamlEntry, string?>? KeyAdvice { get; init; }
+
+    /// <summary>Whether building refuses a key because of the others, so that errors under it do not matter.</summary>
+    internal Func<YamlMapping, string, bool>? IsRefused { get; init; }
+
     public override JsonObject Schema(bool isPartial)
     {
         JsonObject properties = [];
@@ -58,7 +64,7 @@ public sealed class Section<T>(
     {
         YamlMapping mapping = Known(node);
         Chosen(mapping);
-        foreach (YamlEntry entry in mapping.Entries) FieldOf(entry.Key)!.Shape.Check(entry.Value);
+        foreach (YamlEntry entry in Examined(mapping)) FieldOf(entry.Key)!.Shape.Check(entry.Value);
     }
 
     /// <summary>The upper section over the lower one, key by key; sections inside merge the same
@@ -101,7 +107,7 @@ public sealed class Section<T>(
 
         foreach (YamlEntry entry in unknown) yield return Unknown(mapping, entry);
         if (MistakeOf(mapping.RefuseDuplicates) is { } twice) yield return twice;
-        foreach (YamlEntry entry in Said(mapping).Entries)
+        foreach (YamlEntry entry in Examined(Said(mapping)))
         {
             foreach (ScenarioException inner in FieldOf(entry.Key)?.Shape.Mistakes(entry.Value, isComplete) ?? [])
                 yield return inner;
@@ -116,6 +122,9 @@ public sealed class Section<T>(
 
         if (unknown.Length == 0 && MistakeOf(() => RefuseNoChoice(Said(mapping))) is { } none) yield return none;
     }
+
+    private IEnumerable<YamlEntry> Examined(YamlMapping mapping) =>
+        mapping.Entries.Where(entry => IsRefused?.Invoke(mapping, entry.Key.Text) != true);
 
     private IEnumerable<ScenarioException> Missing(YamlMapping mapping) => fields
         .Where(field => field.IsRequired && mapping.Find(field.Key) is null && !field.IsWaivedIn(mapping))
@@ -169,9 +178,11 @@ public sealed class Section<T>(
             return entry.Key.At.Error($"{expected} needs one of {Names(exactlyOne)}; '{key}' stands under that, "
                 + $"as in '{choice.Key}: {{ {key}: … }}'");
         string said = $"{entry.Key.At}: unknown key '{key}' in {expected}";
+        if (KeyAdvice?.Invoke(entry) is { } advice)
+            return new ScenarioException($"{said}; {advice}") { At = entry.Key.At.AsTuple };
         List<string> keys = Keys(fields);
         string? meant = MeantBy(key);
-        bool isSame = meant is not null && Nearest.IsSame(meant, key);
+        bool isSame = meant is not null && (Nearest.IsSame(meant, key) || SynonymOf(key) is not null);
         return new ScenarioException(isSame ? $"{said}; write '{meant}'" : $"{said}; {Nearest.All(key, keys)}")
         {
             At = entry.Key.At.AsTuple,
@@ -187,7 +198,10 @@ public sealed class Section<T>(
     }
 
     private string? MeantBy(string key) =>
-        Keys(fields).Find(known => Nearest.IsSame(known, key)) ?? Nearest.Closest(key, Keys(fields));
+        Keys(fields).Find(known => Nearest.IsSame(known, key)) ?? SynonymOf(key) ?? Nearest.Closest(key, Keys(fields));
+
+    private string? SynonymOf(string key) =>
+        fields.FirstOrDefault(field => field.Synonyms.Any(other => Nearest.IsSame(other, key)))?.Key;
 
     /// <summary>Without the keys that say nothing, such as <c>faults:</c> with all its entries commented out.</summary>
     private YamlMapping Said(YamlMapping mapping) => mapping.Entries.Any(IsEmpty)

@@ -35,6 +35,9 @@ public abstract class Shape
     /// <summary>Whether a value may refer to others, so that it can be checked where it stands but not read.</summary>
     internal virtual bool IsReadLater => false;
 
+    /// <summary>What to write instead of a node of another kind; null to guess from the node.</summary>
+    internal Func<YamlNode, string?>? Advice { get; init; }
+
     /// <summary>All errors of a node: those of its parts, or, if they have none, the first of the whole.</summary>
     /// <param name="node">What is written.</param>
     /// <param name="isComplete">Whether no other layer adds to it.</param>
@@ -73,9 +76,10 @@ public abstract class Shape
     /// <summary>The error for a node of another kind, with what to write if that can be told.</summary>
     protected ScenarioException Unexpected(YamlNode node)
     {
+        string said = $"{node.Found} stands where {Expected} is expected";
+        if (Advice?.Invoke(node) is { } advice) return node.At.Error($"{said}; {advice}");
         string[] meant = [.. Guesses(node).Where(Takes).Select(guess => guess.InOneLine).OfType<string>()];
-        return node.At.Error($"{node.Found} stands where {Expected} is expected"
-            + (meant.Length == 0 ? "" : $"; write {string.Join(" or ", meant)}"));
+        return node.At.Error(said + (meant.Length == 0 ? "" : $"; write {string.Join(" or ", meant)}"));
     }
 
     /// <summary>What may be meant by a node of another kind; what this shape does not take is left out.</summary>

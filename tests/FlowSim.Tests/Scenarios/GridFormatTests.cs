@@ -88,7 +88,8 @@ public sealed class GridFormatTests
         (int code, string output, string error) = tiny.Call(verb, "--workers", "1");
         using (Assert.EnterMultipleScope())
         {
-            Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
+            Assert.That(code, Is.EqualTo(ExitCode.Ok));
+            Assert.That(error, Does.Match(@"^tiny: note: hcu\+calm\+1: 3 execution nodes will stop as too old.*\n\z"));
             Assert.That(tiny.DerivedFiles().Keys, Is.EqualTo(new[]
             {
                 "divergence-cases.csv", "divergence-rates.csv", "divergence.csv", "divergence.md", "grid.csv",

@@ -259,7 +259,7 @@ public sealed class UpgradeFormatTests
         PlanText.Write(text, Plan.Of(Written.Load(Good)));
         Assert.That(text.ToString(), Does.Contain("  image: old, version 0.41.4\n")
             .And.Contain("  image: new, version 0.42.0-rc.1, schema 1\n")
-            .And.Contain("  upgrade: 3 rollouts, 5 acts beside\n")
+            .And.Contain("  upgrade: 3 rollouts, 5 operator actions under 'mistakes'\n")
             .And.Contain("  operators: assumptions throughout"));
     }
 

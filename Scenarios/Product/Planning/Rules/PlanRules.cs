@@ -86,6 +86,7 @@ internal static class PlanRules
         new Noted<PlannedRun>(BehaviourRules.Unspecified),
         new Noted<PlannedRun>(BehaviourRules.StopsLate),
         new Noted<PlannedRun>(TimingRules.TooLate),
+        new Noted<PlannedRun>(ActivationRules.Stranded),
         new Noted<PlannedRun>(GovernanceRules.ConsensusStops),
         new Noted<PlannedRun>(StrategyRules.TooFewTurns),
         new Noted<PlannedRun>(StrategyRules.AheadOfFlowGo),

@@ -32,7 +32,11 @@ internal sealed class StudyExpansion
         {
             Expanded = new ExpandedStudy(expanded,
                 StudyText.Assumptions(study, expansion.world, expansion.waves, expansion.schedule),
-                [.. expansion.world.Notes, .. expansion.waves.Notes]),
+                [
+                    .. expansion.world.Notes, .. expansion.waves.Notes,
+                    .. StudyNotes.OldBackups(study, expansion.schedule),
+                    .. StudyNotes.FewAffectedChunks(study, expansion.world, expansion.waves, expansion.schedule),
+                ]),
         };
     }
 

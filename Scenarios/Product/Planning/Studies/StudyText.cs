@@ -4,7 +4,7 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>The values of an upgrade study as text, and what it assumes in two sentences.</summary>
+/// <summary>The values of an upgrade study as text, and what it assumes in two lines.</summary>
 internal static class StudyText
 {
     /// <summary>A duration as users write it: <c>30m</c>, <c>5m24s</c>.</summary>
@@ -14,42 +14,63 @@ internal static class StudyText
     public static string Names(IEnumerable<NodeSpec> nodes) =>
         $"[{string.Join(", ", nodes.Select(node => $"'{node.Name.Replace("'", "''", StringComparison.Ordinal)}'"))}]";
 
+    /// <summary>A time of the run as the answer writes it: <c>716 s</c>.</summary>
+    public static string Seconds(SimDuration time) => FormattableString.Invariant($"{time.TotalSeconds:0.###} s");
+
     public static IReadOnlyList<string> Assumptions(
-        WrittenStudy study, StudyWorld world, StudyWaves waves, StudySchedule schedule)
+        WrittenStudy study, StudyWorld world, StudyWaves waves, StudySchedule schedule) =>
+        [string.Join(' ', Events(study, world, schedule)), string.Join(' ', Timing(study, world, waves, schedule))];
+
+    private static IEnumerable<string> Events(WrittenStudy study, StudyWorld world, StudySchedule schedule)
     {
-        string changes = $"changes {Share(study.Change.ChunksAffected)} of chunks";
-        List<string> events =
-        [
-            study.Change.Bug is { } bug
-                ? $"a release that {changes} and has a bug ({bug.Effect}) on {Share(bug.ChunksAffected)}"
-                : $"a bug-free release that {changes}",
-            FormattableString.Invariant(
-                $"{world.PipelineSpec.Workload.CallsPerThousandSeconds / 1_000m:0.###} transactions per second"),
-        ];
-        if (study.RestartsEvery is { } every) events.Add($"one restart per node every {Of(every)}");
-        if (study.Restores is { } restores) events.Add(Restores(RestoreFormat.Section.Read(restores).Rate));
+        decimal rate = world.PipelineSpec.Workload.CallsPerThousandSeconds / 1_000m;
+        yield return FormattableString.Invariant(
+            $"Assumes {rate:0.###} transaction{(rate == 1 ? "" : "s")} per second.");
+        yield return $"The release changes {Share(study.Change.ChunksAffected)} of chunks"
+            + (study.Change.Bug is { } bug
+                ? $"; its bug ({bug.Effect}) affects {Share(bug.ChunksAffected)} of chunks."
+                : " and has no bug.");
+        List<string> perNode = [];
+        if (study.RestartsEvery is { } every) perNode.Add($"restarts every {Interval(every)}");
+        RestoreRate? restores = study.Restores is { } written ? RestoreFormat.Section.Read(written).Rate : null;
+        if (restores is not null) perNode.Add($"is restored every {Interval(restores.MeanBetween)}");
+        if (perNode.Count > 0) yield return $"On average a node {Words.List(perNode)}.";
+        if (restores is not null) yield return Backups(restores, schedule);
         if (world.Joiners.Count > 0)
-            events.Add($"{Words.Count(world.Joiners.Count, "joiner")} ({Share(study.Joiners!.OnOldImage)} on the old "
-                + "image)");
-        if (study.Rollout.Never > 0) events.Add($"{Share(study.Rollout.Never)} of nodes missing their wave");
-        bool hasHcu = study.Strategies.Contains(StrategySetup.Hcu);
-        return
-        [
-            $"Assumes {Words.List(events, events.Count)}.",
-            $"The rollout has {Words.Count(study.Rollout.Due.Count, "wave")} from {Of(schedule.WavesFrom)} to "
-                + Of(schedule.WavesFrom + waves.Length)
-                + (study.Rollout.CrossesSwitchover ? ", across an epoch switchover" : "")
-                + FormattableString.Invariant($"; activation is at height or view {schedule.Activation} (about ")
-                + $"{Of(StudySchedule.Seconds(schedule.ActivationTime))}); downtime is "
-                + $"{FlowText.Of(study.Operators.Find("downtime")!)} and the swap delay "
-                + FlowText.Of(study.Operators.Find("swap-delay")!)
-                + (hasHcu ? "; under hcu verification nodes stop at the height too, unlike in flow-go." : "."),
-        ];
+            yield return $"{Words.Count(world.Joiners.Count, "node joins", "nodes join")}, with a "
+                + $"{Share(study.Joiners!.OnOldImage)} chance of the old image.";
     }
 
-    private static string Restores(RestoreRate rate) => $"one restore per node every {Of(rate.MeanBetween)} (backups "
-        + (rate.YoungestBackup == rate.OldestBackup ? "" : $"{Of(rate.YoungestBackup)} to ")
-        + $"{Of(rate.OldestBackup)} old)";
+    private static IEnumerable<string> Timing(
+        WrittenStudy study, StudyWorld world, StudyWaves waves, StudySchedule schedule)
+    {
+        yield return $"Rollout: {Words.Count(study.Rollout.Due.Count, "wave")} from {Seconds(schedule.WavesFrom)} to "
+            + Seconds(schedule.WavesFrom + waves.Length)
+            + (study.Rollout.CrossesSwitchover ? ", across an epoch switchover" : "")
+            + (study.Rollout.Never > 0 ? $"; {Share(study.Rollout.Never)} of nodes miss their wave." : ".");
+        yield return FormattableString.Invariant($"Activation: height or view {schedule.Activation}, planned for ")
+            + $"{Seconds(StudySchedule.Seconds(schedule.ActivationTime))}.";
+        string TimeOf(string key, SimDuration constant) =>
+            study.Operators.Find(key) is YamlMapping distribution ? FlowText.Of(distribution) : Seconds(constant);
+        yield return $"Downtime {TimeOf("downtime", world.Downtime)}, "
+            + $"swap delay {TimeOf("swap-delay", world.SwapDelay)}.";
+        if (study.Strategies.Contains(StrategySetup.Hcu))
+            yield return "Under hcu, verification nodes also stop at the height, unlike in flow-go.";
+    }
+
+    private static string Backups(RestoreRate rate, StudySchedule schedule) =>
+        rate.YoungestBackup >= schedule.WindowUntil
+            ? "Every backup is from the start of the run."
+            : "Backups are " + (rate.YoungestBackup == rate.OldestBackup ? "" : $"{Interval(rate.YoungestBackup)} to ")
+                + $"{Interval(rate.OldestBackup)} old, but no older than the run.";
+
+    /// <summary>In the largest unit that needs no fraction.</summary>
+    private static string Interval(SimDuration time) => time.TotalSeconds switch
+    {
+        > 0 and var seconds when seconds % 3_600 == 0 => FormattableString.Invariant($"{seconds / 3_600} h"),
+        > 0 and var seconds when seconds % 60 == 0 => FormattableString.Invariant($"{seconds / 60} min"),
+        _ => Seconds(time),
+    };
 
     private static string Share(long millionths) => Scalars.Percent.TextOf(millionths);
 }

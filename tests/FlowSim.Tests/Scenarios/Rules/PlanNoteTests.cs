@@ -54,11 +54,15 @@ public sealed class PlanNoteTests
         AssertNoted(Contradictory.AtHeight.Replace("downtime: 10s,", "downtime: 10s, swap-delay: 20s,",
             StringComparison.Ordinal), from, to, notes);
 
+    /// <summary>Its rollouts leave out three roles, which need the release.</summary>
+    private static string WithRelease => Contradictory.Edited(Contradictory.ByVersion, "      specified:",
+        "      releases: [ { image: new, at: 0s } ]\n      specified:");
+
     [TestCase("within: 20", "")]
     [TestCase("within: 9",
         "  note: within 9 views only some 5 of 7 consensus nodes build a block, and 6 must say that they are "
         + "ready: the version is hardly ever activated; write for instance 'within: 18'\n")]
-    public void When_enough_are_ready(string within, string notes) => AssertNoted(Contradictory.ByVersion,
+    public void When_enough_are_ready(string within, string notes) => AssertNoted(WithRelease,
         "strategy: { name: protocol-version }", $"strategy: {{ name: when-ready, share: 80%, {within} }}",
         notes + "  note: 'when-ready' is ahead of flow-go, whose blocks do not say that, and whose execution does not "
         + "follow the protocol version yet\n");
@@ -72,7 +76,7 @@ public sealed class PlanNoteTests
     [TestCase("          protocol-versions: [0, 3]", "          protocol-versions: [0, 3]\n          schema: 1",
         "  note: at 50s execution-001 gets image 'old', which does not start once 'new' has migrated the database: the "
         + "node stays down; to go back write the act 'restore-backup'\n")]
-    public void By_version(string from, string to, string notes) => AssertNoted(Contradictory.ByVersion, from, to,
+    public void By_version(string from, string to, string notes) => AssertNoted(WithRelease, from, to,
         notes + "  note: 'protocol-version' is ahead of flow-go, whose execution does not follow the protocol version "
             + "yet\n");
 

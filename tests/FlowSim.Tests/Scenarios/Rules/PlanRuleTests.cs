@@ -103,6 +103,7 @@ public sealed class PlanRuleTests
                 + " }"), "stops only after the first block of protocol version 3"),
         ["TimingRules.TooLate"] = (AtHeight("height: 80, version", "height: 35, version"),
             "the contract will refuse the boundary"),
+        ["ActivationRules.Stranded"] = (ActivationRuleTests.Hcu(""), "will stop as too old"),
         ["GovernanceRules.ConsensusStops"] = (AtHeight("verifiers: flag, stop-height: 80",
             "also-stop: { consensus: 9 }"), "let them stop one after the other"),
         ["StrategyRules.TooFewTurns"] = (ByVersion("name: protocol-version",

@@ -110,10 +110,32 @@ public sealed class StudyFormatTests
     {
         using StringWriter plan = new();
         PlanText.Write(plan, Runs(string.Join(", ", Keys[2..]) + ", change: { bug: { chunks-affected: 0.3% } }"));
-        Assert.That(plan.ToString(), Does.Contain("Assumes a release that changes 1% of chunks and has a bug "
-            + "(wrong-result) on 0.3%, 0.5 transactions per second, one restart per node every 30m, one restore per "
-            + "node every 1h (backups 1m to 6m old) and 5 joiners (50% on the old image).\n"));
+        Assert.That(plan.ToString(), Does.Contain("Assumes 0.5 transactions per second. The release changes 1% of "
+            + "chunks; its bug (wrong-result) affects 0.3% of chunks. On average a node restarts every 30 min and is "
+            + "restored every 1 h. Backups are 1 min to 6 min old, but no older than the run. 5 nodes join, with a 50% "
+            + "chance of the old image.\n  Rollout: 3 waves from 130 s to 310 s, across an epoch switchover. "
+            + "Activation: height or view 413, planned for 331 s. Downtime 10 s, swap delay 20 s. Under hcu"));
+        Assert.That(plan.ToString(), Does.Contain(", 1 cluster\n").And.Contain("3 strategies × 1 case\n"));
     }
+
+    [TestCase("24h", "every restore returns", "Every backup is from the start of the run.")]
+    [TestCase("1m..24h", "most restores return", "Backups are 1 min to 24 h old, but no older than the run.")]
+    public void A_backup_age_beyond_the_run_is_noted(string age, string note, string assumption)
+    {
+        IReadOnlyList<PlannedRun> runs = Runs($"restores: {{ backup-age: {age} }}");
+        Assert.That(Warnings(runs).Single(), Does.StartWith($"'backup-age: {age}'").And.Contain(note));
+        Assert.That(runs[0].Scenario.StudyAssumptions[0], Does.EndWith(assumption));
+    }
+
+    /// <summary>180 s have 225 system chunks and up to 90 collections: one affected chunk takes 0.32%.</summary>
+    [TestCase("chunks-affected: 0.01%", "up to 315 chunks in the 180 s of the rollout")]
+    [TestCase("chunks-affected: 0.31%", "exposure but hardly any divergence")]
+    [TestCase("chunks-affected: 0.32%", null)]
+    [TestCase("chunks-affected: 0%", null)]
+    [TestCase("bug: { chunks-affected: 0.01% }", "will seldom trigger the bug")]
+    [TestCase("bug: { chunks-affected: 0.3% }", null)]
+    public void Fewer_than_one_affected_chunk_is_noted(string change, string? note) => Assert.That(
+        Warnings(Runs($"change: {{ {change} }}")).SingleOrDefault(), note is null ? Is.Null : Does.Contain(note));
 
     [Test]
     public void The_template_has_15_lines_and_one_of_them_makes_it_mainnet()

@@ -1,0 +1,81 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Specs;
+using FlowSim.Upgrades;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Whether the nodes that an activation stops can resume.</summary>
+internal static class ActivationRules
+{
+    /// <summary>Nodes stop as too old, and nothing in the plan gives them an image that suffices.</summary>
+    public static IEnumerable<Note> Stranded(PlannedRun run)
+    {
+        // A call that is refused or comes too late may stop nobody, and has its own note.
+        if (run.Spec is not { Upgrade: { } upgrade, Protocol: { } protocol, Nodes: var nodes }
+            || TimingRules.TooLate(run).Any()) yield break;
+        // A scenario that expects such stops means them.
+        if (run.Scenario.Expectations.Any(expected => expected is { Metric: "outdated-stops", Min: > 0 })) yield break;
+        foreach (Activation activation in Activations(protocol, upgrade.Strategy))
+        {
+            if (upgrade.Images.FirstOrDefault(activation.Suffices) is not { } enough) continue;
+            ILookup<Role, int> stranded = Enumerable.Range(0, nodes.Count)
+                .Where(node => nodes[node] is { FirstEpoch: 0, LastEpoch: int.MaxValue }
+                    && activation.Stops(nodes[node].Role, upgrade.FirstOf(node))
+                    && !ImageRules.Given(upgrade, one => one == node)
+                        .Any(image => activation.Suffices(upgrade.Images[image])))
+                .ToLookup(node => nodes[node].Role);
+            if (stranded.Count == 0) continue;
+            string who = Words.List([.. stranded.OrderBy(role => role.Key)
+                .Select(role => Words.Count(role.Count(), $"{NodesFormat.NameOf(role.Key)} node"))]);
+            yield return new Note($"stranded {activation.Name}", $"{who} will stop as too old for {activation.Name} "
+                + "and stay offline: no release, rollout or operator action brings a sufficient image; write "
+                + $"'releases: [ {{ image: {enough.Name}, at: 0s }} ]' under 'upgrade'");
+            yield break;
+        }
+    }
+
+    /// <summary>The boundaries that governance does not take back, and the versions that it asks for.</summary>
+    private static IEnumerable<Activation> Activations(ProtocolSpec protocol, Strategy strategy)
+    {
+        ContractCall[] calls = [.. protocol.Governance.OrderBy(act => act.At).Select(act => act.Call)];
+        foreach ((int index, ContractCall call) in calls.Index())
+        {
+            switch (call)
+            {
+                case ContractCall.SetBoundary { Boundary: var boundary }
+                    when !calls.Skip(index + 1).Any(later => Replaces(later, boundary.Height)):
+                    SemanticVersion? required = SemanticVersion.Parse(boundary.Version);
+                    yield return new Activation(
+                        Invariant($"version {boundary.Version} at height {boundary.Height.Value}"),
+                        (role, image) => strategy.StopOf(role, image, default) is not null
+                            || (role == Role.Verification && strategy.VerifierStop(isFirst: true) is not null),
+                        image => !(image.Version?.CompareTo(required) < 0));
+                    break;
+                case ContractCall.Emit { Event: ServiceEvent.ProtocolStateVersionUpgrade asked }:
+                    yield return new Activation(
+                        Invariant($"protocol version {asked.NewVersion}"),
+                        (_, _) => true, image => image.Protocol.NewestRead >= asked.NewVersion);
+                    break;
+                case ContractCall.Emit { Event: ServiceEvent.ExecutionVersionUpgrade asked }:
+                    yield return new Activation(
+                        Invariant($"execution version {asked.NewVersion}"),
+                        (role, _) => role is Role.Execution or Role.Verification,
+                        image => image.Execution.NewestRead >= asked.NewVersion);
+                    break;
+            }
+        }
+    }
+
+    private static bool Replaces(ContractCall call, Height height) => call switch
+    {
+        ContractCall.DeleteBoundary deleted => deleted.Height == height,
+        ContractCall.SetBoundary set => set.Boundary.Height == height,
+        _ => false,
+    };
+
+    /// <param name="Name">How a note names it.</param>
+    /// <param name="Stops">Whether it stops a node of a role whose image does not suffice.</param>
+    /// <param name="Suffices">Whether an image can run past it.</param>
+    private sealed record Activation(string Name, Func<Role, Image, bool> Stops, Func<Image, bool> Suffices);
+}

@@ -1,0 +1,46 @@
+using FlowSim.Tests.Scenarios.Studies;
+
+namespace FlowSim.Tests.Scenarios;
+
+/// <summary>A key or value that is right in another section gets one error, with what to write in this one.</summary>
+public sealed class KeyHintTests
+{
+    private const string Image = "upgrade: { images: [ { name: old, version: 0.41.0, ";
+    private const string Upgrade = Image + "schema: 0 } ], ";
+
+    [TestCase("change: { sensitivity: 0.01 }", "in the change; write 'chunks-affected'")]
+    [TestCase("change: { bug: { chance: 0.01 } }", "write 'chunks-affected'")]
+    [TestCase("change: { chunks-affected: [0.1%, 1%] }", "to compare several, write one scenario for each")]
+    [TestCase("operators: { crash-every: 5m }", "write 'restarts: { every: 5m }' directly under 'upgrade-study'")]
+    [TestCase("operators: { swap-delay: 10s..2m }", "write { uniform: [10s, 2m] }")]
+    [TestCase("operators: { downtime: 5-15s }", "write { uniform: [5s, 15s] }")]
+    [TestCase("operators: { downtime: [5s, 15s] }", "write { uniform: [5s, 15s] }")]
+    public void In_a_study(string study, string end) => Assert.That(Error(SomeStudy.Text(study)), Does.EndWith(end));
+
+    [TestCase("sweep: { chunks-affected: [1%, 5%] }", "has no use for 'sweep'")]
+    [TestCase("decides: [divergence]", "has no use for 'decides'")]
+    [TestCase("grid: { chunks-affected: [1%, 5%] }", "derives 'grid'")]
+    public void What_a_study_refuses_is_not_examined(string key, string words) =>
+        Assert.That(Error(SomeStudy.Text("", key)), Does.Contain(words));
+
+    [TestCase("upgrade-study:", "write {} for the defaults")]
+    [TestCase(Image + "behaviours: [ { name: a, chunks-affected: 5% } ] } ] }", "write 'sensitivity'")]
+    [TestCase(Image + "bugs: [ { name: a, chunks-affected: 5%, effect: crash } ] } ] }", "write 'chance'")]
+    [TestCase(Upgrade + "operators: { restarts: { every: 20m } } }", "write 'crash-every: 20m'")]
+    [TestCase(Upgrade + "restarts: 20m }", "write 'crash-every: 20m' under 'operators'")]
+    [TestCase(Upgrade + "restores: { every: 1h } }", "write it under 'operators'")]
+    [TestCase("sets: [ { name: a, parameters: { KP: 1.0 } } ]", "write 'constants: { KP: 1.0 }'")]
+    [TestCase("sets: [ { name: a, parameters: { hotstuff-min-timeout: 2s } } ]", "write 'hotstuff-min-timeout: 2s'")]
+    [TestCase("processing: { build: 5ms..9ms }", "write { uniform: [5ms, 9ms] }")]
+    public void In_a_scenario(string key, string end) => Assert.That(
+        Error("format: 2\nscenarios:\n  - name: a\n    question: Why?\n    profile: mainnet-2025\n    seeds: 1..2\n"
+            + $"    {SomeStudy.Small}\n    pipeline: {{ clusters: 1 }}\n    duration: {{ time: 900s }}\n    {key}\n"),
+        Does.EndWith(end));
+
+    private static string Error(string text)
+    {
+        string report = Assert.Throws<ScenarioException>(() => Plan.Of(ScenarioFile.Of("s.yaml", text)))!.Report();
+        Assert.That(report, Does.Not.Contain("\n"), "one mistake is one error");
+        return report;
+    }
+}
