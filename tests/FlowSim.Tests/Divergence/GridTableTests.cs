@@ -11,10 +11,10 @@ public sealed class GridTableTests
         Cell("a", Second, 1, 3), Cell("a", Second, 0.01, 4), Cell("b", First, 1, 5), Cell("b", First, 0.01, 6),
         Cell("b", Second, 1, 7), Cell("b", Second, 0.01, 8));
 
-    [TestCase("diverged starts" + All,
+    [TestCase("diverged process starts (not a divergence rate)" + All,
         "210 of 1001 (21%; 95% CI 20 to 22%)", "251 of 1005 (25%; 95% CI 24 to 26%)",
         "231 of 1003 (23%; 95% CI 22 to 24%)", "272 of 1007 (27%; 95% CI 26 to 28%)")]
-    [TestCase("diverged starts" + Few,
+    [TestCase("diverged process starts (not a divergence rate)" + Few,
         "220 of 1002 (22%; 95% CI 21 to 23%)", "262 of 1006 (26%; 95% CI 25 to 27%)",
         "241 of 1004 (24%; 95% CI 23 to 25%)", "282 of 1008 (28%; 95% CI 27 to 29%)")]
     [TestCase("expected share of starts that diverge within an hour of exposure" + All, "0.31 ± 0.01 (n=3)",
@@ -45,7 +45,7 @@ public sealed class GridTableTests
     {
         Assert.That(GridTables.Headline(Grid).Title, Is.EqualTo("g: scoreboard"));
         Assert.That(GridTables.Headline(Grid with { Scoreboard = [] }).Title,
-            Is.EqualTo("g: diverged starts" + All));
+            Is.EqualTo("g: diverged process starts (not a divergence rate)" + All));
     }
 
     /// <summary>Fourteen strategies beside each other took three hundred columns.</summary>

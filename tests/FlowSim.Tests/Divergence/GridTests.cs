@@ -173,7 +173,7 @@ public sealed class GridTests
             [new GridScore("safe", [], "hcu", 1, 1, 1), new GridScore("safe", [], "rolling", 0, 1, 1)]);
         Assert.That(GridTables.Of(grid).Select(table => table.Title.Split(',')[0]), Is.EqualTo(new[]
         {
-            "g: scoreboard", "g: diverged starts",
+            "g: scoreboard", "g: diverged process starts (not a divergence rate)",
             "g: expected share of starts that diverge within an hour of exposure", "g: exposed starts",
             "g: diverged starts not detected by the end of the run", "g: time to detection (s)",
             "g: execution-lost (s per run)", "g: normal-after (s per run)", "g: finality-lost (s per run)",
