@@ -5,7 +5,7 @@ scenarios:
     question: How often do rolling or rejoining nodes diverge?
     profile: mainnet-2025
     nodes: { consensus: 8, collection: 2, execution: 6, verification: 5, access: 2 }   # remove for mainnet's 409
-    seeds: 1..20
+    seeds: 1..15
     upgrade-study:                                    # 'flowsim schema' describes all keys
       strategies: [hcu, protocol-version, rolling]
       change: { chunks-affected: 1% }                 # add a bug: bug: { chunks-affected: 0.3% }
