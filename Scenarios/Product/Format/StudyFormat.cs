@@ -93,7 +93,8 @@ internal static class StudyFormat
         "A bug in the new image. Default none.");
 
     private static readonly Field<StudyChange> Change = new("change", new Section<StudyChange>("the change",
-        [Changed, Bug], at => new StudyChange(at.Or(Changed, Percent), at.Or(Bug, null!))) { Advice = KeyHints.Empty },
+        [Changed, Bug], at => new StudyChange(at.Or(Changed, Percent), at.Or(Bug, null!)))
+    { Advice = KeyHints.Empty },
         "What the release changes.");
 
     private static readonly Field<IReadOnlyList<long>> Waves = new("waves", StudyWaveFormat.Shape,
@@ -167,10 +168,10 @@ internal static class StudyFormat
 
     public static readonly Field<WrittenStudy> Key = new("upgrade-study", new Section<WrittenStudy>("an upgrade study",
         [Strategies, Change, Rollout, Restarts, Restores, Joiners, Operators], Build)
-        {
-            Advice = KeyHints.Empty,
-            KeyAdvice = KeyHints.InStudy,
-        },
+    {
+        Advice = KeyHints.Empty,
+        KeyAdvice = KeyHints.InStudy,
+    },
         "How often do nodes diverge under each strategy? Expands into 'epoch', 'protocol', 'upgrade', 'grid' and "
             + "'duration'; 'flowsim plan FILE --expand' prints the result.");
 

@@ -111,7 +111,7 @@ public sealed class DivergenceOutputTests
     [Test]
     public void A_file_of_several_scenarios_ends_with_a_line_for_each()
     {
-        using Tiny two = new(UpgradeTexts.Restored + "\n" + Tiny.Text[(Tiny.Text.IndexOf('-') - 2)..]
+        using Tiny two = new(UpgradeTexts.Restored + "\n" + Tiny.Text.But(("format: 2\nscenarios:\n", ""))
             .But(("name: tiny", "name: timeouts\n    decides: [finality-p50]"), ("min: 0.5", "min: 1.4")));
         Assert.That(two.Run().Output.TrimEnd().Split('\n')[^2..], Has.ItemAt(0)
             .StartsWith("tiny      2 of 8 execution nodes diverged")

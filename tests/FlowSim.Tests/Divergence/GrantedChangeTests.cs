@@ -117,7 +117,8 @@ public sealed class GrantedChangeTests
     {
         Measurement run = Measured(Text($"{Freeze}, {Boundary(40, 80)}", Hcu(Image("new", "0.42.0"))
             + ", mistakes: [ { act: swap, of: { nodes: [execution-003] }, at: 90s, image: new } ]"));
-        Assert.That(run.Starts.Where(start => start.IsManifest).Select(start => start.Node).Distinct(),
+        Assert.That(run.Starts.Where(start => start.IsManifest).Select(start => start.Node)
+            .Distinct(StringComparer.Ordinal),
             Is.EqualTo(new[] { "execution-003" }));
     }
 
@@ -126,7 +127,8 @@ public sealed class GrantedChangeTests
     {
         using Tiny tiny = new(Text($"{Freeze}, {Boundary(10, 80)}, {{ at: 50s, delete-boundary: 80 }}",
             Hcu(Image("new", "0.42.0")), 70));
-        Assert.That(tiny.Call("replay").Output.Split('\n').Where(line => line.Contains("the contract refuses")),
+        Assert.That(tiny.Call("replay").Output.Split('\n')
+            .Where(line => line.Contains("the contract refuses", StringComparison.Ordinal)),
             Has.Exactly(1).Items.And.All.Match("at height 6[0-9] the contract refuses the deletion of the boundary at "
                 + "height 80: it is not more than the freeze period of 30 blocks ahead$"));
     }

@@ -160,7 +160,8 @@ public sealed class AllErrorsTests
             catch (ScenarioException wrong)
             {
                 refused++;
-                if (wrong.Report() is var report && report.Contains('\n')) twice.Add(report);
+                if (wrong.Report() is var report && report.Contains('\n', StringComparison.Ordinal))
+                    twice.Add(report);
             }
         }
 
@@ -172,7 +173,8 @@ public sealed class AllErrorsTests
     public void No_part_of_a_correct_file_is_taken_for_wrong_when_looked_at_alone()
     {
         foreach (string path in Directory.EnumerateFiles(Path.Combine(SchemaTests.Repository(), "Scenarios"), "*.yaml",
-            SearchOption.AllDirectories).Where(path => path.Contains("Beginnings") || path.Contains("Studies")))
+            SearchOption.AllDirectories).Where(path => path.Contains("Beginnings", StringComparison.Ordinal)
+                || path.Contains("Studies", StringComparison.Ordinal)))
         {
             YamlNode file = YamlText.Parse(new Closure(path).Root);
             Assert.That(ScenarioFormat.File.Mistakes(file, isComplete: true).Select(one => one.Message), Is.Empty);
@@ -190,5 +192,6 @@ public sealed class AllErrorsTests
 
     [Test]
     public void The_rules_that_are_skipped_exist() =>
-        Assert.That(Draft.RuleNames.Except(PlanRules.All.Select(rule => rule.Name)), Is.Empty);
+        Assert.That(Draft.RuleNames.Except(PlanRules.All.Select(rule => rule.Name), StringComparer.Ordinal),
+            Is.Empty);
 }

@@ -1,5 +1,3 @@
-using FlowSim.Analysis.Metrics;
-using FlowSim.Scenarios.Planning;
 using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Upgrades;

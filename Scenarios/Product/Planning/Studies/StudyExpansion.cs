@@ -71,8 +71,7 @@ internal sealed class StudyExpansion
         YamlMapping all = written.With(StudyFormat.Key.Key, null)
             .With(WorldFormat.Pipeline.Key, world.Pipeline)
             .With(WorldFormat.Epoch.Key, Epoch() with { At = written.Find(WorldFormat.Epoch.Key)?.At ?? study.At })
-            .With("state", schedule.FirstEpochViews == 0 ? null : Parse($"{{ view: 0, final-view: {
-                schedule.FirstEpochViews - 1}, staking-ends: {schedule.FirstStakingViews - 1} }}"))
+            .With("state", schedule.FirstEpochViews == 0 ? null : FirstEpoch())
             .With(WorldFormat.Protocol.Key,
                 Layers.Merged(ProtocolFormat.Section, study.At, Protocol(), written.Find(WorldFormat.Protocol.Key)))
             .With("upgrade", Upgrade())
@@ -88,6 +87,9 @@ internal sealed class StudyExpansion
             throw at.Error($"this study needs {StudyText.Of(end)} to follow the upgrade to its end; remove 'duration', "
                 + $"or write 'duration: {{ time: {StudyText.Of(end)} }}' or longer");
     }
+
+    private YamlNode FirstEpoch() => Parse(
+        $"{{ view: 0, final-view: {schedule.FirstEpochViews - 1}, staking-ends: {schedule.FirstStakingViews - 1} }}");
 
     private YamlNode Epoch()
     {
@@ -109,8 +111,10 @@ internal sealed class StudyExpansion
         };
         // flow-go's joiners poll once a minute, which is longer than a DKG phase here.
         string joining = members.Length > 0 ? $", join-poll-interval: 2s, members: [ {members} ]" : "";
-        return Parse($"{{ staking-views: {schedule.StakingViews}, dkg-phase-views: {schedule.DkgPhaseViews
-            }, safety-threshold: {StudySchedule.SafetyThreshold}, extension-views: 100{joining} }}");
+        string phases = FormattableString.Invariant(
+            $"staking-views: {schedule.StakingViews}, dkg-phase-views: {schedule.DkgPhaseViews}");
+        return Parse(
+            $"{{ {phases}, safety-threshold: {StudySchedule.SafetyThreshold}, extension-views: 100{joining} }}");
     }
 
     /// <summary>What all strategies share, so that they meet the same random events.</summary>
@@ -127,9 +131,10 @@ internal sealed class StudyExpansion
             operators = operators.With("quiet-dkg", Parse($"true"));
 
         long onNew = world.Joiners.Count > 0 ? StudyFormat.Everything - study.Joiners!.OnOldImage : 0;
+        string joiners = StudyText.Names(world.Joiners);
         return new YamlMapping(study.At, [])
-            .With("initial", onNew == 0 ? null : Parse($"[ {{ image: new, of: {{ nodes: {
-                StudyText.Names(world.Joiners)} }}, chance: {Scalars.Percent.TextOf(onNew)} }} ]"))
+            .With("initial", onNew == 0 ? null
+                : Parse($"[ {{ image: new, of: {{ nodes: {joiners} }}, chance: {Scalars.Percent.TextOf(onNew)} }} ]"))
             .With("operators", operators.With("restores", study.Restores));
     }
 

@@ -1,4 +1,3 @@
-using FlowSim.Tests.Divergence;
 using static FlowSim.Tests.Divergence.SmallUpgrade;
 
 namespace FlowSim.Tests.Scenarios.Rules;

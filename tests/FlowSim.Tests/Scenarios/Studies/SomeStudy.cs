@@ -9,7 +9,8 @@ internal static class SomeStudy
     public static string Text(string study, params string[] keys) =>
         "format: 2\nscenarios:\n  - name: study\n    question: Why?\n    profile: mainnet-2025\n"
         + $"    upgrade-study: {{ {study} }}\n    "
-        + string.Join("\n    ", keys.Append(Small).Append("seeds: [1]").DistinctBy(key => key[..key.IndexOf(':')]))
+        + string.Join("\n    ", keys.Append(Small).Append("seeds: [1]")
+            .DistinctBy(key => key.Split(':')[0], StringComparer.Ordinal))
         + "\n";
 
     public static IReadOnlyList<PlannedRun> Runs(string study, params string[] keys) =>
