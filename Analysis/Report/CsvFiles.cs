@@ -57,11 +57,11 @@ public static class CsvFormat
     {
         CsvConfiguration dialect = new(CultureInfo.InvariantCulture) { NewLine = "\n" };
         using CsvWriter csv = new(text, dialect, leaveOpen: true);
-        foreach (Column<TRow> column in columns) csv.WriteField(column.Name);
+        foreach (Column<TRow> column in columns) csv.WriteField(Quote.Csv(column.Name), shouldQuote: false);
         csv.NextRecord();
         foreach (TRow row in rows)
         {
-            foreach (Column<TRow> column in columns) csv.WriteField(column.Text(row));
+            foreach (Column<TRow> column in columns) csv.WriteField(Quote.Csv(column.Text(row)), shouldQuote: false);
             csv.NextRecord();
         }
     }
@@ -148,7 +148,7 @@ public sealed class ReportText(Stream stream, string file, string program)
     : StreamWriter(stream, new UTF8Encoding(false), leaveOpen: true)
 {
     /// <summary>Ends a page of tables.</summary>
-    public void Sign(string scenario) => Write($"\nScenario {scenario} of {file}, by {program}\n");
+    public void Sign(string scenario) => Write($"\nScenario {scenario} of {Quote.Markdown(file)}, by {program}\n");
 
     /// <summary>The last columns of each of its tables.</summary>
     internal IReadOnlyList<Column<TRow>> Origin<TRow>() =>

@@ -33,7 +33,8 @@ public static class DivergenceAnswer
     public static string Markdown(DivergenceResult result, string question)
     {
         using StringWriter text = new(CultureInfo.InvariantCulture);
-        foreach (string paragraph in (string[])[$"{result.Scenario}: {Literal(question)}", DivergenceText.Size(result),
+        foreach (string paragraph in (string[])[$"{result.Scenario}: {Quote.Markdown(question)}",
+            DivergenceText.Size(result),
             .. DivergenceText.Failures(result, isShort: false), $"**{DivergenceText.Answer(result)}**"])
             text.Write(paragraph + "\n\n");
         WithNotes(result).WriteText(text);
@@ -49,9 +50,6 @@ public static class DivergenceAnswer
 
     private static IEnumerable<string> Notes(DivergenceResult result, SummaryTable table) =>
         [.. table.Notes, .. DivergenceText.Drawbacks(result), .. DivergenceText.Limits(result)];
-
-    private static string Literal(string text) => string.Concat(text.Select(letter =>
-        "\\`*_[]<>&".Contains(letter, StringComparison.Ordinal) ? $"\\{letter}" : letter.ToString()));
 
     /// <summary>The table's lines, in as many blocks of columns as the width takes.</summary>
     private static IEnumerable<IEnumerable<string>> Blocks(SummaryTable table, int width)

@@ -181,7 +181,7 @@ public sealed record SummaryTable(
         text.Write("|\n");
     }
 
-    private static string Escaped(string cell) => cell.Replace("|", "\\|", StringComparison.Ordinal);
+    private static string Escaped(string cell) => Quote.Markdown(cell, MarkdownPlace.Cell);
 }
 
 /// <summary>A judged study as a table: per metric each set's figure, and the others against the baseline.</summary>

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.CommandLine.Completions;
 using System.Text;
 using System.Text.RegularExpressions;
+using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
@@ -67,7 +68,7 @@ public static class NewVerb
         if (!isNew)
             throw new ScenarioException(
                 $"{path}: is there already; name another file, as in 'flowsim new {kind} mine.yaml'");
-        string file = Batch.Quoted(path);
+        string file = Quote.Shell(path);
         output.Write($"Wrote {path}. Next:\n  flowsim plan {file}  # check the file and list its runs\n");
         output.Write(kind is "nightly"
             ? $"  flowsim check {file} --accept \"first baseline\"  # save the results as the baseline\n"

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Briefing;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
@@ -116,7 +117,7 @@ internal static class BriefVerb
                 Contact = parsed.GetValue(call),
             };
             using Interruption interruption = new();
-            string command = $"flowsim {string.Join(' ', parsed.Tokens.Select(word => Batch.Quoted(word.Value)))}";
+            string command = $"flowsim {string.Join(' ', parsed.Tokens.Select(word => Quote.Shell(word.Value)))}";
             return new BriefCommand(order, options, output, error, columns).Run(command, interruption.Token);
         });
         return verb;
@@ -127,13 +128,13 @@ internal static class BriefVerb
     {
         List<string> keys = [];
         if (table is not null)
-            keys.Add($"rtt: {Rehearsal.Quoted(Path.GetRelativePath(options.Out, table).Replace('\\', '/'))}");
+            keys.Add($"rtt: {Quote.Yaml(Path.GetRelativePath(options.Out, table).Replace('\\', '/'))}");
         if (placement is not null)
         {
             IReadOnlyList<(YamlScalar Region, long Share)> places = NetworkFormat.Placement.Read(
                 YamlText.Parse(new InputFile("--placement", [], $"{{ {placement} }}")));
             keys.Add("placement: { " + string.Join(", ", places.Select(place =>
-                Rehearsal.Quoted(regions.Regions[regions.IndexOf(place.Region)])
+                Quote.Yaml(regions.Regions[regions.IndexOf(place.Region)])
                     + FormattableString.Invariant($": {place.Share / 1e6m}"))) + " }");
         }
 

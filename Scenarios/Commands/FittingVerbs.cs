@@ -1,4 +1,5 @@
 using System.CommandLine;
+using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Fitting;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
@@ -91,7 +92,7 @@ internal static class FittingVerbs
             if (other is not null) Flags.Shape.Check(new YamlScalar(new Place(flags.Name, 1, 1), other, true));
             string named = ProfileName.IsPath(world) ? Path.GetRelativePath(folder, world).Replace('\\', '/') : world;
             using Interruption interruption = new();
-            string command = $"flowsim {string.Join(' ', parsed.Tokens.Select(word => Batch.Quoted(word.Value)))}";
+            string command = $"flowsim {string.Join(' ', parsed.Tokens.Select(word => Quote.Shell(word.Value)))}";
             int times = (int)CommandLine.Number(seeds.Name, parsed.GetValue(seeds), 1, 1000, other is null ? 3 : 8);
             return new ReliveCommand(data, (named, ProfileOf(world)), other, times, options, output, error, columns)
                 .Run(command, interruption.Token);

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Briefing;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
@@ -122,7 +123,7 @@ internal static class RecoverVerb
             };
             RunOptions options = making.Of(parsed, "recover.yaml", new Selection(null, null, null));
             using Interruption interruption = new();
-            string command = $"flowsim {string.Join(' ', parsed.Tokens.Select(word => Batch.Quoted(word.Value)))}";
+            string command = $"flowsim {string.Join(' ', parsed.Tokens.Select(word => Quote.Shell(word.Value)))}";
             return new RecoverCommand(order, options, output, error, columns).Run(command, interruption.Token);
 
             long Whole(Option<string?> option, long least, long? otherwise = null) =>

@@ -81,8 +81,7 @@ internal sealed class Page
         text.Append('\n');
     }
 
-    private static string Cell(string cell) =>
-        cell.ReplaceLineEndings(" ").Replace("|", "\\|", StringComparison.Ordinal);
+    private static string Cell(string cell) => Quote.Markdown(cell, MarkdownPlace.Cell);
 
     private void Row(IReadOnlyList<string> cells) => text.Append("| ").AppendJoin(" | ", cells).Append(" |\n");
 }

@@ -112,6 +112,5 @@ public static class SheetText
     }
 
     /// <summary>Text of a user's file that means nothing in Markdown or HTML.</summary>
-    private static string Line(string text) => string.Concat(text.Select(letter =>
-        letter is '\\' or '`' or '*' or '_' or '[' or ']' or '<' or '>' or '|' or '#' ? $"\\{letter}" : $"{letter}"));
+    private static string Line(string text) => Quote.Markdown(text);
 }

@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Report;
 using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Briefing;
@@ -60,7 +61,7 @@ public abstract class Cause(string name)
 
     /// <summary>A choice of nodes.</summary>
     protected static string Named(IEnumerable<ProcessStart> starts) => $"{{ nodes: [{string.Join(", ",
-        starts.Select(start => start.Node).Distinct(StringComparer.Ordinal).Select(Rehearsal.Quoted))}] }}";
+        starts.Select(start => start.Node).Distinct(StringComparer.Ordinal).Select(Quote.Yaml))}] }}";
 
     /// <summary>The steps of cleaning up.</summary>
     protected const string CleaningUp =

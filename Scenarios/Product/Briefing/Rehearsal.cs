@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Statistics;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Upgrades;
@@ -49,14 +50,14 @@ public sealed record Rehearsal(string Name, string If)
         "v" + Regex.Replace(version.ToString().ToLowerInvariant(), "[^a-z0-9]+", "-").Trim('-');
 
     /// <summary>A text as YAML takes it anywhere.</summary>
-    public static string Quoted(string text) => $"'{text.Replace("'", "''", StringComparison.Ordinal)}'";
+    public static string Quoted(string text) => Quote.Yaml(text);
 
     /// <summary>A length as scenarios have it.</summary>
     public static string Text(SimDuration length) => FormattableString.Invariant($"{length.TotalSeconds:0}s");
 
     /// <summary>A choice of nodes by name.</summary>
     public static string Named(IEnumerable<NodeSpec> nodes) =>
-        $"{{ nodes: [{string.Join(", ", nodes.Select(node => Quoted(node.Name)))}] }}";
+        $"{{ nodes: [{string.Join(", ", nodes.Select(node => Quote.Yaml(node.Name)))}] }}";
 
     /// <summary>A scenario file with all rehearsals of an upgrade.</summary>
     /// <param name="order">The upgrade.</param>
@@ -82,9 +83,9 @@ public sealed record Rehearsal(string Name, string If)
         Inventory inventory = order.Inventory;
         Line("  - name: " + Name);
         string condition = If.Length > 0 ? $" {If}." : "";
-        Line("    question: " + Quoted($"What does the upgrade to {inventory.To} cost on the day?{condition}"));
+        Line("    question: " + Quote.Yaml($"What does the upgrade to {inventory.To} cost on the day?{condition}"));
         Line("    profile: " + order.Profile);
-        Line("    nodes: " + Quoted(nodes));
+        Line("    nodes: " + Quote.Yaml(nodes));
         if (order.Network is { } network) Line($"    network: {{ {network} }}");
         Line($"    pipeline: {{ {(order.Clusters == 1 ? "clusters: 1, " : "")}switches: {{ ledger: service }} }}");
         if (Processing is not null) Line($"    processing: {Processing}");

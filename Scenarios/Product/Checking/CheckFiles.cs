@@ -243,8 +243,8 @@ public static class CheckMarkdown
 
     private static IEnumerable<string> Lines(Check check)
     {
-        yield return $"### {Plain(Path.GetFileName(check.File))}: {Plain(CheckText.Answer(check))}";
-        if (check.Unjudged is { } why) yield return $"\n**{Plain(why)}**";
+        yield return "### " + Quote.Markdown($"{Path.GetFileName(check.File)}: {CheckText.Answer(check)}");
+        if (check.Unjudged is { } why) yield return $"\n**{Quote.Markdown(why)}**";
         foreach (string line in List("", check.Failed.Select(note => note.Line))) yield return line;
         if (check.IsUnchanged) yield break;
         foreach (string line in List("", CheckText.Changes(check))) yield return line;
@@ -252,27 +252,25 @@ public static class CheckMarkdown
         foreach (string line in List("Under new seeds:", check.Found.Select(note => note.Line))) yield return line;
         if (check.Beginning.Count > 0)
             yield return $"\nWhere it begins:\n\n```text\n{string.Join('\n', check.Beginning)}\n```";
-        else if (CheckText.WhereItBegins(check) is { } command) yield return $"\nWhere it begins: `{command}`";
+        else if (CheckText.WhereItBegins(check) is { } command)
+            yield return $"\nWhere it begins: {Quote.Markdown(command, MarkdownPlace.Code)}";
         foreach (string line in List("Verdicts that turn:", check.Turned)) yield return line;
         if (check is { Unjudged: null, HasChanged: true })
-            yield return $"\nIf this is right: `{CheckText.AcceptCommand(check)}`";
+            yield return $"\nIf this is right: {Quote.Markdown(CheckText.AcceptCommand(check), MarkdownPlace.Code)}";
         if (CheckText.Moved(check, MostMoved) is { } moved)
         {
             yield return "\nBeyond their margins:\n";
             using StringWriter table = new();
             moved.WriteText(table);
-            foreach (string line in table.ToString().TrimEnd().Split('\n')) yield return Plain(line);
+            foreach (string line in table.ToString().TrimEnd().Split('\n')) yield return line;
         }
 
         foreach (string line in List("Expectations:", check.Missed.Select(note => note.Line))) yield return line;
     }
 
     private static IEnumerable<string> List(string title, IEnumerable<string> lines) =>
-        lines.Select((line, i) => (i > 0 ? "" : title.Length > 0 ? $"\n{title}\n\n" : "\n") + $"- {Plain(line)}");
-
-    /// <summary>A text in which nothing is markup.</summary>
-    private static string Plain(string text) => text.Replace("&", "&amp;", StringComparison.Ordinal)
-        .Replace("<", "&lt;", StringComparison.Ordinal);
+        lines.Select((line, i) => (i > 0 ? "" : title.Length > 0 ? $"\n{title}\n\n" : "\n")
+            + $"- {Quote.Markdown(line)}");
 }
 
 /// <summary>A check at the top of the page: the answer, and what changed most.</summary>

@@ -98,13 +98,13 @@ public static class CheckText
     }
 
     /// <summary>The command that takes what runs came to for right.</summary>
-    public static string AcceptCommand(Check check) => $"flowsim check {Batch.Quoted(check.File)} --accept \"why\"";
+    public static string AcceptCommand(Check check) => $"flowsim check {Quote.Shell(check.File)} --accept \"why\"";
 
     /// <summary>The command that shows where a change of the program begins; null if the program changed nothing.
     /// </summary>
     public static string? WhereItBegins(Check check) => check.First is not { Key: var run } ? null
-        : Invariant($"flowsim diff {Batch.Quoted(check.File)} --scenario {run.Scenario} ")
-            + Invariant($"--set {Batch.Quoted(run.Set)} --seed {run.Seed} --older PROGRAM");
+        : Invariant($"flowsim diff {Quote.Shell(check.File)} --scenario {run.Scenario} ")
+            + Invariant($"--set {Quote.Shell(run.Set)} --seed {run.Seed} --older PROGRAM");
 
     /// <summary>What happened to the runs of a set.</summary>
     internal static IEnumerable<string> Changes(Check check, IReadOnlyList<ComparedRun> set)

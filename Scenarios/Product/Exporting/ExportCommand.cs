@@ -34,7 +34,7 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
         PlannedRun[] known = [.. runs.Where(run => store.Has(run.Id))];
         if (known.Length == 0)
             throw new ScenarioException($"{options.Out} has no run of {options.File} by this program; "
-                + $"'flowsim run {Batch.Quoted(options.File)}' makes them");
+                + $"'flowsim run {Quote.Shell(options.File)}' makes them");
         Directory.CreateDirectory(to);
         IEnumerable<Measurement> measured = known.Select(store.Find).OfType<RunRecord>().Select(run => run.Measurement);
         long rows = Table("runs", RunTables.Runs, measured);
@@ -44,7 +44,7 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
             + FormattableString.Invariant($"views.parquet with {views:N0} views, and dictionary.csv\n"));
         if (known.Length < runs.Count)
             output.Write($"not on record: {Lacking([.. runs.Except(known)])}; "
-                + $"'flowsim run {Batch.Quoted(options.File)}' makes them\n");
+                + $"'flowsim run {Quote.Shell(options.File)}' makes them\n");
         return ExitCode.Ok;
     }
 
@@ -73,7 +73,7 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
         });
         output.Write(FormattableString.Invariant($"{to}: {samples:N0} samples of {runs.Count:N0} runs from ")
             + FormattableString.Invariant($"{begin:yyyy-MM-dd HH:mm} UTC on\n")
-            + $"'promtool tsdb create-blocks-from openmetrics {Batch.Quoted(to)} DATA' puts them into a server's "
+            + $"'promtool tsdb create-blocks-from openmetrics {Quote.Shell(to)} DATA' puts them into a server's "
             + "folder\n");
         return ExitCode.Ok;
     }

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Fitting;
@@ -69,7 +70,7 @@ internal sealed class PastDays(IReadOnlyList<Header> blocks, Attendance who, str
             $"    question: {(flags is null ? "What do these days look like, played again?"
                 : "What would other flags have changed on these days?")}",
             $"    profile: {profile}",
-            $"    nodes: {Quoted(nodes)}          # add the regions that you know",
+            $"    nodes: {Quote.Yaml(nodes)}          # add the regions that you know",
             Invariant($"    epoch: {{ views: {epoch.Views}, target-duration: {target}s }}"),
             Invariant($"    duration: {{ time: {Seconds}s }}"),
             .. share == 0 ? (string[])[] :
@@ -83,7 +84,7 @@ internal sealed class PastDays(IReadOnlyList<Header> blocks, Attendance who, str
             Invariant($"    seeds: 1..{seeds}"),
             "    sets:",
             $"      - name: {AsItWas}",
-            .. flags is null ? (string[])[] : [$"      - name: {OtherFlags}", $"        flags: {Quoted(flags)}"],
+            .. flags is null ? (string[])[] : [$"      - name: {OtherFlags}", $"        flags: {Quote.Yaml(flags)}"],
         ];
         return string.Concat(lines.Select(line => line + "\n"));
     }
@@ -93,16 +94,14 @@ internal sealed class PastDays(IReadOnlyList<Header> blocks, Attendance who, str
         long from = Math.Max(0, (long)(absence.From - start));
         long until = Math.Max(from + 1, (long)(absence.Until - start));
         // Nodes that are drawn may be down already, which only one that stands still may be, too.
-        string away = absence.Node is { } node ? $"crash: {{ nodes: [{Quoted(node)}] }}"
+        string away = absence.Node is { } node ? $"crash: {{ nodes: [{Quote.Yaml(node)}] }}"
             : Invariant($"pause: {{ role: consensus, count: {absence.Nodes} }}");
         return Invariant($"{{ {away}, during: {from}s..{until}s }}");
     }
 
     private static string LateOf((string Leader, double Seconds) late) => Invariant(
-        $"{{ slow-link: {{ extra: {1000 * late.Seconds:0}ms }}, from: {{ nodes: [{Quoted(late.Leader)}] }}, ")
+        $"{{ slow-link: {{ extra: {1000 * late.Seconds:0}ms }}, from: {{ nodes: [{Quote.Yaml(late.Leader)}] }}, ")
         + "during: 0s.. }";
-
-    private static string Quoted(string text) => $"'{text.Replace("'", "''", StringComparison.Ordinal)}'";
 
     private static string Invariant(FormattableString text) => FormattableString.Invariant(text);
 }

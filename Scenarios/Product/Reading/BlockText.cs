@@ -1,7 +1,6 @@
 using System.Text;
-using System.Text.Encodings.Web;
-using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using FlowSim.Analysis.Report;
 
 namespace FlowSim.Scenarios.Reading;
 
@@ -14,11 +13,6 @@ public static class BlockText
     /// <summary>What YAML takes as it stands, wherever that is.</summary>
     private static readonly Regex Plain = new(
         @"^(?:[\p{L}\p{N}_./+]|-(?=[^ -]|-[^ -]))(?:[^\p{C},\[\]{}:#""'`\\]|:(?! |\z))*(?<! )\z");
-
-    private static readonly JsonSerializerOptions Quotes = new()
-    {
-        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
-    };
 
     /// <summary>The text; read again, it is the same mapping.</summary>
     public static string Of(YamlMapping file)
@@ -59,9 +53,7 @@ public static class BlockText
     private static string InLine(YamlNode node) => node switch
     {
         YamlScalar { SaysNothing: true, Text: "" or "~" } => "null",
-        YamlScalar scalar => Plain.IsMatch(scalar.Text)
-            ? scalar.Text
-            : JsonValue.Create(scalar.Text).ToJsonString(Quotes),
+        YamlScalar scalar => Plain.IsMatch(scalar.Text) ? scalar.Text : Quote.Yaml(scalar.Text),
         YamlList { Items: var items } when items.Any(item => item is YamlMapping) =>
             $"[ {string.Join(", ", items.Select(InLine))} ]",
         YamlList { Items: var items } => $"[{string.Join(", ", items.Select(InLine))}]",

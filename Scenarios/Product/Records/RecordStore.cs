@@ -1,5 +1,6 @@
 using CsvHelper;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Records;
@@ -221,13 +222,9 @@ public sealed class RunNames(string results)
         if (more.Length == 0) return;
         bool isNew = !File.Exists(kept);
         using StreamWriter text = new(kept, append: true);
-        using CsvWriter csv = new(text, CultureInfo.InvariantCulture);
         foreach (string[] row in more.Select(one => (string[])[one.Digest, one.Key.Scenario, one.Key.Set,
             one.Key.Seed.ToString(CultureInfo.InvariantCulture)]).Prepend(Columns).Skip(isNew ? 0 : 1))
-        {
-            foreach (string field in row) csv.WriteField(field);
-            csv.NextRecord();
-        }
+            text.Write(string.Join(',', row.Select(Quote.Csv)) + "\n");
     }
 
     /// <remarks>Somebody may have changed a table, or holds it open: names are no more than a help.</remarks>

@@ -209,8 +209,8 @@ public sealed class Batch(
     }
 
     /// <summary>A page of the file that has nothing yet.</summary>
-    public PageReport NewPage() => new(Plan, new PageCommand(Quoted(options.File),
-        options.Out is ResultsFolder.Usual ? "" : $" --out {Quoted(options.Out)}"));
+    public PageReport NewPage() => new(Plan, new PageCommand(Quote.Shell(options.File),
+        options.Out is ResultsFolder.Usual ? "" : $" --out {Quote.Shell(options.Out)}"));
 
     /// <summary>Begins what is said of a scenario: with what makes its runs others than were asked for.</summary>
     /// <returns>Puts the same before a table that goes to a file.</returns>
@@ -340,15 +340,11 @@ public sealed class Batch(
     /// <summary>The command that shows a run as a timeline.</summary>
     public string TimelineLine(PlannedRun run) => $"flowsim replay {Words(run)}";
 
-    private string Words(PlannedRun run) => $"{Which(run)} --out {Quoted(options.Out)}";
+    private string Words(PlannedRun run) => $"{Which(run)} --out {Quote.Shell(options.Out)}";
 
-    private string Which(PlannedRun run) => FormattableString.Invariant(
-        $"{Quoted(options.File)} --scenario {run.Scenario.Name} --set {Quoted(run.Set.Name)} --seed {run.Spec.Seed}");
+    private string Which(PlannedRun run) => $"{Quote.Shell(options.File)} --scenario {Quote.Shell(run.Scenario.Name)} "
+        + FormattableString.Invariant($"--set {Quote.Shell(run.Set.Name)} --seed {run.Spec.Seed}");
 
     /// <summary>A word as a shell takes it.</summary>
-    public static string Quoted(string word) =>
-        word.All(letter => char.IsAsciiLetterOrDigit(letter)
-            || "/._-+,=:@".Contains(letter, StringComparison.Ordinal))
-            ? word
-            : $"'{word.Replace("'", "'\\''", StringComparison.Ordinal)}'";
+    public static string Quoted(string word) => Quote.Shell(word);
 }

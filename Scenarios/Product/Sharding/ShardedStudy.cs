@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Records;
 using FlowSim.Scenarios.Running;
@@ -57,7 +58,7 @@ public sealed class ShardedStudy
     /// <summary>What every command on the study has.</summary>
     public string Words => string.Join(' ',
     [
-        Batch.Quoted(options.File), .. Option("--scenario", options.Selection.Scenario),
+        Quote.Shell(options.File), .. Option("--scenario", options.Selection.Scenario),
         .. Option("--set", options.Selection.Set),
         .. Option("--out", options.Out is ResultsFolder.Usual ? null : options.Out),
     ]);
@@ -68,7 +69,7 @@ public sealed class ShardedStudy
         $"flowsim run {Words} --shard \"{number}/{Parts}\" --workers 1");
 
     private static IEnumerable<string> Option(string name, string? value) =>
-        value is null ? [] : [name, Batch.Quoted(value)];
+        value is null ? [] : [name, Quote.Shell(value)];
 
     private int? OnRecord()
     {

@@ -2,6 +2,7 @@ using System.IO.Compression;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.RegularExpressions;
+using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Checking;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
@@ -138,13 +139,13 @@ public sealed class PackCommand(string file, string results, TextWriter output, 
             .Concat(ShardFile.With(store.Folder, made.Select(run => run.Id)).Select(file => file.Path))];
         if (records.Length == 0)
             throw new ScenarioException($"{results} has no run of {file} by this program; "
-                + $"'flowsim run {Batch.Quoted(file)}' makes them");
+                + $"'flowsim run {Quote.Shell(file)}' makes them");
         (string scenario, IReadOnlyList<(string, Func<byte[]>)> inputs) = Inputs(read.Files.Pack());
         Bundle bundle = new(scenario, made.Length, plan.Length, Build.Name, Build.Hash);
         NewFile.Replace(zip, stream => bundle.Write(stream, [.. inputs, .. records.Select(path =>
             ($"{bundle.Results}/{Slashed(Path.GetRelativePath(results, path))}", Reader(path)))]));
         output.Write($"{zip}: {file} with {bundle.RunsText}, {new FileInfo(zip).Length / 1e6:F1} MB; "
-            + $"'flowsim unpack {Batch.Quoted(zip)}' opens and checks it\n");
+            + $"'flowsim unpack {Quote.Shell(zip)}' opens and checks it\n");
         return ExitCode.Ok;
     }
 
@@ -261,8 +262,8 @@ public sealed class UnpackCommand(string zip, TextWriter output)
     private void Tell(Bundle bundle, string folder)
     {
         bool isThis = bundle.Sources.Equals(Build.Hash, StringComparison.Ordinal);
-        string words = $"{Batch.Quoted(Path.Combine(folder, bundle.Scenario))} "
-            + $"--out {Batch.Quoted(Path.Combine(folder, bundle.Results))}";
+        string words = $"{Quote.Shell(Path.Combine(folder, bundle.Scenario))} "
+            + $"--out {Quote.Shell(Path.Combine(folder, bundle.Results))}";
         output.Write($"{folder}: {bundle.Scenario} with {bundle.RunsText}; every file is as it was packed\n");
         output.Write(isThis
             ? $"""

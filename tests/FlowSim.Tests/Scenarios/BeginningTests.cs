@@ -10,7 +10,7 @@ public sealed class BeginningTests
         string path = files.PathOf("mine.yaml");
         (int code, string next, string error) = Call("new", kind, path);
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
-        string file = Batch.Quoted(path);
+        string file = Quote.Shell(path);
         Assert.That(next, Does.Contain($"flowsim plan {file} ")
             .And.Contain(kind is "nightly" ? $"flowsim check {file} --accept " : $"flowsim run {file} "));
         (code, string plan, error) = Call("plan", path);

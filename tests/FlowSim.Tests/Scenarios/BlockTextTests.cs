@@ -15,14 +15,14 @@ public sealed class BlockTextTests
         Assert.That(FlowText.Of(Parse(BlockText.Of(file))), Is.EqualTo(FlowText.Of(file)));
     }
 
-    [TestCase("b: c", "\"b: c\"")]
-    [TestCase("What, if [this] is so?", "\"What, if [this] is so?\"")]
+    [TestCase("b: c", "'b: c'")]
+    [TestCase("What, if [this] is so?", "'What, if [this] is so?'")]
     [TestCase("--a=1 --b=2s", "--a=1 --b=2s")]
-    [TestCase("- no list", "\"- no list\"")]
+    [TestCase("- no list", "'- no list'")]
     [TestCase("1..10", "1..10")]
-    [TestCase("a # b", "\"a # b\"")]
-    [TestCase("", "\"\"")]
-    [TestCase("\"quotes\" and \\", "\"\\\"quotes\\\" and \\\\\"")]
+    [TestCase("a # b", "'a # b'")]
+    [TestCase("", "''")]
+    [TestCase("\"quotes\" and \\", "'\"quotes\" and \\'")]
     [TestCase("Zürich", "Zürich")]
     public void A_text_has_quotes_if_it_needs_them(string text, string written)
     {

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Upgrades;
@@ -12,7 +13,7 @@ internal static class StudyText
 
     /// <summary>A YAML list of the nodes' names.</summary>
     public static string Names(IEnumerable<NodeSpec> nodes) =>
-        $"[{string.Join(", ", nodes.Select(node => $"'{node.Name.Replace("'", "''", StringComparison.Ordinal)}'"))}]";
+        $"[{string.Join(", ", nodes.Select(node => Quote.Yaml(node.Name)))}]";
 
     /// <summary>A time of the run as the answer writes it: <c>716 s</c>.</summary>
     public static string Seconds(SimDuration time) => FormattableString.Invariant($"{time.TotalSeconds:0.###} s");

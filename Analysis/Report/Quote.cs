@@ -1,0 +1,101 @@
+using System.Buffers;
+using System.Text;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Where a text goes in a Markdown document.</summary>
+public enum MarkdownPlace
+{
+    /// <summary>Running text, a heading or a table cell. Nothing in the text is markup.</summary>
+    Text,
+
+    /// <summary>A code span, with its backticks.</summary>
+    Code,
+
+    /// <summary>A table cell that FlowSim wrote itself: it keeps its markup, but cannot end the cell or the row.
+    /// </summary>
+    Cell,
+}
+
+/// <summary>Keeps users' text literal in what FlowSim writes. There is one function per target.</summary>
+public static class Quote
+{
+    private static readonly SearchValues<char> ShellSafe =
+        SearchValues.Create("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789/._-+,=:@");
+
+    /// <summary>One word for a POSIX shell, quoted only if it needs to be.</summary>
+    /// <remarks>zsh expands a leading <c>=</c>.</remarks>
+    public static string Shell(string word) =>
+        word is [not '=', ..] && !word.AsSpan().ContainsAnyExcept(ShellSafe)
+            ? word
+            : $"'{word.Replace("'", "'\\''", StringComparison.Ordinal)}'";
+
+    /// <summary>A quoted YAML scalar on one line, valid as a key or a value, in block or flow style.</summary>
+    public static string Yaml(string text)
+    {
+        if (!text.Any(NeedsYamlEscape)) return $"'{text.Replace("'", "''", StringComparison.Ordinal)}'";
+        StringBuilder quoted = new("\"");
+        foreach (char letter in text)
+        {
+            if (letter is '\n') quoted.Append("\\n");
+            else if (NeedsYamlEscape(letter)) quoted.Append(CultureInfo.InvariantCulture, $"\\u{(int)letter:X4}");
+            else quoted.Append(letter is '"' or '\\' ? "\\" : "").Append(letter);
+        }
+
+        return quoted.Append('"').ToString();
+    }
+
+    /// <summary>One CSV field (RFC 4180). A text that a spreadsheet would evaluate as a formula gets a leading
+    /// apostrophe; signed numbers, with or without a unit, stay as they are.</summary>
+    public static string Csv(string text)
+    {
+        if (text is ['=' or '@' or '\t' or '\r', ..] || (text is ['+' or '-', _, ..] && !IsQuantity(text)))
+            text = "'" + text;
+        return text is [' ', ..] or [.., ' '] || text.AsSpan().ContainsAny(",\"\r\n")
+            ? $"\"{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\""
+            : text;
+    }
+
+    /// <summary>Text on one line of GitHub-flavored Markdown.</summary>
+    public static string Markdown(string text, MarkdownPlace place = MarkdownPlace.Text)
+    {
+        text = text.ReplaceLineEndings(" ");
+        if (place == MarkdownPlace.Cell) return text.Replace("|", "\\|", StringComparison.Ordinal);
+        if (place == MarkdownPlace.Code)
+        {
+            string fence = "`";
+            while (text.Contains(fence, StringComparison.Ordinal)) fence += "`";
+            return fence.Length == 1 ? $"`{text}`" : $"{fence} {text} {fence}";
+        }
+
+        StringBuilder quoted = new();
+        for (int i = 0; i < text.Length; i++) quoted.Append(IsMarkup(text, i) ? "\\" : "").Append(text[i]);
+        return quoted.ToString();
+    }
+
+    private static bool NeedsYamlEscape(char letter) =>
+        char.IsControl(letter) || letter is '\u2028' or '\u2029' or '\uFEFF' or '\uFFFE' or '\uFFFF';
+
+    /// <summary>Whether a sign is followed by numbers and units only: <c>-1.5E-05</c>, <c>-1m30s</c>, <c>+20 %</c>.
+    /// </summary>
+    private static bool IsQuantity(string text)
+    {
+        for (int i = 2; i < text.Length; i++)
+        {
+            bool isInNumber = (text[i] is '.' || (text[i] is '+' or '-' && text[i - 1] is 'E' or 'e'))
+                && i + 1 < text.Length && char.IsAsciiDigit(text[i + 1]);
+            if (!isInNumber && !char.IsLetterOrDigit(text[i]) && text[i] is not (' ' or '%')) return false;
+        }
+
+        return char.IsAsciiDigit(text[1]);
+    }
+
+    /// <remarks>Characters that are markup only in pairs or before a name stay readable where they are not.</remarks>
+    private static bool IsMarkup(string text, int i) => text[i] switch
+    {
+        '\\' or '`' or '*' or '_' or '[' or ']' or '<' or '>' or '|' or '#' => true,
+        '~' or '$' => text.AsSpan().Count(text[i]) > 1,
+        '&' => i + 1 < text.Length && char.IsAsciiLetter(text[i + 1]),
+        _ => false,
+    };
+}
