@@ -66,8 +66,12 @@ public interface IOutcome
 public sealed record OutcomeKind(string Name, string Unit, string Meaning, Func<IOutcome> Make)
 {
     /// <summary>How often it happened, as a metric.</summary>
-    public MetricDefinition Metric { get; } =
-        new(Name, Unit, Meaning, Criterion.NoneIsBest, Unfinished.Nothing, 2) { IsOccasional = true };
+    public MetricDefinition Metric { get; private init; } =
+        new(Name, Unit, Meaning, Criterion.NoneIsBest, Unfinished.Nothing, 2)
+        { IsOccasional = true, Label = Name.Replace('-', ' ') };
+
+    /// <summary>The label of its metric; by default the words of its name.</summary>
+    public string? Label { get => Metric.Label; init => Metric = Metric with { Label = value }; }
 }
 
 /// <summary>All outcomes that are counted, in the order of reports: another one is a file and a line.</summary>
@@ -91,7 +95,8 @@ public sealed class VersionExposure : IOutcome
     public static readonly OutcomeKind Kind = new("harmless-exposures", "times",
         "Times that a node executed a block or verified a chunk with other rules than those specified for it and "
         + "came to the right result all the same.",
-        () => new VersionExposure());
+        () => new VersionExposure())
+    { Label = "harmless version mismatches" };
 
     public long Count { get; private set; }
 
@@ -109,7 +114,8 @@ public sealed class LateUpgrade : IOutcome
     public static readonly OutcomeKind Kind = new("late-announcements", "announcements",
         "Version boundaries that were sealed after an execution node had already executed their height, and "
         + "protocol upgrades that were rejected because their activation view was too near.",
-        () => new LateUpgrade());
+        () => new LateUpgrade())
+    { Label = "late upgrade announcements" };
 
     private readonly HashSet<(Height, string)> heard = [];
     private readonly HashSet<(BlockId, ulong)> judged = [];
@@ -143,7 +149,8 @@ public sealed class IgnorantJoiner : IOutcome
 {
     public static readonly OutcomeKind Kind = new("outdated-joiners", "nodes",
         "New nodes that executed a block beyond a sealed version boundary with software of a lower version.",
-        () => new IgnorantJoiner());
+        () => new IgnorantJoiner())
+    { Label = "outdated joining nodes" };
 
     private readonly HashSet<int> joined = [];
 
@@ -186,7 +193,8 @@ public sealed class SealingHaltToFallback : IOutcome
 {
     public static readonly OutcomeKind Kind = new("sealing-halts-to-fallback", "times",
         "Times that epoch fallback mode began while no new seal had become final for longer than 10 s.",
-        () => new SealingHaltToFallback());
+        () => new SealingHaltToFallback())
+    { Label = "EFM entries during sealing stalls" };
 
     private ulong newest;
 
@@ -232,7 +240,8 @@ public sealed class RefusedStarts : IOutcome
 {
     public static readonly OutcomeKind Kind = new("refused-starts", "times",
         "Times that an image did not start because the node's database has a newer layout than it reads.",
-        () => new RefusedStarts());
+        () => new RefusedStarts())
+    { Label = "starts with incompatible databases" };
 
     public long Count { get; private set; }
 
@@ -244,7 +253,8 @@ public sealed class NoticedIncident : IOutcome
 {
     public static readonly OutcomeKind Kind = new("noticed-incidents", "incidents",
         "Times that operators noticed an incident for which they have a plan of recovery.",
-        () => new NoticedIncident());
+        () => new NoticedIncident())
+    { Label = "incidents detected by operators" };
 
     public long Count { get; private set; }
 

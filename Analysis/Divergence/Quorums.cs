@@ -31,7 +31,8 @@ public sealed class OutdatedStop : IOutcome
     public static readonly OutcomeKind Kind = new("outdated-stops", "times",
         "Times that a process stopped itself because its software does not support the version that the chain "
         + "asks for.",
-        () => new OutdatedStop());
+        () => new OutdatedStop())
+    { Label = "exits on unsupported versions" };
 
     public long Count { get; private set; }
 

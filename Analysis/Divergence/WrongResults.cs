@@ -39,7 +39,8 @@ public sealed class LoneExecutionFork : IOutcome
     public static readonly OutcomeKind Kind = new("lone-execution-forks", "blocks",
         "Blocks on which execution nodes disagreed before it was sealed, with a single node on the smaller side. "
         + "Disagreements that follow from an earlier one do not count.",
-        () => new LoneExecutionFork());
+        () => new LoneExecutionFork())
+    { Label = "single-node execution forks" };
 
     public long Count { get; private set; }
 
@@ -52,7 +53,8 @@ public sealed class SplitExecutionFork : IOutcome
     public static readonly OutcomeKind Kind = new("split-execution-forks", "blocks",
         "Blocks on which execution nodes disagreed before it was sealed, with two nodes or more on each side. "
         + "Disagreements that follow from an earlier one do not count.",
-        () => new SplitExecutionFork());
+        () => new SplitExecutionFork())
+    { Label = "multi-node execution forks" };
 
     public long Count { get; private set; }
 
@@ -67,7 +69,8 @@ public sealed class CatchUpFork : IOutcome
     public static readonly OutcomeKind Kind = new("catch-up-forks", "times",
         "Times that an execution node that was catching up executed a sealed block and came to another state than "
         + "its seal. Disagreements that follow from an earlier one do not count.",
-        () => new CatchUpFork());
+        () => new CatchUpFork())
+    { Label = "execution forks during catch-up" };
 
     private readonly HashSet<ResultId> apart = [];
 
@@ -91,7 +94,8 @@ public sealed class ProposalsRefused : IOutcome
     public static readonly OutcomeKind Kind = new("proposals-refused", "blocks",
         "Blocks whose protocol state was rejected by consensus nodes with a third of the weight or more: enough "
         + "to keep the block from being certified.",
-        () => new ProposalsRefused());
+        () => new ProposalsRefused())
+    { Label = "rejected proposals" };
 
     private readonly Dictionary<BlockId, (ulong Weight, HashSet<int> By)> refused = [];
 
@@ -116,7 +120,8 @@ public sealed class ReplicaLeftBehind : IOutcome
 {
     public static readonly OutcomeKind Kind = new("replicas-left-behind", "times",
         "Times that a consensus node rejected the protocol state of a block that other nodes finalized.",
-        () => new ReplicaLeftBehind());
+        () => new ReplicaLeftBehind())
+    { Label = "consensus nodes left behind" };
 
     private readonly Dictionary<BlockId, HashSet<int>> refused = [];
     private readonly HashSet<BlockId> final = [];
@@ -144,7 +149,8 @@ public sealed class FollowerStopped : IOutcome
     public static readonly OutcomeKind Kind = new("followers-stopped", "times",
         "Times that a node of another role than consensus stopped because it computed another protocol state for "
         + "a block than the block commits to.",
-        () => new FollowerStopped());
+        () => new FollowerStopped())
+    { Label = "followers stopped by state mismatch" };
 
     private readonly HashSet<int> mismatched = [];
 
@@ -177,7 +183,8 @@ public sealed class AllExecutorsWrong : IOutcome
     public static readonly OutcomeKind Kind = new("all-executors-wrong", "blocks",
         "Blocks that stay unsealed although two execution nodes or more executed them: every result is wrong, and "
         + "verification nodes reject it.",
-        () => new AllExecutorsWrong());
+        () => new AllExecutorsWrong())
+    { Label = "blocks with only incorrect results" };
 
     public long Count { get; private set; }
 
@@ -205,7 +212,8 @@ public sealed class ConsistentButWrong : IOutcome
     public static readonly OutcomeKind Kind = new("unnoticed-wrong-seals", "blocks",
         "Blocks that were sealed with a wrong result that no execution node and no verification node "
         + "contradicted. Blocks that are wrong only because an earlier one is do not count.",
-        () => new ConsistentButWrong());
+        () => new ConsistentButWrong())
+    { Label = "undetected incorrect seals" };
 
     public long Count { get; private set; }
 
@@ -251,7 +259,8 @@ public sealed class WrongApproval : IOutcome
 {
     public static readonly OutcomeKind Kind = new("wrong-approvals", "approvals",
         "Approvals that verification nodes gave to wrong chunks.",
-        () => new WrongApproval());
+        () => new WrongApproval())
+    { Label = "incorrect approvals" };
 
     public long Count { get; private set; }
 
@@ -268,7 +277,8 @@ public sealed class VersionFork : IOutcome
     public static readonly OutcomeKind Kind = new("version-forks", "blocks",
         "Blocks with a lower version of the protocol than a block of an earlier view: forks disagree about whether an "
         + "upgrade is active, and software has to go back.",
-        () => new VersionFork());
+        () => new VersionFork())
+    { Label = "protocol version forks" };
 
     private (ulong Protocol, ulong Execution) newest;
     private View since;

@@ -33,6 +33,9 @@ public sealed record MetricDefinition(
     /// <summary>Plain words for it in a sentence; null if it is not among the few that answers are made of.</summary>
     public string? Headline { get; init; }
 
+    /// <summary>A noun phrase of at most five words for a metric that has no <see cref="Headline"/>.</summary>
+    public string? Label { get; init; }
+
     /// <summary>Whether it is among the few that answers are made of.</summary>
     public bool IsHeadline => Headline is not null;
 
@@ -49,7 +52,7 @@ public sealed record MetricDefinition(
     public Requirement? Needs { get; init; }
 
     /// <summary>What a sentence calls it.</summary>
-    public string Called => Headline ?? Name;
+    public string Called => Headline ?? Label ?? Name;
 
     /// <summary>The name with its unit, as a column is headed.</summary>
     public string Heading => $"{Name} [{Unit}]";

@@ -17,26 +17,26 @@ public sealed class ArrivalObserver : IMeter
     public static readonly MetricDefinition FinalP50 = Quantile("finality", 0.5, Final, 10,
         Absolute(Good.Lower, 0.05, "2 % of the 2.7 s that it takes at a target view time of 0.8 s"))
         with
-    { Headline = "median wait until a transaction is final" };
+    { Headline = "median finality latency" };
 
     public static readonly MetricDefinition FinalP99 = Quantile("finality", 0.99, Final, 10,
         Absolute(Good.Lower, 0.1, Tail))
         with
-    { Headline = "99th percentile of the wait until a transaction is final" };
+    { Headline = "p99 finality latency" };
 
     public static readonly MetricDefinition LongWaits = new("wait-over-10s", "share",
         "Share of the time in which a transaction that arrives has more than 10 s to wait until it is final. It counts "
         + "as in wait-to-finality-p50.",
         Absolute(Good.Lower, 0.001, "a thousandth of the time is a minute and a half a day"), Unfinished.UpToTheEnd, 4)
-    { Headline = "share of the time with more than 10 s to wait" };
+    { Headline = "share of latencies over 10s" };
 
     public static readonly MetricDefinition ExecutedP50 = Quantile("execution", 0.5, Executed, 30,
         Absolute(Good.Lower, 0.2, Chosen)) with
-    { Needs = Requirement.Pipeline, IsOccasional = true };
+    { Needs = Requirement.Pipeline, IsOccasional = true, Label = "median execution latency" };
 
     public static readonly MetricDefinition ExecutedP99 = Quantile("execution", 0.99, Executed, 30,
         Absolute(Good.Lower, 0.2, Chosen)) with
-    { Needs = Requirement.Pipeline, IsOccasional = true };
+    { Needs = Requirement.Pipeline, IsOccasional = true, Label = "p99 execution latency" };
 
     public static readonly MetricDefinition SealedP50 = Quantile("seal", 0.5, Sealed, 30,
         Absolute(Good.Lower, 0.2, Chosen))
@@ -44,7 +44,7 @@ public sealed class ArrivalObserver : IMeter
     {
         Needs = Requirement.Pipeline,
         IsOccasional = true,
-        Headline = "median wait until a transaction is sealed",
+        Headline = "median sealing latency",
     };
 
     public static readonly MetricDefinition SealedP99 = Quantile("seal", 0.99, Sealed, 30,
@@ -53,7 +53,7 @@ public sealed class ArrivalObserver : IMeter
     {
         Needs = Requirement.Pipeline,
         IsOccasional = true,
-        Headline = "99th percentile of the wait until a transaction is sealed",
+        Headline = "p99 sealing latency",
     };
 
     public static readonly MeterKind Kind = new(

@@ -12,7 +12,7 @@ public sealed class BlockRate(ObservedCommittee committee)
         + "end of the run; if that block takes longer than ten views should, from the first view after the warm-up. A "
         + "block that a node makes final again after it lost its disk counts once.",
         Relative(Good.Higher, 0.01, OnePercent), Unfinished.UpToTheEnd, 4)
-    { FlowGo = "consensus_compliance_finalized_blocks_per_second", Headline = "rate of final blocks" };
+    { FlowGo = "consensus_compliance_finalized_blocks_per_second", Headline = "block rate" };
 
     /// <summary>A node that waits for its first block or for its second is judged only after so many planned views.
     /// </summary>

@@ -214,19 +214,20 @@ public sealed class FinalizedChain(ObservedCommittee committee)
         + "abandoned. Counts views after the warm-up, up to the newest finalized block, and those that are still "
         + "undecided ten views later.",
         Absolute(Good.Lower, 1, OneView), Unfinished.Failed, 2)
-    { Headline = "views without a final block" };
+    { Headline = "views without a finalized block" };
 
     public static readonly MetricDefinition UndecidedViews = new("undecided-views", "views",
         "Views from the newest finalized block to the newest view that any consensus node entered, at the end of the "
         + "run. Two or three are normal; more mean that views pass without finality. Nodes that are all stuck in one "
         + "view show in longest-finality-gap instead.",
-        Absolute(Good.Lower, 1, "one view"), Unfinished.Nothing, 1);
+        Absolute(Good.Lower, 1, "one view"), Unfinished.Nothing, 1)
+    { Label = "unfinalized views at the end" };
 
     public static readonly MetricDefinition LongestGap = new("longest-finality-gap", "s",
         "Longest time in which no consensus node finalized a new block, from the first view after the warm-up to the "
         + "end of the run.",
         Absolute(Good.Lower, 1, "about one timeout"), Unfinished.UpToTheEnd, 3)
-    { IsExtreme = true, Headline = "longest time without a new final block" };
+    { IsExtreme = true, Headline = "longest finalization stall" };
 
     private const ulong ViewsToDecide = 10;
 

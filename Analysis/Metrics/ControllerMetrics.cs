@@ -18,25 +18,26 @@ public sealed class ControllerErrors(ObservedCommittee committee, EpochEnds ends
         + "summed over time after the warm-up. The error of a view is the mean over the consensus nodes that are not "
         + "catching up; it says how many seconds the epoch is behind its plan.",
         Relative(Good.Lower, 0.05, Chosen), Unfinished.Overdue, 0)
-    { Needs = Requirement.WholeEpoch, Headline = "distance from the schedule, summed over time" };
+    { Needs = Requirement.WholeEpoch, Headline = "integrated controller error" };
 
     public static readonly MetricDefinition Max = new("controller-error-max", "s",
         "Furthest that the network fell behind the epoch's schedule: the largest controller error of a view after the "
         + "warm-up. The error of a view is the mean over the consensus nodes that are not catching up.",
         Absolute(Good.Zero, 0.1, Settled), Unfinished.Nothing, 3)
-    { IsExtreme = true };
+    { IsExtreme = true, Label = "maximum controller error" };
 
     public static readonly MetricDefinition Min = new("controller-error-min", "s",
         "Furthest that the network ran ahead of the epoch's schedule, as a negative number: the smallest controller "
         + "error of a view after the warm-up. The error of a view is the mean over the consensus nodes that are not "
         + "catching up.",
         Absolute(Good.Zero, 0.1, Settled), Unfinished.Nothing, 3)
-    { IsExtreme = true };
+    { IsExtreme = true, Label = "minimum controller error" };
 
     public static readonly MetricDefinition Spread = new("controller-error-spread", "s",
         "How much consensus nodes disagree about the schedule: the largest less the smallest controller error among "
         + "them, as the mean over views after the warm-up. Nodes that are catching up are left out.",
-        Absolute(Good.Lower, 0.01, Unresolved), Unfinished.Nothing, 4);
+        Absolute(Good.Lower, 0.01, Unresolved), Unfinished.Nothing, 4)
+    { Label = "controller error spread" };
 
     private readonly double[] integrals = new double[committee.PlannedEpochs];
     private double max = double.NegativeInfinity;
@@ -120,18 +121,19 @@ public sealed class ControllerLimits(ObservedCommittee committee)
         "Mean view duration that the block-time controllers ask for, within their limits, over all consensus nodes and "
         + "the blocks that they observe after the warm-up. Nodes that are catching up are left out.",
         Relative(Good.Neither, 0.01, OnePercent), Unfinished.Nothing, 4)
-    { FlowGo = "consensus_cruisectl_target_proposal_dur_s", Headline = "view time that controllers ask for" };
+    { FlowGo = "consensus_cruisectl_target_proposal_dur_s", Headline = "target view duration" };
 
     public static readonly MetricDefinition AtMax = new("at-max-view-duration", "share",
         "How often the block-time controllers ask for the longest view duration that their limits allow, as a share of "
         + "all that they ask for after the warm-up. Nodes that are catching up are left out.",
         Absolute(Good.Lower, 0.01, OneInHundred), Unfinished.Nothing, 4)
-    { Headline = "share of views at the controller's upper limit" };
+    { Headline = "share at maximum view duration" };
 
     public static readonly MetricDefinition AtMin = new("at-min-view-duration", "share",
         "How often the block-time controllers ask for the shortest view duration that their limits allow, as a share "
         + "of all that they ask for after the warm-up. Nodes that are catching up are left out.",
-        Absolute(Good.Lower, 0.01, OneInHundred), Unfinished.Nothing, 4);
+        Absolute(Good.Lower, 0.01, OneInHundred), Unfinished.Nothing, 4)
+    { Label = "share at minimum view duration" };
 
     private long observations;
     private long atMax;
@@ -167,29 +169,30 @@ public sealed class PublicationDelays(ObservedCommittee committee)
         "Mean time that a leader holds back a finished block because the block-time controller wants it published "
         + "later: the time that views have to spare. Over all blocks published after the warm-up.",
         Absolute(Good.Neither, 0.01, Unresolved), Unfinished.Nothing, 4)
-    { FlowGo = FlowGoName, Headline = "mean time that leaders hold back a block" };
+    { FlowGo = FlowGoName, Headline = "mean publication delay" };
 
     public static readonly MetricDefinition P50 = new("publication-delay-p50", "s",
         "Median time that a leader holds back a finished block for the block-time controller, over all blocks "
         + "published after the warm-up.",
         Absolute(Good.Neither, 0.01, Unresolved), Unfinished.Nothing, 4)
-    { FlowGo = FlowGoName };
+    { FlowGo = FlowGoName, Label = "median publication delay" };
 
     public static readonly MetricDefinition P1 = new("publication-delay-p1", "s",
         "1st percentile of the time that a leader holds back a finished block for the block-time controller, over all "
         + "blocks published after the warm-up: what the tightest views have to spare.",
         Absolute(Good.Neither, 0.01, Unresolved), Unfinished.Nothing, 4)
-    { FlowGo = FlowGoName, Headline = "time to spare in the tightest views" };
+    { FlowGo = FlowGoName, Headline = "p1 publication delay" };
 
     public static readonly MetricDefinition Undelayed = new("undelayed-proposals", "share",
         "Share of the blocks published after the warm-up that went out the moment they were finished: these views had "
         + "no time to spare.",
-        Absolute(Good.Lower, 0.01, OneInHundred), Unfinished.Nothing, 4);
+        Absolute(Good.Lower, 0.01, OneInHundred), Unfinished.Nothing, 4)
+    { Label = "share of undelayed proposals" };
 
     public static readonly MetricDefinition ProtocolRuntime = new("protocol-runtime", "s",
         "mean-view-time less publication-delay: how long a view would take if no leader held back its block.",
         Absolute(Good.Lower, 0.01, Unresolved), Unfinished.Nothing, 4)
-    { Headline = "view time if no leader held back its block" };
+    { Headline = "view time without publication delay" };
 
     private readonly DurationHistogram delays = new();
     private long sum;
@@ -233,13 +236,13 @@ public sealed class Recovery(ObservedCommittee committee)
         "Time from the end of the last fault until the network is back on schedule: from then on the mean controller "
         + "error is within 1.25 s for 50 views. Faults without an end are ignored.",
         Absolute(Good.Lower, 10, TenViews), Unfinished.UpToTheEnd, 2)
-    { Needs = Faults, Headline = "time back to schedule after the last fault", IsOccasional = true };
+    { Needs = Faults, Headline = "schedule recovery time", IsOccasional = true };
 
     public static readonly MetricDefinition Unrecovered = new("unrecovered", "share",
         "Share of the runs that ended before they were back on schedule, of those in which the last fault ended "
         + "before the run did; recovery-time says what back on schedule means.",
         NoneIsBest, Unfinished.Failed, 2)
-    { Needs = Faults, Headline = "share of runs not back on schedule", IsOccasional = true };
+    { Needs = Faults, Headline = "share of unrecovered runs", IsOccasional = true };
 
     /// <summary>Largest |mean error| that counts as on schedule, seconds.</summary>
     /// <remarks>With flow-go's gains an undisturbed network of 94 nodes swings by up to 1.1 s within an hour.</remarks>

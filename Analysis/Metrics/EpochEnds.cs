@@ -19,12 +19,12 @@ public sealed class EpochEnds(ObservedCommittee committee)
         "How late epochs end, as the mean over epochs; negative is early. An epoch ends when half of its consensus "
         + "nodes have a block of the next one. The figure is the distance from there to the epoch's target end time.",
         Absolute(Good.Zero, 0.1, Settled), Unfinished.Overdue, 3)
-    { Needs = Requirement.WholeEpoch, Headline = "delay of the epoch's end" };
+    { Needs = Requirement.WholeEpoch, Headline = "epoch end error" };
 
     public static readonly MetricDefinition WorstError = new("worst-epoch-end-error", "s",
         "epoch-end-error of the one epoch that missed its target end time by most, early or late.",
         Absolute(Good.Zero, 0.1, Settled), Unfinished.Overdue, 3)
-    { Needs = Requirement.WholeEpoch, HasQuantiles = true, IsExtreme = true };
+    { Needs = Requirement.WholeEpoch, HasQuantiles = true, IsExtreme = true, Label = "worst epoch end error" };
 
     private const double PatienceViews = 10;
 

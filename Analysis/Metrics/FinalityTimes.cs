@@ -22,28 +22,31 @@ public sealed class FinalityTimes(ObservedCommittee committee)
         "Median time from the publication of a block to its finality at a consensus node, over all blocks after the "
         + "warm-up and all nodes that were up all the while.",
         Absolute(Good.Lower, 0.02, Felt), Unfinished.Longer, 3)
-    { Headline = "median time until a block is final" };
+    { Headline = "median block finalization time" };
 
     public static readonly MetricDefinition P99 = new("finality-p99", "s",
         "99th percentile of the time from the publication of a block to its finality at a consensus node, over all "
         + "blocks after the warm-up and all nodes that were up all the while. Beyond 120 s it is a bound.",
         Absolute(Good.Lower, 0.05, Tail), Unfinished.Longer, 3)
-    { Headline = "99th percentile of the time until a block is final" };
+    { Headline = "p99 block finalization time" };
 
     public static readonly MetricDefinition FirstMean = new("first-finality", "s",
         "Mean time from the publication of a block to its finality at the first consensus node that finalizes it, over "
         + "all finalized blocks after the warm-up.",
-        Absolute(Good.Lower, 0.02, Felt), Unfinished.Longer, 3);
+        Absolute(Good.Lower, 0.02, Felt), Unfinished.Longer, 3)
+    { Label = "mean time to first finalization" };
 
     public static readonly MetricDefinition FirstP50 = new("first-finality-p50", "s",
         "Median time from the publication of a block to its finality at the first consensus node that finalizes it, "
         + "over all finalized blocks after the warm-up.",
-        Absolute(Good.Lower, 0.02, Felt), Unfinished.Longer, 3);
+        Absolute(Good.Lower, 0.02, Felt), Unfinished.Longer, 3)
+    { Label = "median time to first finalization" };
 
     public static readonly MetricDefinition FirstP99 = new("first-finality-p99", "s",
         "99th percentile of the time from the publication of a block to its finality at the first consensus node that "
         + "finalizes it, over all finalized blocks after the warm-up.",
-        Absolute(Good.Lower, 0.05, Tail), Unfinished.Longer, 3);
+        Absolute(Good.Lower, 0.05, Tail), Unfinished.Longer, 3)
+    { Label = "p99 time to first finalization" };
 
     private readonly Waits first = new(new DurationHistogram());
     private readonly long[] upSince = new long[committee.Population];
@@ -148,13 +151,14 @@ public sealed class FinalityLag : IMeter
 
     public static readonly MetricDefinition P50 = new("finality-lag-p50", "views",
         $"How far finality is usually behind, in {Lag}: the median over the time after the warm-up.",
-        Absolute(Good.Lower, 0.5, "less than a view"), Unfinished.UpToTheEnd, 0);
+        Absolute(Good.Lower, 0.5, "less than a view"), Unfinished.UpToTheEnd, 0)
+    { Label = "median finalization lag" };
 
     public static readonly MetricDefinition Max = new("finality-lag-max", "views",
         $"How far finality was behind at worst, in {Lag}. Counts the time after the warm-up. What must be final before "
         + "it takes effect, as a change of version must, has to be announced more views ahead.",
         Absolute(Good.Lower, 1, "one view"), Unfinished.UpToTheEnd, 0)
-    { IsExtreme = true };
+    { IsExtreme = true, Label = "maximum finalization lag" };
 
     public static readonly MeterKind Kind = new([P50, Max], (spec, warmupViews) => new FinalityLag(spec, warmupViews));
 

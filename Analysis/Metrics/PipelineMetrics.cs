@@ -18,60 +18,65 @@ public static class PipelineMetrics
     private const string Counted = "Counts transactions that clients submitted after the warm-up and at least 30 s "
         + "before the end of the run. If the access node is down, the client waits for it, and this time counts.";
 
-    public static readonly IReadOnlyList<MetricDefinition> TimeToSubmission = Quantiles("tx-submission", null,
+    public static readonly IReadOnlyList<MetricDefinition> TimeToSubmission = Quantiles("tx-submission",
+        "time to submission", null,
         "a collection node has accepted it, as the access node hears");
 
-    public static readonly IReadOnlyList<MetricDefinition> TimeToFinality = Quantiles("tx-finality",
+    public static readonly IReadOnlyList<MetricDefinition> TimeToFinality = Quantiles("tx-finality", "time to finality",
         "access_transaction_timing_time_to_finalized_seconds",
         "the block with its collection is final and the access node has the collection (time to finality, TTF)",
-        "final");
+        hasHeadline: true);
 
     public static readonly IReadOnlyList<MetricDefinition> TimeToExecution = Quantiles("tx-execution",
+        "time to execution",
         "access_transaction_timing_time_to_executed_seconds",
         "the access node has an execution receipt for the block with its collection (time to execution, TTE)",
-        "executed");
+        hasHeadline: true);
 
     public static readonly IReadOnlyList<MetricDefinition> TimeToSoftFinality = Quantiles("tx-soft-finality",
+        "time to soft finality",
         "access_transaction_timing_time_to_finalized_executed_seconds",
-        "it is both final and executed (TTFE): the later of tx-finality and tx-execution", "final and executed");
+        "it is both final and executed (TTFE): the later of tx-finality and tx-execution", hasHeadline: true);
 
-    public static readonly IReadOnlyList<MetricDefinition> TimeToSeal = Quantiles("tx-seal",
+    public static readonly IReadOnlyList<MetricDefinition> TimeToSeal = Quantiles("tx-seal", "time to seal",
         "access_transaction_timing_time_to_seal_seconds",
-        "a final block seals the block with its collection (time to seal, TTS)", "sealed");
+        "a final block seals the block with its collection (time to seal, TTS)", hasHeadline: true);
 
-    public static readonly IReadOnlyList<MetricDefinition> ToldExecuted = Quantiles("client-told-executed", null,
+    public static readonly IReadOnlyList<MetricDefinition> ToldExecuted = Quantiles("client-told-executed",
+        "client-observed time to execution", null,
         $"its client hears that it is final and executed. {Polls}");
 
-    public static readonly IReadOnlyList<MetricDefinition> ToldSealed = Quantiles("client-told-sealed", null,
+    public static readonly IReadOnlyList<MetricDefinition> ToldSealed = Quantiles("client-told-sealed",
+        "client-observed time to seal", null,
         $"its client hears that it is sealed. {Polls}");
 
     public static readonly MetricDefinition SealAfterExecution = new("seal-after-execution-p50", "s",
         $"Median time from when a transaction is both final and executed to its seal. {Counted}",
         Absolute(Good.Lower, 0.2, Probe), Unfinished.Longer, 3)
-    { Needs = Requirement.Transactions, IsOccasional = true };
+    { Needs = Requirement.Transactions, IsOccasional = true, Label = "median execution-to-seal time" };
 
     public static readonly MetricDefinition SealingLag = new("sealing-lag", "blocks",
         "How many heights sealing is behind finality: the height of a final block less the newest height sealed in it, "
         + "as the mean over final blocks after the warm-up.",
         Absolute(Good.Lower, 0.5, "half a block"), Unfinished.Nothing, 2)
-    { IsOccasional = true, Headline = "distance of sealing behind finality" };
+    { IsOccasional = true, Headline = "sealing lag" };
 
     public static readonly MetricDefinition SealingLagMax = new("sealing-lag-max", "blocks",
         "Most heights that sealing was behind finality at any final block after the warm-up.",
         Absolute(Good.Lower, 1, "one block"), Unfinished.Nothing, 1)
-    { IsOccasional = true, IsExtreme = true };
+    { IsOccasional = true, IsExtreme = true, Label = "maximum sealing lag" };
 
     public static readonly MetricDefinition EmergencySeals = new("emergency-seals", "blocks",
         "Blocks that were sealed without the approvals that they need, as emergency sealing is on. flow-go counts them "
         + "as consensus_compliance_emergency_sealed_blocks_total.",
         Criterion.NoneIsBest, Unfinished.Nothing, 2)
-    { IsOccasional = true };
+    { IsOccasional = true, Label = "emergency seals" };
 
     public static readonly MetricDefinition Throughput = new("tx-throughput", "1/s",
         "Transactions per second in the collections that final blocks contain, from the first final block after the "
         + "warm-up to the end of the run.",
         Relative(Good.Higher, 0.01, "1 % of the transactions"), Unfinished.UpToTheEnd, 3)
-    { IsOccasional = true, Headline = "rate of transactions in final blocks" };
+    { IsOccasional = true, Headline = "transaction throughput" };
 
     public static readonly MetricDefinition Unsealed = new("tx-unfinished", "share",
         "Share of the transactions that were not sealed within two minutes or before the run ended, including those "
@@ -80,30 +85,30 @@ public static class PipelineMetrics
     {
         Needs = Requirement.Transactions,
         IsOccasional = true,
-        Headline = "share of transactions that are not sealed in time",
+        Headline = "share of unsealed transactions",
     };
 
     public static readonly MetricDefinition Refused = new("tx-refused", "share",
         $"Share of the transactions that no collection node accepted. {Counted}",
         Absolute(Good.Lower, 0.01, OneInHundred), Unfinished.Nothing, 4)
-    { Needs = Requirement.Transactions, IsOccasional = true };
+    { Needs = Requirement.Transactions, IsOccasional = true, Label = "share of rejected transactions" };
 
     public static readonly MetricDefinition ExecutionForks = new("execution-forks", "nodes",
         "Consensus nodes that stopped because they found two seals of one block that contradict each other, in the "
         + "whole run.",
         NoneIsBest, Unfinished.Nothing, 2)
-    { IsOccasional = true };
+    { IsOccasional = true, Label = "nodes halted by execution forks" };
 
     public static readonly MetricDefinition DivergedExecutors = new("diverged-executors", "nodes",
         "Execution nodes that found that their own state differs from the sealed one, in the whole run.",
         NoneIsBest, Unfinished.Nothing, 2)
-    { IsOccasional = true };
+    { IsOccasional = true, Label = "execution nodes that detected divergence" };
 
     public static readonly MetricDefinition ChunkFaults = new("chunk-faults", "chunks",
         "Chunks for which a verification node computed another state than the execution node claims, in the whole run. "
         + "A chunk counts once per verification node.",
         NoneIsBest, Unfinished.Nothing, 2)
-    { IsOccasional = true };
+    { IsOccasional = true, Label = "chunk faults" };
 
     public static readonly MetricDefinition MessagesPerBlock = new("messages-per-block", "messages",
         "Messages that reached a node, of all kinds and over all nodes, per final block. Counts the whole run.",
@@ -129,7 +134,8 @@ public static class PipelineMetrics
     /// <summary>Messages of one kind per block.</summary>
     public static MetricDefinition MessagesOf(MessageKind kind) => ByKind[(int)kind];
 
-    private static MetricDefinition[] Quantiles(string name, string? flowGo, string until, string? state = null)
+    private static MetricDefinition[] Quantiles(
+        string name, string label, string? flowGo, string until, bool hasHeadline = false)
     {
         return [Of("p10", "10th percentile of the"), Of("p50", "Median"), Of("p90", "90th percentile of the"),
             Of("p99", "99th percentile of the")];
@@ -141,9 +147,8 @@ public static class PipelineMetrics
             FlowGo = flowGo,
             Needs = Requirement.Transactions,
             IsOccasional = true,
-            Headline = quantile is "p50" && state is not null
-                ? $"median time from a client's call until its transaction is {state}"
-                : null,
+            Headline = quantile is "p50" && hasHeadline ? $"median {label}" : null,
+            Label = $"{(quantile is "p50" ? "median" : quantile)} {label}",
         };
     }
 
@@ -153,6 +158,6 @@ public static class PipelineMetrics
         return new MetricDefinition($"messages-{name}", "messages",
             $"Messages of the kind {name} that reached a node, over all nodes, per final block. Counts the whole run.",
             Relative(Good.Neither, 0.05, Chosen), Unfinished.Nothing, 1)
-        { IsOccasional = true };
+        { IsOccasional = true, Label = $"{name} messages per block" };
     }
 }

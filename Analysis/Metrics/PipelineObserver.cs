@@ -171,7 +171,7 @@ public sealed class ExecutionPauses : IMeter
         "Longest time that execution stands still at a version boundary: from the first execution of the last height "
         + "below the boundary until a second execution node has executed a height at or above it.",
         Absolute(Good.Lower, 30, "a judgement: half a minute"), Unfinished.UpToTheEnd, 1)
-    { IsOccasional = true, Headline = "pause of execution at a version boundary" };
+    { IsOccasional = true, Headline = "execution pause at version boundary" };
 
     public static readonly MeterKind Kind = new([Pause],
         (spec, _) => new ExecutionPauses(spec))

@@ -10,7 +10,7 @@ public sealed class SkippedActions : IMeter
         + "releases, recovery steps, and restarts that a fault prevents. Those still pending when the run ends count "
         + "too. `flowsim replay` gives the reason for each. Random crashes and restores are not operator actions.",
         Criterion.NoneIsBest, Unfinished.Nothing, 2)
-    { IsOccasional = true };
+    { IsOccasional = true, Label = "skipped operator actions" };
 
     public static readonly MeterKind Kind = new([Count], (_, _) => new SkippedActions())
     { Needs = Requirement.Upgrade };

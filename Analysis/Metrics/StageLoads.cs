@@ -85,7 +85,7 @@ public sealed class StageLoads
         $"{what}, of what they can do. Above 1 a stage does not keep up: what waits for it waits longer the longer the "
         + "run is. Told by waiting times that grow in both halves of the run; 1 if they do not.",
         Absolute(Good.Lower, 0.01, "one case in a hundred"), Unfinished.UpToTheEnd, 3)
-    { IsOccasional = true };
+    { IsOccasional = true, Label = name.Replace('-', ' ') };
 }
 
 /// <summary>How much a stage of the pipeline is asked for, of what it can do.</summary>

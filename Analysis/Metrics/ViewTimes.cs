@@ -22,25 +22,26 @@ public sealed class ViewTimes(ObservedCommittee committee)
     public static readonly MetricDefinition P50 = new("view-time-p50", "s",
         "Median time that a consensus node spends in a view, over all nodes and the views after the warm-up that they "
         + "entered.",
-        Relative(Good.Neither, 0.01, OnePercent), Unfinished.Longer, 4);
+        Relative(Good.Neither, 0.01, OnePercent), Unfinished.Longer, 4)
+    { Label = "median view time" };
 
     public static readonly MetricDefinition P99 = new("view-time-p99", "s",
         "99th percentile of the time that a consensus node spends in a view, over all nodes and the views after the "
         + "warm-up that they entered. Time that the node was down in a view counts.",
         Relative(Good.Neither, 0.02, Tail), Unfinished.Longer, 4)
-    { Headline = "99th percentile of view times" };
+    { Headline = "p99 view time" };
 
     public static readonly MetricDefinition LocalTimeouts = new("local-timeouts", "per 1000",
         "How often a consensus node gives up waiting in a view and sends a timeout message, per 1000 views that nodes "
         + "entered after the warm-up. Repeated messages for the same view do not count.",
         Absolute(Good.Lower, 1, OneView), Unfinished.Nothing, 2)
-    { Headline = "views on which a node gives up" };
+    { Headline = "local timeouts" };
 
     public static readonly MetricDefinition LeftByTc = new("views-left-by-tc", "per 1000",
         "How often a consensus node leaves a view through a timeout certificate instead of a quorum certificate, per "
         + "1000 views that nodes left after the warm-up. A view that a node gave up on and could not leave counts too.",
         Absolute(Good.Lower, 1, OneView), Unfinished.Failed, 2)
-    { FlowGo = "consensus_hotstuff_timeouts_total", Headline = "views left by a timeout certificate" };
+    { FlowGo = "consensus_hotstuff_timeouts_total", Headline = "views ended by a TC" };
 
     private readonly ulong[] firstView = new ulong[committee.Population];
     private readonly long[] firstAt = NodeTimes.Unset(committee.Population);

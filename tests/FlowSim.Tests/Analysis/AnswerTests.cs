@@ -32,11 +32,10 @@ public sealed class AnswerTests
         });
         Assert.That(answer.Lines, Is.EqualTo(new[]
         {
-            "845ms: no other set is shown to be better, in calm and under bad-day (median wait until a transaction is "
-                + "final)",
+            "845ms: no other set is shown to be better, in calm and under bad-day (median finality latency)",
             "calm: 745ms 2.005 s, 845ms 2.005 s, 1045ms 2.005 s; bad-day: 745ms 2.105 s, 845ms 2.115 s, then 1045ms "
                 + "2.305 s",
-            "against it: 845ms is so far worse than 1045ms in views on which a node gives up: 35.01 in place of 5.01 "
+            "against it: 845ms is so far worse than 1045ms in local timeouts: 35.01 in place of 5.01 "
                 + "per 1000",
         }));
     }
@@ -49,8 +48,8 @@ public sealed class AnswerTests
             Conditions = [new("calm-night", Of(("today", 2.0, 10), ("longer", 1.8, 10))),
                 new("bad-day", Of(("today", 2.88, 10), ("longer", 3.18, 10)))],
         };
-        Assert.That(Answer.Of(judged).Against, Does.StartWith("under bad-day today is mostly better: median wait until "
-            + "a transaction is final 2.885 in place of 3.185 s"));
+        Assert.That(Answer.Of(judged).Against, Does.StartWith("under bad-day today is mostly better: median finality "
+            + "latency 2.885 in place of 3.185 s"));
     }
 
     /// <summary>With three sets, and for the best of those within limits, whoever else is out.</summary>
@@ -72,7 +71,7 @@ public sealed class AnswerTests
             ? "^april is the best of the 2 sets"
             : "best first in most runs .*: april"));
         Assert.That(answer.Against, Is.EqualTo(
-            "april is mostly worse than may in views on which a node gives up: 551.01 "
+            "april is mostly worse than may in local timeouts: 551.01 "
             + "in place of 17.01 per 1000"));
     }
 
@@ -83,8 +82,8 @@ public sealed class AnswerTests
     {
         Answer answer = Answer.Of(Of(("today", 2.0, 10), ("longer", 1.999, 30)));
         Assert.That(answer.Sentences[0], Does.Contain("undecided"));
-        Assert.That(answer.Against, Is.EqualTo("longer is ahead so far; it is so far worse than today in views on "
-            + "which a node gives up: 30.01 in place of 10.01 per 1000"));
+        Assert.That(answer.Against, Is.EqualTo("longer is ahead so far; it is so far worse than today in local "
+            + "timeouts: 30.01 in place of 10.01 per 1000"));
     }
 
     /// <summary>A set that is a little faster in most runs, and much slower in one of them.</summary>

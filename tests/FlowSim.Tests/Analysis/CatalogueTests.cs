@@ -15,6 +15,7 @@ public sealed class CatalogueTests
         {
             Assert.That(name, Does.Match("^[a-z][a-z0-9]*(-[a-z0-9]+)*$"));
             Assert.That(metric.Unit, Is.Not.Empty);
+            Assert.That(metric.Headline ?? metric.Label, Does.Match(@"^\S+( \S+){0,4}$"), "at most five words");
             Assert.That(metric.Meaning, Does.EndWith(".").And.Length.GreaterThan(30));
             Assert.That(metric.Criterion.Margin.Width, Is.GreaterThan(0));
             Assert.That(metric.Criterion.Why, Is.Not.Empty);
@@ -27,6 +28,7 @@ public sealed class CatalogueTests
     {
         Assert.That(Names, Is.Unique);
         Assert.That(MetricCatalogue.All.Select(metric => metric.Meaning), Is.Unique);
+        Assert.That(MetricCatalogue.All.Select(metric => metric.Called), Is.Unique);
     }
 
     [Test]

@@ -29,7 +29,7 @@ public sealed class TuneStudyTests
         Assert.That(answer.Sentences[0], Does.StartWith("take fast in place of today: ").And
             .EndsWith(", and nowhere worse in what decides"));
         Assert.That(answer.Against,
-            Does.StartWith("fast is mostly worse than today in views on which a node gives up: 220.01 in place of "));
+            Does.StartWith("fast is mostly worse than today in local timeouts: 220.01 in place of "));
     }
 
     [Test]

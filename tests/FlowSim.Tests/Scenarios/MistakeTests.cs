@@ -195,7 +195,7 @@ public sealed class MistakeTests
         + "FlowSim. This one reads formats 1 to 2; update FlowSim, and leave the file as it is")]
     [TestCase("format: 2\n", "", "s.yaml:1:1: the file lacks the key 'format'; write for instance 'format: 2'")]
     [TestCase("metric: mean-view-time", "metric: latency", "s.yaml:25:19: 'latency' is not a metric; write "
-        + "wait-to-finality-p50 for the median wait until a transaction is final; "
+        + "wait-to-finality-p50 for the median finality latency; "
         + "'flowsim schema' lists all metrics")]
     [TestCase("hotstuff-min-timeout: 1045ms", "hotstuff-min-timeout: [745ms, 845ms]", "s.yaml:20:31: a list stands "
         + "where one duration is expected; to try each, write the key with its list under 'sweep' in place of 'sets'")]

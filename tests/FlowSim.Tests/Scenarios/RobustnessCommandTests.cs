@@ -33,7 +33,7 @@ public sealed class RobustnessCommandTests
         {
             Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
             Assert.That(output, Does.Match(@"\nslow stands: in none of 4 worlds is another set shown to be better\n"
-                + @"worst case, views on which a node gives up: base [0-9.]+ per 1000 \((calm|disk=slow)\); "));
+                + @"worst case, local timeouts: base [0-9.]+ per 1000 \((calm|disk=slow)\); "));
             Assert.That(lines.Skip(1).Select(line => string.Join(' ', line.Split(',')[3..7])), Is.EqualTo(new[]
             {
                 "base calm  8", "base calm disk=slow 8", "base fast  8", "base fast disk=slow 8",

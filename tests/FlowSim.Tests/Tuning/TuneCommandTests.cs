@@ -32,8 +32,8 @@ public sealed class TuneCommandTests
         using (Assert.EnterMultipleScope())
         {
             Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
-            Assert.That(output, Does.Match("\ntake tuned-[1-4] in place of base: mostly better in views on which a "
-                + @"node gives up \(calm\), and nowhere worse in what decides\n"));
+            Assert.That(output, Does.Match("\ntake tuned-[1-4] in place of base: mostly better in local "
+                + @"timeouts \(calm\), and nowhere worse in what decides\n"));
             Assert.That(output, Does.Match("\ntuned-[1-4]: --hotstuff-min-timeout=[0-9]+ms\n"));
             Assert.That(File.ReadAllText(proposals), Does.Contain("name: tuned-1").And.Not.Contain("tune:"));
         }
