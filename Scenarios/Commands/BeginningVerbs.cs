@@ -220,6 +220,6 @@ internal static partial class CompletionVerb
             .Distinct(StringComparer.Ordinal);
 
     /// <remarks>Names of sets and conditions stand further in.</remarks>
-    [GeneratedRegex(@"^(?:  )?- name: *([a-z0-9-]+)", RegexOptions.Multiline)]
+    [GeneratedRegex(@"^(?:  )?- name: *([\p{Ll}\p{Lo}\p{Nd}.-]+)", RegexOptions.Multiline)]
     private static partial Regex Names();
 }

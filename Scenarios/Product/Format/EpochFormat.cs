@@ -1,4 +1,5 @@
 using System.Numerics;
+using System.Text.RegularExpressions;
 using FlowSim.HotStuff;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Specs;
@@ -148,6 +149,26 @@ public static class LengthFormat
         at => new RunLength(at.Has(Epochs) ? at.Get(Epochs) : null, at.Has(Views) ? at.Get(Views) : null,
             at.Has(Time) ? at.Get(Time) : null),
         Epochs, Views, Time);
+
+    /// <summary>The section, or its short forms <c>2m</c>, <c>300 views</c> and <c>2 epochs</c>.</summary>
+    internal static readonly Shape<RunLength> Shape = new EitherShape<RunLength>("a run length such as 2m",
+        new MappedShape<string, RunLength>(
+            new ScalarShape<string>("a run length such as 2m", text => text, () => Time.Shape.Schema(isPartial: false)),
+            (_, node) => Section.Read(Spelled((YamlScalar)node))), null, Section);
+
+    /// <summary>A short form as its section. A bare number stays, so that the message lists its meanings.</summary>
+    private static YamlNode Spelled(YamlScalar written)
+    {
+        string text = Keyboard.Typed(written.Text);
+        Match counted = Regex.Match(text, @"^([0-9].*?) *(view|epoch)s?\z",
+            RegexOptions.IgnoreCase | RegexOptions.CultureInvariant);
+        if (!counted.Success && !(text.Any(char.IsDigit) && text.Any(sign => char.IsLetter(sign) || sign is ':')))
+            return written;
+        (string key, string value) = counted.Success
+            ? (counted.Groups[2].Value.ToLowerInvariant() + "s", counted.Groups[1].Value)
+            : (Time.Key, written.Text);
+        return new YamlMapping(written.At, [new(written with { Text = key }, written with { Text = value })]);
+    }
 }
 
 /// <summary>The epochs of a run and when it ends.</summary>

@@ -74,7 +74,7 @@ public static class GovernanceFormat
     private static readonly Field<long> Extension = new("extension-views", Scalars.Whole(1, Most),
         "Sets by how many views fallback extends an epoch.");
 
-    private static readonly Field<long> Version = new("version", Scalars.Whole(0, 1_000), "The version.", true);
+    private static readonly Field<long> Version = new("version", Scalars.Version(1_000), "The version.", true);
 
     private static readonly Field<long> View = new("view", Scalars.Whole(0, Most), "The first view under it.", true);
 
@@ -159,9 +159,9 @@ public static class GovernanceFormat
 
     private static ContractCall BoundaryOf(Values at)
     {
-        string version = at.Get(Software);
-        if (SemanticVersion.Parse(version) is null)
-            throw at.Error($"'{version}' is no semantic version; write for instance 0.42.1", Software);
+        string typed = at.Get(Software);
+        string version = ImageFormat.VersionIn(typed)?.ToString()
+            ?? throw at.Error($"'{typed}' is not a semantic version such as 0.42.1", Software);
         return new ContractCall.SetBoundary(new VersionBoundary(new Height((ulong)at.Get(Height)), version));
     }
 

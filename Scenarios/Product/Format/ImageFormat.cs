@@ -45,12 +45,12 @@ public static class ImageFormat
 
     private static readonly Field<VersionSupport> Protocol = new("protocol-versions",
         new MappedShape<IReadOnlyList<long>, VersionSupport>(
-            new ListShape<long>("a pair [oldest, newest]", Scalars.Whole(0, LastVersion), 2, 2), Support),
+            new ListShape<long>("a pair [oldest, newest]", Scalars.Version(LastVersion), 2, 2), Support),
         "Versions of the protocol state that it can handle. Default flow-go's, [0, 2], which makes 3.");
 
     private static readonly Field<VersionSupport> Execution = new("execution-versions",
         new MappedShape<IReadOnlyList<long>, VersionSupport>(
-            new ListShape<long>("a pair [oldest, newest]", Scalars.Whole(0, LastVersion), 2, 2), Support),
+            new ListShape<long>("a pair [oldest, newest]", Scalars.Version(LastVersion), 2, 2), Support),
         "Versions by which it can execute, where governance asks for one. Default [0, 0].");
 
     private static readonly Field<string> BehaviourName = new("name", Scalars.Name,
@@ -62,10 +62,10 @@ public static class ImageFormat
         Synonyms = ["chunks-affected", "chance"],
     };
 
-    internal static readonly Field<long> ForVersion = new("protocol-version", Scalars.Whole(0, LastVersion),
+    internal static readonly Field<long> ForVersion = new("protocol-version", Scalars.Version(LastVersion),
         "For blocks of this version of the protocol state only. Default for all.");
 
-    internal static readonly Field<long> ForExecution = new("execution-version", Scalars.Whole(0, LastVersion),
+    internal static readonly Field<long> ForExecution = new("execution-version", Scalars.Version(LastVersion),
         "For blocks that are executed by this version only. Default for all.");
 
     internal static readonly Field<long> FromHeight = new("from-height", Scalars.Whole(1, 1_000_000_000_000),
@@ -127,7 +127,7 @@ public static class ImageFormat
     /// <summary>A version as people have it: <c>0.49.0</c>, <c>v0.49.0</c>, or an image's tag, as in
     /// <c>registry/execution:v0.49.0</c>; null if the text is none.</summary>
     public static SemanticVersion? VersionIn(string text) =>
-        SemanticVersion.Parse(Regex.Replace(text.Trim(), "^(.*:)?[vV]?(?=[0-9])", ""));
+        SemanticVersion.Parse(Regex.Replace(Keyboard.Typed(text), "^(.*:)?[vV]?(?=[0-9])", ""));
 
     /// <summary>An entry that no block can ever meet is a slip of the pen.</summary>
     private static void RefuseUnused(int entry, IReadOnlyList<WrittenImageBehaviour> all, VersionSupport support,
@@ -232,7 +232,7 @@ public static class BugFormat
             + "state at every node. crash: the process dies, and again after each restart with the image. Default "
             + "wrong-result.");
 
-    private static readonly Field<long> Version = new("protocol-version", Scalars.Whole(0, 1_000_000),
+    private static readonly Field<long> Version = new("protocol-version", Scalars.Version(1_000_000),
         "It is there for blocks of this version of the protocol state only. Default for all.");
 
     private static readonly Field<long> From = new("from-height", Scalars.Whole(1, 1_000_000_000_000),

@@ -48,11 +48,11 @@ public static class LimitFormat
 
     private static readonly Field<double> Max = new("max", Scalars.Real(-1e15, 1e15), "Met up to this value.");
 
-    private static readonly Field<YamlScalar> Than = new("than", Word("a set"),
+    private static readonly Field<YamlScalar> Than = new("than", Word("a set", Scalars.SetCalled),
         "A set whose figure is taken off first, seed by seed: the limit is on the difference.");
 
     private static readonly Field<IReadOnlyList<YamlScalar>> In = new("in",
-        new ListShape<YamlScalar>("a list of conditions", Word("a condition"), 1, 100),
+        new ListShape<YamlScalar>("a list of conditions", Word("a condition", Scalars.Called), 1, 100),
         "Where it holds: conditions by name, or calm. Default everywhere.");
 
     /// <summary>The keys of a section that has a limit.</summary>
@@ -81,8 +81,8 @@ public static class LimitFormat
         return min > max ? throw at.Error("min is above max", Min) : new Limit(metric, min, max);
     }
 
-    private static MappedShape<string, YamlScalar> Word(string expected) => Scalars.Placed(
-        new ScalarShape<string>(expected, Scalars.Called, () => new JsonObject { ["type"] = "string" }));
+    private static MappedShape<string, YamlScalar> Word(string expected, Func<string, string> called) => Scalars.Placed(
+        new ScalarShape<string>(expected, called, () => new JsonObject { ["type"] = "string" }));
 }
 
 /// <summary>So much of a metric as written: a duration, a share of the metric, or a number in its unit.</summary>
@@ -198,7 +198,12 @@ public static class MarginFormat
     {
         Dictionary<string, Margin> margins = new(StringComparer.Ordinal);
         foreach ((YamlScalar key, (Amount amount, Place at)) in rows)
-            margins.Add(key.Text, new Margin(amount.Of(MetricCatalogue.Named(key.Text), at), amount.IsShare));
+        {
+            MetricDefinition metric = MetricCatalogue.Named(AmountFormat.Metric.Read(key));
+            if (!margins.TryAdd(metric.Name, new Margin(amount.Of(metric, at), amount.IsShare)))
+                throw key.At.Error($"{metric.Name} has two margins; keep one");
+        }
+
         return margins;
     }
 }
@@ -218,7 +223,7 @@ public static class ExpectationFormat
             "The number that is bounded.", true);
 
     /// <summary>Kept apart because the scenario checks that the set exists.</summary>
-    public static readonly Field<string> Set = new("set", Scalars.Name,
+    public static readonly Field<string> Set = new("set", Scalars.SetName,
         "A parameter set; without it, every set.");
 
     private static readonly Field<double> Min = new("min", Scalars.Real(-1e15, 1e15),

@@ -124,7 +124,7 @@ public static class AxisFormat
 
     private static readonly Field<IReadOnlyList<YamlScalar>> Sets = new("sets",
         new ListShape<YamlScalar>("a list of at least one set",
-            Scalars.Placed(Scalars.Name), 1, 100),
+            Scalars.Placed(Scalars.SetName), 1, 100),
         "The levels are these parameter sets of the scenario.");
 
     private static readonly Field<(WrittenFault Text, YamlMapping Node)> Fault = new("fault",

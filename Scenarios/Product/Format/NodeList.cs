@@ -212,7 +212,7 @@ public sealed record NodeList(IReadOnlyList<ListedNode> Nodes, IReadOnlyList<str
             for (int i = 0; i < written.Length; i++)
             {
                 if (written[i].Text.Length == 0) continue;
-                Scalars.Label.Read(written[i]);
+                Scalars.Operator.Read(written[i]);
                 written[i] = written[i] with { Text = names[NameIndex.KeyOf(written[i].Text)] };
             }
 

@@ -95,7 +95,7 @@ public static class ScenarioFormat
         Example = "1..10",
     };
 
-    private static readonly Field<RunLength> Length = new("duration", LengthFormat.Section,
+    private static readonly Field<RunLength> Length = new("duration", LengthFormat.Shape,
         "How long each run is. Optional with an 'upgrade-study'.", true)
     {
         Unless = StudyFormat.Key,

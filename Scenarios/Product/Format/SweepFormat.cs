@@ -99,7 +99,7 @@ public sealed record WrittenSet(string Name, YamlScalar NameAt, YamlNode? Epoch,
 /// <summary>An entry of <c>sets</c>.</summary>
 public static class SetFormat
 {
-    private static readonly Field<string> Name = new("name", Scalars.Name, "Unique within the scenario.",
+    private static readonly Field<string> Name = new("name", Scalars.SetName, "Unique within the scenario.",
         true);
 
     public static readonly Section<WrittenSet> Section = new("a parameter set",

@@ -258,7 +258,7 @@ public static class SpecifiedFormat
     private static readonly Field<long> FromHeight = new("from-height", Scalars.Whole(0, Last),
         "From this height on.");
 
-    private static readonly Field<long> FromVersion = new("from-protocol-version", Scalars.Whole(0, 1_000_000),
+    private static readonly Field<long> FromVersion = new("from-protocol-version", Scalars.Version(1_000_000),
         "For blocks of this version of the protocol state and newer ones.");
 
     private static readonly Section<WrittenSpecified> Section = new("a specified change",

@@ -54,7 +54,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         try
         {
             YamlNode written = YamlText.Parse(files.Root);
-            return Of(files, FileFormat.Of(written), TextsOf(written), leastSeeds, others, moreSeeds);
+            return Of(files, FileFormat.Of(written), TextsOf(written, files), leastSeeds, others, moreSeeds);
         }
         catch (ScenarioException first)
         {
@@ -102,7 +102,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         return [.. seeds, .. Enumerable.Range(1, Math.Max(0, least - seeds.Count)).Select(i => last + (ulong)i)];
     }
 
-    private static IReadOnlyList<WrittenScenario> TextsOf(YamlNode written)
+    private static IReadOnlyList<WrittenScenario> TextsOf(YamlNode written, Closure files)
     {
         try
         {
@@ -112,7 +112,17 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         {
             throw WithHome(wrong);
         }
+        catch (ScenarioException wrong) when (WithDecimalComma(wrong, files) is { } hinted)
+        {
+            throw hinted;
+        }
     }
+
+    /// <summary>An error at what may be a number with a decimal comma, with that hint; null elsewhere.</summary>
+    private static ScenarioException? WithDecimalComma(ScenarioException wrong, Closure files) =>
+        YamlMistake.OneNumberAt(files.Root, wrong.At) is { } number
+            ? wrong.Reworded($"{wrong.Message}; if '{number.Replace('.', ',')}' has a decimal comma, write {number}")
+            : null;
 
     private static Scenario Resolved(WrittenScenario text, FileFormat format, Closure files, string? otherwise)
     {
@@ -120,9 +130,9 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         {
             return Resolve(text, format, files, otherwise);
         }
-        catch (ScenarioException wrong) when (YamlMistake.OneNumberAt(files.Root, wrong.At) is { } number)
+        catch (ScenarioException wrong) when (WithDecimalComma(wrong, files) is { } hinted)
         {
-            throw wrong.Reworded($"{wrong.Message}; if one number is meant, write {number}");
+            throw hinted;
         }
     }
 
@@ -164,6 +174,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
                 .. YamlMistake.CutAt(files.Root, text.QuestionAt), .. matrix.Notes, .. list?.Notes ?? [],
                 .. network.Notes(matrix, nodes), .. text.Expanded?.Notes ?? [],
                 .. Flags.Notes(text.World.Find(WorldFormat.Parameters.Key)), .. text.Sets.SelectMany(set => set.Notes),
+                .. AmbiguousNumbers.Notes(text.Source),
             ],
             StudyAssumptions = text.Expanded?.Assumptions ?? [],
             Expansion = text.Expanded?.Scenario,

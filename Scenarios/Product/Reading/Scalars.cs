@@ -25,6 +25,14 @@ public static class Scalars
         string.Create(CultureInfo.InvariantCulture, $"a whole number, {least:N0} to {most:N0}"),
         value => value.ToString(CultureInfo.InvariantCulture));
 
+    /// <summary>A version number, with or without a leading v.</summary>
+    internal static ScalarShape<long> Version(long most)
+    {
+        ScalarShape<long> whole = Whole(0, most);
+        return new(whole.Expected, text => whole.Parse(Regex.Replace(text, "^[vV](?=[0-9])", "")),
+            () => whole.Schema(isPartial: false), whole.Allowed, whole.TextOf);
+    }
+
     /// <summary>A decimal number within bounds.</summary>
     public static ScalarShape<double> Real(double least, double most) => new(
         "a number", text => RealNumber(text, least, most),
@@ -99,25 +107,36 @@ public static class Scalars
                 + "100 characters and none of | < > = \" ` \\"),
         () => new JsonObject { ["type"] = "string", ["pattern"] = LabelPattern });
 
-    /// <summary>A name in kebab-case, as files, pages and commands have it; <c>Longer timeout</c> is longer-timeout.
-    /// </summary>
-    public static readonly ScalarShape<string> Name = new(
-        "a name such as view-time", text => text.Length > LongestName
-            ? throw new FormatException(FormattableString.Invariant(
-                $"this name has {text.Length} characters; at most {LongestName} are allowed, as files are called so"))
-            : Regex.IsMatch(Kebab(text, "-"), NamePattern)
-            ? Kebab(text, "-")
-            : throw new FormatException(
-                $"'{text}' is not a name; begin with a letter, and use letters from a to z, digits and single "
-                + "hyphens, as in view-time"),
-        () => new JsonObject { ["type"] = "string", ["pattern"] = NamePattern });
+    /// <summary>The name of a node operator: a <see cref="Label"/> that may contain quotes.</summary>
+    internal static readonly ScalarShape<string> Operator = new(
+        "an operator name", text => text.Length <= LongestName && Regex.IsMatch(text, OperatorPattern)
+            ? text
+            : throw new FormatException($"'{text}' is not a valid operator name; start with a letter, digit or quote, "
+                + "and use at most 100 characters and none of | < > = ` \\"),
+        () => new JsonObject { ["type"] = "string", ["pattern"] = OperatorPattern });
 
-    /// <summary>The name of one of several values, which may begin with a number.</summary>
+    /// <summary>A name that is safe in file names and commands; <c>Longer timeout</c> is longer-timeout.</summary>
+    public static readonly ScalarShape<string> Name = new(
+        "a name such as view-time", text => Slug(WithinLimit(text)) ?? throw new FormatException(
+            $"'{text}' is not a valid name; use letters and digits, with single hyphens or dots between them, as in "
+            + "view-time or 1.5s"),
+        () => new JsonObject { ["type"] = "string", ["pattern"] = SlugPattern });
+
+    /// <summary>The name of a parameter set. It is in no file name, so it may be anything that a sweep calls a set:
+    /// <c>70%</c>, <c>600ms+KI=0.06</c>.</summary>
+    internal static readonly ScalarShape<string> SetName = new(
+        Name.Expected, text => Slug(WithinLimit(text)) ?? (Regex.IsMatch(text, SetPattern)
+            ? text.Trim()
+            : throw new FormatException($"'{text}' is not a valid set name; start with a letter or digit, and use "
+                + "only letters, digits, spaces and - . _ % + = ( ) /")),
+        () => new JsonObject { ["type"] = "string", ["pattern"] = SetPattern });
+
+    /// <summary>The name of one of several values; it keeps its dots.</summary>
     public static readonly ScalarShape<string> Level = new(
         "a name such as north-america or 33ms", text => Regex.IsMatch(Kebab(text, "-."), LevelPattern)
             ? Kebab(text, "-.")
-            : throw new FormatException($"'{text}' is not a name; use at most 40 letters from a to z and digits, with "
-                + "single hyphens or points between them, as in north-america or 0.5ms"),
+            : throw new FormatException($"'{text}' is not a valid name; use at most 40 letters and digits, with "
+                + "single hyphens or dots between them, as in north-america or 0.5ms"),
         () => new JsonObject { ["type"] = "string", ["pattern"] = LevelPattern });
 
     /// <summary>What is otherwise in another world, conditions and assumptions:
@@ -134,11 +153,25 @@ public static class Scalars
 
     private const int LongestName = 100;
 
-    private const string NamePattern = @"^(?=.{1,200}$)[a-z][a-z0-9]*(-[a-z0-9]+)*$";
+    /// <summary>File systems allow 255 bytes; this leaves room for a suffix.</summary>
+    private const int LongestNameBytes = 200;
 
-    private const string LevelPattern = @"^(?=.{1,40}$)[a-z0-9]+([-.][a-z0-9]+)*\z";
+    private const string AsciiPattern = @"^[a-z][a-z0-9]*(-[a-z0-9]+)*\z";
 
-    private const string WorldPattern = @"^[a-z0-9.-]+(=[a-z0-9.-]+)?(,[a-z0-9.-]+(=[a-z0-9.-]+)?)*\z";
+    /// <summary>Digits and letters of any script, except capitals that have a lower case.</summary>
+    private const string Word = @"[\p{Ll}\p{Lo}\p{Lm}\p{Nd}][\p{Ll}\p{Lo}\p{Lm}\p{M}\p{Nd}]*";
+
+    private const string Words = $"{Word}([-.]{Word})*";
+
+    private const string SlugPattern = $"^{Words}$";
+
+    private const string SetPattern = @"^[\p{L}\p{N}][\p{L}\p{M}\p{N} ._%+=()/-]*$";
+
+    private const string LevelPattern = "^(?=.{1,40}$)" + Words + "$";
+
+    private const string WorldPattern = $@"^{Words}(={Words})?(,{Words}(={Words})?)*\z";
+
+    private const string OperatorPattern = """^[\p{L}\p{N}_("'\p{Pi}„][^|<>=`\\\p{C}\p{Zl}\p{Zp}]*\z""";
 
     private const string LabelPattern = """^[\p{L}\p{N}_(][^|<>="`\\\p{C}\p{Zl}\p{Zp}]*\z""";
 
@@ -164,6 +197,9 @@ public static class Scalars
     /// </summary>
     public static string Called(string text) =>
         Regex.IsMatch(Kebab(text, "-."), LevelPattern) ? Kebab(text, "-.") : text;
+
+    /// <summary>The set that a name refers to; any text may be the name of a swept set.</summary>
+    internal static string SetCalled(string text) => Slug(text) ?? text;
 
     /// <summary>A text with its place, as its shape reads it.</summary>
     public static MappedShape<string, YamlScalar> Placed(ScalarShape<string> shape) =>
@@ -211,6 +247,21 @@ public static class Scalars
             && decimal.TryParse(plain, NumberStyles.Float, CultureInfo.InvariantCulture, out decimal number)
             ? number
             : null;
+
+    /// <summary>A name in lower case; null if it has other signs than letters, digits and single joints.</summary>
+    /// <remarks>In ASCII names that start with a letter, dots become hyphens, as stored results have them.</remarks>
+    private static string? Slug(string text) =>
+        Regex.IsMatch(Kebab(text, "-"), AsciiPattern) ? Kebab(text, "-")
+        : Regex.IsMatch(Kebab(text, "-."), SlugPattern) ? Kebab(text, "-.")
+        : null;
+
+    private static string WithinLimit(string name) => name.Length > LongestName
+        ? throw new FormatException(FormattableString.Invariant(
+            $"this name has {name.Length} characters; the limit is {LongestName}, as names are used in file names"))
+        : Encoding.UTF8.GetByteCount(name) > LongestNameBytes
+        ? throw new FormatException(FormattableString.Invariant(
+            $"this name is longer than {LongestNameBytes} bytes in UTF-8, too long for a file name; shorten it"))
+        : name;
 
     /// <summary>A name in small letters, with one hyphen for whatever else is between its words.</summary>
     /// <param name="text">As written.</param>

@@ -17,7 +17,9 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
     /// <summary>What may stand between cells, the usual first.</summary>
     private static readonly string[] Separators = [",", ";", "\t", "|", "  ", " "];
 
-    private static readonly Regex Quoted = new("(?>\"[^\"]*\")+");
+    /// <summary>Cells in quotes, and comment lines, in which quotes need not be paired.</summary>
+    private static readonly Regex Quoted = new(
+        """(?<comment>^ *#[^\r\n]*)|(?<![^,;\t| \u00A0\r\n])(?>"[^"]*")+""", RegexOptions.Multiline);
 
     /// <summary>Reads a file.</summary>
     /// <exception cref="ScenarioException">It has nothing, or a quote is missing.</exception>
@@ -48,7 +50,7 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
     /// <summary>The separator by which the most lines have the same number of cells.</summary>
     private static string SeparatorOf(string text)
     {
-        string[] lines = Quoted.Replace(text, "").ReplaceLineEndings("\n").Split('\n', StringSplitOptions.TrimEntries);
+        string[] lines = Quoted.Replace(text, "${comment}").ReplaceLineEndings("\n").Split('\n', StringSplitOptions.TrimEntries);
         if (Regex.Match(lines[0], @"^sep=(.)\z", RegexOptions.IgnoreCase) is { Success: true, Groups: var named })
             return named[1].Value;
         (string best, int most) = (Separators[0], 0);
@@ -119,20 +121,8 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
             while (true)
             {
                 while (at < text.Length && text[at] is ' ' or '\u00A0') at++;
-                int start = at;
-                if (at < text.Length && text[at] == '"') row.Add(QuotedCell());
-                else
-                {
-                    int end = text.AsSpan(at).IndexOfAny(separator[0], '\r', '\n');
-                    end = end < 0 ? text.Length : at + end;
-                    string cell = text[at..end];
-                    if (cell.Contains('"', StringComparison.Ordinal))
-                        throw At(start).Error("a quote stands inside this cell; put it all in quotes and double the "
-                            + "inner ones");
-                    row.Add(Cell(start, cell));
-                    at = end;
-                }
-
+                bool isComment = row is [{ IsQuoted: false, Text: ['#', ..] }, ..];
+                row.Add((at < text.Length && text[at] == '"' ? QuotedCell(isComment) : null) ?? PlainCell());
                 if (!text.AsSpan(at).StartsWith(separator)) break;
                 at += separator.Length;
             }
@@ -141,8 +131,26 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
             return row;
         }
 
-        /// <summary>A cell in quotes; a line break in it is a space.</summary>
-        private YamlScalar QuotedCell()
+        /// <summary>A cell up to the next separator. Quotes in it are text; a comment at the end of the line is not.
+        /// </summary>
+        private YamlScalar PlainCell()
+        {
+            int start = at;
+            at = EndOfCell(start);
+            string cell = text[start..at];
+            int comment = cell.IndexOf(" # ", StringComparison.Ordinal);
+            bool isCommented = comment > 0 && !text.AsSpan(at).StartsWith(separator)
+                && cell.AsSpan(comment + 2).TrimStart() is not [>= '0' and <= '9', ..];
+            return Cell(start, isCommented ? cell[..comment] : cell);
+        }
+
+        private int EndOfCell(int start) =>
+            text.AsSpan(start).IndexOfAny(separator[0], '\r', '\n') is >= 0 and var end ? start + end : text.Length;
+
+        /// <summary>A cell in quotes, in which a line break is a space; null if the quote is only part of its text,
+        /// as in <c>"Big" Corp</c>.</summary>
+        /// <param name="isComment">Whether the line is a comment, in which no quote is an error.</param>
+        private YamlScalar? QuotedCell(bool isComment)
         {
             int start = at;
             Place place = At(start);
@@ -156,13 +164,23 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
 
             bool isClosed = at < text.Length;
             at = Math.Min(at + 1, text.Length);
+            int closed = at;
             while (at < text.Length && text[at] == ' ') at++;
+            if (at > closed && text.AsSpan(at).StartsWith("# ")) at = EndOfLine();
             bool isLast = at == text.Length || LineEnds.Contains(text[at]);
             bool isBroken = cell.ToString().AsSpan().ContainsAny(LineEnds);
-            if (!isClosed || (!isLast && !text.AsSpan(at).StartsWith(separator)))
-                throw place.Error(isBroken || !isClosed
+            if (!isClosed || (isComment && isBroken) || (!isLast && !text.AsSpan(at).StartsWith(separator)))
+            {
+                // In "a "b" c" the outer quotes are meant as CSV's, and the inner ones are not doubled.
+                bool isText = isClosed && closed <= EndOfCell(start)
+                    && text.AsSpan(start, EndOfCell(start) - start).TrimEnd() is not [.., '"']
+                    && text.AsSpan(start, EndOfCell(start) - start).Count('"') % 2 == 0;
+                at = start;
+                return isComment || isText ? null : throw place.Error(isBroken || !isClosed
                     ? "the quote that opens this cell is not closed on its line; close it or remove it"
-                    : "a quote stands inside this cell; put it all in quotes and double the inner ones");
+                    : "this quoted cell contains a quote; write each inner quote twice");
+            }
+
             for (int i = start; isBroken && i < at; i++)
             {
                 if (text[i] == '\n' || (text[i] == '\r' && text[i + 1] != '\n')) (line, lineStart) = (line + 1, i + 1);

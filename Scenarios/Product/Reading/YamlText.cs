@@ -97,10 +97,13 @@ public sealed class YamlText
         while (!parser.TryConsume<SequenceEnd>(out _)) items.Add(Node());
         // [1,200, 3] has a space between other entries; [1,200,3] is a list that somebody typed without any.
         bool isSpaced = items.Skip(1).Where((item, before) => !IsBeside(items[before], item)).Any();
+        // No list of numbers may repeat one, so [1,1, 1,3] has decimal commas.
+        bool repeats = isSpaced && items.OfType<YamlScalar>().Where(item => IsNumber(item.Text))
+            .CountBy(item => item.Text, StringComparer.Ordinal).Any(same => same.Value > 1);
         for (int i = 1; i < items.Count; i++)
         {
             if (items[i - 1] is YamlScalar left && items[i] is YamlScalar right && IsBeside(left, right)
-                && IsNumber(left.Text) && MayBeOne(left.Text, right.Text, isSpaced)) throw CommaInNumber(left, right);
+                && IsNumber(left.Text) && (repeats || MayBeOne(left.Text, right.Text, isSpaced))) throw CommaInNumber(left, right);
         }
 
         return items;
@@ -161,11 +164,18 @@ public sealed class YamlText
     private static bool IsNumber(string text) => text.Length > 0 && text.All(char.IsAsciiDigit);
 
     private static ScenarioException CommaInNumber(YamlScalar left, YamlScalar right) => left.At.Error(
-        $"'{left.Text},{right.Text}' is two entries to YAML; write {left.Text}.{right.Text} for a decimal"
+        $"YAML reads '{left.Text},{right.Text}' as two entries, not as a decimal comma; "
+        + $"write {left.Text}.{right.Text} for a decimal"
         + (left.Text is not "0" && right.Text.Count(char.IsAsciiDigit) == 3
             ? $", {left.Text}{right.Text} for a thousand"
             : "")
         + ", or a space after the comma for two");
+
+    /// <summary>Numbers with only a comma between them, in a list that has spaces after its other commas.</summary>
+    internal static IEnumerable<(YamlScalar Whole, YamlScalar Decimals)> DecimalCommas(YamlList list) =>
+        list.Items.Zip(list.Items.Skip(1), IsBeside).All(isBeside => isBeside) ? []
+            : list.Items.OfType<YamlScalar>().Zip(list.Items.OfType<YamlScalar>().Skip(1)).Where(pair =>
+                IsBeside(pair.First, pair.Second) && IsNumber(pair.First.Text) && IsNumber(pair.Second.Text));
 
     private YamlNode Resolve(AnchorAlias alias) =>
         anchors.TryGetValue(alias.Value.Value, out YamlNode? node)
@@ -250,8 +260,11 @@ public static class YamlMistake
     {
         if (at is not { } place || !string.Equals(place.File, input.Name, StringComparison.Ordinal)) return null;
         string line = LineOf(input, new Place(place.File, place.Line, 1));
-        Match match = Regex.Matches(line, @"(?<=[\[ ])([0-9]+),([0-9]+)(?=[\], ])").FirstOrDefault(pair =>
-            pair.Index < place.Column && place.Column <= pair.Index + pair.Length) ?? Match.Empty;
+        MatchCollection pairs = Regex.Matches(line, @"(?<=[\[ ])([0-9]+),([0-9]+)(?=[\], ])");
+        // An error about the length of a list is placed at its bracket.
+        int column = place.Column + (pairs.Count > 1 && line.ElementAtOrDefault(place.Column - 1) is '[' ? 1 : 0);
+        Match match = pairs.FirstOrDefault(pair => pair.Index < column && column <= pair.Index + pair.Length)
+            ?? Match.Empty;
         return match.Success ? $"{match.Groups[1]}.{match.Groups[2]}" : null;
     }
 

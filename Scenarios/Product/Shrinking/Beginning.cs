@@ -86,7 +86,7 @@ public static class Beginning
         YamlMapping[] all =
         [
             .. (written?.Each ?? []).OfType<YamlMapping>()
-                .Where(one => one.Find("set") is not { } only || Is(Scalars.Name.Read(only), set))
+                .Where(one => one.Find("set") is not { } only || Is(Scalars.SetName.Read(only), set))
                 .Select(one => one.With("set", null)),
         ];
         return all.Length == 0 ? null : Yaml.List(all);

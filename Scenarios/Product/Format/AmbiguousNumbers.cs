@@ -1,0 +1,71 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>Notes on valid numbers whose author may mean something else: another unit, or a decimal comma.</summary>
+internal static class AmbiguousNumbers
+{
+    /// <summary>A bound of so many seconds on a latency was probably meant in milliseconds.</summary>
+    private const double ImplausibleSeconds = 100;
+
+    /// <summary>A metric whose default margin is at most so many seconds is a latency, not the length of an outage.
+    /// </summary>
+    private const double LatencyMargin = 0.25;
+
+    /// <summary>The notes on a scenario that has been read without errors.</summary>
+    public static IEnumerable<string> Notes(YamlMapping? scenario) => scenario is null ? [] :
+    [
+        .. ((scenario.Find("margins") as YamlMapping)?.Entries ?? []).SelectMany(OfMargin),
+        .. Under(scenario, "expect").Concat(Under(scenario, "limits")).Concat(Under(scenario, "map", "outcome"))
+            .Concat(Under(scenario, "grid", "scoreboard", "all")).SelectMany(OfBounds),
+        .. Under(scenario, "sweep").SelectMany(sweep => sweep.Entries).Select(entry => entry.Value)
+            .OfType<YamlList>().SelectMany(YamlText.DecimalCommas).Select(pair =>
+                $"{pair.Whole.At}: '{pair.Whole.Text},{pair.Decimals.Text}' is read as two values; if it has a "
+                + $"decimal comma, write {pair.Whole.Text}.{pair.Decimals.Text}"),
+    ];
+
+    private static IEnumerable<string> OfMargin(YamlEntry entry)
+    {
+        if (BareNumber(entry.Value) is not var (text, number)) yield break;
+        MetricDefinition metric = MetricCatalogue.Named(AmountFormat.Metric.Read(entry.Key));
+        string read = $"{entry.Value.At}: the margin of {metric.Name} has no unit and is read as";
+        if (metric.Unit is "s")
+            yield return $"{read} {text} s; write {text}s, {text}ms, or {text}% of the baseline";
+        else if (metric.Unit is "share" && number >= 1)
+            yield return $"{read} {Percent(number)} percentage points; write {Fraction(number)} for {text} points, "
+                + $"or {text}% of the baseline";
+        else if (metric.Unit is not "share" && metric.Criterion.Margin.IsRelative && number >= 1)
+            yield return $"{read} {text} {metric.Unit}; for a percentage of the baseline write {text}%";
+    }
+
+    private static IEnumerable<string> OfBounds(YamlMapping bounds)
+    {
+        if (bounds.Find("metric") is not { } name) yield break;
+        MetricDefinition metric = MetricCatalogue.Named(AmountFormat.Metric.Read(name));
+        bool isLatency = metric is { Unit: "s", Criterion.Margin: { IsRelative: false, Width: <= LatencyMargin } };
+        foreach (YamlEntry entry in bounds.Entries.Where(entry => entry.Key.Text is "min" or "max" or "within"))
+        {
+            if (BareNumber(entry.Value) is not var (text, number)) continue;
+            string read = $"{entry.Value.At}: '{entry.Key.Text}' of {metric.Name} has no unit and is read as";
+            if (isLatency && number >= ImplausibleSeconds) yield return $"{read} {text} s; write {text}s or {text}ms";
+            if (metric.Unit is "share" && number >= 2)
+                yield return $"{read} {Percent(number)} %; for {text} % write {Fraction(number)}";
+        }
+    }
+
+    private static (string Text, double Number)? BareNumber(YamlNode node) =>
+        node is YamlScalar scalar && Numeral.Plain(scalar.Text) is { } plain
+            ? (plain, double.Parse(plain, CultureInfo.InvariantCulture))
+            : null;
+
+    private static string Percent(double share) => FormattableString.Invariant($"{share * 100:0.######}");
+
+    private static string Fraction(double percent) => FormattableString.Invariant($"{percent / 100:0.########}");
+
+    /// <summary>The mappings at the end of a path of keys, through any lists on the way.</summary>
+    private static IEnumerable<YamlMapping> Under(YamlMapping root, params string[] path) =>
+        path.Aggregate((IEnumerable<YamlMapping>)[root],
+            (level, key) => level.SelectMany(one => one.Find(key)?.Each ?? []).OfType<YamlMapping>());
+}
