@@ -43,7 +43,7 @@ public static class NewVerb
         verb.SetAction(parsed =>
         {
             string wanted = parsed.GetValue(kind)
-                ?? throw new ScenarioException($"new: name a kind of question: {string.Join(", ", Kinds)}");
+                ?? throw new ScenarioException($"new: name a template: {string.Join(", ", Kinds)}");
             Write(wanted, parsed.GetValue(file) ?? $"{wanted}.yaml", output);
             return ExitCode.Ok;
         });
@@ -53,7 +53,7 @@ public static class NewVerb
     private static void Write(string kind, string path, TextWriter output)
     {
         if (!Kinds.Contains(kind, StringComparer.Ordinal))
-            throw new ScenarioException($"new: there is no kind '{kind}'; {Nearest.Allowed(kind, [.. Kinds])}");
+            throw new ScenarioException($"new: there is no template '{kind}'; {Nearest.Allowed(kind, [.. Kinds])}");
         bool isNew;
         try
         {
@@ -67,7 +67,7 @@ public static class NewVerb
 
         if (!isNew)
             throw new ScenarioException(
-                $"{path}: is there already; name another file, as in 'flowsim new {kind} mine.yaml'");
+                $"{path}: already exists; name another file, as in 'flowsim new {kind} mine.yaml'");
         string file = Quote.Shell(path);
         output.Write($"Wrote {path}. Next:\n  flowsim plan {file}  # check the file and list its runs\n");
         output.Write(kind is "nightly"
@@ -132,7 +132,7 @@ internal static class SchemaVerb
                 [.. bytes[..begin], .. Encoding.UTF8.GetBytes($"{Mark}{Name}{end}"), .. bytes[begin..]]));
         }
 
-        output.Write($"{schema} is written, and {scenario} names it in its first line\n");
+        output.Write($"Wrote {schema}; the first line of {scenario} refers to it.\n");
     }
 }
 
@@ -201,7 +201,7 @@ internal static partial class CompletionVerb
             output.Write(Scripts.TryGetValue(wanted, out string? script)
                 ? script.ReplaceLineEndings("\n")
                 : throw new ScenarioException(
-                    $"completion: '{wanted}' is no shell; {Nearest.Allowed(wanted, [.. Scripts.Keys])}"));
+                    $"completion: '{wanted}' is not a supported shell; {Nearest.Allowed(wanted, [.. Scripts.Keys])}"));
             return ExitCode.Ok;
         });
         return verb;

@@ -88,7 +88,7 @@ public sealed class CommandLine
         {
             Failure failure = mistake is WorkFailedException work ? work.Failure : Failure.Of(mistake);
             if (failure.IsLost) return Tell(error, failure.Line, ExitCode.InputOutputFailure);
-            string line = $"{failure.Line}; {Failure.TraceVariable}=1 shows where";
+            string line = $"{failure.Line}; set {Failure.TraceVariable}=1 for a stack trace";
             return Tell(error, $"{line}\n{failure.Trace}".TrimEnd(), ExitCode.Inconsistent);
         }
     }
@@ -147,10 +147,10 @@ public sealed class CommandLine
         }
 
         if (word.EndsWith(".yaml", StringComparison.Ordinal))
-            return $"{verb.Name} takes one file at a time, not '{word}' too";
+            return $"{verb.Name} takes one file at a time; remove '{word}'";
         if (verb.Options.Count == 0) return $"{verb.Name} does not take the argument '{word}'";
         foreach (Option option in verb.Options) words.Add(option.Name);
-        return $"{verb.Name} does not know '{word}'; {Nearest.Allowed(word, words)}";
+        return $"{verb.Name} has no option '{word}'; {Nearest.Allowed(word, words)}";
     }
 
     private Command RunVerb()

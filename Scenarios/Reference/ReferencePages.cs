@@ -36,7 +36,7 @@ public static class ReferencePages
     /// <summary>The hidden verb that writes them.</summary>
     public static Command Verb(Command root)
     {
-        Command verb = new("docs", $"Write {Folder} anew, in a checkout.") { Hidden = true };
+        Command verb = new("docs", $"Regenerate {Folder} in a source checkout.") { Hidden = true };
         verb.SetAction(_ =>
         {
             foreach ((string file, string text) in All(root)) File.WriteAllText(Path.Combine(Folder, file), text);
@@ -92,9 +92,9 @@ internal sealed class KeysPage
     private const string DefaultMark = "Default ";
 
     private readonly Page page = new("Scenario keys", """
-        Every key that a scenario file may have. A key in **bold** is required. *Profile* in the column of defaults: the
-        world that the scenario names under `profile` has a value for it, which stands in its file:
-        [Built-in worlds](#built-in-worlds). How to write a scenario: [Write a scenario](../write-a-scenario.md).
+        Every key of a scenario file. Keys in **bold** are required. *Profile* in the default column means that the
+        value comes from the scenario's `profile`: see the files under [Built-in profiles](#built-in-profiles). For an
+        introduction, see [Write a scenario](../write-a-scenario.md).
         """);
 
     private readonly YamlMapping world = Profile.Read(InputFile.BuiltIn("Profiles", "mainnet-2025.yaml")).World;
@@ -108,9 +108,9 @@ internal sealed class KeysPage
         KeysPage keys = new();
         keys.Name(ScenarioFormat.File, "");
         keys.Write(ScenarioFormat.File, null);
-        keys.page.Heading("Built-in worlds");
-        keys.page.Line("How many nodes each has, by role. The files say where the numbers come from.");
-        keys.page.Table(["profile", .. NodesFormat.Roles.Select(role => role.Name), "what it is"],
+        keys.page.Heading("Built-in profiles");
+        keys.page.Line("Node counts by role. Each profile's file gives the sources of its values.");
+        keys.page.Table(["profile", .. NodesFormat.Roles.Select(role => role.Name), "description"],
             Profile.BuiltIn.Select(WorldRow));
         return keys.page.ToString();
     }
@@ -218,13 +218,13 @@ internal static class MetricsPage
     public static string Text()
     {
         Page page = new("Metrics", """
-            What a run is measured by. These names stand in `expect`, in `margins`, in `compare --metrics` and as
-            columns of `runs.csv`. The terminal shows the metrics in **bold**; files have all.
+            The metrics of a run. Use these names in `expect`, `margins` and `compare --metrics`; they are also the
+            columns of `runs.csv`. The terminal shows the metrics in **bold**; the files have all of them.
 
-            `compare` calls two sets equivalent if they differ by less than *equal within*; a percentage is one of the
-            baseline's mean. A scenario sets its own under `margins`. *No direction* means that neither more nor less is
-            good: `compare` then says `differs`, not `better` or `worse`. The last column is the name of the same
-            quantity among flow-go's Prometheus metrics.
+            Two sets are equivalent in a metric if they differ by less than its *equivalence margin*. A percentage is
+            relative to the baseline set's mean, and `margins` overrides the default. *No direction* means that
+            neither higher nor lower is better: `compare` then says `differs` instead of `better` or `worse`. The
+            last column names the corresponding Prometheus metric of flow-go.
             """);
         List<MetricDefinition> others = [.. MetricCatalogue.All];
         foreach ((string heading, IReadOnlyList<MetricDefinition> metrics) in Groups)
@@ -239,17 +239,18 @@ internal static class MetricsPage
 
     private static readonly (string Heading, IReadOnlyList<MetricDefinition> Metrics)[] Groups =
     [
-        ("What a transaction waits", ArrivalObserver.Kind.Metrics),
+        ("Transaction latency", ArrivalObserver.Kind.Metrics),
         ("Consensus", [.. ConsensusObserver.Kind.Metrics, .. FinalityLag.Kind.Metrics]),
         ("Transactions, execution and seals", PipelineObserver.Kind.Metrics),
-        ("Epochs and members", EpochObserver.Kind.Metrics),
+        ("Epochs and membership", EpochObserver.Kind.Metrics),
         ("Upgrades", [.. ExecutionPauses.Kind.Metrics, .. DivergenceObserver.Kind.Metrics, SkippedActions.Count]),
     ];
 
     private static void Write(Page page, string heading, IEnumerable<MetricDefinition> metrics)
     {
         page.Heading(heading);
-        page.Table(["metric", "unit", "meaning", "work unfinished at the end", "good", "equal within", "in flow-go"],
+        page.Table(["metric", "unit", "meaning", "if the run ends first", "good", "equivalence margin",
+            "in flow-go"],
             metrics.Select(Row));
     }
 
@@ -278,27 +279,27 @@ internal static class FilesPage
             keep their positions. How to read them:
             [Figures of your own](../read-results.md#figures-of-your-own).
             """);
-        Write("FILE.csv", "Beside the page of the scenario file: a line per run and metric, of all scenarios that the "
-            + "last `run` or `compare` compared. Maps and grids have files of their own.", ValuesCsv.Columns);
-        Write("runs.csv", "A line per run.", RunsCsv.First);
+        Write("FILE.csv", "Next to the scenario file's HTML report: one row per run and metric, for all scenarios that "
+            + "the last `run` or `compare` compared. Maps and grids have their own files.", ValuesCsv.Columns);
+        Write("runs.csv", "One row per run.", RunsCsv.First);
         page.Line("Then a column for each [metric](metrics.md), with its unit in brackets.");
-        Write("views.csv", "A line per run and view.", ViewsCsv.Columns);
-        Write("divergence-cases.csv", "A line per [case](../divergence.md#cases) of a scenario with an upgrade.",
+        Write("views.csv", "One row per run and view.", ViewsCsv.Columns);
+        Write("divergence-cases.csv", "One row per [case](../divergence.md#cases) of a scenario with an upgrade.",
             DivergenceCasesCsv.Columns);
-        Write("divergence-rates.csv", "A line per divergence rate.", DivergenceRatesCsv.Columns);
-        Write("divergence.csv", "A line per start of a process. First starts are left out unless they executed a block "
-            + "with the wrong rules or came to a wrong result. Classes: [Metrics of upgrades](metrics.md#upgrades).",
+        Write("divergence-rates.csv", "One row per divergence rate.", DivergenceRatesCsv.Columns);
+        Write("divergence.csv", "One row per process start. First starts are omitted unless the node executed a block "
+            + "with the wrong rules or diverged. Classes: [Upgrade metrics](metrics.md#upgrades).",
             DivergenceCsv.Columns);
-        Write("compare.csv", "A line per metric and parameter set.", CompareCsv.Columns);
-        Write("conditions.csv", "A line per metric that decides, parameter set and condition.", CostTable.Columns);
-        Write("robustness.csv", "A line per parameter set and world.", RobustnessTable.Columns);
-        Write("sensitivity.csv", "A line per answer and world.", SensitivityCsv.Columns);
-        Write("map.csv", "A line per cell.", MapTable.Columns);
-        Write("grid.csv", "A line per cell. Behind each share and mean stand the ends of its 95 % interval (`-low95`, "
-            + "`-high95`) and the number of runs that it is based on (`-n`).", GridCsv.Cells);
-        Write("scoreboard.csv", "A line per criterion and strategy.", GridCsv.Scores);
+        Write("compare.csv", "One row per metric and parameter set.", CompareCsv.Columns);
+        Write("conditions.csv", "One row per primary metric, parameter set and condition.", CostTable.Columns);
+        Write("robustness.csv", "One row per parameter set and model variant.", RobustnessTable.Columns);
+        Write("sensitivity.csv", "One row per answer and model variant.", SensitivityCsv.Columns);
+        Write("map.csv", "One row per cell.", MapTable.Columns);
+        Write("grid.csv", "One row per cell. Each share and mean is followed by its 95 % confidence interval "
+            + "(`-low95`, `-high95`) and its number of runs (`-n`).", GridCsv.Cells);
+        Write("scoreboard.csv", "One row per criterion and strategy.", GridCsv.Scores);
         page.Heading(CheckFiles.Json);
-        page.Line("What the last [`flowsim check`](../run-nightly.md) came to.");
+        page.Line("The result of the last [`flowsim check`](../run-nightly.md).");
         Fields(typeof(CheckJson));
         page.Line("Each of `runs`:");
         Fields(typeof(CheckJson.Run));
@@ -344,9 +345,9 @@ internal static class ChecksPage
     public static string Text()
     {
         Page page = new("Checks", """
-            What holds in every correct run, whatever goes wrong in it. Every run is checked while it is simulated. A
-            run that breaks a check ends there; the message begins with the name of the check, the time, the node and
-            the view. What the program then returns: [Exit codes](commands.md#exit-codes).
+            Invariants that hold in every correct run, whatever faults are injected. They are checked during the
+            simulation. A violation ends the run with a message that begins with the name of the check, the time, the
+            node and the view. See also [Exit codes](commands.md#exit-codes).
             """);
         RunSpec all = Plan.Of(ScenarioFile.Of("checks", World))[0].Spec;
         HashSet<string> told = new(StringComparer.Ordinal);
@@ -358,7 +359,7 @@ internal static class ChecksPage
         void Write(string heading, RunSpec run)
         {
             page.Heading(heading);
-            page.Table(["check", "what it demands"], OracleCatalogue.Explain(run).Where(oracle => told.Add(oracle.Name))
+            page.Table(["check", "invariant"], OracleCatalogue.Explain(run).Where(oracle => told.Add(oracle.Name))
                 .Select(IReadOnlyList<string> (oracle) => [$"`{oracle.Name}`", oracle.Meaning]));
         }
     }

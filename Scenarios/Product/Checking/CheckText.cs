@@ -149,6 +149,7 @@ public static class CheckText
     /// <summary>What somebody changed in the file, as far as a plan says it.</summary>
     internal static string PlanChange(IReadOnlyList<string> before, IReadOnlyList<string> now)
     {
+        before = [.. before.Select(Planning.StoredPlanText.Current)];
         string[] gone = [.. Words(before).Except(Words(now), StringComparer.Ordinal)];
         string[] came = [.. Words(now).Except(Words(before), StringComparer.Ordinal)];
         return (came.Length, gone.Length) switch

@@ -19,7 +19,7 @@ internal static class DivergenceWindowFormat
         if (window.Until == SimTime.Never)
             throw written.At.Error("the window needs an end, or rates would depend on the duration; write 0s..10m");
         if (window.Until - window.From <= DivergenceWindow.FollowUp)
-            throw written.At.Error($"the window must be longer than {FollowUp}, the follow-up of its last case");
+            throw written.At.Error($"the window must be longer than {FollowUp}, the follow-up time of its last case");
         return new DivergenceWindow(window.From, window.Until);
     }
 }

@@ -45,19 +45,20 @@ public static class EpochFormat
 
     public static readonly Field<SimDuration> TargetViewTime = new("target-view-time",
         Scalars.Duration(SimDuration.FromMilliseconds(1), SimDuration.FromSeconds(3600)),
-        "τ0: the planned time per view. An epoch's planned length, views × τ0, must be a whole number of seconds.");
+        "Target view time (τ0). The target epoch duration, views × τ0, must be a whole number of seconds.");
 
     private static readonly Field<SimDuration> TargetDuration = new("target-duration",
         Scalars.Duration(SimDuration.FromSeconds(1), Year),
-        "The planned length of an epoch, whole seconds, instead of target-view-time.");
+        "Target epoch duration in whole seconds; an alternative to target-view-time.");
 
     public static readonly Field<SimDuration> BehindSchedule = new("behind-schedule",
         Scalars.Duration(new SimDuration(-Year.Nanoseconds), Year),
-        "How late the run starts, whole seconds: target ends lie that much earlier. Negative: ahead.");
+        "How far behind schedule the run starts, in whole seconds: target end times move that much earlier. Negative "
+        + "means ahead of schedule.");
 
     private static readonly Field<WrittenLeaders?> Leaders = new("leaders", LeaderFormat.Shape,
-        "Who leads: 'weighted-random' as in Flow, or in turn, one view each: 'round-robin' for the whole committee in "
-            + "an order that the seed draws, or a list of names. Default weighted-random.");
+        "Leader selection: 'weighted-random' as in Flow; 'round-robin' over the whole committee, in an order drawn "
+        + "from the seed; or a list of node names that lead one view each in turn. Default weighted-random.");
 
     public static readonly Section<EpochPlan> Section = new(
         "epoch", [Views, TargetViewTime, TargetDuration, BehindSchedule, Leaders], Build, TargetViewTime,
@@ -91,8 +92,8 @@ public static class EpochFormat
             SimDuration.NanosecondsPerSecond);
         BigInteger step = SimDuration.NanosecondsPerSecond / common;
         string length = GoDuration.Format(new SimDuration((long)total));
-        throw at.Error(FormattableString.Invariant(
-            $"{views} views of {GoDuration.FormatFlag(viewTime)} last {length}, but an epoch lasts whole ")
+        throw at.Error(FormattableString.Invariant($"{views} views of {GoDuration.FormatFlag(viewTime)} last ")
+            + FormattableString.Invariant($"{length}, but an epoch must last whole ")
             + FormattableString.Invariant($"seconds; use a multiple of {step} views"), TargetViewTime, Views);
     }
 
@@ -119,7 +120,8 @@ public static class LeaderFormat
     /// <summary>Null where leaders are drawn by weight.</summary>
     public static readonly Shape<WrittenLeaders?> Shape = new EitherShape<WrittenLeaders?>(
         "'weighted-random', 'round-robin' or a list of consensus nodes",
-        new MappedShape<string, WrittenLeaders?>(Scalars.OneOf("a rule", ["weighted-random", RoundRobin]),
+        new MappedShape<string, WrittenLeaders?>(Scalars.OneOf("a leader selection rule",
+            ["weighted-random", RoundRobin]),
             (rule, node) => string.Equals(rule, RoundRobin, StringComparison.Ordinal)
                 ? new WrittenLeaders(node.At, null)
                 : null),
@@ -136,10 +138,10 @@ public sealed record RunLength(long? Epochs, long? Views, SimDuration? Time);
 public static class LengthFormat
 {
     private static readonly Field<long> Epochs = new("epochs", Scalars.Whole(1, 1_000),
-        "Whole epochs to finish, however long they take.");
+        "Number of epochs to complete, however long they take.");
 
     private static readonly Field<long> Views = new("views", Scalars.Whole(1, 1_000_000_000),
-        "Views to pass, however long they take.");
+        "Number of views to complete, however long they take.");
 
     private static readonly Field<SimDuration> Time = new("time",
         Scalars.Duration(SimDuration.FromSeconds(1), SimDuration.FromSeconds(366 * 86_400)),
@@ -234,22 +236,23 @@ public sealed record Timeline(
     private static void RefuseEndless(Place at, Int128 seconds)
     {
         if (seconds > LongestSeconds)
-            throw at.Error("by its plan such a run lasts longer than a hundred years; make it shorter");
+            throw at.Error("the planned run is longer than 100 years; shorten 'duration'");
     }
 
     private static Timeline Build(
         EpochPlan plan, Place at, long covered, StopCondition stop, ulong finished, ulong planned)
     {
         if (covered > MostEpochs)
-            throw at.Error("such a run could need more than 100,000 epochs; make it shorter");
+            throw at.Error("this run could need more than 100,000 epochs; shorten 'duration'");
         // What is left of the first one has the same view time, as far as whole seconds allow.
         long left = plan.State?.SecondsAt(plan) ?? plan.TargetSeconds;
         if (plan.State is { } state && left > LongestSeconds)
-            throw state.At.Error("by its targets the current epoch lasts longer than a hundred years; write an earlier "
-                + "'final-view'");
+            throw state.At.Error(
+                "at the target view time the current epoch lasts more than 100 years; write an earlier 'final-view'");
         long firstEnd = (plan.State?.EndsInSeconds ?? left) - plan.BehindSeconds;
         if (firstEnd <= 0)
-            throw at.Error("the current epoch should have ended by its plan; a run cannot begin so late");
+            throw at.Error("the target end time of the current epoch is already past at the start of the run; reduce "
+                + "'behind-schedule', or increase 'ends-in' under 'state'");
         List<EpochTiming> epochs = [];
         for (ulong i = 0; i <= (ulong)covered; i++)
         {

@@ -17,7 +17,7 @@ public abstract record WrittenFault(Place At, string Kind, Window During, Place 
     public string Written { get; init; } = "";
 
     /// <summary>Which one is meant, for instance <c>crash of line 12</c>.</summary>
-    public string Name => FormattableString.Invariant($"{Kind} of line {At.Line}");
+    public string Name => FormattableString.Invariant($"{Kind} in line {At.Line}");
 
     /// <summary>Trouble on the way from some nodes to some nodes; null is everyone.</summary>
     public sealed record Link(Place At, string Kind, Window During, Place DuringAt, WrittenChoice? From,
@@ -40,73 +40,74 @@ public static class FaultFormat
     private static readonly SimDuration Hour = SimDuration.FromSeconds(3600);
 
     private static readonly Field<long> Factor = new("factor", Scalars.Millionths(1_000),
-        "What the latency is multiplied with. Default 1.");
+        "Latency multiplier. Default 1.");
 
     private static readonly Field<SimDuration> Extra = new("extra", Scalars.Duration(SimDuration.Zero, Hour),
-        "What is added to it. Default 0s.");
+        "Added latency. Default 0s.");
 
     private static readonly Field<long> Chance = new("chance", Scalars.Percent,
-        "Share of messages that arrive twice.", true);
+        "Share of messages that are delivered twice.", true);
 
     private static readonly Field<SimDuration> After = new("after", Scalars.Duration(SimDuration.Zero, Hour),
-        "How long after the first copy the second arrives.", true);
+        "Delay between the first and the second copy.", true);
 
     private static readonly Field<long> SlowDown = new("factor", Scalars.Millionths(1_000),
-        "What the cost of checks, building and persisting is multiplied with.", true);
+        "Multiplier for the processing times of validation, block building and persistence.", true);
 
     private static readonly Field<Window> During = new("during", WindowFormat.Shape,
-        "When it lasts, in simulated time: 100s..200s, 100s.. to the end, or 0s.. for the whole run.", true)
+        "When the fault is active, in simulated time: 100s..200s, 100s.. until the end, or 0s.. for the whole "
+        + "run.", true)
     {
         Example = "0s..",
     };
 
     private static readonly Field<WrittenChoice> From = new("from", ChoiceFormat.Section,
-        "For faults on the way: whose messages are hit. Default everyone's.");
+        "For network faults: the senders whose messages are affected. Default all nodes.");
 
     private static readonly Field<WrittenChoice> To = new("to", ChoiceFormat.Section,
-        "For faults on the way: messages to which nodes are hit. Default to everyone.");
+        "For network faults: the receivers whose messages are affected. Default all nodes.");
 
     private static readonly Field<WrittenChoice> Of = new("of", ChoiceFormat.Section,
-        "Which nodes are hit: of slow-node and clock-skew.");
+        "For slow-node and clock-skew: the affected nodes.");
 
-    private static readonly Field<DiskLoss> Loses = new("loses", Choices.Of("a loss",
+    private static readonly Field<DiskLoss> Loses = new("loses", Choices.Of("a kind of data loss",
         [("keys", DiskLoss.BeaconKeys), ("everything", DiskLoss.Everything)]),
-        "What is missing from the disk after a crash: the beacon keys, or everything back to the root.");
+        "What a crash deletes from the disk: the random beacon keys, or everything since the root snapshot.");
 
     /// <summary>Faults on the way from node to node.</summary>
     private static readonly Kind<WrittenFault>[] Links =
     [
         OnTheWay(new Field<long>("loss", Scalars.Percent,
-            "Packets are lost with this chance; as with TCP, a message is then sent again after 1.5 round trips, at "
-                + "least 200 ms, and twice as long each further time."),
+            "Packet loss probability. As in TCP, a lost message is retransmitted after 1.5 round trips (at least 200 "
+            + "ms), and the delay doubles with each further loss."),
             chance => (during, from, to) => new LinkFault.Loss(during, from, to, chance)),
         OnTheWay(new Field<(long Factor, SimDuration Extra)>("slow-link",
-            new Section<(long, SimDuration)>("slow-link", [Factor, Extra], SlowLinkOf), "Messages take longer."),
+            new Section<(long, SimDuration)>("slow-link", [Factor, Extra], SlowLinkOf), "Increases network latency."),
             slow => (during, from, to) => new LinkFault.Slow(during, from, to, slow.Factor, slow.Extra)),
         OnTheWay(new Field<(long Chance, SimDuration After)>("duplicate", new Section<(long, SimDuration)>(
-            "duplicate", [Chance, After], at => (at.Get(Chance), at.Get(After))), "Messages arrive twice."),
+            "duplicate", [Chance, After], at => (at.Get(Chance), at.Get(After))), "Delivers messages twice."),
             twice => (during, from, to) => new LinkFault.Duplicate(during, from, to, twice.Chance, twice.After)),
         Parted(new Field<IReadOnlyList<WrittenChoice?>>("partition",
             new ListShape<WrittenChoice?>("a list of at least two sides", ChoiceFormat.Side, 2, 100),
-            "Sides that do not hear each other; what is sent meanwhile is lost. Who is on no side hears all.")),
+            "Network partition: messages between the sides are dropped. A node on no side can reach all nodes.")),
     ];
 
     /// <summary>Faults at nodes, whose share a map can vary.</summary>
     public static readonly IReadOnlyList<Kind<WrittenFault>> AtNodes =
     [
-        These("crash", "These processes are down; they start again from their disks at the end.", at =>
+        These("crash", "These nodes are offline, and restart from their disks when the fault ends.", at =>
         {
             DiskLoss loses = at.Or(Loses, DiskLoss.Nothing);
             return (during, nodes) => new NodeFault.Crash(during, nodes, loses);
         }, Loses),
-        These("pause", "These processes stand still; what comes in waits.",
+        These("pause", "These processes are suspended; incoming messages are queued.",
             _ => (during, nodes) => new NodeFault.Pause(during, nodes)),
         AtSome(new Field<long>("slow-node", new Section<long>("slow-node", [SlowDown], at => at.Get(SlowDown)),
-            "Processing takes longer."),
+            "Increases processing times."),
             factor => (during, nodes) => new NodeFault.Slow(during, nodes, factor)),
         AtSome(new Field<SimDuration>("clock-skew",
             Scalars.Duration(new SimDuration(-24 * Hour.Nanoseconds), new SimDuration(24 * Hour.Nanoseconds)),
-            "What clocks show beyond true time; negative when they are behind."),
+            "Clock offset from true time; negative if the clock is behind."),
             offset => (during, nodes) => new NodeFault.Skew(during, nodes, offset)),
     ];
 
@@ -133,7 +134,7 @@ public static class FaultFormat
     public static Kind<WrittenFault> AtSome<T>(Field<T> key, Func<T, Func<Window, NodeSet, NodeFault>> make) =>
         new(key, at => new WrittenFault.AtNodes(at.At, key.Key, at.Get(During), at.Node(During)!.At, Of.Key, at.Get(Of),
             make(at.Get(key))), Of)
-        { Needs = (Of, "who is hit") };
+        { Needs = (Of, "the affected nodes") };
 
     /// <summary>A fault at nodes that stand under its own key.</summary>
     private static Kind<WrittenFault> These(string key, string description,
@@ -149,13 +150,13 @@ public static class FaultFormat
         IReadOnlyList<WrittenChoice?> sides = at.Get(key);
         return sides.Count(side => side is null) <= 1
             ? new WrittenFault.Partition(at.At, key.Key, at.Get(During), at.Node(During)!.At, sides)
-            : throw at.Error("'rest' stands twice; there is one rest", key);
+            : throw at.Error("'rest' is listed twice; only one side can be 'rest'", key);
     });
 
     /// <remarks>A value that changes nothing is the first step of a series; no value at all is a slip.</remarks>
     private static (long, SimDuration) SlowLinkOf(Values at) => at.Has(Factor) || at.Has(Extra)
         ? (at.Or(Factor, Unchanged), at.Or(Extra, SimDuration.Zero))
-        : throw at.Error("this changes nothing; write factor, extra or both", Factor, Extra);
+        : throw at.Error("this fault has no effect; write 'factor', 'extra' or both", Factor, Extra);
 }
 
 /// <summary>Nodes that go down now and then, before anyone knows which nodes are meant.</summary>
@@ -171,15 +172,16 @@ public static class OutageFormat
 {
     private static readonly SimDuration Year = SimDuration.FromSeconds(366 * 86_400);
 
-    private static readonly Field<WrittenChoice> Of = new("of", ChoiceFormat.Section, "Which nodes go down.", true);
+    private static readonly Field<WrittenChoice> Of = new("of", ChoiceFormat.Section,
+        "The nodes that have outages.", true);
 
     private static readonly Field<SimDuration> Every = new("every",
         Scalars.Duration(SimDuration.FromSeconds(1), Year),
-        "How long a node is up on average before it goes down; exponentially distributed.", true);
+        "Mean uptime of a node between outages; exponentially distributed.", true);
 
     private static readonly Field<SimDuration> Lasting = new("for",
         Scalars.Duration(SimDuration.FromMilliseconds(1), SimDuration.FromSeconds(86_400)),
-        "How long it is down. Then it starts again from its disk.", true);
+        "Duration of an outage. The node then restarts from its disk.", true);
 
     public static readonly Section<WrittenOutage> Section = new("outages", [Of, Every, Lasting], at =>
         new WrittenOutage(at.At, at.Get(Of), at.Get(Every), at.Get(Lasting),
@@ -187,11 +189,11 @@ public static class OutageFormat
 
     /// <summary>Those of a scenario, which may be the profile's.</summary>
     public static readonly Shape<Func<Profile, WrittenOutage>> Shape = new EitherShape<Func<Profile, WrittenOutage>>(
-        "'ordinary', or who goes down, how often and for how long",
+        "'ordinary', or a mapping with 'of', 'every' and 'for'",
         new MappedShape<string, Func<Profile, WrittenOutage>>(Scalars.OneOf("'ordinary'", ["ordinary"]),
             (_, node) => profile => profile.Outages is { } known
                 ? known with { At = node.At }
-                : throw node.At.Error($"nobody knows what is ordinary in the world '{profile.Name}'; write your own, "
+                : throw node.At.Error($"the profile '{profile.Name}' has no ordinary outage rate; write your own, such "
                     + "as '{ of: { role: consensus }, every: 20h, for: 1m }'")),
         null,
         new MappedShape<WrittenOutage, Func<Profile, WrittenOutage>>(Section, (own, _) => _ => own));
@@ -202,7 +204,7 @@ public static class WindowFormat
 {
     private const int LongestMeant = 100;
 
-    private const string Expected = "a period such as 100s..200s, or 100s.. for one without end";
+    private const string Expected = "a period such as 100s..200s, or 100s.. for an open-ended one";
 
     private static readonly string Pattern =
         $@"^{GoDuration.Pattern.TrimStart('^').TrimEnd('$')}\.\.({GoDuration.Pattern.TrimStart('^').TrimEnd('$')})?$";
@@ -274,47 +276,48 @@ public static class LiarFormat
     private static readonly SimDuration Hour = SimDuration.FromSeconds(3600);
 
     private static readonly Field<WrittenChoice> To = new("to", ChoiceFormat.Section,
-        "Whom a selective sender favours.");
+        "For selective-sender: the nodes that receive its messages.");
 
     private static readonly Field<SimDuration> Margin = new("margin", Scalars.Duration(SimDuration.Zero, Hour),
-        "What a late leader leaves for its proposal to arrive. Default 100ms.");
+        "For late-leader: the slack that it leaves for its proposal to arrive. Default 100ms.");
 
     private static readonly Field<SimDuration> Every = new("every", Scalars.Duration(Least, Hour),
-        "How often a timeout spammer repeats itself. Default 1s.");
+        "For timeout-spammer: the interval between its timeout objects. Default 1s.");
 
     private static readonly Field<YamlScalar> TwinRegion = new("twin-region",
         Scalars.Placed(Scalars.Text),
-        "Where the second process of twins runs. Default where the first does.");
+        "For twins: the region of the second process. Default the region of the first.");
 
     /// <summary>All kinds of liar.</summary>
     public static readonly IReadOnlyList<Kind<WrittenLiar>> Kinds =
     [
-        These("vote-withholder", "These never vote.", _ => (nodes, _) => new Liar.VoteWithholder(nodes)),
-        These("selective-sender", "These send proposals and timeout objects to some nodes only: to whom 'to' says.",
+        These("vote-withholder", "These nodes never vote.", _ => (nodes, _) => new Liar.VoteWithholder(nodes)),
+        These("selective-sender", "These nodes send proposals and timeout objects only to the nodes under 'to'.",
             at =>
             {
                 WrittenChoice favoured = at.Get(To);
                 return (nodes, chosen) => new Liar.SelectiveSender(nodes, chosen(favoured));
-            }, To) with { Needs = (To, "whom it favours") },
-        These("late-leader", "These publish as late as they can without being timed out, less 'margin'.", at =>
+            }, To) with { Needs = (To, "the nodes that receive its messages") },
+        These("late-leader", "These nodes publish their proposals 'margin' before the view would time out.", at =>
         {
             SimDuration margin = at.Or(Margin, SimDuration.FromMilliseconds(100));
             return (nodes, _) => new Liar.LateLeader(nodes, margin);
         }, Margin),
-        These("timeout-spammer", "These give up on every view at once and repeat it 'every' so often.", at =>
+        These("timeout-spammer", "These nodes time out immediately in every view, and rebroadcast the timeout object "
+            + "at the interval 'every'.", at =>
         {
             SimDuration interval = at.Or(Every, SimDuration.FromSeconds(1));
             return (nodes, _) => new Liar.TimeoutSpammer(nodes, interval);
         }, Every),
         Twins(new Field<WrittenChoice>("twins", ChoiceFormat.Section,
-            "These run as two processes under one identity, which equivocate without knowing.")),
+            "Each of these nodes runs as two processes with one identity, which makes it equivocate.")),
     ];
 
     public static readonly Shape<WrittenLiar> Shape = ShapeOf(Kinds);
 
     /// <summary>Liars in a format with these kinds.</summary>
     public static Shape<WrittenLiar> ShapeOf(IReadOnlyList<Kind<WrittenLiar>> kinds) =>
-        new MappedShape<WrittenLiar, WrittenLiar>(Kind<WrittenLiar>.SectionOf("a liar", kinds),
+        new MappedShape<WrittenLiar, WrittenLiar>(Kind<WrittenLiar>.SectionOf("a Byzantine behaviour", kinds),
             (liar, node) => liar with { Written = FlowText.Of(node) });
 
     /// <summary>A kind of liar.</summary>

@@ -65,8 +65,8 @@ public sealed record FileFormat(int Number)
             || !decimal.TryParse(text, NumberStyles.Number, CultureInfo.InvariantCulture, out decimal number))
             return All[^1];
         if (number > All.Count)
-            throw at.At.Error($"this file has format {text}: it was written for another version of FlowSim. "
-                + $"This one reads formats 1 to {All[^1].Number}; update FlowSim, and leave the file as it is");
+            throw at.At.Error($"this file has format {text}, but this version of FlowSim reads formats 1 to "
+                + $"{All[^1].Number}; update FlowSim, and leave the file as it is");
         return All.FirstOrDefault(format => format.Number == number, All[^1]);
     }
 }
@@ -122,7 +122,7 @@ public static class OldNames
             if (now(name.Text) is not { } today) return name;
             return isOld
                 ? name with { Text = today }
-                : throw name.At.Error($"'{name.Text}' is a name of format 1; write '{today}'");
+                : throw name.At.Error($"'{name.Text}' is the name in format 1; write '{today}'");
         }
     }
 }

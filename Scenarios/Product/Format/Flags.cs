@@ -60,11 +60,12 @@ public static class Flags
         if ((written as YamlMapping)?.Find("flags") is not { } node) yield break;
         CommandLine line = new(node);
         if (line.Others.Count > 0)
-            yield return FormattableString.Invariant($"line {node.At.Line}: these flags have no meaning here: ")
+            yield return FormattableString.Invariant($"line {node.At.Line}: these flags are not simulated and are ")
+                + "ignored: "
                 + string.Join(", ", line.Others.Distinct(StringComparer.Ordinal).Select(name => $"--{name}"));
         if (line.Apart is { } truth)
-            yield return $"{truth.At}: a node reads '{truth.Text}' as '{truth.Text.Split(' ')[0]}=true'; here it is "
-                + "taken as written";
+            yield return $"{truth.At}: flow-go reads '{truth.Text}' as '{truth.Text.Split(' ')[0]}=true'; FlowSim uses "
+                + "the value as written";
     }
 
     private sealed class FlagsShape : Shape<YamlMapping>
@@ -96,7 +97,7 @@ public static class Flags
             for (int i = 0; i < words.Count; i++) Read(ref i);
             if (Entries.Count + Others.Count == 0)
                 throw node.At.Error(
-                    $"{node.Found} has no flag; flags begin with -- and have the form --name=value");
+                    $"found no flag in {node.Found}; flags begin with -- and have the form --name=value");
         }
 
         /// <summary>The flags that are parameters, with their values.</summary>
@@ -114,12 +115,12 @@ public static class Flags
             foreach (YamlEntry entry in (part as YamlMapping)?.Entries ?? [])
             {
                 if (entry.Value is not YamlScalar value)
-                    throw entry.Value.At.Error($"{entry.Value.Found} stands where a flag's value is expected");
+                    throw entry.Value.At.Error($"expected a flag value, found {entry.Value.Found}");
                 words.Add(entry.Key with { Text = $"--{entry.Key.Text.TrimStart('-')}={value.Text}" });
             }
 
             if (part is YamlScalar line) Split(line);
-            else if (part is YamlList) throw part.At.Error("a list stands where a flag is expected");
+            else if (part is YamlList) throw part.At.Error("expected a flag, found a list");
         }
 
         private void Split(YamlScalar line)
@@ -184,8 +185,8 @@ public static class Flags
         private static void RefuseSlip(YamlScalar word, string name, bool isFlag)
         {
             if (isFlag && Successors.TryGetValue(name, out string? now))
-                throw word.At.Error($"--{name} is a flag of former releases; write --{now}, which took its place, or "
-                    + "remove it");
+                throw word.At.Error(
+                    $"--{name} is a flag of older flow-go releases; write its successor --{now}, or remove it");
             string[] names = [.. ParameterFormat.FlagFields.Select(field => field.Key)];
             if (name.Length > 100 || Namesakes.Contains(name, StringComparer.Ordinal)) return;
             if (names.Any(known => Nearest.Distance(known, name) <= 2 || Nearest.IsSame(known, name))

@@ -41,78 +41,80 @@ public static class GovernanceFormat
 
     private static readonly Field<SimDuration> At = new("at",
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400)),
-        "When an access node gets the transaction.", true);
+        "When the transaction is submitted to an access node.", true);
 
     private static readonly Field<WrittenChoice> Eject = new("eject", ChoiceFormat.Section,
-        "Ejects nodes: one event for each.");
+        "Ejects nodes, with one service event per node.");
 
     private static readonly Field<long> CounterAhead = new("counter-ahead", Scalars.Whole(0, 1_000),
-        "By how much the recovery's epoch counter is too high. Default 0: right.");
+        "Error added to the epoch counter of the recovery. Default 0 (correct).");
 
     private static readonly Field<long> ViewAhead = new("first-view-ahead", Scalars.Whole(0, Most),
-        "By how much the recovery's first view is too high. Default 0: right.");
+        "Error added to the first view of the recovery. Default 0 (correct).");
 
     private static readonly Field<long> Views = new("views", Scalars.Whole(20, Most),
-        "Views of the recovered epoch. Default: as many as every epoch has.");
+        "Views in the recovery epoch. Default the length of a regular epoch.");
 
     private static readonly Field<long> Staking = new("staking-views", Scalars.Whole(1, Most),
-        "Views of its staking phase. Goes with views.");
+        "Views in its staking phase. Required with 'views'.");
 
     private static readonly Field<SimDuration> Duration = new("target-duration",
         Scalars.Duration(SimDuration.FromSeconds(1), SimDuration.FromSeconds(366 * 86_400)),
-        "Its planned length, whole seconds. Goes with views.");
+        "Its target duration, in whole seconds. Required with 'views'.");
 
     private static readonly Field<bool> KeepsSchedule = new("keeps-schedule", Scalars.Truth,
-        "Whether later epochs are to end as if there had been no fallback: on Flow, until governance moves the "
-            + "contract's schedule. Default false.");
+        "Whether later epochs keep the target end times that they had before epoch fallback mode, as on Flow until "
+        + "governance updates the contract's schedule. Default false.");
 
-    private static readonly Field<ContractCall> Recover = new("recover", new Section<ContractCall>("a recovery",
+    private static readonly Field<ContractCall> Recover = new("recover", new Section<ContractCall>(
+        "an incident recovery",
         [CounterAhead, ViewAhead, Views, Staking, Duration, KeepsSchedule], RecoveryOf),
-        "Makes up the next epoch after fallback: { } takes counter and view from the chain as it then is. Its members "
-            + "are the current epoch's, less those ejected.");
+        "Recovers from epoch fallback mode (EFM) by specifying the next epoch; { } takes the counter and first view "
+        + "from the chain at that time. The participants are those of the current epoch, without ejected nodes.");
 
     private static readonly Field<long> Extension = new("extension-views", Scalars.Whole(1, Most),
-        "Sets by how many views fallback extends an epoch.");
+        "Sets the length of an epoch extension in epoch fallback mode, in views.");
 
-    private static readonly Field<long> Version = new("version", Scalars.Version(1_000), "The version.", true);
+    private static readonly Field<long> Version = new("version", Scalars.Version(1_000), "The new version.", true);
 
-    private static readonly Field<long> View = new("view", Scalars.Whole(0, Most), "The first view under it.", true);
+    private static readonly Field<long> View = new("view", Scalars.Whole(0, Most), "The activation view.", true);
 
     private static readonly Field<ContractCall> Protocol = new("protocol-version",
         new Section<ContractCall>("a protocol version", [Version, View], at => Emitted(
             new ServiceEvent.ProtocolStateVersionUpgrade((ulong)at.Get(Version), new View((ulong)at.Get(View))))),
-        "Asks for a version of the protocol from a view on.");
+        "Schedules a protocol state version upgrade at a view.");
 
     private static readonly Field<ContractCall> Execution = new("execution-version",
-        new Section<ContractCall>("a version of execution", [Version, View], at => Emitted(
+        new Section<ContractCall>("an execution version", [Version, View], at => Emitted(
             new ServiceEvent.ExecutionVersionUpgrade((ulong)at.Get(Version), new View((ulong)at.Get(View))))),
-        "Asks for a version of execution alone, from a view on. Blocks begin with version 0.");
+        "Schedules an upgrade of the execution version alone at a view. The chain starts at execution version 0.");
 
-    private static readonly Field<long> Height = new("height", Scalars.Whole(0, Most), "The first height.", true);
+    private static readonly Field<long> Height = new("height", Scalars.Whole(0, Most),
+        "The first height that requires the version.", true);
 
     private static readonly Field<string> Software = new("version", Scalars.Text, "A semantic version.", true);
 
     private static readonly Field<ContractCall> Boundary = new("version-boundary",
         new Section<ContractCall>("a version boundary", [Height, Software], BoundaryOf),
-        "Asks for a minimum version of the execution software from a height on.");
+        "Sets a version boundary: the minimum execution node version from a height on.");
 
     private static readonly Field<long> Delete = new("delete-boundary", Scalars.Whole(0, Most),
-        "Takes the boundary at a height back.");
+        "Deletes the version boundary at this height.");
 
     private static readonly Field<long> Freeze = new("freeze-period", Scalars.Whole(0, Most),
-        "Sets how many blocks before a boundary it may no longer change.");
+        "Sets the freeze period: the number of blocks before a boundary in which it can no longer be changed.");
 
     private static readonly Field<(ulong View, Func<Parameters, Parameters> Over)> Parameters = new("parameters",
-        new Section<(ulong, Func<Parameters, Parameters>)>("parameters from a view on",
+        new Section<(ulong, Func<Parameters, Parameters>)>("a parameter change",
             [View, .. ParameterFormat.LiveSettings.Fields()], ParametersOf),
-        "Sets all consensus nodes to other parameters from a view on, whatever their flags say. What no act has named "
-            + "until then is as in the set. flow-go has no such act.");
+        "Changes parameters on all consensus nodes from a view on, overriding their flags. Parameters that no action "
+        + "has changed keep the set's values. flow-go has no such transaction.");
 
     private static readonly IReadOnlyList<Field> Kinds =
         [Eject, Recover, Extension, Protocol, Execution, Parameters, Boundary, Delete, Freeze];
 
     public static readonly Shape<WrittenGovernance> Shape = new MappedShape<WrittenGovernance, WrittenGovernance>(
-        new Section<WrittenGovernance>("an act of governance", [At, .. Kinds], Build, [.. Kinds]),
+        new Section<WrittenGovernance>("a governance action", [At, .. Kinds], Build, [.. Kinds]),
         (text, node) => text with { Written = node });
 
     private static WrittenGovernance Build(Values at) =>
@@ -137,8 +139,7 @@ public static class GovernanceFormat
     private static (ulong View, Func<Parameters, Parameters> Over) ParametersOf(Values at) =>
         ParameterFormat.LiveSettings.Any(setting => at.Has(setting.Field))
             ? ((ulong)at.Get(View), parameters => ParameterFormat.LiveSettings.Read(at, parameters))
-            : throw at.Error("this sets no parameter; write one beside 'view', for instance "
-                + "'hotstuff-min-timeout: 1500ms'");
+            : throw at.Error("this sets no parameter; add one next to 'view', such as 'hotstuff-min-timeout: 1500ms'");
 
     private static ContractCall RecoveryOf(Values at)
     {
@@ -146,7 +147,7 @@ public static class GovernanceFormat
         if (own.Any(at.Has) && !own.All(at.Has))
             throw at.Error("'views', 'staking-views' and 'target-duration' go together; write all three, or none");
         if (at.Has(Duration) && at.Get(Duration).Nanoseconds % SimDuration.NanosecondsPerSecond != 0)
-            throw at.Error("an epoch lasts whole seconds", Duration);
+            throw at.Error("an epoch must last a whole number of seconds", Duration);
         return new ContractCall.Recover((ulong)at.Or(CounterAhead, 0), (ulong)at.Or(ViewAhead, 0))
         {
             Shape = at.Has(Views)
@@ -185,44 +186,48 @@ public static class ProtocolFormat
         new(new ProtocolSpec { StakingViews = 0, DkgPhaseViews = 0 });
 
     private static readonly Setting<ProtocolSpec> Agreement = Settings.Of("dkg-agreement", Scalars.Percent,
-        "Share of a key generation's participants: more of them must come to the same key, or the epoch falls back. "
-            + "Whatever is written, half of them are too few. Mainnet has 70%, before November 2023 85%.",
+        "DKG success threshold: more than this share of the participants, and always more than half, must submit the "
+        + "same result, or the network enters epoch fallback mode. Mainnet uses 70% (85% before November 2023).",
         spec => spec.DkgAgreementPerMillion, (spec, share) => spec with { DkgAgreementPerMillion = share });
 
     private static readonly Setting<ProtocolSpec> Threshold = Settings.Of("safety-threshold", Scalars.Whole(1, Most),
-        "Views before an epoch's end by which the next one must be committed. Mainnet has the default.",
+        "Finalization safety threshold: the next epoch must be committed this many views before the current one ends. "
+        + "Mainnet uses the default.",
         spec => (long)spec.SafetyThreshold, (spec, views) => spec with { SafetyThreshold = (ulong)views });
 
     private static readonly Setting<ProtocolSpec> Extension = Settings.Of("extension-views", Scalars.Whole(1, Most),
-        "Views by which fallback extends an epoch, at least twice the threshold. Mainnet has the default.",
+        "Length of an epoch extension in epoch fallback mode, in views; at least twice the safety threshold. Mainnet "
+        + "uses the default.",
         spec => (long)spec.ExtensionViews, (spec, views) => spec with { ExtensionViews = (ulong)views });
 
     private static readonly IReadOnlyList<Setting<ProtocolSpec>> Protocol =
     [
-        Settings.Needed("staking-views", Scalars.Whole(1, Most), "Views of an epoch until the next one is set up.",
+        Settings.Needed("staking-views", Scalars.Whole(1, Most),
+            "Views in the staking phase, after which the setup of the next epoch starts.",
             spec => (long)spec.StakingViews, (spec, views) => spec with { StakingViews = (ulong)views }),
         Settings.Needed("dkg-phase-views", Scalars.Whole(1, Most),
-            "Views in each of the three phases of the key generation.",
+            "Views in each of the three DKG phases.",
             spec => (long)spec.DkgPhaseViews, (spec, views) => spec with { DkgPhaseViews = (ulong)views }),
         Agreement, Threshold, Extension,
-        Settings.Of("ejection", Choices.Of("a moment",
+        Settings.Of("ejection", Choices.Of("an activation rule",
             [
                 ("at-next-phase", EjectionRule.AtNextPhase), ("at-seal", EjectionRule.AtSeal),
                 ("at-switchover", EjectionRule.AtSwitchover),
             ]),
-            "When nodes drop all that an ejected one says: at-next-phase of an epoch, as flow-go does; at-seal, once "
-                + "the ejection is final; or at-switchover, as before the dynamic protocol state.",
+            "When nodes start to drop all messages from an ejected node: at-next-phase, at the next epoch phase, as in "
+            + "flow-go; at-seal, once the ejection is finalized; or at-switchover, as before the dynamic protocol "
+            + "state.",
             spec => spec.Ejection, (spec, rule) => spec with { Ejection = rule }),
-        Settings.Of("join-phase", Choices.Of("a phase",
+        Settings.Of("join-phase", Choices.Of("an epoch phase",
                 [("at-once", JoinPhase.AtOnce), ("setup", JoinPhase.Setup), ("committed", JoinPhase.Committed)]),
-            "From when on a new node takes a snapshot of the epoch before its own.",
+            "The earliest phase of the preceding epoch from which a joining node accepts a snapshot.",
             spec => spec.Joining.Phase, (spec, phase) => spec with { Joining = spec.Joining with { Phase = phase } }),
         Settings.Of("join-poll-interval", Scalars.Duration(SimDuration.FromSeconds(1), SimDuration.FromSeconds(3600)),
-            "How often a new node asks for a snapshot until it gets one of that phase.",
+            "How often a joining node polls for a snapshot until it gets one from that phase.",
             spec => spec.Joining.PollInterval,
             (spec, interval) => spec with { Joining = spec.Joining with { PollInterval = interval } }),
         Settings.Of("require-beacon-key", Scalars.Truth,
-            "Whether a consensus node that lacks its key of the current epoch refuses to start again.",
+            "Whether a consensus node refuses to restart without its random beacon key for the current epoch.",
             spec => spec.Dkg.RequireBeaconKey,
             (spec, isSo) => spec with { Dkg = spec.Dkg with { RequireBeaconKey = isSo } }),
     ];
@@ -231,12 +236,12 @@ public static class ProtocolFormat
     public static readonly IReadOnlyList<Field> Single = Protocol.Fields();
 
     private static readonly Field<IReadOnlyList<WrittenMembership>> Members = new("members",
-        new ListShape<WrittenMembership>("a list of members", MembershipFormat.Shape, 0, 1_000),
-        "Who joins or leaves; all others are members of every epoch.");
+        new ListShape<WrittenMembership>("a list of membership changes", MembershipFormat.Shape, 0, 1_000),
+        "Nodes that join or leave; all other nodes participate in every epoch.");
 
     private static readonly Field<IReadOnlyList<WrittenGovernance>> Governance = new("governance",
-        new ListShape<WrittenGovernance>("a list of acts", GovernanceFormat.Shape, 0, 1_000),
-        "What the service account does, and when.");
+        new ListShape<WrittenGovernance>("a list of actions", GovernanceFormat.Shape, 0, 1_000),
+        "Governance transactions of the service account, with their times.");
 
     public static readonly Section<WrittenProtocol> Section = new("protocol",
         [.. Single, Members, Governance], Build);
@@ -245,7 +250,8 @@ public static class ProtocolFormat
     {
         ProtocolSpec spec = Settings.Read(Protocol, at);
         if (spec.DkgAgreementPerMillion == 1_000_000)
-            throw at.Error("more than 100% cannot agree; write a smaller share", Agreement.Field);
+            throw at.Error("the DKG needs more than this share, so it could never succeed; write less than 100%",
+                Agreement.Field);
         ulong shortest = KeyValueSnapshot.ShortestExtension(spec.SafetyThreshold);
         if (spec.ExtensionViews < shortest)
             throw at.Error(System.FormattableString.Invariant(

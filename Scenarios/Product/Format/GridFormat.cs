@@ -29,9 +29,10 @@ public sealed record WrittenGrid(
     /// <summary>Refuses what does not fit the scenario.</summary>
     public void Check(WrittenScenario scenario)
     {
-        if (scenario.Map is not null) throw At.Error("a scenario is a map or a grid; remove one");
+        if (scenario.Map is not null) throw At.Error("a scenario cannot have both 'map' and 'grid'; remove one");
         if (scenario.Sets.Count > 1)
-            throw scenario.Sets[1].NameAt.At.Error("the sets of a grid are its cells; keep one set to start from");
+            throw scenario.Sets[1].NameAt.At.Error(
+                "a grid generates its own parameter sets; keep one set as their base");
         List<string> names = [];
         foreach (GridLayer one in Cases) names.Add(one.Name.Text);
         foreach (WrittenCriterion criterion in Scoreboard)
@@ -71,73 +72,73 @@ public sealed record WrittenCondition(YamlScalar Case, Limit Outcome);
 public static class GridFormat
 {
     private static readonly Field<YamlScalar> Name = new("name",
-        Scalars.Placed(Scalars.Name), "Unique among them.", true);
+        Scalars.Placed(Scalars.Name), "A name that is unique in this list.", true);
 
     private static readonly Field<YamlNode> Upgrade = new("upgrade", new UnreadShape(UpgradeFormat.Section),
-        "Laid over the scenario's upgrade; lists take the place of lists.");
+        "Overrides the scenario's 'upgrade'; lists are replaced, not merged.");
 
     private static readonly Field<YamlNode> Protocol = new("protocol", new UnreadShape(ProtocolFormat.Section),
-        "Laid over the scenario's protocol; lists take the place of lists.");
+        "Overrides the scenario's 'protocol'; lists are replaced, not merged.");
 
     private static readonly Field<IReadOnlyList<WrittenFault>> Faults = new("faults",
-        new ListShape<WrittenFault>("a list of faults", FaultFormat.Shape, 0, 1_000), "Beside the scenario's faults.");
+        new ListShape<WrittenFault>("a list of faults", FaultFormat.Shape, 0, 1_000),
+            "Faults in addition to the scenario's.");
 
-    private static readonly Field<RejoinClass> Class = new("class", Choices.Of("a class of starts", Classes(),
+    private static readonly Field<RejoinClass> Class = new("class", Choices.Of("a class of node starts", Classes(),
         [.. Classes().Select(one => FirstNames.ClassThen(one.Item2))]),
-        "Only starts of this class count. Default all restarts and new nodes.");
+        "Count only node starts of this class. Default all restarts and new nodes.");
 
     private static readonly Field<double> BugChance = new("bug-chance", Scalars.Real(0, 1),
-        "In place of the chances of all bugs of images: 0 for images without any. Default as written there.");
+        "Overrides the 'chance' of every bug in the images; 0 disables them. Default the values in the images.");
 
     private static readonly Field<WrittenChoice> Of = new("of", ChoiceFormat.Section,
-        "Only starts of these nodes count: those that the case is about, and not those that restart as planned. "
-        + "Default all.");
+        "Count only starts of these nodes, for example to leave out planned restarts. Default all nodes.");
 
     private static readonly Field<Chain.Role> Role = new("role", Choices.Of("a role", NodesFormat.Roles),
-        "Only starts at nodes of this role count. Default all.");
+        "Count only starts of nodes with this role. Default all roles.");
 
     private static readonly Field<IReadOnlyList<GridLayer>> Strategies = new("strategies",
-        new ListShape<GridLayer>("a list of at least one strategy", new Section<GridLayer>("a strategy of a grid",
+        new ListShape<GridLayer>("a list of at least one strategy", new Section<GridLayer>("a grid strategy",
             [Name, Upgrade, Protocol], at => new GridLayer(at.Get(Name), null, null, at.Layer(Upgrade),
-                at.Layer(Protocol), [])), 1, 100), "Columns: by which rules the software changes.", true);
+                at.Layer(Protocol), [])), 1, 100), "The columns: the upgrade strategies to compare.", true);
 
     private static readonly Field<IReadOnlyList<GridLayer>> Cases = new("cases",
-        new ListShape<GridLayer>("a list of at least one case", new Section<GridLayer>("a case of a grid",
+        new ListShape<GridLayer>("a list of at least one case", new Section<GridLayer>("a grid case",
             [Name, Class, Of, Upgrade, Protocol, Faults, BugChance], at => new GridLayer(at.Get(Name),
                 at.Has(Class) ? at.Get(Class) : null, Settled(at), at.Layer(Upgrade), at.Layer(Protocol),
                 at.Or(Faults, []))
             {
                 BugChance = at.Has(BugChance) ? at.Get(BugChance) : null,
             }), 1, 100),
-        "Rows: what happens. Losses are compared with those of the first. Default one case, 'all', that adds nothing "
-        + "and counts all restarts and new nodes.");
+        "The rows: the situations to test. Losses are compared with those of the first case. Default one case, 'all', "
+        + "that adds nothing and counts all restarts and new nodes.");
 
     private static readonly Field<IReadOnlyList<double>> Sensitivities = new("sensitivities",
         new ListShape<double>("a list of at least one sensitivity", Scalars.Real(0, 1), 1, 100),
-        "In place of the sensitivities of all behaviours of images, falling: [1, 0.01, 0.0001]. Default: each "
-        + "behaviour keeps the sensitivity written in its image.")
+        "Overrides the sensitivity (fraction of chunks affected) of every image behaviour, in descending order: [1, "
+        + "0.01, 0.0001]. Default the sensitivity written in each image.")
     {
         Synonyms = ["chunks-affected"],
     };
 
     private static readonly Field<YamlScalar> Criterion = new("name",
-        Scalars.Placed(Scalars.Text), "What is judged.", true);
+        Scalars.Placed(Scalars.Text), "The name of the criterion.", true);
 
     private static readonly Field<YamlScalar> Case = new("case",
-        Scalars.Placed(Scalars.Name), "In which case.", true);
+        Scalars.Placed(Scalars.Name), "The case that the condition applies to.", true);
 
     private static readonly Section<WrittenCondition> Condition = new("a condition",
         [Case, .. LimitFormat.Fields], at => new WrittenCondition(at.Get(Case), LimitFormat.Of(at)));
 
     private static readonly Field<IReadOnlyList<WrittenCondition>> All = new("all",
         new ListShape<WrittenCondition>("a list of at least one condition", Condition, 1, 100),
-        "Met if all of these hold in every run of the first sensitivity. They are about all nodes, whatever the case "
-        + "and the grid count.", true);
+        "The criterion is met if all these conditions hold in every run at the first sensitivity. They cover all "
+        + "nodes, whatever the case and the grid count.", true);
 
     private static readonly Field<IReadOnlyList<WrittenCriterion>> Scoreboard = new("scoreboard",
         new ListShape<WrittenCriterion>("a list of criteria", new Section<WrittenCriterion>("a criterion",
             [Criterion, All], at => new WrittenCriterion(at.Get(Criterion), at.Get(All))), 1, 100),
-        "What the strategies are judged by.");
+        "Pass/fail criteria for the strategies.");
 
     public static readonly Section<WrittenGrid> Section = new("a grid",
         [Role, Strategies, Cases, Sensitivities, Scoreboard], Build);
@@ -153,7 +154,7 @@ public static class GridFormat
         for (int i = 1; i < grid.Sensitivities.Count; i++)
         {
             if (grid.Sensitivities[i] >= grid.Sensitivities[i - 1])
-                throw at.Error("write the sensitivities from large to small", Sensitivities);
+                throw at.Error("list the sensitivities in descending order", Sensitivities);
         }
 
         return grid;
@@ -162,8 +163,8 @@ public static class GridFormat
     /// <summary>Who is meant must be the same under every seed, as a cell counts over seeds.</summary>
     private static WrittenChoice? Settled(Values at) => !at.Has(Of) ? null
         : at.Get(Of) is { IsDrawn: false } of ? of
-        : throw at.Error("each seed would draw other nodes; name those that the case is about, as in "
-            + "{ nodes: [execution-003] }", Of);
+        : throw at.Error("'count' and 'share' would select different nodes for each seed; name the nodes, as in { "
+            + "nodes: [execution-003] }", Of);
 
     private static void RefuseSameNames(string what, IEnumerable<YamlScalar> names)
     {
@@ -228,7 +229,8 @@ public sealed record ScenarioGrid(WrittenGrid Text)
             foreach (GridLayer one in Text.Cases)
             {
                 WrittenUpgrade software = upgrade(strategy.Upgrade, one.Upgrade)
-                    ?? throw strategy.Name.At.Error("neither 'upgrade' nor this has 'images'; write them");
+                    ?? throw strategy.Name.At.Error(
+                        "this strategy has no 'images'; add them here or under the scenario's 'upgrade'");
                 cells.AddRange(Text.Sensitivities.Select(sensitivity => basis with
                 {
                     Name = CellOf(strategy, one, sensitivity),

@@ -41,65 +41,68 @@ public static class ImageFormat
         VersionIn(text) ?? throw node.At.Error($"'{text}' is not a version such as 0.42.1 or 0.42.1-rc.3"));
 
     private static readonly Field<SemanticVersion> Version = new("version", SoftwareVersion,
-        "What the image was built as. It need not say what the image does.", true);
+        "The image's semantic version; a leading v is allowed. It does not determine the image's behaviour.", true);
 
     private static readonly Field<VersionSupport> Protocol = new("protocol-versions",
         new MappedShape<IReadOnlyList<long>, VersionSupport>(
             new ListShape<long>("a pair [oldest, newest]", Scalars.Version(LastVersion), 2, 2), Support),
-        "Versions of the protocol state that it can handle. Default flow-go's, [0, 2], which makes 3.");
+        "The protocol state versions that the image supports. Default flow-go's [0, 2], which can also upgrade the "
+        + "state to version 3.");
 
     private static readonly Field<VersionSupport> Execution = new("execution-versions",
         new MappedShape<IReadOnlyList<long>, VersionSupport>(
             new ListShape<long>("a pair [oldest, newest]", Scalars.Version(LastVersion), 2, 2), Support),
-        "Versions by which it can execute, where governance asks for one. Default [0, 0].");
+        "The execution versions that the image supports, if governance sets one. Default [0, 0].");
 
     private static readonly Field<string> BehaviourName = new("name", Scalars.Name,
-        "Images with behaviours of one name differ from the specified one on the same chunks.", true);
+        "Behaviours with the same name deviate from the specified behaviour on the same chunks.", true);
 
     private static readonly Field<double> Sensitivity = new("sensitivity", Scalars.Real(0, 1),
-        "Chance that a chunk comes out otherwise; 0 never, 1 always.", true)
+        "Probability that a chunk gets a different result: 0 never, 1 always.", true)
     {
         Synonyms = ["chunks-affected", "chance"],
     };
 
     internal static readonly Field<long> ForVersion = new("protocol-version", Scalars.Version(LastVersion),
-        "For blocks of this version of the protocol state only. Default for all.");
+        "Applies only to blocks with this protocol state version. Default all blocks.");
 
     internal static readonly Field<long> ForExecution = new("execution-version", Scalars.Version(LastVersion),
-        "For blocks that are executed by this version only. Default for all.");
+        "Applies only to blocks with this execution version. Default all blocks.");
 
     internal static readonly Field<long> FromHeight = new("from-height", Scalars.Whole(1, 1_000_000_000_000),
-        "For blocks from this height on, which is compiled in. Default for all.");
+        "Applies from this compiled-in height on. Default all blocks.");
 
     internal static readonly Field<SemanticVersion> FromVersion = new("from-version", SoftwareVersion,
-        "For blocks for which beacons require this version of the software or a newer one. Default for all.");
+        "Applies to blocks for which the version beacon requires this software version or a newer one. Default all "
+        + "blocks.");
 
     /// <summary>The keys that say for which blocks a behaviour is; a strategy reads one of them at most.</summary>
     private static readonly Field[] Conditions = [ForVersion, ForExecution, FromHeight, FromVersion];
 
     private static readonly Field<IReadOnlyList<WrittenImageBehaviour>> Behaviours = new("behaviours",
         new ListShape<WrittenImageBehaviour>("a list of behaviours", new Section<WrittenImageBehaviour>(
-            "a behaviour of an image", [BehaviourName, Sensitivity, .. Conditions], Behaviour), 0, 100),
-        "How it executes and verifies; the first entry that fits counts, and none is as specified.");
+            "an image behaviour", [BehaviourName, Sensitivity, .. Conditions], Behaviour), 0, 100),
+        "How the image executes and verifies chunks. The first matching entry applies; without one, the image behaves "
+        + "as specified.");
 
     private static readonly Field<IReadOnlyList<WrittenBug>> Bugs = new("bugs",
         new ListShape<WrittenBug>("a list of bugs", BugFormat.Section, 0, 100),
-        "Where it fails to do what its behaviours say. What it should do is counted without them.");
+        "Bugs: unintended deviations from the image's behaviours. The correct result is computed without them.");
 
     private static readonly Field<IReadOnlyList<MessageFormat>> Messages = new("messages", WireFormat.Shape,
-        "Kinds of message whose format it changes: images that do not read it drop them.");
+        "Message types whose wire format the image changes. Images that cannot read the format drop these messages.");
 
     private static readonly Field<Func<Parameters, Parameters>> Flags = new("parameters", ParameterFormat.OfImage,
-        "What consensus nodes with it are set to, laid over the parameters of the set. To roll out flags, roll out an "
-        + "image of the same version.");
+        "Flags and constants of consensus nodes that run this image; they override the parameter set. To roll out "
+        + "flags, roll out an image with the same version.");
 
     private static readonly Field<long> Schema = new("schema", Scalars.Whole(0, LastVersion),
-        "Layout of its database; an image does not start on a newer one than its own. Default 0.");
+        "Database schema version. An image does not start on a database with a newer schema. Default 0.");
 
     private static readonly Field<IReadOnlyList<SemanticVersion>> PassesOver = new("passes-over",
         new ListShape<SemanticVersion>("a list of versions", SoftwareVersion, 1, 100),
-        "Versions whose boundaries access nodes with it ignore when they execute scripts. flow-go has such a list "
-        + "built in, and v0.48.0, v0.50.0 and v0.51.0 were released with their own version on it.");
+        "Versions whose boundaries access nodes with this image ignore when they execute scripts. flow-go has such a "
+        + "compatibility list built in; v0.48.0, v0.50.0 and v0.51.0 were released with their own version on it.");
 
     public static readonly Section<WrittenImage> Section = new("an image",
         [Name, Version, Protocol, Execution, Behaviours, Bugs, Messages, Schema, Flags, PassesOver], Build);
@@ -135,20 +138,18 @@ public static class ImageFormat
     {
         WrittenImageBehaviour text = all[entry];
         if (text.Value.ProtocolVersion is { } version && !support.Reads(version))
-            throw text.ConditionAt.Error(FormattableString.Invariant(
-                $"the image does not handle version {version} of the protocol state and ends at such a block; ")
-                + FormattableString.Invariant($"allowed: {support.Oldest} to {support.NewestRead} (see ")
-                + "protocol-versions)");
+            throw text.ConditionAt.Error("the image does not support protocol state version "
+                + FormattableString.Invariant($"{version} and exits at such a block; allowed: {support.Oldest} to ")
+                + FormattableString.Invariant($"{support.NewestRead} (see protocol-versions)"));
         if (text.Value.ExecutionVersion is { } executed && !execution.Reads(executed))
-            throw text.ConditionAt.Error(FormattableString.Invariant(
-                $"the image cannot execute by version {executed} and ends at such a block; ")
-                + FormattableString.Invariant($"allowed: {execution.Oldest} to {execution.NewestRead} (see ")
-                + "execution-versions)");
+            throw text.ConditionAt.Error("the image does not support execution version "
+                + FormattableString.Invariant($"{executed} and exits at such a block; allowed: {execution.Oldest} to ")
+                + FormattableString.Invariant($"{execution.NewestRead} (see execution-versions)"));
         for (int i = 0; i < entry; i++)
         {
             if (!all[i].Value.Covers(text.Value)) continue;
-            throw text.Name.At.Error("this behaviour never applies: the first entry that fits does, and that of line "
-                + FormattableString.Invariant($"{all[i].Name.At.Line} fits wherever it would; reorder or remove one"));
+            throw text.Name.At.Error("this behaviour never applies: the first matching entry wins, and the one in line "
+                + FormattableString.Invariant($"{all[i].Name.At.Line} matches the same blocks; reorder or remove one"));
         }
     }
 
@@ -160,7 +161,7 @@ public static class ImageFormat
     {
         Field[] conditions = [.. Conditions.Where(at.Has)];
         if (conditions.Length > 1)
-            throw at.Error($"'{conditions[0].Key}' and '{conditions[1].Key}' exclude each other; keep one",
+            throw at.Error($"'{conditions[0].Key}' and '{conditions[1].Key}' are mutually exclusive; keep one",
                 conditions[1]);
         Field? condition = conditions.FirstOrDefault();
         var behaviour = new ImageBehaviour(at.Has(ForVersion) ? (ulong)at.Get(ForVersion) : null,
@@ -209,10 +210,10 @@ public static class BugFormat
     private const double Billion = 1_000_000_000;
 
     private static readonly Field<string> Name = new("name", Scalars.Name,
-        "Images with bugs of one name fail on the same chunks.", true);
+        "Bugs with the same name affect the same chunks.", true);
 
     private static readonly Field<double> Chance = new("chance", Scalars.Real(0, 1),
-        "Chance that it strikes a chunk: 0.002 is one chunk in 500.", true)
+        "Probability that a chunk triggers the bug: 0.002 is one chunk in 500.", true)
     {
         Synonyms = ["chunks-affected", "sensitivity"],
     };
@@ -228,26 +229,26 @@ public static class BugFormat
     internal static readonly IReadOnlyList<string> EffectNames = [.. Effects.Select(effect => effect.Name)];
 
     private static readonly Field<Func<ulong, long, Bug>> Effect = new("effect", Choices.Of("an effect", Effects),
-        "What comes of such a chunk. wrong-result: one wrong state at all nodes with the image. random-result: another "
-            + "state at every node. crash: the process dies, and again after each restart with the image. Default "
-            + "wrong-result.");
+        "The effect on such a chunk. wrong-result: the same incorrect result at all nodes with the image. "
+        + "random-result: a different result at each node. crash: the process crashes, and again after each restart "
+        + "with the image. Default wrong-result.");
 
     private static readonly Field<long> Version = new("protocol-version", Scalars.Version(1_000_000),
-        "It is there for blocks of this version of the protocol state only. Default for all.");
+        "Affects only blocks with this protocol state version. Default all blocks.");
 
     private static readonly Field<long> From = new("from-height", Scalars.Whole(1, 1_000_000_000_000),
-        "The first height where it is there. Default from the first block on.");
+        "The first affected height. Default the first block.");
 
     private static readonly Field<long> Below = new("below-height", Scalars.Whole(1, 1_000_000_000_000),
-        "The first height where it is there no more. Default never.");
+        "The first height that is no longer affected. Default none.");
 
-    public static readonly Section<WrittenBug> Section = new("a bug of an image",
+    public static readonly Section<WrittenBug> Section = new("an image bug",
         [Name, Chance, Effect, Version, From, Below], Build);
 
     private static WrittenBug Build(Values at)
     {
         if (at.Has(Below) && at.Get(Below) <= at.Or(From, 1))
-            throw at.Error("no height is below this and not below 'from-height'; write a greater one", Below);
+            throw at.Error("the height range is empty; 'below-height' must be greater than 'from-height'", Below);
         Func<ulong, long, Bug> make = at.Or(Effect, (key, chance) => new Bug.WrongResult(key, chance));
         // A behaviour may have the same name, and fails on other chunks.
         ulong key = Mix64.OfText($"bug {at.Get(Name)}");
@@ -265,33 +266,33 @@ public static class WireFormat
 {
     private const int Newest = 1_000;
 
-    private static readonly Field<MessageKind> Kind = new("kind", Choices.Of("a kind of message",
+    private static readonly Field<MessageKind> Kind = new("kind", Choices.Of("a message type",
         Array.ConvertAll(Enum.GetValues<MessageKind>(),
-            kind => (JsonNamingPolicy.KebabCaseLower.ConvertName(kind.ToString()), kind))), "Which kind.", true);
+            kind => (JsonNamingPolicy.KebabCaseLower.ConvertName(kind.ToString()), kind))), "The message type.", true);
 
     private static readonly Field<long> Sends = new("sends", Scalars.Whole(MessageFormat.First, Newest),
-        "The format in which it sends them; images that say nothing send and read format 1.", true);
+        "The format version that the image sends. Images without an entry send and read format 1.", true);
 
     private static readonly Field<IReadOnlyList<long>> Reads = new("reads",
         new ListShape<long>("a pair [oldest, newest]", Scalars.Whole(MessageFormat.First, Newest), 2, 2),
-        "The formats that it reads; others it drops. Default all up to the one that it sends.");
+        "The format versions that the image reads; it drops others. Default 1 up to the version that it sends.");
 
-    private static readonly Section<MessageFormat> Section = new("a kind of message", [Kind, Sends, Reads], Build);
+    private static readonly Section<MessageFormat> Section = new("a message type", [Kind, Sends, Reads], Build);
 
     public static readonly Shape<IReadOnlyList<MessageFormat>> Shape =
         new MappedShape<IReadOnlyList<MessageFormat>, IReadOnlyList<MessageFormat>>(
-            new ListShape<MessageFormat>("a list of kinds of message", Section, 0, 100), (formats, node) =>
+            new ListShape<MessageFormat>("a list of message types", Section, 0, 100), (formats, node) =>
                 formats.DistinctBy(format => format.Kind).Count() == formats.Count
                     ? formats
-                    : throw node.At.Error("a kind of message stands here twice; keep one"));
+                    : throw node.At.Error("a message type is listed twice; keep one"));
 
     private static MessageFormat Build(Values at)
     {
         int sends = (int)at.Get(Sends);
         IReadOnlyList<long> reads = at.Or(Reads, [MessageFormat.First, sends]);
         if (sends < reads[0] || sends > reads[1])
-            throw at.Error("nodes with this image could not read each other; write a range that has the format of "
-                + "'sends'", Reads);
+            throw at.Error("nodes with this image could not read each other's messages; 'reads' must include the "
+                + "format under 'sends'", Reads);
         return new MessageFormat(at.Get(Kind), sends, (int)reads[0], (int)reads[1]);
     }
 }

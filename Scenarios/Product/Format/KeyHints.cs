@@ -35,7 +35,7 @@ internal static class KeyHints
         YamlMapping meant = written with { Entries = [.. isConstant[false]] };
         if (isConstant[true].Any())
             meant = meant.With(ParameterFormat.Constants.Key, written with { Entries = [.. isConstant[true]] });
-        return "a set has its flags and 'constants' beside 'name'"
+        return "a set lists its flags and 'constants' directly, next to 'name'"
             + (meant.InOneLine is ['\'', '{', ' ', .. var keys, ' ', '}', '\''] ? $"; write '{keys}'" : "");
     }
 

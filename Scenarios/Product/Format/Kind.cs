@@ -26,13 +26,13 @@ public sealed record Kind<T>(Field Field, Func<Values, T> Make, params IReadOnly
             foreach (Field field in own.Except(kind.Own))
             {
                 if (at.Has(field))
-                    throw at.Error($"'{field.Key}' means nothing to '{kind.Field.Key}'; remove it", field);
+                    throw at.Error($"'{field.Key}' does not apply to '{kind.Field.Key}'; remove it", field);
             }
 
             return kind.Needs is not { } needs || at.Has(needs.Field)
                 ? kind.Make(at)
                 : throw at.Error(
-                    $"'{kind.Field.Key}' lacks the key '{needs.Field.Key}', which says {needs.Says}", kind.Field);
+                    $"'{kind.Field.Key}' lacks the key '{needs.Field.Key}', which selects {needs.Says}", kind.Field);
         }, keys);
     }
 }

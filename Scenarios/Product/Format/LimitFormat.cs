@@ -39,21 +39,21 @@ public sealed record WrittenLimit(Limit Limit, Place At, YamlScalar? Than, IRead
 public static class LimitFormat
 {
     private static readonly Field<string> MetricName = new("metric", AmountFormat.Metric,
-        "The number that decides.", true);
+        "The metric to test.", true);
 
     private static readonly Field<Amount> Within = new("within", AmountFormat.InUnit,
-        "Met if it is so near to 0, to either side: 1s, or a number in the metric's unit.");
+        "Met if the absolute value is at most this: 1s, or a number in the metric's unit.");
 
-    private static readonly Field<double> Min = new("min", Scalars.Real(-1e15, 1e15), "Met from this value on.");
+    private static readonly Field<double> Min = new("min", Scalars.Real(-1e15, 1e15), "Lower bound, inclusive.");
 
-    private static readonly Field<double> Max = new("max", Scalars.Real(-1e15, 1e15), "Met up to this value.");
+    private static readonly Field<double> Max = new("max", Scalars.Real(-1e15, 1e15), "Upper bound, inclusive.");
 
     private static readonly Field<YamlScalar> Than = new("than", Word("a set", Scalars.SetCalled),
-        "A set whose figure is taken off first, seed by seed: the limit is on the difference.");
+        "A reference set: the limit applies to the paired difference from it, seed by seed.");
 
     private static readonly Field<IReadOnlyList<YamlScalar>> In = new("in",
         new ListShape<YamlScalar>("a list of conditions", Word("a condition", Scalars.Called), 1, 100),
-        "Where it holds: conditions by name, or calm. Default everywhere.");
+        "The conditions under which the limit applies, by name; calm is the base case. Default all.");
 
     /// <summary>The keys of a section that has a limit.</summary>
     public static readonly IReadOnlyList<Field> Fields = [MetricName, Within, Min, Max];
@@ -62,7 +62,8 @@ public static class LimitFormat
     public static readonly Field<IReadOnlyList<WrittenLimit>> Limits = new("limits",
         new ListShape<WrittenLimit>("a list of limits", new Section<WrittenLimit>("a limit", [.. Fields, Than, In],
             at => new WrittenLimit(Of(at), at.At, at.Or(Than, null!), at.Or(In, []))), 0, 100),
-        "Rule out sets: [ { metric: epoch-end-error, within: 1s } ]. The answer names the best set that is left.");
+        "Constraints that rule out parameter sets: [ { metric: epoch-end-error, within: 1s } ]. The answer names the "
+        + "best remaining set.");
 
     /// <summary>The limit that stands in a section.</summary>
     public static Limit Of(Values at)
@@ -98,7 +99,7 @@ public readonly record struct Amount(string Text, double Value, bool IsDuration,
     {
         if (IsDuration && metric.Unit is not "s")
             throw at.Error($"{Text} is a duration, but {metric.Name} has the unit {metric.Unit}; write a number");
-        return Value > 0 ? Value : throw at.Error($"{Text} allows nothing; it must be above 0");
+        return Value > 0 ? Value : throw at.Error($"{Text} leaves no tolerance; it must be above 0");
     }
 }
 
@@ -220,11 +221,11 @@ public sealed record Expectation(Place At, string Metric, string? Set, double? M
 public static class ExpectationFormat
 {
     private static readonly Field<string> MetricName = new("metric", AmountFormat.Metric,
-            "The number that is bounded.", true);
+            "The metric to check.", true);
 
     /// <summary>Kept apart because the scenario checks that the set exists.</summary>
     public static readonly Field<string> Set = new("set", Scalars.SetName,
-        "A parameter set; without it, every set.");
+        "The parameter set to check. Default every set.");
 
     private static readonly Field<double> Min = new("min", Scalars.Real(-1e15, 1e15),
         "Smallest value allowed.");

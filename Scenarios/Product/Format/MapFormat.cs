@@ -14,9 +14,10 @@ public sealed record WrittenMap(Place At, WrittenAxis X, WrittenAxis Y, Limit Ou
     /// <summary>Refuses axes that do not fit the scenario's sets.</summary>
     public void Check(IReadOnlyList<WrittenSet> sets)
     {
-        if (X.IsSets && Y.IsSets) throw At.Error("both factors are 'sets'; only one can be");
+        if (X.IsSets && Y.IsSets) throw At.Error("both axes are 'sets'; only one can be");
         if (!X.IsSets && !Y.IsSets && sets.Count > 1)
-            throw At.Error("the scenario has several sets, but no factor is 'sets'; make it one, or keep one set");
+            throw At.Error(
+                "the scenario has several sets, but neither axis is 'sets'; add such an axis, or keep one set");
         List<string> names = [];
         foreach (WrittenSet set in sets) names.Add(set.Name);
         foreach (WrittenLevel level in (IReadOnlyList<WrittenLevel>)[.. X.Levels, .. Y.Levels])
@@ -39,13 +40,15 @@ public sealed record WrittenMap(Place At, WrittenAxis X, WrittenAxis Y, Limit Ou
 /// <summary>The <c>map</c> section: two factors against the probability of an outcome.</summary>
 public static class MapFormat
 {
-    private static readonly Field<WrittenAxis> X = new("x", AxisFormat.Section, "The factor to the right.", true);
+    private static readonly Field<WrittenAxis> X = new("x", AxisFormat.Section,
+        "The factor on the horizontal axis.", true);
 
-    private static readonly Field<WrittenAxis> Y = new("y", AxisFormat.Section, "The factor upwards.", true);
+    private static readonly Field<WrittenAxis> Y = new("y", AxisFormat.Section,
+        "The factor on the vertical axis.", true);
 
     private static readonly Field<Limit> OutcomeField = new("outcome",
         new Section<Limit>("an outcome", LimitFormat.Fields, LimitFormat.Of),
-        "A condition on a metric; a run without the metric does not meet it.", true);
+        "A condition on a metric; a run in which the metric is not measured does not meet it.", true);
 
     public static readonly Section<WrittenMap> Section = new("a map", [X, Y, OutcomeField], at =>
         new WrittenMap(at.At, at.Get(X), at.Get(Y), at.Get(OutcomeField), at.Node(OutcomeField)!.At));
@@ -120,28 +123,28 @@ public sealed record WrittenAxis(string Title, bool IsSets, IReadOnlyList<Writte
 /// </remarks>
 public static class AxisFormat
 {
-    private static readonly Field<string> Name = new("name", Scalars.Name, "What the axis is called.", true);
+    private static readonly Field<string> Name = new("name", Scalars.Name, "The axis label.", true);
 
     private static readonly Field<IReadOnlyList<YamlScalar>> Sets = new("sets",
         new ListShape<YamlScalar>("a list of at least one set",
             Scalars.Placed(Scalars.SetName), 1, 100),
-        "The levels are these parameter sets of the scenario.");
+        "The levels of this factor: parameter sets of the scenario.");
 
     private static readonly Field<(WrittenFault Text, YamlMapping Node)> Fault = new("fault",
         new MappedShape<WrittenFault, (WrittenFault, YamlMapping)>(
             FaultFormat.Shape, (fault, node) => (fault, (YamlMapping)node)),
-        "A crash, pause, slow-node or clock-skew whose share varies.");
+        "A crash, pause, slow-node or clock-skew fault whose share of nodes is varied.");
 
     private static readonly Field<(WrittenLiar Text, YamlMapping Node)> Liar = new("liar",
         new MappedShape<WrittenLiar, (WrittenLiar, YamlMapping)>(
             LiarFormat.Shape, (liar, node) => (liar, (YamlMapping)node)),
-        "Liars whose share varies.");
+        "A Byzantine behaviour whose share of nodes is varied.");
 
     private static readonly Field<IReadOnlyList<(long Share, YamlScalar At)>> Share = new("share",
         new ListShape<(long, YamlScalar)>("a list of at least one share",
             new MappedShape<long, (long, YamlScalar)>(Scalars.Percent, (share, node) => (share, (YamlScalar)node)),
             1, 100),
-        "The levels are these shares of the nodes, rising: [0%, 5%, 10%].");
+        "The levels of this factor: shares of the nodes in ascending order, such as [0%, 5%, 10%].");
 
     public static readonly Section<WrittenAxis> Section = new("a factor", [Name, Sets, Fault, Liar, Share], Build,
         Sets, Fault, Liar);
@@ -151,7 +154,7 @@ public static class AxisFormat
         string name = at.Get(Name);
         if (at.Has(Sets))
         {
-            if (at.Has(Share)) throw at.Error("'share' means nothing to 'sets'; remove it", Share);
+            if (at.Has(Share)) throw at.Error("'share' does not apply to 'sets'; remove it", Share);
             return new WrittenAxis(name, true, SetsOf(at.Get(Sets)));
         }
 
@@ -160,7 +163,8 @@ public static class AxisFormat
         long last = -1;
         foreach ((long share, YamlScalar scalar) in at.Get(Share))
         {
-            if (share <= last) throw scalar.At.Error($"{scalar.Text} does not rise; write shares from small to large");
+            if (share <= last) throw scalar.At.Error(
+                $"{scalar.Text} is not above the previous share; list shares in ascending order");
             last = share;
             string percent = FormattableString.Invariant($"{share / 10_000m:0.####}");
             levels.Add(new WrittenLevel($"{percent} %", $"{name}-{percent}", null,
@@ -177,7 +181,7 @@ public static class AxisFormat
         foreach (YamlScalar set in sets)
         {
             if (levels.Exists(level => string.Equals(level.Name, set.Text, StringComparison.Ordinal)))
-                throw set.At.Error($"set '{set.Text}' stands twice");
+                throw set.At.Error($"set '{set.Text}' is listed twice");
             levels.Add(new WrittenLevel(set.Text, set.Text, set, null, null));
         }
 
@@ -202,7 +206,7 @@ public static class AxisFormat
     private static void RefuseFixed(WrittenChoice who)
     {
         if (who.Count is not null || who.SharePerMillion is not null)
-            throw who.At.Error("the levels say how many nodes are meant; leave out 'count' and 'share' here");
+            throw who.At.Error("the axis sets the number of nodes; remove 'count' and 'share' here");
     }
 
     /// <summary>The same mapping with a share in the choice of nodes under a key.</summary>

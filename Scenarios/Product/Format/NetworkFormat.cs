@@ -29,7 +29,7 @@ public sealed record WrittenNetwork(
     public IEnumerable<string> Notes(RttMatrix matrix, IReadOnlyList<NodeSpec> nodes) =>
         from far in ExtraRtt
         where !nodes.Any(node => node.Region == matrix.IndexOf(far.Region.Text))
-        select $"no node is in region {far.Region.Text}, so that its 'extra-rtt' changes nothing";
+        select $"no node is in region {far.Region.Text}, so its 'extra-rtt' has no effect";
 }
 
 /// <summary>The <c>network</c> section.</summary>
@@ -41,41 +41,42 @@ public static class NetworkFormat
     public static readonly Field<IReadOnlyList<(YamlScalar Region, long Share)>> Placement = new("placement",
         new MappedShape<IReadOnlyList<(YamlScalar Region, long Share)>, IReadOnlyList<(YamlScalar Region, long Share)>>(
             new TableShape<long>("a mapping of regions to shares", Scalars.Millionths(1_000_000)), RefuseMixed),
-        "Shares of nodes per region, spread evenly over each role; unused with a node list.", true);
+        "Share of nodes per region, applied to each role. With a node list, used only for nodes without a "
+        + "region.", true);
 
     private static readonly Field<IReadOnlyList<(YamlScalar Region, SimDuration Extra)>> ExtraRtt = new("extra-rtt",
         new TableShape<SimDuration>("a mapping of regions to durations",
             Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(60)), mergesKeys: true),
-        "By region: what is added to every round trip between it and another region, as in { eu-central-1: 150ms }. A "
-            + "message takes half of it; within the region nothing changes. Default nothing.");
+        "Extra round-trip time between a region and every other region, as in { eu-central-1: 150ms }. A message takes "
+        + "half of it; latency within the region is unchanged. Default none.");
 
     private static readonly Field<Quantiles> Jitter = new("jitter", Distributions.OfRatios,
-        "Extra delay of a message, relative to the base latency of its link.", true);
+        "Random extra delay per message, as a fraction of the link's base latency.", true);
 
     private static readonly Field<long> Chance = new("chance", Scalars.Millionths(1),
-        "Share of messages that are hit.", true);
+        "Share of messages that are delayed.", true);
 
     private static readonly Field<long> Extra = new("extra", Scalars.Millionths(1_000),
-        "What a spike adds, relative to the base latency; 1.0 doubles it.", true);
+        "Delay of a spike, as a fraction of the base latency; 1.0 doubles the latency.", true);
 
     private static readonly Field<(long Chance, long Extra)> Spike = new("spike", new Section<(long, long)>(
-        "spike", [Chance, Extra], at => (at.Get(Chance), at.Get(Extra))), "Rare large delays.", true);
+        "spike", [Chance, Extra], at => (at.Get(Chance), at.Get(Extra))), "Rare latency spikes.", true);
 
     private static readonly Field<long> Uplink = new("uplink", Scalars.Rate,
-        "A node's outgoing bandwidth; the copies of a broadcast leave one after the other.", true);
+        "Outgoing bandwidth per node. The copies of a broadcast are sent sequentially.", true);
 
     private static readonly Field<long> Proposal = new("proposal", Scalars.Size,
-        "A proposal with header, certificates and payload.", true);
+        "Size of a proposal, including header, certificates and payload.", true);
 
-    private static readonly Field<long> Vote = new("vote", Scalars.Size, "A vote.", true);
+    private static readonly Field<long> Vote = new("vote", Scalars.Size, "Size of a vote.", true);
 
     private static readonly Field<long> Timeout = new("timeout", Scalars.Size,
-        "A timeout object with its certificates.", true);
+        "Size of a timeout object, including its certificates.", true);
 
     private static readonly Field<MessageSizes> Sizes = new("sizes", new Section<MessageSizes>(
         "sizes", [Proposal, Vote, Timeout],
         at => new MessageSizes(at.Get(Proposal), at.Get(Vote), at.Get(Timeout))),
-        "Bytes on the wire per kind of message.", true);
+        "Wire size per message type.", true);
 
     /// <summary>50% beside 1 may be half as many, or fifty times.</summary>
     private static IReadOnlyList<(YamlScalar, long)> RefuseMixed(
@@ -85,7 +86,8 @@ public static class NetworkFormat
         YamlScalar? bare = written.FirstOrDefault(share => !share.Text.EndsWith('%'));
         return bare is null || written.All(share => !share.Text.EndsWith('%'))
             ? shares
-            : throw bare.At.Error($"{bare.Text} stands among shares in per cent; write all of them so, or none");
+            : throw bare.At.Error(
+                $"{bare.Text} is a plain number among percentages; write all shares as percentages, or none");
     }
 
     public static readonly Section<WrittenNetwork> Section = new(
@@ -107,9 +109,9 @@ public static class MatrixName
     public static readonly string[] BuiltIn = ["aws"];
 
     public static readonly ScalarShape<string> Shape = new(
-        "the name of a matrix or the path of a table", text => IsPath(text)
+        "a built-in RTT matrix or the path of a table", text => IsPath(text)
             ? text
-            : Nearest.Same(text, BuiltIn) ?? throw new FormatException($"'{text}' is no matrix; "
+            : Nearest.Same(text, BuiltIn) ?? throw new FormatException($"'{text}' is not an RTT matrix; "
                 + $"{Nearest.Allowed(text, [.. BuiltIn, "the path of a file ending in .csv"])}"),
         () => new JsonObject
         {

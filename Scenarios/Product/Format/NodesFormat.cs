@@ -36,7 +36,7 @@ public static class NodesFormat
     private static readonly IReadOnlyList<Field<long>> CountFields = Count();
 
     private static readonly Field<long> Weight = new("weight", Scalars.Whole(0, 1_000_000_000),
-        "Voting weight of each node; 100 in all worlds of Flow, as in flow-go.");
+        "Voting weight of each node; 100 in all Flow profiles, as in flow-go.");
 
     private static readonly Section<WrittenNodes> Counts =
         new("nodes", [.. CountFields, Weight], Build);
@@ -45,8 +45,8 @@ public static class NodesFormat
         "the path of a node list ending in .csv",
         text => MatrixName.IsPath(text)
             ? text
-            : throw new FormatException($"'{text}' is no node list; write the path of a file ending in .csv, "
-                + "or counts such as { consensus: 94 }"),
+            : throw new FormatException($"'{text}' is not a node list; write the path of a file ending in .csv, or "
+                + "counts such as { consensus: 94 }"),
         () => new JsonObject { ["type"] = "string", ["pattern"] = MatrixName.PathPattern });
 
     public static readonly Shape<WrittenNodes> Shape = new EitherShape<WrittenNodes>(
@@ -108,7 +108,7 @@ public static class ChoiceFormat
         Scalars.Placed(Scalars.Text);
 
     private static readonly Field<IReadOnlyList<YamlScalar>> Names = new("nodes",
-        new ListShape<YamlScalar>("a list of at least one node's name", Word, 1, 10_000), "Nodes by name.");
+        new ListShape<YamlScalar>("a list of at least one node name", Word, 1, 10_000), "Nodes by name.");
 
     private static readonly Field<Role> RoleField = new("role", RoleShape(), "Only nodes of this role.");
 
@@ -117,29 +117,29 @@ public static class ChoiceFormat
     private static readonly Field<YamlScalar> Operator = new("operator", Word, "Only nodes of this operator.");
 
     private static readonly Field<IReadOnlyList<YamlScalar>> Except = new("except",
-        new ListShape<YamlScalar>("a list of at least one node's name", Word, 1, 10_000), "Without these nodes.");
+        new ListShape<YamlScalar>("a list of at least one node name", Word, 1, 10_000), "Nodes to exclude, by name.");
 
     private static readonly Field<long> Count = new("count", Scalars.Whole(1, 10_000),
-        "So many of them, drawn anew for every seed.");
+        "This many of the matching nodes, drawn at random for each seed.");
 
     private static readonly Field<long> Share = new("share", Scalars.Percent,
-        "Such a share of them, rounded down, drawn anew for every seed.");
+        "This share of the matching nodes, rounded down, drawn at random for each seed.");
 
-    public static readonly Section<WrittenChoice> Section = new("a choice of nodes",
+    public static readonly Section<WrittenChoice> Section = new("a node selector",
         [Names, RoleField, Region, Operator, Except, Count, Share], Build);
 
     /// <summary>One side of a partition: a choice of nodes, or null for all that no other side has.</summary>
-    public static readonly Shape<WrittenChoice?> Side = new EitherShape<WrittenChoice?>("a choice of nodes, or 'rest'",
+    public static readonly Shape<WrittenChoice?> Side = new EitherShape<WrittenChoice?>("a node selector, or 'rest'",
         new MappedShape<string, WrittenChoice?>(Scalars.OneOf("'rest'", ["rest"]), (_, _) => null), null,
         new MappedShape<WrittenChoice, WrittenChoice?>(Section, (choice, _) => choice));
 
     private static WrittenChoice Build(Values at)
     {
         if (at.Has(Count) && at.Has(Share))
-            throw at.Error("'count' and 'share' exclude each other; keep one", Share);
+            throw at.Error("'count' and 'share' are mutually exclusive; keep one", Share);
         if (!at.Has(Names) && !at.Has(RoleField) && !at.Has(Region) && !at.Has(Operator)
             && !at.Has(Except) && !at.Has(Count) && !at.Has(Share))
-            throw at.Error("this chooses no node; write for instance { role: consensus }");
+            throw at.Error("this selector is empty; write for instance { role: consensus }");
         return new WrittenChoice(at.At, at.Or(Names, null!), at.Has(RoleField) ? at.Get(RoleField) : null,
             at.Or(Region, null!), at.Or(Operator, null!), at.Has(Count) ? at.Get(Count) : null,
             at.Has(Share) ? at.Get(Share) : null)
@@ -179,13 +179,13 @@ public static class MembershipFormat
     private const long MostEpochs = 1_000;
 
     private static readonly Field<WrittenChoice> Of = new("of", ChoiceFormat.Section,
-        "Nodes, of those that no earlier entry has.", true);
+        "The nodes, selected among those that no earlier entry has selected.", true);
 
     private static readonly Field<long> Joins = new("joins", Scalars.Whole(0, MostEpochs),
-        "The first epoch that they are members of; epochs count from 0, which is the default.");
+        "The first epoch in which they participate; epochs count from 0. Default 0.");
 
     private static readonly Field<long> Leaves = new("leaves-after", Scalars.Whole(0, MostEpochs),
-        "The last epoch that they are members of. Default none.");
+        "The last epoch in which they participate. Default none.");
 
     public static readonly Shape<WrittenMembership> Shape = new MappedShape<WrittenMembership, WrittenMembership>(
         new Section<WrittenMembership>("members", [Of, Joins, Leaves], Build),
@@ -194,10 +194,11 @@ public static class MembershipFormat
     private static WrittenMembership Build(Values at)
     {
         if (!at.Has(Joins) && !at.Has(Leaves))
-            throw at.Error("this says neither when they join nor when they leave; write 'joins' or 'leaves-after'");
+            throw at.Error("this entry needs 'joins' or 'leaves-after'");
         long joins = at.Or(Joins, 0);
         if (at.Has(Leaves) && at.Get(Leaves) < joins)
-            throw at.Error("they leave before they join; 'leaves-after' must be at least 'joins'", Leaves, Joins);
+            throw at.Error("these nodes would leave before they join; 'leaves-after' must be at least 'joins'",
+                Leaves, Joins);
         return new WrittenMembership(at.Get(Of), (int)joins, at.Has(Leaves) ? (int)at.Get(Leaves) : null,
             at.Node(Of)!);
     }
@@ -243,7 +244,7 @@ public sealed class Placement
     /// </remarks>
     public static string UnknownRegion(string region, RttMatrix matrix) =>
         Regex.IsMatch(region, @"^[a-z]+-[a-z]+[0-9]+(-[a-z])?\z") && matrix.IndexOf("us-east-1") >= 0
-        ? $"region '{region}' is Google's, and the matrix {matrix.Name} has AWS's; write one of these, such as "
-            + "eu-central-1 for Frankfurt, or a table of your own under 'rtt'"
+        ? $"'{region}' is a Google Cloud region, but the matrix {matrix.Name} has AWS regions; write an AWS region, "
+            + "such as eu-central-1 for Frankfurt, or give your own table under 'rtt'"
         : $"region '{region}' is not in the matrix {matrix.Name}; {Nearest.Allowed(region, matrix.Regions)}";
 }

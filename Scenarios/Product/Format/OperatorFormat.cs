@@ -21,28 +21,28 @@ public static class OperatorFormat
     private static readonly OperatorSpec Assumed = OperatorSpec.Assumed;
 
     private static readonly Field<Quantiles> Downtime = new("downtime", Distributions.OfLongDurations,
-        "From a process's end to its next start. Default lognormal, median 2m, sigma 0.5. ASSUMPTION.");
+        "Time from a process's exit to its next start. Default lognormal, median 2m, sigma 0.5. ASSUMPTION.");
 
     private static readonly IReadOnlyList<Field<Quantiles>> Downtimes = PerRole<Quantiles>(
-        "downtime", Distributions.OfLongDurations, "Downtime of these; default that of all.");
+        "downtime", Distributions.OfLongDurations, "Downtime for this role. Default the value of 'downtime'.");
 
     private static readonly IReadOnlyList<Field<Quantiles>> Migrations = PerRole<Quantiles>(
         "migration", Distributions.OfLongDurations,
-        "Time to migrate a database to a newer `schema`, after the downtime. Default 0s.");
+        "Time to migrate this role's database to a newer `schema`, after the downtime. Default 0s.");
 
     private static readonly Field<Quantiles> SwapDelay = new("swap-delay", Distributions.OfLongDurations,
-        "From the end of a node that is too old to its start with the newest release, or from a spork's root, by one "
-            + "who stands by. "
-            + "Default lognormal, median 5m, sigma 0.6. ASSUMPTION.");
+        "Response time of an available operator: from the exit of an outdated node to its start with the newest "
+        + "release, or from the publication of a spork's root snapshot to the start. Default lognormal, median 5m, "
+        + "sigma 0.6. ASSUMPTION.");
 
     private static readonly Field<long> Asleep = new("asleep", Scalars.Percent,
-        "Chance that an operator does not stand by then. Default 0%.");
+        "Probability that the operator is unavailable at that time. Default 0%.");
 
     private static readonly Field<Quantiles> AsleepDelay = new("asleep-delay", Distributions.OfLongDurations,
-        "What it takes longer then. Default lognormal, median 4h, sigma 0.7. ASSUMPTION.");
+        "Additional delay if the operator is unavailable. Default lognormal, median 4h, sigma 0.7. ASSUMPTION.");
 
     private static readonly Field<bool> Restarts = new("restart-after-failure", Scalars.Truth,
-        "Whether a node that ended over a failure starts again with the image on disk. Default true.");
+        "Whether a node that exits with an error restarts with the image on its disk. Default true.");
 
     private static readonly Shape<SimDuration> Interval =
         Scalars.Duration(SimDuration.FromSeconds(1), SimDuration.FromSeconds(3_660L * 86_400));
@@ -51,15 +51,15 @@ public static class OperatorFormat
         "Mean time between two random crashes of a node of any role. Default never.");
 
     private static readonly IReadOnlyList<Field<SimDuration>> Crashes = PerRole("crash-every", Interval,
-        "The same for these; default that of all.");
+        "Mean time between two random crashes of a node of this role. Default the value of 'crash-every'.");
 
     private static readonly Field<bool> QuietDkg = new("quiet-dkg", Scalars.Truth,
-        "Whether consensus, collection and access nodes have no random crashes and restores around a planned DKG. "
-            + "For short epochs, in which DKG phases leave no time for retries. Default false.");
+        "Whether to suppress random crashes and restores of consensus, collection and access nodes around a scheduled "
+        + "DKG. Meant for short epochs, whose DKG phases leave no time for retries. Default false.");
 
     private static readonly Field<WrittenRestores> Restores = new("restores", RestoreFormat.Section,
-        "Restores from backups at random times: a Poisson process per node. The node keeps its image; one that is down "
-            + "or has not joined is left alone. Default none.");
+        "Restores from backups at random times: a Poisson process per node. The node keeps its image. Nodes that are "
+        + "offline or have not joined are skipped. Default none.");
 
     public static readonly Section<WrittenOperator> Section = new("operators",
         [Downtime, .. Downtimes, .. Migrations, SwapDelay, Asleep, AsleepDelay, Restarts, Crash, .. Crashes, QuietDkg,
@@ -72,8 +72,8 @@ public static class OperatorFormat
     {
         long asleep = at.Or(Asleep, Assumed.AsleepPerMillion);
         if (asleep == 0 && at.Has(AsleepDelay))
-            throw at.Error("'asleep-delay' is for operators who are asleep; write for instance 'asleep: 5%', "
-                + "or remove it", AsleepDelay);
+            throw at.Error("'asleep-delay' has no effect without 'asleep'; write for instance 'asleep: 5%', or remove "
+                + "it", AsleepDelay);
         List<(Role, Place)> roles = [];
         List<RoleDowntime> downtimes = [];
         List<RoleDowntime> migrations = [];
@@ -146,19 +146,19 @@ public static class RecoveryFormat
 
     private static readonly SimDuration Month = SimDuration.FromSeconds(30 * 86_400);
 
-    private static readonly Field<Alarm> When = new("when", Choices.Of("an alarm",
+    private static readonly Field<Alarm> When = new("when", Choices.Of("an alert",
         [("no-final-block", Alarm.NoFinalBlock), ("no-seal", Alarm.NoSeal), ("node-failure", Alarm.NodeFailure)]),
-        "What alarms them: the chain has no new final block, or no new seal, or a node ended itself over something. "
-            + "What follows a node-failure is done to that node alone.", true);
+        "The alert that triggers the recovery: finalization stalls, sealing stalls, or a node exits with an error. "
+        + "After node-failure the steps apply only to that node.", true);
 
     private static readonly Field<SimDuration> For = new("for", Scalars.Duration(SimDuration.FromSeconds(10), Month),
-        "How long the chain stands still before that. Default 5m. ASSUMPTION.");
+        "How long the stall must last before the alert fires. Default 5m. ASSUMPTION.");
 
     private static readonly Field<Quantiles> Diagnosis = new("diagnosis", Distributions.OfLongDurations,
-        "From the alarm until those who must act know what to do. Default lognormal, median 30m, sigma 0.8. "
-            + "ASSUMPTION.");
+        "Time from the alert until operators know what to do. Default lognormal, median 30m, sigma 0.8. ASSUMPTION.");
 
-    private static readonly Field<(string Act, Remedy? What, Role? Role)> Act = new("act", Choices.Of("an act",
+    private static readonly Field<(string Act, Remedy? What, Role? Role)> Act = new("act", Choices.Of(
+        "an operator action",
         [
             (Install, (Install, (Remedy?)null, (Role?)null)),
             ("roll-back", ("roll-back", Remedy.RollBack, Role.Execution)),
@@ -166,33 +166,35 @@ public static class RecoveryFormat
             ("clear-fork-evidence", ("clear-fork-evidence", Remedy.ClearForkEvidence, Role.Consensus)),
             ("emergency-sealing", ("emergency-sealing", Remedy.EmergencySealing, Role.Consensus)),
         ]),
-        "install: nodes with another image restart with this one. roll-back: execution nodes that failed or get "
-            + "another image execute again what is not sealed as they have it. verify-again: verification nodes verify "
-            + "their chunks of unsealed results again. clear-fork-evidence: consensus nodes restart without the "
-            + "execution fork that they found. emergency-sealing: consensus nodes seal old results without approvals "
-            + "from then on.", true);
+        "install: nodes with a different image restart with this one. roll-back: execution nodes that failed or get a "
+        + "new image re-execute the blocks for which their own result is not sealed. verify-again: verification nodes "
+        + "re-verify their chunks of unsealed results. clear-fork-evidence: consensus nodes restart without their "
+        + "stored execution fork evidence. emergency-sealing: from then on, consensus nodes seal old results without "
+        + "approvals.", true);
 
     private static readonly Field<WrittenChoice> Of = new("of", ChoiceFormat.Section,
-        "At which nodes. Default all that it is for.");
+        "The nodes to act on. Default all nodes that the action applies to.");
 
     private static readonly Field<SimDuration> After = new("after", Scalars.Duration(SimDuration.Zero, Month),
-        "How long after the diagnosis. Each operator then takes the swap-delay of 'operators', and the restart its "
-            + "downtime. Default 0s.");
+        "Delay after the diagnosis. The swap-delay and the downtime under 'operators' are added for each node. Default "
+        + "0s.");
 
-    private static readonly Field<YamlScalar> Image = new("image", ImageName.Shape, "For install, which image.");
+    private static readonly Field<YamlScalar> Image = new("image", ImageName.Shape,
+        "For install: the image to install.");
 
     private static readonly Field<IReadOnlyList<WrittenRecoveryStep>> Steps = new("steps",
-        new ListShape<WrittenRecoveryStep>("a list of steps", new Section<WrittenRecoveryStep>("a step of a recovery",
+        new ListShape<WrittenRecoveryStep>("a list of steps", new Section<WrittenRecoveryStep>("a recovery step",
             [Act, Of, After, Image], Step), 1, 100),
-        "What they do; what a node needs at one time is done in one restart.", true);
+        "The operators' actions. Steps that are due at the same time on a node share one restart.", true);
 
-    public static readonly Section<WrittenRecovery> Section = new("a recovery", [When, For, Diagnosis, Steps], Build);
+    public static readonly Section<WrittenRecovery> Section = new("an incident recovery",
+        [When, For, Diagnosis, Steps], Build);
 
     private static WrittenRecovery Build(Values at)
     {
         Alarm when = at.Get(When);
         if (when == Alarm.NodeFailure && at.Has(For))
-            throw at.Error("a failure alarms at once; remove 'for'", For);
+            throw at.Error("node-failure alerts immediately; remove 'for'", For);
         var usual = new RecoveryPlan(when, []);
         return new WrittenRecovery(at.At, usual with
         {
@@ -207,7 +209,7 @@ public static class RecoveryFormat
         if (what is null != at.Has(Image))
             throw what is null
                 ? at.Error($"'{act}' lacks the key 'image'", Act)
-                : at.Error($"'image' means nothing to '{act}'; remove it", Image);
+                : at.Error($"'image' does not apply to '{act}'; remove it", Image);
         return new WrittenRecoveryStep(
             at.At, at.Or(Of, null!), role, at.Or(After, SimDuration.Zero), at.Or(Image, null!), what);
     }

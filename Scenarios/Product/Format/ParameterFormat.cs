@@ -21,10 +21,11 @@ public static class ParameterFormat
     private static readonly Settings<Parameters> Settings = new(Parameters.Shipped);
 
     private static readonly Setting<Parameters> Switch = OfCruise("cruise-ctl-enabled", Scalars.Truth,
-        "Whether the block-time controller steers.", c => c.Enabled, (c, value) => c with { Enabled = value });
+        "Whether cruise control, the block time controller, is enabled.",
+        c => c.Enabled, (c, value) => c with { Enabled = value });
 
     private static readonly Setting<Parameters> Fallback = OfCruise("cruise-ctl-fallback-proposal-duration", Relative,
-        "Delay of a proposal when the controller is off.",
+        "Proposal delay when cruise control is disabled.",
         c => c.FallbackProposalDelay, (c, value) => c with { FallbackProposalDelay = value });
 
     /// <summary>Whether the controller steers.</summary>
@@ -33,18 +34,18 @@ public static class ParameterFormat
     /// <summary>What a node's command line can set, in the order in which it is printed.</summary>
     public static readonly IReadOnlyList<Setting<Parameters>> FlagSettings =
     [
-        OfPacemaker("hotstuff-min-timeout", Relative, "Timeout of a view while things go well.",
+        OfPacemaker("hotstuff-min-timeout", Relative, "View timeout on the happy path.",
             p => p.MinTimeout, (p, value) => p with { MinTimeout = value }),
         OfPacemaker("hotstuff-timeout-adjustment-factor", Scalars.Real(0, 1_000),
-            "How many times longer each further failed view makes the timeout, once there are too many.",
+            "Factor by which each further failed view increases the timeout, once the happy-path limit is exceeded.",
             p => p.AdjustmentFactor, (p, value) => p with { AdjustmentFactor = value }),
         OfPacemaker("hotstuff-happy-path-max-round-failures", Scalars.Whole(0, 1_000_000),
-            "By how many the failed views may outnumber the good ones before timeouts grow.",
+            "How many more failed than successful views are tolerated before the timeout starts to grow.",
             p => (long)p.HappyPathMaxRoundFailures, (p, value) => p with { HappyPathMaxRoundFailures = (ulong)value }),
         Switch,
-        OfCruise("cruise-ctl-min-view-duration", Relative, "The shortest view the controller asks for.",
+        OfCruise("cruise-ctl-min-view-duration", Relative, "Lower limit on the view duration that cruise control sets.",
             c => c.MinViewDuration, (c, value) => c with { MinViewDuration = value }),
-        OfCruise("cruise-ctl-max-view-duration", Relative, "The longest view the controller asks for.",
+        OfCruise("cruise-ctl-max-view-duration", Relative, "Upper limit on the view duration that cruise control sets.",
             c => c.MaxViewDuration, (c, value) => c with { MaxViewDuration = value }),
         Fallback,
     ];
@@ -56,28 +57,30 @@ public static class ParameterFormat
             c => c.Kp, (c, value) => c with { Kp = value }),
         OfCruise("KI", Scalars.Real(-1_000, 1_000), "Integral gain.", c => c.Ki, (c, value) => c with { Ki = value }),
         OfCruise("KD", Scalars.Real(-1_000, 1_000), "Derivative gain.", c => c.Kd, (c, value) => c with { Kd = value }),
-        OfCruise("N_ewma", Scalars.Whole(1, 1_000_000), "Samples in the error's moving average.",
+        OfCruise("N_ewma", Scalars.Whole(1, 1_000_000),
+            "Number of samples in the exponentially weighted moving average of the error.",
             c => c.EwmaSamples, (c, value) => c with { EwmaSamples = (uint)value }),
-        OfCruise("N_itg", Scalars.Whole(1, 1_000_000), "Samples after which the integral has leaked.",
+        OfCruise("N_itg", Scalars.Whole(1, 1_000_000), "Number of samples in the memory of the leaky integrator.",
             c => c.IntegratorSamples, (c, value) => c with { IntegratorSamples = (uint)value }),
-        OfCruise("observe-own-block", Choices.Of("a choice",
+        OfCruise("observe-own-block", Choices.Of("an observation time",
                 [("at-publication", OwnBlockObservation.AtPublication),
                     ("at-construction", OwnBlockObservation.AtConstruction)]),
-            "When a leader's controller observes its own block; at construction was a bug.",
+            "When a leader's controller observes its own block; at-construction reproduces a former flow-go bug.",
             c => c.OwnBlock, (c, value) => c with { OwnBlock = value }),
-        OfPacemaker("max-timeout", Limit, "The longest timeout of a view.",
+        OfPacemaker("max-timeout", Limit, "Upper limit on the view timeout.",
             p => p.MaxTimeout, (p, value) => p with { MaxTimeout = value }),
-        OfPacemaker("max-rebroadcast-interval", Limit, "The longest pause between two sendings of one timeout object.",
+        OfPacemaker("max-rebroadcast-interval", Limit,
+            "Upper limit on the interval between rebroadcasts of a timeout object.",
             p => p.MaxRebroadcastInterval, (p, value) => p with { MaxRebroadcastInterval = value }),
     ];
 
     public static readonly Field<Func<Parameters, Parameters>> Constants = new("constants",
         new Section<Func<Parameters, Parameters>>("constants", ConstantSettings.Fields(),
             at => parameters => ConstantSettings.Read(at, parameters)),
-        "What flow-go fixes in code and offers no flag for.");
+        "Values that are hard-coded in flow-go and have no flag.");
 
     /// <summary>What a consensus node is set to by what it is started with: laid over a set's parameters.</summary>
-    public static readonly Section<Func<Parameters, Parameters>> OfImage = new("parameters of an image",
+    public static readonly Section<Func<Parameters, Parameters>> OfImage = new("image parameters",
         [.. FlagSettings.Fields(), Constants],
         at => parameters => (at.Has(Constants) ? at.Get(Constants) : same => same)(FlagSettings.Read(at, parameters)));
 
@@ -171,7 +174,7 @@ public sealed class RelativeDuration(SimDuration least, SimDuration most) : Shap
 
     public override string Expected => plain.Expected;
 
-    public override string Allowed => $"{plain.Allowed}, or a relation such as target-view-time + 110ms";
+    public override string Allowed => $"{plain.Allowed}, or a relative value such as target-view-time + 110ms";
 
     public override JsonObject Schema(bool isPartial) => new()
     {
@@ -189,8 +192,8 @@ public sealed class RelativeDuration(SimDuration least, SimDuration most) : Shap
     public override void Check(YamlNode node)
     {
         if (node is YamlList { Items.Count: > 1 })
-            throw node.At.Error("a list stands where one duration is expected; to try each, write the key with its "
-                + "list under 'sweep' in place of 'sets'");
+            throw node.At.Error("expected one duration, found a list; to try each value, move the key and its list "
+                + "from 'sets' to 'sweep'");
         if (Relation(node) is not { } relation) plain.Check(node);
         else if (relation.By is { } by) Scalars.Duration(SimDuration.Zero, most).Check(by);
     }
@@ -209,7 +212,7 @@ public sealed class RelativeDuration(SimDuration least, SimDuration most) : Shap
     public static void RefuseUnknown(string key, YamlNode askedAt)
     {
         if (!IsDuration(key))
-            throw askedAt.At.Error($"there is no duration '{key}'; {Nearest.Allowed(key, [.. Names])}");
+            throw askedAt.At.Error($"'{key}' is not a duration parameter; {Nearest.Allowed(key, [.. Names])}");
     }
 
     /// <summary>The parameters of a set with plain durations only.</summary>
@@ -233,7 +236,8 @@ public sealed class RelativeDuration(SimDuration least, SimDuration most) : Shap
             if (string.Equals(key, EpochFormat.TargetViewTime.Key, StringComparison.Ordinal)) return targetView;
             RefuseUnknown(key, askedAt);
             if (asking.Contains(key, StringComparer.Ordinal))
-                throw askedAt.At.Error($"'{key}' is written relative to itself; write one of the durations as such");
+                throw askedAt.At.Error(
+                    $"'{key}' is defined in terms of itself; give one of the durations an absolute value");
             if (written.Find(key) is not { } node)
                 return GoDuration.Parse(Setting(key)!.TextIn(Parameters.Shipped));
             if (Relation(node) is not { } relation) return TypedDuration.Parse(((YamlScalar)node).Text);
@@ -241,7 +245,7 @@ public sealed class RelativeDuration(SimDuration least, SimDuration most) : Shap
             SimDuration by = relation.By is null ? SimDuration.Zero : TypedDuration.Parse(relation.By.Text);
             SimDuration value = relation.IsLess ? from - by : from + by;
             return value >= SimDuration.Zero ? value
-                : throw node.At.Error($"this comes to {GoDuration.Format(value)}; it must be 0s or more");
+                : throw node.At.Error($"this evaluates to {GoDuration.Format(value)}; it must be 0s or more");
         }
     }
 

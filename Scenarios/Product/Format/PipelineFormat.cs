@@ -37,16 +37,16 @@ public static class PipelineFormat
         "Collection clusters per epoch.", true);
 
     private static readonly Field<Workload> Work = new("workload", WorkloadFormat.Section,
-        "What clients ask of the access nodes.", true);
+        "The client requests that access nodes receive.", true);
 
     private static readonly Field<string> Name = new("name", Scalars.Name,
-        "Nodes under one name differ from the others on the same chunks.", true);
+        "Nodes with the same behaviour name deviate from the others on the same chunks.", true);
 
     private static readonly Field<WrittenChoice> Of = new("of", ChoiceFormat.Section,
-        "Execution or verification nodes that have it.", true);
+        "The execution or verification nodes with this behaviour.", true);
 
     private static readonly Field<double> Sensitivity = new("sensitivity", Scalars.Real(0, 1),
-        "Chance that a chunk comes out otherwise; 0 never, 1 always.", true)
+        "Probability that a chunk gets a different result: 0 never, 1 always.", true)
     {
         Synonyms = ["chunks-affected", "chance"],
     };
@@ -55,10 +55,11 @@ public static class PipelineFormat
         new ListShape<WrittenBehaviour>("a list of behaviours", new Section<WrittenBehaviour>(
             "a behaviour", [Name, Of, Sensitivity], at => new WrittenBehaviour(
                 at.Get(Name), at.Get(Of), (long)Math.Round(at.Get(Sensitivity) * Billion), at.Node(Of)!)), 0, 100),
-        "Who executes or verifies otherwise than specified; of two entries for a node the first counts.");
+        "Nodes that execute or verify differently from the specification. If two entries select a node, the first "
+        + "applies.");
 
     private static readonly Field<WrittenSwitches> Switches = new("switches", PipelineSwitches.Section,
-        "Rules that changed, that operators choose, or that are inferred.");
+        "Protocol variants: rules that changed in flow-go, that operators configure, or that the model infers.");
 
     public static readonly Section<WrittenPipeline> Section = new("pipeline", [Clusters, Work, Behaviours, Switches],
         at =>
@@ -88,23 +89,23 @@ public static class PipelineSwitches
     private static readonly Settings<PipelineSpec> Settings = new(Usual);
 
     private static readonly Field<(bool All, WrittenChoice? Some)> Emergency = new("emergency-sealing",
-        new EitherShape<(bool All, WrittenChoice? Some)>("true, false or a choice of consensus nodes",
+        new EitherShape<(bool All, WrittenChoice? Some)>("true, false or a selector of consensus nodes",
             new MappedShape<bool, (bool All, WrittenChoice? Some)>(Scalars.Truth, (isOn, _) => (isOn, null)), null,
             new MappedShape<WrittenChoice, (bool All, WrittenChoice? Some)>(
                 ChoiceFormat.Section, (some, _) => (false, some))),
-        "Which consensus nodes seal old results without approvals, when sealing is 100 blocks behind: all, none, or "
-            + "some, such as { share: 10% }. Each operator decides, by flow-go's flag. Default false.");
+        "The consensus nodes that seal old results without approvals when sealing lags by 100 blocks: all, none, or a "
+        + "selector such as { share: 10% }. In flow-go each operator sets this by a flag. Default false.");
 
     private static readonly IReadOnlyList<Setting<PipelineSpec>> OfSealing =
     [
         Settings.Of("fork-rule", Choices.Of("a fork rule",
                 [("post-fix", ForkRule.PostFix), ("pre-fix", ForkRule.PreFix)]),
-            "Which seals count as a side of an execution fork; pre-fix is flow-go before 2026-02-26.",
+            "Which seals count as conflicting in execution fork detection; pre-fix is flow-go before 2026-02-26.",
             spec => spec.Sealing.ForkRule,
             (spec, rule) => spec with { Sealing = spec.Sealing with { ForkRule = rule } }),
         Settings.Of("after-fork", Choices.Of("a reaction",
                 [("exits-again", AfterFork.ExitsAgain), ("refuses-seals", AfterFork.RefusesSeals)]),
-            "What a consensus node does that starts with evidence of an execution fork.",
+            "What a consensus node does when it starts with stored evidence of an execution fork.",
             spec => spec.Sealing.AfterFork,
             (spec, reaction) => spec with { Sealing = spec.Sealing with { AfterFork = reaction } }),
     ];
@@ -112,45 +113,45 @@ public static class PipelineSwitches
     private static readonly IReadOnlyList<Setting<PipelineSpec>> OfOthers =
     [
         Settings.Of("descendant-approval", Scalars.Truth,
-            "Whether chunks of a result are approved although the result before may be wrong: so in flow-go.",
+            "Whether verifiers approve chunks of a result whose parent result may be incorrect, as in flow-go.",
             spec => spec.Sealing.DescendantApproval, (spec, isSo) => spec with
             {
                 Sealing = spec.Sealing with { DescendantApproval = isSo },
                 Verification = spec.Verification with { DescendantApproval = isSo },
             }),
         Settings.Of("own-approval-suffices", Scalars.Truth,
-            "Without descendant-approval: whether a verifier trusts its own approval of the result before.",
+            "Without descendant-approval: whether a verifier trusts its own approval of the parent result.",
             spec => spec.Verification.OwnApprovalSuffices,
             (spec, isSo) => spec with { Verification = spec.Verification with { OwnApprovalSuffices = isSo } }),
-        Settings.Of("ledger", Choices.Of("a place",
+        Settings.Of("ledger", Choices.Of("a ledger location",
                 [("in-process", LedgerPlace.InProcess), ("service", LedgerPlace.Service)]),
-            "Where an execution node keeps its state: decides what a restart costs.",
+            "Where an execution node keeps its state; this determines how long a restart takes.",
             spec => spec.Execution.Ledger,
             (spec, place) => spec with { Execution = spec.Execution with { Ledger = place } }),
         Settings.Of("script-heights", Scalars.Whole(1, 1_000_000),
-            "Heights below the sealed one as of which contracts can be read: some 100 at an execution node, any at an "
-                + "access node that indexes.",
+            "How many heights below the latest sealed block scripts can read contract state: about 100 on an execution "
+            + "node, any number on an indexing access node.",
             spec => (long)spec.Execution.ScriptHeights,
             (spec, heights) => spec with { Execution = spec.Execution with { ScriptHeights = (ulong)heights } }),
         Settings.Of("script-execution", Choices.Of("a mode",
                 [("execution-nodes-only", ScriptExecution.ExecutionNodesOnly),
                     ("local-only", ScriptExecution.LocalOnly), ("failover", ScriptExecution.Failover)]),
-            "Who executes clients' scripts: execution nodes, as flow-go has it, or access nodes where their version "
-                + "control allows it. With failover execution nodes do the rest.",
+            "Where client scripts run: on execution nodes, as in flow-go, or on access nodes if their version control "
+            + "allows it. With failover, execution nodes run the remaining scripts.",
             spec => spec.Access.Scripts, (spec, mode) => spec with { Access = spec.Access with { Scripts = mode } }),
-        Settings.Of("reference-block", Choices.Of("a block",
+        Settings.Of("reference-block", Choices.Of("a block status",
                 [("sealed", ReferenceChoice.LatestSealed), ("finalized", ReferenceChoice.LatestFinalized)]),
-            "Which latest block clients refer to.",
+            "Which latest block clients use as the reference block.",
             spec => spec.Access.Reference,
             (spec, block) => spec with { Access = spec.Access with { Reference = block } }),
         Settings.Of("access-fetch-interval", Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(3600)),
-            "How often an access node asks one collection node for collections: 1s until autumn 2025. 0s asks for all "
-                + "at once, as since then.",
+            "Interval between an access node's collection requests to one collection node: 1s in flow-go until autumn "
+            + "2025. 0s requests all at once, as flow-go has done since.",
             spec => spec.Access.FetchInterval,
             (spec, pause) => spec with { Access = spec.Access with { FetchInterval = pause } }),
         Settings.Of("stop-control-enabled", Scalars.Truth,
-            "Whether a version beacon ends access nodes once they have indexed the last block before a boundary for "
-                + "which their image is too old: flow-go's flag of that name.",
+            "Whether access nodes exit after indexing the last block before a version boundary that their image is too "
+            + "old for. Matches the flow-go flag of this name.",
             spec => spec.Access.StopControl,
             (spec, isOn) => spec with { Access = spec.Access with { StopControl = isOn } }),
     ];
@@ -188,24 +189,24 @@ public static class WorkloadFormat
     private static readonly Settings<Workload> Settings = new(new Workload { CallsPerThousandSeconds = 0 });
 
     private static readonly Setting<Workload> Arrivals = Settings.Of("arrivals",
-        Choices.Of("a kind of arrivals", Shapes), "How calls are spread over time.",
+        Choices.Of("an arrival process", Shapes), "The arrival process of client requests.",
         work => work.Shape, (work, shape) => work with { Shape = shape });
 
     private static readonly Setting<Workload> Burst = Settings.Of("burst", Scalars.Whole(1, 100_000),
-        "Calls that come at once when arrivals are bursts.",
+        "Requests per burst, with 'arrivals: bursts'.",
         work => work.BurstSize, (work, calls) => work with { BurstSize = (int)calls });
 
     private static readonly IReadOnlyList<Setting<Workload>> All =
     [
-        Settings.Needed("rate", Scalars.Real(0, 1_000_000), "Calls per second, over all access nodes.",
+        Settings.Needed("rate", Scalars.Real(0, 1_000_000), "Requests per second, summed over all access nodes.",
             work => work.CallsPerThousandSeconds / Thousand,
             (work, rate) => work with { CallsPerThousandSeconds = (long)Math.Round(rate * Thousand) }),
         Arrivals, Burst,
-        Settings.Of("size", Scalars.Size, "Bytes of a transaction.",
+        Settings.Of("size", Scalars.Size, "Size of a transaction.",
             work => work.Bytes.Least, (work, bytes) => work with { Bytes = Quantiles.Constant(bytes) }),
         Settings.Of("gas", Scalars.Whole(0, 9_999), "Computation limit of a transaction.",
             work => work.Gas.Least, (work, limit) => work with { Gas = Quantiles.Constant(limit) }),
-        Settings.Of("scripts", Scalars.Real(0, 1), "Share of the calls that are scripts and no transactions.",
+        Settings.Of("scripts", Scalars.Real(0, 1), "Fraction of requests that are scripts rather than transactions.",
             work => work.ScriptsPerMillion / Million,
             (work, share) => work with { ScriptsPerMillion = (long)Math.Round(share * Million) }),
     ];
@@ -216,7 +217,7 @@ public static class WorkloadFormat
     {
         Workload work = Settings.Read(All, at);
         return at.Has(Burst.Field) && work.Shape != ArrivalShape.Bursts
-            ? throw at.Error("'burst' is for arrivals: bursts", Burst.Field, Arrivals.Field)
+            ? throw at.Error("'burst' requires 'arrivals: bursts'", Burst.Field, Arrivals.Field)
             : work;
     }
 }

@@ -18,40 +18,42 @@ public static class ProcessingFormat
     });
 
     private static readonly Setting<ProcessingSpec> Cores = Settings.Of("cores", Scalars.Whole(1, 1_000),
-        "Votes, or timeout objects, that a node checks at a time; flow-go has 8 workers for votes and 4 for timeout "
-            + "objects.", spec => spec.Cores, (spec, cores) => spec with { Cores = (int)cores });
+        "Number of votes, or timeout objects, that a node verifies in parallel; flow-go has 8 workers for votes and 4 "
+        + "for timeout objects.", spec => spec.Cores, (spec, cores) => spec with { Cores = (int)cores });
 
     private static readonly IReadOnlyList<Setting<ProcessingSpec>> Costs =
     [
-        Needed("build", "The leader builds a payload and signs the proposal.",
+        Needed("build", "Time for the leader to build a payload and sign the proposal.",
             spec => spec.BuildProposal, (spec, cost) => spec with { BuildProposal = cost }),
-        Needed("validate", "A receiver checks a proposal and extends its state, one at a time.",
+        Needed("validate",
+            "Time to validate a proposal and extend the protocol state; proposals are processed sequentially.",
             spec => spec.ValidateProposal, (spec, cost) => spec with { ValidateProposal = cost }),
         Cost("check-signature",
-            "Checking one signature. A vote has two, a timeout object three and a proposal four, certificates "
-                + "included.",
+            "Time to verify one signature. A vote has two, a timeout object three and a proposal four, including "
+            + "certificates.",
             spec => spec.CheckSignature, (spec, cost) => spec with { CheckSignature = cost }),
-        Needed("verify-vote", "The next leader takes a vote; its signatures come on top.",
+        Needed("verify-vote", "Time for the next leader to process a vote, excluding signature verification.",
             spec => spec.VerifyVote, (spec, cost) => spec with { VerifyVote = cost }),
-        Needed("verify-timeout", "A node takes a timeout object; its signatures come on top.",
+        Needed("verify-timeout", "Time to process a timeout object, excluding signature verification.",
             spec => spec.VerifyTimeout, (spec, cost) => spec with { VerifyTimeout = cost }),
-        Needed("persist", "Safety data reaches the disk before a vote, proposal or timeout object leaves.",
+        Needed("persist", "Time to persist safety data before sending a vote, proposal or timeout object.",
             spec => spec.Persist, (spec, cost) => spec with { Persist = cost }),
-        Cost("build-collection", "A cluster's leader builds a collection and signs the proposal.",
+        Cost("build-collection", "Time for a cluster leader to build a collection and sign the proposal.",
             spec => spec.BuildCollection, (spec, cost) => spec with { BuildCollection = cost }),
-        Cost("validate-collection", "A cluster member checks a proposal of its cluster, one at a time.",
+        Cost("validate-collection",
+            "Time for a cluster member to validate a cluster proposal; proposals are processed sequentially.",
             spec => spec.ValidateCollection, (spec, cost) => spec with { ValidateCollection = cost }),
-        Cost("execute-block", "An execution node executes a block, its transactions left out.",
+        Cost("execute-block", "Time to execute a block, excluding its transactions.",
             spec => spec.ExecuteBlock, (spec, cost) => spec with { ExecuteBlock = cost }),
-        Cost("execute-transaction", "An execution node executes one transaction.",
+        Cost("execute-transaction", "Time to execute one transaction.",
             spec => spec.ExecuteTransaction, (spec, cost) => spec with { ExecuteTransaction = cost }),
-        Cost("load-state", "An execution node loads its state after a restart.",
+        Cost("load-state", "Time for an execution node to load its state after a restart.",
             spec => spec.LoadState, (spec, cost) => spec with { LoadState = cost }),
-        Cost("reach-ledger", "An execution node finds the process that keeps its state after a restart.",
+        Cost("reach-ledger", "Time for an execution node to reconnect to its ledger service after a restart.",
             spec => spec.ReachLedger, (spec, cost) => spec with { ReachLedger = cost }),
-        Cost("verify-chunk", "A verification node executes a chunk again.",
+        Cost("verify-chunk", "Time for a verification node to re-execute a chunk.",
             spec => spec.VerifyChunk, (spec, cost) => spec with { VerifyChunk = cost }),
-        Cost("serve-call", "An access node takes a client's call.",
+        Cost("serve-call", "Time for an access node to handle a client request.",
             spec => spec.ServeCall, (spec, cost) => spec with { ServeCall = cost }),
     ];
 
@@ -104,11 +106,11 @@ public static class Distributions
     {
         Field<Quantiles> uniform = new("uniform", new MappedShape<IReadOnlyList<long>, Quantiles>(
             new ListShape<long>("a pair [low, high]", amount, 2, 2), Uniform),
-            "Equally likely from low to high.");
+            "Uniform between low and high.");
         Field<Quantiles> exponential = new("exponential", new MappedShape<long, Quantiles>(
             amount, (mean, _) => Quantiles.Exponential(mean)), "Exponential with this mean.");
         Field<Quantiles> lognormal = new("lognormal", Lognormal(amount, widestSigma),
-            "Lognormal: its median, and the standard deviation of its logarithm.");
+            "Lognormal, given by its median and the standard deviation of its logarithm.");
         Section<Quantiles> form = new("a distribution", [uniform, exponential, lognormal],
             at => at.Has(uniform) ? at.Get(uniform)
                 : at.Has(exponential) ? at.Get(exponential) : at.Get(lognormal),
@@ -131,7 +133,7 @@ public static class Distributions
 
     private static Section<Quantiles> Lognormal(Shape<long> amount, double widestSigma)
     {
-        Field<long> median = new("median", amount, "Half of the draws are below it.", isRequired: true);
+        Field<long> median = new("median", amount, "The median.", isRequired: true);
         Field<double> sigma = new("sigma", Scalars.Real(0, widestSigma),
             "Standard deviation of the natural logarithm.", isRequired: true);
         return new Section<Quantiles>("a lognormal distribution", [median, sigma],

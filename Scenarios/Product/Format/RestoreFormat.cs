@@ -40,7 +40,7 @@ internal static class RestoreFormat
             + "state.", true);
 
     private static readonly Field<WrittenChoice> Of = new("of", ChoiceFormat.Section,
-        "Which nodes. Default all execution, verification and access nodes.");
+        "The nodes that are restored. Default all execution, verification and access nodes.");
 
     private static readonly Field<Window> During = new("during", WindowFormat.Shape,
         "When restores occur. Default the whole run.");

@@ -12,45 +12,48 @@ public static class RolloutFormat
 
     private static readonly SimDuration Year = SimDuration.FromSeconds(366 * 86_400);
 
-    private static readonly Field<YamlScalar> Image = new("image", ImageName.Shape, "To which image.", true);
+    private static readonly Field<YamlScalar> Image = new("image", ImageName.Shape, "The image to roll out.", true);
 
-    private static readonly Field<WrittenChoice> Of = new("of", ChoiceFormat.Section, "Whose nodes. Default all.");
+    private static readonly Field<WrittenChoice> Of = new("of", ChoiceFormat.Section,
+        "The nodes to upgrade. Default all nodes.");
 
     private static readonly Field<SimDuration> From = new("from", Scalars.Duration(SimDuration.Zero, Year),
         "When the first wave begins.", true);
 
-    private static readonly Field<bool> ByOperator = new("by", Choices.Of("one who decides",
+    private static readonly Field<bool> ByOperator = new("by", Choices.Of("a restart unit",
         [("node", false), ("operator", true)]),
-        "Whether an operator restarts all own nodes at once. Default node.");
+        "Whether nodes restart individually or all nodes of an operator restart together. Default node.");
 
     private static readonly Field<bool> Gate = new("gate", Scalars.Truth,
-        "Whether no further wave begins once a node changed before has ended by itself, signed another result than "
-        + "others or found fault with a result, or more than 100 final blocks are without a seal. Default false.");
+        "Health gate: start no further wave once an upgraded node has exited, signed a different result than others or "
+        + "reported a chunk fault, or more than 100 finalized blocks are unsealed. Default false.");
 
     private static readonly Field<long> MaxOffline = new("max-offline", Scalars.Percent,
-        "Share of a role's weight that may be down at a time by the plan. Default all.");
+        "Share of a role's weight that the rollout may take offline at a time. Default no limit.");
 
     private static readonly Field<SimDuration> WaveTime = new("wave-time", Scalars.Duration(SimDuration.Zero, Year),
-        "The least time that each wave takes before its soak, so that waves begin at fixed times. Default 0s: a wave "
-        + "ends when its last node is back.");
+        "Minimum duration of each wave before its soak time, so that waves start at fixed times. Default 0s: a wave "
+        + "ends when its last node is back online.");
 
     private static readonly Field<long> Never = new("never", Scalars.Percent,
-        "Chance that a node never changes. Default 0%.");
+        "Probability that a node is never upgraded. Default 0%.");
 
-    private static readonly Field<long> WrongShare = new("share", Scalars.Percent, "Chance of a mistake.", true);
-    private static readonly Field<YamlScalar> WrongImage = new("image", ImageName.Shape, "What it takes.", true);
+    private static readonly Field<long> WrongShare = new("share", Scalars.Percent,
+        "Probability that a node gets the wrong image.", true);
+    private static readonly Field<YamlScalar> WrongImage = new("image", ImageName.Shape,
+        "The image that it gets instead.", true);
 
     private static readonly Field<(long Share, YamlScalar Image)> Wrong = new("wrong",
-        new Section<(long, YamlScalar)>("a mistake", [WrongShare, WrongImage],
+        new Section<(long, YamlScalar)>("a wrong image", [WrongShare, WrongImage],
             at => (at.Get(WrongShare), at.Get(WrongImage))),
-        "Chance that a node that changes takes another image by mistake, and which.");
+        "Operator error: some nodes get a different image by mistake.");
 
     private static readonly Field<SimDuration> Lead = new("lead", Scalars.Duration(SimDuration.Zero, Year),
-        "How long before its restart a node has the image on disk, but not before its wave begins, unless that is the "
-        + "first; an accident then brings it up. Default 0s.");
+        "How long before its restart a node has the image staged on disk; except in the first wave, never before its "
+        + "wave begins. An unplanned restart then starts the new image. Default 0s.");
 
     private static readonly Field<bool> Restart = new("restart", Scalars.Truth,
-        "Whether nodes restart, or only get the image onto their disks. Default true.");
+        "Whether nodes restart; if false, the image is only staged on disk. Default true.");
 
     public static readonly Section<WrittenRollout> Section = SectionOf(PaceFormat.Kinds, WaveFormat.Kinds);
 
@@ -58,7 +61,7 @@ public static class RolloutFormat
     public static Section<WrittenRollout> SectionOf(IReadOnlyList<PaceKind> paces, IReadOnlyList<WaveKind> waves)
     {
         Field<IReadOnlyList<Wave>> waveField = new("waves", WaveFormat.ShapeOf(waves),
-            "The waves in order; who is in none never changes. Default everybody in one.");
+            "The waves, in order; nodes in no wave are not upgraded. Default one wave with all nodes.");
         return new Section<WrittenRollout>("a rollout", [Image, Of, From, .. paces.Select(kind => kind.Key), ByOperator,
             waveField, WaveTime, Gate, MaxOffline, Never, Wrong, Lead, Restart], at => Build(at, paces, waveField));
     }
@@ -68,7 +71,8 @@ public static class RolloutFormat
     {
         bool isByOperator = at.Or(ByOperator, false);
         if (isByOperator && at.Has(MaxOffline))
-            throw at.Error("an operator restarts all of its nodes at once; remove 'max-offline', or write by: node",
+            throw at.Error("with 'by: operator' all nodes of an operator restart together; remove 'max-offline', or "
+                + "write 'by: node'",
                 MaxOffline);
         (long wrongShare, YamlScalar? wrong) = at.Or(Wrong, default);
         RefuseIdleShares(at, wrongShare);
@@ -94,9 +98,10 @@ public static class RolloutFormat
     private static void RefuseIdleShares(Values at, long wrongShare)
     {
         if (at.Or(Never, 0) == Million)
-            throw at.Error("with 'never: 100%' no node ever changes its image; write less", Never);
+            throw at.Error("with 'never: 100%' no node is upgraded; write a smaller share", Never);
         if (wrongShare == Million)
-            throw at.Error("with 100% everybody takes the wrong image; write less, or a rollout of that image", Wrong);
+            throw at.Error(
+                "with 100% every node gets the wrong image; write a smaller share, or roll out that image", Wrong);
     }
 
     /// <summary>Keys that decide nothing beside the others.</summary>
@@ -105,16 +110,16 @@ public static class RolloutFormat
         foreach (Field field in (Field[])[Lead, MaxOffline, Gate])
         {
             if (at.Has(field) && !at.Or(Restart, true))
-                throw at.Error($"nothing restarts here, so '{field.Key}' decides nothing; remove it", field);
+                throw at.Error($"'{field.Key}' has no effect with 'restart: false'; remove it", field);
         }
 
         if (at.Or(Lead, SimDuration.Zero) > at.Get(From))
-            throw at.Error("the image would be staged before the run begins; at most "
-                + $"{GoDuration.Format(at.Get(From))}, which is 'from'", Lead);
+            throw at.Error("the image would be staged before the run begins; 'lead' can be at most 'from', which is "
+                + $"{GoDuration.Format(at.Get(From))}", Lead);
         if (at.Has(WaveTime) && waves < FewestGated)
             throw at.Error("'wave-time' delays the next wave, and there is only one; write two or more", WaveTime);
         if (at.Or(Gate, false) && waves < FewestGated)
-            throw at.Error("a gate holds back the next wave, and there is only one; write two waves or more", Gate);
+            throw at.Error("'gate' holds back the next wave, and there is only one; write two or more waves", Gate);
     }
 }
 
@@ -138,23 +143,24 @@ public static class WaveFormat
 
     private static readonly Field<SimDuration> Soak = new("soak",
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400)),
-        "How long to wait after the wave's last restart. Default 0s.");
+        "Soak time: the pause after the wave's last restart. Default 0s.");
 
     /// <summary>All kinds of waves.</summary>
     public static readonly IReadOnlyList<WaveKind> Kinds =
     [
-        WaveKind.Of("canaries", Scalars.Whole(1, 1_000), "So many nodes of each role.",
+        WaveKind.Of("canaries", Scalars.Whole(1, 1_000), "This many nodes of each role.",
             (count, soak) => new Wave.Canaries((int)count, soak)),
-        WaveKind.Of("share", Scalars.Percent, "Such a share of each role's nodes, on top of the waves before.",
+        WaveKind.Of("share", Scalars.Percent, "This share of each role's nodes, in addition to earlier waves.",
             (share, soak) => new Wave.Share(share, soak)),
-        WaveKind.Of("role", Choices.Of("a role", NodesFormat.Roles), "All of a role who were in no wave before.",
+        WaveKind.Of("role", Choices.Of("a role", NodesFormat.Roles),
+            "All nodes of this role that were in no earlier wave.",
             (role, soak) => new Wave.OfRole(role, soak)),
-        WaveKind.Of("rest", RestShape, "All who were in no wave before.", (_, soak) => new Wave.Rest(soak)),
+        WaveKind.Of("rest", RestShape, "All nodes that were in no earlier wave.", (_, soak) => new Wave.Rest(soak)),
     ];
 
     private static MappedShape<bool, bool> RestShape => new(Scalars.Truth, (isTrue, node) => isTrue
         ? true
-        : throw node.At.Error("the waves before this one have all nodes; remove it"));
+        : throw node.At.Error("'rest: false' selects no nodes; remove this wave"));
 
     /// <summary>The waves of a rollout in a format with these kinds.</summary>
     public static Shape<IReadOnlyList<Wave>> ShapeOf(IReadOnlyList<WaveKind> kinds)
@@ -177,8 +183,8 @@ public static class WaveFormat
         {
             share += waves[i].RaisePerMillion;
             if (share > Million)
-                throw node.Each[i].At.Error(System.FormattableString.Invariant(
-                    $"with this wave the shares come to {share / 10_000m:0.####}% of the nodes; at most 100%"));
+                throw node.Each[i].At.Error("with this wave the shares add up to "
+                    + System.FormattableString.Invariant($"{share / 10_000m:0.####}% of the nodes; at most 100%"));
         }
 
         return waves;
@@ -203,18 +209,22 @@ public static class PaceFormat
 {
     private const long Million = 1_000_000;
 
-    private static readonly Field<long> Prompt = new("prompt", Scalars.Percent, "Median 4 hours. ASSUMPTION.");
-    private static readonly Field<long> Normal = new("normal", Scalars.Percent, "Median 2 days. ASSUMPTION.");
-    private static readonly Field<long> Laggard = new("laggard", Scalars.Percent, "Median 10 days. ASSUMPTION.");
+    private static readonly Field<long> Prompt = new("prompt", Scalars.Percent,
+        "Share of nodes that upgrade after a median of 4 hours. ASSUMPTION.");
+    private static readonly Field<long> Normal = new("normal", Scalars.Percent,
+        "Share of nodes that upgrade after a median of 2 days. ASSUMPTION.");
+    private static readonly Field<long> Laggard = new("laggard", Scalars.Percent,
+        "Share of nodes that upgrade after a median of 10 days. ASSUMPTION.");
 
     /// <summary>All paces; without any all act at once.</summary>
     public static readonly IReadOnlyList<PaceKind> Kinds =
     [
         PaceKind.Of("window", Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400)),
-            "Within a wave each node restarts at any time of this window. Default 0s: all at once.",
+            "Each node of a wave restarts at a random time within this window. Default 0s: all at once.",
             length => new Pace.Window(length)),
         PaceKind.Of("habits", new Section<IReadOnlyList<Habit>>("habits", [Prompt, Normal, Laggard], HabitsOf),
-            "Instead of a window: how many are how fast. Who has none of the habits never changes.",
+            "An alternative to 'window': shares of nodes by operator response time. The remaining nodes are never "
+            + "upgraded.",
             shares => new Pace.Habits(shares)),
     ];
 
@@ -227,7 +237,7 @@ public static class PaceFormat
         {
             if (!at.Has(kind.Key)) continue;
             if (chosen is not null)
-                throw at.Error($"'{kind.Key.Key}' and '{chosen.Key.Key}' exclude each other; keep one", kind.Key);
+                throw at.Error($"'{kind.Key.Key}' and '{chosen.Key.Key}' are mutually exclusive; keep one", kind.Key);
             chosen = kind;
         }
 
@@ -243,13 +253,13 @@ public static class PaceFormat
         {
             long share = at.Or(field, 0);
             if ((sum += share) > Million)
-                throw at.Error(FormattableString.Invariant(
-                    $"the habits come to {sum / 10_000m:0.####}% of the nodes; at most 100%"), field);
+                throw at.Error(FormattableString.Invariant($"the habits add up to {sum / 10_000m:0.####}% of the ")
+                    + "nodes; at most 100%", field);
             if (share > 0) habits.Add(new Habit(share, delay));
         }
 
         return habits.Count > 0
             ? habits
-            : throw at.Error("nobody has a habit here; write for instance { prompt: 60% }");
+            : throw at.Error("all shares under 'habits' are 0; write for instance { prompt: 60% }");
     }
 }

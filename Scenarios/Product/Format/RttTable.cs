@@ -63,8 +63,9 @@ internal sealed class RttTable
         unit = words.Select(UnitIn).FirstOrDefault(size => size > 0, Millisecond);
         isOneWay = words.Any(word => Regex.IsMatch(word, "(?<![a-z])(one[ _-]?way|owd)(?![a-z])", AnyCase));
         string read = unit > Millisecond ? "seconds" : "microseconds";
-        if (unit != Millisecond) notes.Add($"{file.Name}: its times are read as {read}, as it says");
-        if (isOneWay) notes.Add($"{file.Name}: its times are doubled to round trips, as it says that they are one-way");
+        if (unit != Millisecond) notes.Add($"{file.Name}: times are read as {read}, as its header says");
+        if (isOneWay) notes.Add(
+            $"{file.Name}: its header says that times are one-way, so they are doubled to round trips");
     }
 
     /// <summary>The whole matrix.</summary>
@@ -86,7 +87,8 @@ internal sealed class RttTable
                 if (time is null && from == to) within++;
                 else if (time is null) mirrored++;
                 time ??= from == to ? Millisecond : Time(to, from) ?? throw regions[Math.Max(from, to)].At.Error(
-                    $"no time stands between '{regions[from].Text}' and '{regions[to].Text}', in neither direction");
+                    $"the round-trip time between '{regions[from].Text}' and '{regions[to].Text}' is missing in both "
+                    + "directions");
                 if (from != to) longest = Math.Max(longest, time.Value);
                 delays[to] = time.Value / 2;
             }
@@ -95,14 +97,14 @@ internal sealed class RttTable
         }
 
         int repeated = times.Values.Count(all => all.Distinct().Count() > 1);
-        if (repeated > 0) notes.Add(FormattableString.Invariant(
-            $"{file.Name}: {repeated} of its pairs have several times; their median is taken, of two the greater"));
-        if (mirrored > 0) notes.Add(FormattableString.Invariant(
-            $"{file.Name}: {mirrored} of its times stand in one direction only, and are read as those of both"));
-        if (within > 0) notes.Add(FormattableString.Invariant(
-            $"{file.Name}: it lacks the time within {within} of its regions; 1 ms is assumed"));
+        if (repeated > 0) notes.Add(FormattableString.Invariant($"{file.Name}: {repeated} of its region pairs have ")
+            + "several times; the median is used (of two, the greater)");
+        if (mirrored > 0) notes.Add(FormattableString.Invariant($"{file.Name}: {mirrored} of its times are given in ")
+            + "one direction only, and are used for both");
+        if (within > 0) notes.Add(FormattableString.Invariant($"{file.Name}: {within} of its regions have no ")
+            + "intra-region time; 1 ms is assumed");
         if (regions.Count > 1 && longest < Millisecond) notes.Add(
-            $"{file.Name}: no two regions are 1 ms or more apart; if these are seconds, write 's' behind them");
+            $"{file.Name}: all times between regions are below 1 ms; if they are in seconds, append 's' to them");
         return new RttMatrix(file.Name, [.. regions.Select(region => region.Text)], rows, notes);
     }
 
@@ -184,7 +186,7 @@ internal sealed class RttTable
                 && !Summary.IsMatch(names[i].Text) && rows.Any(row => row.Count > i && IsNumber(row[i])));
             if (i == first || !isRegion) continue;
             to[i] = Region(names[i]);
-            if (!seen.Add(to[i])) throw names[i].At.Error($"region '{names[i].Text}' stands twice");
+            if (!seen.Add(to[i])) throw names[i].At.Error($"region '{names[i].Text}' is listed twice");
         }
 
         seen.Clear();
@@ -257,7 +259,7 @@ internal sealed class RttTable
                 throw cell.At.Error($"'{cell.Text}' is not a number; write for instance 0.25");
             number = parts[1].Value.Trim();
             if (parts[2].Length > 0) size = SizeOf(parts[2].Value);
-            if (size == 0) throw cell.At.Error($"'{parts[2]}' is no unit of round trips; write ms");
+            if (size == 0) throw cell.At.Error($"'{parts[2]}' is not a unit for round-trip times; write ms");
         }
 
         try

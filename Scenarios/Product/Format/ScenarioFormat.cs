@@ -81,86 +81,89 @@ public static class ScenarioFormat
     private static readonly Field<string> Name = new("name", Scalars.Name, "Unique within the file.", true);
 
     private static readonly Field<string> Question = new("question", Scalars.Text,
-        "What the scenario answers, for the report.", true)
+        "The question that the scenario answers; shown in the reports.", true)
     {
         Example = "Which timeout is best?",
     };
 
     private static readonly Field<YamlScalar> World = new("profile", Scalars.Placed(ProfileName.Shape),
-        "The world to start from, or the path of a profile of your own; every part can be overridden.", true);
+        "The built-in network profile to start from, or the path of your own. The scenario can override any part of "
+        + "it.", true);
 
     private static readonly Field<IReadOnlyList<ulong>> Seeds = new("seeds", SeedsFormat.Shape,
-        "One run per seed and set; under one seed all sets meet the same network.", true)
+        "One run per seed and parameter set. With the same seed, all sets see the same random network "
+        + "conditions.", true)
     {
         Example = "1..10",
     };
 
     private static readonly Field<RunLength> Length = new("duration", LengthFormat.Shape,
-        "How long each run is. Optional with an 'upgrade-study'.", true)
+        "The length of each run: a section, or in short 2m, 300 views or 2 epochs. Optional with an "
+        + "'upgrade-study'.", true)
     {
         Unless = StudyFormat.Key,
         Example = "{ epochs: 1 }",
     };
 
     private static readonly Field<long> Warmup = new("warmup-views", Scalars.Whole(0, 1_000_000_000),
-        "Views at the start that no mean counts. Default: a tenth of the views, at most 100, and at most half of those "
-            + "before the first fault that does not last for the whole run, and before an upgrade first takes nodes "
-            + "down.");
+        "Initial views that are excluded from means. Default 10% of the views, at most 100, and at most half of the "
+        + "views before the first temporary fault or the first time that an upgrade takes nodes offline.");
 
     private static readonly Field<IReadOnlyList<WrittenSet>> Sets = new("sets",
         new ListShape<WrittenSet>("a list of at least one parameter set", SetFormat.Section, 0, 1_000),
-        "Parameter sets to compare; keys are flow-go's flag names. Default, unless there is a sweep: one set, 'base', "
-            + "that changes nothing.");
+        "Parameter sets to compare; keys are flow-go's flag names. Default one set, 'base', that changes nothing, "
+        + "unless there is a sweep.");
 
     private static readonly Field<IReadOnlyList<Expectation>> Expect = new("expect",
         new ListShape<Expectation>("a list of expectations", ExpectationFormat.Section, 0, 10_000),
-        "Bounds that make the scenario a regression test.");
+        "Bounds on metrics that every run must meet; they make the scenario a regression test.");
 
     private static readonly Field<WrittenMap> Map = new("map", MapFormat.Section,
-        "Two factors against the probability of an outcome; every pair runs under all seeds.");
+        "Maps the probability of an outcome over two factors. Every combination runs with all seeds.");
 
     private static readonly Field<IReadOnlyList<YamlScalar>> Decides = new("decides",
         new ListShape<YamlScalar>("a list of metrics", Scalars.Placed(AmountFormat.Metric), 0, 10),
-        "The one or few metrics that answer the question. They are tested first and need fewer seeds.");
+        "The primary metrics, which answer the question. They are tested first and need fewer seeds.");
 
     private static readonly Field<IReadOnlyDictionary<string, Margin>> Margins = new("margins", MarginFormat.Shape,
-        "What counts as equal in comparisons, by metric: 20ms, 1% of the baseline, or a number in its unit.");
+        "Equivalence margins by metric: 20ms, 1% of the baseline set's value, or a number in the metric's unit. "
+        + "Smaller differences count as equivalent.");
 
     private static readonly Field<IReadOnlyList<WrittenFault>> Faults = new("faults",
         new ListShape<WrittenFault>("a list of faults", FaultFormat.Shape, 0, 10_000),
-        "What goes wrong in the world, and when; all sets meet it. Default nothing.");
+        "Faults to inject, with their times; they apply to all sets. Default none.");
 
     private static readonly Field<Func<Profile, WrittenOutage>> Outages = new("outages", OutageFormat.Shape,
-        "Nodes that go down now and then: 'ordinary' as in an ordinary week of the profile's network, or your own.");
+        "Random node outages: 'ordinary' for the rate of a typical week on the profile's network, or your own.");
 
     private static readonly Field<WrittenState> State = new("state", StateFormat.Shape,
-        "Where the network stands when a run begins: figures, or a file of 'flow snapshot save'. Default: at the "
-            + "beginning of an epoch.");
+        "The network's epoch state at the start of a run: values, or a snapshot file from 'flow snapshot save'. "
+        + "Default the start of an epoch.");
 
     private static readonly Field<IReadOnlyList<WrittenLiar>> Liars = new("liars",
-        new ListShape<WrittenLiar>("a list of liars", LiarFormat.Shape, 0, 1_000),
-        "Consensus nodes that depart from the protocol; all sets meet them. Default none.");
+        new ListShape<WrittenLiar>("a list of Byzantine behaviours", LiarFormat.Shape, 0, 1_000),
+        "Byzantine consensus nodes; they apply to all sets. Default none.");
 
     private static readonly Field<YamlNode> Upgrade = new("upgrade", new UnreadShape(UpgradeFormat.Section),
-        "Which software nodes run, how it changes, and what operators do; all sets meet it.");
+        "Node images, the upgrade strategy and operator actions; they apply to all sets.");
 
     private static readonly Field<WrittenGrid> Grid = new("grid", GridFormat.Section,
-        "Strategies of upgrades against cases, at several sensitivities; every cell runs under all seeds.");
+        "Compares upgrade strategies across cases and sensitivities. Every cell runs with all seeds.");
 
     private static readonly Field<bool> MayHalt = new("may-halt", Scalars.Truth,
-        "Whether a chain that stops, or stands still at the end, is an answer here; so too one whose sealing does. "
-            + "Otherwise it is a miss: exit code 1. Of a stopped chain, 'expect' takes numbers of cases as they were "
-            + "until then; other figures must hold whatever would have come. Default false; true in format 1.");
+        "Whether a halt is an acceptable result: finalization or sealing has stopped, or is stalled at the end of the "
+        + "run. If false, a halt gives exit code 1. After a halt, 'expect' checks event counts as they were at the "
+        + "halt; censored metrics must meet their bounds for any continuation. Default false; true in format 1.");
 
     private static readonly Field<IReadOnlyList<YamlScalar>> Challenge = new("challenge",
-        new ListShape<YamlScalar>("a list of worlds",
+        new ListShape<YamlScalar>("a list of model variants",
             Scalars.Placed(Scalars.World), 0, 10),
-        "Worlds in which the same sets run too, by names under 'assumed': [placement=north-america]. If the verdict is "
-            + "another one there, the answer says so.");
+        "Model variants in which the same sets also run, by their names under 'assumed': [placement=north-america]. "
+        + "The answer says if a variant changes the verdict.");
 
     private static readonly Field<SimDuration> CalmFrom = new("calm-from",
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400)),
-        "Asserts that every fault has ended by then.");
+        "Asserts that every fault has ended by this time.");
 
     public static readonly Section<WrittenScenario> Section = new("a scenario",
         [Name, Question, World, .. WorldFormat.Fields, State, Outages, Faults, Liars, Upgrade, CalmFrom,
@@ -173,7 +176,7 @@ public static class ScenarioFormat
     };
 
     private static readonly Field<long> Version = new("format", Scalars.Whole(1, 2),
-        "Version of the format: 2. Files of format 1 are read and judged as they were.", true)
+        "File format version: 2. Files in format 1 are still read and evaluated by that format's rules.", true)
     {
         Example = "2",
     };
@@ -196,7 +199,7 @@ public static class ScenarioFormat
         if (at.Has(StudyFormat.Key)) StudyConflicts.Refuse(at.Only(Section.Fields));
         foreach (Field<YamlNode> field in WorldFormat.Fields) at.Layer(field);
         if (at.Has(TuneFormat.Tune) && at.Has(SweepFormat.Sweep))
-            throw at.Error("'tune' looks for sets itself; keep 'tune' or 'sweep', or make a scenario of each",
+            throw at.Error("'tune' generates its own sets; keep 'tune' or 'sweep', or use two scenarios",
                 TuneFormat.Tune);
         WrittenSet[] sets = [.. at.Or(Sets, []), .. at.Or(SweepFormat.Sweep, [])];
         WrittenScenario scenario = new(at.Placed(Name), at.At, at.Get(Question), at.Get(World),
@@ -232,20 +235,20 @@ public static class ScenarioFormat
         {
             RefuseUnknownSet(expectation, scenario.Sets);
             if (scenario.Map is not null && expectation.Set is not null)
-                throw expectation.At.Error("the sets of a map are its cells; leave out 'set', or the map");
+                throw expectation.At.Error("a map generates its own sets; remove 'set', or the map");
             if (scenario.Grid is not null)
-                throw expectation.At.Error("a grid has no 'expect'; write the condition into its scoreboard");
+                throw expectation.At.Error("a grid does not support 'expect'; put the condition in its 'scoreboard'");
         }
 
         if (at.Node(Decides) is { At: var decides } && (scenario.Map is not null || scenario.Grid is not null))
-            throw decides.Error("a map or a grid decides by its outcomes; leave out 'decides'");
+            throw decides.Error("a map or a grid is evaluated by its outcomes; remove 'decides'");
         if (scenario is { Challenge: [{ At: var challenge }, ..] }
             and not { Map: null, Grid: null, Sets.Count: > 1, Criteria.Decides.Count: > 0 })
-            throw challenge.Error("there is no verdict to challenge; it takes two sets, and 'decides'");
+            throw challenge.Error("'challenge' needs a verdict to test: at least two sets, and 'decides'");
         if (scenario is { Conditions: [{ Name.At: var condition }, ..] } and not { Map: null, Grid: null })
-            throw condition.Error("a map or a grid has conditions of its own; leave out 'conditions'");
+            throw condition.Error("a map or a grid does not support 'conditions'; remove it");
         if (scenario is { Limits: [{ At: var limit }, ..] } and not { Map: null, Grid: null })
-            throw limit.Error("the sets of a map or a grid are its cells; leave out 'limits'");
+            throw limit.Error("a map or a grid does not support 'limits'; remove it");
         if (at.Has(DivergenceWindowFormat.Key) && scenario is { Upgrade: null, Grid: null, Study: null })
             throw at.Error("this scenario has no 'upgrade'; leave out 'divergence-window'", DivergenceWindowFormat.Key);
         foreach (WrittenLimit one in scenario.Limits) one.Check(scenario);
@@ -263,7 +266,7 @@ public static class ScenarioFormat
         foreach (WrittenFault fault in faults)
         {
             if (fault.During.Until > calm)
-                throw fault.DuringAt.Error($"{WindowFormat.Format(fault.During)} reaches beyond calm-from, "
+                throw fault.DuringAt.Error($"{WindowFormat.Format(fault.During)} ends after calm-from, "
                     + GoDuration.Format(calm - SimTime.Zero));
         }
     }
@@ -348,7 +351,7 @@ public static class SeedsFormat
             {
                 if (!seen.Add(seed))
                     throw node.Each[i].At.Error(
-                        FormattableString.Invariant($"seed {seed} stands twice; each seed is one run"));
+                        FormattableString.Invariant($"seed {seed} is listed twice; each seed is one run"));
             }
         }
 

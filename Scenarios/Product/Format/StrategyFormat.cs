@@ -45,79 +45,85 @@ public static class StrategyFormat
     private const string Flag = "flag";
     private const string LikeExecution = "like-execution";
 
-    private static readonly Field<BeaconKnowledge> Knowledge = new("knowledge", Choices.Of("a knowledge",
+    private static readonly Field<BeaconKnowledge> Knowledge = new("knowledge", Choices.Of(
+        "a source of version beacons",
         [("memory-only", BeaconKnowledge.MemoryOnly), ("snapshot", BeaconKnowledge.Snapshot),
             ("protocol-state", BeaconKnowledge.ProtocolState)]),
-        "What new nodes learn of version beacons: nothing, the newest (flow-go), or all. Default snapshot.");
+        "Which version beacons a new node knows: none (memory-only), the latest (snapshot, as in flow-go), or all "
+        + "(protocol-state). Default snapshot.");
 
     internal static readonly Field<RoleStops> AlsoStop = new("also-stop", RoleStopsFormat.Section,
-        "Which other roles stop, and how many blocks beyond the boundary. flow-go has that for access nodes only, with "
-        + "the switch 'stop-control-enabled'.");
+        "Other roles that stop, and how many blocks after the boundary. flow-go supports this only for access nodes, "
+        + "with the switch 'stop-control-enabled'.");
 
     private static readonly Field<string> Verifiers = new("verifiers",
-        Scalars.OneOf("a stop", ["none", Flag, LikeExecution]),
-        "What stops verification nodes: a flag, or beacons; like-execution is short for 'also-stop: { verification: 0 "
-        + "}'. Default none.");
+        Scalars.OneOf("a stop mechanism", ["none", Flag, LikeExecution]),
+        "What stops verification nodes: a stop-height flag, or version beacons; like-execution is short for "
+        + "'also-stop: { verification: 0 }'. Default none.");
 
     internal static readonly Field<long> StopHeight = new("stop-height", Scalars.Whole(1, 1_000_000_000),
-        "The flag's height, for verifiers that still run the image they began with.");
+        "The value of the stop-height flag, for verification nodes that still run their initial image.");
 
     private static readonly StrategyKind Rolling =
-        new("rolling", "everybody changes as it suits, the default without a strategy", new RollingUpgrade())
+        new("rolling", "nodes upgrade without coordination; used if no strategy is given", new RollingUpgrade())
         { Condition = ImageFormat.ForVersion };
 
     private static readonly Field<long> Share = new("share", Scalars.Percent,
         "Share of the consensus weight that must be ready. Default 90%.");
 
     private static readonly Field<long> Within = new("within", Scalars.Whole(1, 1_000_000),
-        "Views for which it counts what a block says of the software that built it. Default 1000.");
+        "Number of views for which a block's readiness signal counts. Default 1000.");
 
-    private static readonly Field<FlagFlip> Flips = new("flips", Choices.Of("a moment",
+    private static readonly Field<FlagFlip> Flips = new("flips", Choices.Of("an activation rule",
         [("when-known", FlagFlip.WhenKnown), ("at-height", FlagFlip.AtHeight)]),
-        "From which block on new rules apply: when-known, from where a node knows that the boundary is passed, as "
-        + "flow-go's code has it; at-height, from the boundary on, as its comments say. Default when-known.");
+        "When the new rules apply: when-known, once a node knows that the boundary has passed, as in flow-go's code; "
+        + "at-height, from the boundary on, as its comments describe. Default when-known.");
 
     /// <summary>All strategies.</summary>
     public static readonly IReadOnlyList<StrategyKind> Kinds =
     [
-        new("hcu", "version beacons say from which height on execution nodes need which version, and images execute "
-            + "every block alike", Hcu) { Keys = [Knowledge, AlsoStop, Verifiers, StopHeight] },
-        new("protocol-version", "images execute by the version of a block's protocol state",
+        new("hcu", "height-coordinated upgrade; version beacons set the version that execution nodes need from a "
+            + "height on, and an image applies the same rules to every block",
+            Hcu) { Keys = [Knowledge, AlsoStop, Verifiers, StopHeight] },
+        new("protocol-version", "images choose their execution rules by the block's protocol state version",
             new ProtocolVersionUpgrade())
         {
-            Condition = ImageFormat.ForVersion, Ahead = "whose execution does not follow the protocol version yet",
+            Condition = ImageFormat.ForVersion, Ahead = "whose execution does not depend on the protocol version yet",
         },
-        new("component-versions", "execution has a version of its own, and only nodes that execute or verify stop over "
-            + "it", new ComponentVersionUpgrade())
+        new("component-versions", "execution has its own version, and only execution and verification nodes stop if "
+            + "they do not support it", new ComponentVersionUpgrade())
         {
             Condition = ImageFormat.ForExecution,
-            Ahead = "whose protocol state has a field for that version, and nothing reads it",
+            Ahead = "whose protocol state has a field for that version that nothing reads yet",
         },
-        new("when-ready", "the next protocol version is activated when enough consensus nodes say in their blocks that "
-            + "they can handle it", at =>
+        new("when-ready", "the next protocol version activates when enough consensus nodes signal support for it in "
+            + "their blocks", at =>
         {
             var strategy = new WhenReadyUpgrade(at.Or(Share, 900_000), (ulong)at.Or(Within, 1_000));
             return _ => strategy;
         })
         {
             Keys = [Share, Within], Condition = ImageFormat.ForVersion,
-            Ahead = "whose blocks do not say that, and whose execution does not follow the protocol version yet",
+            Ahead = "whose blocks carry no readiness signal, and whose execution does not depend on the protocol "
+                + "version yet",
         },
-        new("beacon-flag", "images have old and new rules, and version beacons say which ones apply", at =>
+        new("beacon-flag", "images contain both old and new rules, and version beacons select between them", at =>
         {
             var strategy = new BeaconFlagUpgrade(at.Or(Flips, FlagFlip.WhenKnown));
             return _ => strategy;
         })
         {
-            Keys = [Flips], Condition = ImageFormat.FromVersion, Ahead = "where no rule goes by that yet",
+            Keys = [Flips], Condition = ImageFormat.FromVersion, Ahead =
+                "where no execution rule depends on the beacon yet",
         },
-        new("compiled-height", "images carry the height from which on new rules apply; the chain does not know it",
+        new("compiled-height", "the activation height is compiled into the image and is not on the chain",
             new CompiledHeightUpgrade())
         {
-            Condition = ImageFormat.FromHeight, Ahead = "where access nodes alone know such heights",
+            Condition = ImageFormat.FromHeight, Ahead = "where only access nodes have compiled-in heights",
         },
         Rolling,
-        new("spork", "at a time everybody is stopped, and begins anew from one root with one image", SporkFormat.Build)
+        new("spork", "all nodes stop at a set time, and restart from a new root snapshot with one image",
+            SporkFormat.Build)
             { Keys = SporkFormat.Fields },
     ];
 
@@ -150,17 +156,17 @@ public static class StrategyFormat
         if (!foreign.Any(at.Has)) return;
         string[] keys = [.. foreign.Select(key => key.Key)];
         string all = keys.Length == 1 ? keys[0] : $"{string.Join(", ", keys[..^1])} and {keys[^1]}";
-        throw at.Error($"only '{kind.Name}' has {all}", foreign);
+        throw at.Error($"only '{kind.Name}' supports {all}", foreign);
     }
 
     private static Func<IReadOnlyList<Image>, Strategy> Hcu(Values at)
     {
         string? verifiers = at.Or(Verifiers, null!);
         if (verifiers is Flag != at.Has(StopHeight))
-            throw at.Error("a stop-height goes with 'verifiers: flag', and only with it", StopHeight, Verifiers);
+            throw at.Error("'stop-height' and 'verifiers: flag' must be used together", StopHeight, Verifiers);
         RoleStops? others = at.Or(AlsoStop, null!);
         if (verifiers is not null && others?.Verification is not null)
-            throw at.Error("'also-stop' says already what stops verification nodes; remove this", Verifiers);
+            throw at.Error("'also-stop' already sets when verification nodes stop; remove 'verifiers'", Verifiers);
         if (verifiers is LikeExecution) others = (others ?? new RoleStops()) with { Verification = default(Stretch) };
         var strategy = new HeightCoordinatedUpgrade(at.Or(Knowledge, BeaconKnowledge.Snapshot), others,
             at.Has(StopHeight) ? new Height((ulong)at.Get(StopHeight)) : null);
@@ -194,7 +200,8 @@ public static class RoleStopsFormat
             StretchOf(at, Collection), StretchOf(at, Consensus), StretchOf(at, Verification), StretchOf(at, Access)));
 
     private static Field<Stretch> Of(string role) => new(role, Blocks,
-        "All of them stop so many blocks beyond the boundary, or with a range one after the other.");
+        "Nodes of this role stop this many blocks after the boundary; with a range, their stops are staggered over "
+        + "it.");
 
     private static Stretch? StretchOf(Values at, Field<Stretch> role) => at.Has(role) ? at.Get(role) : null;
 
@@ -211,8 +218,8 @@ public static class RoleStopsFormat
     private static ulong Number(string number, string text) =>
         ulong.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out ulong value) && value <= Most
             ? value
-            : throw new FormatException(FormattableString.Invariant(
-                $"'{text}' is no number of blocks up to {Most}; write for instance 20, or 0..300"));
+            : throw new FormatException(FormattableString.Invariant($"'{text}' is not a number of blocks up to ")
+                + FormattableString.Invariant($"{Most}; write for instance 20, or 0..300"));
 }
 
 /// <summary>The keys of the strategy <c>spork</c>.</summary>
@@ -221,15 +228,15 @@ public static class SporkFormat
     private static readonly SimDuration Year = SimDuration.FromSeconds(366 * 86_400);
 
     private static readonly Field<YamlScalar> Image = new("image", ImageName.Shape,
-        "For a spork, the image with which everybody begins anew.");
+        "For a spork: the image that all nodes restart with.");
 
     internal static readonly Field<SimDuration> At = new("at", Scalars.Duration(SimDuration.FromSeconds(1), Year),
-        "For a spork, when all processes are stopped.");
+        "For a spork: when all nodes are stopped.");
 
     private static readonly Field<SimDuration> Preparation = new("preparation",
         Scalars.Duration(SimDuration.Zero, Year),
-        "For a spork, from the stop until operators can have the new root; each then takes the swap-delay of "
-        + "'operators'. Default 0s.");
+        "For a spork: the time from the stop until the new root snapshot is available. The swap-delay under "
+        + "'operators' is added for each node. Default 0s.");
 
     /// <summary>All of them; no other strategy has any.</summary>
     public static readonly IReadOnlyList<Field> Fields = [Image, At, Preparation];

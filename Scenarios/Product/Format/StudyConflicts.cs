@@ -35,14 +35,14 @@ internal static class StudyConflicts
     {
         Refuse(scenario, Derived.Contains, key => $"'upgrade-study' derives '{key}'; {Advice}");
         Refuse(scenario, OtherQuestions.Contains, key => "'upgrade-study' compares strategies by how often nodes "
-            + $"diverge, and has no use for '{key}'; remove it, or move it to a scenario of its own");
+            + $"diverge, and does not support '{key}'; remove it, or move it to a separate scenario");
         Refuse(scenario.Find("epoch"), key => key is not "target-view-time", key => "'upgrade-study' fits the epochs "
             + $"to the rollout, and takes only 'target-view-time' here, not '{key}'; {Advice}");
         Refuse(scenario.Find("protocol"), DerivedProtocol.Contains,
             key => $"'upgrade-study' derives '{key}' from its rollout, joiners and strategies; {Advice}");
         Refuse(scenario.Find("pipeline"), key => key is "behaviours",
-            _ => "in an 'upgrade-study' nodes execute by their images; remove 'behaviours', and write the share of "
-                + "chunks under 'change'");
+            _ => "in an 'upgrade-study' the images determine how nodes execute; remove 'behaviours', and write the "
+                + "share of chunks under 'change'");
         IReadOnlyList<YamlNode> sets = scenario.Find("sets")?.Each ?? [];
         if (sets.Count > 1)
             throw sets[1].At.Error("'upgrade-study' compares strategies, not parameter sets; keep one set");

@@ -164,7 +164,7 @@ internal static class StudyFormat
             Advice = KeyHints.Empty,
             KeyAdvice = KeyHints.InStudy,
         },
-        "How long operators take.");
+        "Operator response times.");
 
     public static readonly Field<WrittenStudy> Key = new("upgrade-study", new Section<WrittenStudy>("an upgrade study",
         [Strategies, Change, Rollout, Restarts, Restores, Joiners, Operators], Build)

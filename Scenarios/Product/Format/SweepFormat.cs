@@ -36,8 +36,8 @@ public static class SweepFormat
                     Scalars.Placed(Value), 1, 100),
                 Scalars.OneOf("a parameter", Names)),
             (rows, node) => SetsOf(rows, node.At)),
-        "One or two parameters with their values: { target-view-time: [600ms, 800ms] }. Every combination is a set, "
-            + "called by its values, after those under 'sets'.");
+        "One or two parameters with their values: { target-view-time: [600ms, 800ms] }. Every combination becomes a "
+        + "set that is named after its values and follows those under 'sets'.");
 
     private static IReadOnlyList<WrittenSet> SetsOf(
         IReadOnlyList<(YamlScalar Key, IReadOnlyList<YamlScalar> Values)> rows, Place at)

@@ -9,11 +9,12 @@ public static class UpgradeFormat
 {
     private static readonly Field<IReadOnlyList<WrittenImage>> Images = new("images",
         new ListShape<WrittenImage>("a list of at least one image", ImageFormat.Section, 1, 100),
-        "The builds of the software; everybody starts with the first unless 'initial' says otherwise.", true);
+        "The builds of the node software. All nodes start with the first, unless 'initial' assigns another.", true);
 
-    private static readonly Field<YamlScalar> Image = new("image", ImageName.Shape, "Which image.", true);
+    private static readonly Field<YamlScalar> Image = new("image", ImageName.Shape, "The name of the image.", true);
 
-    private static readonly Field<WrittenChoice> Of = new("of", ChoiceFormat.Section, "Which nodes.", true);
+    private static readonly Field<WrittenChoice> Of = new("of", ChoiceFormat.Section,
+        "The nodes that start with it.", true);
 
     private static readonly Field<long> Chance = new("chance", Scalars.Percent,
         "Probability that each of these nodes starts with it, drawn per node and seed. Default 100%.");
@@ -24,34 +25,37 @@ public static class UpgradeFormat
             {
                 ChancePerMillion = at.Has(Chance) ? at.Get(Chance) : null,
             }), 0, 1_000),
-        "Who starts with another image; of two entries for a node the last counts.");
+        "Nodes that start with an image other than the first. If two entries select a node, the last applies.");
 
     private static readonly Field<SimDuration> At = new("at",
-        Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400)), "When it comes out.", true);
+        Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400)), "When the image is released.", true);
 
     private static readonly Field<IReadOnlyList<WrittenRelease>> Releases = new("releases",
         new ListShape<WrittenRelease>("a list of releases", new Section<WrittenRelease>("a release", [Image, At],
             at => new WrittenRelease(at.Get(Image), at.Node(At)!.At, SimTime.Zero + at.Get(At))), 0, 1_000),
-        "When images come out: a node that says that it is too old gets the newest as of then, past all between.");
+        "When images are released. A node that exits as outdated gets the newest release at that time, skipping any in "
+        + "between.");
 
     private static readonly Field<IReadOnlyList<WrittenRollout>> Rollouts = new("rollouts",
         new ListShape<WrittenRollout>("a list of rollouts", RolloutFormat.Section, 0, 1_000),
-        "Plans by which nodes change to an image.");
+        "Planned rollouts of images to nodes.");
 
     private static readonly Field<IReadOnlyList<WrittenAct>> Mistakes = new("mistakes",
-        new ListShape<WrittenAct>("a list of acts", ActFormat.Section, 0, 1_000),
-        "What operators do apart from any plan.");
+        new ListShape<WrittenAct>("a list of actions", ActFormat.Section, 0, 1_000),
+        "Operator actions outside any rollout.");
 
     private static readonly Field<IReadOnlyList<WrittenRecovery>> Recovery = new("recovery",
-        new ListShape<WrittenRecovery>("a list of recoveries", RecoveryFormat.Section, 0, 3),
-        "What operators do about incidents: so an incident costs its own length, and not that of the run.");
+        new ListShape<WrittenRecovery>("a list of incident recoveries", RecoveryFormat.Section, 0, 3),
+        "How operators respond to incidents. With a recovery, the impact of an incident does not depend on the length "
+        + "of the run.");
 
     private static readonly Field<WrittenOperator> Operators = new("operators", OperatorFormat.Section,
-        "How long restarts take, and who reacts how.");
+        "Restart times and operator response times.");
 
     private static readonly Field<IReadOnlyList<WrittenSpecified>> Specified = new("specified", SpecifiedFormat.Shape,
-        "Which image executes as it should from where on, for those who count divergences; the first does before. "
-        + "Default what the chain grants governance, and else the first throughout.");
+        "Which image defines the correct execution result from which height or version on, for counting divergence; "
+        + "before that, the first image does. Default the upgrades that the chain accepts from governance, or else the "
+        + "first image throughout.");
 
     public static readonly Section<WrittenUpgrade> Section = SectionOf(StrategyFormat.Kinds);
 
@@ -59,7 +63,7 @@ public static class UpgradeFormat
     public static Section<WrittenUpgrade> SectionOf(IReadOnlyList<StrategyKind> strategies)
     {
         Field<WrittenStrategy> strategy = new("strategy", StrategyFormat.SectionOf(strategies),
-            "By which rules the software changes.");
+            "How the upgrade is coordinated.");
         return new Section<WrittenUpgrade>("upgrade",
             [Images, strategy, Initial, Releases, Rollouts, Mistakes, Recovery, Operators, Specified],
             at => Build(at, at.Or(strategy, StrategyFormat.Default(at.At))))
@@ -85,13 +89,14 @@ public static class UpgradeFormat
             Recoveries = at.Or(Recovery, []),
         };
         if (text.Strategy.Spork is not null && text.Rollouts.Count + text.Releases.Count > 0)
-            throw at.Error("a spork changes everybody at once; write no rollouts and releases beside it", Rollouts,
+            throw at.Error("a spork upgrades all nodes at once; remove 'rollouts' and 'releases'", Rollouts,
                 Releases);
         foreach (WrittenRollout rollout in text.Rollouts)
         {
             int image = ImageName.IndexOf(rollout.Image, text.Images);
             if (rollout.Wrong is { } wrong && ImageName.IndexOf(wrong, text.Images) == image)
-                throw wrong.At.Error($"'{wrong.Text}' is the right image of this rollout; write another");
+                throw wrong.At.Error(
+                    $"'{wrong.Text}' is the intended image of this rollout; name a different one under 'wrong'");
         }
 
         return text;
@@ -179,48 +184,50 @@ public static class ActFormat
     private static readonly SimDuration Year = SimDuration.FromSeconds(366 * 86_400);
 
     private static readonly Field<string> Act = new("act",
-        Scalars.OneOf("an act", [Swap, Stage, Forget, Crash, Restore, Clone]),
-        "swap restarts with an image, stage puts it onto the disk, forget-migration runs this image from then on where "
-            + "one of the same version needs a newer `schema`, crash restarts with what is there, "
-            + "restore-backup goes back to the disk of an earlier time, clone-database to a copy of another node's.",
+        Scalars.OneOf("an operator action", [Swap, Stage, Forget, Crash, Restore, Clone]),
+        "swap: restart with an image. stage: put an image on the disk without a restart. forget-migration: from then "
+        + "on, run this image instead of one with the same version that needs a newer `schema`. crash: restart with "
+        + "the image on disk. restore-backup: restore the disk from an earlier time. clone-database: replace the disk "
+        + "with a copy of another node's.",
         true);
 
-    private static readonly Field<WrittenChoice> Of = new("of", ChoiceFormat.Section, "At which nodes.", true);
+    private static readonly Field<WrittenChoice> Of = new("of", ChoiceFormat.Section, "The nodes to act on.", true);
 
     private static readonly ScalarShape<SimDuration> Time = Scalars.Duration(SimDuration.Zero, Year);
 
     private static readonly Field<SimDuration> At = new("at", new ScalarShape<SimDuration>(Time.Expected,
         text => text.Contains("..", StringComparison.Ordinal)
-            ? throw new FormatException($"'{text}' is a period, and an act has one time; for random times write "
+            ? throw new FormatException($"'{text}' is a period, but an action has one time; for random times write "
                 + "'restores: { every: 1h, backup-age: 1m..6m }' or 'crash-every: 30m' under 'operators'")
             : Time.Parse(text), () => Time.Schema(isPartial: false), Time.Allowed, Time.TextOf), "When.", true);
 
     private static readonly Field<YamlScalar> Image = new("image", ImageName.Shape,
-        "Which image; after restore-backup and clone-database default the one on disk.");
+        "The image. Optional for restore-backup and clone-database, which otherwise keep the image on disk.");
 
     private static readonly Field<SimDuration> Backup = new("backup", Scalars.Duration(SimDuration.Zero, Year),
-        "Of which time the restored disk is.");
+        "For restore-backup: the time at which the backup was taken.");
 
     private static readonly Field<YamlScalar> From = new("from",
         Scalars.Placed(Scalars.Text),
-        "Whose disk is copied, as it is then: a node's name.");
+        "For clone-database: the node whose disk is copied, in its state at that time.");
 
-    public static readonly Section<WrittenAct> Section = new("an act", [Act, Of, At, Image, Backup, From], Build);
+    public static readonly Section<WrittenAct> Section = new("an operator action",
+        [Act, Of, At, Image, Backup, From], Build);
 
     private static WrittenAct Build(Values at)
     {
         string act = at.Get(Act);
         if (act is Swap or Stage or Forget && !at.Has(Image)) throw at.Error($"'{act}' lacks the key 'image'", Act);
-        if (act is Crash && at.Has(Image)) throw at.Error("'image' means nothing to 'crash'; remove it", Image);
+        if (act is Crash && at.Has(Image)) throw at.Error("'image' does not apply to 'crash'; remove it", Image);
         if (act is Restore && !at.Has(Backup)) throw at.Error($"'{act}' lacks the key 'backup'", Act);
         if (act is not Restore && at.Has(Backup))
-            throw at.Error($"'backup' means nothing to '{act}'; remove it", Backup);
+            throw at.Error($"'backup' does not apply to '{act}'; remove it", Backup);
         if (act is Clone && !at.Has(From)) throw at.Error($"'{act}' lacks the key 'from'", Act);
-        if (act is not Clone && at.Has(From)) throw at.Error($"'from' means nothing to '{act}'; remove it", From);
+        if (act is not Clone && at.Has(From)) throw at.Error($"'from' does not apply to '{act}'; remove it", From);
         SimTime when = SimTime.Zero + at.Get(At);
         SimTime backup = SimTime.Zero + at.Or(Backup, SimDuration.Zero);
         if (act is Restore && backup >= when)
-            throw at.Error("the backup must be older than 'at', when it is put back", Backup);
+            throw at.Error("'backup' must be earlier than 'at', the time of the restore", Backup);
         return new WrittenAct(act, at.Get(Of), at.Node(At)!.At, when, at.Or(Image, null!), at.Or(From, null!),
             Maker(act, when, backup));
     }
@@ -253,13 +260,13 @@ public static class SpecifiedFormat
 {
     private const long Last = 1_000_000_000_000;
 
-    private static readonly Field<YamlScalar> Image = new("image", ImageName.Shape, "Which image.", true);
+    private static readonly Field<YamlScalar> Image = new("image", ImageName.Shape, "The name of the image.", true);
 
     private static readonly Field<long> FromHeight = new("from-height", Scalars.Whole(0, Last),
         "From this height on.");
 
     private static readonly Field<long> FromVersion = new("from-protocol-version", Scalars.Version(1_000_000),
-        "For blocks of this version of the protocol state and newer ones.");
+        "For blocks with this protocol state version or a newer one.");
 
     private static readonly Section<WrittenSpecified> Section = new("a specified change",
         [Image, FromHeight, FromVersion], Build);

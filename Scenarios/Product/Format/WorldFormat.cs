@@ -10,25 +10,26 @@ public static class WorldFormat
         "Number of nodes per role, or the path of your own list (id, role, weight, region, operator).");
 
     public static readonly Field<YamlNode> Network = new("network",
-        new UnreadShape(NetworkFormat.Section), "Links between regions and what messages weigh.");
+        new UnreadShape(NetworkFormat.Section), "Latency, bandwidth and message sizes.");
 
     public static readonly Field<YamlNode> Processing = new("processing",
-        new UnreadShape(ProcessingFormat.Section), "What each step costs its node.");
+        new UnreadShape(ProcessingFormat.Section), "Processing time of each step on a node.");
 
     public static readonly Field<YamlNode> Pipeline = new("pipeline",
         new UnreadShape(PipelineFormat.Section),
-        "Transactions from clients to seals. Without it blocks are empty and only consensus works.");
+        "The transaction pipeline, from clients to seals. Without it, blocks are empty and only consensus is "
+        + "simulated.");
 
     public static readonly Field<YamlNode> Protocol = new("protocol",
         new UnreadShape(ProtocolFormat.Section),
-        "Protocol state and epochs out of the chain, with a pipeline. Without it epochs and members are given, even if "
-            + "the profile has one.");
+        "Simulates the protocol state and epoch transitions on the chain; needs a pipeline. Without this key, epochs "
+        + "and their participants are fixed, even if the profile has a protocol section.");
 
     public static readonly Field<YamlNode> Epoch = new("epoch",
-        new UnreadShape(EpochFormat.Section), "Length of the epochs; a protocol parameter.");
+        new UnreadShape(EpochFormat.Section), "Epoch length and target timing.");
 
     public static readonly Field<YamlNode> Parameters = new("parameters", ParameterFormat.Layer,
-        "What every parameter set starts from; what is unset has flow-go's default.");
+        "Base parameters of every set; unset ones have flow-go's defaults.");
 
     public static readonly IReadOnlyList<Field<YamlNode>> Fields =
         [Nodes, Network, Processing, Pipeline, Protocol, Epoch, Parameters];
@@ -61,16 +62,16 @@ public static class ProfileFormat
     private static readonly Field<long> Version = new("format", Scalars.Whole(2, 2),
         "Version of the format.", true);
 
-    private static readonly Field<string> Name = new("profile", Scalars.Name, "The world's name.", true);
+    private static readonly Field<string> Name = new("profile", Scalars.Name, "The profile's name.", true);
 
     private static readonly Field<string> Description = new("description", Scalars.Text,
-        "What it stands for.", true);
+        "The network that the profile models.", true);
 
     private static readonly Field<IReadOnlyList<Calibration>> CalibrationField = new("calibration",
-        CalibrationFormat.Shape, "The processing cost that was fitted and on what, or a list of them.");
+        CalibrationFormat.Shape, "A fitted processing time and the data it was fitted to, or a list of them.");
 
     private static readonly Field<WrittenOutage> Outages = new("outages", OutageFormat.Section,
-        "The outages of an ordinary week. Scenarios that write 'outages: ordinary' have them.");
+        "The outages of a typical week, used by scenarios with 'outages: ordinary'.");
 
     public static readonly Section<Profile> Section = new("a profile",
         [Version, Name, Description, .. WorldFormat.Fields, CalibrationField, AssumptionFormat.Assumed, Outages],
@@ -86,7 +87,7 @@ public static class ProfileFormat
             if (world.Find(WorldFormat.Processing.Key) is YamlMapping processing
                 && processing.Find(calibration.Constant.Text) is { } twice)
                 throw twice.At.Error(
-                    $"'{calibration.Constant.Text}' is calibrated; it stands in 'calibration' and not here");
+                    $"'{calibration.Constant.Text}' is already set under 'calibration'; remove it here");
         }
 
         return new Profile(at.Get(Name), world, calibrations, at.Or(AssumptionFormat.Assumed, []))
@@ -136,17 +137,17 @@ public sealed record Calibration(YamlScalar Constant, YamlNode Cost, string Fitt
 public static class CalibrationFormat
 {
     private static readonly Field<YamlScalar> Constant = new("constant", Scalars.Placed(
-        Scalars.OneOf("a cost", ProcessingFormat.Keys)),
-        "Which cost of 'processing'; it stands here and not there.", true);
+        Scalars.OneOf("a processing step", ProcessingFormat.Keys)),
+        "The key of 'processing' that was fitted. Do not also set it there.", true);
 
     private static readonly Field<YamlNode> Cost = new("cost", new UnreadShape(Distributions.OfDurations),
-        "Its value.", true);
+        "The fitted processing time.", true);
 
     private static readonly Field<string> FittedOn = new("fitted-on", Scalars.Text,
-        "The published figure, and what the model gives for it.", true);
+        "The published measurement, and the model's value for it.", true);
 
     private static readonly Field<string> Predicts = new("predicts", Scalars.Text,
-        "Figures that had no part in the fit, missed ones too.", true);
+        "Measurements that were not used in the fit, including those that the model misses.", true);
 
     public static readonly Section<Calibration> Section = new("calibration", [Constant, Cost, FittedOn, Predicts],
         at => new Calibration(at.Get(Constant), at.Get(Cost), at.Get(FittedOn), at.Get(Predicts)));
@@ -169,19 +170,19 @@ public static class AssumptionFormat
 {
     private static readonly Field<YamlScalar> Name = new("name",
         Scalars.Placed(Scalars.Name),
-        "What is assumed. An entry of a scenario takes the place of the profile's entry of that name.", true);
+        "The name of the assumption. A scenario's entry replaces the profile's entry with the same name.", true);
 
     private static readonly Field<string> Because = new("because", Scalars.Text,
-        "Why it may be otherwise, and why no further.", true);
+        "Why the assumption is uncertain, and why the alternatives cover the plausible range.", true);
 
     private static readonly Field<IReadOnlyList<OtherWorld>> Instead = new("instead",
-        new ListShape<OtherWorld>("a list of at least one other world", OtherWorldFormat.Section, 1, 20),
-        "What may be true instead: both ends of a range, or any other worlds.", true);
+        new ListShape<OtherWorld>("a list of at least one model variant", OtherWorldFormat.Section, 1, 20),
+        "Alternatives to the assumption: both ends of a range, or any other model variants.", true);
 
     private static readonly Section<Assumption> Section = new("an assumption", [Name, Because, Instead], at =>
     {
         Assumption assumption = new(at.Get(Name), at.Get(Because), at.Get(Instead));
-        ScenarioFormat.RefuseSameNames("world", assumption.Instead, other => other.Name);
+        ScenarioFormat.RefuseSameNames("variant", assumption.Instead, other => other.Name);
         return assumption;
     });
 
@@ -193,7 +194,7 @@ public static class AssumptionFormat
                 ScenarioFormat.RefuseSameNames("assumption", all, one => one.Name);
                 return all;
             }),
-        "What is assumed or fitted in this world, and what may be true instead: 'flowsim sensitivity' varies it.");
+        "Assumed or fitted model inputs and their alternatives; 'flowsim sensitivity' varies them.");
 }
 
 /// <summary>What is otherwise in another world: an assumption that does not hold, or a condition.</summary>
@@ -209,16 +210,18 @@ public static class OtherWorldFormat
 {
     private static readonly Field<YamlScalar> Name = new("name",
         Scalars.Placed(Scalars.Level),
-        "Unique among them.", true);
+        "A name that is unique in this list.", true);
 
     private static readonly Field<IReadOnlyList<WrittenFault>> Faults = new("faults",
-        new ListShape<WrittenFault>("a list of faults", FaultFormat.Shape, 0, 1_000), "Beside the scenario's faults.");
+        new ListShape<WrittenFault>("a list of faults", FaultFormat.Shape, 0, 1_000),
+            "Faults in addition to the scenario's.");
 
     private static readonly Field<IReadOnlyList<WrittenLiar>> Liars = new("liars",
-        new ListShape<WrittenLiar>("a list of liars", LiarFormat.Shape, 0, 1_000), "Beside the scenario's liars.");
+        new ListShape<WrittenLiar>("a list of Byzantine behaviours", LiarFormat.Shape, 0, 1_000),
+            "Byzantine nodes in addition to the scenario's.");
 
     /// <summary>The section.</summary>
-    public static readonly Section<OtherWorld> Section = new("another world",
+    public static readonly Section<OtherWorld> Section = new("a model variant",
         [Name, Faults, Liars, .. WorldFormat.Assumable], at =>
         {
             foreach (Field<YamlNode> field in WorldFormat.Assumable) at.Layer(field);
@@ -226,8 +229,8 @@ public static class OtherWorldFormat
                 at.Get(Name), at.Only(WorldFormat.Assumable), at.Or(Faults, []), at.Or(Liars, []));
             return other.World.Entries.Count + other.Faults.Count + other.Liars.Count > 0
                 ? other
-                : throw at.At.Error("this changes nothing; write for instance 'processing: { build: 50ms }', or leave "
-                    + "it out, as all sets run in the world as it is too");
+                : throw at.At.Error("this changes nothing; write for instance 'processing: { build: 50ms }', or remove "
+                    + "it, as all sets also run in the base case");
         });
 
     /// <summary>The key with its list.</summary>
@@ -238,6 +241,6 @@ public static class OtherWorldFormat
                 ScenarioFormat.RefuseSameNames("condition", all, one => one.Name);
                 return all;
             }),
-        "What every set meets, one after the other, to see what it costs: nodes that are away, a partition, slower "
-            + "links.");
+        "Conditions under which every set also runs, one at a time, to measure their impact: offline nodes, a "
+        + "partition, slower links.");
 }

@@ -42,7 +42,8 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
         HashSet<string> names = new(StringComparer.Ordinal);
         if (luck is not null)
             foreach (int node in taken) names.Add(nodes[node].Name);
-        return Of(choice, purpose, node => !names.Contains(node.Name), " that no earlier entry has");
+        return Of(choice, purpose, node => !names.Contains(node.Name),
+            " that an earlier entry has not already selected");
     }
 
     /// <summary>Each of some nodes with a probability, independently; before a seed is known all of them.</summary>
@@ -72,7 +73,7 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
         bool mustDraw = choice.IsDrawn;
         List<int> candidates =
             Candidates(choice, node => isAble?.Invoke(node) != false && !(mustDraw && node.TwinOf is not null));
-        if (candidates.Count == 0) throw choice.At.Error($"this chooses no node{of}");
+        if (candidates.Count == 0) throw choice.At.Error($"this selector matches no node{of}");
         if (!mustDraw) return new Pick(candidates, candidates.Count);
         int taken = Taken(choice, candidates.Count);
         IsDrawn = true;
@@ -88,8 +89,8 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
     private static int Taken(WrittenChoice choice, int candidates)
     {
         if (choice.Count is { } count)
-            return count <= candidates ? (int)count : throw choice.At.Error(FormattableString.Invariant(
-                $"{count} of {candidates} nodes are asked for; at most all can be"));
+            return count <= candidates ? (int)count : throw choice.At.Error("'count' is "
+                + FormattableString.Invariant($"{count}, but only {candidates} nodes match; write a smaller count"));
         int share = (int)(candidates * choice.SharePerMillion!.Value / 1_000_000);
         return share > 0 ? share : throw choice.At.Error(FormattableString.Invariant(
             $"this share of {candidates} nodes is less than one node; write 'count: 1' or a larger share"));
@@ -133,7 +134,7 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
             int node = known.IndexOf(name.Text);
             if (node < 0)
                 throw name.At.Error($"there is no node '{name.Text}'; {Nearest.Allowed(name.Text, all)}");
-            if (!asked.Add(all[node])) throw name.At.Error($"node '{name.Text}' stands twice");
+            if (!asked.Add(all[node])) throw name.At.Error($"node '{name.Text}' is listed twice");
         }
 
         return asked;

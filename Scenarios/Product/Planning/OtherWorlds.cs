@@ -15,7 +15,7 @@ namespace FlowSim.Scenarios.Planning;
 public sealed class OtherWorlds(WrittenScenario scenario, Profile profile)
 {
     private const char Mark = '@';
-    private const string NotAssumed = "nothing that is assumed here is called";
+    private const string NotAssumed = "there is no assumption or alternative";
 
     /// <summary>All assumptions; a scenario's own take the place of the profile's of the same name.</summary>
     public IReadOnlyList<Assumption> Assumed { get; } =
@@ -76,7 +76,7 @@ public sealed class OtherWorlds(WrittenScenario scenario, Profile profile)
 
         string problem = $"{lack} '{wanted}'; " + (all.Count > 0
             ? Nearest.Allowed(wanted, [.. all.Select(one => nameOf(one).Text)])
-            : "write it under 'conditions', or an assumption and what holds instead, as in placement=north-america");
+            : "define it under 'conditions', or write ASSUMPTION=ALTERNATIVE, as in placement=north-america");
         throw at?.Error(problem) ?? new ScenarioException(problem);
     }
 

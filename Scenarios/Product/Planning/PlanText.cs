@@ -30,7 +30,7 @@ public static class PlanText
         }
 
         string what = runs.Any(run => run.Spec.Pipeline is not null) ? "consensus messages" : "messages";
-        to.Write(Line($"{Runs(runs.Count)}, about {Messages(runs):N0} {what} if every view goes well"));
+        to.Write(Line($"{Runs(runs.Count)}, about {Messages(runs):N0} {what} if no view times out"));
     }
 
     /// <summary>What a parameter set and its world are, without what depends on how many runs there are.</summary>
@@ -92,7 +92,7 @@ public static class PlanText
         if (scenario.Protocol is { } protocol) WriteProtocol(to, protocol, "  ");
         foreach (WrittenFault fault in scenario.Faults) to.Write(Line($"  fault: {fault.Written}"));
         if (scenario.Outages is { } outages) to.Write(Line($"  outages: {outages.Written}"));
-        foreach (WrittenLiar liar in scenario.Liars) to.Write(Line($"  liar: {liar.Written}"));
+        foreach (WrittenLiar liar in scenario.Liars) to.Write(Line($"  Byzantine: {liar.Written}"));
         if (scenario.Upgrade is { } upgrade) WriteUpgrade(to, upgrade);
         if (scenario.Grid is { Text: var grid, KeepsSensitivities: var isAsWritten })
         {
@@ -101,7 +101,7 @@ public static class PlanText
             string at = isAsWritten
                 ? "at the sensitivities of the images"
                 : $"× {Words.Count(grid.Sensitivities.Count, "sensitivity", "sensitivities")}";
-            to.Write(Line($"    {at}; how long operators take is an assumption"));
+            to.Write(Line($"    {at}; operator response times are assumptions"));
         }
     }
 
@@ -109,7 +109,7 @@ public static class PlanText
     {
         decimal rate = pipeline.Spec.Workload.CallsPerThousandSeconds / 1_000m;
         string clusters = Words.Count(pipeline.Spec.Clusters.Count, "cluster");
-        to.Write(Line($"  pipeline: {rate:0.###} call{(rate == 1 ? "" : "s")} per second, {clusters}"));
+        to.Write(Line($"  pipeline: {rate:0.###} request{(rate == 1 ? "" : "s")} per second, {clusters}"));
         to.Write(Line($"  emergency sealing: {PipelineSwitches.EmergencyText(pipeline)}"));
         foreach (WrittenBehaviour behaviour in pipeline.Behaviours)
             WriteBehaviour(to, behaviour);
@@ -119,9 +119,9 @@ public static class PlanText
     {
         ProtocolSpec spec = protocol.Spec;
         to.Write(Line(
-            $"{indent}protocol: views {spec.StakingViews} of staking, {spec.DkgPhaseViews} per phase of keys"));
+            $"{indent}protocol: staking phase {spec.StakingViews} views, DKG phases {spec.DkgPhaseViews} views each"));
         to.Write(Line(
-            $"{indent}fallback: {spec.SafetyThreshold} views before the end, by {spec.ExtensionViews} views"));
+            $"{indent}EFM: safety threshold {spec.SafetyThreshold} views, extensions of {spec.ExtensionViews} views"));
         foreach (WrittenMembership members in protocol.Members)
             to.Write(Line($"{indent}members: {FlowText.Of(members.Written)}"));
         foreach (WrittenGovernance act in protocol.Governance)
@@ -153,13 +153,13 @@ public static class PlanText
             to.Write(Line($"  restores: per node every {GoDuration.Format(rate.MeanBetween)} on average"));
         if (upgrade.Recoveries.Count > 0)
             to.Write(Line($"  recovery: after {string.Join(", ", upgrade.Recoveries.Select(AlarmOf))}"));
-        to.Write(Line($"  operators: assumptions throughout; nobody has published how long they take"));
+        to.Write("  operators: all response times are assumptions; no measurements are published\n");
     }
 
     private static string AlarmOf(WrittenRecovery recovery) => recovery.Plan.When == Alarm.NodeFailure
-        ? "a node's failure"
+        ? "a node failure"
         : $"{GoDuration.Format(recovery.Plan.For)} without a "
-            + (recovery.Plan.When == Alarm.NoSeal ? "seal" : "final block");
+            + (recovery.Plan.When == Alarm.NoSeal ? "seal" : "finalized block");
 
     private static void WriteCalibration(TextWriter to, CalibrationInForce inForce)
     {
@@ -185,8 +185,8 @@ public static class PlanText
 
     private static void WriteSet(TextWriter to, ParameterSet set, string seeds)
     {
-        to.Write(Line(
-            $"  {set.Name}: tau0 {set.Epoch.TargetViewTime:0.######} s, epochs of {set.Epoch.Views} views"));
+        (decimal target, ulong views) = (set.Epoch.TargetViewTime, set.Epoch.Views);
+        to.Write(Line($"  {set.Name}: target view time {target:0.######} s, epochs of {views} views"));
         to.Write(seeds);
         to.Write(Line($"    {Flags.Format(set.Parameters)}"));
         string constants = ChangedConstants(set.Parameters);
@@ -194,7 +194,7 @@ public static class PlanText
         // The cells of a grid, which have software of their own, are too many to write out.
         if (set is { Protocol: { } protocol, Upgrade: null }) WriteProtocol(to, protocol, "    ");
         foreach (WrittenFault fault in set.Faults) to.Write(Line($"    fault: {fault.Written}"));
-        foreach (WrittenLiar liar in set.Liars) to.Write(Line($"    liar: {liar.Written}"));
+        foreach (WrittenLiar liar in set.Liars) to.Write(Line($"    Byzantine: {liar.Written}"));
         if (set.Epoch.BehindSeconds != 0)
             to.Write(Line($"    behind schedule by {set.Epoch.BehindSeconds} s"));
     }
@@ -249,9 +249,8 @@ public static class LikelyTime
         string time = seconds < 60 ? "less than a minute"
             : seconds < 90 * 60 ? FormattableString.Invariant($"about {Math.Ceiling(seconds / 60)} min")
             : FormattableString.Invariant($"about {Math.Ceiling(seconds / 3600)} h");
-        return FormattableString.Invariant($"{time} with {atOnce} {(atOnce == 1 ? "worker" : "workers")}: ")
-            + "an estimate from nodes and views, not measured here; many lost views or a busy machine can take several "
-            + "times as long, and runs on record take none";
+        return FormattableString.Invariant($"{time} with {atOnce} {(atOnce == 1 ? "worker" : "workers")}: estimated ")
+            + "from nodes and views; many timeouts or a busy machine can multiply this, and cached runs take no time";
     }
 
     /// <summary>Processor time of runs.</summary>

@@ -94,15 +94,16 @@ internal sealed record PlannedLength(SimTime End, View Last)
     public void Refuse(Place at, SimTime when)
     {
         if (when < End) return;
-        throw at.Error($"by its plan the run is over at {Format(End)}; choose an earlier time, or a longer 'duration'");
+        throw at.Error($"the run is planned to end at {Format(End)}; choose an earlier time, or a longer 'duration'");
     }
 
     /// <exception cref="ScenarioException">A height or view lies beyond the run.</exception>
     public void Refuse(Place at, string what, ulong number)
     {
         if (number <= Last.Value) return;
-        throw at.Error(FormattableString.Invariant($"by its plan the run has {Last.Value} views; a {what} must not be ")
-            + "greater, or 'duration' must be longer");
+        throw at.Error(
+            FormattableString.Invariant($"the run is planned to last {Last.Value} views, so the {what} must not be ")
+            + "greater; reduce it, or write a longer 'duration'");
     }
 
     /// <summary>How far the runs of one set get.</summary>

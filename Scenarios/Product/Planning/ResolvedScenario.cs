@@ -134,7 +134,7 @@ public sealed class ResolvedScenario
             foreach (int member in natives.Members(liar.Who, Purpose(liar.Kind)).Members)
             {
                 NodeSpec node = scenario.Nodes[member];
-                if (!have.Add(member)) throw liar.Who.At.Error($"{node.Name} has a twin already");
+                if (!have.Add(member)) throw liar.Who.At.Error($"{node.Name} already has a twin");
                 int region = liar.TwinRegion is null ? node.Region : natives.Region(liar.TwinRegion);
                 nodes.Add(node with { Name = $"{node.Name}-twin", TwinOf = node.Name, Region = region });
             }
@@ -195,7 +195,7 @@ public sealed class ResolvedScenario
         for (int side = 0; side < partition.Sides.Count; side++)
         {
             if (partition.Sides[side] is null && isSettled && Array.IndexOf(sideOf, -1) < 0)
-                throw partition.At.Error("the other sides have all nodes, so none is left for 'rest'");
+                throw partition.At.Error("the other sides include all nodes, so none is left for 'rest'");
             if (partition.Sides[side] is null) Array.ForEach(Where(sideOf, i => i < 0), node => sideOf[node] = side);
         }
 

@@ -82,8 +82,8 @@ internal sealed class ResolvedUpgrade(
             WrongImage = entry.Wrong is null ? 0 : IndexOf(entry.Wrong),
         })];
         var chosen = new RandomPicks(picks, (a, b) => RolloutRules.Collide(rollouts[a], rollouts[b]))
-            .Assign(entry => text.Rollouts[entry].Of!.At.Error("too few of these nodes are left: the others get "
-                + "another image over the same time; choose fewer nodes, or begin after the other rollouts"));
+            .Assign(entry => text.Rollouts[entry].Of!.At.Error("too few of these nodes are available: overlapping "
+                + "rollouts give the others a different image; select fewer nodes, or start after the other rollouts"));
         return [.. rollouts.Select((rollout, entry) => rollout with { Nodes = SetOf(chosen[entry]) })];
     }
 
@@ -97,8 +97,8 @@ internal sealed class ResolvedUpgrade(
             Avoids = (a, b) => acts[a] is OperatorAct.Restore && acts[b] is OperatorAct.Restore,
             IsUnfit = (entry, some) =>
                 OperatorRules.Absence(scenario, nodes, text.Acts[entry].Of, acts[entry], some) is not null,
-        }.Assign(entry => text.Acts[entry].Of.At.Error("too few of these nodes are left: other acts have the rest at "
-            + "the same time; choose fewer nodes, or another time"));
+        }.Assign(entry => text.Acts[entry].Of.At.Error("too few of these nodes are available: other actions use the "
+            + "rest at the same time; select fewer nodes, or another time"));
         return [.. acts.Select((act, entry) => act with { Nodes = SetOf(chosen[entry]) })];
     }
 

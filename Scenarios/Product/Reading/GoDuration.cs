@@ -113,7 +113,7 @@ public static class GoDuration
             "h" => 3_600_000_000_000,
             "" => throw new FormatException($"'{text}' has no unit; write "
                 + (text.Contains('.', StringComparison.Ordinal) ? $"{text}s" : $"{text}ms or {text}s")),
-            _ => throw new FormatException($"'{unit}' in '{text}' is no unit of time; "
+            _ => throw new FormatException($"'{unit}' in '{text}' is not a time unit; "
                 + (Meant(unit) is { } meant
                     ? $"write {text.Replace(unit, meant, StringComparison.Ordinal)}"
                     : Nearest.Allowed(unit, Units))),
@@ -175,7 +175,7 @@ public static class TypedDuration
             return clock[3].Success
                 ? GoDuration.Parse($"{clock[1]}h{clock[2]}m{clock[3]}s")
                 : throw new FormatException(
-                    $"'{text}' may be {clock[1]}h{clock[2]}m or {clock[1]}m{clock[2]}s; write one of them");
+                    $"'{text}' is ambiguous: {clock[1]}h{clock[2]}m or {clock[1]}m{clock[2]}s; write one of them");
         StringBuilder parts = new(typed.StartsWith('-') ? "-" : "");
         int read = typed.Length > 0 && typed[0] is '-' or '+' ? 1 : 0;
         while (read < typed.Length && Part.Match(typed, read) is { Success: true } part)

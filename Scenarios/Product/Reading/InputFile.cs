@@ -34,7 +34,7 @@ public sealed record InputFile(string Name, byte[] Bytes, string Text)
         {
             return Of(name, Bounded(path, most) ?? throw mention(
                 FormattableString.Invariant($"'{name}' is larger than {most / Mebibyte} MiB; ")
-                + (most == MostBytes ? "no input of FlowSim is" : "give its parts as files of their own")));
+                + (most == MostBytes ? "no FlowSim input is that large" : "split it into several files")));
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

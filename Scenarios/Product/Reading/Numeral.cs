@@ -149,7 +149,8 @@ public static class Quantity
                 + string.Join(" or ", units.Names.Select(one => text + one)));
         return units.SizeOf(unit) is { } size
             ? Scaled(number, size)
-            : throw new FormatException($"'{unit}' in '{text}' is no unit here; {Nearest.Allowed(unit, units.Names)}");
+            : throw new FormatException(
+                $"'{unit}' in '{text}' is not a valid unit here; {Nearest.Allowed(unit, units.Names)}");
     }
 
     /// <summary>A non-negative decimal times a scale, whole but for digits that do not matter.</summary>
@@ -166,7 +167,7 @@ public static class Quantity
         return Math.Abs(number * scale - whole) * 1_000 <= number * scale
             ? (long)whole
             : throw new FormatException(
-                FormattableString.Invariant($"'{text}' is too fine; the smallest step is 1/{scale}"));
+                FormattableString.Invariant($"'{text}' is too precise; the smallest step is 1/{scale}"));
     }
 
     private static long Power(long step, string prefix) => prefix.ToLowerInvariant() switch

@@ -52,7 +52,7 @@ public static class Scalars
 
     /// <summary>A share such as 2%, in millionths.</summary>
     public static readonly ScalarShape<long> Percent = new(
-        "a share such as 2%",
+        "a percentage such as 2%",
         text => Plain(text) switch
         {
             null => InRange(text, Quantity.WithUnit(text, Quantity.Shares, "2%"), 1_000_000, "100%"),
@@ -87,13 +87,13 @@ public static class Scalars
         {
             "true" or "yes" or "on" or "y" or "t" or "1" => true,
             "false" or "no" or "off" or "n" or "f" or "0" => false,
-            _ => throw new FormatException($"'{text}' is not a truth value; allowed: true, false"),
+            _ => throw new FormatException($"'{text}' is not a boolean; allowed: true, false"),
         },
         () => new JsonObject { ["type"] = "boolean" }, write: isSo => isSo ? "true" : "false");
 
     /// <summary>Free text; line breaks become spaces, so that it cannot pass for lines of a report.</summary>
     public static readonly ScalarShape<string> Text = new(
-        "a text", text => text.Trim().Length > 0
+        "a string", text => text.Trim().Length > 0
             ? Regex.Replace(text.Trim(), @"\s*[\n\t]\s*", " ")
             : throw new FormatException("the text is empty"),
         () => new JsonObject { ["type"] = "string", ["minLength"] = 1 });
@@ -103,7 +103,7 @@ public static class Scalars
     public static readonly ScalarShape<string> Label = new(
         "a name such as node-1", text => text.Length <= LongestName && Regex.IsMatch(text, LabelPattern)
             ? text
-            : throw new FormatException($"'{text}' is not a name; begin with a letter or digit, and use at most "
+            : throw new FormatException($"'{text}' is not a valid name; start with a letter or digit, and use at most "
                 + "100 characters and none of | < > = \" ` \\"),
         () => new JsonObject { ["type"] = "string", ["pattern"] = LabelPattern });
 
@@ -142,10 +142,10 @@ public static class Scalars
     /// <summary>What is otherwise in another world, conditions and assumptions:
     /// <c>tenth-away,placement=north-america</c>.</summary>
     public static readonly ScalarShape<string> World = new(
-        "a world such as placement=north-america", text => Regex.IsMatch(text, WorldPattern)
+        "a model variant such as placement=north-america", text => Regex.IsMatch(text, WorldPattern)
             ? text
-            : throw new FormatException($"'{text}' names no world; write a condition, or an assumption and what holds "
-                + "instead, as in placement=north-america"),
+            : throw new FormatException($"'{text}' is not a model variant; write a condition name or "
+                + "ASSUMPTION=ALTERNATIVE, as in placement=north-america"),
         () => new JsonObject { ["type"] = "string", ["pattern"] = WorldPattern });
 
     /// <summary>Beyond so many words a list no longer helps its reader.</summary>
@@ -303,7 +303,7 @@ public static class Scalars
         if (Keyboard.Typed(text).Equals("unlimited", StringComparison.OrdinalIgnoreCase)) return 0;
         long rate = Quantity.WithUnit(text, Quantity.BitRates, "1Gbps");
         if (rate == 0)
-            throw new FormatException($"{text} lets nothing through; write 'unlimited' for no limit");
+            throw new FormatException($"a bandwidth of {text} blocks all traffic; write 'unlimited' for no limit");
         return InRange(text, rate, 1_000_000_000_000, "1000Gbps");
     }
 

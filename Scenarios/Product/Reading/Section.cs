@@ -164,8 +164,8 @@ public sealed class Section<T>(
             if (more.Length == 0 || entry.Value is not YamlScalar first) continue;
             YamlList list = new(first.At, [first, .. more]);
             if (FieldOf(entry.Key)?.Shape.Takes(list) == true)
-                return first.At.Error("inside { } a list needs its brackets; write "
-                    + $"'{entry.Key.Text}: {FlowText.Of(list)}'");
+                return first.At.Error(
+                    $"a list inside {{ }} needs brackets; write '{entry.Key.Text}: {FlowText.Of(list)}'");
         }
 
         return null;
@@ -175,8 +175,8 @@ public sealed class Section<T>(
     {
         string key = entry.Key.Text;
         if (!mapping.Entries.Any(other => IsChoice(other.Key.Text)) && ChoiceWith(key) is { } choice)
-            return entry.Key.At.Error($"{expected} needs one of {Names(exactlyOne)}; '{key}' stands under that, "
-                + $"as in '{choice.Key}: {{ {key}: … }}'");
+            return entry.Key.At.Error($"{expected} needs one of {Names(exactlyOne)}; '{key}' belongs inside it, as in "
+                + $"'{choice.Key}: {{ {key}: … }}'");
         string said = $"{entry.Key.At}: unknown key '{key}' in {expected}";
         if (KeyAdvice?.Invoke(entry) is { } advice)
             return new ScenarioException($"{said}; {advice}") { At = entry.Key.At.AsTuple };
@@ -247,8 +247,8 @@ public sealed class Section<T>(
             if (!IsChoice(entry.Key.Text)) continue;
             if (chosen is not null)
                 throw entry.Key.At.Error(
-                    $"'{entry.Key.Text}' and '{chosen.Key.Text}' exclude each other; "
-                    + $"keep one of {Names(exactlyOne)}");
+                    $"'{entry.Key.Text}' and '{chosen.Key.Text}' are mutually exclusive; keep one of "
+                    + $"{Names(exactlyOne)}");
             chosen = entry;
         }
 

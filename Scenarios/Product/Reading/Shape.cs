@@ -76,7 +76,7 @@ public abstract class Shape
     /// <summary>The error for a node of another kind, with what to write if that can be told.</summary>
     protected ScenarioException Unexpected(YamlNode node)
     {
-        string said = $"{node.Found} stands where {Expected} is expected";
+        string said = $"expected {Expected}, found {node.Found}";
         if (Advice?.Invoke(node) is { } advice) return node.At.Error($"{said}; {advice}");
         string[] meant = [.. Guesses(node).Where(Takes).Select(guess => guess.InOneLine).OfType<string>()];
         return node.At.Error(said + (meant.Length == 0 ? "" : $"; write {string.Join(" or ", meant)}"));
@@ -148,7 +148,7 @@ public sealed class ScalarShape<T>(string expected, Func<string, T> parse,
         catch (FormatException e)
         {
             throw node.At.Error(e.Message + (!scalar.IsQuoted && scalar.Text.IndexOf('#', StringComparison.Ordinal) > 0
-                ? "; if a comment begins at the #, write a space before it"
+                ? "; if # starts a comment, put a space before it"
                 : ""));
         }
     }

@@ -50,7 +50,8 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
     /// <summary>The separator by which the most lines have the same number of cells.</summary>
     private static string SeparatorOf(string text)
     {
-        string[] lines = Quoted.Replace(text, "${comment}").ReplaceLineEndings("\n").Split('\n', StringSplitOptions.TrimEntries);
+        string[] lines = Quoted.Replace(text, "${comment}").ReplaceLineEndings("\n")
+            .Split('\n', StringSplitOptions.TrimEntries);
         if (Regex.Match(lines[0], @"^sep=(.)\z", RegexOptions.IgnoreCase) is { Success: true, Groups: var named })
             return named[1].Value;
         (string best, int most) = (Separators[0], 0);

@@ -102,9 +102,8 @@ public sealed record YamlMapping(Place At, IReadOnlyList<YamlEntry> Entries) : Y
         foreach (YamlEntry entry in Entries)
         {
             if (!seen.TryAdd(entry.Key.Text, entry.Key.At))
-                throw entry.Key.At.Error(FormattableString.Invariant(
-                    $"key '{entry.Key.Text}' stands twice, first in line {seen[entry.Key.Text].Line}; ")
-                    + "keep one");
+                throw entry.Key.At.Error(FormattableString.Invariant($"duplicate key '{entry.Key.Text}', first used ")
+                    + FormattableString.Invariant($"in line {seen[entry.Key.Text].Line}; keep one"));
         }
     }
 }
@@ -174,7 +173,7 @@ public static class Home
             if (homes.Length > MostNamed) return null;
             if (homes.Length > 0)
             {
-                string place = homes is [""] ? "to the scenario itself" : $"under {string.Join(" or ", homes)}";
+                string place = homes is [""] ? "directly under the scenario" : $"under {string.Join(" or ", homes)}";
                 return string.Equals(found[0].Key, key, StringComparison.Ordinal)
                     ? place
                     : $"{place}, as '{found[0].Key}'";

@@ -34,14 +34,14 @@ public sealed class YamlText
         catch (YamlException e)
         {
             throw YamlMistake.In(input, (int)Math.Max(e.Start.Line, e.End.Line))
-                ?? reader.At(e.Start).Error($"this is not YAML: {InputFile.OneLine(e.Message)}");
+                ?? reader.At(e.Start).Error($"invalid YAML: {InputFile.OneLine(e.Message)}");
         }
         catch (Exception e) when (e is InvalidOperationException or ArgumentException or OverflowException
             or FormatException or IndexOutOfRangeException or NullReferenceException)
         {
             // Some mistakes break the parser itself, which then only knows what it read before.
             Mark last = reader.parser.Current?.End ?? Mark.Empty;
-            throw YamlMistake.In(input, (int)last.Line) ?? reader.At(last).Error("this is not YAML from here on");
+            throw YamlMistake.In(input, (int)last.Line) ?? reader.At(last).Error("invalid YAML from this point on");
         }
     }
 
@@ -54,7 +54,7 @@ public sealed class YamlText
         YamlNode root = Node();
         parser.Consume<DocumentEnd>();
         if (parser.TryConsume<DocumentStart>(out DocumentStart? second))
-            throw At(second.Start).Error("a second document begins here; a file holds one");
+            throw At(second.Start).Error("a second YAML document starts here; put each document in its own file");
         return root is YamlMapping all
             ? all with { Entries = [.. all.Entries.Where(entry => !IsShared(entry))] }
             : root;
@@ -68,7 +68,7 @@ public sealed class YamlText
         if (parser.TryConsume<AnchorAlias>(out AnchorAlias? alias)) return Resolve(alias);
         NodeEvent start = parser.Consume<NodeEvent>();
         Place at = At(start.Start);
-        if (!start.Tag.IsEmpty) throw at.Error($"the tag '{start.Tag}' has no meaning here; remove it");
+        if (!start.Tag.IsEmpty) throw at.Error($"the YAML tag '{start.Tag}' is not supported; remove it");
         if (++depth > DeepestNesting) throw at.Error("this is nested too deeply");
         YamlNode node = start switch
         {
@@ -86,7 +86,7 @@ public sealed class YamlText
     {
         // On a terminal it would be carried out.
         if (scalar.Value.Any(letter => ScenarioException.ActsOnReader(letter) && letter is not ('\n' or '\t')))
-            throw at.Error("this text has a control character or a mark of direction; remove it");
+            throw at.Error("this text contains a control or bidirectional formatting character; remove it");
         bool isPlain = scalar.Style == ScalarStyle.Plain;
         return new YamlScalar(at, scalar.Value, !isPlain, isPlain && scalar.Start.Line == scalar.End.Line);
     }
@@ -103,7 +103,8 @@ public sealed class YamlText
         for (int i = 1; i < items.Count; i++)
         {
             if (items[i - 1] is YamlScalar left && items[i] is YamlScalar right && IsBeside(left, right)
-                && IsNumber(left.Text) && (repeats || MayBeOne(left.Text, right.Text, isSpaced))) throw CommaInNumber(left, right);
+                && IsNumber(left.Text) && (repeats || MayBeOne(left.Text, right.Text, isSpaced)))
+                throw CommaInNumber(left, right);
         }
 
         return items;
@@ -123,9 +124,9 @@ public sealed class YamlText
         while (!parser.TryConsume<MappingEnd>(out _))
         {
             YamlNode key = Node();
-            if (key is not YamlScalar word) throw key.At.Error($"a key is expected, not {key.Found}");
+            if (key is not YamlScalar word) throw key.At.Error($"expected a key, found {key.Found}");
             if (!word.IsQuoted && word.Text.Length > 0 && char.IsWhiteSpace(word.Text[0]))
-                throw key.At.Error("a non-breaking space indents this line; replace it by ordinary spaces");
+                throw key.At.Error("this line is indented with a non-breaking space; use ordinary spaces");
             YamlNode value = Node();
             if (value is YamlScalar { IsQuoted: false, Text: "" } && entries is [.., { Value: YamlScalar before }]
                 && IsBeside(before, word) && IsNumber(before.Text) && char.IsAsciiDigit(word.Text[0]))
@@ -145,9 +146,9 @@ public sealed class YamlText
         foreach (YamlNode node in below)
         {
             if (node is not YamlMapping mapping)
-                throw node.At.Error($"{node.Found} stands where '<<' takes a mapping, such as *base");
+                throw node.At.Error($"the merge key '<<' needs a mapping, such as *base; found {node.Found}");
             if ((merged += mapping.Entries.Count) > MostMerged)
-                throw node.At.Error("the '<<' of this file repeat more than 100,000 keys");
+                throw node.At.Error("the merge keys ('<<') in this file copy more than 100,000 keys");
             entries.AddRange(mapping.Entries.Where(entry => written.Add(entry.Key.Text)));
         }
     }
@@ -181,7 +182,7 @@ public sealed class YamlText
         anchors.TryGetValue(alias.Value.Value, out YamlNode? node)
             ? node
             : throw At(alias.Start).Error(
-                $"nothing above is named &{alias.Value.Value}"
+                $"the anchor &{alias.Value.Value} is not defined above"
                 + Nearest.Suggestion(alias.Value.Value, [.. anchors.Keys]));
 
     private Place At(Mark mark) => new(file, checked((int)mark.Line), checked((int)mark.Column));
@@ -195,17 +196,17 @@ public static class YamlMistake
     /// <summary>Lines that end a reading, and what to do about them.</summary>
     private static readonly (Regex Line, string Advice)[] Causes =
     [
-        (new(@"^ *[^\S ]"), "a non-breaking space indents this line; replace it by ordinary spaces"),
-        (new($@"{Key}:[^\S ]"), "a non-breaking space stands after this colon; replace it by an ordinary one"),
-        (new(@"^\s*```"), "this line of ``` is Markdown's, not the file's; remove it"),
-        (new(@"^\s*-[\w]+:"), "write a space after the -, which begins an entry"),
+        (new(@"^ *[^\S ]"), "this line is indented with a non-breaking space; use ordinary spaces"),
+        (new($@"{Key}:[^\S ]"), "a non-breaking space follows this colon; use an ordinary space"),
+        (new(@"^\s*```"), "this ``` line is a Markdown code fence; remove it"),
+        (new(@"^\s*-[\w]+:"), "write a space after the - that starts a list entry"),
         (new($@"{Key}:[^\s/:][^:]*$"), "write a space after the colon"),
         (new($@"{Key}: +'(?:[^']|'')*'(?!\s*(?:#|$))"),
-            "an apostrophe ends this text; put the text in double quotes, or write the apostrophe twice"),
+            "an apostrophe ends this quoted string early; use double quotes, or write the apostrophe twice"),
         (new($@"{Key}: +""(?:[^""\\]|\\.)*""(?!\s*(?:#|$))"),
-            "this text goes on after its quotes; put all of it in single quotes"),
-        (new($@"{Key}: +[^\s'""\[{{|>#&*!][^#]*:(?:\s|$)"), "put the text in quotes, as it has a colon"),
-        (new($@"{Key}: +[@`%&*!]"), "put the text in quotes, as it begins with a sign that YAML reads otherwise"),
+            "text follows the closing quote; put the whole value in single quotes"),
+        (new($@"{Key}: +[^\s'""\[{{|>#&*!][^#]*:(?:\s|$)"), "put the text in quotes, as it contains a colon"),
+        (new($@"{Key}: +[@`%&*!]"), "put the text in quotes, as its first character has a special meaning in YAML"),
         (new($@"{Key}: +'[^']*$"), "the quote that opens this text is not closed on its line"),
         (new($@"{Key}: +""[^""]*$"), "the quote that opens this text is not closed on its line"),
     ];
@@ -220,7 +221,7 @@ public static class YamlMistake
         int tab = Array.FindIndex(lines, line => line.AsSpan().TrimStart(' ') is ['\t', ..]);
         if (tab >= 0)
             return new Place(input.Name, tab + 1, lines[tab].Length - lines[tab].TrimStart(' ').Length + 1).Error(
-                "a tab indents this line; YAML indents by spaces");
+                "this line is indented with a tab; YAML requires spaces");
         for (int i = Math.Min(until, lines.Length) - 1; i >= 0 && i >= until - 3; i--)
         {
             foreach ((Regex line, string advice) in Causes)
@@ -231,8 +232,8 @@ public static class YamlMistake
 
             if (i > 0 && Regex.IsMatch(lines[i], $"{Key}:(?:\\s|$)") && Regex.IsMatch(lines[i - 1], $@"{Key}: +\w")
                 && IndentOf(lines[i]) > IndentOf(lines[i - 1]))
-                return new Place(input.Name, i + 1, IndentOf(lines[i]) + 1).Error("this line is further in than the "
-                    + "key above it; begin both in one column, or put the text in quotes if it goes on here");
+                return new Place(input.Name, i + 1, IndentOf(lines[i]) + 1).Error("this line is indented further than "
+                    + "the key above it; align the two, or put the text in quotes if it continues here");
         }
 
         return null;
@@ -244,7 +245,8 @@ public static class YamlMistake
         if (!string.Equals(text.File, input.Name, StringComparison.Ordinal)) yield break;
         Match cut = Regex.Match(LineOf(input, text), @"^[^'""].* (#[^\s#].*)\z");
         if (cut.Success)
-            yield return $"{text}: this text ends before '{cut.Groups[1]}', a comment to YAML; put it in quotes";
+            yield return $"{text}: YAML treats '{cut.Groups[1]}' as a comment and drops it from this text; put the "
+                + "text in quotes";
     }
 
     /// <summary>The rest of the line from a place on.</summary>

@@ -53,8 +53,8 @@ public sealed class AcceptedTests
         (int code, string output, string error) = tiny.Run();
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
         Assert.That(output, Does.Contain("\nsmall: the chain stopped with set a: no block became final after"));
-        Assert.That(error, Does.Contain("small: note: the ejection at 5s leaves 2 verification nodes, and each "
-            + "chunk needs 3: consensus nodes end, as they cannot assign chunks, and the chain stops"));
+        Assert.That(error, Does.Contain("small: note: the ejection at 5s leaves 2 verification nodes, and each chunk "
+            + "needs 3: consensus nodes exit because chunk assignment fails, and the chain halts"));
     }
 
     [Test]
@@ -63,7 +63,7 @@ public sealed class AcceptedTests
         string name = new('a', 101);
         Assert.That(() => Written.Load(Text.Replace("name: small", $"name: {name}", StringComparison.Ordinal)),
             Throws.TypeOf<ScenarioException>().With.Message.EndsWith(
-                "s.yaml:3:11: this name has 101 characters; at most 100 are allowed, as files are called so"));
+                "s.yaml:3:11: this name has 101 characters; the limit is 100, as names are used in file names"));
         Assert.That(() => Written.Load(Text.Replace("name: small", $"name: {name[1..]}", StringComparison.Ordinal)),
             Throws.Nothing);
     }
@@ -75,7 +75,7 @@ public sealed class AcceptedTests
     public void Text_that_acts_on_its_reader_is_refused(string escape) => Assert.That(
         () => Written.Load(Text.Replace("question: Why?", $"question: \"a{escape}b\"", StringComparison.Ordinal)),
         Throws.TypeOf<ScenarioException>().With.Message.Contains(
-            "s.yaml:4:15: this text has a control character or a mark of direction; remove it"));
+            "s.yaml:4:15: this text contains a control or bidirectional formatting character; remove it"));
 
     [Test]
     public void A_question_is_one_line() => Assert.That(Written.Load(Text.Replace("question: Why?",
@@ -93,6 +93,6 @@ public sealed class AcceptedTests
             .With("n.csv", $"id,role,weight,region,operator\n{id},consensus,100,us-east-1,x\n")
             .With("s.yaml", Written.Edited("{ consensus: 7, collection: 0, execution: 0, verification: 0, access: 0 }",
                 "n.csv"));
-        Assert.That(files.Mistake(), Does.StartWith($"n.csv:2:1: '{id}' is not a name; "));
+        Assert.That(files.Mistake(), Does.StartWith($"n.csv:2:1: '{id}' is not a valid name; "));
     }
 }

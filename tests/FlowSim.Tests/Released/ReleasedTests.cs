@@ -202,7 +202,7 @@ public sealed class ReleasedTests
         File.WriteAllText(file, File.ReadAllText(file).Replace(old, now, StringComparison.Ordinal));
         (int code, _, string error) = then.Call(verb, file);
         Assert.That(code, Is.EqualTo(ExitCode.BadInput));
-        Assert.That(error, Does.Contain("written for another version of FlowSim").And.Contain("update FlowSim"));
+        Assert.That(error, Does.Contain("update FlowSim, and leave the file as it is").And.Contain("update FlowSim"));
     }
 
     [Test]

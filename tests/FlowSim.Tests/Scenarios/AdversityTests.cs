@@ -110,15 +110,15 @@ public sealed class AdversityTests
             Is.Not.EqualTo(Plan.Of(Written.Load(Written.Stormy))[0].Id));
 
     [TestCase("during: 10s..20s", "during: 10s",
-        "s.yaml:27:58: '10s' is not a period such as 100s..200s, or 100s.. for one without end; "
-        + "write 10s.. if it never ends")]
+        "s.yaml:27:58: '10s' is not a period such as 100s..200s, or 100s.. for an open-ended one; write 10s.. if it "
+        + "never ends")]
     [TestCase("during: 10s..20s", "during: 20s..10s",
         "s.yaml:27:58: the period 20s..10s is empty; its end must be after its start")]
     [TestCase("during: 10s..20s", "during: -1s..10s", "s.yaml:27:58: -1s is before the start of the run")]
     [TestCase(", during: 10s..20s", "",
         "s.yaml:27:9: a fault lacks the key 'during'; write for instance 'during: 0s..'")]
     [TestCase("during: 10s..20s", "during: 10s..",
-        "s.yaml:27:58: 10s.. reaches beyond calm-from, 40s")]
+        "s.yaml:27:58: 10s.. ends after calm-from, 40s")]
     [TestCase("loss: 2%", "loss: 2", "s.yaml:27:17: '2' has no unit; write 2%")]
     [TestCase("loss: 2%", "loss: 200%", "s.yaml:27:17: 200% is out of range; at most 100%")]
     [TestCase("loss: 2%", "lost: 2%",
@@ -129,11 +129,11 @@ public sealed class AdversityTests
         + "ca-central-1, eu-west-1, eu-central-1, eu-north-1, ap-northeast-1, ap-southeast-1, ap-southeast-2, "
         + "ap-south-1, sa-east-1, af-south-1 (did you mean 'us-east-1'?)")]
     [TestCase("from: { region: us-east-1 }", "from: { region: sa-east-1 }",
-        "s.yaml:27:27: this chooses no node")]
+        "s.yaml:27:27: this selector matches no node")]
     [TestCase("from: { region: us-east-1 }", "from: {}",
-        "s.yaml:27:27: this chooses no node; write for instance { role: consensus }")]
+        "s.yaml:27:27: this selector is empty; write for instance { role: consensus }")]
     [TestCase("from: { region: us-east-1 }", "of: { region: us-east-1 }",
-        "s.yaml:27:25: 'of' means nothing to 'loss'; remove it")]
+        "s.yaml:27:25: 'of' does not apply to 'loss'; remove it")]
     [TestCase("nodes: [consensus-007]", "nodes: [consensus-07]",
         "s.yaml:31:28: there is no node 'consensus-07'; allowed: consensus-001, consensus-002, consensus-003, "
         + "consensus-004, consensus-005, consensus-006, consensus-007, consensus-001-twin, consensus-002-twin, "
@@ -144,31 +144,32 @@ public sealed class AdversityTests
         + "consensus-004, consensus-005, consensus-006, consensus-007 (did you mean 'consensus-002'?)")]
     [TestCase("share: 20%", "share: 10%",
         "s.yaml:32:18: this share of 7 nodes is less than one node; write 'count: 1' or a larger share")]
-    [TestCase("share: 20%", "count: 8", "s.yaml:32:18: 8 of 7 nodes are asked for; at most all can be")]
-    [TestCase("share: 20%", "share: 20%, count: 2", "s.yaml:32:44: 'count' and 'share' exclude each other; keep one")]
+    [TestCase("share: 20%", "count: 8", "s.yaml:32:18: 'count' is 8, but only 7 nodes match; write a smaller count")]
+    [TestCase("share: 20%", "share: 20%, count: 2",
+        "s.yaml:32:44: 'count' and 'share' are mutually exclusive; keep one")]
     [TestCase("{ crash: { role: consensus, share: 20% }, during: 30s..35s }",
         "{ crash: { role: consensus }, during: 25s..35s }",
-        "s.yaml:32:47: consensus-007 is down already by the crash in line 31; leave time between them, "
-        + "or exclude the node")]
+        "s.yaml:32:47: consensus-007 is already offline from the crash in line 31; leave time between them, or exclude "
+        + "the node")]
     [TestCase(", rest ]", ", { role: consensus } ]",
         "s.yaml:30:50: consensus-002 is on two sides of the partition")]
     [TestCase("[ { region: eu-central-1 }, rest ]", "[ rest, rest ]",
-        "s.yaml:30:22: 'rest' stands twice; there is one rest")]
+        "s.yaml:30:22: 'rest' is listed twice; only one side can be 'rest'")]
     [TestCase("{ factor: 3, extra: 50ms }", "{}",
-        "s.yaml:28:22: this changes nothing; write factor, extra or both")]
+        "s.yaml:28:22: this fault has no effect; write 'factor', 'extra' or both")]
     [TestCase(", of: { nodes: [consensus-003] }", "",
-        "s.yaml:34:22: 'slow-node' lacks the key 'of', which says who is hit")]
+        "s.yaml:34:22: 'slow-node' lacks the key 'of', which selects the affected nodes")]
     [TestCase("{ vote-withholder: { role: consensus, count: 1 } }", "{ vote-withholder: { role: access } }",
-        "s.yaml:37:28: this chooses no node in the consensus committee")]
+        "s.yaml:37:28: this selector matches no node in the consensus committee")]
     [TestCase(", to: { region: us-east-1 } }", " }",
-        "s.yaml:38:29: 'selective-sender' lacks the key 'to', which says whom it favours")]
-    [TestCase("margin: 50ms", "every: 50ms", "s.yaml:39:59: 'every' means nothing to 'late-leader'; remove it")]
+        "s.yaml:38:29: 'selective-sender' lacks the key 'to', which selects the nodes that receive its messages")]
+    [TestCase("margin: 50ms", "every: 50ms", "s.yaml:39:59: 'every' does not apply to 'late-leader'; remove it")]
     [TestCase("twin-region: eu-west-1", "twin-region: eu-west-9",
         "s.yaml:41:62: region 'eu-west-9' is not in the matrix aws.csv (built in); "
         + "the 8 nearest of 33 allowed: eu-west-1, "
         + "eu-west-2, eu-west-3, us-west-1, us-west-2, ca-west-1, us-east-1, us-east-2 (did you mean 'eu-west-1'?)")]
-    [TestCase("calm-from: 40s", "calm-from: 39s", "s.yaml:29:60: 0s..40s reaches beyond calm-from, 39s\n"
-        + "s.yaml:30:66: 30s..40s reaches beyond calm-from, 39s\ns.yaml:35:68: 0s..40s reaches beyond calm-from, 39s")]
+    [TestCase("calm-from: 40s", "calm-from: 39s", "s.yaml:29:60: 0s..40s ends after calm-from, 39s\ns.yaml:30:66: "
+        + "30s..40s ends after calm-from, 39s\ns.yaml:35:68: 0s..40s ends after calm-from, 39s")]
     public void A_mistake_is_one_line_with_its_place(string from, string to, string message)
     {
         using Written files = new Written().With("s.yaml", Written.StormyBut(from, to));
@@ -183,7 +184,7 @@ public sealed class AdversityTests
         Assert.That(output.ToString(), Does
             .Contain("  fault: loss: 2%, from: { region: us-east-1 }, during: 10s..20s\n").And
             .Contain("  fault: partition: [{ region: eu-central-1 }, rest], during: 30s..40s\n").And
-            .Contain("  liar: twins: { role: consensus, count: 1 }, twin-region: eu-west-1\n"));
+            .Contain("  Byzantine: twins: { role: consensus, count: 1 }, twin-region: eu-west-1\n"));
     }
 
     [Test]

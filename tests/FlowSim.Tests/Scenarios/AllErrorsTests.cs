@@ -47,16 +47,16 @@ public sealed class AllErrorsTests
     /// <summary>Edits that each make one error, its line and some of its words.</summary>
     private static readonly (string From, string To, int Line, string Words)[] Errors =
     [
-        ("    question: Who diverges?", "    question: []", 4, "an empty list stands where"),
+        ("    question: Who diverges?", "    question: []", 4, "found an empty list"),
         ("staking-views: 150", "staking-views: 350", 9, "an epoch must have more"),
         ("version: 0.41.0 }", "verison: 0.41.0 }", 12, "unknown key 'verison'"),
         ("[0, 3] }", "[0, 3], bugs: [ { name: slip } ] }", 13, "lacks the key 'chance'"),
         ("share: 25%", "share: 10%", 15, "10% of the 4 execution nodes rounds to none"),
         ("image: new, of: { role: access }", "image: nwe, of: { role: access }", 16, "there is no image 'nwe'"),
-        ("of: { role: execution, count: 1 }", "of: { share: 10% }", 18, "could contradict its own signatures"),
+        ("of: { role: execution, count: 1 }", "of: { share: 10% }", 18, "could equivocate"),
         ("operators: { downtime: 10s }", "operators: { downtime: soon }", 19, "'soon'"),
         ("seeds: 1..5", "seeds: 5..1", 20, "is reversed"),
-        ("height: 540", "height: 9", 29, "or, if that is the point, 'specified' (in strategy 'hcu')"),
+        ("height: 540", "height: 9", 29, "to simulate the rejection (in strategy 'hcu')"),
         ("version: 3, view", "version: 5, view", 31, "(in strategy 'protocol-version')"),
         ("[access-001]", "[access-009]", 33, "(in case 'away')"),
         ("[1, 0.01]", "[1, 7]", 34, "7"),

@@ -26,15 +26,15 @@ public sealed class BeginningTests
         using Written files = new Written().With("mine.yaml", "precious");
         string path = files.PathOf("mine.yaml");
         Assert.That(Call("new", "map", path), Is.EqualTo((ExitCode.BadInput, "",
-            $"{path}: is there already; name another file, as in 'flowsim new map mine.yaml'\n")));
+            $"{path}: already exists; name another file, as in 'flowsim new map mine.yaml'\n")));
         Assert.That(File.ReadAllText(path), Is.EqualTo("precious"));
     }
 
     [Test]
     public void A_mistake_is_one_line()
     {
-        Assert.That(Call("new").Error, Does.StartWith("new: name a kind of question: divergence, compare, map, "));
-        Assert.That(Call("new", "mpa").Error, Does.Match("^new: there is no kind 'mpa'; allowed: .*\n$"));
+        Assert.That(Call("new").Error, Does.StartWith("new: name a template: divergence, compare, map, "));
+        Assert.That(Call("new", "mpa").Error, Does.Match("^new: there is no template 'mpa'; allowed: .*\n$"));
         using Written files = new();
         (int code, _, string error) = Call("new", "map", files.PathOf("nowhere/mine.yaml"));
         Assert.That(code, Is.EqualTo(ExitCode.BadInput));

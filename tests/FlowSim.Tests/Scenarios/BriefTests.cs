@@ -82,7 +82,7 @@ public sealed class BriefTests
     [TestCase("c3,consensus,100,us-west-2,c,v0.49.0", "c3,consensus,100,us-west-2,,0.49.0",
         "nodes.csv:4:28: c3 has no operator; write who runs it")]
     [TestCase("e2,execution,100,us-east-2,a,0.49.0\ne3,execution,100,us-west-2,c,0.49.0\n", "",
-        "nodes.csv:1:1: a network needs 2 execution nodes or more, as a seal needs receipts by two; the list has 1")]
+        "nodes.csv:1:1: a network needs 2 execution nodes or more, as a seal needs receipts from two; the list has 1")]
     public void A_mistake_in_the_list_is_one_line(string from, string to, string message)
     {
         using Written files = new Written().With("nodes.csv", Nodes.Replace(from, to, StringComparison.Ordinal));

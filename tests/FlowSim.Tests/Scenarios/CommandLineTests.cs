@@ -17,17 +17,17 @@ public sealed class CommandLineTests
 
     [TestCase("plan", "flowsim: Required argument 'FILE' missing for command: 'plan'")]
     [TestCase("plan a --scenaro b",
-        "flowsim: plan does not know '--scenaro'; allowed: --scenario, --set, --seed, --expand "
-        + "(did you mean '--scenario'?)")]
+        "flowsim: plan has no option '--scenaro'; allowed: --scenario, --set, --seed, --expand (did you mean "
+        + "'--scenario'?)")]
     [TestCase("plan no.yaml", "there is no file 'no.yaml'")]
-    [TestCase("schema x", "flowsim: schema does not know 'x'; allowed: --for")]
+    [TestCase("schema x", "flowsim: schema has no option 'x'; allowed: --for")]
     [TestCase("run", "flowsim: Required argument 'FILE' missing for command: 'run'")]
     [TestCase("run GOOD --workers 0", "--workers: 0 is out of range; allowed: 1 to 1024")]
     [TestCase("run GOOD --workers x", "--workers: 'x' is not a whole number")]
     [TestCase("run GOOD --workers", "flowsim: Required argument missing for option: '--workers'")]
-    [TestCase("plan GOOD other.yaml", "flowsim: plan takes one file at a time, not 'other.yaml' too")]
+    [TestCase("plan GOOD other.yaml", "flowsim: plan takes one file at a time; remove 'other.yaml'")]
     [TestCase("run GOOD --freesh",
-        "flowsim: run does not know '--freesh'; allowed: --scenario, --set, --seed, --out, --workers, --fresh, "
+        "flowsim: run has no option '--freesh'; allowed: --scenario, --set, --seed, --out, --workers, --fresh, "
         + "--no-oracles, --engine, --figures, --shard (did you mean '--fresh'?)")]
     [TestCase("plan GOOD --seed x", "--seed: 'x' is not a whole number")]
     [TestCase("plan GOOD --set oen", "--set oen matches no run; allowed: one, two (did you mean 'one'?)")]
@@ -45,21 +45,21 @@ public sealed class CommandLineTests
         (int code, string output, string error) = Run("plan GOOD --seed 2");
         Assert.That(error, Is.Empty);
         Assert.That(code, Is.EqualTo(ExitCode.Ok));
-        string told = Regex.Replace(output, "with [0-9]+ workers?: an estimate .*", "with WORKERS");
+        string told = Regex.Replace(output, "with [0-9]+ workers?: estimated .*", "with WORKERS");
         Assert.That(told, Is.EqualTo("""
             first: Why?
               mainnet-2024, 7 nodes (7 consensus); 2 runs
               network: rtt: aws, placement: { us-east-1: 3, eu-central-1: 2 }, NETWORK
               processing: build: 5ms, validate: { uniform: [1ms, 3ms] }
               calibrated: check-signature 1.5ms, fitted on FITTED
-              one: tau0 0.8 s, epochs of 100 views
+              one: target view time 0.8 s, epochs of 100 views
                 seed 2, 99 views each
                 --hotstuff-min-timeout=1045ms FLAGS6 --cruise-ctl-enabled=true REST
                 constants changed: KI 0.06
-              two: tau0 0.8 s, epochs of 100 views
+              two: target view time 0.8 s, epochs of 100 views
                 seed 2, 99 views each
                 --hotstuff-min-timeout=2000ms FLAGS6 --cruise-ctl-enabled=false REST
-            2 runs, about 2,376 messages if every view goes well
+            2 runs, about 2,376 messages if no view times out
             less than a minute with WORKERS
 
             """.Replace("NETWORK", "spike: { chance: 0.01, extra: 1.0 }, uplink: 1Gbps, sizes: { vote: 200B }",
@@ -83,7 +83,7 @@ public sealed class CommandLineTests
         Environment.SetEnvironmentVariable("FLOWSIM_TRACE", trace);
         int code = CommandLine.Run(["plan", files.PathOf("s.yaml")], new Broken(), error);
         Environment.SetEnvironmentVariable("FLOWSIM_TRACE", null);
-        string line = "internal error: InvalidOperationException: a b; FLOWSIM_TRACE=1 shows where\n";
+        string line = "internal error: InvalidOperationException: a b; set FLOWSIM_TRACE=1 for a stack trace\n";
         Assert.That(error.ToString(), more.Length == 0 ? Is.EqualTo(line) : Does.StartWith(line + more));
         Assert.That(code, Is.EqualTo(ExitCode.Inconsistent));
     }

@@ -39,7 +39,7 @@ public sealed class ExtraRttTests
         CommandLine.Run(["plan", files.PathOf("s.yaml")], output, TextWriter.Null);
         Assert.That(output.ToString(), Does.Contain("\n  network: extra-rtt: { us-east-1: 10ms }\n").And.Contain(
             "tiny@far: the same sets, 2 runs\n  network: extra-rtt: { eu-central-1: 150ms }\n4 runs, about ")
-            .And.Match(@"\nless than a minute with \d+ workers?: an estimate from nodes and views, "));
+            .And.Match(@"\nless than a minute with \d+ workers?: estimated from nodes and views; "));
     }
 
     /// <summary>Lost views cost more than good ones.</summary>
@@ -67,5 +67,5 @@ public sealed class ExtraRttTests
     [Test]
     public void A_region_without_nodes_has_a_note() => Assert.That(
         Written.Load(Text.Replace("us-east-1: 10ms", "af-south-1: 10ms", StringComparison.Ordinal)).Scenarios[0].Notes,
-        Is.EqualTo(new[] { "no node is in region af-south-1, so that its 'extra-rtt' changes nothing" }));
+        Is.EqualTo(new[] { "no node is in region af-south-1, so its 'extra-rtt' has no effect" }));
 }

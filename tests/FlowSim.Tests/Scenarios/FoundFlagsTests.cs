@@ -25,14 +25,14 @@ public sealed class FoundFlagsTests
     public void Name_the_flags_without_a_meaning_in_a_note()
     {
         YamlNode set = Parsed("{ flags: --nodeid ab12 --hotstuff-min-timeout=2s --chunk-alpha=1 }");
-        Assert.That(Flags.Notes(set).Single(), Does.EndWith("have no meaning here: --nodeid, --chunk-alpha"));
+        Assert.That(Flags.Notes(set).Single(), Does.EndWith("are ignored: --nodeid, --chunk-alpha"));
     }
 
     [TestCase("--hotstuff-min-timout=2s", "did you mean 'hotstuff-min-timeout'?")]
-    [TestCase("--block-rate-delay=250ms", "write --cruise-ctl-fallback-proposal-duration")]
-    [TestCase("--hotstuff-timeout=2s", "write --hotstuff-min-timeout")]
+    [TestCase("--block-rate-delay=250ms", "successor --cruise-ctl-fallback-proposal-duration")]
+    [TestCase("--hotstuff-timeout=2s", "successor --hotstuff-min-timeout")]
     [TestCase("hotstuff-min-timeout=2s", "flags begin with --")]
-    [TestCase("2s", "has no flag")]
+    [TestCase("2s", "no flag")]
     public void Slips_and_old_flags_are_refused(string line, string mistake) => Assert.That(
         () => Read(new YamlScalar(default, line, true)),
         Throws.TypeOf<ScenarioException>().With.Message.Contains(mistake));

@@ -68,8 +68,8 @@ public sealed class FoundTableTests
         });
     }
 
-    [TestCase("\nvirginia,90,", "\nvirginia,,", "1 of its times stand in one direction only")]
-    [TestCase("0.8", "-", "it lacks the time within 1 of its regions; 1 ms is assumed")]
+    [TestCase("\nvirginia,90,", "\nvirginia,,", "1 of its times are given in one direction only")]
+    [TestCase("0.8", "-", "1 of its regions have no intra-region time; 1 ms is assumed")]
     public void What_is_missing_is_assumed_in_a_note(string plain, string written, string note) => Assert.That(
         RttMatrix.Read(File(Plain.Replace(plain, written, StringComparison.Ordinal))).Notes,
         Has.One.Contains(note));
@@ -78,7 +78,7 @@ public sealed class FoundTableTests
     public void Seconds_do_not_pass_for_milliseconds()
     {
         string seconds = "from\\to,a,b\na,0.0008,0.091\nb,0.091,0.0007";
-        Assert.That(RttMatrix.Read(File(seconds)).Notes, Has.One.Contains("no two regions are 1 ms or more apart"));
+        Assert.That(RttMatrix.Read(File(seconds)).Notes, Has.One.Contains("are below 1 ms"));
         Assert.That(Matrix(seconds.Replace("from\\to", "from\\to (s)", StringComparison.Ordinal)),
             Is.EqualTo(Matrix("from\\to,a,b\na,0.8,91\nb,91,0.7")));
     }
@@ -95,12 +95,12 @@ public sealed class FoundTableTests
     [Test]
     public void Pairs_with_several_times_are_told() => Assert.That(
         RttMatrix.Read(File("from,to,ms\na,b,40\na,b,90\na,b,50")).Notes,
-        Has.One.Contains("1 of its pairs have several times"));
+        Has.One.Contains("1 of its region pairs have several times"));
 
     [TestCase("from,to,ms\na,b,91,5", "m.csv:2:1: this line has 4 cells, but the header has 3")]
     [TestCase("from\\to;a;b\na;1;1.160\nb;1.160;1", "m.csv:2:5: '1.160' may be 1160 or 1.16; write one of them")]
     [TestCase("from\\to,a,b\na,0,8,91,5\nb,91,5,0,7", "m.csv:2:1: this line has 5 cells, but the header has 3")]
-    [TestCase("from\\to,a,b\na,1,\nb,,1", "no time stands between 'a' and 'b', in neither direction")]
+    [TestCase("from\\to,a,b\na,1,\nb,,1", "the round-trip time between 'a' and 'b' is missing in both directions")]
     [TestCase("from\\to,a,b\na,1,fast\nb,2,1", "m.csv:2:5: 'fast' is not a number")]
     public void What_may_be_meant_otherwise_is_refused(string text, string mistake) => Assert.That(
         () => RttMatrix.Read(File(text)), Throws.TypeOf<ScenarioException>().With.Message.Contains(mistake));

@@ -40,14 +40,14 @@ public sealed class GoDurationTests
     [TestCase(".", "'.' is not a duration; write a number and a unit, such as 800ms or 1m30s")]
     [TestCase(".s", "'.s' is not a duration; write a number and a unit, such as 800ms or 1m30s")]
     [TestCase("soon", "'soon' is not a duration; write a number and a unit, such as 800ms or 1m30s")]
-    [TestCase("1s 2ms", "'s ' in '1s 2ms' is no unit of time; write 1s2ms")]
-    [TestCase("1245 ms", "' ms' in '1245 ms' is no unit of time; write 1245ms")]
+    [TestCase("1s 2ms", "'s ' in '1s 2ms' is not a time unit; write 1s2ms")]
+    [TestCase("1245 ms", "' ms' in '1245 ms' is not a time unit; write 1245ms")]
     [TestCase("800", "'800' has no unit; write 800ms or 800s")]
     [TestCase("0.8", "'0.8' has no unit; write 0.8s")]
     [TestCase("1h2", "'1h2' has no unit; write 1h2ms or 1h2s")]
-    [TestCase("800msec", "'msec' in '800msec' is no unit of time; write 800ms")]
-    [TestCase("5min", "'min' in '5min' is no unit of time; write 5m")]
-    [TestCase("1d", "'d' in '1d' is no unit of time; allowed: s, m, h, ms, us, ns (did you mean 's'?)")]
+    [TestCase("800msec", "'msec' in '800msec' is not a time unit; write 800ms")]
+    [TestCase("5min", "'min' in '5min' is not a time unit; write 5m")]
+    [TestCase("1d", "'d' in '1d' is not a time unit; allowed: s, m, h, ms, us, ns (did you mean 's'?)")]
     [TestCase("9223372036854775808ns",
         "'9223372036854775808ns' is too long; the longest duration is 2562047h47m16.854775807s")]
     [TestCase("3000000h", "'3000000h' is too long; the longest duration is 2562047h47m16.854775807s")]
@@ -88,9 +88,10 @@ public sealed class GoDurationTests
         Assert.That(Quantity.WithUnit(text, Quantity.Bytes, "20kB"), Is.EqualTo(bytes));
 
     [TestCase("20", "'20' has no unit; write 20B or 20kB or 20MB or 20KiB or 20MiB")]
-    [TestCase("20kbit", "'kbit' in '20kbit' is no unit here; allowed: B, kB, MB, KiB, MiB (did you mean 'kB'?)")]
+    [TestCase("20kbit",
+        "'kbit' in '20kbit' is not a valid unit here; allowed: B, kB, MB, KiB, MiB (did you mean 'kB'?)")]
     [TestCase("-1B", "-1 is negative; it must be 0 or more")]
-    [TestCase("1.5B", "'1.5' is too fine; the smallest step is 1/1")]
+    [TestCase("1.5B", "'1.5' is too precise; the smallest step is 1/1")]
     [TestCase("big", "'big' is not a number with a unit; write for instance 20kB")]
     public void Wrong_sizes_are_named(string text, string message)
     {

@@ -89,7 +89,7 @@ public sealed class GridFormatTests
         using (Assert.EnterMultipleScope())
         {
             Assert.That(code, Is.EqualTo(ExitCode.Ok));
-            Assert.That(error, Does.Match(@"^tiny: note: hcu\+calm\+1: 3 execution nodes will stop as too old.*\n\z"));
+            Assert.That(error, Does.Match(@"^tiny: note: hcu\+calm\+1: 3 execution nodes will exit as outdated.*\n\z"));
             Assert.That(tiny.DerivedFiles().Keys, Is.EqualTo(new[]
             {
                 "divergence-cases.csv", "divergence-rates.csv", "divergence.csv", "divergence.md", "grid.csv",
@@ -107,28 +107,28 @@ public sealed class GridFormatTests
     }
 
     [TestCase("sensitivities: [1, 0]", "sensitivities: [0, 1]",
-        "s.yaml:21:22: write the sensitivities from large to small")]
+        "s.yaml:21:22: list the sensitivities in descending order")]
     [TestCase("    seeds: 1..2", "    calm-from: 8s\n    seeds: 1..2",
-        "s.yaml:37:68: 5s..10s reaches beyond calm-from, 8s")]
+        "s.yaml:37:68: 5s..10s ends after calm-from, 8s")]
     [TestCase("name: rolling,", "name: hcu,", "s.yaml:29:19: two strategies are called 'hcu'; rename one")]
     [TestCase("name: away,", "name: calm,", "s.yaml:35:19: two cases are called 'calm'; rename one")]
     [TestCase("      scoreboard:\n", "      scoreboard:\n"
         + "        - { name: held, all: [ { case: calm, metric: execution-lost, max: 9 } ] }\n",
         "s.yaml:39:19: two criteria are called 'held'; rename one")]
-    [TestCase("class: upgraded-early", "class: rj13", "s.yaml:33:18: 'rj13' is not a class of starts; ")]
+    [TestCase("class: upgraded-early", "class: rj13", "s.yaml:33:18: 'rj13' is not a class of node starts; ")]
     [TestCase("of: { nodes: [execution-003] },\n", "of: { nodes: [execution-004] },\n",
         "s.yaml:35:67: there is no node 'execution-004'; ")]
     [TestCase("of: { nodes: [execution-003] },\n", "of: { count: 1 },\n",
-        "s.yaml:35:57: each seed would draw other nodes; name those that the case is about, as in ")]
+        "s.yaml:35:57: 'count' and 'share' would select different nodes for each seed; ")]
     [TestCase("case: early,", "case: erly,", "s.yaml:38:40: there is no case 'erly'; allowed: calm, early, away (did")]
     [TestCase("      - name: base", "      - name: base\n      - name: other",
-        "s.yaml:19:15: the sets of a grid are its cells; keep one set to start from")]
+        "s.yaml:19:15: a grid generates its own parameter sets; keep one set as their base")]
     [TestCase("[ { image: new, from-height: 40 } ] } }", "[ { image: nwe, from-height: 40 } ] } }",
         "s.yaml:29:61: there is no image 'nwe'; ")]
     [TestCase("nodes: [execution-003] }, at: 5s, image: new", "nodes: [execution-004] }, at: 5s, image: new",
         "s.yaml:34:61: there is no node 'execution-004'; ")]
     [TestCase("- name: hcu\n          protocol:", "- name: hcu\n          protcol:",
-        "s.yaml:24:11: unknown key 'protcol' in a strategy of a grid; ")]
+        "s.yaml:24:11: unknown key 'protcol' in a grid strategy; ")]
     public void A_mistake_is_one_line_with_its_place(string from, string to, string message)
     {
         string edited = Text.Replace(from, to, StringComparison.Ordinal);
@@ -143,9 +143,8 @@ public sealed class GridFormatTests
         using StringWriter plan = new();
         PlanText.Write(plan, Plan.Of(Written.Load(Text.Replace(
             ", behaviours: [ { name: metering, sensitivity: 0.5 } ]", "", StringComparison.Ordinal))));
-        Assert.That(plan.ToString(), Does.Contain("  note: no image has 'behaviours', so that all execute alike and "
-            + "'sensitivities' decides nothing; write, for the new image, "
-            + "'behaviours: [ { name: new, sensitivity: 1 } ]'\n"));
+        Assert.That(plan.ToString(), Does.Contain("  note: no image has 'behaviours', so all execute identically and "
+            + "'sensitivities' has no effect; add 'behaviours: [ { name: new, sensitivity: 1 } ]' to the new image\n"));
     }
 
     [Test]
@@ -154,10 +153,10 @@ public sealed class GridFormatTests
         using Written expecting = new Written().With("s.yaml",
             Text + "\n    expect:\n      - { metric: finality-p50, max: 9 }\n");
         Assert.That(expecting.Mistake(),
-            Does.EndWith("a grid has no 'expect'; write the condition into its scoreboard"));
+            Does.EndWith("a grid does not support 'expect'; put the condition in its 'scoreboard'"));
         string axis = "name: offline, share: [0%, 50%], fault: { crash: { role: consensus }, during: 0s.. }";
         using Written mapped = new Written().With("s.yaml", Text + $"\n    map:\n      x: {{ {axis} }}\n"
             + $"      y: {{ {axis} }}\n      outcome: {{ metric: lost-views, max: 1 }}\n");
-        Assert.That(mapped.Mistake(), Does.EndWith("a scenario is a map or a grid; remove one"));
+        Assert.That(mapped.Mistake(), Does.EndWith("a scenario cannot have both 'map' and 'grid'; remove one"));
     }
 }

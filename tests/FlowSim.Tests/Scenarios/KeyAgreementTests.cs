@@ -34,8 +34,9 @@ public sealed class KeyAgreementTests
             """));
         using StringWriter text = new();
         PlanText.Write(text, plan);
-        Assert.That(text.ToString(), Does.Contain($"{restarts} of 10 consensus nodes restart in the key generation"));
-        Assert.That(text.ToString().Contains("the epoch falls back", StringComparison.Ordinal), Is.EqualTo(fallsBack));
+        Assert.That(text.ToString(), Does.Contain($"{restarts} of 10 consensus nodes restart during the DKG"));
+        Assert.That(text.ToString().Contains("enters epoch fallback mode",
+            StringComparison.Ordinal), Is.EqualTo(fallsBack));
 
         bool isCommitted = false;
         Simulation.Run(plan[0].Spec, [new Listener(entry => isCommitted |=
@@ -84,5 +85,5 @@ public sealed class KeyAgreementTests
                 protocol: { staking-views: 20, dkg-phase-views: 30, dkg-agreement: 100% }
                 seeds: 1..3
             """, StringComparison.Ordinal))),
-        Throws.InstanceOf<ScenarioException>().With.Message.Contains("more than 100% cannot agree"));
+        Throws.InstanceOf<ScenarioException>().With.Message.Contains("write less than 100%"));
 }

@@ -17,8 +17,8 @@ public sealed class KeyHintTests
     [TestCase("operators: { downtime: [5s, 15s] }", "write { uniform: [5s, 15s] }")]
     public void In_a_study(string study, string end) => Assert.That(Error(SomeStudy.Text(study)), Does.EndWith(end));
 
-    [TestCase("sweep: { chunks-affected: [1%, 5%] }", "has no use for 'sweep'")]
-    [TestCase("decides: [divergence]", "has no use for 'decides'")]
+    [TestCase("sweep: { chunks-affected: [1%, 5%] }", "does not support 'sweep'")]
+    [TestCase("decides: [divergence]", "does not support 'decides'")]
     [TestCase("grid: { chunks-affected: [1%, 5%] }", "derives 'grid'")]
     public void What_a_study_refuses_is_not_examined(string key, string words) =>
         Assert.That(Error(SomeStudy.Text("", key)), Does.Contain(words));

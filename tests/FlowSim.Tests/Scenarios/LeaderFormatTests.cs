@@ -32,7 +32,8 @@ public sealed class LeaderFormatTests
 
     [TestCase("[consensus-003, consensus-1]",
         "s.yaml:14:76: there is no consensus node 'consensus-1'; allowed: consensus-001, consensus-002, ")]
-    [TestCase("in-turn", "s.yaml:14:60: 'in-turn' is not a rule; allowed: weighted-random, round-robin")]
+    [TestCase("in-turn",
+        "s.yaml:14:60: 'in-turn' is not a leader selection rule; allowed: weighted-random, round-robin")]
     public void A_mistake_is_told_with_its_place(string leaders, string message)
     {
         using Written files = new Written().With("s.yaml", With(leaders));

@@ -128,33 +128,33 @@ public sealed class MapTests
         (int code, string output, _) = tiny.Run();
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
         Assert.That($"\n{output}",
-            Does.Contain("\n\ntiny: the crash of line 16 never came, in 8 of 8 runs: they were over "
+            Does.Contain("\n\ntiny: the crash in line 16 never came, in 8 of 8 runs: they were over "
             + "before 33m20s; write 'duration: { time: 34m20s }' or longer\ntiny: How many"));
         Assert.That(output, Does.Match(@"\| slow +\| 35 % +\| 0 of 0 \| - +\| 0 +\| 2 +\| - "));
     }
 
     [TestCase("sets: [base, slow]", "sets: [base, slwo]",
         "s.yaml:17:40: there is no set 'slwo'; allowed: base, slow (did you mean 'slow'?)")]
-    [TestCase("sets: [base, slow]", "sets: [base, base]", "s.yaml:17:40: set 'base' stands twice")]
+    [TestCase("sets: [base, slow]", "sets: [base, base]", "s.yaml:17:40: set 'base' is listed twice")]
     [TestCase("share: [0%, 5%, 35%]", "share: [0%, 35%, 5%]",
-        "s.yaml:16:44: 5% does not rise; write shares from small to large")]
+        "s.yaml:16:44: 5% is not above the previous share; list shares in ascending order")]
     [TestCase("share: [0%, 5%, 35%]", "share: [0%, 4%]",
         "s.yaml:16:39: this share of 20 nodes is less than one node; write 'count: 1' or a larger share")]
     [TestCase("share: [0%, 5%, 35%], ", "", "s.yaml:16:34: this lacks the key 'share', which lists the levels")]
     [TestCase("role: consensus }", "role: consensus, share: 5% }",
-        "s.yaml:16:65: the levels say how many nodes are meant; leave out 'count' and 'share' here")]
+        "s.yaml:16:65: the axis sets the number of nodes; remove 'count' and 'share' here")]
     [TestCase(Crash, "fault: { loss: 2%, during: 0s.. }",
         "s.yaml:16:56: 'loss' has no share to vary; allowed: crash, pause, slow-node, clock-skew")]
-    [TestCase(Crash, "sets: [base]", "s.yaml:16:34: 'share' means nothing to 'sets'; remove it")]
+    [TestCase(Crash, "sets: [base]", "s.yaml:16:34: 'share' does not apply to 'sets'; remove it")]
     [TestCase("share: [0%, 5%, 35%], " + Crash, "sets: [base]",
-        "s.yaml:16:7: both factors are 'sets'; only one can be")]
+        "s.yaml:16:7: both axes are 'sets'; only one can be")]
     [TestCase("sets: [base, slow]", "share: [5%], " + Crash,
-        "s.yaml:16:7: the scenario has several sets, but no factor is 'sets'; make it one, or keep one set")]
+        "s.yaml:16:7: the scenario has several sets, but neither axis is 'sets'; add such an axis, or keep one set")]
     [TestCase("within: 30s", "within: 30s, max: 1",
         "s.yaml:18:16: an outcome needs either 'within', or min, max or both")]
     [TestCase("metric: worst-epoch-end-error", "metric: lost-views",
         "s.yaml:18:46: 30s is a duration, but lost-views has the unit per 1000; write a number")]
-    [TestCase("within: 30s", "within: 0s", "s.yaml:18:57: 0s allows nothing; it must be above 0")]
+    [TestCase("within: 30s", "within: 0s", "s.yaml:18:57: 0s leaves no tolerance; it must be above 0")]
     [TestCase("lost-views: 2 }", "lost-views: 2s }",
         "s.yaml:14:64: 2s is a duration, but lost-views has the unit per 1000; write a number")]
     [TestCase("lost-views: 2 }", "lost-veiws: 2 }",
@@ -170,7 +170,7 @@ public sealed class MapTests
     {
         string text = Text + "\n    expect:\n      - { metric: finality-p50, set: base, max: 9 }\n";
         using Written files = new Written().With("s.yaml", text);
-        Assert.That(files.Mistake(), Does.EndWith("the sets of a map are its cells; leave out 'set', or the map"));
+        Assert.That(files.Mistake(), Does.EndWith("a map generates its own sets; remove 'set', or the map"));
         using Tiny tiny = new(Text);
         Assert.That(tiny.Call("compare", "--sets", "base").Error, Is.EqualTo(
             "scenario tiny is a map, which is shown whole; --scenario picks another\n"));

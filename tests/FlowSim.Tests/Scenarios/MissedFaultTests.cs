@@ -4,9 +4,9 @@ namespace FlowSim.Tests.Scenarios;
 /// the fault.</summary>
 public sealed class MissedFaultTests
 {
-    [TestCase("100h..101h", "the loss of line 7 begins at 100h0m0s, but by its plan the run is over at 47.2s; write "
+    [TestCase("100h..101h", "the loss in line 7 begins at 100h0m0s, but the run is planned to end at 47.2s; write "
         + "'duration: { time: 101h1m0s }' or longer, or an earlier fault")]
-    [TestCase("48s..", "the loss of line 7 begins at 48s, but by its plan the run is over at 47.2s; write 'duration: { "
+    [TestCase("48s..", "the loss in line 7 begins at 48s, but the run is planned to end at 47.2s; write 'duration: { "
         + "time: 1m48s }' or longer, or an earlier fault")]
     [TestCase("30s..31s", null)]
     public void It_is_said_before_and_after(string during, string? note)
@@ -16,7 +16,7 @@ public sealed class MissedFaultTests
         (int code, string output, string error) = tiny.Run("--seed", "1", "--set", "base");
         Assert.That(error, Is.EqualTo(note is null ? "" : $"tiny: note: {note}\n"));
         bool isLate = during.StartsWith("100h", StringComparison.Ordinal);
-        const string Told = "tiny: the loss of line 7 never came, in 1 of 1 runs with set base: they were over before "
+        const string Told = "tiny: the loss in line 7 never came, in 1 of 1 runs with set base: they were over before "
             + "100h0m0s; write 'duration: { time: 101h1m0s }' or longer\n";
         Assert.That($"\n{output}".Contains($"\n\n{Told}tiny: Does it run?\n", StringComparison.Ordinal),
             Is.EqualTo(isLate));
@@ -54,7 +54,7 @@ public sealed class MissedFaultTests
             .Select(line => line.Split('|')[^2].Trim())];
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
         Assert.That($"\n{output}",
-            Does.Contain("\n\ntiny: the crash of line 10 never came, in 5 of 5 runs with set quick: "
+            Does.Contain("\n\ntiny: the crash in line 10 never came, in 5 of 5 runs with set quick: "
             + "they were over before 35s; write 'duration: { time: 1m35s }' or longer\ntiny: Which"));
         Assert.That(verdicts, Is.Not.Empty.And.All.AnyOf("incomplete", "not measured"));
         Assert.That(output, Does.Match("identical|equivalent|undecided"), "the others are compared");

@@ -8,11 +8,11 @@ public sealed class MistakenFileTests
 {
     [TestCase("", "s.yaml:1:1: the file is empty; it must begin with 'format: 2'")]
     [TestCase("# nothing\n", "s.yaml:1:1: the file is empty; it must begin with 'format: 2'")]
-    [TestCase("- 1\n", "s.yaml:1:1: a list stands where the file is expected")]
+    [TestCase("- 1\n", "s.yaml:1:1: expected the file, found a list")]
     [TestCase("format: 2\nscenarios: []\n---\nformat: 1\n",
-        "s.yaml:3:1: a second document begins here; a file holds one")]
+        "s.yaml:3:1: a second YAML document starts here; put each document in its own file")]
     [TestCase("format: 2\nscenarios: []\n",
-        "s.yaml:2:12: an empty list stands where a list of at least one scenario is expected")]
+        "s.yaml:2:12: expected a list of at least one scenario, found an empty list")]
     [TestCase("format: 2\n\u0000", "s.yaml:2:1: this is not UTF-8 text; save the file as UTF-8")]
     public void Files_as_a_whole(string text, string message)
     {
@@ -89,7 +89,7 @@ public sealed class MistakenFileTests
     public void A_large_file_is_refused_unread()
     {
         using Written files = new Written().With("s.yaml", new byte[50_000_000]);
-        Assert.That(files.Mistake(), Is.EqualTo("'s.yaml' is larger than 16 MiB; no input of FlowSim is"));
+        Assert.That(files.Mistake(), Is.EqualTo("'s.yaml' is larger than 16 MiB; no FlowSim input is that large"));
     }
 
     [TestCase("\r\n", "")]

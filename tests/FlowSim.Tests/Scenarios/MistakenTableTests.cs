@@ -10,7 +10,7 @@ public sealed class MistakenTableTests
     [TestCase("from\\to_rtt_ms,a,b\na,1,fast\nb,1,2\n",
         "m.csv:2:5: 'fast' is not a number; write for instance 0.25")]
     [TestCase("from\\to_rtt_ms,a,b\na,1,-2\nb,1,2\n", "m.csv:2:5: -2 is negative; it must be 0 or more")]
-    [TestCase("from\\to_rtt_ms,a,a\na,1,2\na,1,2\n", "m.csv:1:18: region 'a' stands twice")]
+    [TestCase("from\\to_rtt_ms,a,a\na,1,2\na,1,2\n", "m.csv:1:18: region 'a' is listed twice")]
     [TestCase("from\\to_rtt_ms,a,b\na,1,2\nb,1,2\n",
         "s.yaml:9:20: region 'us-east-1' is not in the matrix m.csv; allowed: a, b")]
     public void Matrices(string csv, string message)
@@ -44,8 +44,8 @@ public sealed class MistakenTableTests
     [TestCase("id,role,weight,region,operator\n,consensus,1,us-east-1,x\n", "n.csv:2:1: the id is empty")]
     [TestCase("id,role,weight,region,operator\na,consensus,\"1,us-east-1,x\nb,consensus,1,us-east-1,x\n",
         "n.csv:2:13: the quote that opens this cell is not closed on its line; close it or remove it")]
-    [TestCase("id,role,weight,region,operator\na\"b,consensus,1,us-east-1,x\n",
-        "n.csv:2:1: a quote stands inside this cell; put it all in quotes and double the inner ones")]
+    [TestCase("id,role,weight,region,operator\n\"a\"b\",consensus,1,us-east-1,x\n",
+        "n.csv:2:1: this quoted cell contains a quote; write each inner quote twice")]
     [TestCase("id,role,weight,region,operator\n\"a, b\", \"consensus\",one,us-east-1,x\n",
         "n.csv:2:21: 'one' is not a whole number")]
     [TestCase("id;role;weight;region;operator\na;consensus;1,5;us-east-1;x\n",

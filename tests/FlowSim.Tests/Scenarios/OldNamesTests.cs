@@ -35,8 +35,8 @@ public sealed class OldNamesTests
         }
     }
 
-    [TestCase("d2-lone-forks", "s.yaml:8:16: 'd2-lone-forks' is a name of format 1; write 'lone-execution-forks'")]
-    [TestCase("rj6-exposed", "s.yaml:8:16: 'rj6-exposed' is a name of format 1; write 'restored-backup-exposed'")]
+    [TestCase("d2-lone-forks", "s.yaml:8:16: 'd2-lone-forks' is the name in format 1; write 'lone-execution-forks'")]
+    [TestCase("rj6-exposed", "s.yaml:8:16: 'rj6-exposed' is the name in format 1; write 'restored-backup-exposed'")]
     public void A_file_of_format_2_with_an_old_name_is_told_todays(string old, string mistake)
     {
         string text = Text.Replace("format: 1", "format: 2", StringComparison.Ordinal)

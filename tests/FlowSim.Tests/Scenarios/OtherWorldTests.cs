@@ -77,20 +77,20 @@ public sealed class OtherWorldTests
         Assert.That(new Selection("tiny@build=1ms", "two", null).Of(plan), Has.Count.EqualTo(1));
     }
 
-    [TestCase("build=1ms]", "build]", "s.yaml:13:17: there is no condition 'build'; write it under 'conditions', or "
-        + "an assumption and what holds instead, as in placement=north-america")]
-    [TestCase("build=1ms]", "build=]", "s.yaml:13:17: 'build=' names no world; write a condition, or an assumption and "
-        + "what holds instead, as in placement=north-america")]
-    [TestCase("build=1ms]", "biuld=1ms]", "s.yaml:13:17: nothing that is assumed here is called 'biuld'; allowed: ")]
+    [TestCase("build=1ms]", "build]", "s.yaml:13:17: there is no condition 'build'; define it under 'conditions', or "
+        + "write ASSUMPTION=ALTERNATIVE, as in placement=north-america")]
+    [TestCase("build=1ms]", "build=]", "s.yaml:13:17: 'build=' is not a model variant; write a condition name or "
+        + "ASSUMPTION=ALTERNATIVE, as in placement=north-america")]
+    [TestCase("build=1ms]", "biuld=1ms]", "s.yaml:13:17: there is no assumption or alternative 'biuld'; allowed: ")]
     [TestCase("build=1ms]", "build=2ms]",
-        "s.yaml:13:17: nothing that is assumed here is called '2ms'; allowed: 1ms (did you mean '1ms'?)")]
+        "s.yaml:13:17: there is no assumption or alternative '2ms'; allowed: 1ms (did you mean '1ms'?)")]
     [TestCase("    decides: [finality-p50]\n", "",
-        "s.yaml:12:17: there is no verdict to challenge; it takes two sets, and 'decides'")]
+        "s.yaml:12:17: 'challenge' needs a verdict to test: at least two sets, and 'decides'")]
     [TestCase("processing: { check-signature: 1ms }", "processing: { biuld: 1ms }",
         "s.yaml:9:85: unknown key 'biuld' in processing; ")]
     [TestCase("processing: { check-signature: 1ms }", "processing: { build: soon }", "s.yaml:9:92: 'soon' is ")]
     [TestCase(", processing: { check-signature: 1ms }", "", "s.yaml:9:58: this changes nothing; write for instance ")]
-    [TestCase("name: 1ms", "name: 1 ms", "s.yaml:13:17: nothing that is assumed here is called '1ms'; ")]
+    [TestCase("name: 1ms", "name: 1 ms", "s.yaml:13:17: there is no assumption or alternative '1ms'; ")]
     [TestCase("because: it is fitted, ", "", "s.yaml:9:9: an assumption lacks the key 'because'")]
     [TestCase(Own, Own + "\n      - " + Own,
         "s.yaml:10:17: two assumptions are called 'build', the first in line 9; rename one")]

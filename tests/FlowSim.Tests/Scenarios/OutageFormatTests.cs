@@ -32,8 +32,8 @@ public sealed class OutageFormatTests
     {
         using Written files = new Written().With("s.yaml",
             With("outages: ordinary").Replace("mainnet-2024", "mainnet-2023", StringComparison.Ordinal));
-        Assert.That(files.Mistake(), Does.Contain("nobody knows what is ordinary in the world 'mainnet-2023'; "
-            + "write your own, as '{ of: { role: consensus }, every: 20h, for: 1m }'"));
+        Assert.That(files.Mistake(), Does.Contain("the profile 'mainnet-2023' has no ordinary outage rate; write your "
+            + "own, such as '{ of: { role: consensus }, every: 20h, for: 1m }'"));
     }
 
     [Test]

@@ -81,14 +81,15 @@ public sealed class PipelineFormatTests
     }
 
     [TestCase("collection: 4", "collection: 1",
-        "s.yaml:9:7: the pipeline needs 2 collection nodes or more, as a cluster needs at least one; there are 1")]
+        "s.yaml:9:7: the pipeline needs 2 collection nodes or more, as each cluster needs one; there are 1")]
     [TestCase("execution: 2", "execution: 1",
-        "s.yaml:9:7: the pipeline needs 2 execution nodes or more, as a seal needs receipts by two; there are 1")]
+        "s.yaml:9:7: the pipeline needs 2 execution nodes or more, as a seal needs receipts from two; there are 1")]
     [TestCase("verification: 3", "verification: 2",
-        "s.yaml:9:7: the pipeline needs 3 verification nodes or more, as so many check each chunk; there are 2")]
+        "s.yaml:9:7: the pipeline needs 3 verification nodes or more, as each chunk is assigned to that many; there "
+        + "are 2")]
     [TestCase("access: 1", "access: 0",
-        "s.yaml:9:7: the pipeline needs 1 access nodes or more, as clients call one; there are 0")]
-    [TestCase("arrivals: bursts, ", "", "s.yaml:10:37: 'burst' is for arrivals: bursts")]
+        "s.yaml:9:7: the pipeline needs 1 access nodes or more, as clients connect to one; there are 0")]
+    [TestCase("arrivals: bursts, ", "", "s.yaml:10:37: 'burst' requires 'arrivals: bursts'")]
     [TestCase("fork-rule: pre-fix", "fork-rule: prefixed",
         "s.yaml:15:20: 'prefixed' is not a fork rule; allowed: post-fix, pre-fix (did you mean 'pre-fix'?)")]
     [TestCase("gas: 7", "gas: 10000", "s.yaml:10:74: 10000 is out of range; allowed: 0 to 9999")]
@@ -106,7 +107,7 @@ public sealed class PipelineFormatTests
     {
         using StringWriter text = new();
         PlanText.Write(text, Plan.Of(Written.Load(Good)));
-        Assert.That(text.ToString(), Does.Contain("  pipeline: 0.5 calls per second, 2 clusters\n")
+        Assert.That(text.ToString(), Does.Contain("  pipeline: 0.5 requests per second, 2 clusters\n")
             .And.Contain("  behaviour: early on 0.000001 of chunks, of role: execution, count: 1\n")
             .And.Contain("consensus messages"));
     }

@@ -70,7 +70,7 @@ public sealed class ProfileTests
             .Replace("  persist: 2ms\n", "  persist: 2ms\n  check-signature: 5ms\n", StringComparison.Ordinal);
         InputFile file = InputFile.Of("p.yaml", Encoding.UTF8.GetBytes(text));
         Assert.That(() => Profile.Read(file), Throws.TypeOf<ScenarioException>().With.Message.Contains(
-            "'check-signature' is calibrated; it stands in 'calibration' and not here"));
+            "'check-signature' is already set under 'calibration'; remove it here"));
     }
 
     private static ScenarioFile Load(string profile) =>

@@ -89,20 +89,20 @@ public sealed class ProtocolFormatTests
     }
 
     [TestCase("pipeline: { clusters: 2, workload: { rate: 1 } }", "pipeline: { clusters: 5, workload: { rate: 1 } }",
-        "s.yaml:7:15: the pipeline needs 5 collection nodes or more, as a cluster needs at least one; there are 4")]
+        "s.yaml:7:15: the pipeline needs 5 collection nodes or more, as each cluster needs one; there are 4")]
     [TestCase("dkg-phase-views: 90", "dkg-phase-views: 160",
-        "s.yaml:10:7: staking, three phases and the safety threshold take 550 views; an epoch must have more, and that "
-        + "of one has 500")]
+        "s.yaml:10:7: the staking phase, three DKG phases and the safety threshold take 550 views; an epoch must have "
+        + "more, and that of one has 500")]
     [TestCase("extension-views: 200", "extension-views: 99",
         "s.yaml:13:24: extension-views is 99; it must be at least twice the safety-threshold, 100")]
     [TestCase("count: 1 }, leaves-after: 0", "count: 1 }, joins: 2, leaves-after: 1",
-        "s.yaml:18:72: they leave before they join; 'leaves-after' must be at least 'joins'")]
+        "s.yaml:18:72: these nodes would leave before they join; 'leaves-after' must be at least 'joins'")]
     [TestCase("role: consensus, count: 1 }, leaves-after: 0", "role: execution, count: 2 }, leaves-after: 0",
-        "s.yaml:10:7: epoch 1 needs 2 execution nodes or more, as a seal needs receipts by two; there are 1")]
+        "s.yaml:10:7: epoch 1 needs 2 execution nodes or more, as a seal needs receipts from two; there are 1")]
     [TestCase("version: 0.42.0", "version: new",
-        "s.yaml:22:63: 'new' is no semantic version; write for instance 0.42.1")]
+        "s.yaml:22:63: 'new' is not a semantic version such as 0.42.1")]
     [TestCase("{ crash: { nodes: [consensus-001] }", "{ pause: { nodes: [consensus-001] }",
-        "s.yaml:24:71: 'loses' means nothing to 'pause'; remove it")]
+        "s.yaml:24:71: 'loses' does not apply to 'pause'; remove it")]
     public void A_mistake_is_one_line_with_its_place(string right, string wrong, string message)
     {
         using Written files = new Written().With("s.yaml", Good.Replace(right, wrong, StringComparison.Ordinal));

@@ -54,7 +54,7 @@ public sealed class SettingParametersTests
         "{ cruise-ctl-min-view-duration: 1100ms, cruise-ctl-max-view-duration: 1200ms }",
         "s.yaml:15:33: cruise-ctl-min-view-duration must not exceed cruise-ctl-max-view-duration; here ")]
     [TestCase("200, hotstuff-min-timeout: 3s", "200", "s.yaml:16:33: this sets no parameter")]
-    [TestCase("view: 200", "view: 301", "s.yaml:16:11: by its plan the run has 300 views")]
+    [TestCase("view: 200", "view: 301", "s.yaml:16:11: the run is planned to last 300 views")]
     public void What_a_node_would_not_start_with_is_refused(string from, string to, string message)
     {
         using Written files = new Written().With("s.yaml", Good.Replace(from, to, StringComparison.Ordinal));
@@ -77,7 +77,7 @@ public sealed class SettingParametersTests
         PlanText.Write(plan, Plan.Of(Written.Load(Good.Replace("of: { role: consensus }", "of: { role: execution }",
             StringComparison.Ordinal).Replace("hotstuff-min-timeout: 2s", "hotstuff-min-timeout: 700ms",
             StringComparison.Ordinal))));
-        Assert.That(plan.ToString(), Does.Contain("note: the 'parameters' of image 'flags' do nothing")
+        Assert.That(plan.ToString(), Does.Contain("note: the 'parameters' of image 'flags' have no effect")
             .And.Not.Contain("with image 'flags'"));
     }
 }

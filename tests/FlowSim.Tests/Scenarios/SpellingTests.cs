@@ -38,7 +38,7 @@ public sealed class SpellingTests
     [TestCase("{ us-east-1: 3, eu-central-1: 2 }", "{ US-East-1: 60%, eu_central_1: 40% }")]
     [TestCase("{ us-east-1: 3, eu-central-1: 2 }", "{ us-east-1: 0.6, eu-central-1: 0.4 }")]
     [TestCase("{ us-east-1: 3, eu-central-1: 2 }", "{ us-east-1: 0,6, eu-central-1: 0,4 }", "write 0.6")]
-    [TestCase("{ us-east-1: 3, eu-central-1: 2 }", "{ us-east-1: 60%, eu-central-1: 2 }", "per cent")]
+    [TestCase("{ us-east-1: 3, eu-central-1: 2 }", "{ us-east-1: 60%, eu-central-1: 2 }", "percentages")]
     [TestCase("seeds: 1..3", "seeds: \"1..3\"")]
     [TestCase("seeds: 1..3", "seeds: 1 … 3")]
     [TestCase("seeds: 1..3", "seeds: 1-3")]
@@ -84,7 +84,7 @@ public sealed class SpellingTests
             "during: 10s" => "write 10s..",
             "during: 0m10..20m" => "0m10",
             "loss: 0.02" => "write 2%",
-            _ when written.Contains("[]", StringComparison.Ordinal) => "an empty list stands",
+            _ when written.Contains("[]", StringComparison.Ordinal) => "found an empty list",
             _ => null,
         });
 
@@ -101,15 +101,17 @@ public sealed class SpellingTests
             "      spike: { chance: 0.01, extra: 1.0 }\n", "      <<: *network\n"));
     }
 
-    [TestCase("question: Why?", "question: Timeouts: why?", "s.yaml:4:5: put the text in quotes, as it has a colon")]
+    [TestCase("question: Why?", "question: Timeouts: why?",
+        "s.yaml:4:5: put the text in quotes, as it contains a colon")]
     [TestCase("question: Why?", "question:Why?", "s.yaml:4:5: write a space after the colon")]
-    [TestCase("question: Why?", "question: 'What's up?'", "s.yaml:4:5: an apostrophe ends this text")]
-    [TestCase("question: Why?", "question: \"Beta\" is down?", "s.yaml:4:5: this text goes on after its quotes")]
-    [TestCase("question: Why?", "question: @beta is down?", "s.yaml:4:5: put the text in quotes, as it begins with")]
-    [TestCase("    question: Why?", "\u00A0\u00A0\u00A0\u00A0question: Why?", "a non-breaking space indents this line")]
+    [TestCase("question: Why?", "question: 'What's up?'", "s.yaml:4:5: an apostrophe ends this quoted string")]
+    [TestCase("question: Why?", "question: \"Beta\" is down?", "s.yaml:4:5: text follows the closing quote")]
+    [TestCase("question: Why?", "question: @beta is down?",
+        "s.yaml:4:5: put the text in quotes, as its first character")]
+    [TestCase("    question: Why?", "\u00A0\u00A0\u00A0\u00A0question: Why?", "indented with a non-breaking space")]
     [TestCase("      - name: two", "      -name: two", "write a space after the -")]
-    [TestCase("format: 2", "```yaml\nformat: 2", "s.yaml:1:1: this line of ``` is Markdown's")]
-    [TestCase("seeds: 1..3", "seeds: 3# three", "write a space before it")]
+    [TestCase("format: 2", "```yaml\nformat: 2", "s.yaml:1:1: this ``` line is a Markdown code fence")]
+    [TestCase("seeds: 1..3", "seeds: 3# three", "put a space before it")]
     public void What_is_no_YAML_is_told_by_its_cause(string plain, string written, string message)
     {
         using Written files = new Written().With("s.yaml", Written.Edited(plain, written));

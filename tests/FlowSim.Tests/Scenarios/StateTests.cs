@@ -110,11 +110,11 @@ public sealed class StateTests
 
     [TestCase("{ view: 9, final-view: 9 }", "the final view must be after 'view'")]
     [TestCase("{ view: 9, final-view: 99, phase: setup }", "'setup' is not a phase")]
-    [TestCase("{ view: 9, final-view: 99, phase: fallback }", "fallback needs a protocol section")]
+    [TestCase("{ view: 9, final-view: 99, phase: fallback }", "epoch fallback mode needs a protocol section")]
     [TestCase("{ view: 9, final-view: 99, phase: fallback, staking-ends: 50 }", "in fallback nobody stakes")]
     [TestCase("{ view: 9, final-view: 99, staking-ends: 99 }", "staking must end between 'view' and 'final-view'")]
     [TestCase("{ view: 9, final-view: 99, ends-in: 1.5s }", "planned ends are whole seconds")]
-    [TestCase("{ view: 9, final-view: 1000000000000 }", "the current epoch lasts longer than a hundred years")]
+    [TestCase("{ view: 9, final-view: 1000000000000 }", "the current epoch lasts more than 100 years")]
     [TestCase("testnet.csv", "'testnet.csv' is no state; write the path of a file ending in .json")]
     public void A_mistake_is_told(string state, string message)
     {

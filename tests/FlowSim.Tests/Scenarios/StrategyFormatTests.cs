@@ -52,26 +52,26 @@ public sealed class StrategyFormatTests
         "s.yaml:17:39: there is no image 'newer'; allowed: old, new (did you mean 'new'?)")]
     [TestCase("name: spork, image: new, at: 0s", true,
         "s.yaml:17:48: 0s is out of range; allowed: 1s to 8784h0m0s")]
-    [TestCase("name: hcu, image: new", true, "s.yaml:17:37: only 'spork' has image, at and preparation")]
+    [TestCase("name: hcu, image: new", true, "s.yaml:17:37: only 'spork' supports image, at and preparation")]
     [TestCase("name: spork, image: new, at: 120s, knowledge: snapshot", true,
-        "s.yaml:17:65: only 'hcu' has knowledge, also-stop, verifiers and stop-height")]
+        "s.yaml:17:65: only 'hcu' supports knowledge, also-stop, verifiers and stop-height")]
     [TestCase("name: hcu, stop-height: 7", true,
-        "s.yaml:17:43: a stop-height goes with 'verifiers: flag', and only with it")]
+        "s.yaml:17:43: 'stop-height' and 'verifiers: flag' must be used together")]
     [TestCase("name: hcu, also-stop: { verification: 3 }, verifiers: flag, stop-height: 7", true,
-        "s.yaml:17:73: 'also-stop' says already what stops verification nodes; remove this")]
+        "s.yaml:17:73: 'also-stop' already sets when verification nodes stop; remove 'verifiers'")]
     [TestCase("name: hcu, also-stop: { consensus: 9..3 }", true,
         "s.yaml:17:54: the range 9..3 is reversed; write the smaller number first")]
     [TestCase("name: hcu, also-stop: { consensus: 10% }", true,
-        "s.yaml:17:54: '10%' is no number of blocks up to 1000000000; write for instance 20, or 0..300")]
+        "s.yaml:17:54: '10%' is not a number of blocks up to 1000000000; write for instance 20, or 0..300")]
     [TestCase("name: hcu, also-stop: { execution: 0 }", true,
         "s.yaml:17:43: unknown key 'execution' in roles other than execution; it belongs under 'nodes'")]
     [TestCase("name: hcu, also-stop: { consensus: 0..300 }", true,
-        "s.yaml:17:41: by its plan the run has 300 views; a height to stop at must not be greater, or 'duration' must "
-        + "be longer")]
+        "s.yaml:17:41: the run is planned to last 300 views, so the stop height must not be greater; reduce it, or "
+        + "write a longer 'duration'")]
     [TestCase("name: rolling, knowledge: snapshot", true,
-        "s.yaml:17:45: only 'hcu' has knowledge, also-stop, verifiers and stop-height")]
+        "s.yaml:17:45: only 'hcu' supports knowledge, also-stop, verifiers and stop-height")]
     [TestCase("name: hcu", false,
-        "s.yaml:11:7: this strategy needs a protocol section: it waits for an event on the chain")]
+        "s.yaml:11:7: this strategy needs a protocol section: it waits for a service event")]
     public void A_mistake_is_one_line_with_its_place(string strategy, bool hasProtocol, string message)
     {
         using Written files = new Written().With("s.yaml", Text(strategy, hasProtocol ? Boundary : null));
@@ -82,13 +82,13 @@ public sealed class StrategyFormatTests
         Plan.Of(Written.Load(Text(strategy, asked)))[0].Spec.Upgrade!.Strategy;
 
     [TestCase("at: 60s", Harmless, true,
-        "s.yaml:13:48: by its plan the run is over at 1m0s; choose an earlier time, or a longer 'duration'")]
+        "s.yaml:13:48: the run is planned to end at 1m0s; choose an earlier time, or a longer 'duration'")]
     [TestCase("at: 30s", "", false,
         "s.yaml:13:48: a spork needs a protocol section: the new root commits to a protocol state")]
     [TestCase("at: 30s", "{ at: 9s, version-boundary: { height: 40, version: 0.42.0 } }", true,
         "s.yaml:10:115: a spork already changes the software; remove version-boundary and protocol-version")]
     [TestCase("at: 30s }\n      releases: [ { image: new, at: 0s } ]\n      #", Harmless, true,
-        "s.yaml:14:17: a spork changes everybody at once; write no rollouts and releases beside it")]
+        "s.yaml:14:17: a spork upgrades all nodes at once; remove 'rollouts' and 'releases'")]
     public void A_spork_must_fit_into_its_world(string when, string governance, bool hasProtocol, string message)
     {
         using Written files = new Written().With("s.yaml", SporkText(when, governance, hasProtocol));

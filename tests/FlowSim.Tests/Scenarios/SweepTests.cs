@@ -48,12 +48,13 @@ public sealed class SweepTests
         Is.EqualTo(0.125));
 
     [TestCase("target-view-time + 110ms", "target-view-tme + 110ms",
-        "s.yaml:8:37: there is no duration 'target-view-tme'; allowed: target-view-time, hotstuff-min-timeout, ")]
+        "s.yaml:8:37: 'target-view-tme' is not a duration parameter; allowed: target-view-time, "
+        + "hotstuff-min-timeout, ")]
     [TestCase("target-view-time + 110ms", "hotstuff-min-timeout - 135ms",
-        "s.yaml:9:29: 'cruise-ctl-max-view-duration' is written relative to itself; write ")]
+        "s.yaml:9:29: 'cruise-ctl-max-view-duration' is defined in terms of itself; ")]
     [TestCase("target-view-time + 110ms", "target-view-time + 110", "s.yaml:8:37: '110' has no unit; ")]
     [TestCase("target-view-time + 110ms", "target-view-time - 2s",
-        "s.yaml:8:37: this comes to -1.2s; it must be 0s or more")]
+        "s.yaml:8:37: this evaluates to -1.2s; it must be 0s or more")]
     [TestCase("600ms, 1s", "600ms, fast", "s.yaml:13:33: ")]
     [TestCase("600ms, 1s", "1s, 1s",
         "s.yaml:14:12: two sets are called '1s+KI=0.06', the first in line 14; rename one")]
@@ -92,7 +93,7 @@ public sealed class SweepTests
             Is.EqualTo(new[] { (100UL, 20UL), (100UL, 50UL) }));
         using StringWriter text = new();
         PlanText.Write(text, plan);
-        Assert.That(text.ToString(), Does.Contain("\n    fallback: 50 views before the end, by 100 views\n"));
+        Assert.That(text.ToString(), Does.Contain("\n    EFM: safety threshold 50 views, extensions of 100 views\n"));
     }
 
     [Test]
@@ -120,7 +121,7 @@ public sealed class SweepTests
     [TestCase("safety-threshold: 50 }", "safety-threshold: 400 }",
         "s.yaml:14:54: extension-views is 100; it must be at least twice the safety-threshold, 800")]
     [TestCase("safety-threshold: 50 }", "safety-threshold: 350, extension-views: 900 }",
-        "staking, three phases and the safety threshold take 510 views; ")]
+        "three DKG phases and the safety threshold take 510 views; ")]
     [TestCase("safety-threshold: 50 } }",
         "safety-threshold: 350, extension-views: 900 }, epoch: { views: 600 } }", null)]
     public void A_protocol_that_cannot_be_is_refused(string from, string to, string? message)

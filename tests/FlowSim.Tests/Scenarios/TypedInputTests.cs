@@ -129,5 +129,14 @@ public sealed class TypedInputTests
         Assert.That(files.Mistake(), Does.Contain("decimal comma").And.Contain($"write {meant}"));
     }
 
+    [Test]
+    public void The_wording_of_an_older_baseline_is_no_edit()
+    {
+        Scenario scenario = Written.Load(Written.Stormy).Scenarios[0];
+        string[] stored =
+            ["one: tau0 0.8 s, epochs of 100 views", "liar: vote-withholder: { role: consensus, count: 1 }"];
+        Assert.That(stored.Select(StoredPlanText.Current), Is.SubsetOf(PlanText.Of(scenario, scenario.Sets[0])));
+    }
+
     private static string[] Ids(string text) => [.. Plan.Of(Written.Load(text)).Select(run => run.Id)];
 }

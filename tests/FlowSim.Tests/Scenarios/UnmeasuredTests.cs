@@ -40,7 +40,7 @@ public sealed class UnmeasuredTests
         ScenarioFile file = Written.Load(text);
         if (takes is null) Assert.That(Plan.Of(file), Has.Count.EqualTo(4));
         else Assert.That(() => Plan.Of(file), Throws.TypeOf<ScenarioException>().With.Message.EndsWith(
-            $"s.yaml:15:9: {metric} cannot be measured here, as it takes {takes}; name another metric"));
+            $"s.yaml:15:9: {metric} cannot be measured here, as it requires {takes}; name another metric"));
     }
 
     /// <summary>Only the condition has a fault that ends.</summary>
@@ -65,7 +65,7 @@ public sealed class UnmeasuredTests
     [TestCase("recovery-time", "min: 0", false)]
     [TestCase("recovery-time", "max: 1", true)]
     [TestCase("unrecovered", "max: 1", false)]
-    [TestCase("unrecovered", "min: 5", true)]
+    [TestCase("unrecovered", "min: 1.5", true)]
     public void A_limit_needs_its_metric_only_where_it_holds(string metric, string bound, bool isBroken)
     {
         using Tiny tiny = new($"{Outage}{Sweep}    limits: [ {{ metric: {metric}, {bound}, in: [outage] }} ]\n");
@@ -128,13 +128,13 @@ public sealed class UnmeasuredTests
     {
         ScenarioFile file = Written.Load(Tiny.Text + "\n    decides: [wait-to-seal-p50]\n");
         Assert.That(() => Plan.Of(file), Throws.TypeOf<ScenarioException>().With.Message.EndsWith(
-            "wait-to-seal-p50 cannot be measured here, as it takes a 'pipeline'; name another metric"));
+            "wait-to-seal-p50 cannot be measured here, as it requires a 'pipeline'; name another metric"));
     }
 
     [Test]
     public void Expectations_maps_and_scoreboards_ask_for_what_can_be_measured()
     {
-        const string Faults = "recovery-time cannot be measured here, as it takes a fault that ends before the run";
+        const string Faults = "recovery-time cannot be measured here, as it requires a fault that ends before the run";
         AssertRefused(Tiny.Text + "\n      - { metric: wait-to-seal-p50, max: 9 }\n", "s.yaml:17:9: wait-to-seal-p50 ");
         AssertRefused(MapTests.Edited("worst-epoch-end-error, within: 30s", "recovery-time, max: 9"),
             $"s.yaml:18:16: {Faults}");

@@ -17,12 +17,12 @@ public sealed class UpgradeEventTests
     public void The_warm_up_ends_long_before(string upgrade, string governance, int views) =>
         Assert.That(Written.Load(Of(upgrade, governance)).Scenarios[0].WarmupViews, Is.EqualTo(views));
 
-    [TestCase(Crash, "    warmup-views: 19\n", "the crash of line 17 begins at 15s, in the first 19 views, which no "
-        + "mean counts; write 'warmup-views: 9', or a later crash")]
+    [TestCase(Crash, "    warmup-views: 19\n", "the crash in line 17 begins at 15s, in the first 19 views, which are "
+        + "warm-up and excluded from means; write 'warmup-views: 9', or a later crash")]
     [TestCase(Crash, "    warmup-views: 18\n", null)]
-    [TestCase("strategy: { name: spork, image: new, at: 50s, preparation: 180s }", "", "the spork stops all nodes at "
-        + "50s, typically they are back at 4m0s, and the run is over at 4m0s; write a longer 'duration', or a shorter "
-        + "'preparation'")]
+    [TestCase("strategy: { name: spork, image: new, at: 50s, preparation: 180s }", "",
+        "the spork stops all nodes at 50s and they are typically back at 4m0s, but the run ends at 4m0s; write a "
+        + "longer 'duration', or a shorter 'preparation'")]
     [TestCase("strategy: { name: spork, image: new, at: 50s, preparation: 179s }", "", null)]
     public void Plans_that_show_nothing_have_a_note(string upgrade, string more, string? note)
     {

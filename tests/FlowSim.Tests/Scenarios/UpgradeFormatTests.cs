@@ -196,27 +196,30 @@ public sealed class UpgradeFormatTests
     [TestCase("- image: new\n", "- image: newer\n",
         "s.yaml:29:18: there is no image 'newer'; allowed: old, new (did you mean 'new'?)")]
     [TestCase("by: node,", "by: operator, max-offline: 50%,",
-        "s.yaml:39:86: an operator restarts all of its nodes at once; remove 'max-offline', or write by: node")]
+        "s.yaml:39:86: with 'by: operator' all nodes of an operator restart together; remove 'max-offline', or write "
+        + "'by: node'")]
     [TestCase("{ share: 50% }, {", "{ share: 50% }, { share: 60% }, {",
-        "s.yaml:33:64: with this wave the shares come to 110% of the nodes; at most 100%")]
-    [TestCase("laggard: 30%", "laggard: 50%", "s.yaml:39:101: the habits come to 110% of the nodes; at most 100%")]
+        "s.yaml:33:64: with this wave the shares add up to 110% of the nodes; at most 100%")]
+    [TestCase("laggard: 30%", "laggard: 50%", "s.yaml:39:101: the habits add up to 110% of the nodes; at most 100%")]
     [TestCase("max-offline: 20%", "max-offline: 10%",
-        "s.yaml:35:24: verification-001 alone is more than 10% of the verification weight and could never restart")]
+        "s.yaml:35:24: verification-001 alone is more than 10% of the verification weight, so 'max-offline' would "
+        + "never let it restart; write a larger share")]
     [TestCase("{ image: new, of: { role: access }", "{ image: old, of: { nodes: [access-001] }",
-        "s.yaml:39:20: all these nodes have image 'old' already; there is nothing to roll out")]
+        "s.yaml:39:20: all these nodes already have image 'old'; there is nothing to roll out")]
     [TestCase("at: 70s }", "at: 70s }\n        - { act: swap, of: { role: execution }, at: 70s, image: new }",
-        "s.yaml:45:53: execution-002 is taken down then already by line 44; choose another time")]
-    [TestCase("backup: 20s", "backup: 90s", "s.yaml:45:83: the backup must be older than 'at', when it is put back")]
-    [TestCase("nodes: [execution-003]", "nodes: [consensus-003]", "s.yaml:45:38: consensus-003 could contradict "
-        + "its own signatures after that; choose execution, verification or access nodes")]
-    [TestCase("nodes: [execution-004]", "nodes: [collection-004]", "s.yaml:46:38: collection-004 would sign again "
-        + "what another node has signed; choose execution or access nodes")]
-    [TestCase("nodes: [execution-004]", "nodes: [verification-004]", "s.yaml:46:38: verification-004 would check "
-        + "the other node's chunks instead of its own; choose execution or access nodes")]
-    [TestCase("nodes: [execution-004]", "nodes: [access-001]", "s.yaml:46:78: execution-001 is no access node as "
-        + "access-001 is; name one of the same role")]
+        "s.yaml:45:53: execution-002 is taken offline at the same time by line 44; choose another time")]
+    [TestCase("backup: 20s", "backup: 90s",
+        "s.yaml:45:83: 'backup' must be earlier than 'at', the time of the restore")]
+    [TestCase("nodes: [execution-003]", "nodes: [consensus-003]",
+        "s.yaml:45:38: consensus-003 could equivocate after a restore; choose execution, verification or access nodes")]
+    [TestCase("nodes: [execution-004]", "nodes: [collection-004]", "s.yaml:46:38: collection-004 could equivocate with "
+        + "another node's safety data; choose execution or access nodes")]
+    [TestCase("nodes: [execution-004]", "nodes: [verification-004]", "s.yaml:46:38: verification-004 would verify the "
+        + "other node's chunks instead of its own; choose execution or access nodes")]
+    [TestCase("nodes: [execution-004]", "nodes: [access-001]",
+        "s.yaml:46:78: execution-001 and access-001 have different roles; name one of the access nodes")]
     [TestCase("from: execution-001", "from: execution-004",
-        "s.yaml:46:81: execution-004 has its own disk already; name another node")]
+        "s.yaml:46:81: execution-004 cannot clone its own disk; name another node")]
     [TestCase("from: execution-001", "from: execution-01", "s.yaml:46:81: there is no node 'execution-01'; allowed: "
         + "access-001, access-002, collection-001, collection-002, collection-003, collection-004, consensus-001, "
         + "consensus-002, consensus-003, consensus-004, execution-001, execution-002, execution-003, execution-004, "
@@ -224,28 +227,30 @@ public sealed class UpgradeFormatTests
         + "(did you mean 'execution-001'?)")]
     [TestCase(", from: execution-001", "", "s.yaml:46:18: 'clone-database' lacks the key 'from'")]
     [TestCase("at: 70s }", "at: 70s, from: execution-001 }",
-        "s.yaml:44:72: 'from' means nothing to 'crash'; remove it")]
-    [TestCase("at: 90s", "at: 90s, backup: 5s", "s.yaml:46:83: 'backup' means nothing to 'clone-database'; remove it")]
+        "s.yaml:44:72: 'from' does not apply to 'crash'; remove it")]
+    [TestCase("at: 90s", "at: 90s, backup: 5s", "s.yaml:46:83: 'backup' does not apply to 'clone-database'; remove it")]
     [TestCase("      operators:\n", "      specified: [ { image: new } ]\n      operators:\n",
         "s.yaml:47:20: write either 'from-height' or 'from-protocol-version'")]
     [TestCase("when: node-failure,", "when: no-seal,",
-        "s.yaml:62:11: line 56 answers the same alarm; put the steps of both into one")]
+        "s.yaml:62:11: the recovery in line 56 handles the same alert; merge their steps")]
     [TestCase("nodes: [execution-002] } } ]", "nodes: [access-002] } } ]",
-        "s.yaml:62:42: this is for execution nodes, and none is chosen; remove the step, or choose others")]
+        "s.yaml:62:42: this step applies to execution nodes, and none is selected; remove the step, or select other "
+        + "nodes")]
     [TestCase("{ act: verify-again }", "{ act: verify-again, image: old }",
-        "s.yaml:61:43: 'image' means nothing to 'verify-again'; remove it")]
+        "s.yaml:61:43: 'image' does not apply to 'verify-again'; remove it")]
     [TestCase("act: install, image: old,", "act: install,", "s.yaml:60:22: 'install' lacks the key 'image'")]
     [TestCase("act: crash", "act: crush",
-        "s.yaml:44:18: 'crush' is not an act; allowed: swap, stage, forget-migration, crash, restore-backup, "
+        "s.yaml:44:18: 'crush' is not an operator action; allowed: swap, stage, forget-migration, crash, "
+        + "restore-backup, "
             + "clone-database (did you mean 'crash'?)")]
     [TestCase("version: 0.41.4", "version: 0.41",
         "s.yaml:12:33: '0.41' is not a version such as 0.42.1 or 0.42.1-rc.3")]
     [TestCase("image: old }\n          lead", "image: new }\n          lead",
-        "s.yaml:37:38: 'new' is the right image of this rollout; write another")]
+        "s.yaml:37:38: 'new' is the intended image of this rollout; name a different one under 'wrong'")]
     [TestCase("      workload: { rate: 0.5 }\n", "      workload: { rate: 0.5 }\n      behaviours:\n"
         + "        - { name: early, of: { role: execution, count: 1 }, sensitivity: 1 }\n",
-        "s.yaml:13:7: nodes execute by their images here; remove the behaviours of the pipeline, "
-            + "or say them in 'images'")]
+        "s.yaml:13:7: with an 'upgrade' the images determine how nodes execute; remove 'behaviours' from 'pipeline', "
+        + "or move them to 'images'")]
     public void A_mistake_is_one_line_with_its_place(string from, string to, string message)
     {
         using Written files = new Written().With("s.yaml", Edited(from, to));
@@ -260,7 +265,7 @@ public sealed class UpgradeFormatTests
         Assert.That(text.ToString(), Does.Contain("  image: old, version 0.41.4\n")
             .And.Contain("  image: new, version 0.42.0-rc.1, schema 1\n")
             .And.Contain("  upgrade: 3 rollouts, 5 operator actions under 'mistakes'\n")
-            .And.Contain("  operators: assumptions throughout"));
+            .And.Contain("  operators: all response times are assumptions"));
     }
 
     private static UpgradeSpec Spec() => Plan.Of(Written.Load(Good))[0].Spec.Upgrade!;

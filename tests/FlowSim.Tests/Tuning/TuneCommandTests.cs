@@ -89,9 +89,9 @@ public sealed class TuneCommandTests
 
     [TestCase("900ms..3s", "900ms", "one value leaves nothing to search; write a range such as 900ms..2s")]
     [TestCase("900ms..3s", "3s..900ms", "the range 3s..900ms is reversed; write the smaller value first")]
-    [TestCase("900ms..3s", "longest-view + 1s..2s", "there is no duration 'longest-view'; ")]
+    [TestCase("900ms..3s", "longest-view + 1s..2s", "'longest-view' is not a duration parameter; ")]
     [TestCase("900ms..3s", "hotstuff-min-timeout + 1s..2s", "'hotstuff-min-timeout' is relative to itself; ")]
-    [TestCase("tune: {", "sweep: { KI: [0.06, 0.6] }\n    tune: {", "'tune' looks for sets itself; ")]
+    [TestCase("tune: {", "sweep: { KI: [0.06, 0.6] }\n    tune: {", "'tune' generates its own sets; ")]
     [TestCase("900ms..3s", "900..3000", "'900' has no unit; write 900ms or 900s")]
     [TestCase("hotstuff-min-timeout:", "timeout:", "'timeout' is not a flag or a constant; ")]
     [TestCase("runs: 400", "runs: 100",

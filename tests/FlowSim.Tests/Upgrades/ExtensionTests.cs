@@ -14,7 +14,7 @@ public sealed class ExtensionTests
         Rollout plan = Read(format, "{ image: new, from: 100s, nightly: 3 }").Plan;
         Assert.That(format.Schema(false).ToJsonString(), Does.Contain("In one of so many nights."));
         Assert.That(() => Read(format, "{ image: new, from: 1s, window: 1s, nightly: 3 }"), Throws.Exception.Message
-            .EqualTo("s.yaml:1:46: 'nightly' and 'window' exclude each other; keep one"));
+            .EqualTo("s.yaml:1:46: 'nightly' and 'window' are mutually exclusive; keep one"));
 
         double[] times = [.. Stops(plan with { Image = 1, Nodes = SomeUpgrade.Everybody }).Select(stop => stop.At)];
         Assert.That(times, Has.Length.EqualTo(SomeChain.Nodes.Length));

@@ -28,8 +28,8 @@ internal static class ActivationRules
             if (stranded.Count == 0) continue;
             string who = Words.List([.. stranded.OrderBy(role => role.Key)
                 .Select(role => Words.Count(role.Count(), $"{NodesFormat.NameOf(role.Key)} node"))]);
-            yield return new Note($"stranded {activation.Name}", $"{who} will stop as too old for {activation.Name} "
-                + "and stay offline: no release, rollout or operator action brings a sufficient image; write "
+            yield return new Note($"stranded {activation.Name}", $"{who} will exit as outdated for {activation.Name} "
+                + "and stay offline: no release, rollout or operator action provides a compatible image; write "
                 + $"'releases: [ {{ image: {enough.Name}, at: 0s }} ]' under 'upgrade'");
             yield break;
         }

@@ -68,7 +68,7 @@ internal static class BehaviourRules
             foreach (WrittenImageBehaviour never in written.Behaviours.Where(one => IsNeverActive(one.Value, run)))
             {
                 yield return new Note($"never {never.Name.Text}", Invariant($"line {never.ConditionAt.Line}: ")
-                    + $"'{never.Name.Text}' never applies, as governance does not ask for its version; write {tie}");
+                    + $"'{never.Name.Text}' never applies, as governance never activates its version; write {tie}");
             }
         }
     }
@@ -83,9 +83,10 @@ internal static class BehaviourRules
         {
             Image image = upgrade.Images[rollout.Image];
             if (!specified.All(other => Differ(AtFirst(image, run), AtFirst(other, run)))) continue;
-            yield return new Note($"unspecified {image.Name}", $"'{image.Name}' changes the rules, and under 'rolling' "
-                + "nothing says from which height on they are the right ones, so every node with it counts as diverged "
-                + $"on the chunks that they change; write for instance 'specified: [ {{ image: {image.Name}, "
+            yield return new Note($"unspecified {image.Name}",
+                $"'{image.Name}' changes the execution rules, but under 'rolling' nothing defines the height from "
+                + "which they are correct, so every node with this image counts as diverged on the affected chunks; "
+                + $"write for instance 'specified: [ {{ image: {image.Name}, "
                 + Invariant($"from-height: {PlannedLength.ViewAt(rollout.From, run.Set) + 1} }} ]', or put an ")
                 + "unintended change under the image's 'bugs'");
         }

@@ -32,8 +32,8 @@ internal static class FaultRules
         foreach (int node in fault.Nodes.Members)
         {
             if (other.Nodes.Contains(node))
-                throw text.DuringAt.Error(FormattableString.Invariant(
-                    $"{nodes[node].Name} is down already by the crash in line {earlier.At.Line}; ")
+                throw text.DuringAt.Error(FormattableString.Invariant($"{nodes[node].Name} is already offline from ")
+                    + FormattableString.Invariant($"the crash in line {earlier.At.Line}; ")
                     + "leave time between them, or exclude the node");
         }
     }
@@ -43,8 +43,8 @@ internal static class FaultRules
     {
         return run.Met.Faults.Where(fault => fault.During.From >= run.End)
             .Select(fault => new Note($"late {fault.Name}",
-                $"the {fault.Name} begins at {PlannedLength.Format(fault.During.From)}, but by its plan the run is "
-                + $"over at {PlannedLength.Format(run.End)}; {Advice(fault)}, or an earlier fault"));
+                $"the {fault.Name} begins at {PlannedLength.Format(fault.During.From)}, but the run is planned to end "
+                + $"at {PlannedLength.Format(run.End)}; {Advice(fault)}, or an earlier fault"));
     }
 
     /// <summary>What to write so that runs meet a fault, whatever the views take.</summary>
@@ -66,9 +66,9 @@ internal static class FaultRules
             fault.During.From == SimTime.Zero && fault.During.Until >= longest);
         if (lastsThroughout || Seconds(longest) < Alike * Seconds(shortest)) yield break;
         yield return new Note("unequal lengths",
-            $"by their plan the runs of {first.Set.Name} last {PlannedLength.Format(shortest)} and "
-            + $"those of {last.Set.Name} {PlannedLength.Format(longest)}, so that the same fault is a larger "
-            + "share of the shorter ones; write 'duration: "
+            $"the runs of {first.Set.Name} are planned to last {PlannedLength.Format(shortest)} and those of "
+            + $"{last.Set.Name} {PlannedLength.Format(longest)}, so the same fault covers a larger share of the "
+            + "shorter runs; write 'duration: "
             + FormattableString.Invariant($"{{ time: {Math.Ceiling(Seconds(longest))}s }}'"));
     }
 
@@ -110,7 +110,8 @@ internal static class UsualWarmup
             .Where(one => one.From < PlannedLength.TimeOf(views, run.Set))
             .Select(one => new Note($"early {one.Name}",
                 $"the {one.Name} begins at {PlannedLength.Format(one.From)}, in the first "
-                + FormattableString.Invariant($"{views} views, which no mean counts; write 'warmup-views: ")
+                + FormattableString.Invariant($"{views} views, which are warm-up and excluded from means; write ")
+                + "'warmup-views: "
                 + FormattableString.Invariant($"{Before(one, run.Set.Epoch.TargetView)}', or a later {one.Kind}")));
     }
 
@@ -138,7 +139,7 @@ internal static class UsualWarmup
     }
 
     private static Event Written(string kind, int line, SimTime from) =>
-        new(kind, FormattableString.Invariant($"{kind} of line {line}"), from);
+        new(kind, FormattableString.Invariant($"{kind} in line {line}"), from);
 
     private static ulong Before(Event one, SimDuration view) =>
         (ulong)((one.From - SimTime.Zero).Nanoseconds / view.Nanoseconds) / 2;

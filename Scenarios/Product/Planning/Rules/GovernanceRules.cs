@@ -27,7 +27,7 @@ internal static class GovernanceRules
                 case ContractCall.SetBoundary { Boundary: var boundary }:
                     SemanticVersion version = SemanticVersion.Parse(boundary.Version)!;
                     RefuseForImages(plan, at, version, IsTakenBack(plan, i, boundary.Height.Value));
-                    plan.PlannedLength.Refuse(at, "boundary's height", boundary.Height.Value);
+                    plan.PlannedLength.Refuse(at, "boundary height", boundary.Height.Value);
                     RefuseBeyondTheEnd(plan, boundary.Height.Value);
                     RefuseFrozen(plan, at, boundary.Height.Value, freeze);
                     known.Add(boundary.Height.Value);
@@ -36,8 +36,8 @@ internal static class GovernanceRules
                     break;
                 case ContractCall.DeleteBoundary { Height.Value: var height }:
                     if (known.Add(height))
-                        throw at.Error(FormattableString.Invariant(
-                            $"no earlier act sets a boundary at height {height}; there is nothing to delete"));
+                        throw at.Error("no earlier action sets a boundary at height "
+                            + FormattableString.Invariant($"{height}; there is nothing to delete"));
                     standing.Remove(height);
                     break;
             }
@@ -47,14 +47,14 @@ internal static class GovernanceRules
     private static void RefuseForImages(PlannedUpgrade plan, Place at, SemanticVersion version, bool isTakenBack)
     {
         if (!plan.HasStops && plan.Spec.Strategy.Awaits != AwaitedEvent.VersionBoundary)
-            throw at.Error($"under '{plan.Text.WrittenStrategy.Name}' nobody stops at a boundary; write the strategy "
-                + "'hcu', or remove this act");
+            throw at.Error($"under '{plan.Text.WrittenStrategy.Name}' no node stops at a version boundary; use the "
+                + "strategy 'hcu', or remove this action");
         if (plan.Spec.Images.All(image => image.Version?.CompareTo(version) >= 0))
-            throw at.Error($"no image is older than {version}, so this stops nobody; write a newer version, or an "
-                + "image that is older");
+            throw at.Error($"no image is older than {version}, so this boundary stops no node; write a newer version, "
+                + "or add an older image");
         if (!isTakenBack && plan.Spec.Images.All(image => image.Version?.CompareTo(version) < 0))
-            throw at.Error($"no image has version {version} or a newer one, so execution ends at this height for good; "
-                + $"the newest is {plan.Spec.Images.Select(image => image.Version).Max()}");
+            throw at.Error($"no image has version {version} or newer, so execution halts permanently at this height; "
+                + $"the newest image has {plan.Spec.Images.Select(image => image.Version).Max()}");
     }
 
     /// <summary>What governance moves or deletes later may say what it likes until then.</summary>
@@ -70,16 +70,16 @@ internal static class GovernanceRules
     {
         if (plan.Spec.Strategy is not HeightCoordinatedUpgrade { Others.Farthest: > 0 and var farthest }) return;
         Place at = plan.Text.WrittenStrategy.Find(StrategyFormat.AlsoStop)!.At;
-        plan.PlannedLength.Refuse(at, "height to stop at", boundary + farthest);
+        plan.PlannedLength.Refuse(at, "stop height", boundary + farthest);
     }
 
     /// <summary>A boundary must be further ahead than the freeze period, from height 0 or above.</summary>
     private static void RefuseFrozen(PlannedUpgrade plan, Place at, ulong height, ulong freeze)
     {
         if (height > freeze || plan.Text.Specified.Count > 0) return;
-        throw at.Error(FormattableString.Invariant(
-            $"the contract refuses a boundary within its freeze period of {freeze} blocks; write a greater height, ")
-            + "an earlier 'freeze-period' act, or, if that is the point, 'specified'");
+        throw at.Error("the contract rejects a boundary within its freeze period of "
+            + FormattableString.Invariant($"{freeze} blocks; write a greater height, ")
+            + "add an earlier 'freeze-period' action, or add 'specified' to simulate the rejection");
     }
 
     private static void RefuseDisorder(PlannedUpgrade plan, Place at, SortedList<ulong, SemanticVersion> standing)
@@ -87,10 +87,9 @@ internal static class GovernanceRules
         for (int i = 1; i < standing.Count; i++)
         {
             if (standing.Values[i].CompareTo(standing.Values[i - 1]) >= 0 || plan.Text.Specified.Count > 0) continue;
-            throw at.Error(FormattableString.Invariant(
-                $"{standing.Values[i]} from height {standing.Keys[i]} on is older than {standing.Values[i - 1]} ")
-                + FormattableString.Invariant($"from {standing.Keys[i - 1]} on, and nodes drop such a beacon; write ")
-                + "rising versions, or, if that is the point, 'specified'");
+            throw at.Error(FormattableString.Invariant($"version {standing.Values[i]} at height {standing.Keys[i]} is ")
+                + FormattableString.Invariant($"older than {standing.Values[i - 1]} at height {standing.Keys[i - 1]}, ")
+                + "and nodes ignore such a beacon; write ascending versions, or add 'specified' to simulate this");
         }
     }
 
@@ -107,9 +106,9 @@ internal static class GovernanceRules
             Place at = act.Written.At;
             bool isOfExecution = upgrade is ServiceEvent.ExecutionVersionUpgrade;
             if (isOfExecution && plan.Spec.Strategy.Awaits != AwaitedEvent.ExecutionVersion)
-                throw at.Error($"under '{plan.Text.WrittenStrategy.Name}' execution has no version of its own; write "
-                    + "the strategy 'component-versions', or remove this act");
-            plan.PlannedLength.Refuse(at, "view of activation", upgrade.ActiveView.Value);
+                throw at.Error($"under '{plan.Text.WrittenStrategy.Name}' there is no separate execution version; use "
+                    + "the strategy 'component-versions', or remove this action");
+            plan.PlannedLength.Refuse(at, "activation view", upgrade.ActiveView.Value);
             if (plan.Text.Specified.Count == 0)
             {
                 RefuseTooSoon(at, upgrade.ActiveView.Value, protocol.Spec.SafetyThreshold);
@@ -125,9 +124,9 @@ internal static class GovernanceRules
     private static void RefuseTooSoon(Place at, ulong view, ulong threshold)
     {
         if (view > threshold) return;
-        throw at.Error(FormattableString.Invariant(
-            $"nodes reject a view within the safety-threshold of {threshold}; ")
-            + "write a greater view, or, if that is the point, 'specified'");
+        throw at.Error(
+            FormattableString.Invariant($"nodes reject an activation view within the safety-threshold of {threshold}; ")
+            + "write a greater view, or add 'specified' to simulate the rejection");
     }
 
     private static void RefuseJump(Place at, ulong version, ulong first, ulong newest)
@@ -136,9 +135,8 @@ internal static class GovernanceRules
         string allowed = newest == first
             ? FormattableString.Invariant($"{first + 1}")
             : FormattableString.Invariant($"{first + 1} to {newest + 1}");
-        throw at.Error(FormattableString.Invariant(
-            $"the chain begins with version {first}, and nodes reject all but ")
-            + $"the next one; allowed here: {allowed}, or, if that is the point, any with 'specified'");
+        throw at.Error(FormattableString.Invariant($"the chain starts at version {first}, and nodes accept only ")
+            + $"the next version; allowed here: {allowed}, or add 'specified' to simulate the rejection");
     }
 
     /// <summary>Whether the consensus nodes that stop at a boundary leave enough others to certify blocks.</summary>
@@ -154,10 +152,10 @@ internal static class GovernanceRules
             int most = boundary.Max(stop => boundary.Count(other =>
                 other.When <= stop.When && stop.When < other.When + away));
             if (most <= spare) continue;
-            yield return new Note("consensus stops", FormattableString.Invariant(
-                $"from height {boundary.Key.Value} on {most} of {all} consensus nodes are away at a time if ")
-                + $"a swap takes {GoDuration.Format(away)}, the median, and a block needs more than two thirds: "
-                + "nothing becomes final until enough are back" + Advice(all, spare, away, run.Set));
+            yield return new Note("consensus stops", FormattableString.Invariant($"after height {boundary.Key.Value}, ")
+                + FormattableString.Invariant($"{most} of {all} consensus nodes are offline at once if ")
+                + $"a swap takes the median {GoDuration.Format(away)}; a QC needs more than two thirds, so "
+                + "finalization stalls until enough are back" + Advice(all, spare, away, run.Set));
         }
     }
 
@@ -188,6 +186,6 @@ internal static class GovernanceRules
     {
         if (spare == 0) return "";
         ulong blocks = 2 * (PlannedLength.ViewAt(SimTime.Zero + away, set) + 1) * (ulong)(all - 1) / (ulong)spare;
-        return FormattableString.Invariant($"; let them stop one after the other, as in 'consensus: 0..{blocks}'");
+        return FormattableString.Invariant($"; stagger their stops, as in 'consensus: 0..{blocks}'");
     }
 }

@@ -13,8 +13,8 @@ internal static class ImageRules
     public static void BesideBehaviours(SharedWorld world)
     {
         if (world.Scenario is { Upgrade: { } upgrade, Pipeline.Behaviours.Count: > 0 })
-            throw upgrade.At.Error("nodes execute by their images here; remove the behaviours of the pipeline, "
-                + "or say them in 'images'");
+            throw upgrade.At.Error("with an 'upgrade' the images determine how nodes execute; remove 'behaviours' from "
+                + "'pipeline', or move them to 'images'");
     }
 
     /// <summary>Each behaviour comes to something, and one name is one behaviour.</summary>
@@ -30,9 +30,10 @@ internal static class ImageRules
                 if (known.TryAdd(entry.Name.Text, entry)) continue;
                 WrittenImageBehaviour first = known[entry.Name.Text];
                 if (entry.Value.Behaviour == first.Value.Behaviour) continue;
-                throw entry.Name.At.Error(FormattableString.Invariant(
-                    $"'{entry.Name.Text}' has another sensitivity in line {first.Name.At.Line}, but behaviours of one ")
-                    + "name differ on the same chunks; rename one, or make them equal");
+                throw entry.Name.At.Error(
+                    FormattableString.Invariant($"'{entry.Name.Text}' has a different sensitivity in line ")
+                    + FormattableString.Invariant($"{first.Name.At.Line}, but behaviours with the same ")
+                    + "name affect the same chunks; rename one, or make them equal");
             }
         }
     }
@@ -48,11 +49,12 @@ internal static class ImageRules
         StrategyKind strategy = plan.Text.WrittenStrategy.Kind;
         if (entry.Condition is { } condition && condition != strategy.Condition)
             throw entry.ConditionAt.Error($"under '{strategy.Name}' "
-                + (strategy.Condition is null ? "an image executes every block alike" : "nothing goes by this")
+                + (strategy.Condition is null ? "an image applies the same rules to every "
+                + "block" : "this key has no effect")
                 + $"; remove this key, or choose the strategy '{StrategyWith(condition)}'");
         if (place > 0 && strategy.Condition is null)
-            throw entry.Name.At.Error($"under '{strategy.Name}' an image has one behaviour for every "
-                + "block, the first; remove the others");
+            throw entry.Name.At.Error(
+                $"under '{strategy.Name}' an image applies its first behaviour to every block; remove the others");
     }
 
     private static string StrategyWith(Field condition) =>
@@ -71,9 +73,9 @@ internal static class ImageRules
                 WrittenBug first = known[bug.Name.Text];
                 if (bug.Value.ChancePerBillion == first.Value.ChancePerBillion
                     && bug.Value.GetType() == first.Value.GetType()) continue;
-                throw bug.Name.At.Error(FormattableString.Invariant(
-                    $"'{bug.Name.Text}' has another chance or effect in line {first.Name.At.Line}, but bugs of one ")
-                    + "name strike the same chunks; rename one, or make them equal");
+                throw bug.Name.At.Error(FormattableString.Invariant($"'{bug.Name.Text}' has a different chance or ")
+                    + FormattableString.Invariant($"effect in line {first.Name.At.Line}, but bugs with the same ")
+                    + "name affect the same chunks; rename one, or make them equal");
             }
         }
     }
@@ -87,9 +89,8 @@ internal static class ImageRules
         ulong version = bug.Value.ProtocolVersion!.Value;
         RefuseUnasked(plan, at, version);
         if (!image.Image.Protocol.Reads(version))
-            throw at.Error(FormattableString.Invariant(
-                $"the image does not handle version {version} of the protocol state and ends at such a block; ")
-                + FormattableString.Invariant($"allowed: {image.Image.Protocol.Oldest} to ")
+            throw at.Error(FormattableString.Invariant($"the image does not support protocol state version {version} ")
+                + FormattableString.Invariant($"and exits at such a block; allowed: {image.Image.Protocol.Oldest} to ")
                 + FormattableString.Invariant($"{image.Image.Protocol.NewestRead} (see protocol-versions)"));
     }
 
@@ -111,9 +112,9 @@ internal static class ImageRules
     {
         if (support.Reads(first)) return;
         (ulong oldest, ulong newest) = (ulong.Min(support.Oldest, first), ulong.Max(support.NewestRead, first));
-        throw image.Name.At.Error(FormattableString.Invariant($"the chain begins with version {first} of {what}, ")
-            + "which this image does not handle, so that nodes end as soon as they start with it; write "
-            + FormattableString.Invariant($"'{key}: [{oldest}, {newest}]', or let nodes begin with another image"));
+        throw image.Name.At.Error(FormattableString.Invariant($"the chain starts at version {first} of {what}, ")
+            + "which this image does not support, so nodes would exit on startup; write "
+            + FormattableString.Invariant($"'{key}: [{oldest}, {newest}]', or start the nodes with another image"));
     }
 
     /// <summary>The changes of what is specified.</summary>
@@ -132,8 +133,8 @@ internal static class ImageRules
                 throw at.Error("without a pipeline nothing executes; add a 'pipeline', or remove 'specified'");
             // An image may have another behaviour from a version on, but not from a height on.
             if (change.Image == image && change is SpecifiedChange.FromHeight)
-                throw at.Error($"'{text.Image.Text}' is the specified image before this change already; remove the "
-                    + "change, or write another image (what an image does wrong stands under its 'bugs')");
+                throw at.Error($"'{text.Image.Text}' is already the specified image before this change; remove the "
+                    + "change, or name another image (list an image's errors under its 'bugs')");
             image = change.Image;
             if (change is SpecifiedChange.FromHeight from)
             {
@@ -152,7 +153,7 @@ internal static class ImageRules
     private static void RefuseDisorder(Place at, string what, ulong number, ulong? before)
     {
         if (before is null || number > before) return;
-        throw at.Error(FormattableString.Invariant($"this {what} is not above that of the change before, {before}; ")
+        throw at.Error(FormattableString.Invariant($"this {what} is not above that of the previous change, {before}; ")
             + "list changes in order");
     }
 
@@ -173,8 +174,8 @@ internal static class ImageRules
             throw at.Error("without a protocol section blocks have no version; write a height");
         if (version <= versions.Max) return;
         string known = string.Join(", ", versions.Select(one => FormattableString.Invariant($"{one}")));
-        throw at.Error(FormattableString.Invariant(
-            $"no block ever has version {version}; those that governance asks for and the chain begins with: {known}"));
+        throw at.Error(FormattableString.Invariant($"no block ever has version {version}; the initial version and ")
+            + FormattableString.Invariant($"those that governance activates are {known}"));
     }
 
     /// <summary>Images that no node gets in any set: what one cell of a grid lacks another has.</summary>
@@ -195,8 +196,8 @@ internal static class ImageRules
     {
         if (sets[0].Scenario.Grid is { KeepsSensitivities: false }
             && sets.All(run => run.Spec.Upgrade!.Images.All(image => image.Behaviours.Count == 0)))
-            yield return new Note("alike", "no image has 'behaviours', so that all execute alike and 'sensitivities' "
-                + "decides nothing; write, for the new image, 'behaviours: [ { name: new, sensitivity: 1 } ]'");
+            yield return new Note("alike", "no image has 'behaviours', so all execute identically and 'sensitivities' "
+                + "has no effect; add 'behaviours: [ { name: new, sensitivity: 1 } ]' to the new image");
     }
 
     /// <summary>A database that was migrated keeps older images from starting.</summary>
@@ -218,10 +219,10 @@ internal static class ImageRules
                     .Select(one => upgrade.Images[one]).Append(upgrade.FirstOf(node)).MaxBy(one => one.Schema)!;
                 if (newest.Schema > upgrade.Images[image].Schema)
                     return [new Note("no way back", $"at {PlannedLength.Format(at)} {nodes[node].Name} gets image "
-                        + $"'{upgrade.Images[image].Name}', which does not start once '{newest.Name}' has migrated the "
-                        + "database: the node stays down" + (nodes[node].Role is Role.Consensus or Role.Collection
+                        + $"'{upgrade.Images[image].Name}', which cannot start once '{newest.Name}' has migrated the "
+                        + "database, so the node stays offline" + (nodes[node].Role is Role.Consensus or Role.Collection
                             ? ""
-                            : "; to go back write the act 'restore-backup'"))];
+                            : "; to downgrade, use the action 'restore-backup'"))];
             }
         }
 

@@ -23,7 +23,7 @@ internal static class MemberRules
         bool isOfProfile = !string.Equals(pipeline.At.File, scenario.NodesAt.File, StringComparison.Ordinal);
         RefuseTooFew(pipeline.Spec, isOfProfile ? scenario.NodesAt : pipeline.At,
             isOfProfile ? $"profile {scenario.Profile} has transactions, so it" : "the pipeline", scenario.Nodes,
-            isOfProfile ? $"; write so many, or 'profile: {Plain}', where blocks are empty" : "");
+            isOfProfile ? $"; add nodes, or use 'profile: {Plain}', whose blocks are empty" : "");
     }
 
     /// <summary>Every epoch has members of each role, under each seed.</summary>
@@ -54,11 +54,11 @@ internal static class MemberRules
     /// <summary>The fewest nodes of each role that a pipeline works with, and why.</summary>
     public static IReadOnlyList<(Role Role, int Least, string Why)> Needs(PipelineSpec spec) =>
     [
-        (Role.Collection, spec.Clusters.Count, "a cluster needs at least one"),
-        (Role.Execution, LeastExecutors, "a seal needs receipts by two"),
-        (Role.Verification, spec.Verification.PerChunk, "so many check each chunk"),
-        (Role.Access, 1, "clients call one"),
-        (Role.Consensus, 1, "somebody makes blocks"),
+        (Role.Collection, spec.Clusters.Count, "each cluster needs one"),
+        (Role.Execution, LeastExecutors, "a seal needs receipts from two"),
+        (Role.Verification, spec.Verification.PerChunk, "each chunk is assigned to that many"),
+        (Role.Access, 1, "clients connect to one"),
+        (Role.Consensus, 1, "blocks need a proposer"),
     ];
 
     private static void RefuseTooFew(
@@ -81,7 +81,7 @@ internal static class MemberRules
         {
             if (set.Epoch.Leaders is not { } leaders) continue;
             if (scenario.In(set).Protocol is not null)
-                throw leaders.At.Error("with a protocol section the chain draws the leaders; leave out 'leaders'");
+                throw leaders.At.Error("with a protocol section leaders are selected by weight; remove 'leaders'");
             Turns.Of(leaders, scenario.Nodes, seed: 0);
         }
     }
@@ -93,12 +93,12 @@ internal static class MemberRules
         (Role Role, Func<int, int> Least, string Why)[] needs =
         [
             (Role.Consensus, all => (int)Quorum.ToCertify((ulong)all),
-                "a block needs the votes of {0}: nothing becomes final any more"),
-            (Role.Collection, _ => 1, "no transaction gets into a block any more"),
+                "a QC needs {0} votes: finalization halts"),
+            (Role.Collection, _ => 1, "no more transactions are included in blocks"),
             (Role.Verification, _ => pipeline.Verification.PerChunk,
-                "each chunk needs {0}: consensus nodes end, as they cannot assign chunks, and the chain stops"),
+                "each chunk needs {0}: consensus nodes exit because chunk assignment fails, and the chain halts"),
             (Role.Execution, _ => pipeline.Sealing.RequiredExecutors,
-                "a seal needs receipts by {0}: nothing is sealed any more"),
+                "a seal needs receipts from {0}: sealing halts"),
         ];
         foreach ((Role role, Func<int, int> least, string why) in needs)
         {
@@ -141,7 +141,7 @@ internal static class MemberRules
             return [new Note("no quorum for good",
                 $"from {PlannedLength.Format(since)} to the end of the run at most "
                 + FormattableString.Invariant($"{100m * reached / total:0.#} % of the consensus weight can vote ")
-                + "together, and a block needs more than two thirds: nothing becomes final any more; "
+                + "together, and a QC needs more than two thirds: finalization halts; "
                 + (silent.Length > 0
                     ? "write fewer vote-withholders, or fewer nodes with faults"
                     : $"write an end for the fault, as in 'during: {PlannedLength.Format(since)}.."
@@ -177,9 +177,10 @@ internal static class MemberRules
             int left = executors.Count(node => !IsAway(node));
             if (left < int.Min(executors.Length, pipeline.Sealing.RequiredExecutors))
             {
-                return [new Note("too few to execute", from + FormattableString.Invariant(
-                    $"{left} of {executors.Length} execution nodes are there, and a seal needs receipts by ")
-                    + FormattableString.Invariant($"{pipeline.Sealing.RequiredExecutors}: nothing is sealed any more; ")
+                return [new Note("too few to execute", from + FormattableString.Invariant($"{left} of ")
+                    + FormattableString.Invariant($"{executors.Length} execution nodes are online, and a seal needs ")
+                    + "receipts from "
+                    + FormattableString.Invariant($"{pipeline.Sealing.RequiredExecutors}: sealing halts; ")
                     + Advice)];
             }
 
@@ -189,9 +190,9 @@ internal static class MemberRules
             double chunks = 1 / AllAway(pipeline.Verification.PerChunk, away, verifiers.Length);
             if (chunks > (run.End - since).TotalSeconds / run.Set.Epoch.TargetView.TotalSeconds) continue;
             string which = chunks == 1 ? "every chunk" : FormattableString.Invariant($"one chunk in {chunks:0}");
-            return [new Note("too few to verify", from + FormattableString.Invariant(
-                $"{away} of {verifiers.Length} verification nodes are away: all verifiers of {which} are among them, ")
-                + $"and from the first such chunk on nothing is sealed; {Advice}")];
+            return [new Note("too few to verify", from + FormattableString.Invariant($"{away} of {verifiers.Length} ")
+                + FormattableString.Invariant($"verification nodes are offline, including all verifiers of {which}: ")
+                + $"sealing halts at the first such chunk; {Advice}")];
         }
 
         return [];

@@ -26,8 +26,8 @@ internal static class OperatorRules
                 + "'schema: 1' for the new image, or remove this");
         if (plan.Text.WrittenOperator.AsleepAt is { } asleep && plan.Text.Releases.Count == 0
             && plan.Text.Recoveries.Count == 0 && plan.Spec.Strategy.Spork is null)
-            throw asleep.Error("sleeping operators are late for releases and recoveries, but there are none; write "
-                + "'releases' or 'recovery', or remove this");
+            throw asleep.Error("'asleep' only delays releases and recoveries, and there are none; write 'releases' or "
+                + "'recovery', or remove this");
     }
 
     /// <summary>What they do once: when, and whether the nodes can stand it.</summary>
@@ -56,9 +56,9 @@ internal static class OperatorRules
         foreach (int node in act.Nodes.Members)
         {
             if (!other.Nodes.Contains(node)) continue;
-            string what = other is OperatorAct.Stage ? "gets an image then" : "is taken down then";
-            throw text.AtAt.Error(FormattableString.Invariant(
-                $"{plan.Nodes[node].Name} {what} already by line {earlier.AtAt.Line}; choose another time"));
+            string what = other is OperatorAct.Stage ? "is given a staged image" : "is taken offline";
+            throw text.AtAt.Error(FormattableString.Invariant($"{plan.Nodes[node].Name} {what} at the same time by ")
+                + FormattableString.Invariant($"line {earlier.AtAt.Line}; choose another time"));
         }
     }
 
@@ -77,8 +77,8 @@ internal static class OperatorRules
         {
             if (plan.Nodes[new NameIndex([.. plan.Nodes.Select(node => node.Name)]).IndexOf(name.Text)].Role
                 is Role.Consensus or Role.Collection)
-                throw name.At.Error($"{name.Text} could contradict its own signatures after a restore; choose "
-                    + "execution, verification or access nodes");
+                throw name.At.Error(
+                    $"{name.Text} could equivocate after a restore; choose execution, verification or access nodes");
         }
 
         if (text.DuringAt is { } during) plan.PlannedLength.Refuse(during, text.Rate.During.From);
@@ -90,8 +90,8 @@ internal static class OperatorRules
         Image unmigrated = plan.Spec.Images[forget.Image];
         if (plan.Spec.Images.Take(forget.Image).Any(image =>
             image.Schema > unmigrated.Schema && image.Version?.CompareTo(unmigrated.Version!) == 0)) return;
-        throw text.Image!.At.Error($"no image before '{unmigrated.Name}' has its version and a newer 'schema', so "
-            + "there is no migration to forget; list the image with the migration first");
+        throw text.Image!.At.Error($"no image listed before '{unmigrated.Name}' has the same version and a newer "
+            + "'schema', so there is no migration to forget; list the image with the migration first");
     }
 
     private static void RefuseSigners(PlannedUpgrade plan, WrittenAct text, OperatorAct.Restore restore)
@@ -101,8 +101,8 @@ internal static class OperatorRules
         foreach (int node in restore.Nodes.Members)
         {
             if (plan.Nodes[node].Role is Role.Consensus or Role.Collection)
-                throw text.Of.At.Error($"{plan.Nodes[node].Name} could contradict its own signatures after that; "
-                    + "choose execution, verification or access nodes");
+                throw text.Of.At.Error($"{plan.Nodes[node].Name} could equivocate after a restore; choose execution, "
+                    + "verification or access nodes");
         }
     }
 
@@ -114,18 +114,19 @@ internal static class OperatorRules
         {
             NodeSpec node = plan.Nodes[index];
             if (node.Role is Role.Consensus or Role.Collection)
-                throw entry.Of.At.Error($"{node.Name} would sign again what another node has signed; "
-                    + "choose execution or access nodes");
+                throw entry.Of.At.Error(
+                    $"{node.Name} could equivocate with another node's safety data; choose execution or access nodes");
             if (node.Role is Role.Verification)
-                throw entry.Of.At.Error($"{node.Name} would check the other node's chunks instead of its own; "
-                    + "choose execution or access nodes");
+                throw entry.Of.At.Error($"{node.Name} would verify the other node's chunks instead of its own; choose "
+                    + "execution or access nodes");
             if (node.FirstEpoch > 0 && !plan.HasDrawnMembers)
-                throw entry.Of.At.Error($"{node.Name} joins later, with a snapshot; choose a node of the first epoch");
+                throw entry.Of.At.Error(
+                    $"{node.Name} joins later and bootstraps from a snapshot; choose a node of the first epoch");
             if (index == clone.From)
-                throw entry.From!.At.Error($"{from.Name} has its own disk already; name another node");
+                throw entry.From!.At.Error($"{from.Name} cannot clone its own disk; name another node");
             if (node.Role != from.Role)
-                throw entry.From!.At.Error($"{from.Name} is no {NodesFormat.NameOf(node.Role)} node as {node.Name} is; "
-                    + "name one of the same role");
+                throw entry.From!.At.Error($"{from.Name} and {node.Name} have different roles; name one of the "
+                    + $"{NodesFormat.NameOf(node.Role)} nodes");
         }
 
         if (from.FirstEpoch > 0 && !plan.HasDrawnMembers)
@@ -170,15 +171,15 @@ internal static class OperatorRules
             SimTime needed = act is OperatorAct.Restore { Backup: var backup } ? backup : act.At;
             SimTime joined = sets.Min(set => PlannedLength.TimeOf(JoinView(spec.FirstEpoch, set, protocol.Spec), set));
             if (needed < joined)
-                return $"{spec.Name} has no snapshot of the chain before about {PlannedLength.Format(joined)}; "
-                    + "choose a later " + (act is OperatorAct.Restore ? "backup" : "time");
+                return $"{spec.Name} does not bootstrap until about {PlannedLength.Format(joined)}; choose a "
+                    + "later " + (act is OperatorAct.Restore ? "backup" : "time");
         }
 
         if (spec.LastEpoch == int.MaxValue) return null;
         SimTime left = sets.Max(set => PlannedLength.TimeOf(set.Epoch.FirstViewOf((ulong)(spec.LastEpoch + 1L)), set));
         return act.At < left ? null
-            : FormattableString.Invariant($"{spec.Name} leaves with epoch {spec.LastEpoch}, at ")
-                + $"about {PlannedLength.Format(left)}, and only follows then; choose an earlier time, or another node";
+            : FormattableString.Invariant($"{spec.Name} leaves after epoch {spec.LastEpoch}, at about ")
+                + $"{PlannedLength.Format(left)}, and no longer participates; choose an earlier time, or another node";
     }
 
     /// <summary>The first view at which a node may take its snapshot.</summary>
@@ -193,8 +194,8 @@ internal static class OperatorRules
         {
             WrittenRecovery text = plan.Text.Recoveries[i];
             if (plan.Text.Recoveries.Take(i).FirstOrDefault(other => other.Plan.When == text.Plan.When) is { } first)
-                throw text.At.Error(FormattableString.Invariant(
-                    $"line {first.At.Line} answers the same alarm; put the steps of both into one"));
+                throw text.At.Error(FormattableString.Invariant($"the recovery in line {first.At.Line} handles the ")
+                    + "same alert; merge their steps");
             if (plan.Scenario.Pipeline is null && text.Plan.When == Alarm.NoSeal)
                 throw text.At.Error("without a pipeline nothing is sealed; add a 'pipeline', or write another 'when'");
             for (int j = 0; j < text.Steps.Count; j++)
@@ -202,8 +203,8 @@ internal static class OperatorRules
                 WrittenRecoveryStep step = text.Steps[j];
                 if (step.Role is { } role && plan.IsSettled(step.Of)
                     && plan.Spec.Recoveries[i].Steps[j].Nodes.Members.IsEmpty)
-                    throw step.At.Error($"this is for {NodesFormat.NameOf(role)} nodes, and none is chosen; remove "
-                        + "the step, or choose others");
+                    throw step.At.Error($"this step applies to {NodesFormat.NameOf(role)} nodes, and none is selected; "
+                        + "remove the step, or select other nodes");
             }
         }
     }
@@ -220,10 +221,10 @@ internal static class OperatorRules
         SimTime first = FirstRestart(run.Spec, upgrade);
         if (first == SimTime.Never || first + down + Typical(load) < run.End) return [];
         return [new Note("back after the end",
-            $"an execution node restarts at {PlannedLength.Format(first)} at the earliest; "
-            + $"typically it takes {GoDuration.Format(down)} and then {GoDuration.Format(Typical(load))} until it "
-            + $"executes, and the run is over at {PlannedLength.Format(run.End)}; write a longer 'duration', or the "
-            + "switch 'ledger: service'")];
+            $"the first execution node restarts at {PlannedLength.Format(first)} at the earliest; it typically needs "
+            + $"{GoDuration.Format(down)} to restart and {GoDuration.Format(Typical(load))} to load its state, but the "
+            + $"run ends at {PlannedLength.Format(run.End)}; write a longer 'duration', or the switch 'ledger: "
+            + "service'")];
     }
 
     private static SimTime FirstRestart(RunSpec spec, UpgradeSpec upgrade)
@@ -251,7 +252,7 @@ internal static class OperatorRules
             (plan.When == Alarm.NodeFailure ? SimDuration.Zero : plan.For) + Typical(plan.Diagnosis)
             + plan.Steps.Max(step => step.After) + each);
         return SimTime.Zero + least < run.End ? [] : [new Note("recovery after the end",
-            $"typically operators end an incident {GoDuration.Format(least)} after it began, and the run is over at "
+            $"operators typically resolve an incident after {GoDuration.Format(least)}, but the run ends at "
             + $"{PlannedLength.Format(run.End)}; write a longer 'duration', or shorter times under 'recovery'")];
     }
 

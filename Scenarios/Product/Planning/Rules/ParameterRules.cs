@@ -42,7 +42,7 @@ internal static class ParameterRules
         if (!cruise.Enabled)
         {
             if (timeout <= cruise.FallbackProposalDelay)
-                yield return Short(set, "the delay of proposals, cruise-ctl-fallback-proposal-duration",
+                yield return Short(set, "the proposal delay (cruise-ctl-fallback-proposal-duration)",
                     cruise.FallbackProposalDelay, LongerTimeout(set, "cruise-ctl-fallback-proposal-duration",
                         cruise.FallbackProposalDelay));
             yield break;
@@ -55,22 +55,22 @@ internal static class ParameterRules
             string longer = enough + RoomToArrive > set.Parameters.Pacemaker.MaxTimeout ? ""
                 : $"'cruise-ctl-max-view-duration: {Text(enough)}' and 'hotstuff-min-timeout: "
                     + $"{Text(enough + RoomToArrive)}' or more, or ";
-            yield return new Note("target above the longest view", $"the target view time is {Text(target)}, but the "
-                + $"controller asks for views of at most {Text(longest)}, so epochs end early; write {longer}a shorter "
-                + "target");
+            yield return new Note("target above the longest view",
+                $"the target view time is {Text(target)}, but cruise control limits views to at most {Text(longest)}, "
+                + $"so epochs end early; write {longer}a shorter target");
         }
 
         if (target < cruise.MinViewDuration)
-            yield return new Note("target below the shortest view", $"the target view time is {Text(target)}, but the "
-                + $"controller asks for views of at least {Text(cruise.MinViewDuration)}, so epochs end late; write "
-                + "a shorter 'cruise-ctl-min-view-duration', or a longer target");
+            yield return new Note("target below the shortest view", $"the target view time is {Text(target)}, but "
+                + $"cruise control keeps views to at least {Text(cruise.MinViewDuration)}, so epochs end late; write a "
+                + "shorter 'cruise-ctl-min-view-duration', or a longer target");
         if (timeout <= longest && target <= longest)
-            yield return Short(set, "the longest view that the controller asks for", longest, FitFor(set, longest));
+            yield return Short(set, "cruise control's maximum view duration", longest, FitFor(set, longest));
     }
 
     private static Note Short(ParameterSet set, string what, SimDuration than, string advice) =>
-        new("timeout below the view", $"views time out after {Text(set.Parameters.Pacemaker.MinTimeout)}, "
-            + $"no later than {what}, {Text(than)}: good views are lost; write {advice}");
+        new("timeout below the view", $"views time out after {Text(set.Parameters.Pacemaker.MinTimeout)}, no later "
+            + $"than {what}, {Text(than)}, so healthy views can fail; write {advice}");
 
     /// <summary>Who takes a short timeout for a short target forgot the longest view, and not the timeout.</summary>
     private static string FitFor(ParameterSet set, SimDuration longest)
@@ -111,9 +111,9 @@ internal static class ParameterRules
             if (!given.Contains(i))
             {
                 if (texts[i].Parameters is not null)
-                    yield return new Note($"unused parameters: {image}", $"the 'parameters' of image '{image}' do "
-                        + "nothing: only consensus nodes go by them, and none gets this image; remove them, or write a "
-                        + "rollout to consensus nodes");
+                    yield return new Note($"unused parameters: {image}",
+                        $"the 'parameters' of image '{image}' have no effect: they apply only to consensus nodes, and "
+                        + "none gets this image; remove them, or write a rollout to consensus nodes");
                 continue;
             }
 

@@ -192,6 +192,6 @@ public static class PlanNotes
         string likewise = others.Length <= MostNamed
             ? string.Join(", ", others)
             : FormattableString.Invariant($"{others.Length} others");
-        return $"{same[0].Set}: {text}" + (others.Length > 0 ? $" (likewise {likewise})" : "");
+        return $"{same[0].Set}: {text}" + (others.Length > 0 ? $" (also {likewise})" : "");
     }
 }

@@ -27,12 +27,11 @@ internal static class ProtocolRules
             throw spork.Find(SporkFormat.At)!.At.Error(
                 "a spork needs a protocol section: the new root commits to a protocol state");
         if (scenario.Upgrade is { Strategy.Readiness: not null } ready)
-            throw ready.At.Error("this strategy needs a protocol section: blocks must commit to who is ready");
+            throw ready.At.Error("this strategy needs a protocol section: readiness is tracked in the protocol state");
         if (scenario.Upgrade is { Strategy.Awaits: not AwaitedEvent.Nothing } upgrade)
-            throw upgrade.At.Error("this strategy needs a protocol section: it waits for an event on the chain");
+            throw upgrade.At.Error("this strategy needs a protocol section: it waits for a service event");
         if (scenario.Sets[0].Epoch.State is { IsFallback: true, At: var state })
-            throw state.Error("fallback needs a protocol section: without one, epochs are given and follow each "
-                + "other");
+            throw state.Error("epoch fallback mode needs a protocol section: without one, the epochs are fixed");
     }
 
     /// <summary>There is a pipeline, and an epoch is long enough for what it must hold.</summary>
@@ -40,14 +39,14 @@ internal static class ProtocolRules
     {
         if (world.Scenario is not { Protocol: { } protocol } scenario) return;
         if (scenario.Pipeline is null)
-            throw protocol.At.Error("protocol needs a pipeline: what prepares an epoch is executed and sealed");
+            throw protocol.At.Error("'protocol' needs a 'pipeline': epoch service events must be executed and sealed");
         ProtocolSpec spec = protocol.Spec;
         ulong needed = spec.StakingViews + Phases * spec.DkgPhaseViews + spec.SafetyThreshold;
         foreach (ParameterSet set in scenario.Sets)
         {
             if (set.Epoch.Views <= needed)
-                throw protocol.At.Error(FormattableString.Invariant(
-                    $"staking, three phases and the safety threshold take {needed} views; an epoch must have more, ")
+                throw protocol.At.Error("the staking phase, three DKG phases and the safety threshold take "
+                    + FormattableString.Invariant($"{needed} views; an epoch must have more, ")
                     + (scenario.Grid is null ? $"and that of {set.Name}" : "and this one")
                     + FormattableString.Invariant($" has {set.Epoch.Views}"));
         }
@@ -64,11 +63,10 @@ internal static class ProtocolRules
             if (act.Call is ContractCall.Recover { Shape: { } shape }
                 && shape.Views <= shape.StakingViews + Phases * protocol.Spec.DkgPhaseViews
                     + protocol.Spec.SafetyThreshold)
-                throw act.Written.At.Error(FormattableString.Invariant(
-                    $"the recovered epoch has {shape.Views} views, too few for its staking phase, three phases of a ")
-                    + "key generation and the safety threshold");
+                throw act.Written.At.Error(FormattableString.Invariant($"the recovery epoch has {shape.Views} views, ")
+                    + "too few for its staking phase, three DKG phases and the safety threshold");
             if (act.Call is ContractCall.Emit { Event: ServiceEvent.SetParameters set })
-                reach.Refuse(act.Written.At, "view of activation", set.ActiveView.Value);
+                reach.Refuse(act.Written.At, "activation view", set.ActiveView.Value);
         }
 
         ulong ended = scenario.Sets.Max(set => set.Epoch.EpochOf(reach.Last.Value));
@@ -76,11 +74,12 @@ internal static class ProtocolRules
         {
             // An epoch is set up during the one before.
             if (entry.Joins > (int)ended + 1)
-                throw entry.Written.At.Error(FormattableString.Invariant(
-                    $"by its plan the run ends in epoch {ended}, so these nodes never join; at most {ended + 1}"));
+                throw entry.Written.At.Error(
+                    FormattableString.Invariant($"the run is planned to end in epoch {ended}, so these nodes never ")
+                    + FormattableString.Invariant($"join; 'joins' can be at most {ended + 1}"));
             if (entry.LeavesAfter >= (int)ended)
-                throw entry.Written.At.Error(FormattableString.Invariant(
-                    $"by its plan the run ends in epoch {ended}, so these nodes never leave; remove 'leaves-after', ")
+                throw entry.Written.At.Error("the run is planned to end in epoch "
+                    + FormattableString.Invariant($"{ended}, so these nodes never leave; remove 'leaves-after', ")
                     + "or make the 'duration' longer");
         }
     }
@@ -92,9 +91,9 @@ internal static class ProtocolRules
         decimal view = run.Set.Epoch.TargetViewTime * SimDuration.NanosecondsPerSecond;
         var phase = new SimDuration((long)(view * protocol.DkgPhaseViews));
         return phase >= ShortestPhase ? [] : [new Note("phases too short",
-            $"each phase of a key generation takes {GoDuration.Format(phase)} by its target; in less than "
-            + $"{GoDuration.Format(ShortestPhase)} what the participants write is hardly on the chain, and the epoch "
-            + FormattableString.Invariant($"may fall back; write 'dkg-phase-views: ")
+            $"each DKG phase lasts {GoDuration.Format(phase)} at the target view time; below "
+            + $"{GoDuration.Format(ShortestPhase)}, DKG messages may not reach the chain in time, and the network "
+            + "may enter epoch fallback mode; write 'dkg-phase-views: "
             + FormattableString.Invariant($"{decimal.Ceiling(ShortestPhase.Nanoseconds / view)}' or more"))];
     }
 
@@ -132,10 +131,11 @@ internal static class ProtocolRules
         bool fails = lost > 0 && members.Length - lost < needed;
         if (!fails && !members.Any(planned.Contains)) return null;
         return new Note("restarts in a key generation",
-            FormattableString.Invariant($"{lost} of {members.Length} consensus nodes restart in the key generation ")
-            + FormattableString.Invariant($"for epoch {epoch + 1}, and each loses its key: ")
+            FormattableString.Invariant($"{lost} of {members.Length} consensus nodes restart during the DKG ")
+            + FormattableString.Invariant($"for epoch {epoch + 1} and get no beacon key: ")
             + (fails
-                ? FormattableString.Invariant($"too few are left, as {needed} must agree, and the epoch falls back")
+                ? FormattableString.Invariant($"fewer than the required {needed} remain, so the network enters epoch ")
+                    + "fallback mode"
                 : "they start that epoch without one")
             + $"; restart them before {PlannedLength.Format(dealing.From)} or "
             + $"after {PlannedLength.Format(dealing.Until)}");

@@ -16,12 +16,12 @@ internal static class QuestionRules
     {
         (WrittenScenario text, ParameterSet set) = read;
         if (set.Timeline.PlannedViews == 0)
-            throw text.At.Error($"by its target a view of set {set.Name} takes "
-                + $"{GoDuration.Format(set.Epoch.TargetView)}, longer than the run; write a shorter 'target-view-time' "
-                + "or a longer 'duration'");
+            throw text.At.Error($"the target view time of set {set.Name} is {GoDuration.Format(set.Epoch.TargetView)}, "
+                + "longer than the run; write a shorter 'target-view-time' or a longer 'duration'");
         if (text.WarmupViews >= set.Timeline.PlannedViews)
-            throw text.WarmupAt.Error(FormattableString.Invariant(
-                $"the warm-up of {text.WarmupViews} views leaves nothing of {set.Timeline.PlannedViews}"));
+            throw text.WarmupAt.Error(
+                FormattableString.Invariant($"the warm-up of {text.WarmupViews} views covers the whole run of ")
+                + FormattableString.Invariant($"{set.Timeline.PlannedViews} views; write fewer 'warmup-views'"));
     }
 
     /// <summary>The cases of a grid name nodes that there are.</summary>
@@ -41,7 +41,7 @@ internal static class QuestionRules
             RefuseUnmeasured(decides.At, MetricCatalogue.Named(decides.Text), runs);
         foreach (WrittenLimit limit in scenario.Limits.Where(limit => limit.AsSetLimit.HoldsIn(scenario.Condition)))
             RefuseUnmeasured(limit.At, limit.Limit.Metric, runs, scenario.Conditions.Count == 0 ? OtherMetric
-                : $"list under 'in' only the conditions that have that, or {OtherMetric}");
+                : $"list under 'in' only the conditions where it can, or {OtherMetric}");
         foreach (Expectation expected in scenario.Expectations.Where(_ =>
             scenario is { World: null, Format.MayExpectAnything: false }))
             RefuseUnmeasured(expected.At, MetricCatalogue.Named(expected.Metric),
@@ -69,7 +69,7 @@ internal static class QuestionRules
             { Conditions.Count: > 0 } => "in the base case ('calm')",
             _ => "here",
         };
-        throw at.Error($"{metric.Name} cannot be measured {where}, as it takes {lacking[0]!.Text}; {fix}");
+        throw at.Error($"{metric.Name} cannot be measured {where}, as it requires {lacking[0]!.Text}; {fix}");
     }
 
     private static bool IsOf(PlannedRun run, string set) => string.Equals(run.Set.Name, set, StringComparison.Ordinal);
@@ -80,7 +80,7 @@ internal static class QuestionRules
         const ulong MostMeant = 1_000;
         if (scenario is { HasBareSeed: true, Seeds: [> 1 and <= MostMeant and var seed] })
             yield return new Note("one seed",
-                FormattableString.Invariant($"'seeds: {seed}' is one run per set, under seed number {seed}; ")
+                FormattableString.Invariant($"'seeds: {seed}' means one run per set, with seed number {seed}; ")
                 + FormattableString.Invariant($"write 'seeds: 1..{seed}' for {seed} runs, or [{seed}] for one"));
     }
 
@@ -88,7 +88,7 @@ internal static class QuestionRules
     public static IEnumerable<Note> FewSeeds(Scenario scenario)
     {
         if (scenario.Limits.Count > 0 && scenario.Seeds.Count < Median.Fewest)
-            yield return new Note("few seeds", "so few seeds cannot show whether a set keeps to the limits; write "
+            yield return new Note("few seeds", "too few seeds to test whether a set meets the limits; write "
                 + FormattableString.Invariant($"'seeds: 1..{Median.Fewest}' or more"));
     }
 }

@@ -20,11 +20,11 @@ internal static class RolloutRules
             if (i > 0 && entry.At < plan.Text.Releases[i - 1].At)
                 throw at.Error("this release is earlier than the one before; list them in order");
             if (i > 0 && plan.Spec.Releases[i].Image == plan.Spec.Releases[i - 1].Image)
-                throw at.Error($"'{entry.Image.Text}' is the newest release already; remove one of the two");
+                throw at.Error($"'{entry.Image.Text}' is already the newest release; remove one of the two");
             plan.PlannedLength.Refuse(entry.AtAt, entry.At);
             if (plan.OutdatedFrom is null)
-                throw at.Error("releases are for nodes that say that they are too old, and none ever does here: that "
-                    + "takes a version-boundary with the strategy 'hcu', or a protocol-version"
+                throw at.Error("releases only reach nodes that exit as outdated, and none does here; that requires a "
+                    + "version-boundary with the strategy 'hcu', or a protocol-version"
                     + (plan.Scenario.Grid is null ? "" : "; write 'releases' under the strategies that have one"));
         }
     }
@@ -51,7 +51,7 @@ internal static class RolloutRules
             if (node.Weight > total * (UInt128)limit / Million)
                 throw text.LimitAt.Error(FormattableString.Invariant(
                     $"{node.Name} alone is more than {limit / 10_000m:0.####}% of the {NodesFormat.NameOf(node.Role)} ")
-                    + "weight and could never restart");
+                    + "weight, so 'max-offline' would never let it restart; write a larger share");
         }
     }
 
@@ -65,8 +65,8 @@ internal static class RolloutRules
             if (!operators.Add(nodes[node].Operator)) return;
         }
 
-        throw text.ByAt!.Value.Error("each of these nodes has an operator of its own, so this decides nothing; write "
-            + "by: node, or a node list with operators");
+        throw text.ByAt!.Value.Error("each of these nodes has its own operator, so 'by: operator' has no effect; write "
+            + "'by: node', or use a node list with operators");
     }
 
     /// <summary>Every wave of a rollout has somebody.</summary>
@@ -114,16 +114,16 @@ internal static class RolloutRules
             [.. rollout.Nodes.Members.ToArray().Select(node => nodes[node]).GroupBy(node => node.Role)];
         if (rollout.Waves[wave] is not Wave.Share)
             return $"no {string.Join(" or ", roles.Select(role => NodesFormat.NameOf(role.Key)))} node is left for "
-                + "this wave: those before have them all; remove it";
+                + "this wave, as earlier waves include them all; remove it";
         decimal due = rollout.Waves.Take(wave + 1).Sum(one => one.RaisePerMillion) / 10_000m;
         int Deciders(IEnumerable<NodeSpec> role) =>
             role.DistinctBy(node => rollout.IsByOperator ? node.Operator : node.Name, StringComparer.Ordinal).Count();
         IGrouping<Role, NodeSpec> largest = roles.MaxBy(Deciders)!;
         string of = FormattableString.Invariant($"{Deciders(largest)} {(rollout.IsByOperator ? "operators of " : "")}")
             + $"{NodesFormat.NameOf(largest.Key)} nodes{(roles.Length > 1 ? ", the largest role here," : "")}";
-        return FormattableString.Invariant($"this share adds nobody: {due:0.####}% of the {of} rounds to ")
-            + (wave == 0 ? "none" : "no more than the waves before have")
-            + "; write more or 'canaries: 1', or remove it";
+        return FormattableString.Invariant($"this share adds no node: {due:0.####}% of the {of} rounds to ")
+            + (wave == 0 ? "none" : "no more than the earlier waves include")
+            + "; write a larger share or 'canaries: 1', or remove it";
     }
 
     /// <summary>No two rollouts change one node to different images over the same time.</summary>
@@ -150,9 +150,9 @@ internal static class RolloutRules
         {
             if (!other.Nodes.Contains(node)) continue;
             string time = $"{PlannedLength.Format(other.From)} to {PlannedLength.Format(EndOf(other))}";
-            throw text.FromAt.Error(FormattableString.Invariant(
-                $"{plan.Nodes[node].Name} gets image '{earlier.Image.Text}' over the same time by the rollout of line ")
-                + FormattableString.Invariant($"{earlier.FromAt.Line}, {time}; begin after it, or exclude the node"));
+            throw text.FromAt.Error(FormattableString.Invariant($"{plan.Nodes[node].Name} gets image ")
+                + FormattableString.Invariant($"'{earlier.Image.Text}' in the same period from the rollout in line ")
+                + FormattableString.Invariant($"{earlier.FromAt.Line}, {time}; start after it, or exclude the node"));
         }
     }
 
@@ -179,7 +179,7 @@ internal static class RolloutRules
             NodeSet who = plan.Starters[i];
             Give(has, who, ImageName.IndexOf(entry.Image, plan.Spec.Images),
                 plan.IsSettled(entry.Of) && entry.ChancePerMillion is null, entry.Image, "start with",
-                "remove this entry, or choose others");
+                "remove this entry, or select other nodes");
             if (plan.IsSettled(entry.Of)) RefuseReplaced(plan, i, who);
         }
 
@@ -215,7 +215,7 @@ internal static class RolloutRules
             has[node] = isCertain ? image : null;
         }
 
-        if (isIdle) throw name.At.Error($"all these nodes {verb} image '{name.Text}' already; {advice}");
+        if (isIdle) throw name.At.Error($"all these nodes already {verb} image '{name.Text}'; {advice}");
     }
 
     private static void RefuseReplaced(PlannedUpgrade plan, int entry, NodeSet who)
@@ -227,9 +227,8 @@ internal static class RolloutRules
             if (!plan.IsSettled(text.Of) || text.ChancePerMillion is not null) continue;
             left.ExceptWith(plan.Starters[later].Members.ToArray());
             if (left.Count == 0)
-                throw plan.Text.Initial[entry].Image.At.Error(FormattableString.Invariant(
-                    $"line {text.Image.At.Line} gives all these nodes another image, and the last entry counts; ")
-                    + "write the larger group first");
+                throw plan.Text.Initial[entry].Image.At.Error(FormattableString.Invariant($"line {text.Image.At.Line} ")
+                    + "gives all these nodes another image, and the last entry wins; write the larger group first");
         }
     }
 

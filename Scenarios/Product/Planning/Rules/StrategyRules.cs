@@ -14,8 +14,8 @@ internal static class StrategyRules
         if (plan.Spec.Strategy is not CompiledHeightUpgrade) return;
         SpecifiedChange? first = plan.Spec.Strategy.Changes(plan.Spec.Images, []).FirstOrDefault();
         if (first is not SpecifiedChange.FromHeight { Height.Value: var height })
-            throw plan.Text.WrittenStrategy.At.Error("the image with the highest version has no behaviour with a "
-                + "'from-height', so that no height is meant; write one, or the strategy 'rolling'");
+            throw plan.Text.WrittenStrategy.At.Error("the newest image has no behaviour with 'from-height', so there "
+                + "is no activation height; add one, or use the strategy 'rolling'");
         plan.PlannedLength.Refuse(plan.Text.WrittenStrategy.At, "height in the newest image", height);
     }
 
@@ -37,8 +37,8 @@ internal static class StrategyRules
     {
         WrittenStrategy text = plan.Text.WrittenStrategy;
         if (Act(plan.Spec.Strategy.Awaits) is { } act && !plan.Governance.Any(one => act.IsIt(one.Call)))
-            throw text.At.Error($"'{text.Name}' waits for an act of governance, and there is none; "
-                + $"write a '{act.Name}' under protocol.governance, or the strategy 'rolling'");
+            throw text.At.Error($"'{text.Name}' needs a governance action, and there is none; write a '{act.Name}' "
+                + "under protocol.governance, or use the strategy 'rolling'");
         if (text.Find(StrategyFormat.StopHeight) is { } stop)
             plan.PlannedLength.Refuse(stop.At, "stop-height", (ulong)StrategyFormat.StopHeight.Read(stop));
     }
@@ -61,8 +61,8 @@ internal static class StrategyRules
         if (run.Spec.Upgrade is not { Strategy.Spork: { } spork } upgrade) return [];
         SimTime back = spork.At + spork.Preparation + OperatorRules.Typical(upgrade.Operators.SwapDelay);
         return back < run.End ? [] : [new Note("spork after the end",
-            $"the spork stops all nodes at {PlannedLength.Format(spork.At)}, typically they are back at "
-            + $"{PlannedLength.Format(back)}, and the run is over at {PlannedLength.Format(run.End)}; write a longer "
+            $"the spork stops all nodes at {PlannedLength.Format(spork.At)} and they are typically back at "
+            + $"{PlannedLength.Format(back)}, but the run ends at {PlannedLength.Format(run.End)}; write a longer "
             + "'duration', or a shorter 'preparation'")];
     }
 
@@ -76,9 +76,9 @@ internal static class StrategyRules
         ulong enough = asked.Within;
         while (Heard(members, enough) < needed) enough *= 2;
         yield return new Note("too few turns",
-            FormattableString.Invariant($"within {asked.Within} views only some {Heard(members, asked.Within)} of ")
-            + FormattableString.Invariant($"{members} consensus nodes build a block, and {needed} must say that they ")
-            + FormattableString.Invariant($"are ready: the version is hardly ever activated; write for instance ")
+            FormattableString.Invariant($"within {asked.Within} views only about {Heard(members, asked.Within)} of ")
+            + FormattableString.Invariant($"{members} consensus nodes propose a block, but {needed} must signal ")
+            + "readiness, so the version will rarely activate; write for instance "
             + FormattableString.Invariant($"'within: {enough}'"));
     }
 

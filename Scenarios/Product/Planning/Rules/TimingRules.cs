@@ -95,13 +95,13 @@ internal static class TimingRules
         {
             if (contract.Execute(call, new Height(executed)) is { } reverted)
                 return new Trouble(Invariant($"executed near height {executed}"), "the contract",
-                    $"refuse {reverted.Subject}: {reverted.Reason}", call switch
+                    $"reject {reverted.Subject}: {reverted.Reason}", call switch
                     {
                         ContractCall.SetBoundary => "write a height above "
                             + Invariant($"{ulong.Max(executed + reverted.Table.FreezePeriod, sealedIn)}, or send it ")
                             + "earlier",
-                        _ when reverted.FindsNothing => "remove this act",
-                        ContractCall.DeleteBoundary => "the boundary then stands: send the deletion earlier",
+                        _ when reverted.FindsNothing => "remove this action",
+                        ContractCall.DeleteBoundary => "the boundary then stays in force; send the deletion earlier",
                         _ => "send it before the boundary is set",
                     });
             Height? height = (call as ContractCall.SetBoundary)?.Boundary.Height

@@ -20,12 +20,12 @@ internal static class StudyRules
         Place epoch = written.Find(WorldFormat.Epoch.Key)!.At;
         Place at = (written.Find(WorldFormat.Parameters.Key) ?? written.Find("sets"))?.At ?? epoch;
         if (!cruise.Enabled)
-            throw at.Error($"{Why}, which only cruise control keeps; write 'cruise-ctl-enabled: true'");
+            throw at.Error($"{Why}, which only cruise control maintains; write 'cruise-ctl-enabled: true'");
         SimDuration target = read.Set.Epoch.TargetView;
         SimDuration least = SimDuration.Max(ShortestView, cruise.MinViewDuration);
         if (target < least || target > cruise.MaxViewDuration)
-            throw (target < ShortestView ? epoch : at).Error($"{Why}, and views cannot keep to {StudyText.Of(target)} "
-                + $"here; write a 'target-view-time' of at least {StudyText.Of(least)} and at most "
-                + $"'cruise-ctl-max-view-duration', which is {StudyText.Of(cruise.MaxViewDuration)}");
+            throw (target < ShortestView ? epoch : at).Error($"{Why}, and views cannot meet a target of "
+                + $"{StudyText.Of(target)} here; write a 'target-view-time' of at least {StudyText.Of(least)} and at "
+                + $"most 'cruise-ctl-max-view-duration', which is {StudyText.Of(cruise.MaxViewDuration)}");
     }
 }

@@ -11,7 +11,7 @@ public sealed class ActivationRuleTests
     internal static string Hcu(string more, string governance = Boundary) =>
         Text("name: hcu, verifiers: like-execution", governance, "", more);
 
-    [TestCase("", "4 execution nodes and 5 verification nodes will stop as too old for version 0.42.0 at height 120")]
+    [TestCase("", "4 execution nodes and 5 verification nodes will exit as outdated for version 0.42.0 at height 120")]
     [TestCase(", rollouts: [ { image: new, of: { nodes: [execution-002] }, from: 30s } ]", "3 execution nodes and 5")]
     [TestCase(", rollouts: [ { image: new, of: { role: execution }, from: 130s } ]", "5 verification nodes will")]
     [TestCase(", rollouts: [ { image: new, from: 130s } ]", null)]
@@ -39,7 +39,7 @@ public sealed class ActivationRuleTests
     }
 
     private static string? NoteOn(string text) => PlanNotes.Of(Plan.Of(ScenarioFile.Of("s.yaml", text)))
-        .SingleOrDefault(note => note.Contains("will stop as too old", StringComparison.Ordinal));
+        .SingleOrDefault(note => note.Contains("will exit as outdated", StringComparison.Ordinal));
 
     private static string Text(string strategy, string governance, string support, string more) => $$"""
         format: 2

@@ -89,7 +89,7 @@ public sealed class BehaviourNoteTests
     public void A_behaviour_is_tied_to_a_version_that_never_comes(
         string governance, string strategy, string handles, string tie, string right) => Assert.That(
         NotesOn(Plan(governance, strategy, handles + Behaviour(tie))),
-        Has.Exactly(1).Items.And.All.EndWith($"governance does not ask for its version; write '{right}'"));
+        Has.Exactly(1).Items.And.All.EndWith($"governance never activates its version; write '{right}'"));
 
     [TestCase(Boundary, "hcu", "schema: 0", Everybody)]
     [TestCase(Boundary, "hcu", "behaviours: [ { name: metering, sensitivity: 0 } ]", Everybody)]

@@ -38,13 +38,13 @@ public sealed class ContradictionTests
         using Written files = new Written().With("s.yaml", listed).With("nodes.csv", Nodes(hasOneOperator: true));
         Assert.That(Plan.Of(files.Load()), Has.Count.EqualTo(2));
         files.With("nodes.csv", Nodes(hasOneOperator: false));
-        Assert.That(files.Mistake(), Does.Contain("each of these nodes has an operator of its own"));
+        Assert.That(files.Mistake(), Does.Contain("each of these nodes has its own operator"));
     }
 
     [Test]
     public void What_only_a_seed_tells_is_refused_under_it() => Contradictory.AssertRefused(Contradictory.AtHeight,
         "of: { role: execution, count: 1 }, at: 60s", "of: { role: execution, count: 4 }, at: 50s",
-        "s.yaml:44:64: execution-001 is taken down then already by line 42; choose another time");
+        "s.yaml:44:64: execution-001 is taken offline at the same time by line 42; choose another time");
 
     [TestCase("behaviours: [ { name: cheaper, sensitivity: 1 } ]", "", "s.yaml:10:63: without a pipeline nothing "
         + "executes; add a 'pipeline', or remove the behaviours")]

@@ -22,10 +22,10 @@ public sealed class HeightInImageTests
             sets: [ { name: one } ]
         """;
 
-    [TestCase(", from-height: 80", "", "s.yaml:9:17: the image with the highest version has no behaviour with a "
-        + "'from-height', so that no height is meant; write one, or the strategy 'rolling'")]
-    [TestCase("from-height: 80", "from-height: 800", "s.yaml:9:17: by its plan the run has 125 views; a height in the "
-        + "newest image must not be greater, or 'duration' must be longer")]
+    [TestCase(", from-height: 80", "", "s.yaml:9:17: the newest image has no behaviour with 'from-height', so there is "
+        + "no activation height; add one, or use the strategy 'rolling'")]
+    [TestCase("from-height: 80", "from-height: 800", "s.yaml:9:17: the run is planned to last 125 views, so the height "
+        + "in the newest image must not be greater; reduce it, or write a longer 'duration'")]
     public void Is_refused(string from, string to, string message) =>
         Contradictory.AssertRefused(Text, from, to, message);
 

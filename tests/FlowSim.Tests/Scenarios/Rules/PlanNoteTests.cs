@@ -21,35 +21,34 @@ public sealed class PlanNoteTests
         + "near height 43, so nodes may learn of it only when execution has reached height 43; write a height above "
         + "43, or send it earlier\n")]
     [TestCase("height: 80, version", "height: 36, version", "  note: line 19: the transaction sent at 20s is executed "
-        + "near height 32, so the contract will refuse the boundary for 0.42.0 at height 36: it is not more than the "
+        + "near height 32, so the contract will reject the boundary for 0.42.0 at height 36: it is not more than the "
         + "freeze period of 10 blocks ahead; write a height above 43, or send it earlier\n")]
     [TestCase("- { at: 1s,", "- { at: 2s, extension-views: 59 }\n        - { at: 1s,", "  note: line 18: the "
         + "transaction sent at 2s is sealed near view 21, so nodes will reject extensions of 59 views, less than twice "
         + "the safety threshold; write 60 or more\n")]
-    [TestCase(Quick, "workload: { rate: 0.5 } }", "  note: an execution node restarts at 0s at the earliest; typically "
-        + "it takes 10s and then 10m0s until it executes, and the run is over at 5m0s; write a longer 'duration', or "
-        + "the switch 'ledger: service'\n")]
-    [TestCase(", execution-crash-every: 10h", ", execution-downtime: 4m2s", "  note: an execution node restarts at 50s "
-        + "at the earliest; typically it takes 4m2s and then 8s until it executes, and the run is over at 5m0s; "
-        + "write a longer 'duration', or the switch 'ledger: service'\n")]
+    [TestCase(Quick, "workload: { rate: 0.5 } }",
+        "  note: the first execution node restarts at 0s at the earliest; it typically needs 10s to restart and 10m0s "
+        + "to load its state, but the run ends at 5m0s; write a longer 'duration', or the switch 'ledger: service'\n")]
+    [TestCase(", execution-crash-every: 10h", ", execution-downtime: 4m2s",
+        "  note: the first execution node restarts at 50s at the earliest; it typically needs 4m2s to restart and 8s "
+        + "to load its state, but the run ends at 5m0s; write a longer 'duration', or the switch 'ledger: service'\n")]
     [TestCase(", execution-crash-every: 10h", ", execution-downtime: 4m1s", "")]
     [TestCase("version: 0.42.0, behaviours", "version: 0.42.0, schema: 1, behaviours", "")]
     [TestCase(Operators, "      recovery: [ { when: no-seal, steps: [ { act: verify-again } ] } ]\n" + Operators,
-        "  note: typically operators end an incident 40m10s after it began, and the run is over at 5m0s; write a "
-        + "longer 'duration', or shorter times under 'recovery'\n")]
+        "  note: operators typically resolve an incident after 40m10s, but the run ends at 5m0s; write a longer "
+        + "'duration', or shorter times under 'recovery'\n")]
     [TestCase(Operators, "      recovery: [ { when: node-failure, diagnosis: 1s, steps: [ { act: roll-back } ] } ]\n"
         + Operators + " swap-delay: 4m48s,", "")]
     public void At_a_height(string from, string to, string notes) =>
         AssertNoted(Contradictory.AtHeight, from, to, notes);
 
-    [TestCase("verifiers: flag, stop-height: 80", "also-stop: { consensus: 20 }", "  note: from height 80 on 7 of 7 "
-        + "consensus nodes are away at a time if a swap takes 20s, the median, and a block needs more than two thirds: "
-        + "nothing becomes final until enough are back; let them stop one after the other, as in 'consensus: "
-        + "0..156'\n")]
+    [TestCase("verifiers: flag, stop-height: 80", "also-stop: { consensus: 20 }", "  note: after height 80, 7 of 7 "
+        + "consensus nodes are offline at once if a swap takes the median 20s; a QC needs more than two thirds, so "
+        + "finalization stalls until enough are back; stagger their stops, as in 'consensus: 0..156'\n")]
     [TestCase("verifiers: flag, stop-height: 80", "also-stop: { consensus: 0..80 }", "")]
-    [TestCase("verifiers: flag, stop-height: 80", "also-stop: { consensus: 0..200 }", "  note: 2 of 7 consensus nodes "
-        + "restart in the key generation for epoch 1, and each loses its key: they start that epoch without one; "
-        + "restart them before 2m16s or after 2m52s\n")]
+    [TestCase("verifiers: flag, stop-height: 80", "also-stop: { consensus: 0..200 }",
+        "  note: 2 of 7 consensus nodes restart during the DKG for epoch 1 and get no beacon key: they start that "
+        + "epoch without one; restart them before 2m16s or after 2m52s\n")]
     public void With_consensus_nodes_that_stop(string from, string to, string notes) =>
         AssertNoted(Contradictory.AtHeight.Replace("downtime: 10s,", "downtime: 10s, swap-delay: 20s,",
             StringComparison.Ordinal), from, to, notes);
@@ -60,12 +59,12 @@ public sealed class PlanNoteTests
 
     [TestCase("within: 20", "")]
     [TestCase("within: 9",
-        "  note: within 9 views only some 5 of 7 consensus nodes build a block, and 6 must say that they are "
-        + "ready: the version is hardly ever activated; write for instance 'within: 18'\n")]
+        "  note: within 9 views only about 5 of 7 consensus nodes propose a block, but 6 must signal readiness, so the "
+        + "version will rarely activate; write for instance 'within: 18'\n")]
     public void When_enough_are_ready(string within, string notes) => AssertNoted(WithRelease,
         "strategy: { name: protocol-version }", $"strategy: {{ name: when-ready, share: 80%, {within} }}",
-        notes + "  note: 'when-ready' is ahead of flow-go, whose blocks do not say that, and whose execution does not "
-        + "follow the protocol version yet\n");
+        notes + "  note: 'when-ready' is ahead of flow-go, whose blocks carry no readiness signal, and whose execution "
+            + "does not depend on the protocol version yet\n");
 
     [TestCase("view: 120", "view: 74", "")]
     [TestCase("view: 120", "view: 73", "  note: line 15: the transaction sent at 20s is sealed near view 43, so nodes "
@@ -74,11 +73,11 @@ public sealed class PlanNoteTests
     [TestCase("      rollouts:", "        - { name: spare, version: 0.43.0 }\n      rollouts:",
         "  note: no node gets image 'spare'; write a rollout or release for it, or remove it\n")]
     [TestCase("          protocol-versions: [0, 3]", "          protocol-versions: [0, 3]\n          schema: 1",
-        "  note: at 50s execution-001 gets image 'old', which does not start once 'new' has migrated the database: the "
-        + "node stays down; to go back write the act 'restore-backup'\n")]
+        "  note: at 50s execution-001 gets image 'old', which cannot start once 'new' has migrated the database, so "
+        + "the node stays offline; to downgrade, use the action 'restore-backup'\n")]
     public void By_version(string from, string to, string notes) => AssertNoted(WithRelease, from, to,
-        notes + "  note: 'protocol-version' is ahead of flow-go, whose execution does not follow the protocol version "
-            + "yet\n");
+        notes + "  note: 'protocol-version' is ahead of flow-go, whose execution does not depend on the protocol "
+            + "version yet\n");
 
     /// <summary>Whoever runs it need not have planned it; what is read by machines has nothing of it.</summary>
     [TestCase("run")]
@@ -119,9 +118,8 @@ public sealed class PlanNoteTests
                 hotstuff-min-timeout: 3s
         """;
 
-    [TestCase(14, "  note: each phase of a key generation takes 11.2s by its target; in less than 12s what the "
-        + "participants write is hardly on the chain, and the epoch may fall back; write 'dkg-phase-views: 15' or "
-        + "more\n")]
+    [TestCase(14, "  note: each DKG phase lasts 11.2s at the target view time; below 12s, DKG messages may not reach "
+        + "the chain in time, and the network may enter epoch fallback mode; write 'dkg-phase-views: 15' or more\n")]
     [TestCase(15, "")]
     public void Phases_too_short_for_transactions(int views, string notes)
     {

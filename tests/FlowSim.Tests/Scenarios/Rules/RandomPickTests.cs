@@ -88,11 +88,11 @@ public sealed class RandomPickTests
             .Select(spec => spec.Recoveries[0].Steps[0].Nodes.Members.Length), Is.All.EqualTo(1));
 
     [TestCase("mistakes: [ { act: crash, of: { role: access, count: 3 }, at: 9s }, "
-        + "{ act: crash, of: { role: access, count: 2 }, at: 9s } ]", "too few of these nodes are left")]
+        + "{ act: crash, of: { role: access, count: 2 }, at: 9s } ]", "too few of these nodes are available")]
     [TestCase("operators: { restores: { every: 1h, backup-age: 1m, of: { role: consensus } } }",
-        "this chooses no node that can be restored")]
+        "this selector matches no node that can be restored")]
     [TestCase("operators: { restores: { every: 1h, backup-age: 1m, of: { nodes: [access-001, consensus-001] } } }",
-        "consensus-001 could contradict its own signatures")]
+        "consensus-001 could equivocate")]
     [TestCase("operators: { restores: { every: 1h, backup-age: 6m..1m } }", "write the lower age first")]
     [TestCase("operators: { restores: { every: 1h, backup-age: 1m.. } }", "has no upper end")]
     [TestCase("operators: { restores: { every: 1s, backup-age: 1h } }", "at most 1000 times 'every'")]

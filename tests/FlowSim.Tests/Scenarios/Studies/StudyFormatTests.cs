@@ -71,7 +71,7 @@ public sealed class StudyFormatTests
     [TestCase("protocol: { staking-views: 100 }", "'upgrade-study' derives 'staking-views'")]
     [TestCase("upgrade: { operators: { downtime: 1s } }", "'upgrade-study' derives 'upgrade'")]
     [TestCase("state: { view: 1, final-view: 900 }", "'upgrade-study' derives 'state'")]
-    [TestCase("decides: [finality-p50]", "has no use for 'decides'")]
+    [TestCase("decides: [finality-p50]", "does not support 'decides'")]
     [TestCase("sets: [ { name: a }, { name: b } ]", "keep one set")]
     [TestCase("nodes: { execution: 1 }", "needs at least 2 execution nodes")]
     public void A_key_that_the_study_cannot_honour_is_refused_in_its_line(string key, string words) =>

@@ -1,0 +1,27 @@
+using System.Text.RegularExpressions;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Baselines store the lines of <see cref="PlanText.Of"/> to report edits of a scenario. Older ones have
+/// other wording, which is no edit.</summary>
+internal static class StoredPlanText
+{
+    private static readonly (string Older, string Current)[] Wordings =
+    [
+        (@"^(.*): tau0 ", "$1: target view time "),
+        (@"^liar: ", "Byzantine: "),
+        (@"^(pipeline: \S+) call", "$1 request"),
+        (@"^protocol: views (\d+) of staking, (\d+) per phase of keys$",
+            "protocol: staking phase $1 views, DKG phases $2 views each"),
+        (@"^fallback: (\d+) views before the end, by ", "EFM: safety threshold $1 views, extensions of "),
+        (@"; how long operators take is an assumption$", "; operator response times are assumptions"),
+        (@"^operators: assumptions throughout; .*",
+            "operators: all response times are assumptions; no measurements are published"),
+        (@"(?<=^recovery: .*)a node's failure", "a node failure"),
+        (@"(?<=^recovery: .*)final block", "finalized block"),
+    ];
+
+    /// <summary>A stored line in the current wording.</summary>
+    public static string Current(string line) =>
+        Wordings.Aggregate(line, (text, wording) => Regex.Replace(text, wording.Older, wording.Current));
+}
