@@ -1,5 +1,5 @@
-# What FlowSim answers today. `flowsim plan scenarios.yaml` lists the runs. Keys, units and defaults are in
-# `flowsim schema`. The networks' parameters and their sources are in Scenarios/Profiles.
+# Example scenarios. `flowsim plan scenarios.yaml` lists the runs, and `flowsim schema` has the keys, units and
+# defaults. The network profiles and their sources are in Scenarios/Profiles.
 format: 2
 scenarios:
   # A staged upgrade: three waves across an epoch switchover, under three strategies, with restarts, restores and
@@ -24,10 +24,10 @@ scenarios:
     seeds: [1]
     upgrade-study: *staged
 
-  # One factor: the target view time τ0. The flags are the same for both sets, and wide enough for either target:
-  # a controller limited to mainnet's 910 ms could not slow down to 1,250 ms.
+  # One factor: the target view time τ0. Both sets use the same flags, wide enough for either target: mainnet's maximum
+  # view duration of 910 ms would not allow 1,250 ms.
   - name: view-time
-    question: Does the block-time controller hold the mean view time at τ0, at 1,250 ms as at 800 ms?
+    question: Does the cruise controller hold the mean view time at its target, both at 1,250 ms and at 800 ms?
     profile: mainnet-2024
     nodes: &consensus-only { collection: 0, execution: 0, verification: 0, access: 0 }
     epoch: { views: 2000, target-view-time: 800ms }
@@ -48,10 +48,10 @@ scenarios:
       - { metric: mean-view-time, set: tau0-800, min: 0.792, max: 0.808 }
       - { metric: epoch-end-error, min: -1, max: 1 }
 
-  # One factor: the integral gain. flow-go ships 0.6, and its own regression test uses 0.06. The run starts 20 s
-  # late, so that the recovery is visible.
+  # One factor: the integral gain. flow-go's default is 0.6, and its regression test uses 0.06. The epoch starts 20 s
+  # behind schedule, to show the recovery.
   - name: integral-gain
-    question: Does the shipped integral gain of 0.6 recover from 20 s of delay better than the 0.06 of flow-go's test?
+    question: Does flow-go's default integral gain of 0.6 recover from a 20 s delay better than 0.06?
     profile: mainnet-2024
     nodes: *consensus-only
     epoch: { views: 2000, target-view-time: 800ms, behind-schedule: 20s }
@@ -66,10 +66,10 @@ scenarios:
     expect:
       - { metric: epoch-end-error, min: -1, max: 1 }
 
-  # One factor: the integral gain, with a tenth of the committee switched off. Every absent leader costs two views, which
-  # the controller has to make good. The working group holds 10 % to be safe (2024-04-25).
+  # One factor: the integral gain, with 10 % of the committee offline. Each offline leader fails two views, which the
+  # controller has to make up for. The working group considers 10 % safe (2024-04-25).
   - name: tenth-offline
-    question: Does the epoch still end on time if 10 % of the consensus nodes are off all the while?
+    question: Does the epoch still end on time if 10 % of the consensus nodes are offline throughout?
     profile: mainnet-2024
     nodes: *consensus-only
     epoch: { views: 1000, target-view-time: 800ms }
@@ -85,7 +85,7 @@ scenarios:
     expect:
       - { metric: epoch-end-error, min: -2.5, max: 2.5 }
 
-  # The same for leaders that publish as late as they can without being timed out.
+  # The same with leaders that publish as late as they can without causing a timeout.
   - name: tenth-late
     question: Does the epoch still end on time if 10 % of the leaders publish as late as they can?
     profile: mainnet-2024
@@ -103,10 +103,10 @@ scenarios:
     expect:
       - { metric: epoch-end-error, min: -2.5, max: 2.5 }
 
-  # For 100 s Virginia, Frankfurt and the rest do not hear each other: no side has a quorum. Read recovery-time:
-  # it is long if the controller oscillates, because the error then leaves ± 1 s again and again.
+  # A 100 s partition into Virginia, Frankfurt and the rest: no side has a quorum. See recovery-time, which is long if
+  # the controller oscillates, because the error keeps leaving the ±1.25 s band.
   - name: partition
-    question: How long does the controller take to make good 100 s in which no view could end?
+    question: How long does the controller take to get back on schedule after a 100 s partition?
     profile: mainnet-2024
     nodes: *consensus-only
     epoch: { views: 2000, target-view-time: 800ms }
@@ -121,11 +121,11 @@ scenarios:
       - name: ki-test
         constants: { KI: 0.06 }
 
-  # Seven nodes, as on testnet in 2024. Before August 2024 a leader's controller observed its own block when it was
-  # built, not when it was published; with few nodes a leader follows itself often. Read target-view-duration: it is
-  # what controllers have to aim at to hold 0.80 s.
+  # Seven nodes, as on testnet in 2024. Before August 2024 a leader's controller observed its own block at construction
+  # instead of at publication, and in a small committee a leader often succeeds itself. See target-view-duration: the
+  # controller output that is needed to hold 0.80 s.
   - name: seven-nodes
-    question: How far below its own target does a small committee run if leaders observe their blocks too early?
+    question: How far below its target view duration does a small committee run if leaders observe their blocks early?
     profile: testnet-2024
     epoch: { views: 2000, target-view-time: 800ms }
     seeds: 1..10
@@ -136,10 +136,10 @@ scenarios:
       - name: at-construction
         constants: { observe-own-block: at-construction }
 
-  # All five roles at mainnet's proportions: 409 nodes, 5 transactions per second from clients to seals. The working
-  # group projected that consensus finality falls by 36 % and a transaction's time to finality by 15 to 18 %.
+  # All five roles at mainnet's size: 409 nodes and 5 transactions per second, from submission to seal. The working
+  # group projected that block finalization time falls by 36 % and a transaction's time to finality by 15 to 18 %.
   - name: all-roles
-    question: How much of the shorter view time reaches a transaction?
+    question: How much does the shorter view time reduce transaction latency?
     profile: mainnet-2025
     epoch: { views: 1000, target-view-time: 800ms }
     parameters: { cruise-ctl-min-view-duration: 125ms }
@@ -158,10 +158,10 @@ scenarios:
       - { metric: execution-forks, max: 0 }
       - { metric: chunk-faults, max: 0 }
 
-  # Epochs out of the chain: the next one is set up, gets its keys and its clusters' votes, and takes over, while a node in
-  # ten of every role comes and another goes.
+  # A full epoch transition (setup, DKG, cluster QC votes, switchover) in which 10 % of the nodes of every role are
+  # replaced.
   - name: epoch-turnover
-    question: Does a switchover cost finality or time when a tenth of the nodes of every role change?
+    question: Does an epoch switchover that replaces 10 % of every role stall finalization or delay the epoch?
     profile: mainnet-2025
     nodes: { consensus: 21, collection: 11, execution: 5, verification: 11, access: 6 }
     pipeline: { clusters: 2, workload: { rate: 2 } }
@@ -193,12 +193,12 @@ scenarios:
       - { metric: dkg-success, min: 1 }
       - { metric: joiners-late, max: 0 }
 
-  # Upgrades. A height is announced at 60 % of an epoch and lies in the next one; an execution node with the old image
-  # joins in between. Expected by the working group: if it has to remember beacons it passes the height and diverges;
-  # a snapshot that carries the beacon stops it there, and a protocol version at its view. Library/upgrades-*.yaml has
-  # the whole catalogue.
+  # Upgrades. A version boundary is announced at 60 % of an epoch and falls in the next; an execution node on the old
+  # image joins in between. The working group expects that it passes the boundary and diverges if beacons are held only
+  # in memory, stops at the height if its snapshot carries the beacon, and stops at the activation view with a protocol
+  # version. More cases: Scenarios/Library/upgrades-*.yaml.
   - name: joiner-memory-only
-    question: Does a node that joins after the announcement stop at the height if beacons are only remembered?
+    question: Does a node that joins after the announcement stop at the boundary if beacons are held only in memory?
     profile: mainnet-2025
     nodes: &upgraded { consensus: 7, collection: 4, execution: 4, verification: 5, access: 2 }
     pipeline: &one-cluster { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
@@ -229,7 +229,7 @@ scenarios:
       - { metric: finality-lost, max: 0 }
 
   - name: joiner-snapshot
-    question: Does it if snapshots carry the newest beacon?
+    question: Does the joining node stop at the boundary if snapshots carry the latest version beacon?
     profile: mainnet-2025
     nodes: *upgraded
     pipeline: *one-cluster
@@ -250,7 +250,7 @@ scenarios:
       - { metric: finality-lost, max: 0 }
 
   - name: joiner-protocol-version
-    question: Does it if blocks say by which version they execute?
+    question: Does the joining node stop if the protocol version selects the execution rules?
     profile: mainnet-2025
     nodes: *upgraded
     pipeline: *one-cluster
@@ -283,10 +283,10 @@ scenarios:
       - { metric: upgrades-passed, min: 1, max: 1 }
       - { metric: finality-lost, max: 0 }
 
-  # An execution node is put back to a state of before the height with the image of after it. Expected: it executes
-  # sealed blocks otherwise, nobody hears of it, and its own check ends it.
+  # An execution node on the new image is restored from a backup taken before the boundary. Expected: it diverges on
+  # sealed blocks, no other node sees its results, and it exits on its check against the seals.
   - name: restored-before-height
-    question: Who notices an execution node that is restored from before the height with the new image?
+    question: How is an execution node detected that is restored from before the boundary onto the new image?
     profile: mainnet-2025
     nodes: *upgraded
     pipeline: *one-cluster
@@ -315,10 +315,10 @@ scenarios:
       - { metric: undetected, max: 0 }
       - { metric: finality-lost, max: 0 }
 
-  # Every node changes in its own time before the version is active, at most a fifth of a role at once, but for two
-  # consensus nodes. Expected: those end, and the network goes on.
+  # All nodes but two consensus nodes upgrade before activation, a few of each role at a time. Expected: those two exit,
+  # and the network stays live.
   - name: rolling-with-laggards
-    question: Does a rolling upgrade reach its protocol version if two consensus nodes of ten never change?
+    question: Does a rolling upgrade activate its protocol version if two of ten consensus nodes never upgrade?
     profile: mainnet-2025
     nodes: { consensus: 10, collection: 6, execution: 4, verification: 5, access: 2 }
     pipeline: *one-cluster

@@ -45,7 +45,7 @@ internal sealed class Boot
         if (spec.Protocol is { } protocol) joining = new JoiningNodes(spec, protocol, keys, luck);
         archive = new Archive(root, Readers());
         if (spec.Upgrade is not null && spec.Pipeline?.Deviations.Count > 0)
-            throw new ArgumentException("nodes execute by their images or by deviations, not by both", nameof(spec));
+            throw new ArgumentException("a run can have images or execution deviations, but not both", nameof(spec));
         if (spec.Upgrade?.Strategy.Spork is not null && (spec.Protocol is null || spec.Sync is null))
             throw new ArgumentException("a spork needs a protocol state, and nodes that serve blocks", nameof(spec));
         if (spec.Upgrade is { } upgrade)

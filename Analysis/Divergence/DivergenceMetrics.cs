@@ -19,145 +19,142 @@ public static class DivergenceMetrics
     private const string NormalGap = "gaps of up to 10 s count as normal";
 
     public static readonly MetricDefinition DivergedNodes = new("diverged-nodes", "nodes",
-        "Distinct nodes of any role whose state or result turned wrong at any time of the run. A node counts once, "
-        + "however often it restarts.",
+        "Distinct nodes of any role that had a diverged state or produced an incorrect result at any time in the run. "
+        + "A node counts once, however often it restarts.",
         NoneIsBest, Unfinished.Nothing, 2)
     { IsOccasional = true, Headline = "diverged nodes" };
 
     public static readonly MetricDefinition Restarts = new("restarts", "starts",
-        "Starts of a process on a node that had run before.",
+        "Process starts on nodes that had run before.",
         HowOften, Unfinished.Nothing, 2)
     { IsOccasional = true, Label = "restarts" };
 
     public static readonly MetricDefinition RejoinStarts = new("rejoins", "starts",
-        "Starts of a process that has to catch up: restarts ten heights or more behind the newest final block, and new "
-        + "nodes that begin with a snapshot.",
+        "Process starts that have to catch up: restarts ten or more blocks behind the latest finalized block, and new "
+        + "nodes that bootstrap from a snapshot.",
         HowOften, Unfinished.Nothing, 2)
     { IsOccasional = true, Label = "rejoins" };
 
     public static readonly MetricDefinition Processed = new("blocks-processed", "blocks",
-        "Blocks executed and chunks verified, each counted once per node that did it.",
+        "Blocks executed plus chunks verified, counted once per node.",
         HowOften, Unfinished.Nothing, 0)
     { IsOccasional = true, Label = "blocks and chunks processed" };
 
     public static readonly MetricDefinition Upgrades = new("upgrades-passed", "upgrades",
-        "Changes of the specified execution rules that took effect: a final block is beyond them. After a spork the "
-        + "network must have finalized one itself.",
+        "Changes of the specified execution rules that activated, meaning that a block under the new rules was "
+        + "finalized. After a spork, the new network must have finalized that block.",
         HowOften, Unfinished.Nothing, 2)
     { IsOccasional = true, Label = "activated upgrades" };
 
     public static readonly MetricDefinition NodeHours = new("node-hours", "h",
-        "Time that processes were up, summed over all nodes.",
+        "Process uptime, summed over all nodes.",
         HowOften, Unfinished.UpToTheEnd, 2)
     { IsOccasional = true, Label = "total node uptime" };
 
     public static readonly MetricDefinition Exposed = new("exposed-restarts", "starts",
-        "Starts of a process that executed or verified a block with other rules than those specified for it, whether "
-        + "or not the result was wrong. First starts count as well.",
+        "Process starts (including first starts) after which the node executed or verified a block under rules other "
+        + "than those specified for that block, whether or not the result was incorrect.",
         NoneIsBest, Unfinished.Nothing, 2)
     { IsOccasional = true, Label = "starts with a version mismatch" };
 
     public static readonly MetricDefinition Manifest = new("manifest-restarts", "starts",
-        "Starts of a process that came to a wrong result: the node had another state than the specified rules give, or "
-        + "gave a wrong verdict on a chunk. It does not matter whether the process made the state wrong or began with "
-        + "it. First starts count as well.",
+        "Process starts (including first starts) after which the node had an incorrect result: its state diverged from "
+        + "the specified one, or it judged a chunk incorrectly. Includes processes that started from an already "
+        + "diverged state.",
         NoneIsBest, Unfinished.Nothing, 2)
     { IsOccasional = true, Label = "starts with incorrect results" };
 
     public static readonly MetricDefinition Undetected = new("undetected", "starts",
-        "Starts of a process that came to a wrong result, as manifest-restarts counts them, which no node noticed "
-        + "before the run ended.",
+        "Process starts with an incorrect result (as in manifest-restarts) that no node detected before the run ended.",
         NoneIsBest, Unfinished.Failed, 2)
     { IsOccasional = true, Label = "starts with undetected incorrect results" };
 
     public static readonly MetricDefinition NotBack = new("executors-not-back", "nodes",
-        "Execution nodes that were not at work at the end of the run: down, without a block executed since their last "
-        + "start, still ten heights or more behind the others after a restart, or up with a wrong state that their own "
-        + "check had ended them over. Those that never started count as well.",
+        "Execution nodes that were not operational at the end of the run: offline, never started, no block executed "
+        + "since their last start, still ten or more blocks behind the others after a restart, or running on a "
+        + "diverged state that had already made them crash.",
         NoneIsBest, Unfinished.Nothing, 2)
     { IsOccasional = true, IsTrouble = true, Headline = "unrecovered execution nodes" };
 
     public static readonly MetricDefinition FinalityLost = new("finality-lost", "s",
-        "Time in which no node finalized a new block, less the first 10 s of each gap.",
+        "Time in which no node finalized a new block, excluding the first 10 s of each stall.",
         Absolute(Good.Lower, 10, NormalGap), Unfinished.UpToTheEnd, 1)
     { IsOccasional = true, IsTrouble = true, Label = "finalization downtime" };
 
     public static readonly MetricDefinition SealingLost = new("sealing-lost", "s",
-        "Time in which no new seal became final at any node, less the first 10 s of each gap.",
+        "Time in which no node finalized a new seal, excluding the first 10 s of each stall.",
         Absolute(Good.Lower, 10, NormalGap), Unfinished.UpToTheEnd, 1)
     { IsOccasional = true, IsTrouble = true, Label = "sealing downtime" };
 
     public static readonly MetricDefinition ExecutionLost = new("execution-lost", "s",
-        "Time in which no new height was executed by a second execution node, less the first 10 s of each gap. "
-        + "Sealing needs two of them.",
+        "Time in which the highest block executed by two execution nodes did not advance, excluding the first 10 s of "
+        + "each stall. A seal needs receipts from two nodes.",
         Absolute(Good.Lower, 10, NormalGap), Unfinished.UpToTheEnd, 1)
     { IsOccasional = true, IsTrouble = true, Headline = "execution downtime" };
 
     public static readonly MetricDefinition FinalityNormalAfter = new("finality-normal-after", "s",
-        "Time that finality took until it was back to normal, from when it fell out of it: ten blocks take at most "
-        + "10 s longer than usual. Several such times are added up.",
+        "Total time in which finalization was degraded: stalled for over 10 s, or taking over 10 s longer than usual "
+        + "for ten blocks.",
         Absolute(Good.Lower, 10, NormalGap), Unfinished.UpToTheEnd, 1)
     { IsOccasional = true, IsTrouble = true, Label = "finalization recovery time" };
 
     public static readonly MetricDefinition ExecutionNormalAfter = new("execution-normal-after", "s",
-        "Time that execution took until it was back to normal, from when it fell out of it: a second execution node "
-        + "has executed each final block at most 10 s later than usual. To move again is not enough, it must have "
-        + "caught up. Several such times are added up.",
+        "Total time in which execution was degraded: stalled for over 10 s, or finalized blocks were executed by two "
+        + "nodes over 10 s later than usual. Includes the time to catch up after a stall.",
         Absolute(Good.Lower, 10, NormalGap), Unfinished.UpToTheEnd, 1)
     { IsOccasional = true, IsTrouble = true, Label = "execution recovery time" };
 
     public static readonly MetricDefinition SealingNormalAfter = new("sealing-normal-after", "s",
-        "Time that sealing took until it was back to normal, from when it fell out of it: each final block is sealed "
-        + "at most 10 s later than usual. To move again is not enough, it must have caught up. Several such times are "
-        + "added up.",
+        "Total time in which sealing was degraded: stalled for over 10 s, or finalized blocks were sealed over 10 s "
+        + "later than usual. Includes the time to catch up after a stall.",
         Absolute(Good.Lower, 10, NormalGap), Unfinished.UpToTheEnd, 1)
     { IsOccasional = true, IsTrouble = true, Label = "sealing recovery time" };
 
     public static readonly MetricDefinition NormalAfter = new("normal-after", "s",
-        "Time that the network took until finality, execution and sealing were all back to normal, from when the first "
-        + "of them fell out of it. Several such times are added up.",
+        "Total time in which at least one of finalization, execution and sealing was degraded, including the time to "
+        + "catch up.",
         Absolute(Good.Lower, 10, NormalGap), Unfinished.UpToTheEnd, 1)
     { IsOccasional = true, IsTrouble = true, Headline = "network recovery time" };
 
     public static readonly MetricDefinition ScriptsRefused = new("scripts-refused", "scripts",
-        "Scripts of clients that no node could answer.",
+        "Client scripts that no node could execute.",
         NoneIsBest, Unfinished.Nothing, 2)
     { IsOccasional = true, Label = "unanswered scripts" };
 
     public static readonly MetricDefinition ScriptsWrong = new("scripts-wrong", "scripts",
-        "Scripts of clients that were answered from another state than the specified rules give.",
+        "Client scripts that were answered from a diverged state.",
         NoneIsBest, Unfinished.Nothing, 2)
     { IsOccasional = true, Label = "incorrect script results" };
 
     public static readonly MetricDefinition OutdatedNodes = new("outdated-nodes", "nodes",
-        "Nodes of any role that are up at the end of the run with software from before a change of the specified rules "
-        + "that took effect at least a minute earlier.",
+        "Nodes of any role that are online at the end of the run with software that predates a rule change that "
+        + "activated at least a minute earlier.",
         NoneIsBest, Unfinished.Nothing, 2)
     { IsOccasional = true, Label = "outdated nodes" };
 
     public static readonly MetricDefinition VersionAmbiguity = new("version-ambiguity", "share",
-        "How often nodes cannot tell afterwards which version of the rules applies to an old block. Every node that is "
-        + "up at the end of the run is asked about every sealed block that it has; the figure is the share of these "
-        + "questions that have no answer, or one that another node contradicts.",
+        "How often nodes cannot determine which execution version applies to a past block. Every node that is online "
+        + "at the end of the run is queried for every sealed block that it stores; the value is the share of queries "
+        + "with no answer, or with an answer that another node contradicts.",
         Absolute(Good.Lower, 0.01, OneInHundred), Unfinished.Nothing, 3)
     { IsOccasional = true, Label = "version ambiguity" };
 
     public static readonly MetricDefinition HistoryWrong = new("history-wrong", "share",
-        "How much of history comes out wrong if somebody executes it again later with the newest image alone, as a new "
-        + "execution node or an indexer does: a share of the sealed blocks, each executed from the sealed state before "
-        + "it. Not measured as long as no sealed block is beyond every change of the rules.",
+        "Share of sealed blocks that yield an incorrect result when re-executed with only the newest image, as a new "
+        + "execution node or an indexer would. Each block is executed from its parent's sealed state. Measured only "
+        + "once a block past every rule change is sealed.",
         Absolute(Good.Lower, 0.01, OneInHundred), Unfinished.Nothing, 3)
     { IsOccasional = true, Label = "re-execution errors with newest image" };
 
     public static readonly MetricDefinition HistoryWrongTold = new("history-wrong-told", "share",
-        "The same for somebody who has all images and takes for each block the one that the chain tells a new node, by "
-        + "version beacons or by the block's protocol state. Where nothing tells, it is the newest.",
+        "Like history-wrong, but each block is re-executed with the image that a new node would select from version "
+        + "beacons or the block's protocol state, or with the newest image if neither gives a version.",
         Absolute(Good.Lower, 0.01, OneInHundred), Unfinished.Nothing, 3)
     { IsOccasional = true, Label = "re-execution errors with version lookup" };
 
     public static readonly MetricDefinition HistoryUnseen = new("history-wrong-unseen", "share",
-        "How much of history the newest image alone gets wrong just as the seals do, so that comparing with seals does "
-        + "not tell: a share of the sealed blocks.",
+        "Share of sealed blocks for which the newest image yields the same incorrect result as the seal, so that "
+        + "comparing with seals cannot detect it.",
         Absolute(Good.Lower, 0.01, OneInHundred), Unfinished.Nothing, 3)
     { IsOccasional = true, Label = "undetectable re-execution errors" };
 
@@ -229,14 +226,14 @@ public sealed class ClassMetrics
     {
         this.of = of;
         Starts = Of(of, "starts", "", Criterion.HowOften);
-        Exposed = Of(of, "exposed", " Counts those that executed or verified a block with other rules than those "
+        Exposed = Of(of, "exposed", " Counts those that executed or verified a block under rules other than those "
             + "specified for it.", Criterion.NoneIsBest) with
         { Among = Starts };
-        Manifest = Of(of, "manifest", " Counts those that came to a wrong result.", Criterion.NoneIsBest)
+        Manifest = Of(of, "manifest", " Counts those with an incorrect result.", Criterion.NoneIsBest)
             with
         { Among = Starts };
-        Undetected = Of(of, "undetected", " Counts those that came to a wrong result which no node noticed before the "
-            + "run ended.", Criterion.NoneIsBest) with
+        Undetected = Of(of, "undetected", " Counts those with an incorrect result that no node detected before the run "
+            + "ended.", Criterion.NoneIsBest) with
         { Among = Starts };
     }
 

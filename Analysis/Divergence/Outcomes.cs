@@ -93,8 +93,8 @@ public static class OutcomeCatalogue
 public sealed class VersionExposure : IOutcome
 {
     public static readonly OutcomeKind Kind = new("harmless-exposures", "times",
-        "Times that a node executed a block or verified a chunk with other rules than those specified for it and "
-        + "came to the right result all the same.",
+        "Times that a node executed a block or verified a chunk under rules other than those specified for it, and "
+        + "still got the correct result.",
         () => new VersionExposure())
     { Label = "harmless version mismatches" };
 
@@ -112,8 +112,8 @@ public sealed class VersionExposure : IOutcome
 public sealed class LateUpgrade : IOutcome
 {
     public static readonly OutcomeKind Kind = new("late-announcements", "announcements",
-        "Version boundaries that were sealed after an execution node had already executed their height, and "
-        + "protocol upgrades that were rejected because their activation view was too near.",
+        "Version boundaries that were sealed after an execution node had already executed their height, and protocol "
+        + "upgrades that were rejected because their activation view was too close.",
         () => new LateUpgrade())
     { Label = "late upgrade announcements" };
 
@@ -148,7 +148,8 @@ public sealed class LateUpgrade : IOutcome
 public sealed class IgnorantJoiner : IOutcome
 {
     public static readonly OutcomeKind Kind = new("outdated-joiners", "nodes",
-        "New nodes that executed a block beyond a sealed version boundary with software of a lower version.",
+        "New nodes that executed a block past a sealed version boundary with a lower software version than the "
+        + "boundary requires.",
         () => new IgnorantJoiner())
     { Label = "outdated joining nodes" };
 
@@ -180,7 +181,7 @@ public sealed class IgnorantJoiner : IOutcome
 public sealed class ExecutionStall : IOutcome
 {
     public static readonly OutcomeKind Kind = new("execution-stalls", "times",
-        "Times that no new height was executed by a second execution node for longer than 10 s.",
+        "Times that the highest block executed by two execution nodes did not advance for more than 10 s.",
         () => new ExecutionStall());
 
     public long Count { get; private set; }
@@ -192,7 +193,7 @@ public sealed class ExecutionStall : IOutcome
 public sealed class SealingHaltToFallback : IOutcome
 {
     public static readonly OutcomeKind Kind = new("sealing-halts-to-fallback", "times",
-        "Times that epoch fallback mode began while no new seal had become final for longer than 10 s.",
+        "Times that the network entered epoch fallback mode while no new seal had been finalized for more than 10 s.",
         () => new SealingHaltToFallback())
     { Label = "EFM entries during sealing stalls" };
 
@@ -214,8 +215,8 @@ public sealed class SealingHaltToFallback : IOutcome
 public sealed class ChunkCrash : IOutcome
 {
     public static readonly OutcomeKind Kind = new("chunk-crashes", "times",
-        "Times that an execution or verification node crashed over a chunk, by a bug of its image. It crashes again "
-        + "after each restart until it has another image or the chunk is sealed.",
+        "Times that a bug in its image crashed an execution or verification node on a chunk. The node crash-loops "
+        + "until it gets a different image or the chunk is sealed.",
         () => new ChunkCrash());
 
     public long Count { get; private set; }
@@ -227,7 +228,7 @@ public sealed class ChunkCrash : IOutcome
 public sealed class UnreadableMessage : IOutcome
 {
     public static readonly OutcomeKind Kind = new("unreadable-messages", "messages",
-        "Messages that nodes dropped because their image does not read the format in which another image sends them.",
+        "Messages that nodes dropped because their image cannot decode the format of the sender's image.",
         () => new UnreadableMessage());
 
     public long Count { get; private set; }
@@ -239,7 +240,7 @@ public sealed class UnreadableMessage : IOutcome
 public sealed class RefusedStarts : IOutcome
 {
     public static readonly OutcomeKind Kind = new("refused-starts", "times",
-        "Times that an image did not start because the node's database has a newer layout than it reads.",
+        "Times that an image failed to start because the node's database schema is newer than it supports.",
         () => new RefusedStarts())
     { Label = "starts with incompatible databases" };
 
@@ -252,7 +253,7 @@ public sealed class RefusedStarts : IOutcome
 public sealed class NoticedIncident : IOutcome
 {
     public static readonly OutcomeKind Kind = new("noticed-incidents", "incidents",
-        "Times that operators noticed an incident for which they have a plan of recovery.",
+        "Times that operators detected an incident for which they have a recovery plan.",
         () => new NoticedIncident())
     { Label = "incidents detected by operators" };
 

@@ -29,8 +29,7 @@ internal static class Weights
 public sealed class OutdatedStop : IOutcome
 {
     public static readonly OutcomeKind Kind = new("outdated-stops", "times",
-        "Times that a process stopped itself because its software does not support the version that the chain "
-        + "asks for.",
+        "Times that a process exited because its software does not support the version that the chain requires.",
         () => new OutdatedStop())
     { Label = "exits on unsupported versions" };
 
@@ -46,8 +45,7 @@ public sealed class OutdatedStop : IOutcome
 public sealed class ConsensusQuorumLoss : IOutcome
 {
     public static readonly OutcomeKind Kind = new("consensus-quorum-losses", "times",
-        "Times that the consensus nodes that were up fell to two thirds of the weight or less, so that no block "
-        + "could be certified.",
+        "Times that the online consensus weight fell to two thirds or less, so that no block could be certified.",
         () => new ConsensusQuorumLoss());
 
     private readonly List<int> members = [];
@@ -78,8 +76,8 @@ public sealed class ConsensusQuorumLoss : IOutcome
 public sealed class ClusterQuorumLoss : IOutcome
 {
     public static readonly OutcomeKind Kind = new("cluster-quorum-losses", "times",
-        "Times that the collection nodes of a cluster that were up fell to two thirds of the cluster's weight or "
-        + "less, so that it could not finalize collections.",
+        "Times that the online weight of a collection cluster fell to two thirds or less, so that it could not "
+        + "finalize collections.",
         () => new ClusterQuorumLoss());
 
     private readonly Dictionary<int, int> clusterOf = [];

@@ -37,8 +37,8 @@ internal static class ForkPoint
 public sealed class LoneExecutionFork : IOutcome
 {
     public static readonly OutcomeKind Kind = new("lone-execution-forks", "blocks",
-        "Blocks on which execution nodes disagreed before it was sealed, with a single node on the smaller side. "
-        + "Disagreements that follow from an earlier one do not count.",
+        "Blocks on which execution nodes disagreed before sealing, with a single node in the minority. Excludes "
+        + "disagreements inherited from an earlier block.",
         () => new LoneExecutionFork())
     { Label = "single-node execution forks" };
 
@@ -51,8 +51,8 @@ public sealed class LoneExecutionFork : IOutcome
 public sealed class SplitExecutionFork : IOutcome
 {
     public static readonly OutcomeKind Kind = new("split-execution-forks", "blocks",
-        "Blocks on which execution nodes disagreed before it was sealed, with two nodes or more on each side. "
-        + "Disagreements that follow from an earlier one do not count.",
+        "Blocks on which execution nodes disagreed before sealing, with at least two nodes on each side. Excludes "
+        + "disagreements inherited from an earlier block.",
         () => new SplitExecutionFork())
     { Label = "multi-node execution forks" };
 
@@ -67,8 +67,8 @@ public sealed class SplitExecutionFork : IOutcome
 public sealed class CatchUpFork : IOutcome
 {
     public static readonly OutcomeKind Kind = new("catch-up-forks", "times",
-        "Times that an execution node that was catching up executed a sealed block and came to another state than "
-        + "its seal. Disagreements that follow from an earlier one do not count.",
+        "Times that an execution node that was catching up executed a sealed block and computed a state that differs "
+        + "from the seal. Excludes disagreements inherited from an earlier block.",
         () => new CatchUpFork())
     { Label = "execution forks during catch-up" };
 
@@ -92,8 +92,7 @@ public sealed class CatchUpFork : IOutcome
 public sealed class ProposalsRefused : IOutcome
 {
     public static readonly OutcomeKind Kind = new("proposals-refused", "blocks",
-        "Blocks whose protocol state was rejected by consensus nodes with a third of the weight or more: enough "
-        + "to keep the block from being certified.",
+        "Blocks whose protocol state was rejected by at least a third of the consensus weight, which prevents a QC.",
         () => new ProposalsRefused())
     { Label = "rejected proposals" };
 
@@ -147,8 +146,8 @@ public sealed class ReplicaLeftBehind : IOutcome
 public sealed class FollowerStopped : IOutcome
 {
     public static readonly OutcomeKind Kind = new("followers-stopped", "times",
-        "Times that a node of another role than consensus stopped because it computed another protocol state for "
-        + "a block than the block commits to.",
+        "Times that a non-consensus node stopped because it computed a protocol state that differs from the one that "
+        + "the block commits to.",
         () => new FollowerStopped())
     { Label = "followers stopped by state mismatch" };
 
@@ -181,8 +180,8 @@ public sealed class FollowerStopped : IOutcome
 public sealed class AllExecutorsWrong : IOutcome
 {
     public static readonly OutcomeKind Kind = new("all-executors-wrong", "blocks",
-        "Blocks that stay unsealed although two execution nodes or more executed them: every result is wrong, and "
-        + "verification nodes reject it.",
+        "Blocks that stay unsealed although at least two execution nodes executed them: every result is incorrect and "
+        + "is rejected by verification nodes.",
         () => new AllExecutorsWrong())
     { Label = "blocks with only incorrect results" };
 
@@ -210,8 +209,8 @@ public sealed class AllExecutorsWrong : IOutcome
 public sealed class ConsistentButWrong : IOutcome
 {
     public static readonly OutcomeKind Kind = new("unnoticed-wrong-seals", "blocks",
-        "Blocks that were sealed with a wrong result that no execution node and no verification node "
-        + "contradicted. Blocks that are wrong only because an earlier one is do not count.",
+        "Blocks sealed with an incorrect result that no execution or verification node contradicted. Excludes blocks "
+        + "that only inherit an incorrect state.",
         () => new ConsistentButWrong())
     { Label = "undetected incorrect seals" };
 
@@ -258,7 +257,7 @@ public sealed class MissingApproval : IOutcome
 public sealed class WrongApproval : IOutcome
 {
     public static readonly OutcomeKind Kind = new("wrong-approvals", "approvals",
-        "Approvals that verification nodes gave to wrong chunks.",
+        "Approvals that verification nodes issued for incorrect chunks.",
         () => new WrongApproval())
     { Label = "incorrect approvals" };
 
@@ -275,8 +274,8 @@ public sealed class WrongApproval : IOutcome
 public sealed class VersionFork : IOutcome
 {
     public static readonly OutcomeKind Kind = new("version-forks", "blocks",
-        "Blocks with a lower version of the protocol than a block of an earlier view: forks disagree about whether an "
-        + "upgrade is active, and software has to go back.",
+        "Blocks with a lower protocol version than a block of an earlier view: forks disagree on whether an upgrade is "
+        + "active, so nodes have to revert to the old version.",
         () => new VersionFork())
     { Label = "protocol version forks" };
 

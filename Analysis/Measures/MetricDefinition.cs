@@ -30,7 +30,7 @@ public sealed record MetricDefinition(
     /// <summary>Whether it is the largest of something, which grows with the length of the run.</summary>
     public bool IsExtreme { get; init; }
 
-    /// <summary>Plain words for it in a sentence; null if it is not among the few that answers are made of.</summary>
+    /// <summary>A noun phrase of at most five words; null if answers are not built from it.</summary>
     public string? Headline { get; init; }
 
     /// <summary>A noun phrase of at most five words for a metric that has no <see cref="Headline"/>.</summary>
@@ -91,7 +91,7 @@ public enum Good
 public sealed record Criterion(Good Good, Margin Margin, string Why)
 {
     /// <summary>Each single case is bad.</summary>
-    public static readonly Criterion NoneIsBest = Absolute(Good.Lower, 0.01, "a case in a hundred runs matters");
+    public static readonly Criterion NoneIsBest = Absolute(Good.Lower, 0.01, "one case in 100 runs matters");
 
     /// <summary>How often something happens that is neither good nor bad.</summary>
     public static readonly Criterion HowOften = Relative(Good.Neither, 0.05, MarginReasons.Chosen);
@@ -154,13 +154,13 @@ public readonly record struct Margin(double Width, bool IsRelative)
 internal static class MarginReasons
 {
     public const string OnePercent = "scenarios are expected to keep the mean view time within 1 % of its target";
-    public const string OneView = "one view in a thousand; mainnet loses 1.6 in its median week";
-    public const string OneInHundred = "one case in a hundred";
-    public const string Unresolved = "flow-go's event loop takes a few milliseconds that the model leaves out";
-    public const string Settled = "the controller settles within 0.05 s in the simulations that flow-go publishes";
-    public const string Tail = "tails vary more from run to run than medians";
+    public const string OneView = "one view in 1000; mainnet loses 1.6 per 1000 in a median week";
+    public const string OneInHundred = "one percentage point";
+    public const string Unresolved = "flow-go's event loop adds a few milliseconds that are not modelled";
+    public const string Settled = "the controller settles within 0.05 s in flow-go's published simulations";
+    public const string Tail = "tail quantiles vary more between runs than medians";
     public const string TenViews = "about ten views";
-    public const string Chosen = "a judgement: nothing was measured to go by";
+    public const string Chosen = "chosen by judgement, not from measurements";
 }
 
 /// <summary>What a run must have by its plan so that something can be measured in it.</summary>
@@ -177,7 +177,7 @@ public sealed record Requirement(string Text, Predicate<RunSpec> IsMet)
 
     public static readonly Requirement Upgrade = new("an 'upgrade'", spec => spec.Upgrade is not null);
 
-    public static readonly Requirement WholeEpoch = new("a run that passes a whole epoch",
+    public static readonly Requirement WholeEpoch = new("a run that completes an epoch",
         spec => spec.Epochs[0].FinalView < spec.Stop.View);
 }
 
@@ -185,22 +185,22 @@ public sealed record Requirement(string Text, Predicate<RunSpec> IsMet)
 public sealed class Unfinished
 {
     /// <summary>Events are counted, or a state is read off: there is nothing to wait for.</summary>
-    public static readonly Unfinished Nothing = new("nothing can be unfinished");
+    public static readonly Unfinished Nothing = new("not applicable");
 
     /// <summary>The figure is of the whole time of the run, however the chain ended.</summary>
-    public static readonly Unfinished UpToTheEnd = new("counts with its time up to the end of the run");
+    public static readonly Unfinished UpToTheEnd = new("counted up to the end of the run");
 
     /// <summary>A quantile that falls among such durations is a bound.</summary>
-    public static readonly Unfinished Longer = new("counts once it has taken longer than the figure");
+    public static readonly Unfinished Longer = new("censored: counted once it exceeds the quantile");
 
     /// <summary>What is not due yet tells nothing.</summary>
-    public static readonly Unfinished Overdue = new("counts with its time up to the end of the run once it is overdue");
+    public static readonly Unfinished Overdue = new("counted up to the end of the run if overdue");
 
-    public static readonly Unfinished Failed = new("counts as failed");
+    public static readonly Unfinished Failed = new("counted as failed");
 
     private Unfinished(string text) => Text = text;
 
-    /// <summary>As reports say it, for instance <c>counts as failed</c>.</summary>
+    /// <summary>As reports say it, for instance <c>counted as failed</c>.</summary>
     public string Text { get; }
 
     public override string ToString() => Text;

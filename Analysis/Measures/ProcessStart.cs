@@ -114,47 +114,47 @@ public sealed record ProcessStart(
 /// description stands in the meaning of its metrics. Records keep its number, so a new class goes last.</remarks>
 public enum RejoinClass : byte
 {
-    [Description("First starts at the root of the chain")]
+    [Description("First starts from the root block")]
     First,
 
-    [Description("Restarts with the same software of a node that missed no change of rules")]
+    [Description("Restarts with unchanged software, of a node that missed no rule change")]
     RestartedUnchanged,
 
-    [Description("Restarts with the new software before the change of rules takes effect")]
+    [Description("Restarts with the new software before the rule change activates")]
     UpgradedEarly,
 
-    [Description("Restarts with the new software after the old one had stopped itself at the change of rules")]
+    [Description("Restarts with the new software after the old software stopped at the rule change")]
     UpgradedAfterStop,
 
-    [Description("Restarts with the old software of a node that missed the change of rules")]
+    [Description("Restarts with the old software, of a node that missed the rule change")]
     ReturnedOutdated,
 
-    [Description("Restarts with the new software of a node that missed the change of rules")]
+    [Description("Restarts with the new software, of a node that missed the rule change")]
     ReturnedUpgraded,
 
-    [Description("Restarts with the new software from a backup made before the change of rules")]
+    [Description("Restarts with the new software from a backup taken before the rule change")]
     RestoredBackup,
 
-    [Description("New nodes with the old software and a snapshot from between the announcement of the change of "
-        + "rules and the change")]
+    [Description("New nodes with the old software and a snapshot taken between the announcement and the activation of "
+        + "the rule change")]
     JoinedEarlyOutdated,
 
-    [Description("New nodes with the old software and a snapshot from after the change of rules, or at a spork's root")]
+    [Description("New nodes with the old software and a snapshot taken after the rule change or at a spork root")]
     JoinedLateOutdated,
 
-    [Description("New nodes with the new software and a snapshot from after the change of rules, or at a spork's root")]
+    [Description("New nodes with the new software and a snapshot taken after the rule change or at a spork root")]
     JoinedLateUpgraded,
 
-    [Description("New nodes with the new software and a snapshot from before the change of rules")]
+    [Description("New nodes with the new software and a snapshot taken before the rule change")]
     JoinedEarlyUpgraded,
 
-    [Description("Starts with a database copied from a node that had diverged")]
+    [Description("Starts with a database copied from a diverged node")]
     ClonedDiverged,
 
-    [Description("Restarts with the newest software of a node that missed two changes of rules or more")]
+    [Description("Restarts with the newest software, of a node that missed two or more rule changes")]
     SkippedUpgrade,
 
-    [Description("Starts of no other class, for instance with other software while no change of rules is near")]
+    [Description("Starts that fit no other class, such as a software change with no rule change nearby")]
     Unclassified,
 }
 

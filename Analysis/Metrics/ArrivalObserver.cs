@@ -15,7 +15,7 @@ namespace FlowSim.Analysis.Metrics;
 public sealed class ArrivalObserver : IMeter
 {
     public static readonly MetricDefinition FinalP50 = Quantile("finality", 0.5, Final, 10,
-        Absolute(Good.Lower, 0.05, "2 % of the 2.7 s that it takes at a target view time of 0.8 s"))
+        Absolute(Good.Lower, 0.05, "2 % of the 2.7 s latency at a target view time of 0.8 s"))
         with
     { Headline = "median finality latency" };
 
@@ -25,9 +25,9 @@ public sealed class ArrivalObserver : IMeter
     { Headline = "p99 finality latency" };
 
     public static readonly MetricDefinition LongWaits = new("wait-over-10s", "share",
-        "Share of the time in which a transaction that arrives has more than 10 s to wait until it is final. It counts "
-        + "as in wait-to-finality-p50.",
-        Absolute(Good.Lower, 0.001, "a thousandth of the time is a minute and a half a day"), Unfinished.UpToTheEnd, 4)
+        "Share of transactions whose finality latency exceeds 10 s, for arrivals spread uniformly over time. Measured "
+        + "like wait-to-finality-p50.",
+        Absolute(Good.Lower, 0.001, "0.1 % of the time is about 90 s a day"), Unfinished.UpToTheEnd, 4)
     { Headline = "share of latencies over 10s" };
 
     public static readonly MetricDefinition ExecutedP50 = Quantile("execution", 0.5, Executed, 30,
@@ -61,8 +61,8 @@ public sealed class ArrivalObserver : IMeter
         (spec, warmupViews) => new ArrivalObserver(spec, warmupViews));
 
     private const string Final = "the first consensus node has finalized its block";
-    private const string Executed = "its block is final and an execution node has executed it";
-    private const string Sealed = "a final block seals its block";
+    private const string Executed = "its block is finalized and an execution node has executed it";
+    private const string Sealed = "a finalized block contains the seal for its block";
 
     private readonly ObservedCommittee committee;
     private readonly bool hasPipeline;
@@ -154,9 +154,9 @@ public sealed class ArrivalObserver : IMeter
     private static MetricDefinition Quantile(
         string state, double q, string until, int patience, Criterion criterion) => new(
         $"wait-to-{state}-p{100 * q}", "s",
-        $"{(q == 0.5 ? "Median" : "99th percentile")} of the time that a transaction waits until {until}, if it is "
-        + "ready for a block at a random moment: each second weighs the same, however many views it has. Counts those "
-        + $"that arrive after the warm-up and at least {patience} s before the end of the run.",
+        $"{(q == 0.5 ? "Median" : "99th percentile")} of the latency from when a transaction is ready for inclusion in "
+        + $"a block until {until}. Arrivals are spread uniformly over time, so a stall is weighted by its duration. "
+        + $"Covers arrivals after the warm-up and at least {patience} s before the end of the run.",
         criterion, Unfinished.UpToTheEnd, 3);
 
     /// <summary>A block and when its leader built it; what came later is not in it.</summary>

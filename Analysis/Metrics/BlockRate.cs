@@ -8,9 +8,10 @@ namespace FlowSim.Analysis.Metrics;
 public sealed class BlockRate(ObservedCommittee committee)
 {
     public static readonly MetricDefinition Rate = new("block-rate", "1/s",
-        "Finalized blocks per second at the median consensus node, from its first final block after the warm-up to the "
-        + "end of the run; if that block takes longer than ten views should, from the first view after the warm-up. A "
-        + "block that a node makes final again after it lost its disk counts once.",
+        "Finalized blocks per second at the median consensus node, from the first block that it finalizes after the "
+        + "warm-up to the end of the run. If that block takes longer than ten target view times, the period starts "
+        + "with the first view after the warm-up. A block that a node finalizes again after losing its disk counts "
+        + "once.",
         Relative(Good.Higher, 0.01, OnePercent), Unfinished.UpToTheEnd, 4)
     { FlowGo = "consensus_compliance_finalized_blocks_per_second", Headline = "block rate" };
 

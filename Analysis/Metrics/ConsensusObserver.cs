@@ -210,21 +210,21 @@ public sealed class ConsensusObserver : IMeter
 public sealed class FinalizedChain(ObservedCommittee committee)
 {
     public static readonly MetricDefinition LostViews = new("lost-views", "per 1000",
-        "Views that gave no finalized block, per 1000 views: the leader was away, or its block came too late or was "
-        + "abandoned. Counts views after the warm-up, up to the newest finalized block, and those that are still "
-        + "undecided ten views later.",
+        "Views without a finalized block, per 1000 views: the leader was offline, or its block was late or orphaned. "
+        + "Counts views from the warm-up's end to the latest finalized block, and later views that are still undecided "
+        + "after ten more views.",
         Absolute(Good.Lower, 1, OneView), Unfinished.Failed, 2)
     { Headline = "views without a finalized block" };
 
     public static readonly MetricDefinition UndecidedViews = new("undecided-views", "views",
-        "Views from the newest finalized block to the newest view that any consensus node entered, at the end of the "
-        + "run. Two or three are normal; more mean that views pass without finality. Nodes that are all stuck in one "
-        + "view show in longest-finality-gap instead.",
+        "Views between the latest finalized block and the highest view of any consensus node at the end of the run. "
+        + "Two or three are normal; more mean that views advance without finalization. A network that is stuck in one "
+        + "view shows in longest-finality-gap instead.",
         Absolute(Good.Lower, 1, "one view"), Unfinished.Nothing, 1)
     { Label = "unfinalized views at the end" };
 
     public static readonly MetricDefinition LongestGap = new("longest-finality-gap", "s",
-        "Longest time in which no consensus node finalized a new block, from the first view after the warm-up to the "
+        "Longest period in which no consensus node finalized a new block, from the first view after the warm-up to the "
         + "end of the run.",
         Absolute(Good.Lower, 1, "about one timeout"), Unfinished.UpToTheEnd, 3)
     { IsExtreme = true, Headline = "longest finalization stall" };

@@ -14,28 +14,27 @@ namespace FlowSim.Analysis.Metrics;
 public sealed class ControllerErrors(ObservedCommittee committee, EpochEnds ends)
 {
     public static readonly MetricDefinition Integral = new("controller-iae", "s*s",
-        "How far and how long the network is off schedule per epoch that ended: the controller's absolute error, "
-        + "summed over time after the warm-up. The error of a view is the mean over the consensus nodes that are not "
-        + "catching up; it says how many seconds the epoch is behind its plan.",
+        "Integral of the cruise controller's absolute error over time after the warm-up, per completed epoch. The "
+        + "error is how many seconds the epoch is behind schedule, averaged per view over the consensus nodes that are "
+        + "not catching up.",
         Relative(Good.Lower, 0.05, Chosen), Unfinished.Overdue, 0)
     { Needs = Requirement.WholeEpoch, Headline = "integrated controller error" };
 
     public static readonly MetricDefinition Max = new("controller-error-max", "s",
-        "Furthest that the network fell behind the epoch's schedule: the largest controller error of a view after the "
-        + "warm-up. The error of a view is the mean over the consensus nodes that are not catching up.",
+        "Largest cruise controller error in any view after the warm-up: how far the epoch fell behind schedule. The "
+        + "error is averaged per view over the consensus nodes that are not catching up.",
         Absolute(Good.Zero, 0.1, Settled), Unfinished.Nothing, 3)
     { IsExtreme = true, Label = "maximum controller error" };
 
     public static readonly MetricDefinition Min = new("controller-error-min", "s",
-        "Furthest that the network ran ahead of the epoch's schedule, as a negative number: the smallest controller "
-        + "error of a view after the warm-up. The error of a view is the mean over the consensus nodes that are not "
-        + "catching up.",
+        "Smallest cruise controller error in any view after the warm-up: negative if the epoch ran ahead of schedule. "
+        + "The error is averaged per view over the consensus nodes that are not catching up.",
         Absolute(Good.Zero, 0.1, Settled), Unfinished.Nothing, 3)
     { IsExtreme = true, Label = "minimum controller error" };
 
     public static readonly MetricDefinition Spread = new("controller-error-spread", "s",
-        "How much consensus nodes disagree about the schedule: the largest less the smallest controller error among "
-        + "them, as the mean over views after the warm-up. Nodes that are catching up are left out.",
+        "Range (maximum minus minimum) of the cruise controller error across consensus nodes, averaged over the views "
+        + "after the warm-up. Excludes nodes that are catching up.",
         Absolute(Good.Lower, 0.01, Unresolved), Unfinished.Nothing, 4)
     { Label = "controller error spread" };
 
@@ -118,20 +117,20 @@ public sealed class ControllerErrors(ObservedCommittee committee, EpochEnds ends
 public sealed class ControllerLimits(ObservedCommittee committee)
 {
     public static readonly MetricDefinition Target = new("target-view-duration", "s",
-        "Mean view duration that the block-time controllers ask for, within their limits, over all consensus nodes and "
-        + "the blocks that they observe after the warm-up. Nodes that are catching up are left out.",
+        "Mean target view duration that the cruise controller outputs after clamping to its limits, over all consensus "
+        + "nodes and the blocks that they observe after the warm-up. Excludes nodes that are catching up.",
         Relative(Good.Neither, 0.01, OnePercent), Unfinished.Nothing, 4)
     { FlowGo = "consensus_cruisectl_target_proposal_dur_s", Headline = "target view duration" };
 
     public static readonly MetricDefinition AtMax = new("at-max-view-duration", "share",
-        "How often the block-time controllers ask for the longest view duration that their limits allow, as a share of "
-        + "all that they ask for after the warm-up. Nodes that are catching up are left out.",
+        "Share of cruise controller outputs after the warm-up that are at cruise-ctl-max-view-duration. Excludes nodes "
+        + "that are catching up.",
         Absolute(Good.Lower, 0.01, OneInHundred), Unfinished.Nothing, 4)
     { Headline = "share at maximum view duration" };
 
     public static readonly MetricDefinition AtMin = new("at-min-view-duration", "share",
-        "How often the block-time controllers ask for the shortest view duration that their limits allow, as a share "
-        + "of all that they ask for after the warm-up. Nodes that are catching up are left out.",
+        "Share of cruise controller outputs after the warm-up that are at cruise-ctl-min-view-duration. Excludes nodes "
+        + "that are catching up.",
         Absolute(Good.Lower, 0.01, OneInHundred), Unfinished.Nothing, 4)
     { Label = "share at minimum view duration" };
 
@@ -166,31 +165,30 @@ public sealed class PublicationDelays(ObservedCommittee committee)
     private const string FlowGoName = "consensus_cruisectl_proposal_publication_delay_s";
 
     public static readonly MetricDefinition Mean = new("publication-delay", "s",
-        "Mean time that a leader holds back a finished block because the block-time controller wants it published "
-        + "later: the time that views have to spare. Over all blocks published after the warm-up.",
+        "Mean time by which the cruise controller delays the publication of a proposal that is ready: the slack in a "
+        + "view. Covers all blocks published after the warm-up.",
         Absolute(Good.Neither, 0.01, Unresolved), Unfinished.Nothing, 4)
     { FlowGo = FlowGoName, Headline = "mean publication delay" };
 
     public static readonly MetricDefinition P50 = new("publication-delay-p50", "s",
-        "Median time that a leader holds back a finished block for the block-time controller, over all blocks "
-        + "published after the warm-up.",
+        "Median time by which the cruise controller delays the publication of a proposal that is ready, over all "
+        + "blocks published after the warm-up.",
         Absolute(Good.Neither, 0.01, Unresolved), Unfinished.Nothing, 4)
     { FlowGo = FlowGoName, Label = "median publication delay" };
 
     public static readonly MetricDefinition P1 = new("publication-delay-p1", "s",
-        "1st percentile of the time that a leader holds back a finished block for the block-time controller, over all "
-        + "blocks published after the warm-up: what the tightest views have to spare.",
+        "1st percentile of the time by which the cruise controller delays the publication of a proposal that is ready, "
+        + "over all blocks published after the warm-up: the slack in the tightest views.",
         Absolute(Good.Neither, 0.01, Unresolved), Unfinished.Nothing, 4)
     { FlowGo = FlowGoName, Headline = "p1 publication delay" };
 
     public static readonly MetricDefinition Undelayed = new("undelayed-proposals", "share",
-        "Share of the blocks published after the warm-up that went out the moment they were finished: these views had "
-        + "no time to spare.",
+        "Share of the proposals after the warm-up that were published as soon as they were ready: views with no slack.",
         Absolute(Good.Lower, 0.01, OneInHundred), Unfinished.Nothing, 4)
     { Label = "share of undelayed proposals" };
 
     public static readonly MetricDefinition ProtocolRuntime = new("protocol-runtime", "s",
-        "mean-view-time less publication-delay: how long a view would take if no leader held back its block.",
+        "mean-view-time minus publication-delay: the time that a view takes without the cruise controller's delay.",
         Absolute(Good.Lower, 0.01, Unresolved), Unfinished.Nothing, 4)
     { Headline = "view time without publication delay" };
 
@@ -233,14 +231,14 @@ public sealed class Recovery(ObservedCommittee committee)
         spec => ObservedCommittee.LastEnd(spec) < spec.Stop.Time);
 
     public static readonly MetricDefinition Time = new("recovery-time", "s",
-        "Time from the end of the last fault until the network is back on schedule: from then on the mean controller "
-        + "error is within 1.25 s for 50 views. Faults without an end are ignored.",
+        "Time from the end of the last fault until the epoch is back on schedule, meaning that the mean controller "
+        + "error stays within ±1.25 s for 50 consecutive views. Permanent faults are ignored.",
         Absolute(Good.Lower, 10, TenViews), Unfinished.UpToTheEnd, 2)
     { Needs = Faults, Headline = "schedule recovery time", IsOccasional = true };
 
     public static readonly MetricDefinition Unrecovered = new("unrecovered", "share",
-        "Share of the runs that ended before they were back on schedule, of those in which the last fault ended "
-        + "before the run did; recovery-time says what back on schedule means.",
+        "Share of runs that ended before the epoch was back on schedule (as defined for recovery-time), among runs "
+        + "whose last fault ended before the run did.",
         NoneIsBest, Unfinished.Failed, 2)
     { Needs = Faults, Headline = "share of unrecovered runs", IsOccasional = true };
 

@@ -16,13 +16,13 @@ namespace FlowSim.Analysis.Metrics;
 public sealed class EpochEnds(ObservedCommittee committee)
 {
     public static readonly MetricDefinition Error = new("epoch-end-error", "s",
-        "How late epochs end, as the mean over epochs; negative is early. An epoch ends when half of its consensus "
-        + "nodes have a block of the next one. The figure is the distance from there to the epoch's target end time.",
+        "Actual minus target end time of an epoch, averaged over epochs: positive is late, negative is early. An epoch "
+        + "ends when half of its consensus nodes have a block of the next epoch.",
         Absolute(Good.Zero, 0.1, Settled), Unfinished.Overdue, 3)
     { Needs = Requirement.WholeEpoch, Headline = "epoch end error" };
 
     public static readonly MetricDefinition WorstError = new("worst-epoch-end-error", "s",
-        "epoch-end-error of the one epoch that missed its target end time by most, early or late.",
+        "epoch-end-error of the epoch that missed its target end time by the most, early or late.",
         Absolute(Good.Zero, 0.1, Settled), Unfinished.Overdue, 3)
     { Needs = Requirement.WholeEpoch, HasQuantiles = true, IsExtreme = true, Label = "worst epoch end error" };
 

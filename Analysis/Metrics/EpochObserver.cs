@@ -131,18 +131,18 @@ public sealed class EpochObserver(RunSpec spec) : IMeter
 public static class EpochMetrics
 {
     public static readonly MetricDefinition Switchovers = new("epoch-switchovers", "epochs",
-        "Changes to the next epoch that became final.",
+        "Finalized transitions to the next epoch.",
         Absolute(Good.Higher, 0.5, "a single epoch matters"), Unfinished.Nothing, 2)
     { FlowGo = "consensus_compliance_current_epoch_counter", IsOccasional = true, Label = "epoch switchovers" };
 
     public static readonly MetricDefinition ViewsWithoutLeader = new("views-without-leader", "views",
-        "Views for which some consensus node knew no leader, because no epoch that contains them was committed.",
+        "Views whose leader some consensus node could not determine, because no committed epoch contained them.",
         NoneIsBest, Unfinished.Nothing, 2)
     { IsOccasional = true, Label = "views without a known leader" };
 
     public static readonly MetricDefinition FallbackTime = new("fallback-time", "s",
-        "Time that the network spends in epoch fallback mode: from when the block that starts it is final to when the "
-        + "block that ends it is.",
+        "Time in epoch fallback mode (EFM), from the finalization of the block that triggers it to the finalization of "
+        + "the block that exits it.",
         Absolute(Good.Lower, 10, TenViews), Unfinished.UpToTheEnd, 1)
     {
         FlowGo = "consensus_compliance_epoch_fallback_triggered",
@@ -152,42 +152,43 @@ public static class EpochMetrics
     };
 
     public static readonly MetricDefinition Extensions = new("epoch-extensions", "extensions",
-        "Extensions of an epoch that became final: epoch fallback mode prolongs an epoch that has no successor.",
+        "Finalized epoch extensions. Epoch fallback mode extends an epoch that has no committed successor.",
         NoneIsBest, Unfinished.Nothing, 2)
     { IsOccasional = true, Label = "epoch extensions" };
 
     public static readonly MetricDefinition DkgSuccess = new("dkg-success", "share",
-        "Share of the distributed key generations that gave the next epoch a key. The others ended in epoch fallback "
-        + "mode, or had no key when their epoch should have begun.",
+        "Share of DKGs (distributed key generations) that produced the next epoch's random beacon key. The others "
+        + "ended in epoch fallback mode, or had no key when their epoch was due to start.",
         Absolute(Good.Higher, 0.01, OneInHundred), Unfinished.Overdue, 3)
     { IsOccasional = true, Headline = "DKG success rate" };
 
     public static readonly MetricDefinition DkgShares = new("dkg-shares", "share",
-        "Share of the participants of a distributed key generation that held a share of the epoch's key when the epoch "
-        + "was committed, over all key generations that gave a key.",
+        "Share of DKG participants that held a beacon key share when the epoch was committed, over all successful "
+        + "DKGs.",
         Absolute(Good.Higher, 0.01, OneInHundred), Unfinished.Nothing, 3)
     { IsOccasional = true, Label = "DKG participant success rate" };
 
     public static readonly MetricDefinition JoinerMargin = new("joiner-margin", "s",
-        "How long before its first epoch a joining node had caught up to within ten heights of the newest final block; "
-        + "negative if the epoch began first. The smallest margin over all joining nodes whose first epoch began.",
+        "Time from when a joining node caught up (to within ten blocks of the latest finalized block) to the start of "
+        + "its first epoch; negative if the epoch started first. Minimum over the joining nodes whose first epoch "
+        + "started.",
         Absolute(Good.Higher, 10, TenViews), Unfinished.UpToTheEnd, 1)
     { IsOccasional = true, Label = "catch-up slack of joining nodes" };
 
     public static readonly MetricDefinition LateJoiners = new("joiners-late", "nodes",
-        "Joining nodes whose first epoch began before they had caught up to within ten heights of the newest final "
-        + "block.",
+        "Joining nodes whose first epoch started before they had caught up to within ten blocks of the latest "
+        + "finalized block.",
         NoneIsBest, Unfinished.Failed, 2)
     { IsOccasional = true, Label = "late joining nodes" };
 
     public static readonly MetricDefinition StateMismatches = new("state-mismatches", "blocks",
-        "Times that a node computed another protocol state for a block than the block commits to.",
+        "Times that a node computed a protocol state that differs from the one that the block commits to.",
         NoneIsBest, Unfinished.Nothing, 2)
     { IsOccasional = true, Label = "protocol state mismatches" };
 
     public static readonly MetricDefinition EjectedHeard = new("ejected-heard", "s",
-        "How long an ejected consensus node still takes part: from when the contracts announce the ejection to when "
-        + "its last block becomes final. The longest over all ejected nodes; negative if the last block came first.",
+        "Time from the service event that ejects a consensus node to the finalization of that node's last block. "
+        + "Maximum over ejected nodes; negative if the last block was finalized first.",
         Absolute(Good.Lower, 10, TenViews), Unfinished.UpToTheEnd, 1)
     { IsOccasional = true, Label = "ejection delay" };
 

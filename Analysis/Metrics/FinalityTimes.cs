@@ -16,35 +16,35 @@ namespace FlowSim.Analysis.Metrics;
 public sealed class FinalityTimes(ObservedCommittee committee)
 {
     private const string Felt =
-        "1 % of the 1.7 s that finality takes at a target view time of 0.8 s, rounded up";
+        "1 % of the 1.7 s finalization time at a target view time of 0.8 s, rounded up";
 
     public static readonly MetricDefinition P50 = new("finality-p50", "s",
-        "Median time from the publication of a block to its finality at a consensus node, over all blocks after the "
-        + "warm-up and all nodes that were up all the while.",
+        "Median time from a block's publication to its finalization at a consensus node, over all blocks after the "
+        + "warm-up and all nodes that stayed online in between.",
         Absolute(Good.Lower, 0.02, Felt), Unfinished.Longer, 3)
     { Headline = "median block finalization time" };
 
     public static readonly MetricDefinition P99 = new("finality-p99", "s",
-        "99th percentile of the time from the publication of a block to its finality at a consensus node, over all "
-        + "blocks after the warm-up and all nodes that were up all the while. Beyond 120 s it is a bound.",
+        "99th percentile of the time from a block's publication to its finalization at a consensus node, over all "
+        + "blocks after the warm-up and all nodes that stayed online in between. Censored at 120 s.",
         Absolute(Good.Lower, 0.05, Tail), Unfinished.Longer, 3)
     { Headline = "p99 block finalization time" };
 
     public static readonly MetricDefinition FirstMean = new("first-finality", "s",
-        "Mean time from the publication of a block to its finality at the first consensus node that finalizes it, over "
-        + "all finalized blocks after the warm-up.",
+        "Mean time from a block's publication until the first consensus node finalizes it, over all finalized blocks "
+        + "after the warm-up.",
         Absolute(Good.Lower, 0.02, Felt), Unfinished.Longer, 3)
     { Label = "mean time to first finalization" };
 
     public static readonly MetricDefinition FirstP50 = new("first-finality-p50", "s",
-        "Median time from the publication of a block to its finality at the first consensus node that finalizes it, "
-        + "over all finalized blocks after the warm-up.",
+        "Median time from a block's publication until the first consensus node finalizes it, over all finalized blocks "
+        + "after the warm-up.",
         Absolute(Good.Lower, 0.02, Felt), Unfinished.Longer, 3)
     { Label = "median time to first finalization" };
 
     public static readonly MetricDefinition FirstP99 = new("first-finality-p99", "s",
-        "99th percentile of the time from the publication of a block to its finality at the first consensus node that "
-        + "finalizes it, over all finalized blocks after the warm-up.",
+        "99th percentile of the time from a block's publication until the first consensus node finalizes it, over all "
+        + "finalized blocks after the warm-up.",
         Absolute(Good.Lower, 0.05, Tail), Unfinished.Longer, 3)
     { Label = "p99 time to first finalization" };
 
@@ -147,16 +147,17 @@ public sealed class FinalityTimes(ObservedCommittee committee)
 /// a view and that a block became final, if it does both at once.</remarks>
 public sealed class FinalityLag : IMeter
 {
-    private const string Lag = "views from the newest final block to the newest view that any consensus node entered";
+    private const string Lag = "number of views from the latest finalized block to the highest view of any consensus "
+        + "node";
 
     public static readonly MetricDefinition P50 = new("finality-lag-p50", "views",
-        $"How far finality is usually behind, in {Lag}: the median over the time after the warm-up.",
+        $"Time-weighted median of the {Lag}, after the warm-up.",
         Absolute(Good.Lower, 0.5, "less than a view"), Unfinished.UpToTheEnd, 0)
     { Label = "median finalization lag" };
 
     public static readonly MetricDefinition Max = new("finality-lag-max", "views",
-        $"How far finality was behind at worst, in {Lag}. Counts the time after the warm-up. What must be final before "
-        + "it takes effect, as a change of version must, has to be announced more views ahead.",
+        $"Maximum of the {Lag}, after the warm-up. A change that must be finalized before it activates, such as a "
+        + "version upgrade, needs more views of notice than this.",
         Absolute(Good.Lower, 1, "one view"), Unfinished.UpToTheEnd, 0)
     { IsExtreme = true, Label = "maximum finalization lag" };
 

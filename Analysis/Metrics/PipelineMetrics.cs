@@ -11,20 +11,20 @@ namespace FlowSim.Analysis.Metrics;
 /// </remarks>
 public static class PipelineMetrics
 {
-    private const string Probe = "the monthly medians of one probe on mainnet spread over about 0.2 s";
+    private const string Probe = "monthly medians of one mainnet probe vary by about 0.2 s";
 
-    private const string Polls = "The client asks its access node, and again a second after each answer";
+    private const string Polls = "The client polls its access node one second after each response";
 
-    private const string Counted = "Counts transactions that clients submitted after the warm-up and at least 30 s "
-        + "before the end of the run. If the access node is down, the client waits for it, and this time counts.";
+    private const string Counted = "Covers transactions submitted after the warm-up and at least 30 s before the end "
+        + "of the run. Includes time that the client waits for an offline access node.";
 
     public static readonly IReadOnlyList<MetricDefinition> TimeToSubmission = Quantiles("tx-submission",
         "time to submission", null,
-        "a collection node has accepted it, as the access node hears");
+        "the access node learns that a collection node has accepted it");
 
     public static readonly IReadOnlyList<MetricDefinition> TimeToFinality = Quantiles("tx-finality", "time to finality",
         "access_transaction_timing_time_to_finalized_seconds",
-        "the block with its collection is final and the access node has the collection (time to finality, TTF)",
+        "the block with its collection is finalized and the access node has the collection (time to finality, TTF)",
         hasHeadline: true);
 
     public static readonly IReadOnlyList<MetricDefinition> TimeToExecution = Quantiles("tx-execution",
@@ -36,51 +36,50 @@ public static class PipelineMetrics
     public static readonly IReadOnlyList<MetricDefinition> TimeToSoftFinality = Quantiles("tx-soft-finality",
         "time to soft finality",
         "access_transaction_timing_time_to_finalized_executed_seconds",
-        "it is both final and executed (TTFE): the later of tx-finality and tx-execution", hasHeadline: true);
+        "it is both finalized and executed (TTFE): the later of tx-finality and tx-execution", hasHeadline: true);
 
     public static readonly IReadOnlyList<MetricDefinition> TimeToSeal = Quantiles("tx-seal", "time to seal",
         "access_transaction_timing_time_to_seal_seconds",
-        "a final block seals the block with its collection (time to seal, TTS)", hasHeadline: true);
+        "a finalized block contains the seal for its block (time to seal, TTS)", hasHeadline: true);
 
     public static readonly IReadOnlyList<MetricDefinition> ToldExecuted = Quantiles("client-told-executed",
         "client-observed time to execution", null,
-        $"its client hears that it is final and executed. {Polls}");
+        $"its client learns that it is finalized and executed. {Polls}");
 
     public static readonly IReadOnlyList<MetricDefinition> ToldSealed = Quantiles("client-told-sealed",
         "client-observed time to seal", null,
-        $"its client hears that it is sealed. {Polls}");
+        $"its client learns that it is sealed. {Polls}");
 
     public static readonly MetricDefinition SealAfterExecution = new("seal-after-execution-p50", "s",
-        $"Median time from when a transaction is both final and executed to its seal. {Counted}",
+        $"Median time from when a transaction is both finalized and executed until it is sealed. {Counted}",
         Absolute(Good.Lower, 0.2, Probe), Unfinished.Longer, 3)
     { Needs = Requirement.Transactions, IsOccasional = true, Label = "median execution-to-seal time" };
 
     public static readonly MetricDefinition SealingLag = new("sealing-lag", "blocks",
-        "How many heights sealing is behind finality: the height of a final block less the newest height sealed in it, "
-        + "as the mean over final blocks after the warm-up.",
+        "Finalized height minus sealed height, averaged over the finalized blocks after the warm-up.",
         Absolute(Good.Lower, 0.5, "half a block"), Unfinished.Nothing, 2)
     { IsOccasional = true, Headline = "sealing lag" };
 
     public static readonly MetricDefinition SealingLagMax = new("sealing-lag-max", "blocks",
-        "Most heights that sealing was behind finality at any final block after the warm-up.",
+        "Maximum of finalized height minus sealed height over the finalized blocks after the warm-up.",
         Absolute(Good.Lower, 1, "one block"), Unfinished.Nothing, 1)
     { IsOccasional = true, IsExtreme = true, Label = "maximum sealing lag" };
 
     public static readonly MetricDefinition EmergencySeals = new("emergency-seals", "blocks",
-        "Blocks that were sealed without the approvals that they need, as emergency sealing is on. flow-go counts them "
-        + "as consensus_compliance_emergency_sealed_blocks_total.",
+        "Blocks sealed without the required approvals, by emergency sealing. flow-go counts them as "
+        + "consensus_compliance_emergency_sealed_blocks_total.",
         Criterion.NoneIsBest, Unfinished.Nothing, 2)
     { IsOccasional = true, Label = "emergency seals" };
 
     public static readonly MetricDefinition Throughput = new("tx-throughput", "1/s",
-        "Transactions per second in the collections that final blocks contain, from the first final block after the "
+        "Transactions per second in the collections of finalized blocks, from the first finalized block after the "
         + "warm-up to the end of the run.",
         Relative(Good.Higher, 0.01, "1 % of the transactions"), Unfinished.UpToTheEnd, 3)
     { IsOccasional = true, Headline = "transaction throughput" };
 
     public static readonly MetricDefinition Unsealed = new("tx-unfinished", "share",
-        "Share of the transactions that were not sealed within two minutes or before the run ended, including those "
-        + $"that expired or that no collection node accepted. {Counted}",
+        "Share of transactions that were not sealed within two minutes or by the end of the run, including those that "
+        + $"expired or that no collection node accepted. {Counted}",
         Absolute(Good.Lower, 0.01, OneInHundred), Unfinished.Failed, 4)
     {
         Needs = Requirement.Transactions,
@@ -89,29 +88,28 @@ public static class PipelineMetrics
     };
 
     public static readonly MetricDefinition Refused = new("tx-refused", "share",
-        $"Share of the transactions that no collection node accepted. {Counted}",
+        $"Share of transactions that no collection node accepted. {Counted}",
         Absolute(Good.Lower, 0.01, OneInHundred), Unfinished.Nothing, 4)
     { Needs = Requirement.Transactions, IsOccasional = true, Label = "share of rejected transactions" };
 
     public static readonly MetricDefinition ExecutionForks = new("execution-forks", "nodes",
-        "Consensus nodes that stopped because they found two seals of one block that contradict each other, in the "
-        + "whole run.",
+        "Consensus nodes that halted on an execution fork (two conflicting seals for one block), over the whole run.",
         NoneIsBest, Unfinished.Nothing, 2)
     { IsOccasional = true, Label = "nodes halted by execution forks" };
 
     public static readonly MetricDefinition DivergedExecutors = new("diverged-executors", "nodes",
-        "Execution nodes that found that their own state differs from the sealed one, in the whole run.",
+        "Execution nodes that detected that their state differs from the sealed state, over the whole run.",
         NoneIsBest, Unfinished.Nothing, 2)
     { IsOccasional = true, Label = "execution nodes that detected divergence" };
 
     public static readonly MetricDefinition ChunkFaults = new("chunk-faults", "chunks",
-        "Chunks for which a verification node computed another state than the execution node claims, in the whole run. "
-        + "A chunk counts once per verification node.",
+        "Chunks for which a verification node computed a different end state than the execution result claims, over "
+        + "the whole run. A chunk counts once per verification node.",
         NoneIsBest, Unfinished.Nothing, 2)
     { IsOccasional = true, Label = "chunk faults" };
 
     public static readonly MetricDefinition MessagesPerBlock = new("messages-per-block", "messages",
-        "Messages that reached a node, of all kinds and over all nodes, per final block. Counts the whole run.",
+        "Messages of all kinds delivered to any node, per finalized block, over the whole run.",
         Relative(Good.Neither, 0.05, Chosen), Unfinished.Nothing, 0)
     { IsOccasional = true, Headline = "messages per block" };
 
@@ -156,7 +154,7 @@ public static class PipelineMetrics
     {
         string name = JsonNamingPolicy.KebabCaseLower.ConvertName(kind.ToString());
         return new MetricDefinition($"messages-{name}", "messages",
-            $"Messages of the kind {name} that reached a node, over all nodes, per final block. Counts the whole run.",
+            $"Messages of kind {name} delivered to any node, per finalized block, over the whole run.",
             Relative(Good.Neither, 0.05, Chosen), Unfinished.Nothing, 1)
         { IsOccasional = true, Label = $"{name} messages per block" };
     }

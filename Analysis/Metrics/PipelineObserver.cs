@@ -168,9 +168,9 @@ public sealed class SealingWatch
 public sealed class ExecutionPauses : IMeter
 {
     public static readonly MetricDefinition Pause = new("execution-pause", "s",
-        "Longest time that execution stands still at a version boundary: from the first execution of the last height "
-        + "below the boundary until a second execution node has executed a height at or above it.",
-        Absolute(Good.Lower, 30, "a judgement: half a minute"), Unfinished.UpToTheEnd, 1)
+        "Longest pause of execution at a version boundary: from the first execution of the last block below the "
+        + "boundary until two execution nodes have executed a block at or above it.",
+        Absolute(Good.Lower, 30, MarginReasons.Chosen), Unfinished.UpToTheEnd, 1)
     { IsOccasional = true, Headline = "execution pause at version boundary" };
 
     public static readonly MeterKind Kind = new([Pause],

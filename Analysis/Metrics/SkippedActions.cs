@@ -6,9 +6,10 @@ namespace FlowSim.Analysis.Metrics;
 public sealed class SkippedActions : IMeter
 {
     public static readonly MetricDefinition Count = new("skipped-operator-actions", "actions",
-        "Planned operator actions that were not carried out, one per node: acts, rollout steps, installations of "
-        + "releases, recovery steps, and restarts that a fault prevents. Those still pending when the run ends count "
-        + "too. `flowsim replay` gives the reason for each. Random crashes and restores are not operator actions.",
+        "Planned operator actions that were not carried out, counted per node: entries of `mistakes`, rollout steps, "
+        + "release installations, recovery steps, and restarts that a fault prevents. Includes actions still pending "
+        + "at the end of the run. `flowsim replay` gives the reason for each. Random crashes and restores are not "
+        + "operator actions.",
         Criterion.NoneIsBest, Unfinished.Nothing, 2)
     { IsOccasional = true, Label = "skipped operator actions" };
 

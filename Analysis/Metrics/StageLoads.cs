@@ -7,13 +7,13 @@ namespace FlowSim.Analysis.Metrics;
 public sealed class StageLoads
 {
     public static readonly MetricDefinition Collection = DefinitionOf("collection-load",
-        "Collection nodes and consensus: how much they are asked to put into final blocks");
+        "Load on collection and consensus (including transactions in finalized blocks)");
 
     public static readonly MetricDefinition Execution = DefinitionOf("execution-load",
-        "Execution: how much the second fastest node is asked to execute");
+        "Load on the second fastest execution node");
 
     public static readonly MetricDefinition Sealing = DefinitionOf("sealing-load",
-        "Verification and sealing: how much they are asked to seal");
+        "Load on verification and sealing");
 
     /// <summary>All of them, in the order of the pipeline.</summary>
     public static readonly IReadOnlyList<MetricDefinition> All = [Collection, Execution, Sealing];
@@ -82,9 +82,10 @@ public sealed class StageLoads
     }
 
     private static MetricDefinition DefinitionOf(string name, string what) => new(name, "share",
-        $"{what}, of what they can do. Above 1 a stage does not keep up: what waits for it waits longer the longer the "
-        + "run is. Told by waiting times that grow in both halves of the run; 1 if they do not.",
-        Absolute(Good.Lower, 0.01, "one case in a hundred"), Unfinished.UpToTheEnd, 3)
+        $"{what}, as a multiple of capacity. Above 1 the stage is overloaded, and its latency grows with the length of "
+        + "the run. Estimated from the latency trend if latency rises in both halves of the run; otherwise reported as "
+        + "1.",
+        Absolute(Good.Lower, 0.01, MarginReasons.OneInHundred), Unfinished.UpToTheEnd, 3)
     { IsOccasional = true, Label = name.Replace('-', ' ') };
 }
 

@@ -20,26 +20,26 @@ public sealed class ViewTimes(ObservedCommittee committee)
     { FlowGo = "consensus_hotstuff_cur_view", Headline = "mean view time" };
 
     public static readonly MetricDefinition P50 = new("view-time-p50", "s",
-        "Median time that a consensus node spends in a view, over all nodes and the views after the warm-up that they "
-        + "entered.",
+        "Median time that a consensus node spends in a view, over all nodes and the views that they entered after the "
+        + "warm-up.",
         Relative(Good.Neither, 0.01, OnePercent), Unfinished.Longer, 4)
     { Label = "median view time" };
 
     public static readonly MetricDefinition P99 = new("view-time-p99", "s",
-        "99th percentile of the time that a consensus node spends in a view, over all nodes and the views after the "
-        + "warm-up that they entered. Time that the node was down in a view counts.",
+        "99th percentile of the time that a consensus node spends in a view, over all nodes and the views that they "
+        + "entered after the warm-up. Includes time that the node was offline during the view.",
         Relative(Good.Neither, 0.02, Tail), Unfinished.Longer, 4)
     { Headline = "p99 view time" };
 
     public static readonly MetricDefinition LocalTimeouts = new("local-timeouts", "per 1000",
-        "How often a consensus node gives up waiting in a view and sends a timeout message, per 1000 views that nodes "
-        + "entered after the warm-up. Repeated messages for the same view do not count.",
+        "Views in which a consensus node timed out and broadcast a timeout object, per 1000 views that nodes entered "
+        + "after the warm-up. Rebroadcasts do not count.",
         Absolute(Good.Lower, 1, OneView), Unfinished.Nothing, 2)
     { Headline = "local timeouts" };
 
     public static readonly MetricDefinition LeftByTc = new("views-left-by-tc", "per 1000",
-        "How often a consensus node leaves a view through a timeout certificate instead of a quorum certificate, per "
-        + "1000 views that nodes left after the warm-up. A view that a node gave up on and could not leave counts too.",
+        "Views that a consensus node left by a timeout certificate (TC) instead of a quorum certificate (QC), per 1000 "
+        + "views that nodes left after the warm-up. Includes a view in which a node timed out and then stayed stuck.",
         Absolute(Good.Lower, 1, OneView), Unfinished.Failed, 2)
     { FlowGo = "consensus_hotstuff_timeouts_total", Headline = "views ended by a TC" };
 

@@ -19,7 +19,7 @@ internal sealed class ContractRefusals(ProtocolSpec? protocol)
         [
             .. BoundaryCalls.In(block).Select(call => contract.Execute(call, final)).OfType<RevertedCall>()
                 .Select(reverted => FormattableString.Invariant($"in the block at height {final.Value} the contract ")
-                    + $"refuses {reverted.Subject}: {reverted.Reason}"),
+                    + $"rejects {reverted.Subject}: {reverted.Reason}"),
         ];
     }
 }

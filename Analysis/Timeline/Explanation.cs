@@ -20,11 +20,11 @@ public sealed class Explanation
     {
         if (facts.Start is not { } start)
         {
-            lines.Add($"No member entered view {facts.View}: all skipped it by a certificate of a later view.");
+            lines.Add($"No node entered view {facts.View}: all skipped it on a certificate of a later view.");
             return;
         }
 
-        lines.Add($"View {facts.View} begins at {TimeText.Absolute(start)}; times count from then. "
+        lines.Add($"View {facts.View} starts at {TimeText.Absolute(start)}; later times are relative to that. "
             + Outcome() + Cause(start));
         lines.AddRange(ProposalText.Of(facts, start));
         lines.AddRange(VoteText.Of(facts, start));
@@ -37,13 +37,13 @@ public sealed class Explanation
     private string Outcome() => facts.Fate switch
     {
         ViewFate.Final when IsLate =>
-            "It was slow: more than a third of the weight timed out, but its block became final.",
-        ViewFate.Final => "It went well: its block became final.",
-        ViewFate.Orphaned => "It is lost: its block was published, but is not on the final chain.",
-        ViewFate.NoBlock => "It is lost: its leader published no block.",
+            "It was slow: more than a third of the weight timed out, but its block was finalized.",
+        ViewFate.Final => "It succeeded: its block was finalized.",
+        ViewFate.Orphaned => "It failed: its block was published but orphaned.",
+        ViewFate.NoBlock => "It failed: the leader published no block.",
         _ when facts.Published is null =>
-            "Its leader published no block, and the run ends before a later view is final.",
-        _ => "The run ends before its block can become final.",
+            "The leader published no block, and the run ended before a later block was finalized.",
+        _ => "The run ended before its block could be finalized.",
     };
 
     /// <remarks>Its leader alone usually gives up too, as it waits for its own delayed proposal and the next.</remarks>
@@ -56,15 +56,15 @@ public sealed class Explanation
         string next = facts.Directory.Name(facts.NextLeader);
         if (facts.Published is not { } published)
             return Absence(facts, facts.Leader, start) is { Length: > 0 } away
-                ? $" Its leader {leader} was {away}."
-                : $" Its leader is {leader}.";
+                ? $" The leader, {leader}, was {away}."
+                : $" The leader is {leader}.";
         if (facts.Qc is { } qc)
-            return $" It had a QC at {TimeText.Since(start, qc.At)}, but no block of the final chain builds on it.";
+            return $" It had a QC at {TimeText.Since(start, qc.At)}, but no finalized block extends it.";
         if (Absence(facts, facts.NextLeader, start) is { Length: > 0 } absence)
-            return $" The next leader {next}, which alone gets the votes, was {absence}.";
+            return $" The votes go to the next leader, {next}, which was {absence}.";
         return facts.Reached(node => node.GaveUp, facts.Committee.WeightToTimeout) is { } few && few <= published.At
-            ? " Its block came too late: more than a third of the weight had timed out before."
-            : $" Too few votes reached the next leader {next}.";
+            ? " The proposal was late: more than a third of the weight had already timed out."
+            : $" Too few votes reached the next leader, {next}.";
     }
 
     private void Ending(SimTime start)
@@ -74,7 +74,7 @@ public sealed class Explanation
         if (left.Count == 0)
         {
             int others = facts.Members.Count(node => facts[node].Entered is null);
-            lines.Add("No member left the view before the run ended"
+            lines.Add("No node left the view before the run ended"
                 + (others > 0 ? FormattableString.Invariant($", and {others} never entered it.") : "."));
             return;
         }
@@ -88,9 +88,9 @@ public sealed class Explanation
     private string Standstill()
     {
         ulong most = facts.Members.Max(node => facts[node].TimeoutWeight);
-        return "The chain stands still in this view. To leave it without a QC, a member needs timeout objects that "
-            + FormattableString.Invariant($"weigh {facts.Committee.WeightToCertify} of {facts.Committee.TotalWeight}; ")
-            + FormattableString.Invariant($"none gets more than {most}.");
+        return "Consensus is stalled in this view. A TC needs timeout objects with a total weight of "
+            + FormattableString.Invariant($"{facts.Committee.WeightToCertify} of {facts.Committee.TotalWeight}; ")
+            + FormattableString.Invariant($"no node receives more than {most}.");
     }
 
     private void Chain(SimTime start)
@@ -99,17 +99,17 @@ public sealed class Explanation
         {
             string orphan = facts.Published is null ? "" : instead.Qc.View < facts.View
                 ? ", which orphans this one"
-                : ", on a branch without this one";
-            lines.Add($"The final chain skips the view: the block of view {instead.View} builds on that of view "
+                : ", on a different fork";
+            lines.Add($"The finalized chain skips this view: the block of view {instead.View} extends that of view "
                 + $"{instead.Qc.View}{orphan}.");
         }
 
         if (facts.Child is { } child && facts.Fate is not ViewFate.Orphaned)
-            lines.Add($"The block of view {child.Block.View} builds on its block; "
-                + $"the first member has that block at {TimeText.Since(start, child.At)}.");
+            lines.Add($"The block of view {child.Block.View} extends this block; "
+                + $"the first node incorporates it at {TimeText.Since(start, child.At)}.");
         if (facts.First(node => node.Finalized) is not { } first) return;
         IReadOnlyList<(int Node, SimTime At)> all = facts.InOrder(node => node.Finalized);
-        lines.Add($"{facts.Directory.Name(first.Node)} is the first to finalize its block, at "
+        lines.Add($"{facts.Directory.Name(first.Node)} is the first to finalize the block, at "
             + $"{TimeText.Since(start, first.At)}; "
             + FormattableString.Invariant($"the last of {all.Count} does at {TimeText.Since(start, all[^1].At)}."));
     }
@@ -137,8 +137,8 @@ public sealed class Explanation
             ? "since the run began"
             : $"from {TimeText.Since(start, down.From)}";
         return down.Until == SimTime.Never
-            ? $"down {from}{(down.From == SimTime.Zero ? "" : " on")}"
-            : $"down {from} until {TimeText.Since(start, down.Until)}";
+            ? $"offline {from}{(down.From == SimTime.Zero ? "" : " onwards")}"
+            : $"offline {from} until {TimeText.Since(start, down.Until)}";
     }
 }
 
@@ -155,12 +155,12 @@ public static class ProposalText
         if (facts.Published is null) yield break;
         IReadOnlyList<(int Node, SimTime At)> knew = facts.InOrder(node => node.Incorporated);
         yield return FormattableString.Invariant(
-            $"{knew.Count} of {facts.Committee.Size} members get the block")
+            $"{knew.Count} of {facts.Committee.Size} nodes incorporate the block")
             + (knew.Count == 0 ? "." : $": {Explanation.Spread(facts, node => node.Incorporated, start)}.");
         foreach (var group in facts.Members.Where(node => facts[node].Incorporated is null)
             .GroupBy(node => Reason(facts[node].Proposal), StringComparer.Ordinal))
-            yield return $"No block at {facts.Directory.Names([.. group])}: {group.Key}.";
-        if (Slowest(facts) is { Length: > 0 } slow) yield return $"Slowest links of the proposal: {slow}.";
+            yield return $"Block missing at {facts.Directory.Names([.. group])}: {group.Key}.";
+        if (Slowest(facts) is { Length: > 0 } slow) yield return $"Slowest proposal deliveries: {slow}.";
     }
 
     /// <summary>The links of most latency among some ways, as text; empty if nothing arrived.</summary>
@@ -177,21 +177,21 @@ public static class ProposalText
 
     private static string Leader(ViewFacts facts, SimTime start)
     {
-        string who = $"{facts.Directory.Name(facts.Leader)}{facts.Directory.Lies(facts.Leader)} leads it";
+        string who = $"{facts.Directory.Name(facts.Leader)}{facts.Directory.Lies(facts.Leader)} is the leader";
         string absence = Explanation.Absence(facts, facts.Leader, start);
         if (absence.Length > 0) who += $" and was {absence}";
         NodeFacts leader = facts[facts.Leader];
         if (leader.Entered is { } entered)
             who += $"; it enters at {TimeText.Since(start, entered)} by {(leader.EnteredByTc ? "TC" : "QC")}";
         else if (absence.Length == 0)
-            who += "; it never enters";
+            who += "; it never enters the view";
         if (facts.Built is not { } built) return $"{who}. It builds no block.{Lacking(facts)}";
 
-        who += $". At {TimeText.Since(start, built.At)} it builds its block on that of view {built.Block.Qc.View}";
+        who += $". At {TimeText.Since(start, built.At)} it builds a block on the QC of view {built.Block.Qc.View}";
         return facts.Published is { } published
             ? $"{who}, has it ready at {TimeText.Since(start, published.Ready)} and publishes it at "
-                + $"{TimeText.Since(start, published.At)}; the controller "
-                + $"aimed at {TimeText.Since(start, built.Target)}."
+                + $"{TimeText.Since(start, published.At)}; the cruise controller "
+                + $"targeted {TimeText.Since(start, built.Target)}."
             : $"{who}, and never publishes it.";
     }
 
@@ -200,14 +200,14 @@ public static class ProposalText
     {
         NodeFacts leader = facts[facts.Leader];
         if (leader.Entered is null || leader.GaveUp is null) return "";
-        return $" Its newest QC is of view {leader.KnewWhenGivingUp}.";
+        return $" Its newest QC is for view {leader.KnewWhenGivingUp}.";
     }
 
     private static string Reason(Way proposal) => proposal switch
     {
-        { Taken: not null } => "the proposal came without its parent or too late",
-        { IsLost: true } => "the proposal was lost, or the node was down",
-        { Sent: not null } => "the proposal is still on its way or being checked",
+        { Taken: not null } => "the proposal arrived too late, or its parent was missing",
+        { IsLost: true } => "the proposal was lost, or the node was offline",
+        { Sent: not null } => "the proposal is still in flight or being validated",
         _ => "the leader did not send the proposal",
     };
 }
@@ -221,24 +221,24 @@ public static class VoteText
         if (facts.Published is null) yield break;
         if (facts.NextLeader < 0)
         {
-            yield return $"Nobody votes: no epoch with view {facts.View.Next} is committed, so no leader would collect "
-                + "the votes.";
+            yield return $"No node votes: no committed epoch contains view {facts.View.Next}, so there is no leader to "
+                + "collect the votes.";
             yield break;
         }
 
         string next = facts.Directory.Name(facts.NextLeader);
         string absence = Explanation.Absence(facts, facts.NextLeader, start);
         IReadOnlyList<(int Node, SimTime At)> voted = facts.InOrder(node => node.Voted);
-        yield return FormattableString.Invariant($"Beside the leader, {voted.Count} of {facts.Committee.Size - 1} ")
-            + "members vote" + (voted.Count == 0 ? "." : $": the first at {TimeText.Since(start, voted[0].At)}, "
+        yield return FormattableString.Invariant($"Besides the leader, {voted.Count} of {facts.Committee.Size - 1} ")
+            + "nodes vote" + (voted.Count == 0 ? "." : $": the first at {TimeText.Since(start, voted[0].At)}, "
                 + $"the last at {TimeText.Since(start, voted[^1].At)}.");
         yield return $"The votes go to {next}{facts.Directory.Lies(facts.NextLeader)}, the leader of view "
             + $"{facts.View.Next}, which " + (absence.Length > 0 ? $"was {absence} and " : "")
             + (facts.Qc is { } qc
-                ? FormattableString.Invariant($"assembles the QC from {qc.Votes} votes at ")
+                ? FormattableString.Invariant($"builds the QC from {qc.Votes} votes at ")
                     + $"{TimeText.Since(start, qc.At)}."
                 : FormattableString.Invariant(
-                    $"assembles no QC: it gets {facts.InOrder(node => node.Vote.Taken).Count} of them. ")
+                    $"builds no QC: it receives {facts.InOrder(node => node.Vote.Taken).Count} of them. ")
                     + Weighed(facts));
         foreach (string line in Missing(facts)) yield return line;
         string slow = ProposalText.Slowest(facts, facts.Members, node => node.Vote);
@@ -252,7 +252,7 @@ public static class VoteText
         ulong weight = facts[facts.NextLeader].Incorporated is null ? 0 : facts.WeightOf(facts.Leader);
         foreach ((int voter, _) in facts.InOrder(node => node.Vote.Taken))
             if (voter != facts.Leader) weight += facts.WeightOf(voter);
-        return FormattableString.Invariant($"The votes that it has weigh {weight}, and a QC takes ")
+        return FormattableString.Invariant($"Its votes have a weight of {weight}; a QC needs ")
             + FormattableString.Invariant($"{facts.Committee.WeightToCertify} of {facts.Committee.TotalWeight}.");
     }
 
@@ -273,13 +273,13 @@ public static class VoteText
     private static string Reason(ViewFacts facts, int node, SimTime by)
     {
         NodeFacts voter = facts[node];
-        if (voter.Vote.Taken is not null) return "it came later";
-        if (voter.Vote.IsLost) return "it was lost, or its receiver was down";
-        if (voter.Voted is not null) return "it was still on its way";
-        if (voter.DownDuring(facts.Start ?? by, by) is not null) return "the node was down";
+        if (voter.Vote.Taken is not null) return "the vote arrived later";
+        if (voter.Vote.IsLost) return "the vote was lost, or its recipient was offline";
+        if (voter.Voted is not null) return "the vote was still in flight";
+        if (voter.DownDuring(facts.Start ?? by, by) is not null) return "the node was offline";
         if (voter.Incorporated is null) return "the node did not have the block";
         return voter.GaveUp is { } gaveUp && gaveUp <= voter.Incorporated
-            ? "the node had timed out before"
+            ? "the node had already timed out"
             : $"the node did not vote{facts.Directory.Lies(node)}";
     }
 }
@@ -299,16 +299,16 @@ public static class TimeoutText
             yield break;
         }
 
-        yield return FormattableString.Invariant($"{timedOut.Count} of {facts.Committee.Size} members time out: ")
+        yield return FormattableString.Invariant($"{timedOut.Count} of {facts.Committee.Size} nodes time out: ")
             + $"{Explanation.Spread(facts, node => node.GaveUp, start)}. The first is {first}.";
         if (facts.Reached(node => node.GaveUp, facts.Committee.WeightToTimeout) is null) yield break;
         int[] silent = [.. facts.Members.Where(node => facts[node].GaveUp is null)];
-        if (silent.Length > 0) yield return $"These do not time out: {facts.Directory.Names(silent)}.";
+        if (silent.Length > 0) yield return $"No timeout from {facts.Directory.Names(silent)}.";
         if (facts.First(node => node.PartialTc) is { } partial)
-            yield return $"{facts.Directory.Name(partial.Node)} is the first to have timeout objects of more than a "
-                + $"third of the weight, at {TimeText.Since(start, partial.At)}.";
+            yield return $"{facts.Directory.Name(partial.Node)} is the first to see a partial TC (more than a "
+                + $"third of the weight), at {TimeText.Since(start, partial.At)}.";
         if (facts.First(node => node.Tc) is { } tc)
-            yield return $"{facts.Directory.Name(tc.Node)} is the first to assemble a TC, at "
+            yield return $"{facts.Directory.Name(tc.Node)} is the first to build a TC, at "
                 + $"{TimeText.Since(start, tc.At)}.";
     }
 }
@@ -324,10 +324,10 @@ public static class BudgetText
         if (facts[facts.Leader].Entered is not { } entered) return null;
         SimDuration waiting = published.At - published.Ready;
         SimDuration whole = qc.At - entered;
-        return $"From the leader's entry to the QC it takes {TimeText.Length(whole)}: "
-            + $"{TimeText.Length(published.Ready - entered)} to build, "
-            + $"{TimeText.Length(waiting)} of delay chosen by the controller, "
-            + $"{TimeText.Length(qc.At - published.At)} to spread the proposal and collect votes "
+        return $"Time from the leader entering the view to the QC is {TimeText.Length(whole)}: "
+            + $"{TimeText.Length(published.Ready - entered)} block construction, "
+            + $"{TimeText.Length(waiting)} publication delay, "
+            + $"{TimeText.Length(qc.At - published.At)} proposal propagation and vote collection "
             + $"(protocol runtime {TimeText.Length(whole - waiting)}).";
     }
 }

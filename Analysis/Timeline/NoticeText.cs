@@ -40,32 +40,32 @@ public static class NoticeText
     {
         Notice.EnteredView entered => $"enters the view {Certificate(entered)}",
         Notice.Built built => FormattableString.Invariant(
-            $"builds its block on that of view {built.Block.Qc.View}; the controller aims to publish it at ")
+            $"builds a block on the QC of view {built.Block.Qc.View}; target publication time ")
             + TimeText.Absolute(built.Target),
         Notice.Published published =>
             $"publishes its block, {TimeText.Length(entry.At - published.Ready)} after it was ready",
-        Notice.Incorporated => "adds the block to its tree",
+        Notice.Incorporated => "incorporates the block",
         Notice.Finalized => "finalizes the block",
         Notice.DoubleProposal proposal =>
-            $"gets a second block of this view by {directory.Name(proposal.Block.Proposer.Index)}",
+            $"receives a second proposal for this view from {directory.Name(proposal.Block.Proposer.Index)}",
         Notice.Voted => "votes for the block",
         Notice.TimedOut { Timeout: var timeout } => FormattableString.Invariant(
-            $"{(timeout.Tick == 0 ? "times out" : "repeats its timeout object")}; its newest QC is of view ")
+            $"{(timeout.Tick == 0 ? "times out" : "rebroadcasts its timeout object")}; its newest QC is for view ")
             + timeout.NewestQc.View,
         Notice.QcAssembled assembled =>
-            FormattableString.Invariant($"assembles the QC from {assembled.Qc.Signers.Count} votes"),
-        Notice.PartialTcAssembled => "assembles a partial TC: more than a third of the weight has timed out",
+            FormattableString.Invariant($"builds the QC from {assembled.Qc.Signers.Count} votes"),
+        Notice.PartialTcAssembled => "sees a partial TC: more than a third of the weight has timed out",
         Notice.TcAssembled assembled => FormattableString.Invariant(
-            $"assembles the TC from {assembled.Tc.Signers.Count} timeout objects; ")
-            + FormattableString.Invariant($"their newest QC is of view {assembled.Tc.NewestQc.View}"),
+            $"builds the TC from {assembled.Tc.Signers.Count} timeout objects; ")
+            + FormattableString.Invariant($"their newest QC is for view {assembled.Tc.NewestQc.View}"),
         Notice.ControllerUpdated updated =>
             FormattableString.Invariant($"updates its controller: error {updated.Observation.ErrorSeconds:F3} s, ")
             + $"target view duration {TimeText.Length(updated.Observation.Target)}",
         Notice.NoLeaderKnown { View: var next } =>
-            $"does not vote: no epoch with view {next} is committed, so no leader would collect the votes",
+            $"does not vote: no committed epoch contains view {next}, so there is no leader to collect the vote",
         Notice.Rejected rejected =>
             $"rejects a message from {directory.Name(rejected.From.Index)}: {Words(rejected.Reason.ToString())}",
-        Notice.Dropped { Message: var message } => $"drops {MessageText.Of(message.Kind)}, as the queue for it is full",
+        Notice.Dropped { Message: var message } => $"drops {MessageText.Of(message.Kind)}: the queue is full",
         _ => ProcessNotices.Of(entry.Notice, directory) ?? PipelineNotices.Of(entry, directory),
     };
 
@@ -98,47 +98,47 @@ internal static class PipelineNotices
             FormattableString.Invariant($"in cluster {cluster.Index}")
             + (NoticeText.ViewOf(inner) is { } view ? $", view {view}: " : ": ")
             + NoticeText.Of(entry with { Notice = inner }, directory),
-        Notice.Submitted submitted => $"takes transaction {Id(submitted.Transaction.Id.Value)} from a client",
+        Notice.Submitted submitted => $"receives transaction {Id(submitted.Transaction.Id.Value)} from a client",
         Notice.StatusChanged changed =>
             $"tells the client that transaction {Id(changed.TransactionId.Value)} is "
             + NoticeText.Words(changed.Status.ToString()),
         Notice.Pledged pledged => $"guarantees collection {Id(pledged.Guarantee.CollectionId.Value)}",
         Notice.Executed { Result: var result } => FormattableString.Invariant(
-            $"has executed height {result.Height.Value}: result {Id(result.Id.Value)}, {result.Chunks.Count} chunks"),
+            $"executes height {result.Height.Value}: result {Id(result.Id.Value)}, {result.Chunks.Count} chunks"),
         Notice.ChunkCrashed crashed => FormattableString.Invariant(
-            $"crashes over a chunk of height {crashed.Height.Value}: its image has a bug there"),
+            $"crashes on a chunk of height {crashed.Height.Value} because of a bug in its image"),
         Notice.Diverged diverged => FormattableString.Invariant(
-            $"has diverged: its state at height {diverged.Sealed.Height.Value} is not the sealed one"),
+            $"has diverged: its state at height {diverged.Sealed.Height.Value} differs from the sealed state"),
         Notice.Approved { Approval: var approval } => FormattableString.Invariant(
             $"approves chunk {approval.Chunk} of result {Id(approval.ResultId.Value)}"),
         Notice.ChunkFault fault => FormattableString.Invariant(
-            $"does not approve chunk {fault.Chunk.Index} of result {Id(fault.ResultId.Value)}: ")
-            + "it computes another end state",
+            $"reports a chunk fault for chunk {fault.Chunk.Index} of result {Id(fault.ResultId.Value)}: ")
+            + "it computes a different end state",
         Notice.SealReady { Seal: var seal } => FormattableString.Invariant(
-            $"can seal height {seal.Height.Value}: result {Id(seal.Result.Id.Value)} has its approvals"),
+            $"can seal height {seal.Height.Value}: result {Id(seal.Result.Id.Value)} has enough approvals"),
         Notice.ExecutionFork fork => FormattableString.Invariant(
-            $"stops on an execution fork: it has two contradicting seals for height {fork.Seal.Height.Value}"),
+            $"halts on an execution fork: two conflicting seals for height {fork.Seal.Height.Value}"),
         Notice.ScriptAnswered answered => FormattableString.Invariant(
             $"{(answered.State is null ? "finds no node to execute" : "answers")} a client's script at height ")
             + FormattableString.Invariant($"{answered.Height.Value}"),
         Notice.ScriptExecuted executed => FormattableString.Invariant(
             $"{(executed.Answer is null ? "cannot execute" : "executes")} a client's script at height ")
             + FormattableString.Invariant($"{executed.At.Height.Value}"),
-        Notice.Unanswered { Call.Contract: not null } => "is down and does not answer the service account",
-        Notice.Unanswered => "is down and does not answer a client",
+        Notice.Unanswered { Call.Contract: not null } => "is offline and does not answer the service account",
+        Notice.Unanswered => "is offline and does not answer a client",
         Notice.StateChanged changed => StateText.Of(changed, directory),
-        Notice.StateMismatch mismatch => "computes another protocol state than the block commits to: "
+        Notice.StateMismatch mismatch => "computes a protocol state that differs from the block's: "
             + Id(mismatch.Own),
-        Notice.ParametersAgreed => "goes by the parameters that the protocol state sets for everybody",
+        Notice.ParametersAgreed => "applies the consensus parameters set in the protocol state",
         Notice.ServiceEventJudged judged => StateText.Of(judged),
         Notice.ServiceEventEmitted emitted =>
             $"executes the block, in which the system contracts emit {emitted.Event.GetType().Name}",
         Notice.DkgEnded ended => FormattableString.Invariant(
-            $"ends the key generation for epoch {ended.Epoch} {(ended.HasShare ? "with" : "without")} a key share"),
+            $"finishes the DKG for epoch {ended.Epoch} {(ended.HasShare ? "with" : "without")} a key share"),
         Notice.BeaconKeyMissing missing =>
-            FormattableString.Invariant($"stops: it has no beacon key for epoch {missing.Epoch}"),
+            FormattableString.Invariant($"exits: it has no random beacon key for epoch {missing.Epoch}"),
         Notice.Bootstrapped joined =>
-            FormattableString.Invariant($"starts from a snapshot of height {joined.Head.Height.Value}"),
+            FormattableString.Invariant($"bootstraps from a snapshot at height {joined.Head.Height.Value}"),
         _ => throw new ArgumentOutOfRangeException(nameof(entry), entry.Notice, "a notice without words"),
     };
 
@@ -151,56 +151,56 @@ internal static class ProcessNotices
     /// <summary>The sentence without its subject; null when the notice is about something else.</summary>
     public static string? Of(Notice notice, NodeDirectory directory) => notice switch
     {
-        Notice.Started started => started.IsRestart ? "starts again from its disk" : "starts",
-        Notice.Stopped => "is down",
+        Notice.Started started => started.IsRestart ? "restarts from its database" : "starts",
+        Notice.Stopped => "is offline",
         Notice.Runs runs => FormattableString.Invariant(
-            $"runs image {ImageOf(runs.Image, directory)} from height {runs.Head.Value} on"),
+            $"runs image {ImageOf(runs.Image, directory)} from height {runs.Head.Value}"),
         Notice.Installed installed => $"has image {ImageOf(installed.Image, directory)} installed for its next start",
         Notice.Ending ending => Of(ending.Cause),
         Notice.Skipped skipped => SkippedText.Of(skipped),
         Notice.BackedUp => "is backed up",
         Notice.Restored restored => FormattableString.Invariant(
-            $"gets another disk: its last finalized height was {restored.Lost.Value} and is now {restored.Head.Value}"),
-        Notice.Cloned cloned => $"gets a copy of the disk of {directory.Name(cloned.From.Index)}",
+            $"has its database replaced: finalized height goes from {restored.Lost.Value} to {restored.Head.Value}"),
+        Notice.Cloned cloned => $"gets a copy of the database of {directory.Name(cloned.From.Index)}",
         Notice.RefusedToStart refused =>
-            $"cannot start image {ImageOf(refused.Image, directory)}: the disk has a newer layout than it reads",
+            $"cannot start image {ImageOf(refused.Image, directory)}: the database schema is too new for it",
         Notice.IncidentNoticed noticed => FormattableString.Invariant(
-            $"is where operators notice incident {noticed.Number + 1}, and begin to look for its cause"),
+            $"alerts operators to incident {noticed.Number + 1}; the diagnosis starts"),
         Notice.Mended mended => Of(mended.What),
         Notice.Migrates migrates => FormattableString.Invariant(
             $"migrates its database for image {ImageOf(migrates.Image, directory)}, which takes ")
             + FormattableString.Invariant($"{migrates.Time.TotalSeconds:0.#} s"),
         Notice.Unreadable unreadable => $"drops {MessageText.Of(unreadable.Kind)} from "
-            + $"{directory.Name(unreadable.From.Index)}, as its image does not read the format",
+            + $"{directory.Name(unreadable.From.Index)}: its image cannot decode the format",
         Notice.StoppedAtBoundary stopped => FormattableString.Invariant(
             $"stops at a version boundary: its image is too old for height {stopped.Boundary.Value}"),
         Notice.UnsupportedVersion unsupported => FormattableString.Invariant(
-            $"stops: its image does not support version {unsupported.Version} of ")
+            $"exits: its image does not support version {unsupported.Version} of ")
             + (unsupported.IsOfExecution ? "execution" : "the protocol state"),
         Notice.Sporked { Root: var root } => FormattableString.Invariant(
-            $"has the chain that a spork goes on from: all nodes start at its root, height {root.Height.Value}"),
+            $"provides the spork's root block: all nodes restart from height {root.Height.Value}"),
         Notice.WaveReviewed wave => FormattableString.Invariant(
-            $"was in wave {wave.Wave + 1} of rollout {wave.Rollout + 1}, which is over; the rollout ")
-            + (wave.GoesOn ? "may go on" : "stops"),
+            $"was in wave {wave.Wave + 1} of rollout {wave.Rollout + 1}, which is complete; the rollout ")
+            + (wave.GoesOn ? "may continue" : "stops"),
         _ => null,
     };
 
     private static string Of(StopCause cause) => cause switch
     {
-        StopCause.Fault => "stops by a fault of the scenario",
+        StopCause.Fault => "is stopped by an injected fault",
         StopCause.Plan => "is stopped by its operator",
         StopCause.Crash => "crashes",
-        StopCause.Failure => "stops itself, as it cannot go on",
-        StopCause.Outdated => "stops itself, as its image is not made for what comes",
+        StopCause.Failure => "exits on an unrecoverable error",
+        StopCause.Outdated => "exits because its image does not support the required version",
         _ => throw new ArgumentOutOfRangeException(nameof(cause)),
     };
 
     private static string Of(Remedy what) => what switch
     {
-        Remedy.RollBack => "is rolled back to the last seal that it agrees with",
-        Remedy.VerifyAgain => "is to verify the chunks of unsealed results again",
-        Remedy.ClearForkEvidence => "has its evidence of an execution fork removed",
-        Remedy.EmergencySealing => "is to seal old results without approvals",
+        Remedy.RollBack => "is rolled back to the last sealed block that matches its own state",
+        Remedy.VerifyAgain => "is reset to verify the chunks of unsealed results again",
+        Remedy.ClearForkEvidence => "has its execution fork evidence removed",
+        Remedy.EmergencySealing => "has emergency sealing enabled",
         _ => throw new ArgumentOutOfRangeException(nameof(what)),
     };
 
@@ -221,9 +221,9 @@ internal static class StateText
             .. after.Epochs.Current.Ejected.Except(before.Epochs.Current.Ejected)
                 .Select(node => $"{directory.NameOf(node)} is ejected"),
         ];
-        if (before.Version != after.Version) changes = [.. changes, $"its version is now {after.Version}"];
+        if (before.Version != after.Version) changes = [.. changes, $"the protocol version is now {after.Version}"];
         if (before.Execution.Version != after.Execution.Version)
-            changes = [.. changes, $"that of execution is now {after.Execution.Version}"];
+            changes = [.. changes, $"the execution version is now {after.Execution.Version}"];
         if (!ReferenceEquals(before.Readiness, after.Readiness))
             changes = [.. changes, $"{after.Readiness!.Ready.Count} consensus nodes are ready for the next version"];
         return "finalizes a change of the protocol state"
@@ -243,14 +243,14 @@ internal static class StateText
 
     private static string Of(EpochChange change, EpochState after) => change switch
     {
-        EpochChange.FallbackTriggered => "epoch fallback mode begins",
+        EpochChange.FallbackTriggered => "epoch fallback mode is triggered",
         EpochChange.FallbackExited => "epoch fallback mode ends",
-        EpochChange.Transition => $"epoch {after.Current.Counter} begins",
+        EpochChange.Transition => $"epoch {after.Current.Counter} starts",
         EpochChange.Extended => $"epoch {after.Current.Counter} is extended to view {after.Current.FinalView}",
         EpochChange.SetupPhaseStarted => $"epoch {after.Next!.Counter} is set up",
         EpochChange.CommittedPhaseStarted => $"epoch {after.Next!.Counter} is committed",
         EpochChange.CommittedWithoutSetup =>
-            $"epoch {after.Next!.Counter} is committed without having been set up, which no node survives",
+            $"epoch {after.Next!.Counter} is committed without a setup phase, which crashes every node",
         _ => throw new ArgumentOutOfRangeException(nameof(change)),
     };
 }
@@ -263,24 +263,24 @@ public static class MessageText
         MessageKind.Proposal => "the proposal",
         MessageKind.Vote => "a vote",
         MessageKind.Timeout => "a timeout object",
-        MessageKind.SyncRequest => "a synchronisation request",
-        MessageKind.SyncResponse => "a synchronisation response",
-        MessageKind.RangeRequest => "a request for a range of blocks",
-        MessageKind.BatchRequest => "a request for single blocks",
-        MessageKind.BlockResponse => "the blocks that were asked for",
-        MessageKind.ClusterProposal => "a proposal of the cluster's chain",
-        MessageKind.ClusterVote => "a vote of the cluster's chain",
-        MessageKind.ClusterTimeout => "a timeout object of the cluster's chain",
-        MessageKind.ClusterSync => "a synchronisation message of the cluster's chain",
+        MessageKind.SyncRequest => "a sync request",
+        MessageKind.SyncResponse => "a sync response",
+        MessageKind.RangeRequest => "a range request",
+        MessageKind.BatchRequest => "a batch request",
+        MessageKind.BlockResponse => "a block response",
+        MessageKind.ClusterProposal => "a cluster proposal",
+        MessageKind.ClusterVote => "a cluster vote",
+        MessageKind.ClusterTimeout => "a cluster timeout object",
+        MessageKind.ClusterSync => "a cluster sync message",
         MessageKind.Submission => "a client's transaction",
-        MessageKind.Acceptance => "the acceptance of a transaction",
+        MessageKind.Acceptance => "a transaction acknowledgement",
         MessageKind.Offer => "a transaction",
         MessageKind.Pledge => "a collection guarantee",
         MessageKind.CollectionRequest => "a request for collections",
         MessageKind.CollectionResponse => "collections",
         MessageKind.Receipt => "an execution receipt",
         MessageKind.ReceiptRequest => "a request for execution receipts",
-        MessageKind.ReceiptResponse => "the execution receipts that were asked for",
+        MessageKind.ReceiptResponse => "the requested execution receipts",
         MessageKind.Approval => "a result approval",
         MessageKind.ApprovalRequest => "a request for a result approval",
         MessageKind.ChunkDataRequest => "a request for a chunk data pack",
@@ -288,7 +288,7 @@ public static class MessageText
         MessageKind.ScriptRequest => "a script",
         MessageKind.ScriptResponse => "a script's result",
         MessageKind.NodeCall => "a node's own transaction",
-        MessageKind.DkgShare => "a share of the random beacon's key",
+        MessageKind.DkgShare => "a private DKG share",
         MessageKind.ContractQuery => "a query of the system contracts",
         MessageKind.ContractAnswer => "the state of the system contracts",
         MessageKind.SnapshotRequest => "a request for a snapshot",
@@ -305,23 +305,23 @@ public static class DeedText
         $"{directory.Name(deed.Node)} " + deed.What switch
         {
             Notice notice => NoticeText.Of(new TraceEvent(deed.At, new NodeId(deed.Node), notice), directory),
-            Message message => $"gets {MessageText.Of(message.Kind)} from {directory.Name(deed.From)}",
+            Message message => $"receives {MessageText.Of(message.Kind)} from {directory.Name(deed.From)}",
             Input input => Of(input, directory.Name(deed.From)),
             Effect effect => Of(effect, directory),
-            string order => $"is given an order: {NoticeText.Words(order)}",
+            string order => $"receives an operator command: {NoticeText.Words(order)}",
             _ => throw new ArgumentOutOfRangeException(nameof(deed)),
         };
 
     private static string Of(in Input input, string sender) => input.Kind switch
     {
-        InputKind.Started => "begins to work",
+        InputKind.Started => "starts processing",
         InputKind.Received => $"handles {MessageText.Of(((Message)input.Payload!).Kind)} from {sender}",
-        InputKind.TimerFired => "is woken by its view timer",
-        InputKind.SyncTimerFired => "is woken by its synchronisation timer",
-        InputKind.EngineTimerFired => $"is woken by its {Timer(input.Payload)} timer",
+        InputKind.TimerFired => "handles its view timer",
+        InputKind.SyncTimerFired => "handles its sync timer",
+        InputKind.EngineTimerFired => $"handles its {Timer(input.Payload)} timer",
         InputKind.PublicationDue => "may publish its proposal",
-        InputKind.JobDone => $"is done with a piece of work: {Work(input.Payload)}",
-        InputKind.Called => "is called by a client",
+        InputKind.JobDone => $"finishes a job: {Work(input.Payload)}",
+        InputKind.Called => "handles a client request",
         _ => throw new ArgumentOutOfRangeException(nameof(input)),
     };
 
@@ -331,13 +331,13 @@ public static class DeedText
         EffectKind.BroadcastToConsensus => $"sends {Kind(effect)} to all consensus nodes",
         EffectKind.BroadcastToAll => $"sends {Kind(effect)} to all nodes",
         EffectKind.Multicast => $"sends {Kind(effect)} to a group of nodes",
-        EffectKind.Publish => $"means to publish its proposal at {When(effect)}",
+        EffectKind.Publish => $"schedules its proposal for {When(effect)}",
         EffectKind.SetTimer => $"sets its view timer to {When(effect)}",
-        EffectKind.SetSyncTimer => $"sets its synchronisation timer to {When(effect)}",
+        EffectKind.SetSyncTimer => $"sets its sync timer to {When(effect)}",
         EffectKind.SetEngineTimer => $"sets its {Timer(effect.Payload)} timer to {When(effect)}",
-        EffectKind.Check => $"checks {Kind(effect)} that came with others",
-        EffectKind.Begin => $"begins a piece of work: {Work(effect.Payload)}",
-        EffectKind.Exit => $"ends its process: {NoticeText.Words(((StopCause)effect.Payload!).ToString())}",
+        EffectKind.Check => $"validates {Kind(effect)} from a batch",
+        EffectKind.Begin => $"starts a job: {Work(effect.Payload)}",
+        EffectKind.Exit => $"exits: {NoticeText.Words(((StopCause)effect.Payload!).ToString())}",
         _ => throw new ArgumentOutOfRangeException(nameof(effect)),
     };
 

@@ -69,13 +69,13 @@ public sealed class RunTimeline(TextWriter text, NodeDirectory directory, ViewRa
     {
         Notice.EnteredView entered => ($"enter the view, {NoticeText.Certificate(entered)}; the leader is "
             + directory.Name(directory.LeaderOf(entered.View)?.Index ?? -1), "have entered the view"),
-        Notice.Incorporated => ("add the block to its tree", "have the block in their trees"),
+        Notice.Incorporated => ("incorporate the block", "have incorporated the block"),
         Notice.Finalized => ("finalize the block", "have finalized the block"),
         Notice.Voted => ("vote for the block", "have voted for the block"),
         Notice.TimedOut timedOut =>
-            ($"time out; its newest QC is of view {timedOut.Timeout.NewestQc.View}", "have timed out"),
-        Notice.PartialTcAssembled => ("assemble a partial TC", "have assembled a partial TC"),
-        Notice.TcAssembled => ("assemble the TC", "have assembled the TC"),
+            ($"time out; its newest QC is for view {timedOut.Timeout.NewestQc.View}", "have timed out"),
+        Notice.PartialTcAssembled => ("see a partial TC", "have seen a partial TC"),
+        Notice.TcAssembled => ("build the TC", "have built the TC"),
         _ => null,
     };
 }
@@ -107,7 +107,7 @@ public sealed class Milestones(NodeDirectory directory)
         tally.Count++;
         ulong before = tally.Weight;
         tally.Weight += committee.WeightOf(committee.IndexOf(new NodeId(member)));
-        if (tally.Count == committee.Size) return tally.Count == 1 ? First : "all members";
+        if (tally.Count == committee.Size) return tally.Count == 1 ? First : "all nodes";
         if (before < committee.WeightToCertify && tally.Weight >= committee.WeightToCertify)
             return Reached(tally, committee, "more than two thirds");
         if (before < committee.WeightToTimeout && tally.Weight >= committee.WeightToTimeout)
@@ -116,7 +116,7 @@ public sealed class Milestones(NodeDirectory directory)
     }
 
     private static string Reached(Tally tally, Committee committee, string share) =>
-        System.FormattableString.Invariant($"{tally.Count} of {committee.Size} members, {share} of the weight,");
+        System.FormattableString.Invariant($"{tally.Count} of {committee.Size} nodes, {share} of the weight,");
 
     private void Advance(ulong view)
     {
@@ -162,11 +162,11 @@ public sealed class NodeTimeline(TextWriter text, NodeDirectory directory, ViewR
             PassageStage.Taken when passage.To == node && passage.From != node =>
                 $"receives {what} from {directory.Name(passage.From)}",
             PassageStage.Ignored when passage.To == node =>
-                $"ignores {what} from {directory.Name(passage.From)}, as it is outdated or known",
+                $"ignores {what} from {directory.Name(passage.From)}: outdated or duplicate",
             PassageStage.Dropped when passage.To == node =>
-                $"is down and misses {what} from {directory.Name(passage.From)}",
+                $"is offline and misses {what} from {directory.Name(passage.From)}",
             PassageStage.Lost when passage.To == node =>
-                $"does not get {what} from {directory.Name(passage.From)}: the message is lost",
+                $"does not receive {what} from {directory.Name(passage.From)}: the message is lost",
             PassageStage.Lost when passage.From == node =>
                 $"sends {what} to {directory.Name(passage.To)}, but the message is lost",
             _ => null,

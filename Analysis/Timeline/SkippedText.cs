@@ -5,7 +5,7 @@ internal static class SkippedText
 {
     /// <summary>The sentence without its subject, the node.</summary>
     public static string Of(Notice.Skipped skipped) =>
-        $"has an operator action skipped: {Of(skipped.Action)}, because {Of(skipped.Reason)}";
+        $"skips an operator action: {Of(skipped.Action)}, because {Of(skipped.Reason)}";
 
     private static string Of(OperatorAction action) => FormattableString.Invariant(action.Kind switch
     {
@@ -22,15 +22,15 @@ internal static class SkippedText
     private static string Of(SkipReason reason) => reason switch
     {
         SkipReason.RunEnded => "the run ends first",
-        SkipReason.NodeDown => "the node is down already",
+        SkipReason.NodeDown => "the node is already offline",
         SkipReason.NoData => "the node, or the source of the copy, has no database yet",
-        SkipReason.HeldDown => "a fault of the scenario keeps the node down",
-        SkipReason.Superseded => "its operator follows a later rollout, release, recovery or act",
-        SkipReason.ImageOnDisk => "the image on its disk is sufficient or newer",
-        SkipReason.GateClosed => "the gate has stopped the rollout",
-        SkipReason.OfflineLimit => "nodes that the rollout restarted stay down, and 'max-offline' allows no more",
-        SkipReason.NothingToRollBack => "the node has not failed and gets no other image from the recovery",
-        SkipReason.NoMigration => "the node had no migration to forget afterwards",
+        SkipReason.HeldDown => "an injected fault keeps the node offline",
+        SkipReason.Superseded => "a later rollout, release, recovery or 'mistakes' entry supersedes it",
+        SkipReason.ImageOnDisk => "the installed image is sufficient or newer",
+        SkipReason.GateClosed => "the health gate has stopped the rollout",
+        SkipReason.OfflineLimit => "restarted nodes are still offline and 'max-offline' is reached",
+        SkipReason.NothingToRollBack => "the node has not failed and the recovery does not change its image",
+        SkipReason.NoMigration => "no migration followed that the operator could have missed",
         SkipReason.ChainResumed => "the chain resumed before the diagnosis was complete",
         SkipReason.Sporked => "the spork has ended the incident",
         _ => throw new ArgumentOutOfRangeException(nameof(reason)),

@@ -1,20 +1,19 @@
-# Testnet, 2026-02-11: a clean-up of disks deleted the random beacon's keys on a majority of the consensus nodes.
-# Finality stopped and did not come back before the spork to testnet54; sealing was away for 2 h 28 min,
-# another service for 18 h (core protocol working group, agenda of 2026-02-13; status.flow.com).
+# Testnet, 2026-02-11: a disk clean-up deleted the random beacon keys on a majority of the consensus nodes. Finalization
+# halted until the spork to testnet54; sealing was down for 2 h 28 min and another service for 18 h (Core Protocol
+# Working Group, agenda of 2026-02-13; status.flow.com).
 #
-# Expected by the rules: a certificate needs more than half of the beacon shares beside its weight, of 11 nodes 6. With
-# the sixth node that has lost its key only 5 are left: all nodes are there and vote, and there is no certificate.
-# Where nodes refuse to start without their key (require-beacon-key, flow-go's default) weight is short first: the
-# quorum is 8 of 11, and the fourth node that does not come back ends it; from the third on all
-# others must vote, and dead leaders leave few blocks to become final. Nothing brings finality back in either case.
+# Expected: besides its weight, a QC needs more than half of the beacon shares, 6 of 11. Once the sixth node has lost
+# its key, all nodes still vote but no QC can form. If nodes refuse to start without a key (require-beacon-key,
+# flow-go's default), weight runs out first: the quorum is 8 of 11, so the fourth offline node halts the chain. With
+# three offline, every other node must vote and few blocks are finalized. Neither case recovers.
 #
-# Size: 11 consensus nodes (flow-go issue 8686), the order of the clean-up and its pace are made up: one node every
-# 20 s, seven in all. The end of finality follows from it, and is the longest gap up to the end of the run at 400 s.
+# Scale: 11 consensus nodes (flow-go issue 8686). The clean-up schedule is an assumption: seven nodes, one every 20 s.
+# The halt shows as the longest finality gap, up to the end of the run at 400 s.
 format: 2
 scenarios:
-  # Nodes go on without their key: the sixth is back at 145 s.
+  # Nodes keep running without their key; the sixth restarts at 145 s.
   - name: keys-deleted
-    question: When does finality stop if nodes start without their beacon keys?
+    question: When does finalization halt if nodes restart without their beacon keys?
     profile: mainnet-2025
     nodes: { consensus: 11, collection: 4, execution: 3, verification: 4, access: 2 }
     pipeline: { clusters: 1, workload: { rate: 0.5 } }
@@ -41,9 +40,9 @@ scenarios:
       - { metric: longest-finality-gap, min: 250 }
       - { metric: fallback-time, max: 0 }
 
-  # Nodes refuse to start: the third is down from 80 s on, the fourth from 100 s.
+  # Nodes refuse to start: the third is offline from 80 s, the fourth from 100 s.
   - name: keys-required
-    question: When does it if they refuse to start?
+    question: When does finalization halt if nodes without beacon keys refuse to start?
     profile: mainnet-2025
     nodes: { consensus: 11, collection: 4, execution: 3, verification: 4, access: 2 }
     pipeline: { clusters: 1, workload: { rate: 0.5 } }

@@ -1,20 +1,18 @@
-# What happened to other networks at upgrades, brought about under Flow's rules. The expectations follow from those rules
-# and were written before the first run of this file:
-#  - too-few-back: everybody stops at an agreed view and has to swap; two fifths of the operators are asleep (Cosmos
-#    chains: Persistence had hardly 75 % back where 67 % are needed, Paloma a third that did not make it). Finality waits
-#    for two thirds.
-#  - old-verifier: one verifier is too old for what is switched on and objects to every block (Kusama, 2025-05-09: some
-#    forty of a thousand validators, finality stalled for hours). Flow's verifiers approve and cannot object, so that the
-#    others carry the seals.
-#  - old-cluster: collection nodes that were never updated end when the format changes (Polkadot, 2026-03-23: 5 of 37
-#    parachains). Their cluster stops, the other goes on.
-#  - restarts-in-key-generation-*: consensus nodes are restarted one by one while the next epoch's keys are made (Sui,
-#    2026-05-29: a restart left too few for it). Each loses its part. More than 70 % must come to one key, 15 of 20. With
-#    20 % away the key is made, with 30 % it is not, and the epoch falls back. 'flowsim plan' warns of both.
+# Upgrade incidents on other networks, reproduced under Flow's protocol. Expected:
+#  - too-few-back: all nodes stop at an agreed view for a swap, and 40 % of the operators are unavailable (Cosmos
+#    chains: Persistence had barely 75 % back with 67 % required; Paloma lost a third). Finalization waits for a quorum.
+#  - old-verifier: one verifier is too old for a newly enabled feature (Kusama, 2025-05-09: about 40 of 1,000 validators
+#    disputed every block, and finality stalled for hours). Flow's verifiers can only withhold approval, so the others
+#    keep sealing live.
+#  - old-cluster: outdated collection nodes exit when the format changes (Polkadot, 2026-03-23: 5 of 37 parachains).
+#    Their cluster halts; the other stays live.
+#  - restarts-in-key-generation-*: consensus nodes restart one by one during the DKG and lose their DKG state (Sui,
+#    2026-05-29: a restart left too few participants). More than 70 % must agree on the key, 15 of 20. The DKG succeeds
+#    with 20 % restarted; with 30 % it fails and triggers epoch fallback mode (EFM). 'flowsim plan' warns of both.
 format: 2
 scenarios:
   - name: too-few-back
-    question: Two fifths of the operators are asleep when everybody has to swap. How long is the network down?
+    question: How long is the network down if 40 % of the operators are unavailable when all nodes must upgrade?
     profile: mainnet-2025
     nodes: { consensus: 10, collection: 6, execution: 5, verification: 12, access: 3 }
     pipeline: &pipeline { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
@@ -48,7 +46,7 @@ scenarios:
       - { metric: finality-lost, min: 10, max: 330 }
       - { metric: exposed-restarts, max: 0 }
   - name: old-verifier
-    question: Can one verifier that is too old stop the network?
+    question: Can one outdated verification node halt the network?
     profile: mainnet-2025
     nodes: { consensus: 7, collection: 4, execution: 5, verification: 12, access: 3 }
     pipeline: *pipeline
@@ -68,7 +66,7 @@ scenarios:
       - { metric: sealing-lost, max: 0 }
       - { metric: finality-lost, max: 0 }
   - name: old-cluster
-    question: Collection nodes of one cluster were never updated. What stops when the format changes?
+    question: What halts when the format changes and one cluster's collection nodes were never upgraded?
     profile: mainnet-2025
     nodes: { consensus: 7, collection: 8, execution: 5, verification: 12, access: 3 }
     pipeline: { clusters: 2, workload: { rate: 0.5 }, switches: { ledger: service } }
@@ -92,7 +90,7 @@ scenarios:
       - { metric: cluster-quorum-losses, min: 1 }
       - { metric: finality-lost, max: 0 }
   - name: restarts-in-key-generation-few
-    question: A fifth of the consensus nodes restarts, one by one, during a key generation. Does the next epoch begin?
+    question: Does the next epoch start if 20 % of the consensus nodes restart one by one during the DKG?
     profile: mainnet-2025
     nodes: &twenty { consensus: 20, collection: 4, execution: 4, verification: 6, access: 3 }
     pipeline: *pipeline
@@ -110,7 +108,7 @@ scenarios:
       - { metric: dkg-success, min: 1 }
       - { metric: fallback-time, max: 0 }
   - name: restarts-in-key-generation-many
-    question: And if almost a third of them do?
+    question: Does the next epoch start if 30 % of the consensus nodes restart during the DKG?
     profile: mainnet-2025
     nodes: *twenty
     pipeline: *pipeline

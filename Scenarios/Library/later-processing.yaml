@@ -1,18 +1,18 @@
-# Later processing of data, the third goal of the working group (2024-03-28): somebody executes old blocks again, as a new
-# execution node or an indexer does. Which share of history comes out wrong, and does anybody notice? The new rules change
-# every chunk and hold from the middle of the run on.
+# Later processing of data, the working group's third goal (2024-03-28): a new execution node or an indexer re-executes
+# old blocks. Which share of the results is incorrect, and is that detected? The new rules affect every chunk and apply
+# from the middle of the run.
 #
-# Expected, written before the first run. With the newest image alone (history-wrong): all blocks from before the change are
-# wrong after a height-coordinated update and a spork; none are where images have both rules and the block
-# (protocol-version) or the image (compiled-height) says which apply. With all images and what the chain tells a newcomer
-# (history-wrong-told): at a height it hangs on whether the chain keeps all beacons; snapshots carry only the last one, which
-# does not tell of blocks before. After a spork everybody knows which chain a block is of. Comparing with seals finds every
-# wrong block, as the seals are right.
-# Found: all as expected under each of three seeds; at a height 41 % of the blocks are wrong.
+# Expected with only the newest image (history-wrong): after a height-coordinated upgrade (HCU) or a spork, all blocks
+# from before the change are incorrect. None are if images contain both rule sets and the block (protocol-version) or
+# the image (compiled-height) selects one.
+# Expected with all images and the version information on chain (history-wrong-told): after an HCU it depends on whether
+# the chain keeps all version beacons; a snapshot has only the latest, which says nothing about earlier blocks. After a
+# spork, each block's chain identifies its version.
+# The seals are correct, so comparing with them detects every incorrect result.
 format: 2
 scenarios:
   - name: history-at-height
-    question: How much of history comes out wrong later, after a height-coordinated update?
+    question: What share of past blocks re-executes incorrectly after a height-coordinated upgrade?
     profile: mainnet-2025
     nodes: &nodes { consensus: 7, collection: 4, execution: 4, verification: 6, access: 2 }
     pipeline: &pipeline { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
@@ -40,7 +40,7 @@ scenarios:
       - { metric: history-wrong-told, min: 0.3, max: 0.7 }
       - { metric: history-wrong-unseen, max: 0 }
   - name: history-at-height-all-beacons
-    question: And if the protocol state kept all beacons?
+    question: What share re-executes incorrectly if the protocol state keeps all version beacons?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -58,7 +58,7 @@ scenarios:
       - { metric: history-wrong, min: 0.3, max: 0.7 }
       - { metric: history-wrong-told, max: 0 }
   - name: history-by-version
-    question: And by protocol version?
+    question: What share re-executes incorrectly after an upgrade by protocol version?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -83,7 +83,7 @@ scenarios:
       - { metric: history-wrong, max: 0 }
       - { metric: history-wrong-told, max: 0 }
   - name: history-by-compiled-height
-    question: And with the height in the image?
+    question: What share re-executes incorrectly if the height is compiled into the image?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -98,7 +98,7 @@ scenarios:
     expect:
       - { metric: history-wrong, max: 0 }
   - name: history-after-spork
-    question: And after a spork?
+    question: What share re-executes incorrectly after a spork?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline

@@ -1,34 +1,26 @@
-# Mainnet, 2026-02-23: before a height-coordinated update one of five execution nodes ran the new version, and one
-# verification node an older one. Consensus nodes held two contradicting seals and ended themselves. It took 240 min
-# until versions were aligned and blocks came again (status.flow.com/incidents/d2rdc04vx65w; agenda of 2026-02-27). What
-# was done is published, how long each part took is not: all times here are assumptions, and none is fitted on the 240
-# min.
+# Mainnet, 2026-02-23: ahead of a height-coordinated upgrade, one of five execution nodes ran the new version and one
+# verification node an older one. Consensus nodes saw two conflicting seals and exited. It took 240 min to align the
+# versions and resume (status.flow.com/incidents/d2rdc04vx65w; agenda of 2026-02-27). The steps are published but their
+# durations are not: all times here are assumptions, and none is fitted to the 240 min.
 #
-# Expected by the rules, written before the first run:
-#  - Leader by leader ends itself until more than a third is gone, four of ten. Then there is no leader any more who
-#    could find the fork, so the others stay up, and one of the four is enough to bring finality back.
-#  - By the assumed times finality is away for some 60 min: 5 min until somebody is alarmed, 30 min until it is known
-#    what to do (half of the cases; one in ten takes more than 84 min), 20 min in which the two nodes get the right
-#    version, and some 5 min until the first of the four consensus nodes is back. Sealing comes back with the approvals
-#    that are asked for again, a minute or two later.
-#  - So 240 min would take a diagnosis of three and a half hours, which these assumptions give to one incident in 150.
-#  - Where two in five operators do not stand by, the wrong versions often stay where they are. Then consensus nodes
-#    find the next fork, and the network halts again.
+# Expected:
+#  - Leaders exit one by one until more than a third, four of ten, are gone. No further leader builds a block, so the
+#    others stay up.
+#  - Finalization is down for about 80 min: 5 min to alert, 30 min to diagnose (median; 10 % take over 84 min), 40 min
+#    to align versions, and about 5 min to restart consensus nodes. Sealing resumes a minute or two later, when
+#    approvals are requested again. Reaching 240 min takes a diagnosis far in the tail of these assumptions.
+#  - The order matters. If verifiers verify again while the diverged execution node still has its results, they approve
+#    them again and cause another fork. So verification nodes follow 20 min after the execution node, and consensus
+#    nodes 20 min after those.
+#  - All consensus nodes must restart, which the step that clears the fork evidence does: those that did not exit still
+#    hold both seals in memory and exit as soon as blocks resume.
+#  - If 40 % of the operators are not on call, mismatched versions often stay in place and the network halts again.
 #
-# Found:
-#  - Finality was away for 64 to 130 min (n=3).
-#  - The order matters. Where verifiers looked again while the wrong execution node still had its results, they approved
-#    those once more, chunk by chunk, and consensus nodes found the next fork: a second halt in two of three runs. So
-#    verification nodes follow 20 min after the execution node here, and consensus nodes 20 min after those.
-#  - One consensus node of the four was not enough: the six that had not ended still held both seals in memory, and
-#    ended over them as soon as blocks came again. All have to restart, which the step for the evidence does.
-#  - The 20 min for the two nodes have become 40, so finality is expected to be away for some 80 min.
-#
-# Size: 10 consensus nodes, one cluster, 12 verification nodes; one chunk in 50 differs between the versions.
+# Scale: 10 consensus nodes, one cluster, 12 verification nodes; the versions differ on one chunk in 50.
 format: 2
 scenarios:
   - name: mainnet-halt
-    question: How long is finality away if operators align versions and remove the evidence of the fork?
+    question: How long is finalization down if operators align versions and clear the fork evidence?
     profile: mainnet-2025
     nodes: &nodes { consensus: 10, collection: 4, execution: 5, verification: 12, access: 3 }
     pipeline: &pipeline
@@ -60,7 +52,7 @@ scenarios:
       - { metric: noticed-incidents, min: 1 }
       - { metric: finality-lost, min: 2200, max: 14000 }
   - name: mainnet-halt-asleep
-    question: And if two in five operators do not stand by?
+    question: How long is finalization down if 40 % of the operators are not on call?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline

@@ -1,16 +1,16 @@
-# Images that migrate the database: whether there is a way back, and what a forgotten migration does.
-# A new image with `schema: 1` reads a new layout only. What a migration costs: Studies/migration.yaml.
+# Images that migrate the database: is a rollback possible, and what does a missed migration do? An image with `schema:
+# 1` reads only the new schema. For the downtime of a migration see Studies/migration.yaml.
 #
-# Expected, written before the first run:
-#  - no-way-back: the old image does not start after the migration, and the node stays down.
-#  - way-back-with-backup: from a backup it starts, stops at the height once more, and migrates again.
-#  - forgotten: no version check finds the node, as its image says the right version. Its own check does.
-# Found: all as expected under each of three seeds. If two of five have forgotten it (forgotten-by-two, written after a
-# first run), they agree on a wrong state, two contradicting results have their receipts, and the chain stops.
+# Expected:
+#  - no-way-back: the old image cannot start after the migration, and the node stays offline.
+#  - way-back-with-backup: it starts from a backup, stops at the boundary again, and migrates again.
+#  - forgotten: no version check catches the node, as its image has the right version. Its check against the seals does.
+#  - forgotten-by-two: two of five nodes agree on a diverged state, two conflicting results each have enough receipts,
+#    and the chain halts.
 format: 2
 scenarios:
   - name: no-way-back
-    question: Can an execution node go back to the old image after its database was migrated?
+    question: Can an execution node roll back to the old image after its database was migrated?
     profile: mainnet-2025
     nodes: &nodes { consensus: 7, collection: 4, execution: 5, verification: 12, access: 3 }
     pipeline: &pipeline { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
@@ -41,7 +41,7 @@ scenarios:
       - { metric: refused-starts, min: 1, max: 1 }
       - { metric: manifest-restarts, max: 0 }
   - name: way-back-with-backup
-    question: And with a backup of before?
+    question: Can it roll back with a backup from before the migration?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -60,7 +60,7 @@ scenarios:
       - { metric: refused-starts, max: 0 }
       - { metric: manifest-restarts, max: 0 }
   - name: forgotten
-    question: Who notices that an operator has forgotten the migration, if it matters to one chunk in twenty?
+    question: How is a missed migration detected if it affects one chunk in 20?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -84,7 +84,7 @@ scenarios:
       - { metric: undetected, max: 0 }
       - { metric: finality-lost, max: 0 }
   - name: forgotten-by-two
-    question: And if two operators of five have forgotten it?
+    question: What happens if two of five operators miss the migration?
     may-halt: true
     profile: mainnet-2025
     nodes: *nodes

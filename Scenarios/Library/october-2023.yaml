@@ -1,21 +1,22 @@
-# Mainnet, first half of October 2023: 15 consensus nodes of one operator were reset to the spork's root and fell behind.
-# The network went into epoch fallback mode and stayed there until the spork of 2023-11-08; finality was there for
-# 99.781 % of 14 days (core protocol working group, agenda of 2023-10-16).
+# Mainnet, first half of October 2023: 15 consensus nodes of one operator were reset to the spork root and fell behind.
+# The network entered epoch fallback mode (EFM) and stayed in it until the spork of 2023-11-08; finalization uptime was
+# 99.781 % over 14 days (Core Protocol Working Group, agenda of 2023-10-16).
 #
-# Expected by the rules: the nodes fetch the chain from its root; their keys of the current epoch are gone, and a key
-# generation during which they start again fails for them. More than 85 % of the participants had to come to one key
-# then (70 % since 2023-11-21): 15 of some 120 away left 105 where 103 were needed. So one operator of an eighth did not
-# make it fail alone, and three more failures were enough. Which they were in October is not on record. The expectations
-# are those of the rules; the network's own figure is not among them.
+# Expected: the nodes sync from the root, have lost their keys for the current epoch, and fail any DKG during which they
+# restart. More than 85 % of the participants then had to agree on the key (70 % since 2023-11-21): without 15 of about
+# 120 nodes, 105 were left and 103 were needed. So this operator alone did not fail the DKG, but three more failures
+# were enough. Which ones occurred is not published. The expectations follow from the protocol, not from the observed
+# uptime.
 #
-# Size: 31 consensus nodes of which 4 are the operator's, the same eighth as 15 of some 120 (202 in November 2022, 94 in
-# June 2024): 27 are left, and 27 are needed. An epoch of 1,400 views instead of 483,000 with all of its phases, so the chain to be fetched is short:
-# at 96 blocks a second four months of blocks take more than a day. Costs and flags are those of 2025.
+# Scale: 31 consensus nodes, 4 of them the operator's, the same share as 15 of about 120 (202 in November 2022, 94 in
+# June 2024): 27 are left and 27 are needed. The epoch has 1,400 views instead of 483,000, with all its phases, so there
+# is little to sync; at 96 blocks per second, four months of blocks take more than a day. Processing times and flags are
+# those of 2025.
 format: 2
 scenarios:
-  # In the midst of the first phase.
+  # Reset during DKG phase 1.
   - name: reset-in-key-generation
-    question: Does the reset of one operator's consensus nodes in the midst of a key generation bring epoch fallback?
+    question: Does resetting one operator's consensus nodes during the DKG trigger epoch fallback mode?
     profile: mainnet-2025
     nodes: october-2023-nodes.csv
     pipeline: { clusters: 2, workload: { rate: 0.5 } }
@@ -38,9 +39,9 @@ scenarios:
       - { metric: dkg-shares, min: 0.87, max: 0.88 }   # 27 of 31
       - { metric: longest-finality-gap, max: 20 }
 
-  # They are away from before the setup until the chain's key is made.
+  # Offline from before the epoch setup until the DKG is complete.
   - name: reset-for-long
-    question: Does it when they are away until the key generation is over?
+    question: Is epoch fallback mode triggered if those nodes stay offline for the whole DKG?
     profile: mainnet-2025
     nodes: october-2023-nodes.csv
     pipeline: { clusters: 2, workload: { rate: 0.5 } }
@@ -56,9 +57,9 @@ scenarios:
       - { metric: dkg-success, min: 1 }
       - { metric: longest-finality-gap, max: 20 }
 
-  # A node of somebody else starts again for another reason, also in the first phase.
+  # Another operator's node restarts for an unrelated reason, also in phase 1.
   - name: reset-and-one-more
-    question: And when one node of another operator restarts meanwhile?
+    question: Is epoch fallback mode triggered if another operator's node also restarts?
     profile: mainnet-2025
     nodes: october-2023-nodes.csv
     pipeline: { clusters: 2, workload: { rate: 0.5 } }

@@ -1,18 +1,19 @@
-# Access nodes that execute scripts themselves (flow-go's flag script-execution-mode) around a height-coordinated update.
-# Their version control asks beacons for which heights their image is made. One of three access nodes gets the new image
-# early.
+# Access nodes that execute scripts locally (flow-go's script-execution-mode) around a height-coordinated upgrade. Their
+# version control derives the heights that their image supports from version beacons. One of three access nodes gets the
+# new image early.
 #
-# Expected, written before the first run, from reading flow-go's version control:
-#  - before-the-beacon: the node does not know of the height yet, and never asks again from where on it is right: it answers
-#    wrongly until the height, and nobody notices.
-#  - after-the-beacon: it knows, and refuses until the height. With failover execution nodes answer instead.
-#  - own-version-passed-over: the image has its own version on its built-in list, as flow-go's v0.50.0 had. So the node
-#    takes the boundary for none, and answers wrongly until the height although it knows the beacon.
-#  - never-changed: the old image refuses from the height on.
+# Expected, from flow-go's version control:
+#  - before-the-beacon: the node does not know the boundary yet and never recomputes its start height. It returns
+#    incorrect results until the boundary, undetected.
+#  - after-the-beacon: it knows the boundary and rejects scripts until then. With failover, execution nodes answer
+#    instead.
+#  - own-version-passed-over: the image lists its own version as a compatibility override, as flow-go v0.50.0 did. The
+#    node ignores the boundary and returns incorrect results until then, although it knows the beacon.
+#  - never-changed: the old image rejects scripts from the boundary onwards.
 format: 2
 scenarios:
   - name: before-the-beacon
-    question: What does an access node answer that got the new image before the beacon?
+    question: What does an access node return for scripts if it got the new image before the version beacon?
     profile: mainnet-2025
     nodes: &nodes { consensus: 7, collection: 4, execution: 5, verification: 12, access: 3 }
     pipeline: &local
@@ -43,7 +44,7 @@ scenarios:
     expect:
       - { metric: scripts-wrong, min: 50 }
   - name: after-the-beacon
-    question: And one that got it after the beacon?
+    question: What does it return if it got the new image after the version beacon?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *local
@@ -63,7 +64,7 @@ scenarios:
       - { metric: scripts-wrong, max: 0 }
       - { metric: scripts-refused, min: 20 }
   - name: own-version-passed-over
-    question: And if its image passes over the boundary of its own version?
+    question: What does it return if its image ignores the boundary of its own version?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *local
@@ -87,7 +88,7 @@ scenarios:
     expect:
       - { metric: scripts-wrong, min: 50 }
   - name: after-the-beacon-failover
-    question: And if execution nodes answer what it refuses?
+    question: What do clients get if rejected scripts fail over to execution nodes?
     profile: mainnet-2025
     nodes: *nodes
     pipeline:

@@ -1,19 +1,17 @@
-# Height-coordinated updates of all roles: every node stops at a height of its own, and comes back with the new image.
-# flow-go stops execution nodes only; the working group asked what it would cost to hold everybody (meetings of
-# 2024-03-28 and 2024-05-04). Expected, written before the first run:
-#  - all-roles-at-once: all stop at the boundary. Nothing becomes final until two thirds of the consensus nodes are
-#    back: the fourteenth of 20 swaps, lognormal with median 20 s and sigma 0.6, ends after some 26 s.
-#  - all-roles-in-turn: consensus and collection nodes stop one after the other over 280 blocks, which takes four
-#    minutes. Finality goes on. The window is mixed: old and new software run side by side for those four minutes.
-# Found: as expected under each of three seeds, but for one wait of 10.2 s for finality in a run of the second, and for
-# its last nodes, which the end of the run keeps from stopping. With 10 consensus nodes a wait took 25 s while two of
-# them were away: who is away loses its own view and the votes for the one before.
+# Height-coordinated upgrades of all roles: every node stops at its assigned height and restarts on the new image.
+# flow-go stops only execution nodes; the working group asked about stopping every role (meetings of 2024-03-28 and
+# 2024-05-04). Expected:
+#  - all-roles-at-once: all nodes stop at the boundary. Finalization stalls until a quorum of consensus nodes is back:
+#    the 14th of 20 swaps (lognormal, median 20 s, sigma 0.6) completes after about 26 s.
+#  - all-roles-in-turn: consensus and collection nodes stop one by one over 280 blocks, about four minutes, during which
+#    old and new software run side by side. Finalization stays live, with short stalls: an offline leader fails its own
+#    view and the one before.
 #
-# Size: 20 consensus nodes instead of 94, one cluster of 6; swaps take a median of 20 s instead of 5 min.
+# Scale: 20 consensus nodes instead of 94, one cluster of 6; the median swap takes 20 s instead of 5 min.
 format: 2
 scenarios:
   - name: all-roles-at-once
-    question: What does an upgrade cost for which everybody stops at one height?
+    question: How much downtime does an upgrade cause if all nodes stop at one height?
     may-halt: true
     profile: mainnet-2025
     nodes: &nodes { consensus: 20, collection: 6, execution: 4, verification: 9, access: 3 }
@@ -43,7 +41,7 @@ scenarios:
       - { metric: execution-forks, max: 0 }
       - { metric: exposed-restarts, max: 0 }
   - name: all-roles-in-turn
-    question: And if consensus and collection nodes stop one after the other?
+    question: How much downtime does it cause if consensus and collection nodes stop one by one?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline

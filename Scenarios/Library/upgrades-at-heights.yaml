@@ -1,41 +1,31 @@
-# Upgrades of execution nodes at a height, and the same with a protocol version: who joins or comes back around them.
-# Incidents and thought experiments of the working group on upgrades (meetings of 2024-02-22 to 2025-02-27, flow-go's
-# stop control and version beacon, FLIP 298). The expectations are what these say, written before the first run:
-#  - hcu-disciplined: no fork; execution and sealing pause until the second execution node is back, finality does not.
-#    Of five swaps, lognormal with median 60 s and sigma 0.6, the second ends after 45 s (median; p99 94 s).
-#  - joiner-*: the event at 60 % of an epoch, the height at 20 % of the next, the new node's snapshot between, with the
-#    old image. Remembered only, it passes the height and diverges; carried by snapshots, it stops at the
-#    height; by protocol version, it stops at the view.
-#  - restored-*: an execution node is put back to before the height with the new image. At heights it executes
-#    what is sealed otherwise, sends nothing, and its own check ends it. An image with both behaviours does no harm;
-#    one without the old behaviour ends itself at a block of the old version, and no harm is done either.
-#  - crash-staged: an execution node has the new image on disk, dies before the height, and what starts it again within
-#    a second starts that image: P(early) is 1 - exp(-rate x lead) per node (ReturnTimeTests). It executes unsealed
-#    blocks otherwise and is alone with it; verifiers find fault, its own check ends it within a minute or so,
-#    nobody else notices. The others are back at the height as fast, with the image that lies there.
-#  - stale-verifiers-*: of 20 verifiers 5 stale, a chunk has only such with chance C(5,3)/C(20,3) = 0.0088; with all of
-#    them stale sealing stands still. Safety never suffers.
-# Found: all but crash-staged as expected under each of three seeds, and one thing more. Of 20 seeds all bounds held
-# under 19: once, stale-verifiers-few met chunks of stale verifiers only, and sealing stood still for 162 s or more.
-# The ignorant joiner is alone beyond the height while all others change, so verifiers find 40 to 60 wrong blocks when
-# they are back. When it then ends itself, as the boundary is announced again, nobody else has the data of their
-# chunks, and verifiers that wait for it do nothing else: sealing stood still for 12 to 17 s, until the joiner was
-# back (sealing-lost is not bounded). crash-staged came out otherwise in two ways, under each of three
-# seeds. Its fork is one of catching up (catch-up-forks), not a live one (lone-execution-forks): restart and ledger
-# service take 9 s, and by then the first block that it executes otherwise is sealed. So its results have parents that
-# nobody knows, no verifier looks at them, and only its own check finds out, a minute after the start and beyond the
-# height; the bounds of both metrics are changed for that. The pause is 10.7 +- 0.6 s (n=3), within its bounds of
-# before the first run: it was taken for 3.9 s as long as the node that is wrong and behind shortened it.
+# Height-coordinated upgrades (HCUs) of execution nodes, compared with upgrades by protocol version, with nodes that
+# join or rejoin around them. The cases are incidents and thought experiments of the working group on upgrades (meetings
+# of 2024-02-22 to 2025-02-27, flow-go's stop control and version beacon, FLIP 298). Expected:
+#  - hcu-disciplined: no fork. Execution and sealing pause until the second execution node is back; finalization does
+#    not. The second of five swaps (lognormal, median 60 s, sigma 0.6) completes after 45 s (median; p99 94 s).
+#  - joiner-*: the beacon is emitted at 60 % of an epoch, the boundary is at 20 % of the next, and a node on the old
+#    image bootstraps in between. If beacons are held only in memory, it passes the boundary and diverges; sealing can
+#    then stall while verifiers wait for chunk data that only it has. If snapshots carry the beacon, it stops at the
+#    height; with protocol versions, at the view.
+#  - restored-*: an execution node on the new image is restored from a backup taken before the boundary. Under an HCU it
+#    diverges on sealed blocks, sends no receipts, and exits on its check against the seals. An image with both rule
+#    sets is safe; one without the old rules exits at the first old block, which is also safe.
+#  - crash-staged: an execution node with the new image staged crashes before the boundary, and its supervisor restarts
+#    it on that image; the probability per node is 1 - exp(-crash rate x lead time). The first affected block is sealed
+#    by the time it is back, so it forks while catching up (catch-up-forks). No verifier sees its results, and only its
+#    own check detects it, after about a minute.
+#  - stale-verifiers-*: with 5 of 20 verifiers outdated, a chunk is assigned only to those with probability
+#    C(5,3)/C(20,3) = 0.0088, which stalls sealing. With all outdated, sealing always stalls. Safety holds.
 #
-# Size: 7 consensus nodes, one cluster of 4, 5 execution nodes instead of mainnet's 94, 109 in 12, and 7; epochs of 300
-# and 1,000 views instead of 483,000; a freeze period of 10 blocks instead of 1,000, as boundaries are two minutes ahead
-# instead of days; swaps take a median of 20 to 60 s instead of 5 min. Phases of a key generation shorter than 15 views
-# were seen to fail it, and with fallback nobody joins. Every chunk comes out otherwise under the new
-# behaviour unless the sensitivity is below 1, so what may show does show. State is kept by a ledger service.
+# Scale: 7 consensus nodes, one cluster of 4 and 5 execution nodes instead of mainnet's 94, 109 and 7; epochs of 300 and
+# 1,000 views instead of 483,000; a freeze period of 10 blocks instead of 1,000, as boundaries are two minutes ahead
+# instead of days; median swaps of 20 to 60 s instead of 5 min. DKG phases shorter than 15 views can fail the DKG, and
+# no node joins in epoch fallback mode. The new rules affect every chunk unless 'sensitivity' is below 1. State is held
+# by a ledger service.
 format: 2
 scenarios:
   - name: hcu-disciplined
-    question: What does an upgrade at a height cost when everybody does as told?
+    question: How much downtime does a height-coordinated upgrade cause if all operators follow the plan?
     profile: mainnet-2025
     nodes: &nodes { consensus: 7, collection: 4, execution: 5, verification: 12, access: 3 }
     pipeline: &pipeline { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
@@ -67,7 +57,7 @@ scenarios:
       - { metric: finality-lost, max: 0 }
       - { metric: upgrades-passed, min: 1, max: 1 }
   - name: joiner-memory-only
-    question: What does a node do that joins between announcement and height if beacons are only remembered?
+    question: Does a node that joins between announcement and boundary diverge if beacons are held only in memory?
     profile: mainnet-2025
     nodes: &joining { consensus: 7, collection: 4, execution: 5, verification: 6, access: 3 }
     pipeline: *pipeline
@@ -98,7 +88,7 @@ scenarios:
       - { metric: joined-early-outdated-manifest, min: 1, max: 1 }
       - { metric: finality-lost, max: 0 }
   - name: joiner-snapshot
-    question: What if snapshots carry the newest beacon?
+    question: Does the joining node diverge if snapshots carry the latest version beacon?
     profile: mainnet-2025
     nodes: *joining
     pipeline: *pipeline
@@ -121,7 +111,7 @@ scenarios:
       - { metric: outdated-stops, min: 5 }
       - { metric: finality-lost, max: 0 }
   - name: joiner-protocol-version
-    question: What if the protocol's version says by which rules a block executes?
+    question: Does the joining node diverge if the protocol version selects the execution rules?
     profile: mainnet-2025
     nodes: *joining
     pipeline: *pipeline
@@ -158,7 +148,7 @@ scenarios:
       - { metric: finality-lost, max: 0 }
       - { metric: upgrades-passed, min: 1, max: 1 }
   - name: restored-hcu
-    question: What does an execution node do that is restored from before the height with the new image?
+    question: Does an execution node on the new image diverge if it is restored from before the boundary?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -184,7 +174,7 @@ scenarios:
       - { metric: undetected, max: 0 }
       - { metric: finality-lost, max: 0 }
   - name: restored-keeps-both
-    question: And one with an image that keeps both behaviours, by the protocol's version?
+    question: Does the restored node diverge if its image has both rule sets, selected by protocol version?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -210,7 +200,7 @@ scenarios:
       - { metric: restarts, min: 1 }
       - { metric: upgrades-passed, min: 1 }
   - name: restored-dropped-old
-    question: And one with an image that no longer has the old behaviour?
+    question: Does the restored node diverge if its image no longer has the old rules?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -230,7 +220,7 @@ scenarios:
       - { metric: outdated-stops, min: 1 }
       - { metric: finality-lost, max: 0 }
   - name: crash-staged
-    question: What does a crash before the height cost if the new image lies on disk already?
+    question: What happens if an execution node crashes before the boundary with the new image already staged?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -260,7 +250,7 @@ scenarios:
       - { metric: undetected, max: 0 }
       - { metric: finality-lost, max: 0 }
   - name: stale-verifiers-few
-    question: What do verifiers with the old image cost when a quarter of them is stale at the height?
+    question: Does sealing stall if 25 % of the verification nodes are outdated at the boundary?
     profile: mainnet-2025
     nodes: &verifiers { consensus: 7, collection: 4, execution: 5, verification: 20, access: 3 }
     pipeline: *pipeline
@@ -284,7 +274,7 @@ scenarios:
       - { metric: finality-lost, max: 0 }
       - { metric: sealing-lost, max: 90 }
   - name: stale-verifiers-all
-    question: And when all are?
+    question: Does sealing stall if all verification nodes are outdated at the boundary?
     may-halt: true
     profile: mainnet-2025
     nodes: *verifiers

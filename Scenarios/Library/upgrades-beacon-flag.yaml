@@ -1,16 +1,16 @@
-# Upgrades by a flag: images have old and new rules, and version beacons say which ones apply. flow-go has the lookup,
-# but no rule goes by it yet. Expected, written before the first run, from its code (minimum_required_version.go):
-#  - flag-at-height: as the comments there say, new rules apply from the boundary on. Nobody stops, nobody diverges.
-#  - flag-when-known: as the code has it, a node goes by the first entry of the newest beacon that it knows. That
-#    becomes the new version when the beacon of the boundary itself is sealed, some ten blocks later. Execution nodes
-#    run ahead of finality and verification nodes behind it, so they go by different rules for the blocks in between.
-#    Verification nodes refuse these, never look at them again, and sealing stops for good.
+# Upgrades by feature flag: images contain the old and the new rules, and version beacons select them. flow-go has the
+# lookup, but no rule uses it yet. Expected, from its code (minimum_required_version.go):
+#  - flag-at-height: as documented there, the new rules apply from the boundary. No node stops or diverges.
+#  - flag-when-known: as implemented, a node uses the first entry of the latest beacon that it knows. That becomes the
+#    new version when the boundary's own beacon is sealed, about ten blocks later. Execution nodes run ahead of
+#    finalization and verification nodes behind it, so they apply different rules to the blocks in between. Verifiers
+#    reject those chunks and never retry, so sealing halts permanently.
 #
-# Size: as the other upgrades of this folder; every chunk comes out otherwise under the new rules.
+# Scale: as in upgrades-at-heights.yaml; the new rules affect every chunk.
 format: 2
 scenarios:
   - name: flag-at-height
-    question: What does an upgrade cost if a flag on the chain flips at a height?
+    question: How much downtime does an upgrade cause if an on-chain flag switches the rules at a height?
     profile: mainnet-2025
     nodes: &nodes { consensus: 7, collection: 4, execution: 5, verification: 12, access: 3 }
     pipeline: &pipeline { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
@@ -42,7 +42,7 @@ scenarios:
       - { metric: execution-lost, max: 0 }
       - { metric: sealing-lost, max: 0 }
   - name: flag-when-known
-    question: And if each node flips it when it knows that the height is passed?
+    question: What happens if each node switches only when it learns that the height has passed?
     may-halt: true
     profile: mainnet-2025
     nodes: *nodes

@@ -1,18 +1,16 @@
-# A version of execution beside that of the protocol: who must restart for an upgrade that changes execution alone?
-# flow-go has a field for it that nothing writes or reads; with its one version everybody has to follow. Expected,
-# written before the first run:
-#  - one-version: the upgrade rides on the protocol's version. All 31 nodes restart in time, or stop at the activation.
-#  - execution-version: only the 17 execution and verification nodes restart. 14 restarts are avoided, those of all 7
-#    consensus nodes among them.
-#  - execution-version-late: four of five execution nodes are late. They stop at the activation until they have the new
-#    image; consensus does not notice.
-# Found: as expected under each of three seeds.
+# A separate execution version besides the protocol version: which nodes must restart for an upgrade that changes only
+# execution? flow-go has an unused field for it; with its single version, every node has to upgrade. Expected:
+#  - one-version: the upgrade uses the protocol version. All 31 nodes restart in time or stop at activation.
+#  - execution-version: only the 17 execution and verification nodes restart. That avoids 14 restarts, including all 7
+#    consensus nodes.
+#  - execution-version-late: four of five execution nodes are late. They stop at activation until they have the new
+#    image; consensus is unaffected.
 #
-# Size: as the other upgrades of this folder.
+# Scale: as in upgrades-at-heights.yaml.
 format: 2
 scenarios:
   - name: one-version
-    question: How many nodes restart for an upgrade of execution if the protocol has one version?
+    question: How many nodes restart for an execution upgrade if there is a single protocol version?
     profile: mainnet-2025
     nodes: &nodes { consensus: 7, collection: 4, execution: 5, verification: 12, access: 3 }
     pipeline: &pipeline { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
@@ -47,7 +45,7 @@ scenarios:
       - { metric: outdated-stops, max: 0 }
       - { metric: exposed-restarts, max: 0 }
   - name: execution-version
-    question: And if execution has a version of its own?
+    question: How many nodes restart if execution has its own version?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -80,7 +78,7 @@ scenarios:
       - { metric: exposed-restarts, max: 0 }
       - { metric: finality-lost, max: 0 }
   - name: execution-version-late
-    question: And if most execution nodes are late for it?
+    question: What happens if most execution nodes are late for the new execution version?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline

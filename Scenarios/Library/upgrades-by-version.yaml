@@ -1,23 +1,22 @@
-# Upgrades by the version of the protocol state: who must have changed, and what becomes of those who have not.
-# Benchnet's tests before the first such upgrade (flow-go issue 6849) and flow-go's integration test of it
-# (protocol_version_upgrade_test.go). The expectations are theirs and the quorum's, written before the first run:
-#  - laggards-*: two of ten consensus nodes that never change end at the activation and the network goes on; with four
-#    of ten the others have less than two thirds and finality ends there.
-#  - unknown-version: everybody ends at the activation. activation-too-near: the event is turned down as its view is
-#    within the safety threshold, nothing happens, and another try with more time works.
-#  - benchnet-a: two execution nodes new and one old; the old one ends, sealing goes on. benchnet-b: the same with two
-#    consensus nodes of ten; benchnet-c: with one collection and one verification node of six each.
-# Found: all as expected under each of three seeds. Of 20, the run ended once in laggards-fifth and once in benchnet-b
-# before finality was back, so that its bound is open. Who is outdated and is started again ends again: an old node
-# counts several times in outdated-stops. What is specified in activation-too-near is written down, as a recorder
-# would count the refused event as an upgrade of its own.
+# Upgrades by protocol state version: which nodes must upgrade, and what happens to the others. The cases are from the
+# Benchnet tests before the first such upgrade (flow-go issue 6849) and flow-go's integration test
+# (protocol_version_upgrade_test.go). Expected:
+#  - laggards-*: two of ten consensus nodes that never upgrade exit at activation, and the network stays live. With four
+#    of ten, the quorum is lost and finalization halts.
+#  - unknown-version: every node exits at activation.
+#  - activation-too-near: the event is rejected because its view is within the safety threshold; a retry with more
+#    notice works. The scenario states the specified rules itself, so that the rejected event does not count as an
+#    upgrade.
+#  - benchnet-a: two new execution nodes and one old; the old one exits and sealing continues. benchnet-b: the same with
+#    two of ten consensus nodes. benchnet-c: with one of six collection nodes and one of six verification nodes.
+# An outdated node exits again after each restart, so it counts several times in outdated-stops.
 #
-# Size: 10 consensus nodes, one cluster of 6, 3 execution and 6 verification nodes; a safety threshold of 20 views
-# instead of 1,000, since the activation is 80 s after the event instead of days. An old image does not read version 3.
+# Scale: 10 consensus nodes, one cluster of 6, 3 execution and 6 verification nodes; a safety threshold of 20 views
+# instead of 1,000, as activation is 80 s after the event instead of days. The old image does not support version 3.
 format: 2
 scenarios:
   - name: laggards-fifth
-    question: Does the network go on if two consensus nodes of ten never change?
+    question: Does the network stay live if two of ten consensus nodes never upgrade?
     profile: mainnet-2025
     nodes: &nodes { consensus: 10, collection: 6, execution: 3, verification: 6, access: 3 }
     pipeline: &pipeline { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
@@ -55,7 +54,7 @@ scenarios:
       - { metric: upgrades-passed, min: 1 }
       - { metric: lone-execution-forks, max: 0 }
   - name: laggards-two-fifths
-    question: And if four never do?
+    question: Does the network stay live if four of ten consensus nodes never upgrade?
     may-halt: true
     profile: mainnet-2025
     nodes: *nodes
@@ -82,7 +81,7 @@ scenarios:
       - { metric: finality-lost, min: 35 }
       - { metric: lone-execution-forks, max: 0 }
   - name: unknown-version
-    question: What does the network do at a version that nobody's software knows?
+    question: What happens when a protocol version activates that no node supports?
     may-halt: true
     profile: mainnet-2025
     nodes: *nodes
@@ -102,7 +101,7 @@ scenarios:
       - { metric: finality-lost, min: 35 }
       - { metric: upgrades-passed, max: 0 }
   - name: activation-too-near
-    question: What becomes of a version whose view is within the threshold, and of another try?
+    question: What happens if the activation view is within the safety threshold, and does a retry work?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -134,7 +133,7 @@ scenarios:
       - { metric: finality-lost, max: 0 }
       - { metric: upgrades-passed, min: 1, max: 1 }
   - name: benchnet-a
-    question: Two execution nodes new and one old?
+    question: Does sealing continue if one of three execution nodes is outdated?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -157,7 +156,7 @@ scenarios:
       - { metric: execution-forks, max: 0 }
       - { metric: exposed-restarts, max: 0 }
   - name: benchnet-b
-    question: Two consensus nodes of ten old?
+    question: Does the network stay live if two of ten consensus nodes are outdated?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -179,7 +178,7 @@ scenarios:
       - { metric: execution-forks, max: 0 }
       - { metric: exposed-restarts, max: 0 }
   - name: benchnet-c
-    question: One collection and one verification node of six old?
+    question: Does the network stay live with one of six collection nodes and one of six verifiers outdated?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline

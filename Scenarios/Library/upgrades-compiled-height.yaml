@@ -1,18 +1,16 @@
-# Upgrades at a height that images carry: nothing on the chain says so, and nobody stops. flow-go's access nodes know
-# system transactions by such a table; its execution does not. Expected, written before the first run:
-#  - height-compiled-in: everybody has the image before the height; nobody diverges, nothing pauses.
-#  - height-too-late: one of five execution nodes still has the old image at the height. It diverges there, and its own
-#    check ends it within a minute.
-#  - height-moved: the height was moved from 80 to 120 when two of five already had the image for 80. They come to other
-#    results than the three others, each side has two receipts, and consensus nodes that see both stop.
-# Found: as expected under each of three seeds. In one run the restarts before the height cost two seconds of sealing.
-# Where the height was moved, no block became final five seconds after the first height.
+# Upgrades at a height that is compiled into the image: nothing on chain announces it, and no node stops. flow-go's
+# access nodes select system transactions from such a table; its execution does not. Expected:
+#  - height-compiled-in: all nodes have the image before the height. No divergence and no pause.
+#  - height-too-late: one of five execution nodes still runs the old image at the height. It diverges there and exits
+#    within a minute, on its check against the seals.
+#  - height-moved: the height is moved from 80 to 120 after two of five nodes got the image for 80. Their results
+#    conflict with the other three, each side has two receipts, and consensus nodes that see both halt.
 #
-# Size: as the other upgrades of this folder; every chunk comes out otherwise under the new rules.
+# Scale: as in upgrades-at-heights.yaml; the new rules affect every chunk.
 format: 2
 scenarios:
   - name: height-compiled-in
-    question: What does an upgrade cost at a height that is compiled in?
+    question: How much downtime does an upgrade at a compiled-in height cause?
     profile: mainnet-2025
     nodes: &nodes { consensus: 7, collection: 4, execution: 5, verification: 12, access: 3 }
     pipeline: &pipeline { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
@@ -36,7 +34,7 @@ scenarios:
       - { metric: execution-lost, max: 0 }
       - { metric: sealing-lost, max: 5 }
   - name: height-too-late
-    question: What becomes of an execution node that has the image too late?
+    question: What happens to an execution node that gets the image too late?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -57,7 +55,7 @@ scenarios:
       - { metric: finality-lost, max: 0 }
       - { metric: sealing-lost, max: 5 }
   - name: height-moved
-    question: What if the height is moved when some have the image for the old one?
+    question: What happens if the height is moved after some nodes got the image for the old height?
     may-halt: true
     profile: mainnet-2025
     nodes: *nodes

@@ -1,33 +1,29 @@
-# An activation that comes while the network is in trouble, in an epoch's change, too late, or is moved at the last
-# moment. The expectations follow from flow-go's rules for protocol versions and epochs, and were written before the first
-# run of this file:
-#  - stalled-announcement: verifiers are away when the event is executed. It is sealed within the safety threshold of its
-#    own view, so nodes turn it down, and nothing happens. A version boundary has no such rule: it passes though it comes
-#    late, and nodes that executed beyond it have used the old rules (stalled-boundary).
-#  - partition-at-activation: no block becomes final between event and activation on either side. The event was final
-#    before the partition, so both sides know it, and nobody disagrees.
-#  - at-epoch-change: the activation is the first view of an epoch. Two members join in it with the old image: they end,
-#    and the others go on.
-#  - in-fallback: sealing stands still until the epoch falls back. An event that waits to be sealed is too late when it is;
-#    another one, sent when sealing is back, is accepted.
-#  - cleanup-too-soon: right after the activation everybody gets an image without the old rules. A node that is restored
-#    from before the activation cannot execute the old blocks, and ends instead of going wrong.
-#  - postponed-in-time, postponed-late: the activation is moved from view 120 to 200, by an event sealed long before, and
-#    just before it. In time it is a delay and nothing else. Late, forks without the event could still activate at 120;
-#    with a chain that finalizes as usual there are none.
-#  - snapshots-of-old-servers: a new node needs a snapshot while half of the access nodes have ended as too old. Another one
-#    gives it.
-# Found: as expected but for three things. In stalled-boundary all execution nodes and verifiers are wrong alike: 63 wrong
-# blocks are sealed, and nobody diverges from the seals, so that nobody notices; the expectation was that five nodes
-# diverge. Sealing then ends as verifiers change. In cleanup-too-soon
-# finality pauses for up to 26 s while consensus nodes restart one after the other, as there are only seven. In the
-# first snapshots-of-old-servers the activation came before the key generation, and nobody could join: consensus nodes write
-# their parts through access nodes, half of which had ended, and did not find another within phases of 72 s, so that the
-# epoch fell back. Mainnet's phases take 40 minutes.
+# Activations during a fault, at an epoch switchover, after a late announcement, or postponed at the last moment.
+# Expected, from flow-go's rules for protocol versions and epochs:
+#  - stalled-announcement: verifiers are offline when the event is emitted. It is sealed within the safety threshold of
+#    its activation view, so nodes reject it.
+#  - stalled-boundary: a version boundary has no such rule and applies even if sealed late. All execution and
+#    verification nodes used the old rules past it, so incorrect results are sealed undetected. Sealing halts when the
+#    verifiers upgrade.
+#  - partition-at-activation: neither side finalizes a block across the activation. The event was finalized before the
+#    partition, so both sides agree on it.
+#  - at-epoch-change: the activation is the first view of an epoch. Two nodes that join on the old image exit, and the
+#    others continue.
+#  - in-fallback: sealing stalls until epoch fallback mode starts. The pending event is too late when it is sealed; a
+#    second one, sent after sealing resumes, is accepted.
+#  - cleanup-too-soon: right after activation all nodes get an image without the old rules. A node restored from before
+#    the activation cannot execute the old blocks and exits instead of diverging. Finalization pauses while the seven
+#    consensus nodes restart.
+#  - postponed-in-time, postponed-late: the activation is moved from view 120 to 200, by an event sealed long before or
+#    just before it. In time, it is only a delay. Late, forks without the event could still activate at 120, but a chain
+#    that finalizes normally has none.
+#  - snapshots-of-old-servers: a new node needs a snapshot after half of the access nodes exited as outdated, and gets
+#    it from another. The activation must follow the DKG here: consensus nodes post DKG messages through access nodes
+#    and may not find a live one within these 72 s phases (40 min on mainnet).
 format: 2
 scenarios:
   - name: stalled-announcement
-    question: Sealing stands still when a protocol version is announced. What becomes of it?
+    question: What happens to a protocol version that is announced while sealing is stalled?
     profile: mainnet-2025
     nodes: &nodes { consensus: 7, collection: 4, execution: 5, verification: 12, access: 3 }
     pipeline: &pipeline { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
@@ -58,7 +54,7 @@ scenarios:
       - { metric: exposed-restarts, max: 0 }
       - { metric: finality-lost, max: 0 }
   - name: stalled-boundary
-    question: And of a version boundary?
+    question: What happens to a version boundary that is announced while sealing is stalled?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -89,7 +85,7 @@ scenarios:
       - { metric: diverged-executors, max: 0 }
       - { metric: finality-lost, max: 0 }
   - name: partition-at-activation
-    question: The committee is split from before the activation until after it. Do the sides disagree?
+    question: Do the two sides disagree if the committee is partitioned across the activation?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -116,7 +112,7 @@ scenarios:
       - { metric: followers-stopped, max: 0 }
       - { metric: finality-lost, min: 15, max: 60 }
   - name: at-epoch-change
-    question: The activation is the first view of an epoch, and two members join in it with the old image. Who ends?
+    question: Which nodes exit if the activation is an epoch's first view and two nodes join on the old image?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -143,7 +139,7 @@ scenarios:
       - { metric: exposed-restarts, max: 0 }
       - { metric: finality-lost, max: 0 }
   - name: in-fallback
-    question: Sealing stands still until the epoch falls back. Can a protocol version still be activated?
+    question: Can a protocol version still activate if a sealing stall triggers epoch fallback mode?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -171,7 +167,7 @@ scenarios:
       - { metric: upgrades-passed, min: 1, max: 1 }
       - { metric: finality-lost, max: 0 }
   - name: cleanup-too-soon
-    question: The old rules are dropped right after the activation. What does a node do that is restored from before?
+    question: What happens to a node restored from before the activation if its image lacks the old rules?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -206,7 +202,7 @@ scenarios:
       - { metric: outdated-stops, min: 1 }
       - { metric: finality-lost, max: 30 }
   - name: postponed-in-time
-    question: The activation is moved from view 120 to 200 a minute before it. What happens?
+    question: What happens if the activation is postponed from view 120 to 200 a minute in advance?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -234,7 +230,7 @@ scenarios:
       - { metric: exposed-restarts, max: 0 }
       - { metric: finality-lost, max: 0 }
   - name: postponed-late
-    question: And if the event is sealed just before view 120?
+    question: What happens if the postponement is sealed just before view 120?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -253,7 +249,7 @@ scenarios:
     sets: [ { name: base } ]
     expect: *delayed
   - name: snapshots-of-old-servers
-    question: Can a node join while half of the access nodes have ended as too old?
+    question: Can a node join after half of the access nodes have exited as outdated?
     profile: mainnet-2025
     nodes: { consensus: 7, collection: 4, execution: 5, verification: 12, access: 6 }
     pipeline: *pipeline

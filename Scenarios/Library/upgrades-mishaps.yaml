@@ -1,25 +1,25 @@
-# What goes wrong at upgrades though the plan was right: two nodes early, verifiers early or behind, clusters too small,
-# latecomers of each role, one operator asleep, a node put back to the old image.
-# The expectations follow from flow-go's rules and were written before the first run of these files:
-#  - two-early: two execution nodes of five have the new image. Both sides have two receipts, and chunks are approved one
-#    by one, also those that build on a wrong result. So consensus nodes come to hold two contradicting seals and end
-#    themselves. Without approval of descendants (two-early-strict) only one side can be sealed, and nothing halts.
-#  - operator-early: an operator restarts two execution nodes of six before the height. They are wrong, and are found out.
-#  - verifiers-early, verifiers-behind: chunks of old blocks meet verifiers with the new rules only. Nobody approves them,
-#    no verifier looks at a chunk twice, and sealing does not come back by itself.
-#  - cluster-of-three: two thirds of three are all three, so each restart stops the cluster; one of four may be away.
-#  - late-*: whoever is too old ends at the activation. Without execution nodes nothing is executed; without verifiers
-#    nothing is sealed; without collection nodes there are no transactions and empty blocks go on. Finality goes on.
-#  - back-to-back: nodes that sleep through a second height stop there too, and nobody executes by wrong rules.
-#  - boundary-deleted-late: within the freeze period the contract refuses to delete the boundary, and all nodes stop. (The
-#    first try, at 50 s, was accepted and sealed in time: nobody stopped. It was expected to be sealed too late.)
-#  - keys-lost-in-a-wave: a certificate takes more than half of the beacon's shares, four of seven. With the fourth node that
-#    has lost its key three are left.
-#  - rolled-back-*: an execution node that goes back to the old image stops, and does no harm.
+# Operator mistakes during a correctly planned upgrade: early or late nodes of each role, small clusters, an unavailable
+# operator, a rollback. Expected, from flow-go's rules:
+#  - two-early: two of five execution nodes run the new image. Both sides have two receipts, and chunks are approved
+#    individually, even those that descend from an incorrect result. Consensus nodes see two conflicting seals and exit.
+#    If such descendants are not approved (two-early-strict), only one side can be sealed and nothing halts.
+#  - operator-early: an operator upgrades two of six execution nodes before the boundary. They diverge and are detected.
+#  - verifiers-early, verifiers-behind: chunks of old blocks reach verifiers that have only the new rules. They are not
+#    approved and never retried, so sealing does not recover by itself.
+#  - cluster-of-three: the quorum of three nodes is three, so each restart stalls the cluster. A cluster of four
+#    tolerates one.
+#  - late-*: outdated nodes exit at activation. Without execution nodes nothing is executed, without verifiers nothing
+#    is sealed, and without collection nodes blocks are empty. Finalization continues.
+#  - back-to-back: nodes that miss a second boundary stop there too, so none executes under the wrong rules.
+#  - boundary-deleted-late: the contract rejects the deletion of a boundary within the freeze period, and all nodes
+#    stop.
+#  - keys-lost-in-a-wave: a QC needs more than half of the beacon shares, four of seven. The fourth lost key leaves
+#    three.
+#  - rolled-back-*: an execution node that is rolled back to the old image stops, and does no harm.
 format: 2
 scenarios:
   - name: two-early
-    question: Two execution nodes of five run the new image too early, and all verifiers are right. What happens?
+    question: What happens if two of five execution nodes run the new image early and all verifiers are correct?
     profile: mainnet-2025
     nodes: &nodes { consensus: 7, collection: 4, execution: 5, verification: 12, access: 3 }
     pipeline: { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
@@ -40,7 +40,7 @@ scenarios:
       - { metric: split-execution-forks, min: 1 }
       - { metric: finality-lost, min: 30 }
   - name: two-early-strict
-    question: And if no chunk is approved that builds on a result which may be wrong?
+    question: Does that halt the chain if verifiers do not approve descendants of a disputed result?
     profile: mainnet-2025
     nodes: *nodes
     pipeline:
@@ -59,7 +59,7 @@ scenarios:
       - { metric: undetected, max: 0 }
       - { metric: finality-lost, max: 0 }
   - name: operator-early
-    question: An operator restarts both of its execution nodes before the height. Who notices?
+    question: How is it detected if an operator upgrades both of its execution nodes before the boundary?
     profile: mainnet-2025
     nodes: five-operators.csv
     pipeline: &pipeline { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
@@ -89,7 +89,7 @@ scenarios:
       - { metric: undetected, max: 0 }
       - { metric: finality-lost, max: 0 }
   - name: verifiers-early
-    question: All verification nodes change 40 s before the height. Does sealing come back?
+    question: Does sealing recover if all verification nodes upgrade 40 s before the boundary?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -119,7 +119,7 @@ scenarios:
       - { metric: sealing-lost, min: 100 }
       - { metric: finality-lost, max: 0 }
   - name: verifiers-behind
-    question: Verification nodes are a minute behind when the height passes, and change then. Does it?
+    question: Does sealing recover if verification nodes upgrade at the boundary while a minute behind?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -143,7 +143,7 @@ scenarios:
       - { metric: sealing-lost, min: 60 }
       - { metric: finality-lost, max: 0 }
   - name: cluster-of-three
-    question: Can a cluster of three collection nodes be restarted one by one?
+    question: Can a cluster of three collection nodes be restarted one by one without a stall?
     profile: mainnet-2025
     nodes: { consensus: 7, collection: 3, execution: 5, verification: 6, access: 3 }
     pipeline: *pipeline
@@ -160,7 +160,7 @@ scenarios:
       - { metric: cluster-quorum-losses, min: 1 }
       - { metric: finality-lost, max: 0 }
   - name: cluster-of-four
-    question: And one of four?
+    question: Can a cluster of four collection nodes be restarted one by one without a stall?
     profile: mainnet-2025
     nodes: { consensus: 7, collection: 4, execution: 5, verification: 6, access: 3 }
     pipeline: *pipeline
@@ -174,7 +174,7 @@ scenarios:
       - { metric: cluster-quorum-losses, max: 0 }
       - { metric: finality-lost, max: 0 }
   - name: late-collection
-    question: What stops at the activation if no collection node has changed?
+    question: What halts at activation if no collection node has upgraded?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -204,7 +204,7 @@ scenarios:
       - { metric: cluster-quorum-losses, min: 1 }
       - { metric: finality-lost, max: 0 }
   - name: late-execution
-    question: And if no execution node has?
+    question: What halts at activation if no execution node has upgraded?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -226,7 +226,7 @@ scenarios:
       - { metric: exposed-restarts, max: 0 }
       - { metric: finality-lost, max: 0 }
   - name: late-verification
-    question: And if no verification node has?
+    question: What halts at activation if no verification node has upgraded?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -247,7 +247,7 @@ scenarios:
       - { metric: sealing-lost, min: 70 }
       - { metric: finality-lost, max: 0 }
   - name: back-to-back
-    question: Two heights two minutes apart, and a third of the operators sleeps. Does anybody execute by wrong rules?
+    question: Does a node use the wrong rules if a third of the operators miss two boundaries two minutes apart?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -283,7 +283,7 @@ scenarios:
       - { metric: exposed-restarts, max: 0 }
       - { metric: finality-lost, max: 0 }
   - name: rolled-back-height
-    question: What does an execution node do that goes back to the old image after the height?
+    question: What happens to an execution node that rolls back to the old image after the boundary?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -310,7 +310,7 @@ scenarios:
       - { metric: manifest-restarts, max: 0 }
       - { metric: finality-lost, max: 0 }
   - name: rolled-back-version
-    question: And after the activation of a protocol version?
+    question: What happens to an execution node that rolls back after a protocol version has activated?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -330,7 +330,7 @@ scenarios:
       - { metric: execution-lost, max: 0 }
       - { metric: finality-lost, max: 0 }
   - name: boundary-deleted-late
-    question: Governance deletes a boundary at the last moment. Do nodes still stop?
+    question: Do nodes still stop if governance deletes the boundary at the last moment?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -357,7 +357,7 @@ scenarios:
       - { metric: outdated-stops, min: 17, max: 17 }
       - { metric: finality-lost, max: 0 }
   - name: keys-lost-in-a-wave
-    question: Maintenance deletes the beacon keys of five of seven consensus nodes, one by one. When do blocks stop?
+    question: When does the chain halt if five of seven consensus nodes lose their beacon keys one by one?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline

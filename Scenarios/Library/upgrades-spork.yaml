@@ -1,30 +1,26 @@
-# Upgrades by spork: at a time everybody is stopped, and the network begins anew from one root with one image.
-# The expectations, written before the first run, follow from the rules:
-#  - spork-disciplined: finality stands still until the fifth of seven consensus nodes is back, for their weight must be
-#    more than two thirds. Of seven swaps, lognormal with median 40 s and sigma 0.5, the fifth ends after 48 s (median;
-#    p1 28 s, p99 81 s), on top of 20 s of preparation. Leaders who are not back yet cost some views more, up to 20 s.
-#    Ten seconds count as normal, so 38 to 111 s are lost. Sealing follows some blocks later. Nobody is exposed.
-#  - spork-one-wrong: an execution node returns with the old image. It diverges from the first block on that is executed
-#    after the root, its own check ends it, and nobody else minds.
-#  - spork-too-few: three of seven consensus nodes never come back: four are no quorum, and the network stays down.
-#  - spork-refused-backup: an execution node gets a disk of before the spork back. That is another chain's: it begins at
-#    the root once more, and no harm is done.
-# Found: all as expected. Finality was lost for 44, 53 and 79 s under the three seeds and came back 0.7, 3.6 and 1.5 s
-# after the fifth consensus node; sealing was lost for 67, 56 and 82 s. With two leaders of seven away views fail at
-# first. Of 20 seeds all bounds but one held under each: under seed 9 one node less joined late.
+# Upgrades by spork: all nodes stop at a set time, and the network restarts from one root block on one image. Expected:
+#  - spork-disciplined: finalization stalls until the fifth of seven consensus nodes is back and restores the quorum.
+#    The fifth of seven swaps (lognormal, median 40 s, sigma 0.5) completes after 48 s (median; p1 28 s, p99 81 s), plus
+#    20 s of preparation. Leaders that are still offline add up to 20 s. The first 10 s do not count, so the downtime is
+#    38 to 111 s. Sealing follows a few blocks later. No node runs the wrong rules.
+#  - spork-one-wrong: an execution node returns on the old image. It diverges at the first block after the root and
+#    exits on its check against the seals. Other nodes are unaffected.
+#  - spork-too-few: three of seven consensus nodes never return. Four are not a quorum, so the network stays down.
+#  - spork-refused-backup: an execution node is restored from a pre-spork backup. That database is of another chain, so
+#    the node bootstraps from the root again, without harm.
 #
-# Published sporks of mainnet stood still for 150 min (2023-11-08), 19 h 23 min (2024-09-04), 3 h 48 min (2024-09-25),
-# 4 h of consensus and 7 h 50 min until transactions were taken (2025-10-22), and 15 h (2025-12-29); 30 min are planned.
-# That is the time of operators, of deciding, and of the migration of a state of some hundred GB: nothing here predicts
-# it, and preparation and swap-delay are assumptions, short ones at that. What follows from the rules is that the
-# network is down for as long as the quorum's slowest member takes, and that the image of each who returns decides what
-# it makes of every block.
+# Published mainnet sporks had downtimes of 150 min (2023-11-08), 19 h 23 min (2024-09-04), 3 h 48 min (2024-09-25), 4 h
+# for consensus and 7 h 50 min for transactions (2025-10-22), and 15 h (2025-12-29); 30 min are planned. That time goes
+# to operators, decisions and the migration of several hundred GB of state. The model does not predict it: 'preparation'
+# and 'swap-delay' are assumptions, and short ones. It shows only that the downtime is set by the slowest member of the
+# quorum, and that each returning node's image determines its results.
 #
-# Size: 7 consensus nodes, one cluster of 4, 5 execution nodes. State is kept by a ledger service. The epoch goes on.
+# Scale: 7 consensus nodes, one cluster of 4, 5 execution nodes. State is held by a ledger service. The epoch continues
+# across the spork.
 format: 2
 scenarios:
   - name: spork-disciplined
-    question: What does a spork cost when everybody does as told?
+    question: How much downtime does a spork cause if all operators follow the plan?
     profile: mainnet-2025
     nodes: &nodes { consensus: 7, collection: 4, execution: 5, verification: 12, access: 3 }
     pipeline: &pipeline { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
@@ -51,7 +47,7 @@ scenarios:
       - { metric: finality-lost, min: 38, max: 111 }
       - { metric: sealing-lost, min: 38, max: 150 }
   - name: spork-one-wrong
-    question: What does an execution node do that returns from a spork with the old image?
+    question: What happens to an execution node that returns from a spork on the old image?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -76,7 +72,7 @@ scenarios:
       - { metric: undetected, max: 0 }
       - { metric: finality-lost, min: 38, max: 111 }
   - name: spork-too-few
-    question: And if three of seven consensus nodes never come back?
+    question: What happens if three of seven consensus nodes never return from a spork?
     may-halt: true
     profile: mainnet-2025
     nodes: *nodes
@@ -99,7 +95,7 @@ scenarios:
       - { metric: finality-lost, min: 185 }
       - { metric: sealing-lost, min: 185 }
   - name: spork-refused-backup
-    question: And a node whose disk of before the spork is put back after it?
+    question: What happens to a node that is restored from a pre-spork backup?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline

@@ -1,20 +1,18 @@
-# Upgrades that the protocol state activates when enough consensus nodes are ready: each block says which version the
-# software of its builder handles. The working group talked about it (meeting of 2024-05-04) and put it off; flow-go has
-# nothing of the kind. Expected, written before the first run:
-#  - ready: all change within a minute. When six of seven consensus nodes have said so, the version is activated, 21
-#    views later. Nobody stops, nobody diverges.
-#  - never-ready: two of seven consensus nodes never change. 71 % are ready and 80 % are asked for: nothing happens, and
-#    nobody is harmed.
-#  - executors-not-asked: all consensus nodes are ready, but four of five execution nodes are not. Nobody asks them.
-#    They stop at the activation, and as a seal takes two of them, sealing stops.
-# Found: as expected under each of three seeds, but for up to 5 s of sealing lost while seven consensus nodes restart
-# one after the other.
+# Upgrades that activate once enough consensus nodes signal readiness: each block states the version that its proposer
+# supports. The working group discussed and deferred this (meeting of 2024-05-04); flow-go does not implement it.
+# Expected:
+#  - ready: all nodes upgrade within a minute. The version activates 21 views after six of seven consensus nodes have
+#    signalled. No node stops or diverges.
+#  - never-ready: two of seven consensus nodes never upgrade. 71 % are ready and 80 % are required, so nothing
+#    activates.
+#  - executors-not-asked: all consensus nodes are ready, but four of five execution nodes, which do not signal, are not.
+#    They stop at activation, and sealing halts because a seal needs two receipts.
 #
-# Size: as the other upgrades of this folder; a safety threshold of 20 views instead of 1,000.
+# Scale: as in upgrades-at-heights.yaml; a safety threshold of 20 views instead of 1,000.
 format: 2
 scenarios:
   - name: ready
-    question: When is a version activated that waits for consensus nodes?
+    question: When does a version activate that waits for consensus nodes to signal readiness?
     profile: mainnet-2025
     nodes: &nodes { consensus: 7, collection: 4, execution: 5, verification: 12, access: 3 }
     pipeline: &pipeline { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
@@ -44,7 +42,7 @@ scenarios:
       - { metric: exposed-restarts, max: 0 }
       - { metric: sealing-lost, max: 10 }
   - name: never-ready
-    question: And if two of seven never change?
+    question: Does the version activate if two of seven consensus nodes never upgrade?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -66,7 +64,7 @@ scenarios:
       - { metric: outdated-stops, max: 0 }
       - { metric: finality-lost, max: 0 }
   - name: executors-not-asked
-    question: What if consensus is ready and execution is not?
+    question: What happens if consensus nodes are ready and execution nodes are not?
     may-halt: true
     profile: mainnet-2025
     nodes: *nodes

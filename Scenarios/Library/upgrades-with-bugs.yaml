@@ -1,28 +1,22 @@
-# Images that are not perfect: what studies of failed upgrades name most, in Flow's terms. The expectations follow from
-# the rules and were written before the first run:
-#  - slip-*: an image knows the old and the new rules, and gets one chunk in 50 wrong by the old ones. While it is
-#    rolled out, execution and verification nodes disagree: both results get receipts and approvals, consensus nodes
-#    find a fork, and finality often ends. One execution node that goes first and is waited for is found out by the
-#    chain, and the others keep the old image.
-#  - wrong-for-all: everybody runs one image with a slip. Nobody disagrees, so wrong results are sealed and nobody
-#    notices.
-#  - another-state-everywhere (Aptos, 2023-10-18): the image is not deterministic. From the first such chunk on no two
-#    execution nodes agree, so nothing is sealed, and there is no second side that could stop consensus.
-#  - crash-on-a-chunk: all execution nodes with the image die over the same chunk, again after each restart. Execution
-#    stands still until they have the old image back.
-#  - unreadable-approvals: verification nodes send approvals in a format that consensus nodes cannot read yet. Nothing
-#    is sealed, and finality goes on.
-#  - verifiers-early-*: verification nodes changed before the height refuse right chunks, and never look at them again.
-#    Sealing comes back when they verify them again with the old image, and then what is beyond the height with the new.
-#    Without a recovery it never does.
+# Images with bugs: the most common causes in studies of failed upgrades, applied to Flow. Expected:
+#  - slip-*: an image has both rule sets but computes one chunk in 50 incorrectly under the old rules. During the
+#    rollout, both results get receipts and approvals, consensus nodes detect a fork, and finalization often halts. A
+#    canary execution node is detected first, and the others keep the old image.
+#  - wrong-for-all: every node runs the same faulty image. None disagrees, so incorrect results are sealed undetected.
+#  - another-state-everywhere (Aptos, 2023-10-18): the image is non-deterministic. From the first affected chunk no two
+#    execution nodes agree, so nothing is sealed, and there is no conflicting seal that could halt consensus.
+#  - crash-on-a-chunk: all execution nodes on the image crash-loop on the same chunk. Execution stalls until they roll
+#    back.
+#  - unreadable-approvals: verification nodes send approvals in a format that consensus nodes cannot decode yet. Sealing
+#    halts and finalization continues.
+#  - verifiers-early-*: verification nodes that upgrade before the boundary reject correct chunks and never retry.
+#    Sealing resumes only if they verify those again on the old image, and the blocks past the boundary on the new one.
 #
-# Found: all of it (n=3 each). Execution stood still for two minutes, 90 s of them until it was known what to do.
-#
-# Size: 7 consensus nodes, 5 execution and 12 verification nodes; minutes instead of days, operators within seconds.
+# Scale: 7 consensus, 5 execution and 12 verification nodes; minutes instead of days, and operators react in seconds.
 format: 2
 scenarios:
   - name: slip-in-a-rollout
-    question: What does an image do that gets one chunk in 50 wrong by the old rules, while it is rolled out?
+    question: What happens during the rollout of an image that computes one chunk in 50 incorrectly?
     profile: mainnet-2025
     nodes: &nodes { consensus: 7, collection: 4, execution: 5, verification: 12, access: 3 }
     pipeline: &pipeline { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
@@ -56,7 +50,7 @@ scenarios:
       - { metric: manifest-restarts, min: 1 }
       - { metric: exposed-restarts, max: 0 }
   - name: slip-found-by-a-canary
-    question: And if one execution node goes first, and the others wait for two minutes?
+    question: Does a canary execution node that runs the faulty image for two minutes protect the others?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -82,7 +76,7 @@ scenarios:
       - { metric: finality-lost, max: 5 }
       - { metric: split-execution-forks, max: 0 }
   - name: wrong-for-all
-    question: Who notices a wrong state that is the same at all nodes?
+    question: Is an incorrect state detected if it is the same on all nodes?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -96,7 +90,7 @@ scenarios:
       - { metric: finality-lost, max: 0 }
       - { metric: sealing-lost, max: 0 }
   - name: another-state-everywhere
-    question: What does software do that comes to another state on every node for a few chunks?
+    question: What happens if execution is non-deterministic on a few chunks?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -112,7 +106,7 @@ scenarios:
       - { metric: execution-forks, max: 0 }
       - { metric: finality-lost, max: 0 }
   - name: crash-on-a-chunk
-    question: How long does execution stand still if the new image dies over a chunk, until everybody has the old one?
+    question: How long does execution stall if the new image crashes on a chunk and all nodes roll back?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -133,7 +127,7 @@ scenarios:
       - { metric: execution-lost, min: 60, max: 150 }
       - { metric: finality-lost, max: 0 }
   - name: unreadable-approvals
-    question: What happens if consensus nodes cannot read the approvals of new verification nodes?
+    question: What happens if consensus nodes cannot decode the approvals of upgraded verification nodes?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -152,7 +146,7 @@ scenarios:
       - { metric: sealing-lost, min: 90 }
       - { metric: finality-lost, max: 0 }
   - name: verifiers-early-repaired
-    question: Verification nodes change 40 s before the height. When does sealing come back?
+    question: When does sealing resume if verification nodes upgrade 40 s early and operators intervene?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -188,7 +182,7 @@ scenarios:
       - { metric: sealing-lost, min: 60, max: 300 }
       - { metric: finality-lost, max: 0 }
   - name: verifiers-early-for-good
-    question: And if nobody does anything?
+    question: Does sealing resume if verification nodes upgrade 40 s early and nobody intervenes?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline

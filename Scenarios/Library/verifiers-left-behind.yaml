@@ -1,19 +1,18 @@
-# An upgrade at height 80 that three of five verification nodes miss. A chunk that only these three check, and that the
-# new rules change, is refused although it is right: nothing is sealed from there on. The new version has no fault.
+# An upgrade at height 80 that three of five verification nodes miss. A correct chunk that the new rules affect, and
+# that is assigned only to these three, is rejected, and sealing halts there. The new version has no bug.
 #
-# Expected by the rules, written before the first run:
-#  - nobody-acts: one chunk in ten has these three as its verifiers and one in ten comes out otherwise, so sealing stops
-#    within minutes. Execution nodes agree, and blocks go on.
-#  - page-followed: the three do what the page of 'flowsim brief' says of this halt, and nobody else does anything. They
-#    install the version that the refused block asks for, and start from a backup of before the halt, so that they check
-#    it again. Sealing is back some minutes after they are told.
-# Found: as expected. Sealing stood still for some 4 min in place of the rest of the run.
+# Expected:
+#  - nobody-acts: 10 % of the chunks are assigned to these three and 10 % are affected, so sealing halts within minutes.
+#    Execution nodes agree, and finalization continues.
+#  - page-followed: only these three act, following the runbook from 'flowsim brief'. They install the version that the
+#    rejected block requires and restore a backup from before the halt, so that they verify it again. Sealing resumes a
+#    few minutes after they are alerted.
 #
-# Size: 4 consensus nodes, one cluster, 3 execution nodes; operators are told 2 min after sealing stops.
+# Scale: 4 consensus nodes, one cluster, 3 execution nodes; operators are alerted 2 min after sealing halts.
 format: 2
 scenarios:
   - name: nobody-acts
-    question: What do three verification nodes stop that miss an upgrade?
+    question: What halts if three of five verification nodes miss an upgrade?
     profile: mainnet-2025
     nodes: &nodes { consensus: 4, collection: 4, execution: 3, verification: 5, access: 1 }
     pipeline: &pipeline { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
@@ -45,7 +44,7 @@ scenarios:
       - { metric: sealing-lost, min: 300 }
       - { metric: finality-lost, max: 0 }
   - name: page-followed
-    question: Is sealing back once these three do what the operators' page says?
+    question: Does sealing resume once those three follow the runbook?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline

@@ -1,9 +1,9 @@
-# A world with at least 100 nodes in every role, for size: no network was ever like it. Mainnet 2025 otherwise. Every
-# number says where it comes from:
+# A hypothetical network for scale tests: at least 100 nodes in every role, otherwise like mainnet-2025.
+# Every value is tagged with its origin:
 #   [code]       a default in flow-go at dd885b28462c
-#   [source]     stated in public, source named
-#   [assumption] nobody published it; plausible, to be varied before anything is concluded from it
-# What is calibrated says on what.
+#   [source]     published, with its source
+#   [assumption] not published; plausible, but vary it before drawing conclusions
+# Fitted constants are listed under 'calibration'.
 format: 2
 profile: hundreds-each
 description: At least 100 nodes in each of the five roles, 520 in all, 20 transactions per second.
@@ -39,8 +39,8 @@ network:
   # [assumption] No message sizes are published. A certificate alone holds a signer bitmap and two signatures.
   sizes: { proposal: 20kB, vote: 200B, timeout: 1kB }
 
-# [assumption] None of these costs is published. Those of consensus are mainnet-2024's, which see. Building and checking
-# a collection is like building and checking a small proposal.
+# [assumption] These processing times are not published. Those of consensus are from mainnet-2024. A collection is
+# built and validated like a small proposal.
 processing:
   cores: 2              # [source] Flow's recommendation for consensus nodes (developers.flow.com)
   build: { lognormal: { median: 10ms, sigma: 0.3 } }      # the leader extends its own state, as each receiver does
@@ -78,7 +78,7 @@ epoch:
   views: 756000         # [source] working group, 2024-04-25: views per week on mainnet, which makes 0.8 s per view
   target-duration: 168h # [source] the same; epochs are a week long
 
-# Where a scenario has a protocol section, it starts from here. One with short epochs needs short phases of its own.
+# Defaults for a scenario's 'protocol' section. A scenario with short epochs must set shorter phases.
 protocol:               # [source] as in mainnet-2025
   staking-views: 720000
   dkg-phase-views: 3000
@@ -102,10 +102,10 @@ parameters:
     max-timeout: 60s
     max-rebroadcast-interval: 5s
 
-# What the assumptions above leave open. `flowsim sensitivity` sets each of them otherwise.
+# Uncertain assumptions and their alternatives. `flowsim sensitivity` varies each of them.
 assumed:
   - name: emergency-sealing
-    because: flow-go has it off by default, and nobody has published which of Flow's operators switch it on
+    because: it is off by default in flow-go, and which operators enable it is not published
     instead:
       - { name: "on", pipeline: { switches: { emergency-sealing: true } } }
       - { name: fifth, pipeline: { switches: { emergency-sealing: { role: consensus, share: 20% } } } }

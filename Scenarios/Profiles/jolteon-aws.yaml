@@ -1,10 +1,10 @@
 # The testbed of Jolteon, which is two-chain HotStuff with the protocol rules of flow-go's consensus.
 #   [testbed]    asonnino/hotstuff at dc01ac8626, benchmark/data/2-chain (README and results); its code is v0.3.0
-#   [assumption] nobody published it; without influence on the mean at this scale unless it says otherwise
+#   [assumption] not published; no effect on the mean at this scale unless noted
 # Its "consensus latency" is the time from a batch's first block to the first commit of it at any node, mean over batches
 # (benchmark/benchmark/logs.py keeps the earliest timestamps). Without faults that is FlowSim's first-finality, as nothing
-# here takes time between creation and publication. With faults blocks count by what they hold: see 'jolteon' in
-# VALIDATION.md. Nodes that are off never start and are the last of its list, as in
+# here takes time between creation and publication. With faults blocks are weighted by their batches: see 'jolteon' in
+# VALIDATION.md. Offline nodes never start and are the last in its list, as in
 # 'faults: [ { crash: { nodes: [consensus-010] }, during: 0s.. } ]'.
 format: 2
 profile: jolteon-aws
@@ -34,20 +34,20 @@ processing:
   verify-timeout: 0ms
   persist: 0ms
 
-# What a receiver does between the arrival of a proposal and its vote. On the path of every view it is the one step
-# that holds what the network does not explain: checking a certificate of 2n/3 single signatures, waiting for batches
-# not yet there, storing block and batches, scheduling. All else is zero, so that the constant is the whole rest.
+# A replica's time from receiving a proposal to voting. It is on every view's critical path and absorbs all latency
+# that the network does not explain: verifying a certificate of 2n/3 individual signatures, waiting for missing batches,
+# storing the block and batches, and scheduling. All other processing times are zero.
 calibration:
   constant: validate
   cost: 100ms
   fitted-on: consensus latency 515 ± 4 ms (five runs) at n = 50; the model gives 515.1 ± 1.9 ms (n=40)
   # Repeat the fit with Validation/fit-jolteon.yaml in FlowSim's source code.
-  predicts: 513 ms at n = 10 and 514 ms at n = 20, where 845 ± 191 and 609 ± 25 ms were measured, as batches that wait to
-    fill are not modelled, and on the paper's branch 373 and 385 ms. With nodes off it is half of what was measured. All
-    missed; see 'flowsim validate'
+  predicts: 513 ms at n = 10 and 514 ms at n = 20; measured were 845 ± 191 and 609 ± 25 ms (batching delay is not
+    modelled), and 373 and 385 ms on the paper's branch. With offline nodes it gives half the measured latency. None
+    agrees; see 'flowsim validate'
 
 epoch:
-  views: 756000         # without meaning here: the controller is off
+  views: 756000         # unused: the controller is disabled
   target-duration: 168h
   leaders: round-robin  # [testbed] consensus/src/leader.rs: in the order of their keys
 
@@ -55,7 +55,7 @@ parameters:
   hotstuff-min-timeout: 5000ms                    # [testbed] timeout_delay
   hotstuff-timeout-adjustment-factor: 1.2
   hotstuff-happy-path-max-round-failures: 6
-  cruise-ctl-enabled: false                       # [testbed] there is none: publish when ready
+  cruise-ctl-enabled: false                       # [testbed] no controller: publish when ready
   cruise-ctl-min-view-duration: 125ms
   cruise-ctl-max-view-duration: 910ms
   cruise-ctl-fallback-proposal-duration: 0ms

@@ -1,9 +1,9 @@
-# A world like Flow mainnet in April and May 2023, before faster signatures and the smaller committee. Every number says
-# where it comes from:
-#   [code]       a default in flow-go at dd885b28462c, or where a date stands by it, in flow-go of that date
-#   [source]     stated in public, source named
-#   [assumption] nobody published it; plausible, to be varied before anything is concluded from it
-# One constant is calibrated and says on what.
+# Flow mainnet in April and May 2023, before faster signatures and the smaller committee.
+# Every value is tagged with its origin:
+#   [code]       a default in flow-go at dd885b28462c, or at the date given
+#   [source]     published, with its source
+#   [assumption] not published; plausible, but vary it before drawing conclusions
+# One constant is fitted; see 'calibration'.
 format: 2
 profile: mainnet-2023
 description: 202 consensus nodes on a network between AWS regions, with the flags of mid 2023.
@@ -39,8 +39,8 @@ network:
   # [assumption] No message sizes are published. A certificate alone holds a signer bitmap and two signatures.
   sizes: { proposal: 20kB, vote: 200B, timeout: 1kB }
 
-# [assumption] None of these costs is published. Verifying one signature and writing a few bytes to the disk have bounds
-# known from elsewhere: milliseconds. So has checking a proposal's certificates; the rest of validating it is guessed.
+# [assumption] These processing times are not published. Signature verification, small disk writes and certificate
+# checks are known to take milliseconds; the rest of proposal validation is a guess.
 processing:
   cores: 2              # [source] Flow's recommendation for consensus nodes (developers.flow.com)
   build: { lognormal: { median: 10ms, sigma: 0.3 } }      # the leader extends its own state, as each receiver does
@@ -52,15 +52,15 @@ processing:
 calibration:
   constant: check-signature
   cost: 6.6ms
-  fitted-on: mainnet-2024, whose 1.5 ms it is, times 4.4 for the signature library of 2023; nothing of this world
-  predicts: protocol runtime 1,047 ms (n=10), 27 % more than the 827 ms published for April and May 2023. How many
-    nodes the committee had then is not published   # source code: Validation/protocol-runtime.yaml
+  fitted-on: mainnet-2024 (1.5 ms), times 4.4 for the signature library of 2023; no data of this network
+  predicts: protocol runtime 1,047 ms (n=10), 27 % more than the 827 ms published for April and May 2023. The
+    committee size at that time is not published   # source code: Validation/protocol-runtime.yaml
 
 epoch:
   views: 483000         # [source] cruisectl/README.md: views per week, which makes 1.25217 s per view
   target-duration: 168h # [source] the same; epochs are a week long
 
-# Where a scenario has a protocol section, it starts from here. One with short epochs needs short phases of its own.
+# Defaults for a scenario's 'protocol' section. A scenario with short epochs must set shorter phases.
 protocol:
   staking-views: 460000 # [source] onflow/service-account, transactions/adjust-epoch-length, 2023-03-30
   dkg-phase-views: 2000 # [source] the same
@@ -70,7 +70,7 @@ parameters:
   hotstuff-min-timeout: 2500ms                    # [source] cruisectl/README.md before 2024-05
   hotstuff-timeout-adjustment-factor: 1.2         # [code] cmd/consensus/main.go
   hotstuff-happy-path-max-round-failures: 6       # [code] cmd/consensus/main.go
-  cruise-ctl-enabled: true                        # [assumption] the figures of that time steer
+  cruise-ctl-enabled: true                        # [assumption] plots of that time show an active controller
   cruise-ctl-min-view-duration: 600ms             # [code] cruisectl/config.go, 2023-05-31
   cruise-ctl-max-view-duration: 1600ms            # [code] cruisectl/config.go, 2023-05-31
   cruise-ctl-fallback-proposal-duration: 500ms    # [code] cruisectl/config.go, before 2023-06-02

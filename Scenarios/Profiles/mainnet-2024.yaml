@@ -1,12 +1,12 @@
-# A world like Flow mainnet since the Crescendo upgrade of 2024-09-04. Every number says where it comes from:
+# Flow mainnet since the Crescendo upgrade of 2024-09-04. Every value is tagged with its origin:
 #   [code]       a default in flow-go at dd885b28462c
-#   [source]     stated in public, source named
-#   [assumption] nobody published it; plausible, to be varied before anything is concluded from it
-# One constant is calibrated and says on what.
+#   [source]     published, with its source
+#   [assumption] not published; plausible, but vary it before drawing conclusions
+# One constant is fitted; see 'calibration'.
 #
 # Earlier in 2024 mainnet had views of 1.25 s, 483,000 of them in an epoch, 'hotstuff-min-timeout: 2500ms',
-# 'cruise-ctl-min-view-duration: 600ms' and 'cruise-ctl-max-view-duration: 1600ms'. Until 2024-02-07 it took 4.4 times
-# as long to check a signature: 'check-signature: 6.6ms'.
+# 'cruise-ctl-min-view-duration: 600ms' and 'cruise-ctl-max-view-duration: 1600ms'. Until 2024-02-07 signature
+# verification took 4.4 times as long: 'check-signature: 6.6ms'.
 format: 2
 profile: mainnet-2024
 description: 94 consensus nodes on a network between AWS regions, as mainnet has been since September 2024.
@@ -19,12 +19,12 @@ nodes:
   access: 115           # [source] access-node-setup example on developers.flow.com, 2025-04
   weight: 100           # [code] model/flow/identity.go; all consensus nodes have the same weight
 
-# Not in force unless a scenario says 'outages: ordinary'. Fitted is how often: mainnet's weeks of May 2023 to June 2025
-# lost 1.64 of 1,000 views in the median (n=99; nine in ten between 0.2 and 6.6), by the heights at which rewards were
-# paid. A leader that is off costs two views, so it is 2 x 1m / 20h. Runs of 10,000 views lose 1.8 in the median, from
-# 0.2 to 3.7 (n=24; Validation/ordinary-week.yaml). [assumption] An outage lasts a minute. So runs of 1,000 to 3,000
-# views differ about as those weeks do; simulated weeks would differ less than real ones, in which some operators are
-# away for longer.
+# Applies only if a scenario says 'outages: ordinary'. The rate is fitted: in the median mainnet week from May 2023 to
+# June 2025, 1.64 of 1,000 views failed (n=99; 90 % between 0.2 and 6.6), derived from the heights at which rewards were
+# paid. An offline leader fails two views, which gives 2 x 1m / 20h. Check it with Validation/ordinary-week.yaml in
+# FlowSim's source code. [assumption] An outage lasts a minute. Runs of 1,000 to 3,000 views then vary about as much as
+# those weeks; simulated weeks would vary less than real ones, in which some operators are offline for
+# longer.
 outages: { of: { role: consensus }, every: 20h, for: 1m }
 
 network:
@@ -50,8 +50,8 @@ network:
   # [assumption] No message sizes are published. A certificate alone holds a signer bitmap and two signatures.
   sizes: { proposal: 20kB, vote: 200B, timeout: 1kB }
 
-# [assumption] None of these costs is published. Verifying one signature and writing a few bytes to the disk have bounds
-# known from elsewhere: milliseconds. So has checking a proposal's certificates; the rest of validating it is guessed.
+# [assumption] These processing times are not published. Signature verification, small disk writes and certificate
+# checks are known to take milliseconds; the rest of proposal validation is a guess.
 processing:
   cores: 2              # [source] Flow's recommendation for consensus nodes (developers.flow.com)
   build: { lognormal: { median: 10ms, sigma: 0.3 } }      # the leader extends its own state, as each receiver does
@@ -60,24 +60,24 @@ processing:
   verify-timeout: 1ms
   persist: 2ms
 
-# The next leader checks the two signatures of each vote, and needs 63 votes of 94 before it can go on. In February 2024
-# mainnet changed nothing but its signature library, and a view's runtime fell from some 530 ms to 218 ms. With the
+# The next leader checks the two signatures of each vote, and needs 63 votes of 94 for a QC. In February 2024
+# mainnet changed nothing but its signature library, and the protocol runtime fell from about 530 ms to 218 ms. With the
 # former library one check takes 4.4 times as long (3.55 and 0.81 ms on one thread of a current server processor). One
-# cost per check has to explain the runtime before and after.
+# time per check has to explain the runtime before and after.
 calibration:
   constant: check-signature
   cost: 1.5ms
-  fitted-on: protocol runtime 218 ms since and some 530 ms before, at 94 nodes (working group, 2024-03-28). The model
-    gives 203 ms, 7 % less, and 537 ms, 1 % more (n=10)
+  fitted-on: protocol runtime at 94 nodes, 218 ms since February 2024 and about 530 ms before (working group,
+    2024-03-28). The model gives 203 ms (-7 %) and 537 ms (+1 %; n=10)
   # Repeat the fit with Validation/fit-mainnet-2024.yaml in FlowSim's source code.
-  predicts: protocol runtime 100 ms at 7 nodes and 343 ms at 202, where none is published; see mainnet-2023 for one
-    that is (n=10)   # source code: Validation/protocol-runtime.yaml
+  predicts: protocol runtime 100 ms at 7 nodes and 343 ms at 202, with no published value to compare (n=10); see
+    mainnet-2023 for one   # source code: Validation/protocol-runtime.yaml
 
 epoch:
   views: 756000         # [source] onflow/service-account, transactions/adjust-epoch-length, 2024-09-04: 0.8 s a view
   target-duration: 168h # [source] the same; epochs are a week long
 
-# Where a scenario has a protocol section, it starts from here. One with short epochs needs short phases of its own.
+# Defaults for a scenario's 'protocol' section. A scenario with short epochs must set shorter phases.
 protocol:
   staking-views: 720000 # [source] onflow/service-account, transactions/adjust-epoch-length, 2024-09-04
   dkg-phase-views: 3000 # [source] the same
@@ -101,10 +101,10 @@ parameters:
     max-timeout: 60s
     max-rebroadcast-interval: 5s
 
-# What the assumptions above leave open. `flowsim sensitivity` sets each of them otherwise.
+# Uncertain assumptions and their alternatives. `flowsim sensitivity` varies each of them.
 assumed:
   - name: placement
-    because: no regions of nodes are public. No operator has above a third of the nodes, and the Foundation's stand in
+    because: node regions are not public. No operator has more than a third of the nodes, and the Foundation's are in
       one region
     instead:
       - name: north-america
@@ -137,7 +137,7 @@ assumed:
             { us-east-1: 50, us-east-2: 6, us-west-1: 3, us-west-2: 10, ca-central-1: 3, eu-west-1: 8,
               eu-central-1: 11, eu-north-1: 3, ap-northeast-1: 3, ap-southeast-1: 2, sa-east-1: 1 }
   - name: jitter
-    because: it is fitted on 100 samples of one path; paths within a continent vary less, busy ones more
+    because: it is fitted on 100 samples of one path; paths within a continent have less jitter, congested ones more
     instead:
       # Pings between AWS regions have a p99 of 1.001 to 1.04 times their median.
       - name: hardly-any
@@ -145,29 +145,29 @@ assumed:
       - { name: third, network: { jitter: { lognormal: { median: 0.006, sigma: 0.96 } } } }
       - { name: triple, network: { jitter: { lognormal: { median: 0.057, sigma: 0.96 } } } }
   - name: proposal-size
-    because: no sizes are published; a certificate alone takes a kilobyte, and payloads grow with the load
+    because: message sizes are not published; a certificate alone takes 1 kB, and payloads grow with the load
     instead:
       - { name: 5kb, network: { sizes: { proposal: 5kB } } }
       - { name: 100kb, network: { sizes: { proposal: 100kB } } }
   - name: validate
-    because: a few signatures take 3 ms or more; beyond 30 ms the timeout of 1,045 ms would not leave room
+    because: verifying a few signatures takes at least 3 ms; above 30 ms the 1,045 ms timeout would be too tight
     instead:
       - { name: 3ms, processing: { validate: { lognormal: { median: 3ms, sigma: 0.3 } } } }
       - { name: 30ms, processing: { validate: { lognormal: { median: 30ms, sigma: 0.3 } } } }
   - name: check-signature
-    because: with a fifth more or less, the model misses one of the two published runtimes by a sixth
+    because: at 20 % more or less, the model misses one of the two published protocol runtimes by about 17 %
     instead:
       - { name: 1.2ms, processing: { check-signature: 1.2ms } }
       - { name: 1.8ms, processing: { check-signature: 1.8ms } }
   - name: runtime
-    because: that the next leader checks votes follows from one week of February 2024; receivers could take the time too
+    because: one week of February 2024 points to vote verification, but the time could go to block validation instead
     instead:
       - name: half-validation
         processing: { check-signature: 0.75ms, validate: { lognormal: { median: 54ms, sigma: 0.3 } } }
       - name: validation
         processing: { check-signature: 0ms, validate: { lognormal: { median: 81ms, sigma: 0.3 } } }
   - name: persist
-    because: a flash disk confirms a small write in half a millisecond, a busy network disk in ten
+    because: a small synchronous write takes 0.5 ms on an SSD and 10 ms on a busy network disk
     instead:
       - { name: 0.5ms, processing: { persist: 0.5ms } }
       - { name: 10ms, processing: { persist: 10ms } }

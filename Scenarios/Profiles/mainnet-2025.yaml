@@ -1,8 +1,8 @@
-# A world like Flow mainnet in mid 2025, with transactions from clients to seals. Every number says where it comes from:
+# Flow mainnet in mid 2025, with transactions from submission to seal. Every value is tagged with its origin:
 #   [code]       a default in flow-go at dd885b28462c
-#   [source]     stated in public, source named
-#   [assumption] nobody published it; plausible, to be varied before anything is concluded from it
-# What is calibrated says on what.
+#   [source]     published, with its source
+#   [assumption] not published; plausible, but vary it before drawing conclusions
+# Fitted constants are listed under 'calibration'.
 format: 2
 profile: mainnet-2025
 description: 94 consensus, 109 collection, 7 execution, 84 verification and 115 access nodes, 5 transactions per second.
@@ -15,7 +15,7 @@ nodes:
   access: 115           # [source] access-node-setup example on developers.flow.com, 2025-04
   weight: 100           # [code] model/flow/identity.go; all nodes of a role have the same weight
 
-# Not in force unless a scenario says 'outages: ordinary'. What it is fitted on: see mainnet-2024.
+# Applies only if a scenario says 'outages: ordinary'. For the fit see mainnet-2024.
 outages: { of: { role: consensus }, every: 20h, for: 1m }
 
 network:
@@ -41,8 +41,8 @@ network:
   # [assumption] No message sizes are published. A certificate alone holds a signer bitmap and two signatures.
   sizes: { proposal: 20kB, vote: 200B, timeout: 1kB }
 
-# [assumption] None of these costs is published. Those of consensus are mainnet-2024's, which see. Building and checking
-# a collection is like building and checking a small proposal.
+# [assumption] These processing times are not published. Those of consensus are from mainnet-2024. A collection is
+# built and validated like a small proposal.
 processing:
   cores: 2              # [source] Flow's recommendation for consensus nodes (developers.flow.com)
   build: { lognormal: { median: 10ms, sigma: 0.3 } }      # the leader extends its own state, as each receiver does
@@ -63,14 +63,14 @@ calibration:
     cost: 1.5ms
     fitted-on: protocol runtime before and after February 2024; see profile mainnet-2024
     predicts: see profile mainnet-2024
-  # From the client's call to the transaction on its way to a collection node, the client's own line included: the
-  # measured time begins at the client. It shifts all times of a transaction alike.
+  # From the client's request until the transaction is sent to a collection node, including the client's network
+  # latency, because the measurement starts at the client. It shifts all transaction latencies equally.
   - constant: serve-call
     cost: { lognormal: { median: 497ms, sigma: 0.3 } }
     fitted-on: submission p50 0.586 s (p10 0.369, p90 0.810), default provider's hourly probe, Apr-Aug 2025, n=3051.
       The model gives 0.586 ± 0.005 s (p10 0.407, p90 0.828; n=6)
     # Repeat the fit with Validation/fit-mainnet-2025.yaml in FlowSim's source code.
-    predicts: what the probe is told, p10, p50 and p90 (n=6). Executed after 5.75, 7.86 and 11.07 s, measured 5.54, 7.32
+    predicts: the probe's latency, p10, p50 and p90 (n=6). Executed after 5.75, 7.86 and 11.07 s, measured 5.54, 7.32
       and 10.10. Sealed after 10.16, 11.32 and 13.23 s, measured 9.33, 11.02 and 13.21. See 'flowsim validate'
 
 pipeline:
@@ -87,7 +87,7 @@ epoch:
   views: 756000         # [source] onflow/service-account, transactions/adjust-epoch-length, 2024-09-04: 0.8 s a view
   target-duration: 168h # [source] the same; epochs are a week long
 
-# Where a scenario has a protocol section, it starts from here. One with short epochs needs short phases of its own.
+# Defaults for a scenario's 'protocol' section. A scenario with short epochs must set shorter phases.
 protocol:
   staking-views: 720000 # [source] onflow/service-account, transactions/adjust-epoch-length, 2024-09-04
   dkg-phase-views: 3000 # [source] the same; before that 460,000 and 2,000 of 483,000 views
@@ -111,10 +111,10 @@ parameters:
     max-timeout: 60s
     max-rebroadcast-interval: 5s
 
-# What the assumptions above leave open. `flowsim sensitivity` sets each of them otherwise.
+# Uncertain assumptions and their alternatives. `flowsim sensitivity` varies each of them.
 assumed:
   - name: placement
-    because: no regions of nodes are public. No operator has above a third of the nodes, and the Foundation's stand in
+    because: node regions are not public. No operator has more than a third of the nodes, and the Foundation's are in
       one region
     instead:
       - name: north-america
@@ -147,7 +147,7 @@ assumed:
             { us-east-1: 50, us-east-2: 6, us-west-1: 3, us-west-2: 10, ca-central-1: 3, eu-west-1: 8,
               eu-central-1: 11, eu-north-1: 3, ap-northeast-1: 3, ap-southeast-1: 2, sa-east-1: 1 }
   - name: jitter
-    because: it is fitted on 100 samples of one path; paths within a continent vary less, busy ones more
+    because: it is fitted on 100 samples of one path; paths within a continent have less jitter, congested ones more
     instead:
       # Pings between AWS regions have a p99 of 1.001 to 1.04 times their median.
       - name: hardly-any
@@ -155,48 +155,48 @@ assumed:
       - { name: third, network: { jitter: { lognormal: { median: 0.006, sigma: 0.96 } } } }
       - { name: triple, network: { jitter: { lognormal: { median: 0.057, sigma: 0.96 } } } }
   - name: proposal-size
-    because: no sizes are published; a certificate alone takes a kilobyte, and payloads grow with the load
+    because: message sizes are not published; a certificate alone takes 1 kB, and payloads grow with the load
     instead:
       - { name: 5kb, network: { sizes: { proposal: 5kB } } }
       - { name: 100kb, network: { sizes: { proposal: 100kB } } }
   - name: validate
-    because: a few signatures take 3 ms or more; beyond 30 ms the timeout of 1,045 ms would not leave room
+    because: verifying a few signatures takes at least 3 ms; above 30 ms the 1,045 ms timeout would be too tight
     instead:
       - { name: 3ms, processing: { validate: { lognormal: { median: 3ms, sigma: 0.3 } } } }
       - { name: 30ms, processing: { validate: { lognormal: { median: 30ms, sigma: 0.3 } } } }
   - name: check-signature
-    because: with a fifth more or less, the model misses one of the two published runtimes by a sixth
+    because: at 20 % more or less, the model misses one of the two published protocol runtimes by about 17 %
     instead:
       - { name: 1.2ms, processing: { check-signature: 1.2ms } }
       - { name: 1.8ms, processing: { check-signature: 1.8ms } }
   - name: runtime
-    because: that the next leader checks votes follows from one week of February 2024; receivers could take the time too
+    because: one week of February 2024 points to vote verification, but the time could go to block validation instead
     instead:
       - name: half-validation
         processing: { check-signature: 0.75ms, validate: { lognormal: { median: 54ms, sigma: 0.3 } } }
       - name: validation
         processing: { check-signature: 0ms, validate: { lognormal: { median: 81ms, sigma: 0.3 } } }
   - name: execute-block
-    because: execution nodes caught up at 6 blocks a second with a cache fault, and at some 30 before it (issue 6507)
+    because: execution nodes caught up at 6 blocks/s with a cache bug, and at about 30 without (flow-go issue 6507)
     instead:
       - { name: 33ms, processing: { execute-block: 33ms } }
       - { name: 167ms, processing: { execute-block: 167ms } }
   - name: persist
-    because: a flash disk confirms a small write in half a millisecond, a busy network disk in ten
+    because: a small synchronous write takes 0.5 ms on an SSD and 10 ms on a busy network disk
     instead:
       - { name: 0.5ms, processing: { persist: 0.5ms } }
       - { name: 10ms, processing: { persist: 10ms } }
   - name: verify-chunk
-    because: on a stress-test network, fetching the data of a chunk alone took 0.8 to 1 s (flow-go issue 8130)
+    because: on a stress-test network, fetching a chunk data pack alone took 0.8 to 1 s (flow-go issue 8130)
     instead:
       - { name: 1s, processing: { verify-chunk: 1s } }
   - name: load
-    because: mainnet has 2 to 6 transactions a second in the mean of a month; load tests reach more
+    because: mainnet's monthly mean is 2 to 6 transactions per second; load tests reach more
     instead:
       - { name: 2-per-second, pipeline: { workload: { rate: 2 } } }
       - { name: 6-per-second, pipeline: { workload: { rate: 6 } } }
   - name: emergency-sealing
-    because: flow-go has it off by default, and nobody has published which of Flow's operators switch it on
+    because: it is off by default in flow-go, and which operators enable it is not published
     instead:
       - { name: "on", pipeline: { switches: { emergency-sealing: true } } }
       - { name: fifth, pipeline: { switches: { emergency-sealing: { role: consensus, share: 20% } } } }

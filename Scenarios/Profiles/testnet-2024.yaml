@@ -1,15 +1,15 @@
-# A world like Flow testnet in 2024: few consensus nodes in one place. Every number says where it comes from:
+# Flow testnet in 2024: a few consensus nodes in one region. Every value is tagged with its origin:
 #   [code]       a default in flow-go at dd885b28462c
-#   [source]     stated in public, source named
-#   [assumption] nobody published it; plausible, to be varied before anything is concluded from it
-# One constant is calibrated and says on what.
+#   [source]     published, with its source
+#   [assumption] not published; plausible, but vary it before drawing conclusions
+# One constant is fitted; see 'calibration'.
 format: 2
 profile: testnet-2024
 description: 7 consensus nodes in one AWS region, with the flags of mid 2024.
 
 nodes:
   consensus: 7          # [source] cruisectl/README.md: the devnet of August 2024
-  collection: 0         # [assumption] the other roles follow and change nothing that consensus does
+  collection: 0         # [assumption] the other roles do not affect consensus
   execution: 0
   verification: 0
   access: 0
@@ -27,8 +27,8 @@ network:
   # [assumption] No message sizes are published. A certificate alone holds a signer bitmap and two signatures.
   sizes: { proposal: 20kB, vote: 200B, timeout: 1kB }
 
-# [assumption] None of these costs is published. Verifying one signature and writing a few bytes to the disk have bounds
-# known from elsewhere: milliseconds. So has checking a proposal's certificates; the rest of validating it is guessed.
+# [assumption] These processing times are not published. Signature verification, small disk writes and certificate
+# checks are known to take milliseconds; the rest of proposal validation is a guess.
 processing:
   cores: 2              # [source] Flow's recommendation for consensus nodes (developers.flow.com)
   build: { lognormal: { median: 10ms, sigma: 0.3 } }      # the leader extends its own state, as each receiver does
@@ -37,11 +37,11 @@ processing:
   verify-timeout: 1ms
   persist: 2ms
 
-# What the next leader takes to check a signature. Why this cost: see mainnet-2024.
+# The next leader's time to verify a signature. For the fit see mainnet-2024.
 calibration:
   constant: check-signature
   cost: 1.5ms
-  fitted-on: mainnet-2024, whose constant it is; nothing of this world
+  fitted-on: mainnet-2024; no data of this network
   predicts: protocol runtime 42 ms (n=10); none is published   # source code: Validation/protocol-runtime.yaml
 
 epoch:

@@ -1,13 +1,13 @@
-# A world like Flow testnet in 2026, with transactions and epochs out of the chain. Every number says where it comes from:
+# Flow testnet in 2026, with transactions and contract-driven epochs. Every value is tagged with its origin:
 #   [code]       a default in flow-go at dd885b28462c
-#   [source]     stated in public, source named
-#   [assumption] nobody published it; plausible, to be varied before anything is concluded from it
-# What is calibrated says on what.
+#   [source]     published, with its source
+#   [assumption] not published; plausible, but vary it before drawing conclusions
+# Fitted constants are listed under 'calibration'.
 format: 2
 profile: testnet-2026
 description: 7 consensus, 14 collection, 3 execution, 5 verification and 2 access nodes, and epochs of half a day.
 
-nodes:                  # [source] published figures of an epoch recovery, November 2026
+nodes:                  # [source] published data of an epoch recovery, November 2026
   consensus: 7
   collection: 14
   execution: 3
@@ -27,8 +27,8 @@ network:
   # [assumption] No message sizes are published. A certificate alone holds a signer bitmap and two signatures.
   sizes: { proposal: 20kB, vote: 200B, timeout: 1kB }
 
-# [assumption] None of these costs is published. They are mainnet-2025's, which see. Building and checking
-# a collection is like building and checking a small proposal.
+# [assumption] These processing times are not published; they are from mainnet-2025. A collection is
+# built and validated like a small proposal.
 processing:
   cores: 2              # [source] Flow's recommendation for consensus nodes (developers.flow.com)
   build: { lognormal: { median: 10ms, sigma: 0.3 } }      # the leader extends its own state, as each receiver does
@@ -44,19 +44,19 @@ processing:
   verify-chunk: 100ms
   load-state: 10m       # [source] flow-go issue 8308: a restart loads the trie for about ten minutes
 
-# Both costs are those of mainnet, and fitted on nothing of this world. Why they are so: see mainnet-2024 and mainnet-2025.
+# Both values are mainnet's, not fitted on testnet data. For the fits see mainnet-2024 and mainnet-2025.
 calibration:
   - constant: check-signature
     cost: 1.5ms
-    fitted-on: mainnet-2024, whose constant it is; nothing of this world
-    predicts: nothing that is published
+    fitted-on: mainnet-2024; no data of this network
+    predicts: no published value
   - constant: serve-call
     cost: { lognormal: { median: 497ms, sigma: 0.3 } }
-    fitted-on: mainnet-2025, whose constant it is; nothing of this world
-    predicts: nothing that is published
+    fitted-on: mainnet-2025; no data of this network
+    predicts: no published value
 
 pipeline:
-  clusters: 2           # [source] published figures of an epoch recovery, November 2026
+  clusters: 2           # [source] published data of an epoch recovery, November 2026
   workload:
     rate: 1             # [assumption] less than mainnet's 2 to 6 transactions per second
     arrivals: poisson   # [assumption]
@@ -64,14 +64,14 @@ pipeline:
     gas: 1000           # [assumption]
 
 epoch:
-  views: 86400          # [source] published figures of epoch recoveries, 2025 and 2026: 12 h at 2 views a second
+  views: 86400          # [source] published data of epoch recoveries, 2025 and 2026: 12 h at 2 views a second
   target-duration: 12h  # [source] the same
 
-# Where a scenario has a protocol section, it starts from here. One with short epochs needs short phases of its own.
+# Defaults for a scenario's 'protocol' section. A scenario with short epochs must set shorter phases.
 protocol:
-  staking-views: 78000        # [source] published figures of an epoch recovery, January 2026
+  staking-views: 78000        # [source] published data of an epoch recovery, January 2026
   dkg-phase-views: 2000       # [source] the same
-  dkg-agreement: 70%          # [assumption] as on mainnet; what testnet has is not on record
+  dkg-agreement: 70%          # [assumption] as on mainnet; testnet's value is not published
   safety-threshold: 1000      # [source] the same
   extension-views: 100000     # [source] the same
 
@@ -93,10 +93,10 @@ parameters:
     max-timeout: 60s
     max-rebroadcast-interval: 5s
 
-# What the assumptions above leave open. `flowsim sensitivity` sets each of them otherwise.
+# Uncertain assumptions and their alternatives. `flowsim sensitivity` varies each of them.
 assumed:
   - name: emergency-sealing
-    because: flow-go has it off by default, and nobody has published which of Flow's operators switch it on
+    because: it is off by default in flow-go, and which operators enable it is not published
     instead:
       - { name: "on", pipeline: { switches: { emergency-sealing: true } } }
       - { name: fifth, pipeline: { switches: { emergency-sealing: { role: consensus, share: 20% } } } }

@@ -30,7 +30,7 @@ public sealed record NodeSpec(
         for (int i = 0; i < keys.Length; i++)
         {
             keys[i] = Mix64.OfText(nodes[i].Name);
-            if (!seen.Add(keys[i])) throw new ArgumentException($"two nodes are called {nodes[i].Name}", nameof(nodes));
+            if (!seen.Add(keys[i])) throw new ArgumentException($"two nodes are named {nodes[i].Name}", nameof(nodes));
         }
 
         return keys;
@@ -48,7 +48,7 @@ public sealed record NodeSpec(
             int identity = i;
             if (nodes[i].TwinOf is { } original
                 && (!index.TryGetValue(original, out identity) || nodes[identity].TwinOf is not null))
-                throw new ArgumentException($"{nodes[i].Name} is a twin of {original}, which is no node of its own",
+                throw new ArgumentException($"{nodes[i].Name} is a twin of {original}, which is unknown or a twin",
                     nameof(nodes));
             identities[i] = new NodeId(identity);
         }

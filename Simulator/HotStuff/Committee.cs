@@ -31,7 +31,7 @@ public sealed class Committee
         {
             (members[i], weights[i], hasBeaconKey[i]) = (seats[i].Node, seats[i].Weight, seats[i].HasBeaconKey);
             if (indexOf[members[i].Index] >= 0)
-                throw new ArgumentException("a node has two seats", nameof(seats));
+                throw new ArgumentException("a node is in the committee twice", nameof(seats));
             indexOf[members[i].Index] = i;
             TotalWeight += weights[i];
             HeaviestWeight = Math.Max(HeaviestWeight, weights[i]);
@@ -80,7 +80,7 @@ public sealed class Committee
     /// <summary>The consensus committee of an epoch.</summary>
     /// <param name="seats">Who is in it, in canonical order: ascending.</param>
     /// <param name="nodes">How many nodes the run has.</param>
-    /// <exception cref="ArgumentException">Nobody has weight, or a node has two seats.</exception>
+    /// <exception cref="ArgumentException">Nobody has weight, or a node is in the committee twice.</exception>
     public static Committee Of(IReadOnlyList<Seat> seats, int nodes) => new(seats, nodes, hasBeacon: true);
 
     /// <summary>The consensus committee that a population is planned to have in an epoch.</summary>
@@ -99,7 +99,7 @@ public sealed class Committee
     /// <summary>The committee of a cluster, which has no random beacon.</summary>
     /// <param name="nodes">The population.</param>
     /// <param name="members">Who is in the cluster, ascending.</param>
-    /// <exception cref="ArgumentException">Nobody has weight, or a node has two seats.</exception>
+    /// <exception cref="ArgumentException">Nobody has weight, or a node is in the committee twice.</exception>
     public static Committee OfCluster(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<NodeId> members)
     {
         var seats = new Seat[members.Count];

@@ -114,7 +114,7 @@ public sealed class Forks
         foreach (Vertex vertex in vertices)
         {
             if (vertex.Block.View == qc.View && vertex.HasChild && vertex.Block.Id != qc.BlockId)
-                throw Byzantine("two QCs of one view", qc.View);
+                throw Byzantine("conflicting QCs for one view", qc.View);
         }
     }
 
@@ -142,12 +142,12 @@ public sealed class Forks
         while (at.View > FinalizedView)
         {
             path.Add(at);
-            if (at.Qc.View < FinalizedView) throw Byzantine("a final block off the final chain", newest.View);
+            if (at.Qc.View < FinalizedView) throw Byzantine("conflicting finalized blocks", newest.View);
             at = Known(at.ParentId);
         }
 
         if (path.Count > 0 && at.Id != FinalizedBlock.Id)
-            throw Byzantine("a final block off the final chain", newest.View);
+            throw Byzantine("conflicting finalized blocks", newest.View);
     }
 
     /// <remarks>Few blocks are above the last final one, and who asks wants one of the newest.</remarks>

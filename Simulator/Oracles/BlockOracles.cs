@@ -89,7 +89,7 @@ public sealed class ByView<T>
 /// the block commits to is part of its content.
 /// </remarks>
 internal sealed class OneContentPerBlock(Cast cast, KnownBlocks blocks) : Oracle(
-    "A block has the same content wherever it is seen, and its proposer leads its view.", cast)
+    "A block has the same content at every node, and its proposer is the leader of its view.", cast)
 {
     private Block? last;
 
@@ -145,7 +145,7 @@ internal sealed class OneStatePerBlock(Cast cast) : Oracle(
         {
             case Notice.StateMismatch { Block: var block, Own: var own } when Cast.IsHonest(block.Proposer):
                 throw Broken(entry, block.View, $"its protocol state is {own:x16}",
-                    $"{Cast.NameOf(block.Proposer)}, who is honest, put {block.State?.Id:x16} into the block");
+                    $"{Cast.NameOf(block.Proposer)}, an honest proposer, committed to {block.State?.Id:x16}");
             case Notice.StateChanged { Block: var block } change:
                 Judge(entry, block, change.Before.Id, change.After.Id);
                 break;

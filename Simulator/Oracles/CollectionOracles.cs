@@ -9,7 +9,7 @@ namespace FlowSim.Oracles;
 /// Clusters of two epochs may both take a transaction; its reference block decides.
 /// </remarks>
 internal sealed class CollectedOnce(Cast cast) : Oracle(
-    "No fork orders a collection twice, and no cluster's final chain contains a transaction twice.", cast)
+    "No fork includes a collection twice, and no cluster finalizes a transaction twice.", cast)
 {
     private readonly ulong kept = 2 * cast.Spec.Pipeline!.Clusters.TransactionExpiry;
     private readonly Dictionary<CollectionId, List<Block>> orderedIn = [];
@@ -55,7 +55,7 @@ internal sealed class CollectedOnce(Cast cast) : Oracle(
         foreach (Block other in earlier)
         {
             if (IsAncestor(other, block))
-                throw Broken(entry, block.View, $"the block orders collection {collection.Value:x16}",
+                throw Broken(entry, block.View, $"the block includes collection {collection.Value:x16}",
                     $"so does block {other.Id.Value:x16} of view {other.View} on the same fork");
         }
 
@@ -118,7 +118,7 @@ internal sealed class CollectedOnce(Cast cast) : Oracle(
 /// which so much weight is faulty that two quorums may share no honest member.
 /// </remarks>
 internal sealed class ClusterChains(Cast cast) : Oracle(
-    "The members of a cluster finalize one chain, and work on it only in its epoch and shortly after.", cast)
+    "The members of a cluster finalize one chain, and run it only during its epoch and shortly after.", cast)
 {
     private readonly ClusterPlan plan =
         new(cast.Spec.Nodes, cast.Spec.Epochs, cast.Spec.Seed, cast.Spec.Pipeline!.Clusters.Count);
@@ -167,12 +167,12 @@ internal sealed class ClusterChains(Cast cast) : Oracle(
         int epoch = plan.EpochOf(cluster);
         ulong own = final[entry.Node.Index];
         if (epoch > 0 && (firstHeights[epoch] is not { } first || own < first))
-            throw Broken(entry, block.View, $"works on cluster {cluster.Index} of epoch {epoch}",
-                $"its main chain is final up to height {own}, before that epoch");
+            throw Broken(entry, block.View, $"participates in cluster {cluster.Index} of epoch {epoch}",
+                $"its main chain is finalized up to height {own}, before that epoch");
         for (int next = epoch + 1; next < firstHeights.Length; next++)
         {
             if (firstHeights[next] is not { } after || own < after + expiry) continue;
-            throw Broken(entry, block.View, $"works on cluster {cluster.Index} with height {own} final",
+            throw Broken(entry, block.View, $"participates in cluster {cluster.Index} at finalized height {own}",
                 $"the cluster stops at height {after + expiry}");
         }
     }
@@ -183,7 +183,7 @@ internal sealed class ClusterChains(Cast cast) : Oracle(
             chains.Add(cluster.Index, chain = Begun(cluster));
         if (!chain.IsOwed) return;
         int member = plan.CommitteeOf(cluster).IndexOf(Cast.IdentityOf(entry.Node));
-        if (member < 0) throw Broken(entry, block.View, $"finalizes in cluster {cluster.Index}", "is no member");
+        if (member < 0) throw Broken(entry, block.View, $"finalizes in cluster {cluster.Index}", "it is not a member");
         ulong expected = chain.NextOf(member);
         if (block.Height.Value != expected)
             throw Broken(entry, block.View, $"finalizes height {block.Height.Value} of cluster {cluster.Index}",
@@ -241,7 +241,7 @@ internal sealed class ClusterChains(Cast cast) : Oracle(
 }
 
 internal sealed class ReferencesAreFresh(Cast cast) : Oracle(
-    "The collections that a block orders refer to blocks below it that are not too old.", cast)
+    "The reference block of every collection in a block is below that block and has not expired.", cast)
 {
     private readonly ulong expiry = cast.Spec.Pipeline!.Clusters.TransactionExpiry;
 
@@ -258,8 +258,8 @@ internal sealed class ReferencesAreFresh(Cast cast) : Oracle(
             ulong reference = guarantee.ReferenceHeight.Value;
             if (reference >= block.Height.Value || reference + expiry < block.Height.Value)
                 throw Broken(entry, block.View,
-                    $"the block of height {block.Height.Value} orders a collection that refers to height {reference}",
-                    $"it may refer to the {expiry} heights below only");
+                    $"the block of height {block.Height.Value} includes a collection with reference height {reference}",
+                    $"only the previous {expiry} heights are valid");
         }
     }
 }

@@ -9,7 +9,7 @@ namespace FlowSim.Oracles;
 /// regions.
 /// </remarks>
 internal sealed class ControllerStaysInLimits(Cast cast) : Oracle(
-    "The target of the block-time controller is its output cut to the configured limits.", cast)
+    "The cruise controller's target is its output, clamped to the configured limits.", cast)
 {
     public override IReadOnlyList<Type> Hears { get; } = [typeof(Notice.ControllerUpdated)];
 
@@ -21,7 +21,7 @@ internal sealed class ControllerStaysInLimits(Cast cast) : Oracle(
             SimDuration.Max(seen.Unconstrained, config.MinViewDuration), config.MaxViewDuration);
         if (seen.Target != due)
             throw Broken(entry, seen.View, $"the controller's target is {seen.Target.Nanoseconds} ns",
-                $"within its limits {seen.Unconstrained.Nanoseconds} ns gives {due.Nanoseconds} ns");
+                $"clamping {seen.Unconstrained.Nanoseconds} ns gives {due.Nanoseconds} ns");
         if (!double.IsFinite(seen.OutputSeconds))
             throw Broken(entry, seen.View, "the controller has an output", "it is not a number");
     }
@@ -32,7 +32,7 @@ internal sealed class ControllerStaysInLimits(Cast cast) : Oracle(
 /// swinging is a figure to measure.
 /// </remarks>
 internal sealed class ControllerObservesOnce(Cast cast) : Oracle(
-    "The block-time controller observes ever higher views, each of them once.", cast)
+    "The cruise controller observes strictly increasing views.", cast)
 {
     private readonly View[] observed = new View[cast.Nodes];
     private readonly View[] taken = new View[cast.Nodes];
@@ -75,10 +75,10 @@ internal sealed class ControllerObservesOnce(Cast cast) : Oracle(
             throw Broken(entry, view, "the controller observes it", $"it has observed view {observed[node]}");
         if (view != taken[node])
             throw Broken(entry, view, "the controller observes it",
-                $"the block just taken in is of {taken[node]}");
+                $"the block just incorporated is for view {taken[node]}");
         if (at != entry.At && Cast.IsPunctual(entry.Node))
             throw Broken(entry, view, $"the controller observes it at {at.Nanoseconds} ns",
-                $"the block came at {entry.At.Nanoseconds} ns");
+                $"the block arrived at {entry.At.Nanoseconds} ns");
     }
 }
 
@@ -87,7 +87,7 @@ internal sealed class ControllerObservesOnce(Cast cast) : Oracle(
 /// with the disk of an earlier time nothing is said.
 /// </remarks>
 internal sealed class ControllersAimAtPlans(Cast cast) : Oracle(
-    "A controller's error is the planned time of the epoch's remaining views less the time left.", cast)
+    "The controller error is the planned duration of the epoch's remaining views minus the time left.", cast)
 {
     private const int Kept = 4;
     private const double Rounding = 1e-6;
@@ -144,7 +144,7 @@ internal sealed class ControllersAimAtPlans(Cast cast) : Oracle(
 
         if (plan is { } missed)
             throw Broken(entry, seen.View, FormattableString.Invariant($"the controller is {seen.ErrorSeconds} s late"),
-                FormattableString.Invariant($"by its epoch's plan it is {ErrorBy(missed, seen)} s late"));
+                FormattableString.Invariant($"by the epoch schedule it is {ErrorBy(missed, seen)} s late"));
     }
 
     private static double ErrorBy(EpochTiming plan, ControllerObservation seen)
@@ -160,7 +160,7 @@ internal sealed class ControllersAimAtPlans(Cast cast) : Oracle(
 /// (state/protocol/inmem/epoch.go; mutator_test.go).
 /// </remarks>
 internal sealed class TargetsFollowViews(Cast cast) : FinalizedStates(
-    "An extension prolongs an epoch's plan by its views, and the next epoch is planned from the new end.", cast)
+    "An extension moves the target end time by its views, and the next epoch is scheduled from the new end.", cast)
 {
     /// <summary>Whether governance recovers the network, and leaves the schedule of later epochs as it was.</summary>
     private readonly bool keepsSchedule = cast.Spec.Protocol?.Governance.Any(
@@ -180,7 +180,7 @@ internal sealed class TargetsFollowViews(Cast cast) : FinalizedStates(
         if (step.After.Epochs.Next is { Commit: not null, Setup: var next }
             && next.TargetEndTimeSeconds != timing.TargetEndTimeSeconds + next.TargetDurationSeconds
             && !(keepsSchedule && next.TargetEndTimeSeconds == Scheduled(next)))
-            throw Broken(entry, step.View, $"epoch {next.Counter} is to end at {next.TargetEndTimeSeconds} s",
+            throw Broken(entry, step.View, $"epoch {next.Counter} is scheduled to end at {next.TargetEndTimeSeconds} s",
                 $"it lasts {next.TargetDurationSeconds} s, and the one before ends at {timing.TargetEndTimeSeconds} s");
     }
 
@@ -249,7 +249,7 @@ internal sealed class PublicationTimes(Cast cast) : Oracle(
             : due.Block.ParentId == observed[entry.Node.Index] ? target[entry.Node.Index]
             : entry.At;
         if (due.Target != expected)
-            throw Broken(entry, due.Block.View, $"means to publish at {due.Target.Nanoseconds} ns",
+            throw Broken(entry, due.Block.View, $"schedules publication for {due.Target.Nanoseconds} ns",
                 $"the controller's target is {expected.Nanoseconds} ns");
     }
 

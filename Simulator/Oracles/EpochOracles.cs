@@ -9,7 +9,7 @@ namespace FlowSim.Oracles;
 /// decision may come later than the threshold by the gap between them.
 /// </remarks>
 internal sealed class EpochsFollowEachOther(Cast cast) : FinalizedStates(
-    "An epoch ends only into a committed one, and fallback mode extends it before its views run out.", cast)
+    "Only a committed epoch can start, and epoch fallback mode extends an epoch before its views run out.", cast)
 {
     private View knownSince = cast.Root.View;
 
@@ -20,7 +20,7 @@ internal sealed class EpochsFollowEachOther(Cast cast) : FinalizedStates(
         if (step.IsSwitchover) JudgeSwitchover(entry, step, before, after);
         else if (after.FinalView != before.FinalView) JudgeExtension(entry, step, before, after);
         if (step.After.Epochs.Next is { Commit: not null } next && !next.FirstView.Follows(after.FinalView))
-            throw Broken(entry, step.View, $"epoch {next.Counter} is to begin with view {next.FirstView}",
+            throw Broken(entry, step.View, $"epoch {next.Counter} is set to start at view {next.FirstView}",
                 $"epoch {after.Counter} ends with view {after.FinalView}");
         if (after.FinalView != before.FinalView) knownSince = step.View;
     }
@@ -34,7 +34,7 @@ internal sealed class EpochsFollowEachOther(Cast cast) : FinalizedStates(
             throw Broken(entry, step.View, $"epoch {after.Counter} begins", "it was not committed before");
         if (step.View <= before.FinalView)
             throw Broken(entry, step.View, $"epoch {after.Counter} begins",
-                $"epoch {before.Counter} goes on to view {before.FinalView}");
+                $"epoch {before.Counter} lasts until view {before.FinalView}");
     }
 
     private void JudgeExtension(in TraceEvent entry, in StateStep step, EpochEntry before, EpochEntry after)
@@ -43,14 +43,14 @@ internal sealed class EpochsFollowEachOther(Cast cast) : FinalizedStates(
         ulong final = before.FinalView.Value;
         string what = $"epoch {before.Counter} is extended from view {final} to {after.FinalView}";
         if (after.FinalView.Value != final + step.Before.EpochExtensionViewCount)
-            throw Broken(entry, step.View, what, $"by {step.Before.EpochExtensionViewCount} views it should be");
+            throw Broken(entry, step.View, what, $"an extension has {step.Before.EpochExtensionViewCount} views");
         if (step.View.Value + threshold < final)
             throw Broken(entry, step.View, what, $"its end is more than {threshold} views away");
         if (step.Before.Epochs.Next?.Commit is not null)
             throw Broken(entry, step.View, what, "the next epoch is committed");
         View parent = step.Parent.View;
         if (parent > knownSince && parent.Value + threshold >= final)
-            throw Broken(entry, step.View, what, $"its parent of view {parent} was near enough to the end");
+            throw Broken(entry, step.View, what, $"the parent (view {parent}) should have triggered it");
     }
 }
 
@@ -62,7 +62,7 @@ internal sealed class EpochsFollowEachOther(Cast cast) : FinalizedStates(
 /// <para>The end is when the first node takes in a block of the next epoch.</para>
 /// </remarks>
 internal sealed class EpochEndsOnTime(Cast cast, Calm calm) : Oracle(
-    "Where nothing is wrong and the controller's limits leave room, an epoch ends within a second of its target.",
+    "Without faults, and if the controller's limits allow it, an epoch ends within 1 s of its target end time.",
     cast)
 {
     private const ulong LeastViews = 200;
@@ -158,7 +158,7 @@ internal sealed class BlocksWithinEpochs(Cast cast) : Oracle(
         View view = block.View;
         View final = Cast.Epochs.Newest.Timing.FinalView;
         if (view < first || view > final)
-            throw Broken(entry, view, "there is a block", $"the epochs are views {first} to {final}");
+            throw Broken(entry, view, "there is a block", $"the epochs cover views {first} to {final}");
         if (block.State is KeyValueSnapshot { Epochs.Current: var own }) JudgeOwn(entry, view, own);
     }
 
@@ -166,7 +166,7 @@ internal sealed class BlocksWithinEpochs(Cast cast) : Oracle(
     {
         if (view < own.FirstView || view > own.FinalView)
             throw Broken(entry, view, "there is a block",
-                $"the epoch of its own state is views {own.FirstView} to {own.FinalView}");
+                $"the epoch in its own state covers views {own.FirstView} to {own.FinalView}");
     }
 
     private void JudgeEpochs(in TraceEvent entry)
@@ -188,21 +188,21 @@ internal sealed class BlocksWithinEpochs(Cast cast) : Oracle(
 /// that was sealed. Ejections may change the members of a committed epoch, but not what set it up.
 /// </remarks>
 internal sealed class FallbackEndsByRecovery(Cast cast) : FinalizedStates(
-    "Epoch fallback mode begins for a reason and ends only by a recovery.", cast)
+    "Epoch fallback mode starts only on a missed deadline or an invalid event, and ends only by a recovery.", cast)
 {
     protected override void Judge(in TraceEvent entry, in StateStep step)
     {
         if (!step.IsChange) return;
         (EpochState before, EpochState after) = (step.Before.Epochs, step.After.Epochs);
         if (before.IsFallback && !after.IsFallback && !SealsRecovery(step))
-            throw Broken(entry, step.View, "fallback mode ends", "the block seals no recovery of the next epoch");
+            throw Broken(entry, step.View, "EFM ends", "the block seals no recovery of the next epoch");
         if (!before.IsFallback && after.IsFallback && !HasReason(step))
-            throw Broken(entry, step.View, "fallback mode begins",
-                $"epoch {before.Current.Counter} goes on to view {before.Current.FinalView}, and no event is wrong");
+            throw Broken(entry, step.View, "EFM starts",
+                $"epoch {before.Current.Counter} lasts until view {before.Current.FinalView} and all events are valid");
         if (before.Next is not { Commit: not null } committed) return;
         EpochEntry? kept = step.IsSwitchover ? after.Current : after.Next;
         if (kept?.Setup.Key != committed.Setup.Key || kept.Commit?.Key != committed.Commit.Key)
-            throw Broken(entry, step.View, $"epoch {committed.Counter} is given up or another", "it was committed");
+            throw Broken(entry, step.View, $"epoch {committed.Counter} is dropped or replaced", "it was committed");
     }
 
     private static bool SealsRecovery(in StateStep step)
@@ -230,7 +230,7 @@ internal sealed class FallbackEndsByRecovery(Cast cast) : FinalizedStates(
 
 /// <remarks>An event of an epoch without effect is a fault, so the chain is in fallback mode then.</remarks>
 internal sealed class EventsCountWhenSealed(Cast cast) : FinalizedStates(
-    "A service event changes the next epoch in the very block that seals its result.", cast)
+    "A service event changes the next epoch in the block that seals its result.", cast)
 {
     protected override void Judge(in TraceEvent entry, in StateStep step)
     {
@@ -266,15 +266,15 @@ internal sealed class EventsCountWhenSealed(Cast cast) : FinalizedStates(
                 when after.Current.HasMember(node) && !after.Current.HasEjected(node)
                     || after.Next?.HasMember(node) == true && !after.Next.HasEjected(node):
                 throw Broken(entry, step.View, $"the block seals that {Cast.NameOf(node)} is ejected",
-                    "it is a member still");
+                    "it is still a member");
             case ServiceEvent.EpochSetup setup when !after.IsFallback && after.Next?.Setup.Key != setup.Key
                 && !HasRecovered(step):
                 throw Broken(entry, step.View, $"the block seals that epoch {setup.Counter} is set up",
-                    "it is not, and fallback mode is off");
+                    "it is not, and EFM is not active");
             case ServiceEvent.EpochCommit commit when !after.IsFallback && after.Next?.Commit?.Key != commit.Key
                 && !HasRecovered(step):
                 throw Broken(entry, step.View, $"the block seals that epoch {commit.Counter} is committed",
-                    "it is not, and fallback mode is off");
+                    "it is not, and EFM is not active");
         }
     }
 
@@ -318,7 +318,7 @@ internal sealed class EventsCountWhenSealed(Cast cast) : FinalizedStates(
 
 /// <remarks>Of the first block after a root or an old disk nothing is said.</remarks>
 internal sealed class NodesHearAtFinality(Cast cast) : Oracle(
-    "A node hears once of a change of the protocol state: when the block with it becomes final there.", cast)
+    "A node is notified of each protocol state change exactly once, when it finalizes the block.", cast)
 {
     private readonly Block?[] finalized = new Block?[cast.Nodes];
     private readonly bool?[] isOwed = new bool?[cast.Nodes];
@@ -342,9 +342,9 @@ internal sealed class NodesHearAtFinality(Cast cast) : Oracle(
                 break;
             case Notice.StateChanged { Block: var block }:
                 if (isOwed[node] == false || finalized[node]?.Id != block.Id)
-                    throw Broken(entry, block.View, "it hears that the protocol state changed with the block",
-                        finalized[node]?.Id == block.Id ? "it did not, or the node has heard of it"
-                            : $"view {finalized[node]?.View} is the last final one there");
+                    throw Broken(entry, block.View, "it is notified of a protocol state change in the block",
+                        finalized[node]?.Id == block.Id ? "there was none, or it was already notified"
+                            : $"its finalized view is {finalized[node]?.View}");
                 isOwed[node] = false;
                 break;
             case Notice.Finalized { Block: var block }:
@@ -361,7 +361,7 @@ internal sealed class NodesHearAtFinality(Cast cast) : Oracle(
     private void EnsureHeard(in TraceEvent entry)
     {
         if (isOwed[entry.Node.Index] == true && finalized[entry.Node.Index] is { } block)
-            throw Broken(entry, block.View, "it has not heard that the protocol state changed with the block",
-                "the block is final there");
+            throw Broken(entry, block.View, "it was not notified of the block's protocol state change",
+                "it finalized the block");
     }
 }

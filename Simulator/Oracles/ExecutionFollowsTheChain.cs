@@ -17,7 +17,7 @@ internal sealed class ExecutionFollowsTheChain : Oracle
 
     public ExecutionFollowsTheChain(Cast cast)
         : base(
-    "A node executes only certified blocks, each after its parent and on its own result of the parent.", cast)
+    "A node executes only certified blocks, each after its parent and from its own result for the parent.", cast)
     {
         records = new Record?[cast.Nodes];
         for (int node = 0; node < records.Length; node++)
@@ -84,19 +84,19 @@ internal sealed class ExecutionFollowsTheChain : Oracle
         if (record.IsOfSegment(result.Height))
         {
             if (!record.HasResult(result.PreviousId))
-                throw Broken(entry, default, "executed a block of its snapshot", "not on its own result of the parent");
+                throw Broken(entry, default, "executed a block of its snapshot", "not from its own parent result");
             record.Complete(result);
             return;
         }
 
         if (record.Find(result.BlockId) is not { } block)
-            throw Broken(entry, default, "executed a block", "it has never taken that block in");
+            throw Broken(entry, default, "executed a block", "it never incorporated that block");
         if (!certified.Contains(result.BlockId))
-            throw Broken(entry, block.View, "executed the block", "nobody knows a certificate for it");
+            throw Broken(entry, block.View, "executed the block", "no node has a QC for it");
         if (record.ResultOf(block.ParentId) is not { } previous)
             throw Broken(entry, block.View, "executed the block", "it has not executed the parent");
         if (previous != result.PreviousId && !record.MayBeGiven)
-            throw Broken(entry, block.View, "executed the block", "not on its own result of the parent");
+            throw Broken(entry, block.View, "executed the block", "not from its own parent result");
         record.Complete(result);
     }
 

@@ -52,7 +52,7 @@ internal sealed class Agreement(Cast cast) : Oracle(
     {
         if (block.ParentId != chain[^1] || block.View <= tip)
             throw Broken(entry, block.View, $"finalizes a block with parent {block.ParentId.Value:x16}",
-                $"the last final block is {chain[^1].Value:x16} of view {tip}");
+                $"the last finalized block is {chain[^1].Value:x16} of view {tip}");
         chain.Add(block.Id);
         tip = block.View;
     }
@@ -64,7 +64,7 @@ internal sealed class Agreement(Cast cast) : Oracle(
 /// after its ancestors.
 /// </remarks>
 internal sealed class FinalityHasProof(Cast cast, KnownBlocks blocks) : Oracle(
-    "A block becomes final only with a certified child in the next view, or with a descendant that has one.", cast)
+    "A block is finalized only if it or a descendant has a certified child in the next view (2-chain rule).", cast)
 {
     private readonly ByView<BlockId> proven = new();
     private ulong highest;
@@ -136,7 +136,7 @@ internal sealed class FinalizationAdvances : Oracle
 
     public FinalizationAdvances(Cast cast, Calm calm)
         : base(
-    "After the network has stabilised, blocks become final when enough healthy leaders follow each other.", cast)
+    "Once the network is stable, blocks are finalized when enough consecutive leaders are healthy.", cast)
     {
         this.calm = calm;
         (PacemakerConfig pacemaker, CruiseControlConfig cruise) = cast.Spec.Parameters;
@@ -175,8 +175,8 @@ internal sealed class FinalizationAdvances : Oracle
         }
 
         if (chances > patience)
-            throw Broken(entry, view, $"{chances} times four fit leaders followed each other in calm",
-                $"nothing became final after view {finalized}");
+            throw Broken(entry, view, $"a stable network had four healthy leaders in a row {chances} times",
+                $"no block was finalized after view {finalized}");
     }
 
     /// <summary>Whether four fit leaders in a row end with this view.</summary>
@@ -197,7 +197,7 @@ internal sealed class FinalizationAdvances : Oracle
 /// the fit are a quorum, and owed while they lead most views: with fewer, a gap is long by chance alone.
 /// </remarks>
 internal sealed class FinalizationGap(Cast cast, Calm calm) : Oracle(
-    "After the network has stabilised, finality stays within the safety threshold of the highest view.", cast)
+    "Once the network is stable, finalization stays within the safety threshold of the highest view.", cast)
 {
     /// <summary>The protocol parameter's value on mainnet.</summary>
     public const ulong SafetyThreshold = 1000;
@@ -220,8 +220,8 @@ internal sealed class FinalizationGap(Cast cast, Calm calm) : Oracle(
                 highest = view;
                 if (entry.At < calm.OwedFrom) reference = view;
                 else if (view.Value - reference.Value > SafetyThreshold)
-                    throw Broken(entry, view, $"nothing became final since view {reference}",
-                        $"the gap may be {SafetyThreshold} views");
+                    throw Broken(entry, view, $"no block was finalized since view {reference}",
+                        $"the limit is {SafetyThreshold} views");
                 break;
         }
     }

@@ -14,7 +14,7 @@ namespace FlowSim.Oracles;
 /// that the others may lack the certificate.
 /// </remarks>
 internal sealed class LaggardsCatchUp(Cast cast, Calm calm) : Oracle(
-    "After the network has stabilised, what is final at one node is soon final at every healthy node.", cast)
+    "Once the network is stable, every healthy node soon finalizes what one node has finalized.", cast)
 {
     private const ulong HeightsBetween = 16;
 
@@ -103,7 +103,7 @@ internal sealed class LaggardsCatchUp(Cast cast, Calm calm) : Oracle(
     }
 
     private InvariantViolation Behind(SimTime at, int node, Block block) => Broken(at, Cast.NameOf(new NodeId(node)),
-        block.View, "it is final elsewhere", $"here the last final view is {finalized[node].View}");
+        block.View, "another node finalized it", $"this node's finalized view is {finalized[node].View}");
 
     private static Block[] Repeated(Block block, int count)
     {

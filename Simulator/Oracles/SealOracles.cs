@@ -24,7 +24,7 @@ internal sealed class SealsAreEarned : Oracle
 
     public SealsAreEarned(Cast cast)
         : base(
-    "Seals come height by height, and those of honest leaders have their receipts and approvals.", cast)
+    "Blocks are sealed in height order, and an honest leader's seals have enough receipts and approvals.", cast)
     {
         ofRoot = Seal.OfRoot(cast.Root);
         blocks.Add(cast.Root.Id, cast.Root);
@@ -98,9 +98,9 @@ internal sealed class SealsAreEarned : Oracle
         if (seal.Result.PreviousId != last.Result.Id)
             throw Broken(entry, block.View, what, "it does not build on the result sealed before it");
         if (block.Height.Value < seal.Height.Value + LeastDistance)
-            throw Broken(entry, block.View, what, $"the block's own is {block.Height.Value}");
+            throw Broken(entry, block.View, what, $"the block's own height is {block.Height.Value}");
         Block? incorporating = FirstWith(seal.Result.Id, parent);
-        if (incorporating is null) throw Broken(entry, block.View, what, "no block below has a receipt for it");
+        if (incorporating is null) throw Broken(entry, block.View, what, "no ancestor has a receipt for it");
         if (incorporating.Id == parent.Id)
             throw Broken(entry, block.View, what, "its first receipt is in the block's parent");
         if (Cast.IsHonest(block.Proposer) && !seal.IsEmergency)
@@ -112,7 +112,7 @@ internal sealed class SealsAreEarned : Oracle
         merits.TryGetValue(result.Id, out Merits? known);
         int executors = known?.Executors.Count(node => Roster.May(node, Role.Execution, result.State)) ?? 0;
         if (executors < Cast.Spec.Pipeline!.Sealing.RequiredExecutors)
-            throw Broken(entry, block.View, what, $"{executors} execution nodes came to it");
+            throw Broken(entry, block.View, what, $"only {executors} execution nodes produced it");
         if (!assignments.ArePossible(result))
             throw Broken(entry, block.View, what, "there are too few verification nodes to check it");
         IReadOnlyList<IReadOnlyList<NodeId>> assigned = assignments.Of(incorporating.Id, result);
@@ -122,7 +122,7 @@ internal sealed class SealsAreEarned : Oracle
             foreach (NodeId verifier in assigned[chunk])
                 if (known!.Approvals.Contains((chunk, verifier))) approvals++;
             if (approvals < Cast.Spec.Pipeline.Sealing.RequiredApprovals)
-                throw Broken(entry, block.View, what, $"chunk {chunk} has {approvals} approvals of those assigned");
+                throw Broken(entry, block.View, what, $"chunk {chunk} has {approvals} valid approvals");
         }
     }
 
@@ -173,7 +173,7 @@ internal sealed class SealedBelowFinal : Oracle
 
     public SealedBelowFinal(Cast cast)
         : base(
-    "A node takes only final blocks for sealed, and its sealed height falls only when it loses its disk.", cast)
+    "A node treats only finalized blocks as sealed, and its sealed height drops only if it loses its database.", cast)
     {
         ofRoot = Seal.OfRoot(cast.Root);
         lastSealed = new Height[cast.Nodes];
@@ -193,11 +193,11 @@ internal sealed class SealedBelowFinal : Oracle
         Block block = ((Notice.Finalized)entry.Notice).Block;
         Height height = Seal.LastAsOf(block, ofRoot).Height;
         if (height >= block.Height)
-            throw Broken(entry, block.View, $"the last seal is of height {height.Value}",
-                $"height {block.Height.Value} is the last final one");
+            throw Broken(entry, block.View, $"the latest seal is for height {height.Value}",
+                $"the finalized height is {block.Height.Value}");
         ref Height last = ref lastSealed[entry.Node.Index];
         if (height < last)
-            throw Broken(entry, block.View, $"the last seal is of height {height.Value}",
+            throw Broken(entry, block.View, $"the latest seal is for height {height.Value}",
                 $"height {last.Value} was sealed before");
         last = height;
     }
@@ -209,7 +209,7 @@ internal sealed class SealedBelowFinal : Oracle
 /// bytes per height of the whole run, since a node may lag arbitrarily.
 /// </remarks>
 internal sealed class NoConflictingSeals(Cast cast) : Oracle(
-    "No block has two sealed results, and no node with evidence of an execution fork makes seals.", cast)
+    "No block has two sealed results, and no node with evidence of an execution fork includes seals.", cast)
 {
     private readonly Dictionary<BlockId, ResultId> results = [];
     private readonly HashSet<NodeId> warned = [];
@@ -251,6 +251,6 @@ internal sealed class NoConflictingSeals(Cast cast) : Oracle(
         if (seal.IsEmergency || results.TryAdd(seal.BlockId, seal.Result.Id)) return;
         if (results[seal.BlockId] != seal.Result.Id)
             throw Broken(entry, block.View, $"a result of height {seal.Height.Value} is sealed",
-                "another one of the same block was sealed before");
+                "a different result for the same block was sealed before");
     }
 }

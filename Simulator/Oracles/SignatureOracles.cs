@@ -79,7 +79,7 @@ internal sealed class CertificatesAddUp(Cast cast) : Oracle(
     }
 
     private Committee CommitteeOf(in TraceEvent entry, View view) => Cast.CommitteeAt(view)
-        ?? throw Broken(entry, view, "there is a certificate", "no epoch with this view is committed");
+        ?? throw Broken(entry, view, "there is a certificate", "no committed epoch contains this view");
 
     /// <summary>The weight of the members among the signers; a signer who is none has none.</summary>
     private static ulong WeightOf(SignerSet signers, Committee committee, out int beaconKeys)
@@ -99,11 +99,11 @@ internal sealed class CertificatesAddUp(Cast cast) : Oracle(
 }
 
 /// <remarks>
-/// Held over restarts. A node may give up on the view in which it voted. Whoever gives up repeatedly on one view
+/// Held over restarts. A node may give up on the view in which it voted. Whoever times out repeatedly on one view
 /// repeats one timeout object, its tick counting up (flow-go safetyrules/safety_rules.go).
 /// </remarks>
 internal sealed class NoContradiction(Cast cast) : Oracle(
-    "A node votes or proposes in ever higher views, once in each, and never after it gave up on the view.", cast)
+    "A node votes or proposes at most once per view, in increasing views, and never after timing out in it.", cast)
 {
     private readonly View[] acknowledged = new View[cast.Nodes];
     private readonly Message.Timeout?[] timeouts = new Message.Timeout?[cast.Nodes];
@@ -132,7 +132,7 @@ internal sealed class NoContradiction(Cast cast) : Oracle(
         ref View highest = ref acknowledged[entry.Node.Index];
         if (view <= highest)
             throw Broken(entry, view, what, timeouts[entry.Node.Index]?.View == highest
-                ? $"it gave up on view {highest}" : $"it voted or proposed in view {highest}");
+                ? $"it timed out in view {highest}" : $"it voted or proposed in view {highest}");
         highest = view;
     }
 
@@ -140,22 +140,22 @@ internal sealed class NoContradiction(Cast cast) : Oracle(
     {
         ref View highest = ref acknowledged[entry.Node.Index];
         if (timeout.View < highest)
-            throw Broken(entry, timeout.View, "gives up", $"it acknowledged view {highest}");
+            throw Broken(entry, timeout.View, "times out", $"it acknowledged view {highest}");
         highest = timeout.View;
         ref Message.Timeout? last = ref timeouts[entry.Node.Index];
         bool isAgain = last?.View == timeout.View;
         if (isAgain && (last!.NewestQc.Key != timeout.NewestQc.Key || last.LastViewTc?.Key != timeout.LastViewTc?.Key))
-            throw Broken(entry, timeout.View, $"gives up with the QC of view {timeout.NewestQc.View}",
-                $"it gave up with the QC of view {last.NewestQc.View} before");
+            throw Broken(entry, timeout.View, $"times out with the QC of view {timeout.NewestQc.View}",
+                $"it timed out with the QC of view {last.NewestQc.View} before");
         ulong due = isAgain ? last!.Tick + 1 : 0;
         if (timeout.Tick != due)
-            throw Broken(entry, timeout.View, $"gives up with tick {timeout.Tick}", $"tick {due} is due");
+            throw Broken(entry, timeout.View, $"times out with tick {timeout.Tick}", $"tick {due} is expected");
         last = timeout;
     }
 }
 
 internal sealed class OnlyMembersSpeak(Cast cast) : Oracle(
-    "Only members of a view's committee vote, propose and give up in it, each under its own name.", cast)
+    "Only members of a view's committee vote, propose and time out in it, each under its own identity.", cast)
 {
     public override IReadOnlyList<Type> Hears { get; } =
         [typeof(Notice.Voted), typeof(Notice.Built), typeof(Notice.Published), typeof(Notice.TimedOut)];
@@ -174,7 +174,7 @@ internal sealed class OnlyMembersSpeak(Cast cast) : Oracle(
                 Judge(entry, block.View, block.Proposer, "publishes");
                 break;
             case Notice.TimedOut { Timeout: var timeout }:
-                Judge(entry, timeout.View, timeout.Signer, "gives up");
+                Judge(entry, timeout.View, timeout.Signer, "times out");
                 break;
         }
     }
@@ -182,7 +182,7 @@ internal sealed class OnlyMembersSpeak(Cast cast) : Oracle(
     private void Judge(in TraceEvent entry, View view, NodeId signer, string what)
     {
         if (signer != Cast.IdentityOf(entry.Node))
-            throw Broken(entry, view, $"{what} as {Cast.NameOf(signer)}", "that is not its name");
+            throw Broken(entry, view, $"{what} as {Cast.NameOf(signer)}", "that is not its identity");
         if (!Cast.IsMember(entry.Node, view)) throw Broken(entry, view, what, "it is not in the committee");
     }
 }

@@ -16,7 +16,7 @@ internal sealed class TimeoutsAreDue : Oracle
 
     public TimeoutsAreDue(Cast cast)
         : base(
-    "A node gives up on a view when its timeout has passed, or earlier if a third of the weight has.", cast)
+    "A node times out when its view timer expires, or earlier if more than a third of the weight has.", cast)
     {
         due = new SimTime[cast.Nodes];
         joined = new View[cast.Nodes];
@@ -47,7 +47,7 @@ internal sealed class TimeoutsAreDue : Oracle
                 break;
             case Notice.TimedOut { Timeout: var timeout }:
                 if (entry.At < due[node] && joined[node] != timeout.View)
-                    throw Broken(entry, timeout.View, "gives up",
+                    throw Broken(entry, timeout.View, "times out",
                         FormattableString.Invariant($"its timeout is at {due[node].TotalSeconds:F9} s"));
                 EnsureNotLate(entry, timeout.View);
                 hasGivenUp[node] = true;
@@ -66,7 +66,7 @@ internal sealed class TimeoutsAreDue : Oracle
         int node = entry.Node.Index;
         if (entry.At > due[node] && !hasGivenUp[node] && Cast.IsPunctual(entry.Node)
             && Cast.IsMember(entry.Node, view) && Cast.Knows(entry.Node, view))
-            throw Broken(entry, view, "is still in it and has not given up",
+            throw Broken(entry, view, "is still in the view and has not timed out",
                 FormattableString.Invariant($"its timeout was at {due[node].TotalSeconds:F9} s"));
     }
 }
@@ -111,10 +111,10 @@ internal sealed class TimeoutsFollowFailures : Oracle
         PacemakerConfig limits = parameters[node].Pacemaker;
         if (entered.Timeout > limits.MaxTimeout
             || entered.Timeout + SimDuration.FromMilliseconds(1) <= limits.MinTimeout)
-            throw Broken(entry, entered.View, $"waits {entered.Timeout.Nanoseconds} ns",
+            throw Broken(entry, entered.View, $"sets a timeout of {entered.Timeout.Nanoseconds} ns",
                 $"the limits are {limits.MinTimeout.Nanoseconds} and {limits.MaxTimeout.Nanoseconds} ns");
         if (entered.Timeout != rounds.Timeout)
-            throw Broken(entry, entered.View, $"waits {entered.Timeout.Nanoseconds} ns",
-                $"after {rounds.Failures} failed rounds {rounds.Timeout.Nanoseconds} ns are due");
+            throw Broken(entry, entered.View, $"sets a timeout of {entered.Timeout.Nanoseconds} ns",
+                $"after {rounds.Failures} failed rounds {rounds.Timeout.Nanoseconds} ns is expected");
     }
 }

@@ -14,7 +14,7 @@ internal sealed class ViewsOnlyRise : Oracle
 
     public ViewsOnlyRise(Cast cast, KnownBlocks blocks)
         : base(
-    "A node's view only rises and stays above its finalized view, and the node acts in no other.", cast)
+    "A node's current view only increases and stays above its finalized view, and it acts in no other view.", cast)
     {
         this.blocks = blocks;
         current = new View[cast.Nodes];
@@ -53,9 +53,9 @@ internal sealed class ViewsOnlyRise : Oracle
                 locked[node] = View.Max(locked[node], block.Qc.View);
                 break;
             case Notice.TimedOut { Timeout: var timeout }:
-                Act(entry, timeout.View, "gives up");
+                Act(entry, timeout.View, "times out");
                 if (timeout.NewestQc.View < locked[node])
-                    throw Broken(entry, timeout.View, $"gives up with the QC of view {timeout.NewestQc.View}",
+                    throw Broken(entry, timeout.View, $"times out with the QC of view {timeout.NewestQc.View}",
                         $"it is locked on view {locked[node]}");
                 break;
         }
@@ -90,7 +90,7 @@ internal sealed class ViewsOnlyRise : Oracle
 /// protocol state rejects the block and ends. A vote carries none itself: it is for a block that the node has taken in.
 /// </remarks>
 internal sealed class ViewsHaveEvidence(Cast cast, KnownBlocks blocks) : Oracle(
-    "Every message proves that its view could be entered, and honest nodes reject no honest message.", cast)
+    "Every message carries a QC or TC that justifies its view, and honest nodes reject no honest message.", cast)
 {
     private readonly bool[] isTooOld = new bool[cast.Nodes];
     private View finalized;
@@ -114,7 +114,7 @@ internal sealed class ViewsHaveEvidence(Cast cast, KnownBlocks blocks) : Oracle(
                 Judge(entry, "proposes", proposal.Block.View, proposal.Block.Qc, proposal.LastViewTc);
                 break;
             case Notice.TimedOut { Timeout: var timeout }:
-                Judge(entry, "gives up", timeout.View, timeout.NewestQc, timeout.LastViewTc);
+                Judge(entry, "times out", timeout.View, timeout.NewestQc, timeout.LastViewTc);
                 break;
             case Notice.UnsupportedVersion:
                 isTooOld[entry.Node.Index] = true;
@@ -126,7 +126,7 @@ internal sealed class ViewsHaveEvidence(Cast cast, KnownBlocks blocks) : Oracle(
                 if (!isTooOld[entry.Node.Index] && (uint)rejected.From.Index < (uint)Cast.Nodes
                     && Cast.IsHonest(rejected.From) && Cast.Knows(entry.Node, rejected.View))
                     throw Broken(entry, rejected.View, $"rejects a message: {rejected.Reason}",
-                        $"{Cast.NameOf(rejected.From)}, who sent it, is honest");
+                        $"the sender, {Cast.NameOf(rejected.From)}, is honest");
                 break;
             case Notice.Finalized { Block: var block }:
                 finalized = View.Max(finalized, block.View);
@@ -139,17 +139,17 @@ internal sealed class ViewsHaveEvidence(Cast cast, KnownBlocks blocks) : Oracle(
         if (vote.View < finalized) return;
         if (blocks.Find(vote.BlockId) is not { } block || block.View != vote.View)
             throw Broken(entry, vote.View, $"votes for {vote.BlockId.Value:x16}",
-                "nobody has such a block of this view");
+                "no node has such a block for this view");
     }
 
     private void Judge(
         in TraceEvent entry, string what, View view, QuorumCertificate qc, TimeoutCertificate? tc)
     {
-        string? lack = view.Follows(qc.View) ? tc is null ? null : "brings a TC although its QC suffices"
-            : tc is null ? "has neither the QC nor the TC of the view before"
-            : !view.Follows(tc.View) ? $"brings the TC of view {tc.View}"
-            : qc.View >= view ? "brings a QC that is not older than its view"
-            : qc.View < tc.NewestQc.View ? $"brings a TC that knows the QC of view {tc.NewestQc.View}" : null;
+        string? lack = view.Follows(qc.View) ? tc is null ? null : "includes a TC although its QC suffices"
+            : tc is null ? "has neither the QC nor the TC of the previous view"
+            : !view.Follows(tc.View) ? $"includes the TC of view {tc.View}"
+            : qc.View >= view ? "includes a QC that is not older than its view"
+            : qc.View < tc.NewestQc.View ? $"includes a TC whose newest QC is for view {tc.NewestQc.View}" : null;
         if (lack is not null) throw Broken(entry, view, $"{what} with the QC of view {qc.View}", $"it {lack}");
     }
 }
@@ -158,7 +158,7 @@ internal sealed class ViewsHaveEvidence(Cast cast, KnownBlocks blocks) : Oracle(
 /// With less than a quorum of fit nodes nothing is owed: then flow-go too stalls in one view and repeats itself.
 /// </remarks>
 internal sealed class ViewsAdvance(Cast cast, Calm calm) : Oracle(
-    "After the network has stabilised, views advance by a QC or by a TC.", cast)
+    "Once the network is stable, views advance by a QC or by a TC.", cast)
 {
     private View highest = cast.Root.View;
     private SimTime rose;
@@ -182,8 +182,8 @@ internal sealed class ViewsAdvance(Cast cast, Calm calm) : Oracle(
         if (!calm.IsLivenessOwed) return;
         SimTime since = SimTime.Max(rose, calm.OwedFrom);
         if (at > since + calm.LongestView)
-            throw Broken(at, "nobody", highest, "a higher one was entered",
-                FormattableString.Invariant($"a quorum is fit and it is calm since {since.TotalSeconds:F9} s"));
+            throw Broken(at, "no node", highest, "entered a higher view",
+                FormattableString.Invariant($"a quorum has been healthy since {since.TotalSeconds:F9} s"));
     }
 }
 
@@ -197,7 +197,7 @@ internal sealed class OncePerView : Oracle
 
     public OncePerView(Cast cast)
         : base(
-    "Between two starts, a node assembles at most one QC, one partial TC and one TC per view.", cast)
+    "Between restarts, a node builds at most one QC, one partial TC and one TC per view.", cast)
     {
         for (int kind = 0; kind < assembled.Length; kind++)
         {
@@ -240,7 +240,7 @@ internal sealed class OncePerView : Oracle
     {
         HashSet<View> views = assembled[kind][entry.Node.Index];
         if (!views.Add(view))
-            throw Broken(entry, view, $"assembles {what}", "it assembled one for this view before");
+            throw Broken(entry, view, $"builds {what}", "it already built one for this view");
         if (views.Count > FewEnoughToKeep) views.RemoveWhere(old => old < finalized);
     }
 }

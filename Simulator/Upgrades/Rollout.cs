@@ -305,7 +305,7 @@ internal static class OfflineLimit
             NodeSpec node = nodes[step.Node];
             UInt128 limit = WeightOf(node.Role, nodes, perMillion);
             if (node.Weight > limit)
-                throw new ArgumentException($"{node.Name} alone is more than may be down at a time", nameof(steps));
+                throw new ArgumentException($"{node.Name} alone exceeds the rollout's 'max-offline'", nameof(steps));
             List<RolloutStep> beside = kept.FindAll(other => nodes[other.Node].Role == node.Role);
             SimDuration at = step.After;
             while (Blocker(step with { After = at }, beside, nodes, limit - node.Weight) is { } until) at = until;

@@ -18,8 +18,8 @@ public sealed record Lanes(IReadOnlyList<Course> Quantities, double Seconds, IRe
     private static readonly (Course Name, Func<ViewRow, double> Value)[] All =
     [
         (new Course("View time", "s"), row => row.DurationSeconds),
-        (new Course("Finality", "s"), row => row.FinalitySeconds),
-        (new Course("Behind schedule", "s"), row => row.ErrorSeconds),
+        (new Course("Finalization time", "s"), row => row.FinalitySeconds),
+        (new Course("Controller error", "s"), row => row.ErrorSeconds),
     ];
 
     /// <summary>The lanes of some runs; null if no view was observed.</summary>
@@ -188,20 +188,20 @@ public readonly record struct SeenView(ulong Seed, ViewRow Row, bool IsLost, str
     {
         if (isLost)
         {
-            return double.IsNaN(row.PublishedSeconds) ? $"Lost: its leader {row.Leader} published no block."
+            return double.IsNaN(row.PublishedSeconds) ? $"Failed: the leader {row.Leader} published no block."
                 : next is { } after && double.IsNaN(after.PublishedSeconds)
-                    ? $"Lost: the votes went to {after.Leader}, the next leader, who published no block either."
-                : $"Lost: {Published(row)}, but no final block builds on it.";
+                    ? $"Failed: the votes went to the next leader, {after.Leader}, which published no block."
+                : $"Failed: {Published(row)}, but the block was orphaned.";
         }
 
         return row.DurationSeconds > LateFactor * row.TargetSeconds
-            ? FormattableString.Invariant($"Late: the controller aimed at {row.TargetSeconds:0.00} s; ")
+            ? FormattableString.Invariant($"Slow: the target view duration was {row.TargetSeconds:0.00} s; ")
                 + $"{Published(row)}."
             : "";
     }
 
     private static string Published(ViewRow row) => double.IsNaN(row.PublishedSeconds)
-        ? $"its leader {row.Leader} published no block"
+        ? $"the leader {row.Leader} published no block"
         : FormattableString.Invariant(
             $"{row.Leader} published its block after {Math.Max(0, row.PublishedSeconds - row.EnteredSeconds):0.00} s");
 }

@@ -5,7 +5,7 @@ kinds.costs = (panel, scenario) => {
   const act = (set, i) => {
     const there = set.there[i], name = panel.conditions[i] === 'calm' || i === 0 ? panel.scenario : panel.scenario + '@' + panel.conditions[i];
     tell(set.set + ', ' + panel.conditions[i] + ': ' + there.text
-      + (there.cost === '' ? '' : ', ' + there.cost + ' against ' + panel.conditions[0] + (there.mayBeChance ? ', which may be chance' : ''))
+      + (there.cost === '' ? '' : ', ' + there.cost + ' vs ' + panel.conditions[0] + (there.mayBeChance ? ', not significant' : ''))
       + (set.limits === null ? '' : '. Limits: ' + set.limits) + '.', commandOf({ ...scenario, name }, set.set));
   };
 
@@ -65,11 +65,11 @@ kinds.costs = (panel, scenario) => {
     choice.addEventListener('change', () => { chosen = choice.selectedIndex; draw(host); host.querySelector('select').focus(); });
     const unit = by.unit === 's' ? '' : ', ' + by.unit, isVaried = by.sets.some(set => set.there.some(there => there.range));
     const head = element('p', { class: 'caption' }, ...(panel.metrics.length > 1 ? [choice, unit] : [by.metric + unit]),
-      isFew ? (isVaried ? '; line: with other assumptions' : '')
-        : panel.conditions.length > 1 ? ': ' + panel.conditions[0] + ', and what each condition adds (in brackets: may be chance)' : '');
+      isFew ? (isVaried ? '; whisker: range over model variants' : '')
+        : panel.conditions.length > 1 ? ': ' + panel.conditions[0] + ', then the change under each condition (in parentheses: not significant)' : '');
     host.replaceChildren(head);
     host.append(isFew ? bars(host, by, (host.clientHeight || 420) - head.offsetHeight - 4) : table(host, by));
   };
 
-  return [{ title: panel.conditions.length > 1 ? 'Conditions' : 'Limits', hint: 'Click a figure for the command that repeats it.', draw }];
+  return [{ title: panel.conditions.length > 1 ? 'Conditions' : 'Limits', hint: 'Click a value for the command that reproduces it.', draw }];
 };

@@ -10,13 +10,13 @@ kinds.journey = (panel, scenario) => {
     const most = 1.02 * Math.max(...sets.flatMap(set => set.times.flatMap(times => times.slice(0, 3))));
     const x = time => left + (width - left - right) * time / most;
     const each = (height - bottom) / sets.length, row = (each - head) / panel.stages.length;
-    const chart = shape('svg', { viewBox: '0 0 ' + width + ' ' + height, role: 'group', 'aria-label': 'Time from submission, by set' });
+    const chart = shape('svg', { viewBox: '0 0 ' + width + ' ' + height, role: 'group', 'aria-label': 'Transaction latency from submission, by parameter set' });
     for (const time of ticks(0, most, 7))
       chart.append(shape('line', { x1: x(time), x2: x(time), y1: head, y2: height - bottom, class: 'grid' }),
         shape('text', { x: x(time), y: height - 5, 'text-anchor': 'middle' }, time + ' s'));
     sets.forEach((set, i) => {
       const reached = panel.stages.map((stage, k) => stage + (set.times[k][1] === null ? ' not measured' : ' after ' + number(set.times[k][1]) + ' s'));
-      const act = () => tell(set.set + ': half of the transactions are ' + reached.join(', ') + '.', commandOf(scenario, set.set));
+      const act = () => tell(set.set + ', median latency: ' + reached.join(', ') + '.', commandOf(scenario, set.set));
       const group = shape('g', { class: 'cell ' + colourOf(scenario, set.set), role: 'button', tabindex: 0 },
         shape('rect', { x: 0, y: i * each, width, height: each, class: 'field' }),
         shape('text', { x: 0, y: i * each + 20, class: 'name' }, set.set));
@@ -34,5 +34,5 @@ kinds.journey = (panel, scenario) => {
     host.append(chart);
   };
 
-  return [{ title: 'Transactions', hint: 'The mark: half of the transactions are that far. The bar: 8 of 10 get there.', draw }];
+  return [{ title: 'Transactions', hint: 'Latency from submission. Mark: median. Bar: p10 to p90.', draw }];
 };

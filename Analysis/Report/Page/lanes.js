@@ -17,8 +17,8 @@ kinds.lanes = (panel, scenario) => {
   const spread = (lane, quantity) => {
     const [low, high] = lane.spreads[quantity];
     return (low === undefined ? 'not measured'
-      : '9 of 10 views: ' + number(low) + ' to ' + number(high) + ' ' + panel.quantities[quantity].unit)
-      + (lane.lost > 0 ? ', ' + number(lane.lost * 100) + ' % lost' : '');
+      : 'p5 to p95: ' + number(low) + ' to ' + number(high) + ' ' + panel.quantities[quantity].unit)
+      + (lane.lost > 0 ? ', ' + number(lane.lost * 100) + ' % of views failed' : '');
   };
 
   const pointsOf = (lane, quantity) => {
@@ -36,9 +36,9 @@ kinds.lanes = (panel, scenario) => {
     const columns = columnsOf(lane);
     const column = Math.min(columns.views.length - 1, Math.floor(time / panel.seconds * columns.views.length));
     const view = columns.views[column], seed = columns.seeds[column], story = columns.stories[column];
-    if (view === null) return tell(lane.set + ', ' + clock(time) + ': no view began there.', '');
-    tell(lane.set + ', ' + clock(time) + ': the longest view is ' + view + ' of seed ' + seed + ', '
-      + number(columns.lasted[column] / 1000) + ' s. ' + (story < 0 ? 'Neither lost nor late.' : columns.texts[story]),
+    if (view === null) return tell(lane.set + ', ' + clock(time) + ': no view started at this time.', '');
+    tell(lane.set + ', ' + clock(time) + ': the longest view is ' + view + ' (seed ' + seed + '), '
+      + number(columns.lasted[column] / 1000) + ' s. ' + (story < 0 ? 'It neither failed nor was slow.' : columns.texts[story]),
       commandOf(scenario, lane.set, 'explain', seed, view));
   };
 
@@ -60,7 +60,7 @@ kinds.lanes = (panel, scenario) => {
     const x = time => left + (width - left - right) * (time - from) / (until - from);
     const title = panel.quantities[quantity].name;
     const chart = shape('svg', { viewBox: '0 0 ' + width + ' ' + height, tabindex: 0, role: 'application',
-      'aria-label': title + ' over time, a lane per set. ' + lanes.map(lane => lane.set + ', ' + spread(lane, quantity)).join('; ')
+      'aria-label': title + ' over time, one chart per parameter set. ' + lanes.map(lane => lane.set + ', ' + spread(lane, quantity)).join('; ')
         + '. Arrow keys move, Enter explains, plus and minus zoom.' });
     for (const tick of ticks(from / length, until / length, Math.min(7, width / 100)))
       chart.append(shape('text', { x: x(tick * length), y: height - 5, 'text-anchor': x(tick * length) > width - 40 ? 'end' : 'middle' },
@@ -81,7 +81,7 @@ kinds.lanes = (panel, scenario) => {
           ...(!hasLost ? [] : [shape('line', { x1: left, x2: width - right, y1: top + tall + foot - 4, y2: top + tall + foot - 4, class: 'grid' }),
           shape('path', { d: points.filter(point => point.lost > 0).map(point => 'M' + x(point.time).toFixed(1) + ' ' + (top + tall + foot - 4)
             + 'v' + -Math.max(3, point.lost * (foot - 8)).toFixed(1)).join(''), class: 'lost', 'stroke-width': Math.max(2, 0.8 * wide).toFixed(1) }),
-          shape('text', { x: left - 7, y: top + tall + foot - 6, 'text-anchor': 'end', class: 'small' }, 'lost')]));
+          shape('text', { x: left - 7, y: top + tall + foot - 6, 'text-anchor': 'end', class: 'small' }, 'failed')]));
       const peak = points.reduce((one, other) => other.high > one.high ? other : one, { high: most });
       if (peak.high > most)
         group.append(shape('text', { x: x(peak.time) + (x(peak.time) > width - 90 ? -8 : 8), y: top + 14, class: 'say',
@@ -141,6 +141,6 @@ kinds.lanes = (panel, scenario) => {
   };
 
   return panel.quantities.map((quantity, i) => ({
-    title: quantity.name, hint: 'Drag to zoom. Click a view to ask why it took so long.', draw: host => draw(host, i),
+    title: quantity.name, hint: 'Line: median. Band: p5 to p95. Drag to zoom; click to explain the longest view.', draw: host => draw(host, i),
   }));
 };

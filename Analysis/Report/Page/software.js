@@ -4,12 +4,12 @@ kinds.software = (panel, scenario) => {
   const left = 165, right = 12, bottom = 26, head = 22, strip = 34, letter = 10.4, apart = 20, gap = 7, most = 12, mostApart = 5;
   const roles = ['consensus', 'collection', 'execution', 'verification', 'access'];
   const causes = {
-    fault: 'a fault of the scenario stopped it', plan: 'its operator stopped it', crash: 'it crashed',
-    failure: 'it ended over an error', outdated: 'it stopped itself, as its software is too old for what comes',
+    fault: 'stopped by an injected fault', plan: 'stopped by its operator', crash: 'crashed',
+    failure: 'exited on an error', outdated: 'exited because its software does not support the required version',
   };
   const finders = {
-    checker: 'which compared its state with the sealed one', 'state-mismatch': 'which computed another protocol state',
-    'chunk-fault': 'which checked a chunk', suppressor: 'which saw two contradicting seals',
+    checker: 'state differs from the seal', 'state-mismatch': 'protocol state mismatch',
+    'chunk-fault': 'chunk fault', suppressor: 'conflicting seals',
   };
   const time = value => (value < 60 ? number(value) : Math.round(value).toLocaleString('en')) + ' s';
   let place = panel.runs[0].place, cursor = 0, current = 0, isAsked = false;
@@ -20,30 +20,30 @@ kinds.software = (panel, scenario) => {
   const isUp = (one, at) => one !== undefined && (one.until === null || at < one.until);
   const total = (run, times) => times.reduce((sum, [from, until]) => sum + (until ?? run.seconds) - from, 0);
 
-  const sayBriefly = (run, layer) => (layer.still.length > 0 ? time(total(run, layer.still)) + ' still, ' : '')
-    + (layer.out.at(-1)[1] === null ? 'not back by the end' : 'normal after ' + time(total(run, layer.out)));
+  const sayBriefly = (run, layer) => (layer.still.length > 0 ? time(total(run, layer.still)) + ' stall, ' : '')
+    + (layer.out.at(-1)[1] === null ? 'not recovered' : 'recovered in ' + time(total(run, layer.out)));
 
-  const sayLeast = (run, layer) => layer.still.length > 0 ? time(total(run, layer.still)) + ' still' : time(total(run, layer.out)) + ' slow';
+  const sayLeast = (run, layer) => layer.still.length > 0 ? time(total(run, layer.still)) + ' stall' : time(total(run, layer.out)) + ' slow';
 
-  const sayLayer = (run, layer) => layer.out.length === 0 ? 'as usual'
-    : (layer.still.length > 0 ? 'stood still ' + time(total(run, layer.still)) : 'slow') + ', '
-      + (layer.out.at(-1)[1] === null ? 'not back to normal by the end' : 'back to normal after ' + time(total(run, layer.out)));
+  const sayLayer = (run, layer) => layer.out.length === 0 ? 'normal'
+    : (layer.still.length > 0 ? 'stalled for ' + time(total(run, layer.still)) : 'slow') + ', '
+      + (layer.out.at(-1)[1] === null ? 'not recovered by the end' : 'recovered in ' + time(total(run, layer.out)));
 
   const sayNode = (run, node, at) => {
     const one = processAt(node, at);
-    if (one === undefined) return 'not there yet.';
-    if (!isUp(one, at)) return 'down since ' + time(one.until) + ': ' + causes[one.ended] + '.';
+    if (one === undefined) return 'not started yet.';
+    if (!isUp(one, at)) return 'offline since ' + time(one.until) + ': ' + causes[one.ended] + '.';
     const wrong = one.wrong.map(([first, last, from]) =>
-      'Wrong ' + (first === last ? 'block ' + first : 'blocks ' + first + ' to ' + last) + ' from ' + time(from) + ' on. ').join('');
-    const found = one.found.map(finding => 'Found at ' + time(finding.at) + ' by '
-      + (finding.node === node.name ? 'itself' : finding.node) + ', ' + finders[finding.by] + '. ').join('');
+      'Incorrect results for ' + (first === last ? 'block ' + first : 'blocks ' + first + ' to ' + last) + ' from ' + time(from) + '. ').join('');
+    const found = one.found.map(finding => 'Detected at ' + time(finding.at) + ' by '
+      + (finding.node === node.name ? 'itself' : finding.node) + ' (' + finders[finding.by] + '). ').join('');
     return 'runs ' + run.images[one.image] + ' since ' + time(one.from) + (one.came === '' ? '' : ' (' + one.came + ')') + '. '
       + wrong + (one.wrong.length > 0 && one.found.length === 0 ? 'Not detected by the end of the run.' : found);
   };
 
   const sayMany = (run, nodes, at) => {
     const up = nodes.map(node => processAt(node, at)).filter(one => isUp(one, at));
-    return [...run.images.map((image, i) => [up.filter(one => one.image === i).length, 'run ' + image]), [nodes.length - up.length, 'are down']]
+    return [...run.images.map((image, i) => [up.filter(one => one.image === i).length, 'running ' + image]), [nodes.length - up.length, 'offline']]
       .filter(([count]) => count > 0).map(([count, what]) => count + ' ' + what).join(', ') + '.';
   };
 
@@ -63,9 +63,9 @@ kinds.software = (panel, scenario) => {
     const rows = run.layers.map(layer => row(strip, { label: layer.name, layer }));
     for (const { role, alike, alone } of groups) {
       y += gap;
-      if (alike.length > most) rows.push(row(band, { label: role + ' ' + alike.length, many: alike }));
+      if (alike.length > most) rows.push(row(band, { label: role + ' ×' + alike.length, many: alike }));
       else alike.forEach((node, i) =>
-        rows.push(row(Math.max(line, 18 / alike.length), { label: i === 0 ? role + ' ' + alike.length : '', node })));
+        rows.push(row(Math.max(line, 18 / alike.length), { label: i === 0 ? role + ' ×' + alike.length : '', node })));
       alone.forEach(node => rows.push(row(apart, { label: node.name, node })));
     }
     return rows;
@@ -121,11 +121,11 @@ kinds.software = (panel, scenario) => {
     const some = test => run.all.some(node => node.processes.some(test));
     const key = (text, ...shapes) => element('span', { class: 'key' }, shape('svg', { viewBox: '0 0 16 12', 'aria-hidden': 'true' }, ...shapes), text);
     const box = fill => shape('rect', { width: 16, height: 12, fill });
-    return [...run.images.map((image, i) => key(image, box(shadeOf(run, i)))), key('down', shape('rect', { x: 0.5, y: 0.5, width: 15, height: 11, class: 'none' })),
-      ...(some(one => one.wrong.length > 0) ? [key('wrong blocks', shape('path', { d: 'M2 0v12M6 0v12M10 0v12M14 0v12', class: 'wrong' }))] : []),
-      ...(some(one => one.found.length > 0) ? [key('found out', shape('circle', { cx: 8, cy: 6, r: 4.5, class: 'found' }))] : []),
-      ...(some(one => one.ended === 'outdated') ? [key('stops as too old', shape('path', { d: 'M3 1h10l-5 10z', class: 'sign' }))] : []),
-      ...(some(one => ['crash', 'failure'].includes(one.ended)) ? [key('fails', shape('path', { d: 'M3 1l10 10m0 -10l-10 10', class: 'sign' }))] : [])];
+    return [...run.images.map((image, i) => key(image, box(shadeOf(run, i)))), key('offline', shape('rect', { x: 0.5, y: 0.5, width: 15, height: 11, class: 'none' })),
+      ...(some(one => one.wrong.length > 0) ? [key('incorrect results', shape('path', { d: 'M2 0v12M6 0v12M10 0v12M14 0v12', class: 'wrong' }))] : []),
+      ...(some(one => one.found.length > 0) ? [key('detected', shape('circle', { cx: 8, cy: 6, r: 4.5, class: 'found' }))] : []),
+      ...(some(one => one.ended === 'outdated') ? [key('version stop', shape('path', { d: 'M3 1h10l-5 10z', class: 'sign' }))] : []),
+      ...(some(one => ['crash', 'failure'].includes(one.ended)) ? [key('crash', shape('path', { d: 'M3 1l10 10m0 -10l-10 10', class: 'sign' }))] : [])];
   };
 
   const draw = host => {
@@ -142,7 +142,7 @@ kinds.software = (panel, scenario) => {
       });
       return select;
     });
-    const bar = element('div', { class: 'keys' }, ...choices, ...(run ? legend(run) : ['This run is not on record.']));
+    const bar = element('div', { class: 'keys' }, ...choices, ...(run ? legend(run) : ['No results for this run.']));
     host.replaceChildren(bar);
     if (!run) return;
 
@@ -150,8 +150,8 @@ kinds.software = (panel, scenario) => {
     const height = rows.at(-1).y + rows.at(-1).tall + bottom;
     const x = at => left + (width - left - right) * at / run.seconds;
     const chart = shape('svg', { viewBox: '0 0 ' + width + ' ' + height, tabindex: 0, role: 'application',
-      'aria-label': 'Software of all nodes over time. ' + run.layers.map(layer => layer.name + ': ' + sayLayer(run, layer)).join('. ')
-        + '. Up and down choose a node, left and right a time.' });
+      'aria-label': 'Software version of each node over time. ' + run.layers.map(layer => layer.name + ': ' + sayLayer(run, layer)).join('. ')
+        + '. Up and down arrows select a node, left and right a time.' });
     for (const tick of ticks(0, run.seconds, Math.min(8, width / 100)))
       chart.append(shape('text', { x: x(tick), y: height - 5, 'text-anchor': x(tick) > width - 40 ? 'end' : 'middle' }, tick.toLocaleString('en') + ' s'));
     const put = row => chart.append(
@@ -198,5 +198,5 @@ kinds.software = (panel, scenario) => {
     if (isAsked) explain(current, cursor);
   };
 
-  return [{ title: 'Nodes', hint: 'Click a node to ask what it ran, and who found it wrong.', draw }];
+  return [{ title: 'Nodes', hint: 'Click a node to see its software version and any divergence.', draw }];
 };

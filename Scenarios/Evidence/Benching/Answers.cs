@@ -67,6 +67,6 @@ public sealed class AnswerWork(WorkOrder order) : IWork
         RunOptions options = new(
             piece, which, Path.Combine(Path.GetDirectoryName(piece)!, "results"), 1, IsFresh: false, IsWatched: true);
         int code = new RunCommand(options, said, said, null).Run(cancel);
-        return code == ExitCode.Ok ? "{}" : throw new ScenarioException($"no answer ({code}): {said}");
+        return code == ExitCode.Ok ? "{}" : throw new ScenarioException($"run failed ({code}): {said}");
     }
 }

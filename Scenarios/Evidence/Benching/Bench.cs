@@ -54,7 +54,7 @@ public sealed class Bench(BenchPlan plan, Action<string> tell, CancellationToken
         foreach (Setup kind in (Setup[])[Setup.Short, Setup.Long]) Measure(new Point(kind, MemoryNodes, true), 1);
         tell("all five roles");
         BenchTable roles = new RolesBench(plan, cancel).Table();
-        tell("whole answers");
+        tell("end-to-end runs");
         BenchTable answers = new Answers(plan, cancel).Table();
         return
         [

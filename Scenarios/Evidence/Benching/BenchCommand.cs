@@ -53,13 +53,13 @@ public sealed class BenchCommand(BenchOptions options, TextWriter output, TextWr
         if (options.Json is { } path) NewFile.EnsureWritable("--json", path);
         Machine.Here.Write(output);
         output.Write("\nMethod\n");
-        foreach (string line in Method) output.Write($"  {line}\n");
+        foreach (string line in BenchText.Method) output.Write($"  {line}\n");
         BenchPlan plan = options.IsQuick ? BenchPlan.Quick : BenchPlan.Default;
         List<BenchTable> tables = [.. new Bench(plan, line => error.Write($"bench: {line}\n"), cancel).Run()];
         if (options.WithParallel) tables.Add(ParallelRuns.Measure(plan, cancel));
         if (options.WithWeek) tables.Add(WholeWeek.Measure(cancel));
         foreach (BenchTable table in tables) table.Write(output);
-        if (options.IsQuick) output.Write("\nA smoke test: too short to say anything about speed.\n");
+        if (options.IsQuick) output.Write("\nThis was a smoke test: too short for meaningful timings.\n");
         if (options.Json is { } file)
         {
             NewFile.Replace(file, stream => JsonSerializer.Serialize(
@@ -141,7 +141,7 @@ public sealed record BenchTable(
             for (int i = 0; i < widths.Length; i++) widths[i] = int.Max(widths[i], line[i].Length);
         }
 
-        output.Write($"\n{Title}\n");
+        output.Write($"\n{BenchText.TitleOf(this)}\n");
         foreach (IReadOnlyList<string> line in lines)
         {
             string text = "";

@@ -49,7 +49,7 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
         Attempt(() =>
         {
             replay();
-            if (compared == 0) throw new RecordingException("nothing to compare");
+            if (compared == 0) throw new RecordingException("the case has no values to compare");
             Tally = Tally with { Cases = Tally.Cases + 1 };
         });
         insideCase = false;
@@ -59,7 +59,7 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
     /// number.</summary>
     public void EachCase(JsonElement file, Action<JsonElement> replay)
     {
-        if (file.ValueKind != JsonValueKind.Array) throw new RecordingException("not a list");
+        if (file.ValueKind != JsonValueKind.Array) throw new RecordingException("expected a JSON array of test cases");
         int index = 0;
         foreach (JsonElement element in file.EnumerateArray())
         {

@@ -81,7 +81,7 @@ internal sealed record RecordedFolder(IRecordings Family, IReadOnlyList<string> 
         if (parts.Length == 0) return [path];
         return JsonFiles(path).Length == 0
             ? parts
-            : throw new RecordingException($"{directory}: recordings lie both in it and in folders below");
+            : throw new RecordingException($"{directory}: has both test vectors and subfolders; use one or the other");
     }
 
     /// <exception cref="RecordingException">The folder is empty or of no known family.</exception>
@@ -89,9 +89,9 @@ internal sealed record RecordedFolder(IRecordings Family, IReadOnlyList<string> 
     {
         string name = Path.GetFileName(path);
         string[] files = JsonFiles(path);
-        if (files.Length == 0) throw new RecordingException("no recording in it");
+        if (files.Length == 0) throw new RecordingException("the folder has no test vectors (*.json)");
         return Array.Find(Known(rules), known => string.Equals(known.Name, name, StringComparison.Ordinal))
-            is { } family ? new RecordedFolder(family, files) : throw new RecordingException("no such family");
+            is { } family ? new RecordedFolder(family, files) : throw new RecordingException("unknown test family");
     }
 
     private static IRecordings[] Known(RecordedRules rules) =>

@@ -172,5 +172,5 @@ internal sealed class VersionOrder : IRecordings
     });
 
     private static SemanticVersion Parsed(JsonElement c, string field) => SemanticVersion.Parse(c.Text(field))
-        ?? throw new RecordingException($"field {field} is no semantic version");
+        ?? throw new RecordingException($"field {field} is not a semantic version");
 }

@@ -97,13 +97,14 @@ internal sealed class QuorumDelays : IPublishedFigures
 
     public string Id => "quorum-delays";
 
-    public string Title => "View time over exponential links";
+    public string Title => "View time with exponentially distributed link delays";
 
     public HeldAgainst HeldAgainst => HeldAgainst.Mathematics;
 
     public string Setup =>
-        "Equal nodes, one-way legs exponential with mean 1 s, no processing, proposals at once, a timeout too long to "
-        + "matter; 16 seeds of 1,500 views. The form is the (q-1)-th of n-1 sums of two legs (rows VIEW-ERL2).";
+        "Equal weights, exponential one-way delays with mean 1 s, no processing time, no publication delay and no "
+        + "timeouts; 16 seeds of 1,500 views. The closed form is the (q-1)-th order statistic of n-1 sums of two "
+        + "delays (rows VIEW-ERL2).";
 
     public Func<FamilyResult> Prepare(Workbench bench)
     {
@@ -126,7 +127,7 @@ internal sealed class QuorumDelays : IPublishedFigures
             findings.Add(Finding.Of(new Target(row, $"mean view time, {nodes} nodes, s", "closed form", expected,
                 0.03 * expected), runs, Why));
             double refined = OwnLeg(nodes);
-            findings.Add(Finding.Of(new Target($"{row}-own-leg", "the same, the next leader's own leg counted, s",
+            findings.Add(Finding.Of(new Target($"{row}-own-leg", "the same, including the delay to the next leader, s",
                 "closed form", refined, 0.03 * refined), runs, Rest));
         }
 
@@ -134,12 +135,12 @@ internal sealed class QuorumDelays : IPublishedFigures
     }
 
     private const string Why =
-        "the form lets every vote take two legs and the next leader know the block from the start; in the protocol its "
-        + "own vote takes one leg, and it cannot certify a block that has not reached it, which costs more in a large "
-        + "committee. The row after it counts both";
+        "the closed form assumes that every vote takes two hops and that the next leader has the block from the start. "
+        + "In the protocol the next leader's own vote takes one hop, and it cannot certify a block before receiving "
+        + "it, which matters more in a large committee. The next row accounts for both";
 
     private const string Rest =
-        "a block that overtakes its parent waits for it at its receiver, which the form leaves out";
+        "a block that arrives before its parent has to wait for it, which the closed form ignores";
 
     /// <summary>
     /// The mean of max(L, X): L the next leader's own leg, X the (q-2)-th of n-2 sums of two legs, as proposer and next
@@ -208,14 +209,15 @@ internal sealed class OfflineLeaders : IPublishedFigures
 
     public string Id => "offline-leaders";
 
-    public string Title => "View time, block rate, finality and timeouts with nodes off";
+    public string Title => "View time, block rate, finality and timeouts with offline nodes";
 
     public HeldAgainst HeldAgainst => HeldAgainst.Mathematics;
 
     public string Setup =>
-        "20 equal nodes without latency or processing, a static 800 ms per view (both limits of the controller), a "
-        + "timeout of 1,045 ms that does not grow; 20 seeds of 3,000 views. A view is lost when its leader or the "
-        + "next one is off. Expected values are rows of `Scenarios/Data/closed-forms.csv` (LDR, flow-cc).";
+        "20 nodes of equal weight without latency or processing time, a fixed 800 ms per view (both controller limits) "
+        + "and a constant timeout of 1,045 ms; 20 seeds of 3,000 views. A view fails if its leader or the next leader "
+        + "is offline. Reference values are the rows LDR, flow-cc of `Scenarios/Data/closed-forms.csv` in FlowSim's "
+        + "source code.";
 
     public Func<FamilyResult> Prepare(Workbench bench)
     {
@@ -251,7 +253,7 @@ internal sealed class OfflineLeaders : IPublishedFigures
     {
         string row = $"LDR-{kind}-flow-cc-{p}";
         double expected = ClosedForms.Value(row);
-        var figure = new Target(row, $"{what}, {p} off", "closed form", expected,
+        var figure = new Target(row, $"{what}, {p} offline", "closed form", expected,
             Math.Max(LeastMargin, margin * expected), 4);
         return Finding.Of(figure, [.. runs]);
     }
@@ -329,13 +331,14 @@ internal sealed class PacemakerTable : IPublishedFigures
 
     public string Id => "pacemaker";
 
-    public string Title => "Timeouts round by round";
+    public string Title => "Timeout backoff";
 
     public HeldAgainst HeldAgainst => HeldAgainst.Mathematics;
 
     public string Setup =>
-        "The timeout controller alone with a consensus node's defaults (1,045 ms, growth 1.2 after 6 failures, at most "
-        + "60 s). flow-go cuts a timeout to whole milliseconds, hence the margin of a millisecond per round.";
+        "The timeout controller in isolation, with a consensus node's defaults (1,045 ms, factor 1.2 after 6 failed "
+        + "rounds, at most 60 s). flow-go truncates timeouts to whole milliseconds, hence the margin of 1 ms per "
+        + "round.";
 
     public Func<FamilyResult> Prepare(Workbench bench) => Compare;
 

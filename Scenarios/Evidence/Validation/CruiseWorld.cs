@@ -22,9 +22,9 @@ internal static class CruiseWorld
     public const double Timeout = 2.5;
 
     public const string Text =
-        "τ0 = 1.252 s, KP 2, KD 3, N_ewma 5, N_itg 50, view limits 0.47 to 2.01 s, timeout 2.5 s; the figures do not "
-        + "print limits, these are those of flow-go's regression test. Views count from 500 on, when the start has "
-        + "settled.";
+        "τ0 = 1.252 s, KP 2, KD 3, N_ewma 5, N_itg 50, view duration limits 0.47 to 2.01 s, timeout 2.5 s. The "
+        + "published plots do not state the limits; these are from flow-go's regression test. Views are numbered after "
+        + "a warm-up of 500.";
 
     /// <summary>The world; the caller adds trouble.</summary>
     public static RunSpec Of(int nodes, ulong seed, ulong views, double ki)
@@ -157,14 +157,14 @@ internal sealed class CruiseDisturbance : IPublishedFigures
 
     public string Id => "cruise-disturbance";
 
-    public string Title => "The block-time controller after two long views";
+    public string Title => "Cruise controller response to two long views";
 
     public HeldAgainst HeldAgainst => HeldAgainst.Authors;
 
     public string Setup =>
-        $"Seven replicas of the simulator without latency. {CruiseWorld.Text} Leaders stretch view 27 to 1.51 s, 28 to "
-        + "2.48 s, 69 to 1.33 s and 80 to 1.365 s. With noise: every message takes 0 to 200 ms, uniformly; 20 seeds; "
-        + "one node's error. Not watched by the oracles, as the leaders break the controller's rule on purpose.";
+        $"Seven replicas without network latency. {CruiseWorld.Text} Leaders stretch view 27 to 1.51 s, 28 to "
+        + "2.48 s, 69 to 1.33 s and 80 to 1.365 s. With noise: message delays are uniform from 0 to 200 ms; 20 seeds; "
+        + "one node's error. Invariant checks are off, as the leaders deliberately ignore the controller.";
 
     public Func<FamilyResult> Prepare(Workbench bench)
     {
@@ -182,8 +182,8 @@ internal sealed class CruiseDisturbance : IPublishedFigures
         string set = ki.ToString("0.##", CultureInfo.InvariantCulture);
         string why = isPublished
             ? ""
-            : "the figure was made with KI 0.06; flow-go ships 0.6, which overshoots more: a finding about flow-go, "
-                + "whose published figures do not show the shipped controller";
+            : "the published plot used KI 0.06; flow-go's default of 0.6 overshoots more, so flow-go's plots do not "
+                + "show its default controller";
         ErrorCurve curve = CruiseWorld.Run(CruiseWorld.Of(7, 1, 200, ki), Disturbed, 0);
         yield return Finding.Exact(
             new Target($"030-peak-KI{set}", $"largest error, KI {set}, s", Source30, 1.49, 0.05), curve.Max(From, To));
@@ -196,7 +196,7 @@ internal sealed class CruiseDisturbance : IPublishedFigures
     {
         yield return Finding.Of(new Target("028-peak", "largest error, s", Source28, 1.5, 0.2),
             [.. seen.Select(run => run.Peak)],
-            "noise adds to the peak, and the figure does not print how much noise it has");
+            "noise raises the peak, and the published plot does not state its noise level");
         yield return Finding.Of(new Target("028-undershoot", "smallest error after it, s", Source28, -0.6, 0.2),
             [.. seen.Select(run => run.Undershoot)]);
         yield return Finding.Of(
@@ -231,16 +231,16 @@ internal sealed class CruisePartition : IPublishedFigures
 
     public string Id => "cruise-partition";
 
-    public string Title => "The block-time controller after a stop of 100 s";
+    public string Title => "Cruise controller response to a 100 s stall";
 
     public HeldAgainst HeldAgainst => HeldAgainst.Authors;
 
     public string Setup => string.Create(CultureInfo.InvariantCulture,
-        $"94 replicas without latency. {CruiseWorld.Text} All stand still for 100 s. The share of nodes off is not ")
+        $"94 replicas without latency. {CruiseWorld.Text} All pause for 100 s. The share of offline nodes is not ")
         + string.Create(CultureInfo.InvariantCulture,
-            $"printed; from the published recovery ({100 / (PublishedCrossing - PublishedStart):F3} s per view) ")
+            $"stated; the published recovery rate ({100 / (PublishedCrossing - PublishedStart):F3} s per view) ")
         + string.Create(CultureInfo.InvariantCulture,
-            $"follow {100 * LostShare:F1} % lost views, that is {Offline} of 94 nodes. The crossing is a fit, ")
+            $"implies {100 * LostShare:F1} % failed views, or {Offline} of 94 nodes. The zero crossing is fitted, ")
         + "the undershoot is not. 10 seeds.";
 
     public Func<FamilyResult> Prepare(Workbench bench)
@@ -264,14 +264,14 @@ internal sealed class CruisePartition : IPublishedFigures
     private static IEnumerable<Finding> Compare(Rebound[] seen, double ki)
     {
         string set = ki.ToString("0.##", CultureInfo.InvariantCulture);
-        string why = (ki < 0.1 ? "" : "made with KI 0.06, where flow-go ships 0.6; ")
-            + "the figure is one run, and lost views make runs differ by many seconds";
+        string why = (ki < 0.1 ? "" : "the plot used KI 0.06, while flow-go's default is 0.6; ")
+            + "the published plot shows one run, and failed views make runs differ by many seconds";
         yield return Finding.Of(new Target($"000-peak-KI{set}", $"largest error, KI {set}, s", Source, 100, 5, 1),
             [.. seen.Select(run => run.Peak)],
-            "the figure begins at rest; here nodes are off from the start, so there is a lag before the stop, and the "
-            + "view in which all stood still is lost with the next one");
+            "the published plot starts with zero error; here nodes are offline from the start, so there is an error "
+            + "before the stall, and both the stalled view and the next one fail");
         Finding crossing = Finding.Of(
-            new Target($"000-crossing-KI{set}", $"view in which the error is made good, KI {set}", Source,
+            new Target($"000-crossing-KI{set}", $"view in which the error crosses zero, KI {set}", Source,
                 PublishedCrossing, 50, 0), [.. seen.Select(run => run.Crossing)], why);
         yield return ki < 0.1 ? crossing.AsFit() : crossing;
         yield return Finding.Of(

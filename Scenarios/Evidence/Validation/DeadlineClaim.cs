@@ -18,20 +18,19 @@ internal sealed class DeadlineClaim : IPublishedFigures
 
     public string Id => "deadline";
 
-    public string Title => "Epoch deadline with nodes off or publishing late";
+    public string Title => "Epoch deadline with offline or late leaders";
 
     public HeldAgainst HeldAgainst => HeldAgainst.Authors;
 
     public string Setup =>
-        "Profile mainnet-2024, 94 consensus nodes, τ0 800 ms, views of at most 910 ms, timeout 1,045 ms; 20 seeds of "
-        + "an epoch of 1,000 views. Bad nodes, drawn per seed, are off all the time, or lead as late as they can "
-        + "(100 ms before the timeout), or half and half. The claim is that the deadline holds with 10 % "
-        + "(conservative) and up to 15 % of the nodes bad. On time is within 2.5 s, as one bad leader at the very end "
-        + "costs two timeouts (2.09 s) that nothing can make good. Mainnet's epochs have 756 times the views. There "
-        + "the same loss at the end weighs the same 2.5 s, and chance evens out: what counts is whether the mean view "
-        + "time can be held at 800 ms. So a share whose mean view time has its whole interval above 800 ms here misses "
-        + "the weekly deadline too, by hours, while one that misses here by a few unlucky views may well make it over "
-        + "a week.";
+        "Profile mainnet-2024, 94 consensus nodes, τ0 800 ms, maximum view duration 910 ms, timeout 1,045 ms; 20 seeds "
+        + "of a 1,000-view epoch. Faulty nodes are drawn per seed and are permanently offline (`off`), publish as late "
+        + "as they can (`late`: 100 ms before the timeout), or `half and half`. The claim is that the deadline holds "
+        + "with 10 % (conservative) to 15 % faulty nodes. On time means within 2.5 s, because one faulty leader at the "
+        + "very end costs two timeouts (2.09 s) that cannot be recovered. A mainnet epoch has 756 times as many views: "
+        + "the loss at the end stays the same and random variation averages out, so what matters is whether the mean "
+        + "view time holds at 800 ms. If its whole confidence interval is above 800 ms here, a weekly epoch misses its "
+        + "deadline by hours; a miss by a few unlucky views here may not occur over a week.";
 
     public Func<FamilyResult> Prepare(Workbench bench)
     {
@@ -47,7 +46,7 @@ internal sealed class DeadlineClaim : IPublishedFigures
         List<Finding> findings = [];
         List<string> rows =
         [
-            "| bad | how | on time | epoch-end error, median, s | never ended | mean view time, s "
+            "| faulty nodes | fault | on time | epoch-end error, median, s | never ended | mean view time, s "
             + "| views left by TC, per 1000 |",
             "|---|---|---|---|---|---|---|",
         ];
@@ -72,12 +71,13 @@ internal sealed class DeadlineClaim : IPublishedFigures
     }
 
     private static string Answer(List<string> answers) =>
-        $"Where does it break? {string.Join("; ", answers)}. The working group's claim is 10 % to be conservative and "
-        + "up to 15 %. The table holds for this world: placement and costs are assumptions, the bad nodes are "
-        + "scattered over the committee, and nothing else goes wrong. What breaks the deadline with nodes off is not "
-        + "single timeouts but their growth: a view is lost with chance L = 1 - (1 - p)², a TC adds a failed round and "
-        + "a QC takes one back, and each beyond six makes the timeout 1.2 times longer. So failed rounds pile up from "
-        + "L = 1/2 (p = 29 %), and the mean timeout without its cap has no bound from 1.2 L / (1 - L) = 1 (p = 26 %).";
+        $"Tolerated share by fault: {string.Join("; ", answers)}. The working group claims 10 % (conservative) to 15 "
+        + "%. The table holds for this model: node placement and processing times are assumptions, faulty nodes are "
+        + "spread over the committee, and there are no other faults. With offline nodes the deadline is missed because "
+        + "of timeout backoff, not single timeouts: a view fails with probability L = 1 - (1 - p)², a TC adds a failed "
+        + "round and a QC removes one, and each round beyond six multiplies the timeout by 1.2. Failed rounds "
+        + "therefore accumulate from L = 1/2 (p = 29 %), and the uncapped mean timeout diverges from 1.2 L / (1 - L) = "
+        + "1 (p = 26 %).";
 }
 
 /// <summary>Epochs with one share of the committee bad in one way.</summary>
@@ -129,7 +129,7 @@ public sealed record DeadlineRow(int Percent, string How, IReadOnlyList<Deadline
             : $"{how}, no share has every epoch on time";
         if (holds == series[^1] && holds.OnTime == holds.Runs) return $"{all}, the largest share tried";
         return series.FirstOrDefault(row => 2 * row.OnTime < row.Runs) is { } broken
-            ? $"{all} and most are not at {Text(broken)}"
+            ? $"{all} and most are late at {Text(broken)}"
             : $"{all} and most still are at {Text(series[^1])}";
     }
 

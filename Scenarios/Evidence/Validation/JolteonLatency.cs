@@ -25,20 +25,21 @@ internal sealed class JolteonLatency : IPublishedFigures
     public HeldAgainst HeldAgainst => HeldAgainst.Measurements;
 
     public string Setup =>
-        "Profile jolteon-aws, publishing at once. Consensus latency is from a block's creation to its first commit "
-        + "anywhere. By the network alone is with no processing at all: 314 to 317 ms follow from half the round trips "
-        + "of AWS's medians, leaders drawn evenly and quorums of ⌊2n/3⌋ + 1 (10 seeds of 1,000 views, 20 of them for "
-        + "warming up). Against the testbed leaders take turns in an order that the seed draws, and the mean is over "
-        + "batches of transactions, which come evenly (40 seeds of 300 views, 20 for warming up). Its means are of "
-        + "five runs with 10,000 transactions per second, their standard deviations 191, 25 and 4 ms for 10, 20 and "
-        + "50 nodes without faults. With nodes off the margin is that deviation.";
+        "Profile jolteon-aws, no publication delay. Consensus latency is the time from a block's creation to its first "
+        + "commit at any node. The network-only rows have no processing time: 314 to 317 ms follow from half of AWS's "
+        + "median round-trip times, uniformly drawn leaders and quorums of ⌊2n/3⌋ + 1 (10 seeds of 1,000 views, 20 of "
+        + "them warm-up). In the testbed rows leaders rotate in an order drawn per seed, and the mean is over "
+        + "transaction batches that arrive at a constant rate (40 seeds of 300 views, 20 of them warm-up). The "
+        + "testbed's means are of five runs at 10,000 transactions per second, with standard deviations of 191, 25 and "
+        + "4 ms for 10, 20 and 50 nodes without faults. With offline nodes the margin is the testbed's standard "
+        + "deviation.";
 
     public Func<FamilyResult> Prepare(Workbench bench)
     {
         List<Func<Finding>> findings = [];
         foreach (int nodes in (int[])[10, 20, 50])
         {
-            Add($"JOLTEON-NET-{Text(nodes)}", $"first commit by the network alone, {Text(nodes)} nodes, s",
+            Add($"JOLTEON-NET-{Text(nodes)}", $"first commit, network only, {Text(nodes)} nodes, s",
                 "half round trips", 0.3155, 0.003, "", ByNetworkAlone(bench, nodes));
         }
 
@@ -57,8 +58,8 @@ internal sealed class JolteonLatency : IPublishedFigures
         foreach ((int off, double seconds, double deviation) in WithFaults)
         {
             string names = string.Join(", ", Enumerable.Range(11 - off, off).Select(i => $"consensus-{i:D3}"));
-            Add($"JOLTEON-10-OFF-{Text(off)}", $"first commit, 10 nodes, {Text(off)} of them off, s", Testbed, seconds,
-                deviation, Unexplained,
+            Add($"JOLTEON-10-OFF-{Text(off)}", $"first commit, 10 nodes, {Text(off)} of them offline, s", Testbed,
+                seconds, deviation, Unexplained,
                 Runs(bench, 10, $"faults: [ {{ crash: {{ nodes: [{names}] }}, during: 0s.. }} ]"));
         }
 
@@ -79,16 +80,16 @@ internal sealed class JolteonLatency : IPublishedFigures
     private const string Fitted = "JOLTEON-50";
 
     private const string WaitingBatches =
-        "the testbed's latency falls with more nodes, as its batches wait to fill and few nodes make few of them; "
-        + "batches are not modelled, so the constant fitted on 50 nodes predicts nearly the same for all";
+        "the testbed's latency falls with more nodes, because batches wait to fill and fewer nodes produce fewer "
+        + "batches; batching is not modelled, so the constant fitted on 50 nodes predicts nearly the same latency for "
+        + "all sizes";
 
     private const string OtherCode =
-        "the constant was fitted on v0.3.0; for the paper's branch some 30 ms in place of its 100 ms would "
-        + "give these figures";
+        "the constant was fitted on v0.3.0; about 30 ms instead of 100 ms would reproduce the paper's branch";
 
     private const string Unexplained =
-        "not explained; the first block after a standstill holds the batches of ten seconds, which may cost its "
-        + "receivers more than the constant";
+        "unexplained; the first block after a stall contains ten seconds of batches, which may take longer to process "
+        + "than the constant";
 
     private static Func<double[]> ByNetworkAlone(Workbench bench, int nodes) => bench.Each(
         WrittenRuns.Of($$"""

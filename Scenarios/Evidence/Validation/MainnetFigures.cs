@@ -22,11 +22,10 @@ internal sealed class MainnetFigures : IPublishedFigures
     public HeldAgainst HeldAgainst => HeldAgainst.Measurements;
 
     public string Setup =>
-        "Profiles mainnet-2024 and mainnet-2023 as shipped, consensus nodes only: 10 seeds of an epoch of 1,000 "
-        + "views for 94 nodes and fewer, 6 seeds of 300 views for 202; 100 views are for warming up. One constant "
-        + "is fitted: what checking a signature takes. It has to explain the runtime before and after February "
-        + "2024, when mainnet changed nothing but its signature library, which then became 4.4 times as fast. Flags "
-        + "are those of the time.";
+        "Profiles mainnet-2024 and mainnet-2023 unchanged, consensus nodes only: 10 seeds of a 1,000-view epoch for up "
+        + "to 94 nodes, 6 seeds of 300 views for 202; 100 views are warm-up. One constant is fitted: the time to "
+        + "verify a signature. It has to explain the protocol runtime before and after February 2024, when mainnet "
+        + "changed only its signature library, to one 4.4 times as fast. Flags are those in use at the time.";
 
     public Func<FamilyResult> Prepare(Workbench bench)
     {
@@ -55,7 +54,8 @@ internal sealed class MainnetFigures : IPublishedFigures
                 Of(slowSignatures, PublicationDelays.ProtocolRuntime)).AsFit(),
             Finding.Of(new Target("runtime-2023", "protocol runtime in April and May 2023, 202 nodes, s", Source,
                 0.827, 0.041), Of(large, PublicationDelays.ProtocolRuntime), Why2023),
-            Finding.Of(new Target("finality-gain", "median finality saved from τ0 1,250 to 800 ms, share", Source,
+            Finding.Of(new Target("finality-gain",
+                "reduction of median finalization time from τ0 1,250 to 800 ms, share", Source,
                 0.36, 0.03), gain, WhyGain) with { Against = HeldAgainst.Authors },
             Finding.Of(new Target("finality-gain-KI0.06", "the same with KI 0.06, share", Source, 0.36, 0.03),
                 testGain) with { Against = HeldAgainst.Authors },
@@ -64,13 +64,14 @@ internal sealed class MainnetFigures : IPublishedFigures
     }
 
     private const string Why2023 =
-        "how many nodes the committee had in April 2023 is not published; 202 are those of November 2022, and a view "
-        + "takes nearly as long as its votes are many";
+        "the committee size in April 2023 is not published; 202 is from November 2022, and the protocol runtime is "
+        + "nearly proportional to the number of votes";
 
     private const string WhyGain =
-        "the published share is (1250 - 800) / 1250, which takes finality to be two views and nothing else; with the "
-        + "shipped KI 0.6 leaders swing between publishing at once and at the upper limit, which makes the median of "
-        + "finality at 800 ms longer than two views. With the KI 0.06 of flow-go's regression test it agrees";
+        "the published share is (1250 - 800) / 1250, which assumes that finalization takes exactly two views. With the "
+        + "default KI of 0.6 the controller oscillates between publishing immediately and its upper limit, so the "
+        + "median finalization time at 800 ms exceeds two views. With the KI of 0.06 from flow-go's regression test it "
+        + "agrees";
 
     private static double[] Gain(RunFigures[] before, RunFigures[] after) =>
     [
@@ -80,7 +81,7 @@ internal sealed class MainnetFigures : IPublishedFigures
 
     private static List<string> Predictions((int Nodes, RunFigures[] Runs)[] predicted, RunFigures[] now)
     {
-        List<string> notes = ["Predictions without a published figure:", ""];
+        List<string> notes = ["Predictions without a published value:", ""];
         foreach ((int nodes, RunFigures[] runs) in predicted)
         {
             notes.Add($"- protocol runtime of {Text(nodes)} nodes: "
@@ -88,7 +89,7 @@ internal sealed class MainnetFigures : IPublishedFigures
         }
 
         notes.Add($"- local timeouts, 94 nodes: {Mean(Of(now, ViewTimes.LocalTimeouts), 1)} per 1000 views; "
-            + $"views that a node leaves through a TC: {Mean(Of(now, ViewTimes.LeftByTc), 1)}");
+            + $"views left by a TC: {Mean(Of(now, ViewTimes.LeftByTc), 1)}");
         return notes;
     }
 
@@ -127,15 +128,15 @@ public sealed class BlockIntervals : IPublishedFigures
 
     public string Id => "intervals";
 
-    public string Title => "Time from one block of mainnet to the next";
+    public string Title => "Block intervals on mainnet";
 
     public HeldAgainst HeldAgainst => HeldAgainst.Measurements;
 
     public string Setup =>
-        "Profile mainnet-2024 as shipped, consensus nodes only, 10 seeds of an epoch of 1,000 views, 100 of them for "
-        + "warming up. Nothing was fitted on intervals. A block's time is when its leader makes it, which is what its "
-        + "header says, and not when the leader publishes it. Measured are the headers of 24 blocks in 20 seconds "
-        + "(`Scenarios/Data/blocks-mainnet.csv`). The margins are what so few leave open.";
+        "Profile mainnet-2024 unchanged, consensus nodes only, 10 seeds of a 1,000-view epoch, 100 of them warm-up. "
+        + "Nothing was fitted on block intervals. A block's timestamp is when its leader builds it, as in its header, "
+        + "not when it is published. The measurement is the headers of 24 blocks in 20 seconds "
+        + "(`Scenarios/Data/blocks-mainnet.csv` in FlowSim's source code). The margins reflect that small sample.";
 
     public Func<FamilyResult> Prepare(Workbench bench)
     {
@@ -169,14 +170,15 @@ public sealed class BlockIntervals : IPublishedFigures
         [
             Finding.Of(new Target("interval-deviation", "standard deviation of the time between blocks, s", Source,
                 Deviation(measured), 0.06), [.. shipped.Select(Deviation)]),
-            Finding.Of(new Target("interval-short", "share of blocks made within 0.6 s of the one before", Source,
+            Finding.Of(new Target("interval-short", "share of blocks built within 0.6 s of their parent", Source,
                 ShortShare(measured), 0.18), [.. shipped.Select(ShortShare)]),
         ],
         [
-            "With the KI of 0.6 that flow-go ships, leaders swing between publishing at once and at the upper limit. "
-                + "Mainnet's do. With the 0.06 of flow-go's regression test they hardly would, and with all nodes in "
-                + "North America they would less. Whether a view's runtime goes to the next leader, who checks votes, "
-                + "or to receivers, who validate the block, so few intervals do not tell.",
+            "With flow-go's default KI of 0.6, the controller oscillates between publishing immediately and its upper "
+                + "limit, and mainnet's intervals show this. With the 0.06 of flow-go's regression test it would "
+                + "hardly oscillate, and with all nodes in North America it would oscillate less. The sample is too "
+                + "small to tell whether the protocol runtime is spent on vote verification at the next leader or on "
+                + "block validation at the receivers.",
             "",
             $"| time between blocks, s | mainnet | {string.Join(" | ", worlds.Select(world => world.World))} |",
             $"|---|---|{string.Concat(worlds.Select(_ => "---|"))}",
@@ -218,19 +220,19 @@ internal sealed class EpochLosses : IPublishedFigures
 
     public string Id => "epochs";
 
-    public string Title => "Lost views of mainnet's epochs";
+    public string Title => "Failed views in mainnet's epochs";
 
     public HeldAgainst HeldAgainst => HeldAgainst.Measurements;
 
     public string Setup =>
-        "Profile mainnet-2024, consensus nodes only. How many views an epoch lost follows from the heights at which "
-        + "rewards were paid (`Scenarios/Data/epochs-mainnet.csv`); epochs with a spork or in fallback mode are left "
-        + "out. With `outages: ordinary` there are 20 seeds of 3,000 views, else 10 of 1,000. In March 2025 one "
-        + "operator's consensus nodes had a wrong network setup, and mainnet made one block per second in place of "
-        + "1.25. How many nodes is not published: 10 of 94 are fitted on that rate. Predicted is that the controller "
-        + "makes good what their views lose. Mainnet's view time from 11 March to 22 April 2025 is from the heights "
-        + "and times of two blocks and the views lost between them; without a controller it would have been 0.803 s, "
-        + "hence the margin.";
+        "Profile mainnet-2024, consensus nodes only. The failed views of an epoch follow from the heights at which "
+        + "rewards were paid (`Scenarios/Data/epochs-mainnet.csv` in FlowSim's source code); epochs with a spork or in "
+        + "epoch fallback mode are excluded. With `outages: ordinary` there are 20 seeds of 3,000 views, otherwise 10 "
+        + "of 1,000. In March 2025 one operator's consensus nodes had a network misconfiguration, and mainnet produced "
+        + "1 block per second instead of 1.25. The number of nodes is not published: 10 of 94 is fitted to that rate. "
+        + "The prediction is that the cruise controller makes up for the failed views. Mainnet's view time from 11 "
+        + "March to 22 April 2025 is derived from the heights and timestamps of two blocks and the failed views "
+        + "between them; without a controller it would have been 0.803 s, hence the margin.";
 
     public Func<FamilyResult> Prepare(Workbench bench)
     {
@@ -248,12 +250,12 @@ internal sealed class EpochLosses : IPublishedFigures
         [
             Finding.Of(new Target("lost-views", "views without a block per 1000, epochs' median", Source, 1.64, 1.4, 2),
                 Of(none, FinalizedChain.LostViews),
-                "on a real network some node is always away for a while, and here none is"),
+                "a real network always has occasional outages, and this run has none"),
             Finding.Of(new Target("lost-views-ordinary", "the same with ordinary outages", Source, 1.64, 0.3, 2),
                 Of(ordinary, FinalizedChain.LostViews)).AsFit(),
-            Finding.Of(new Target("march-2025-blocks", "blocks per second while an operator's nodes were away", March,
-                1, 0.05), Of(wrong, BlockRate.Rate)).AsFit(),
-            Finding.Of(new Target("march-2025-view-time", "mean view time in spite of it, s", March, 0.8, 0.001, 4),
+            Finding.Of(new Target("march-2025-blocks", "blocks per second while an operator's nodes were offline",
+                March, 1, 0.05), Of(wrong, BlockRate.Rate)).AsFit(),
+            Finding.Of(new Target("march-2025-view-time", "mean view time in that period, s", March, 0.8, 0.001, 4),
                 Of(wrong, ViewTimes.Mean)),
         ], Table(none, ordinary, wrong));
     }
@@ -266,18 +268,18 @@ internal sealed class EpochLosses : IPublishedFigures
         string share = (epochs.Max(epoch => epoch.Lost) / away).ToString("P0", CultureInfo.InvariantCulture);
         return
         [
-            "| views lost per 1,000 | epochs or runs | median | least | most |", "|---|---|---|---|---|",
+            "| failed views per 1,000 | epochs or runs | median | min | max |", "|---|---|---|---|---|",
             .. epochs.GroupBy(epoch => epoch.Year, StringComparer.Ordinal)
                 .Select(year => Row($"mainnet, {year.Key}", [.. year.Select(epoch => epoch.Lost)])),
-            Row("simulated, no node off", Of(none, FinalizedChain.LostViews)),
+            Row("simulated, no node offline", Of(none, FinalizedChain.LostViews)),
             Row("simulated, ordinary outages", Of(ordinary, FinalizedChain.LostViews)),
-            Row("simulated, 10 nodes off", Of(wrong, FinalizedChain.LostViews)),
+            Row("simulated, 10 nodes offline", Of(wrong, FinalizedChain.LostViews)),
             "",
-            "Most is the epoch that ended on 19 March 2025. With 10 nodes off all the time it would have lost "
-                + FormattableString.Invariant($"{away:F0}; so they were away for {share} of that week."),
+            "The maximum is the epoch that ended on 19 March 2025. With 10 nodes always offline it would be "
+                + FormattableString.Invariant($"{away:F0}, so they were offline for {share} of that week."),
             "",
-            "Epochs after June 2025 were not looked at. Predicted for an ordinary one is what ordinary outages lose, "
-                + "and a mean view time of 0.800 s.",
+            "Epochs after June 2025 were not examined. For an ordinary epoch the model predicts the failed views of "
+                + "ordinary outages and a mean view time of 0.800 s.",
         ];
     }
 
@@ -319,11 +321,11 @@ internal sealed class SevenNodes : IPublishedFigures
     public HeldAgainst HeldAgainst => HeldAgainst.Measurements;
 
     public string Setup =>
-        "Profile testnet-2024: seven nodes in one region, τ0 800 ms; 20 seeds of an epoch of 1,000 views, 100 of them "
-        + "for warming up. Until August 2024 a leader's controller observed its own block when it was built, not when "
-        + "it was published, and views were shorter than the controllers' own target (flow-go pull requests 6379 and "
-        + "6392). cruisectl/README.md shows that without printing how much; the 5 to 10 % are second-hand. Measured is "
-        + "1 less mean view time over mean target view duration.";
+        "Profile testnet-2024: seven nodes in one region, τ0 800 ms; 20 seeds of a 1,000-view epoch, 100 of them "
+        + "warm-up. Until August 2024 a leader's controller observed its own block at construction instead of at "
+        + "publication, and views were shorter than the controller's target (flow-go pull requests 6379 and 6392). "
+        + "flow-go's cruisectl/README.md shows this without a number; the 5 to 10 % are second-hand. The value is 1 "
+        + "minus the ratio of mean view time to mean target view duration.";
 
     public Func<FamilyResult> Prepare(Workbench bench)
     {

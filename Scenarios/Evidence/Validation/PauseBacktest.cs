@@ -13,20 +13,21 @@ internal sealed class PauseBacktest : IPublishedFigures
 
     public string Id => "hcu-backtest";
 
-    public string Title => "Each booked pause of execution predicted from the others";
+    public string Title => "Leave-one-out prediction of recorded HCU pauses";
 
     public HeldAgainst HeldAgainst => HeldAgainst.Measurements;
 
     public string Setup =>
-        "For each update, one constant of the model is fitted so that the median simulated pause is the median of what "
-        + "was booked for all other updates. Then 80 % of the simulated pauses make the interval for the one left out. "
-        + "The runs are those of `hcu-pause` with a ledger service, 60 seeds each, by hand and at once. The model's "
-        + "switch `ledger` keeps two regimes apart: until 2026-02-13 each process loaded its state, since 2026-02-24 a "
-        + "service holds it. While the state was loaded there are two constants to fit, and both are tried: the time "
-        + "for loading, with operators as assumed (lognormal, median 5 min, sigma 0.6), or the median time until a "
-        + "node is back, with that sigma. With the service it is the time to reach it. Pauses are booked in whole "
-        + "minutes, and with the service in hundredths, so that intervals are rounded likewise. Margins were stated "
-        + "before the first run; that the second constant would do better was seen in a calculation before it.";
+        "For each height-coordinated upgrade (HCU), one model constant is fitted so that the median simulated pause "
+        + "equals the median recorded pause of all other HCUs. The central 80 % of the simulated pauses are the "
+        + "prediction interval for the one left out. The runs are those of `hcu-pause` with a ledger service, 60 seeds "
+        + "each for manual and automatic restarts. The switch `ledger` separates two periods: until 2026-02-13 each "
+        + "process loaded its state, and since 2026-02-24 a ledger service holds it. For the first period two "
+        + "constants are tried: the time to load the state, with the assumed operator delay (lognormal, median 5 min, "
+        + "sigma 0.6), or the median time until a node is back, with that sigma. For the second it is the time to "
+        + "connect to the service. Pauses are recorded in whole minutes (hundredths with the service), and the "
+        + "intervals are rounded likewise. The margins were fixed before the first run; a calculation before that run "
+        + "had already shown that the second constant would do better.";
 
     public Func<FamilyResult> Prepare(Workbench bench)
     {
@@ -38,12 +39,12 @@ internal sealed class PauseBacktest : IPublishedFigures
             return Compare(
                 Half(hand),
                 new Fit("loading", "time to load the state", BookedPauses.InProcess, 0, Shifted(hand),
-                    "updates of 5 min and of 12 lie outside: the time for loading is not one constant"),
+                    "the pauses of 5 and 12 min are outside the interval: the time to load the state is not constant"),
                 new Fit("return", "median time until a node is back", BookedPauses.InProcess, 0, Scaled(hand),
-                    "all that lie outside are booked with 5 min, from October 2024 to April 2025. 17 of 22 are about "
-                    + "80 %, but so few updates cannot show it within the margin"),
+                    "all misses are recorded as 5 min, from October 2024 to April 2025. 17 of 22 is about 80 %, but "
+                    + "the sample is too small to show that within the margin"),
                 new Fit("reach", "time to reach the service", BookedPauses.Service, 2, Shifted(once),
-                    "four equal rows show nothing"));
+                    "four identical values are no evidence"));
         };
     }
 
@@ -56,7 +57,7 @@ internal sealed class PauseBacktest : IPublishedFigures
     {
         List<string> notes =
         [
-            "| update | booked, min | " + string.Join(" | ", fits.Select(fit => fit.Fitted)) + " |",
+            "| update | recorded, min | " + string.Join(" | ", fits.Select(fit => fit.Fitted)) + " |",
             $"|---|---|{string.Concat(fits.Select(_ => "---|"))}",
         ];
         foreach (BookedPauses regime in fits.Select(fit => fit.Booked).Distinct())
@@ -70,25 +71,25 @@ internal sealed class PauseBacktest : IPublishedFigures
         }
 
         notes.Add("");
-        notes.Add("Some rows are repeats: ten of the 22 are booked with 9 min, and all four with the service alike, so "
-            + "that a pause is often predicted from itself. Without updates that are booked like the one before, "
+        notes.Add("Some values repeat: ten of the 22 are recorded as 9 min, and all four with the service are equal, "
+            + "so a pause is often predicted from itself. Excluding updates recorded with the previous one's value, "
             + string.Join(", ", fits.Select(fit =>
             {
                 BookedPauses once = fit.Booked.WithoutRepeats;
                 return once.Updates.Count == 1
                     ? $"nothing is left to predict `{fit.Name}` from"
                     : string.Create(CultureInfo.InvariantCulture,
-                        $"{fit.Inside(once)} of {once.Updates.Count} lie inside by `{fit.Name}`");
+                        $"{fit.Inside(once)} of {once.Updates.Count} are covered by `{fit.Name}`");
             })) + ".");
         notes.Add("");
         notes.Add(string.Create(CultureInfo.InvariantCulture,
             $"Fitted on all updates without the service, half of the nodes are back after {half:F1} min. ")
-            + "`flowsim brief` takes that for nodes that are started by hand.");
+            + "`flowsim brief` uses that value for manual restarts.");
         return new FamilyResult([.. fits.Select(Of)], notes);
     }
 
     private static Finding Of(Fit fit) => Finding.OfShare(
-        new Target($"backtest-{fit.Name}", $"booked pauses inside the 80 % interval; fitted: {fit.Fitted}",
+        new Target($"backtest-{fit.Name}", $"recorded pauses inside the 80 % interval; fitted: {fit.Fitted}",
             string.Create(CultureInfo.InvariantCulture, $"agendas of onflow/flow, {fit.Booked.Updates.Count} updates"),
             Promised, Margin, 2), fit.Inside(fit.Booked), fit.Booked.Updates.Count,
         fit.Explanation);
@@ -201,21 +202,22 @@ internal sealed class CoordinatedPause : IPublishedFigures
 
     public string Id => "hcu-pause";
 
-    public string Title => "Pause of execution at an update of execution nodes at a height";
+    public string Title => "Execution pause during a height-coordinated upgrade";
 
     public HeldAgainst HeldAgainst => HeldAgainst.Measurements;
 
     public string Setup =>
-        "Profile mainnet-2025 with its 7 execution nodes, and as many others as it takes to make blocks every 0.8 s (7 "
-        + "consensus, one cluster of 4, 6 verification, 3 access nodes): the pause is an order statistic over "
-        + "execution nodes, to which others matter only by certified and final blocks. 20 seeds; 60 with the service, "
-        + "as 20 left the closed form undecided (`Validation/hcu-pause.yaml`). Everybody does as told: all execution "
-        + "nodes end at the height with the old image and start with the new. What operators take is an ASSUMPTION "
-        + "(lognormal, median 5 min, sigma 0.6), and so is *at once*, which needs something that swaps the moment a "
-        + "node ends. Loading the state takes 10 min (flow-go issue 8308), reaching a ledger service 8 s, which was "
-        + "read off the booked 0.13 min. Margins were stated before these runs, though after one seed of three of the "
-        + "four ways was seen: the standard deviation of the booked pauses, half of the booked 0.13 min, and a tenth "
-        + "of an operator's median for the closed form (mean of the second smallest of 7 lognormal times).";
+        "Profile mainnet-2025 with its 7 execution nodes and just enough other nodes to produce a block every 0.8 s (7 "
+        + "consensus, one cluster of 4, 6 verification, 3 access): the pause is an order statistic over execution "
+        + "nodes, and other roles matter only through certified and finalized blocks. 20 seeds; 60 with the ledger "
+        + "service, as 20 left the closed form undecided (`Validation/hcu-pause.yaml` in FlowSim's source code). All "
+        + "operators follow the plan: every execution node stops at the height on the old image and restarts on the "
+        + "new one. The delay of a manual restart (*by hand*) is an ASSUMPTION (lognormal, median 5 min, sigma 0.6), "
+        + "and so is *at once*, which needs automation that swaps the image as soon as a node exits. Loading the state "
+        + "takes 10 min (flow-go issue 8308); connecting to a ledger service takes 8 s, derived from the recorded 0.13 "
+        + "min. The margins were fixed before these runs, but after one seed of three of the four variants had been "
+        + "seen: the standard deviation of the recorded pauses, half of the recorded 0.13 min, and 10 % of the median "
+        + "operator delay for the closed form (mean of the second smallest of 7 lognormal delays).";
 
     public Func<FamilyResult> Prepare(Workbench bench)
     {
@@ -249,7 +251,7 @@ internal sealed class CoordinatedPause : IPublishedFigures
             Of(loadAtOnce, BookedPauses.InProcess.StandardDeviation, ""),
             Of(reachByHand, ServiceMargin, WhyReachByHand),
             Of(reachAtOnce, ServiceMargin, "").AsFit(),
-            Finding.Of(new Target("pause-by-hand-more", "pause by hand less that at once with the service, paired, min",
+            Finding.Of(new Target("pause-by-hand-more", "manual minus automatic restart, with the service, paired, min",
                 "closed form HCU-RETURN-7", Second(7), ReturnMargin), Less(reachByHand, reachAtOnce)),
         ];
         return new FamilyResult(findings, Notes([loadByHand, loadAtOnce, reachByHand, reachAtOnce]));
@@ -259,16 +261,17 @@ internal sealed class CoordinatedPause : IPublishedFigures
     private const double Reach = 8 / SecondsPerMinute;
 
     private const string WhyLoadByHand =
-        "two things add up, minutes until an operator acts and ten for loading. 19 of the 22 booked pauses are shorter "
-        + "than the loading alone, five of them 5 min, so that it was often faster than the issue says, or a node had "
-        + "the new image and its state ready before. At once it agrees, but the booked spread of 2.3 min is a wide "
-        + "margin, and ten of the 22 are booked with 9 min, which looks like a usual value rather than a measurement";
+        "the operator delay and 10 min of state loading add up. 19 of the 22 recorded pauses are shorter than the "
+        + "loading alone, five of them 5 min, so loading was often faster than the issue says, or a node was prepared "
+        + "with the new image and its state. The automatic variant agrees, but the recorded standard deviation of 2.3 "
+        + "min is a wide margin, and ten of the 22 are recorded as 9 min, which looks like a nominal value rather than "
+        + "a measurement";
 
     private const string WhyReachByHand =
-        "nobody who is called when a node ends is back in 8 s: at these updates the swap was automatic, or the new "
-        + "process stood ready beside the old. With that assumption see pause-service-at-once: the model is 1.7 s "
-        + "above what is booked, as a node ends only once the boundary is final, so that reaching the service takes "
-        + "6 s if the booked 8 s are all of the pause";
+        "no operator restarts a node within 8 s: in these upgrades the swap was automatic, or the new process was on "
+        + "standby. For that assumption see pause-service-at-once: the model is 1.7 s above the recorded value, "
+        + "because a node exits only once the boundary is finalized. If the recorded 8 s are the whole pause, "
+        + "connecting to the service takes 6 s";
 
     private static Finding Of(Swap way, double margin, string why) => Finding.Of(
         new Target($"pause-{way.Name}", $"execution pause, {way.Name.Replace('-', ' ')}, min",
@@ -286,10 +289,10 @@ internal sealed class CoordinatedPause : IPublishedFigures
     {
         List<string> notes =
         [
-            "Minutes: booked as mean; median (range, n), and what the closed form says: the mean second smallest time "
-            + "to be back (by hand), and the restart itself. What the model has beyond it is the wait until the "
-            + "boundary is final, and the execution of the first block.", "",
-            "| way | booked | simulated mean | median (range) | residual | closed form, 7 nodes | 5 nodes |",
+            "All values are in minutes. Recorded pauses are given as mean; median (range, n). The closed form is the "
+            + "mean of the second smallest operator delay (by hand) plus the restart itself. The model adds the wait "
+            + "for the boundary to be finalized and the execution of the first block.", "",
+            "| variant | recorded | simulated mean | median (range) | residual | closed form, 7 nodes | 5 nodes |",
             "|---|---|---|---|---|---|---|",
         ];
         foreach (Swap way in ways) notes.Add(way.ToText());

@@ -27,17 +27,17 @@ internal sealed class TransactionLatency : IPublishedFigures
 
     public string Id => "transactions";
 
-    public string Title => "Transactions from the client to the seal";
+    public string Title => "Transaction latency from submission to seal";
 
     public HeldAgainst HeldAgainst => HeldAgainst.Measurements;
 
     public string Setup =>
-        "Profile mainnet-2025 as shipped: 409 nodes, 5 transactions per second, 6 seeds of 300 views, 30 of them "
-        + "for warming up. One service time is fitted, serve-call (497 ms), on the median of submission. The probe "
-        + "is a client that asks its access node and asks again a second after each answer; so are the clients "
-        + "here. The measured 99th percentiles (32 s with executed equal to sealed) look like an artefact of the "
-        + "probe and are left out. For the two view times consensus flags are those of the time and all else is the "
-        + "same; differences are paired by seed.";
+        "Profile mainnet-2025 unchanged: 409 nodes, 5 transactions per second, 6 seeds of 300 views, 30 of them "
+        + "warm-up. One processing time, serve-call (497 ms), is fitted to the median submission latency. The probe is "
+        + "a client that polls its access node one second after each response, as the simulated clients do; "
+        + "`told-executed` and `told-sealed` are the latencies that it observes. The measured 99th percentiles (32 s "
+        + "for both executed and sealed) look like an artefact of the probe and are excluded. The two view times use "
+        + "the consensus flags of their period and are otherwise identical; differences are paired by seed.";
 
     public Func<FamilyResult> Prepare(Workbench bench)
     {
@@ -65,22 +65,23 @@ internal sealed class TransactionLatency : IPublishedFigures
             "from told executed to told sealed, medians, s", "the same probe", 3.70, LargeMargin),
             [.. now.Select(run => run[PipelineMetrics.ToldSealed[1]] - run[PipelineMetrics.ToldExecuted[1]])]));
         findings.Add(Finding.Of(new Target("tx-finality-gain",
-            "time to finality saved from τ0 1,250 to 800 ms, share; projected 15 to 18 %", WorkingGroup, 0.165, 0.015),
+            "reduction of time to finality from τ0 1,250 to 800 ms, share; projected 15 to 18 %",
+            WorkingGroup, 0.165, 0.015),
             Gain(before, now, PipelineMetrics.TimeToFinality[1])) with
         { Against = HeldAgainst.Authors });
         findings.Add(Finding.Of(new Target("tx-consensus-finality-gain",
-            "consensus finality saved in the same runs, share", WorkingGroup, 0.36, 0.03),
+            "reduction of block finalization time in the same runs, share", WorkingGroup, 0.36, 0.03),
             Gain(before, now, FinalityTimes.P50),
-            "see finality-gain: the swing of the shipped KI 0.6 at 800 ms") with
+            "see finality-gain: the default KI of 0.6 oscillates at 800 ms") with
         { Against = HeldAgainst.Authors });
         return new FamilyResult(findings, Predictions(before, now));
     }
 
     private static string WhyOf(string name) => name switch
     {
-        "told-executed" => "where access nodes hear of collections late, the model has it a little later than the "
-            + "probe: how evenly clusters share the load and how many collections they make a second is assumed",
-        "told-sealed" => "the measured quantiles lie 3.9 s apart, the model's 3.1 s",
+        "told-executed" => "when access nodes receive collections late, the model is slightly slower than the "
+            + "probe: the load balance between clusters and their collection rate are assumptions",
+        "told-sealed" => "the measured p10 and p90 are 3.9 s apart, the model's 3.1 s",
         _ => "",
     };
 

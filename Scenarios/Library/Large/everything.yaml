@@ -1,26 +1,22 @@
-# Everything at once: 401 nodes in five roles, three shortened epochs with joiners and leavers in every role, two
-# version boundaries, operators who swap execution nodes when they end there, a staged rollout of verification nodes,
-# and flags of cruise control that a working group might compare.
+# All features together: 401 nodes in five roles, three shortened epochs with nodes joining and leaving in every role,
+# two version boundaries at which operators swap the execution nodes, a staged rollout of verification nodes, and cruise
+# control flags to compare.
 #
-# Expected by the rules: no lost finality at the switchovers; execution and sealing pause at each boundary until two
-# execution nodes are back (5 minutes by the operators, and 8 seconds to reach the ledger's service), and those who
-# join know what governance set. Images behave alike, so nothing diverges.
+# Expected: no finalization downtime at the switchovers. Execution and sealing pause at each boundary until two
+# execution nodes are back (5 min for operators, 8 s to connect to the ledger service), and joining nodes know what
+# governance set. The images execute identically, so nothing diverges. The health gate stops the verification rollout
+# after its first wave, because the first upgrade makes sealing lag by over 100 blocks.
 #
-# Found on the way: with 640 ms for a block, epochs of 1,500 views and boundaries at 1,300 and 2,900, a
-# pause of 265 s ended in fallback. Blocks come every 800 ms, so a backlog of 330 blocks is worked off in 1,650; the
-# next setup is sealed late, and its key generation is not over in time. So boundaries lie just behind the commitment
-# here, phases have 450 views, and a block takes 300 ms, more than the 33 to 167 ms at which execution nodes catch up.
-# An update in a shortened epoch is not one in a week of mainnet.
-# The gate ends the rollout of verification nodes after its first wave: the first update holds sealing up for over 100
-# blocks, and operators wait with further changes while it lags.
+# In a shortened epoch, the backlog after a pause can delay the next epoch setup enough to fail the DKG. So the
+# boundaries come just after the epoch commit, DKG phases have 450 views, and executing a block takes 300 ms (33 to 167
+# ms on mainnet). The results do not carry over to a week-long epoch.
 #
-# Size: roles in mainnet's proportions but for 40 consensus nodes; epochs of 2,000 views. One seed: digest
-# 09a7722e9f80dcde021a320e18e96543, 28.3 million messages in 84 CPU-seconds on a busy machine, with all oracles on (one
-# run). `.ci/run` repeats it.
+# Scale: mainnet's roles, but 40 consensus nodes; epochs of 2,000 views; one seed.
+# Digest (checked in CI): 09a7722e9f80dcde021a320e18e96543
 format: 2
 scenarios:
   - name: everything
-    question: What do two height-coordinated updates cost a network whose members change at every epoch?
+    question: What is the impact of two height-coordinated upgrades on a network whose members change every epoch?
     profile: mainnet-2025
     nodes: { consensus: 44, collection: 109, execution: 8, verification: 120, access: 120 }
     pipeline:

@@ -1,20 +1,16 @@
-# A network of mainnet's proportions over a switchover at which a tenth of the nodes of every role leaves and as many
-# join.
+# A mainnet-size network across an epoch switchover at which 10 % of the nodes of every role are replaced.
 #
-# Expected by the rules: no view lost, the epoch ends within a second of its target (cruise control), the key
-# generation comes to one key that all its participants share, and everybody who joins has caught up long before.
+# Expected: no view fails, the epoch ends within 1 s of its target, the DKG succeeds for all participants, and all
+# joining nodes have caught up well in advance.
 #
-# Size: all 409 nodes, of which 86 of 94 consensus nodes make the key, but 4 transactions a second instead of 20, and an
-# epoch of 4,000 views instead of 756,000: staking of 200 (mainnet 720,000), three phases of 900 (mainnet 3,000), and
-# flow-go's threshold of 1,000. Digest of seed 1: b7dbe64b7998172d2db48c66f7145be5; 51.5 million messages in 65
-# CPU-seconds on a busy machine, with all oracles on (one run). `.ci/run` repeats it.
-#
-# Found (n=1): the epoch ends 0.06 s off its target, no view is lost, who joins is ready long before its epoch, and all
-# 86 have the key.
+# Scale: all 409 nodes, with 86 of 94 consensus nodes in the DKG; 4 transactions per second; an epoch of 4,000 views
+# instead of 756,000, with a staking phase of 200 (mainnet: 720,000), three DKG phases of 900 (mainnet: 3,000), and
+# flow-go's safety threshold of 1,000.
+# Digest of seed 1 (checked in CI): b7dbe64b7998172d2db48c66f7145be5
 format: 2
 scenarios:
   - name: mainnet-turnover
-    question: Does a switchover cost mainnet finality or time when a tenth of every role changes?
+    question: Does an epoch switchover that replaces 10 % of every role stall mainnet or delay the epoch?
     profile: mainnet-2025
     pipeline: { workload: { rate: 4 } }
     epoch: { views: 4000, target-view-time: 800ms }

@@ -1,9 +1,9 @@
-# How far do intervals and verdicts hold, where events are rare and where the network stands still? Six worlds of four
-# or seven nodes, cheap enough for thousands of runs: flowsim audit Scenarios/Library/Studies/audit.yaml
+# Confidence interval coverage and false verdict rates, including rare events and stalls. Six scenarios of four or seven
+# nodes, fast enough for thousands of runs: flowsim audit Scenarios/Library/Studies/audit.yaml
 format: 2
 scenarios:
   - name: calm
-    question: How far do verdicts hold while nothing goes wrong?
+    question: How reliable are verdicts without faults?
     profile: mainnet-2024
     nodes: &nodes { consensus: 7, collection: 0, execution: 0, verification: 0, access: 0 }
     epoch: &epoch { views: 2000, target-view-time: 800ms }
@@ -18,11 +18,11 @@ scenarios:
         hotstuff-happy-path-max-round-failures: 8
       - name: small-gain
         constants: { KI: 0.06 }
-      - name: same-gain                        # so little other that no figure should differ
+      - name: same-gain                        # nearly identical, so no metric should differ
         constants: { KI: 0.6001 }
 
   - name: rare-crash
-    question: How far do verdicts hold if a short crash costs a view in a fifth of the runs?
+    question: How reliable are verdicts if a short crash fails a view in 20 % of the runs?
     profile: mainnet-2024
     nodes: *nodes
     epoch: *epoch
@@ -34,7 +34,7 @@ scenarios:
     sets: *sets
 
   - name: storm
-    question: How far do verdicts hold while packets are lost and nodes crash?
+    question: How reliable are verdicts under packet loss and crashes?
     profile: mainnet-2024
     nodes: *nodes
     epoch: *epoch
@@ -49,7 +49,7 @@ scenarios:
     sets: *sets
 
   - name: two-away
-    question: How far do verdicts hold if two of seven nodes are away for a minute?
+    question: How reliable are verdicts if two of seven nodes are offline for a minute?
     profile: mainnet-2024
     nodes: *nodes
     epoch: *epoch
@@ -62,7 +62,7 @@ scenarios:
     sets: *sets
 
   - name: rare-harm
-    question: How far do verdicts hold if a set is a little faster, but much slower in the 8 % in which a node goes down?
+    question: How reliable are verdicts if a set is slightly faster, but much slower in the 8 % of runs with an outage?
     profile: mainnet-2024
     nodes: *nodes
     epoch: *epoch
@@ -76,7 +76,7 @@ scenarios:
       - { name: short, epoch: { target-view-time: 700ms }, hotstuff-min-timeout: 5s }
 
   - name: standing-still
-    question: How far do verdicts hold between equal sets if a third of the runs stand still for a while?
+    question: How reliable are verdicts between equal sets if a third of the runs stall for a while?
     profile: mainnet-2024
     nodes: { consensus: 4, collection: 0, execution: 0, verification: 0, access: 0 }
     epoch: *epoch
@@ -85,6 +85,6 @@ scenarios:
     outages: { of: { role: consensus }, every: 4m, for: 20s }
     may-halt: true
     decides: *decides
-    sets:                                    # they differ only in the order in which nodes lead
+    sets:                                    # they differ only in leader order
       - { name: order-a, epoch: { leaders: [consensus-001, consensus-002, consensus-003, consensus-004] } }
       - { name: order-b, epoch: { leaders: [consensus-002, consensus-001, consensus-004, consensus-003] } }

@@ -1,18 +1,15 @@
-# What does a committee do whose nodes run with different flags, as they do for days while operators restart? And what if
-# the protocol state sets the flags for everybody from a view on? The old timeout is 2.5 s, the new one flow-go's 1.045 s;
-# four of forty consensus nodes are off, so that views are lost and timeouts matter.
+# Consensus nodes with mixed flags, as during the days in which operators restart, compared with setting the flags for
+# all nodes at one view through the protocol state. The old timeout is 2.5 s, the new one flow-go's 1.045 s. Four of 40
+# consensus nodes are offline, so views fail and timeouts matter.
 #
-# Expected, written before the first run: a node gives up on a view as soon as a third of the weight has, whatever its own
-# timeout. So a lost view takes the new, shorter timeout as soon as more than a third have it: half/half is as good as all
-# new, a quarter is as bad as all old, and a rollout takes effect not little by little but when it passes a third. Set at a
-# view, everybody changes at once, and the view before is the last long one.
-# Found (10 seeds, 50 runs, 49 CPU-seconds): so it is. The 99th percentile of the wait until a transaction is final is 14.6
-# s with the old timeout and 14.5 s if a quarter has the new one; it is 7.3 s with the new one, 7.4 s if half have it, and
-# 7.7 s if it is set at view 60.
+# Expected: a node times out as soon as more than a third of the weight has (a partial TC), whatever its own timeout. So
+# the shorter timeout applies once more than a third use it: 50 % is as good as all new, and 25 % as bad as all old. A
+# rollout takes effect in one step, not gradually. Set through the protocol state, all nodes change at the same view.
+# Results: docs/findings.md.
 format: 2
 scenarios:
   - name: alike
-    question: What does the new timeout bring if all have it?
+    question: What does the new timeout gain if all nodes use it?
     profile: mainnet-2025
     nodes: &nodes { consensus: 40, collection: 4, execution: 3, verification: 4, access: 1 }
     pipeline: &pipeline { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
@@ -25,7 +22,7 @@ scenarios:
       - { name: old, hotstuff-min-timeout: 2500ms }
       - { name: new, hotstuff-min-timeout: 1045ms }
   - name: half
-    question: And if half of the nodes have it?
+    question: What does the new timeout gain if half of the nodes use it?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -41,7 +38,7 @@ scenarios:
     decides: *decides
     sets: &old [ { name: old, hotstuff-min-timeout: 2500ms } ]
   - name: quarter
-    question: And if a quarter has it?
+    question: What does the new timeout gain if 25 % of the nodes use it?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -55,7 +52,7 @@ scenarios:
     decides: *decides
     sets: *old
   - name: at-a-view
-    question: And if the protocol state sets it for everybody, early in the run?
+    question: What does the new timeout gain if the protocol state sets it for all nodes early in the run?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline

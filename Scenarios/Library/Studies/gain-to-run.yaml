@@ -1,8 +1,8 @@
-# Which integral gain should the network run? Quoted in docs/findings.md.
+# Which integral gain should the network use? Results: docs/findings.md.
 format: 2
 scenarios:
   - name: gain-to-run
-    question: Which integral gain makes transactions final soonest, whatever goes wrong?
+    question: Which integral gain gives the lowest finality latency under all conditions?
     profile: mainnet-2024
     nodes: { consensus: 30, collection: 0, execution: 0, verification: 0, access: 0 }
     epoch: { views: 500, target-view-time: 800ms }

@@ -1,60 +1,55 @@
-# How often do nodes that come back diverge, what does it cost, and which of the working group's wishes does a strategy
-# grant, with an image without faults and with one that slips on one chunk in 500? The tables (strategy against how a
-# node comes back; strategy against rollout) and the scoreboard of the limitations and goals of the meetings of
-# 2024-02-22 and 2024-03-28.
+# Upgrade strategies compared: how often rejoining nodes diverge, how much downtime results, and which of the working
+# group's goals each strategy meets, with a correct image and with one that has a bug on one chunk in 500. It produces
+# two tables (strategy by kind of rejoin, strategy by rollout) and a scoreboard of the limitations and goals from the
+# meetings of 2024-02-22 and 2024-03-28. Results: docs/findings.md.
 #
 #   flowsim run Scenarios/Library/Studies/headline.yaml
 #
-# The same command goes on after an interruption. Not run by the tests.
+# The same command resumes after an interruption. The tests do not run this file.
 #
-# How early or late a node is in these runs is an accident of the example. So what counts is whether it executes by
-# wrong rules at all, what an hour of that comes to, how long nobody finds it, and when the network is back to normal.
-# Starts of the node in question count, not those that everybody's plan has.
+# How early or late a node is here is arbitrary, and it may not meet an affected chunk before the run ends. So the
+# tables report whether it executes under the wrong rules at all, the probability of divergence within an hour of that,
+# the time to detection and the recovery time. Only the starts of that node count, not the planned ones.
 #
-# Strategies: height-coordinated updates, in which verification nodes are held to the height like execution nodes,
-# which flow-go does not do; "by hand" is flow-go as it is: verification nodes are changed within 8 s around the
-# height. All roles held to heights of their own. Protocol versions with an image that has the old and the new rules;
-# with a node that brings one without the old rules; and with a canary that runs for 150 s before the others follow. A
-# version of execution alone, and one that waits until consensus is ready. A flag in the beacons, as documented and as
-# coded, and a height that is compiled in. Everybody as it suits ("rolling") with an image that is not compatible. A
-# spork, for comparison: its starts are those of new nodes, so most classes do not arise. flow-go has the first three,
-# rolling and sporks; execution does not follow its protocol version yet.
+# Strategies:
+#  - Height-coordinated upgrades (HCUs) in which verification nodes also stop at the height, which flow-go does not do;
+#    "by hand", flow-go as it is, with verification nodes swapped within 8 s of the height; and all roles at their own
+#    heights.
+#  - Protocol versions with an image that has both rule sets; with a node whose image lacks the old rules; and with a
+#    canary that runs for 150 s before the others follow.
+#  - A separate execution version, and a version that waits for consensus nodes to signal readiness.
+#  - A flag in the version beacons, as documented and as implemented, and a compiled-in height.
+#  - Uncoordinated ("rolling") with an incompatible image.
+#  - A spork, for comparison. All its starts are of new nodes, so most rejoin classes do not occur.
+# flow-go has HCUs, protocol versions, rolling upgrades and sporks; its execution does not follow the protocol version
+# yet.
 #
-# Expected, written before the first run, for an execution node:
-#   comes back                  hcu, memory only     hcu, snapshots       versions, flags, heights in images
+# Expected for an execution node ("exposed": it executes blocks under the wrong rules):
+#   rejoins, image              hcu, memory only     hcu, snapshots       versions, flags, compiled-in heights
 #   before the change, new      exposed              exposed              not exposed
 #   after it, old               stops                stops                stops; a compiled-in height: exposed
 #   after it, new               exposed              exposed              not exposed
 #   from a backup, new          exposed              exposed              not exposed
 #   as a new node, old          exposed              stops                stops; a compiled-in height: exposed
 #   as a new node, new          exposed              exposed              not exposed
-# An image without the old rules stops where one with both goes on. With a slip: where everybody changes at one point
-# (hcu, spork) all slip alike, and wrong blocks are sealed that nobody notices. Where old and new software run side by
-# side for minutes (versions, flags, rolling) two execution nodes come to contradicting results, and the network halts.
-# The canary saves it if a slip comes while it runs alone, which at these 1.7 chunks a second takes five minutes on
-# average.
+# An image without the old rules stops where one with both continues. With the bug: if all nodes switch at one point
+# (hcu, spork), they agree and incorrect results are sealed undetected. If old and new software run side by side for
+# minutes (versions, flags, rolling), execution results conflict and the network halts. The canary prevents this if the
+# bug triggers while it runs alone, which at 1.7 chunks per second takes five minutes on average. Two of six execution
+# nodes are late in every run; where nothing stops them (compiled-in height, rolling), the network halts even without
+# the bug.
 #
-# Found: the table as expected, under all five seeds. With an image without faults protocol versions meet every
-# criterion under every seed, in all three forms, and so does a version that waits for consensus, but for the case that
-# it does not have. With a slip the expectation holds (20 seeds, scenario goes-on): under protocol versions the network
-# goes on in 6 of 20 runs, and with the canary in 18. Under updates at a height it goes on in all 20, and in 7 of them
-# wrong blocks were sealed that nobody noticed. Two of six execution nodes are late in every run: where nothing stops
-# them (a compiled-in height, rolling) they contradict the others, and the network halts without any slip. Not
-# expected: a node that is restored or early does not always meet a wrong chunk before the run ends; that is why the
-# tables have the chance within an hour.
-#
-# Size: 7 consensus nodes, one cluster of 4, 6 execution and 12 verification nodes: who comes back is one node, and
-# what it does depends on its own image, disk and beacons; more nodes only cost time. Epochs of 300 views with joiners
-# in the second; those who join when the change is past have a grid of their own, as 90 s from the pause of an update
-# to the next setup of an epoch are too few for its key generation with phases of 20 s. The height is announced 144 s
-# ahead with a freeze period of 10 blocks. One node of each role is in no rollout: the late ones. State is kept by a
-# ledger service. Operators take 40 s (median) instead of minutes. Clients send a transaction every other second, so a
-# block has 1.4 chunks. Execution takes 160 ms a block, five times as fast as blocks come (an assumption; it says how
-# fast nodes catch up).
+# Scale: 7 consensus nodes, one cluster of 4, 6 execution and 12 verification nodes; a rejoining node's behaviour
+# depends only on its own image, database and beacons. Epochs have 300 views, and nodes join in the second. Nodes that
+# join after the change have their own grid, because the 90 s between the pause and the next epoch setup are too short
+# for a DKG with 20 s phases. The height is announced 144 s ahead, with a freeze period of 10 blocks. One node of each
+# role is in no rollout, and so is late. State is held by a ledger service. Operators take 40 s (median) instead of
+# minutes. Clients send 0.5 transactions per second, so a block has 1.4 chunks. Executing a block takes 160 ms, a fifth
+# of the block time (an assumption that sets the catch-up speed).
 format: 2
 scenarios:
   - name: rejoins
-    question: How often does an execution node that comes back diverge, by strategy and by how it comes back?
+    question: How often does a rejoining execution node diverge, by strategy and by kind of rejoin?
     profile: mainnet-2025
     nodes: &nodes { consensus: 7, collection: 4, execution: 6, verification: 12, access: 3 }
     pipeline: &pipeline { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
@@ -329,7 +324,7 @@ scenarios:
             - { case: slip-joined-before-old, metric: exposed-restarts, max: 0 }
             - { case: slip-joined-before-old, metric: version-ambiguity, max: 0 }
   - name: goes-on
-    question: In how many runs does the network go on, if all goes as planned but two execution nodes are late?
+    question: In how many runs does the network stay live if two execution nodes are late?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -359,7 +354,7 @@ scenarios:
         - name: 'with a slip: no wrong block is sealed'
           all: [ { case: slip-as-planned, metric: unnoticed-wrong-seals, max: 0 } ]
   - name: late-joiners
-    question: And one that joins when the change is past?
+    question: How often does an execution node diverge that joins after the change?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline
@@ -423,7 +418,7 @@ scenarios:
           protocol: { members: [ { of: *joiner, joins: 2 } ] }
           upgrade: { initial: [ { image: new, of: *joiner } ] }
   - name: two-triggers
-    question: And one that was away across two changes and comes back with the newest image?
+    question: How often does a node diverge that misses two changes and returns on the newest image?
     profile: mainnet-2025
     nodes: *nodes
     pipeline: *pipeline

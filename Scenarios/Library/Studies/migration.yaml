@@ -1,18 +1,15 @@
-# What a migration of the database costs, by strategy.
-# A new image with `schema: 1` reads a new layout only. An execution node needs 40 s to bring its data to it (an
-# assumption, scaled to a run of minutes), other roles none. The old image has behaviours of its own, so that the new one
-# executes as specified from the change on.
+# The downtime of a database migration, by strategy. An image with `schema: 1` reads only the new schema. An execution
+# node takes 40 s to migrate (an assumption, scaled to a run of minutes); other roles take no time. The old image has
+# its own behaviours, so that the new one executes as specified from the change onwards.
 #
-# Expected, written before the first run: at a height all execution nodes stop together, so that the pause grows by the
-# whole migration. Under a protocol version and in a rolling upgrade nodes migrate before anything changes, two of five
-# at a time: execution never pauses, with a migration or without.
-# Found: so it is (5 seeds, 30 runs, some 20 CPU-seconds). At a height the pause grows by 40.0 s in every run; elsewhere by
-# 0.1 s, as blocks wait for two executors that are both up. The scoreboard first asked for a pause of 0 s, which no
-# strategy reaches: nobody executes in the first half second of a run.
+# Expected: at a height all execution nodes stop together, so the pause grows by the whole migration. With a protocol
+# version or a rolling upgrade, nodes migrate before activation, two of five at a time, and execution does not pause.
+# The scoreboard allows a short pause, because no node executes in the first half second of a run. Results:
+# docs/findings.md.
 format: 2
 scenarios:
   - name: migration
-    question: What does a migration of 40 s cost, by strategy?
+    question: How much downtime does a 40 s migration cause, by strategy?
     profile: mainnet-2025
     nodes: { consensus: 7, collection: 4, execution: 5, verification: 12, access: 3 }
     pipeline: { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }

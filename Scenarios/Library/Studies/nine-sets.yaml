@@ -1,10 +1,11 @@
-# Which of nine settings is best in calm, with a tenth of the nodes away, over a partition, and when an epoch began late?
+# Nine parameter sets compared in the base case, with 10 % of the nodes offline, across a partition, and with a late
+# epoch start.
 #
 #   flowsim run Scenarios/Library/Studies/nine-sets.yaml
 format: 2
 scenarios:
   - name: nine-sets
-    question: Which view time and integral gain make transactions final soonest, if epochs are to end on time?
+    question: Which view time and integral gain give the lowest finality latency while epochs end on time?
     profile: mainnet-2024
     nodes: { collection: 0, execution: 0, verification: 0, access: 0 }
     epoch: { views: 500 }

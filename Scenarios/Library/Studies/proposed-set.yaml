@@ -1,8 +1,8 @@
-# The sets that 'set-to-run.yaml' found among 24 nodes, on mainnet's 94. Some 6 CPU-minutes.
+# The sets that set-to-run.yaml found with 24 nodes, tested with mainnet's 94. Takes several CPU-minutes.
 format: 2
 scenarios:
   - name: proposed-set
-    question: Do the proposed sets hold with all of mainnet's consensus nodes?
+    question: Do the proposed sets hold up with all of mainnet's consensus nodes?
     profile: mainnet-2024
     nodes: { consensus: 94, collection: 0, execution: 0, verification: 0, access: 0 }
     epoch: { views: 1000, target-view-time: 800ms }

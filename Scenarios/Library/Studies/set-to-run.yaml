@@ -1,8 +1,8 @@
-# Which set of parameters should mainnet run? Two searches, 17 minutes on two busy cores.
+# Which parameters should mainnet use? Two searches; they take tens of CPU-minutes.
 format: 2
 scenarios:
   - name: all-parameters
-    question: Which timeout, longest view and gains should mainnet run?
+    question: Which timeout, maximum view duration and controller gains should mainnet use?
     profile: mainnet-2024
     nodes: &nodes { consensus: 24, collection: 0, execution: 0, verification: 0, access: 0 }
     epoch: &epoch { views: 400, target-view-time: 800ms }

@@ -1,8 +1,8 @@
-# What breaks first if views get shorter? Quoted in docs/findings.md.
+# What degrades first as views get shorter? Results: docs/findings.md.
 format: 2
 scenarios:
   - name: view-time-with-transactions
-    question: How short may views be until transactions are sealed later, or epochs end late?
+    question: How short can views get before sealing latency rises or epochs end late?
     profile: mainnet-2025
     nodes: { consensus: 30, collection: 12, execution: 6, verification: 24, access: 6 }
     pipeline: { clusters: 3, workload: { rate: 5 } }

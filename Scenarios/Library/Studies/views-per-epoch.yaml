@@ -1,11 +1,11 @@
-# How many views may an epoch have, and how short may views be? The working group's question of January 2024 (flow-go
-# issue 5302). The buffer against slow and absent nodes is the time for which a leader holds back its finished block.
+# How many views can an epoch have, and how short can views be? The working group asked this in January 2024 (flow-go
+# issue 5302). The slack that absorbs slow and offline nodes is the leaders' publication delay.
 #
 #   flowsim run Scenarios/Library/Studies/views-per-epoch.yaml
 format: 2
 scenarios:
   - name: since-february-2024
-    question: How many views may an epoch have since signatures are faster, without less buffer than before?
+    question: With faster signatures, how many views can an epoch have without less slack than before?
     profile: mainnet-2024
     nodes: &consensus { collection: 0, execution: 0, verification: 0, access: 0 }
     epoch: { target-duration: 168h }
@@ -15,7 +15,7 @@ scenarios:
     seeds: 1..8
     duration: { views: 1000 }
     sets: &before
-      # 1.25 s a view, the flags of that time, and a library that takes 4.4 times as long to check a signature
+      # 1.25 s per view, the flags of that time, and signature verification that takes 4.4 times as long
       - name: before
         epoch: { views: 483000, target-duration: 168h }
         flags: --hotstuff-min-timeout=2500ms --cruise-ctl-min-view-duration=600ms --cruise-ctl-max-view-duration=1600ms
@@ -29,10 +29,10 @@ scenarios:
     limits: [ { metric: publication-delay, min: 0, than: before } ]
     decides: [wait-to-finality-p50]
 
-  # As long as nothing is wrong, each millisecond less per view is one less of buffer. But slow and absent nodes cost less
-  # of it than they did, and it is for them that the buffer is there.
+  # Without faults, each millisecond less per view is a millisecond less slack. But the slack is there for slow and
+  # offline nodes, and those now use less of it than before.
   - name: below-800ms
-    question: How short may views be if no less buffer is to be left than before while nodes are slow or away?
+    question: How short can views be while keeping the previous slack with slow or offline nodes?
     profile: mainnet-2024
     nodes: *consensus
     parameters: *by-rule

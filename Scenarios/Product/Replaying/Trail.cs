@@ -152,6 +152,8 @@ public sealed record ViewStory(IReadOnlyList<Waymark> Deeds, IReadOnlyList<strin
         else
             yield return $"in both, but not with the same content:  {Deeds[first].Name}";
         yield return "";
+        if (older.Deeds.Zip(Deeds).Take(first).Any(pair => !Same(pair.First.Name, pair.Second.Name)))
+            yield return "The two builds word their output differently, so lines may differ in wording only.";
         yield return Sentences.SequenceEqual(older.Sentences, StringComparer.Ordinal)
             ? "Both explain the view alike:"
             : "How they explain the view; - only the older program says, + only this one:";

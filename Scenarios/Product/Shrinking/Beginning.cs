@@ -23,11 +23,11 @@ public static class Beginning
     {
         Scenario scenario = run.Scenario;
         if (scenario is not { Map: null, Grid: null })
-            throw new ScenarioException($"{scenario.Name} is a map or a grid; write the cell that fails as a scenario "
-                + "of its own, and shrink that");
+            throw new ScenarioException($"{scenario.Name} is a map or a grid; copy the failing cell into a scenario of "
+                + "its own and shrink that");
         if (scenario.World is not null)
-            throw new ScenarioException($"{scenario.Name} is a scenario in another world; write that world into a "
-                + "scenario of its own, and shrink that");
+            throw new ScenarioException($"{scenario.Name} is a variant of another scenario; copy its condition or "
+                + "assumption into a scenario of its own and shrink that");
         YamlMapping written = LoneScenario.Of(file, scenario.Name);
         WrittenSet set = ScenarioFormat.Section.Read(written).Sets.First(set => Is(set.Name, run.Set.Name));
         foreach (string key in OfReports) written = written.With(key, null);

@@ -43,18 +43,18 @@ public sealed class ShrinkCommand(string path, PlannedRun run, string to, TextWr
         long begun = Stopwatch.GetTimestamp();
         Attempt first = laboratory.Make(beginning, long.MaxValue)!;
         if (first.Symptom is null)
-            throw new ScenarioException($"{run.Name} does not fail: "
-                + (run.Scenario.MayHalt ? "'may-halt' lets its chain stop" : "its chain goes on")
-                + ", and it meets what is expected");
+            throw new ScenarioException($"{run.Name} does not fail, so there is nothing to shrink: "
+                + (run.Scenario.MayHalt ? "'may-halt' allows a halt" : "the chain stays live")
+                + ", and all expectations are met");
         output.Write($"{first.Told}\n");
         if (!NewFile.TryCreate(to, FileOf(first, files))) throw IsThere();
         Shrinker shrinker = new(laboratory, first, Progressed);
         bool isDone = Finishes(shrinker);
         if (isTerminal) output.Write(ClearLine);
         SizesOf(first, shrinker.Best).WriteText(output);
-        output.Write(FormattableString.Invariant($"\n{to} fails in the same way; found by {laboratory.Runs} runs in ")
+        output.Write(FormattableString.Invariant($"\n{to} reproduces the failure; found in {laboratory.Runs} runs, ")
             + FormattableString.Invariant($"{Stopwatch.GetElapsedTime(begun).TotalSeconds:0} s")
-            + (isDone ? "\n" : ", interrupted: there may be a smaller one\n"));
+            + (isDone ? "\n" : " and was interrupted, so a smaller scenario may exist\n"));
         return isDone ? ExitCode.Ok : ExitCode.Interrupted;
 
         // Whatever ends this process, the smallest so far is there.
@@ -62,7 +62,7 @@ public sealed class ShrinkCommand(string path, PlannedRun run, string to, TextWr
         {
             NewFile.Replace(to, file => file.Write(FileOf(smaller, files)));
             if (isTerminal)
-                output.Write(FormattableString.Invariant($"{ClearLine}{laboratory.Runs} runs; the smallest has ")
+                output.Write(FormattableString.Invariant($"{ClearLine}{laboratory.Runs} runs; smallest so far: ")
                     + FormattableString.Invariant($"{smaller.Run.Spec.Nodes.Count} nodes and ")
                     + FormattableString.Invariant($"{smaller.Ending.Messages:N0} messages"));
         }
@@ -81,12 +81,12 @@ public sealed class ShrinkCommand(string path, PlannedRun run, string to, TextWr
         }
     }
 
-    private ScenarioException IsThere() => new($"--to: {to} is there already; name another file");
+    private ScenarioException IsThere() => new($"--to: {to} already exists; choose another file name");
 
     /// <summary>The file to write. Its folder may be another one, so it mentions other files by another path.</summary>
     private byte[] FileOf(Attempt smallest, PackedFiles files)
     {
-        string told = Regex.Replace($"'flowsim run {Path.GetFileName(to)}' shows it: {smallest.Told}",
+        string told = Regex.Replace($"'flowsim run {Path.GetFileName(to)}' reproduces: {smallest.Told}",
             "(.{1,100})( |$)", "# $1\n");
         return Encoding.UTF8.GetBytes(told + LoneScenario.TextOf(smallest.Scenario, files, path, to));
     }
@@ -97,9 +97,9 @@ public sealed class ShrinkCommand(string path, PlannedRun run, string to, TextWr
         [
             Row("lines", attempt => attempt.Text.AsSpan().Count('\n')),
             Row("nodes", attempt => attempt.Run.Spec.Nodes.Count),
-            Row("views planned", attempt => attempt.Run.Set.Timeline.PlannedViews),
+            Row("planned views", attempt => attempt.Run.Set.Timeline.PlannedViews),
             Row("messages", attempt => attempt.Ending.Messages),
-            Row("seconds to simulate", attempt => Math.Round(attempt.Ending.Elapsed.TotalSeconds, 2)),
+            Row("simulation time [s]", attempt => Math.Round(attempt.Ending.Elapsed.TotalSeconds, 2)),
         ], []);
 
         string[] Row(string name, Func<Attempt, IFormattable> of) => [name, Text(of(before)), Text(of(after))];

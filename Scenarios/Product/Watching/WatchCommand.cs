@@ -28,7 +28,8 @@ public sealed class WatchCommand(RunOptions options, int? port, TextWriter outpu
     {
         if (!File.Exists(options.File)) throw new ScenarioException($"there is no file '{options.File}'");
         using PageServer server = new(port);
-        output.Write($"{options.File} is shown at {server.Address}, and anew whenever you save it; Ctrl-C ends\n");
+        output.Write($"Serving the report for {options.File} at {server.Address} (updates when you save; Ctrl-C "
+            + "stops)\n");
         while (!cancel.IsCancellationRequested)
         {
             using var changed = CancellationTokenSource.CreateLinkedTokenSource(cancel);
@@ -46,7 +47,7 @@ public sealed class WatchCommand(RunOptions options, int? port, TextWriter outpu
     {
         try
         {
-            server.Tell("reading the file", isWrong: false);
+            server.Tell("loading the scenario file", isWrong: false);
             int all = ScenarioFile.Load(options.File, options.Selection).Scenarios
                 .Max(scenario => scenario.Seeds.Count);
             foreach (int seeds in Steps.TakeWhile(step => step < all).Append(all))
@@ -142,7 +143,7 @@ public sealed class PageServer : IDisposable
         catch (HttpListenerException taken)
         {
             throw new ScenarioException(
-                FormattableString.Invariant($"--port: {chosen} cannot be used ({taken.Message}); take another"));
+                FormattableString.Invariant($"--port: {chosen} is not available ({taken.Message}); choose another"));
         }
 
         _ = Task.Run(Serve);

@@ -38,7 +38,7 @@ public sealed class PlantedChangeTests
             this program:   \1\d+\.\d{6} s
 
             How they explain the view; - only the older program says, \+ only this one:
-              View \d+ begins at .*
+              View \d+ starts at .*
             """));
         Assert.That(output, Does.Match(@"\n- consensus-00\d .*\n\+ consensus-00\d "));
         Assert.That(output, Does.EndWith("\nThis is the first run that differs; 1 of 4 were compared.\n"));

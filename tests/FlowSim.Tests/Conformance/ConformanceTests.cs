@@ -131,12 +131,12 @@ public sealed class ConformanceTests
     }
 
     [TestCase("semver", "x.json", "[]", "semver: no case was replayed")]
-    [TestCase("semver", "x.json", "[{\"a\":\"1.0\",\"b\":\"1.0.0\"}]", "field a is no semantic version")]
+    [TestCase("semver", "x.json", "[{\"a\":\"1.0\",\"b\":\"1.0.0\"}]", "field a is not a semantic version")]
     [TestCase("prg", "prg.json", "[]", "prg: no case was replayed")]
-    [TestCase("prg", "prg.txt", "", "no recording in it")]
-    [TestCase("weather", "x.json", "[]", "no such family")]
+    [TestCase("prg", "prg.txt", "", "no test vectors")]
+    [TestCase("weather", "x.json", "[]", "unknown test family")]
     [TestCase("prg", "prg.json", "[\n {]", "prg.json: malformed JSON at line 2 column 3")]
-    [TestCase("prg", "prg.json", "{}", "prg/prg.json: not a list")]
+    [TestCase("prg", "prg.json", "{}", "prg/prg.json: expected a JSON array of test cases")]
     [TestCase("quorum-thresholds", "t.json", "[{\"totalWeight\":1.5}]", "case #0 step 0: ")]
     [TestCase("pacemaker-view", "p.json", "[{\"name\":\"a\"}]",
         "case a step 0: field startNewestQc is missing")]
@@ -165,7 +165,7 @@ public sealed class ConformanceTests
         Assert.That(code, Is.EqualTo(2));
         Assert.That(error.TrimEnd().Split('\n'), Is.EqualTo(new[]
         {
-            "haze: no such family",
+            "haze: unknown test family",
             "semver/a.json: case #0 step 0: field a is missing",
             "semver/b.json: malformed JSON at line 1 column 2",
         }));

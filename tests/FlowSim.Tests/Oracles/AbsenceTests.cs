@@ -93,17 +93,17 @@ public sealed class AbsenceTests
     [Test]
     public void FinalizationAdvances_holds_those_who_were_away() =>
         Assert.That(Watched.Break<FinalizationAdvances>(
-            ParticipantsAway, NeverFinal), Does.Contain("nothing became final"));
+            ParticipantsAway, NeverFinal), Does.Contain("no block was finalized"));
 
     [Test]
     public void FinalizationGap_holds_those_who_were_away() =>
-        Assert.That(Watched.Break<FinalizationGap>(ParticipantsAway, NeverFinal), Does.Contain("the gap may be"));
+        Assert.That(Watched.Break<FinalizationGap>(ParticipantsAway, NeverFinal), Does.Contain("the limit is"));
 
     [Test]
     public void ViewsAdvance_holds_those_who_were_away() =>
         Assert.That(Watched.Break<ViewsAdvance>(AllAway,
             Plant.Everywhere((_, effect, into) => into.Add(effect), input => input.Kind != InputKind.TimerFired)),
-            Does.Contain("a quorum is fit"));
+            Does.Contain("a quorum has been healthy"));
 
     [Test]
     public void LaggardsCatchUp_holds_a_participant_that_never_asks_for_blocks_after_its_restart()

@@ -18,7 +18,7 @@ public sealed class ClusterOracleTests
     [Test]
     public void CollectedOnce_is_broken_by_a_leader_that_orders_a_collection_twice_in_a_block() =>
         Assert.That(Watched.Break<CollectedOnce>(World, Ordering(parent => parent.Height.Value == 20
-            ? [Naming(parent, 8), Naming(parent, 8)] : [])), Does.Contain("orders collection"));
+            ? [Naming(parent, 8), Naming(parent, 8)] : [])), Does.Contain("includes collection"));
 
     [Test]
     public void CollectedOnce_is_silent_about_a_collection_in_blocks_of_two_forks()
@@ -73,13 +73,13 @@ public sealed class ClusterOracleTests
     [Test]
     public void ReferencesAreFresh_is_broken_by_leaders_that_order_what_has_expired() =>
         Assert.That(Watched.Break<ReferencesAreFresh>(World, Ordering(parent =>
-            [Naming(Root, 1_000 + parent.Height.Value)])), Does.Contain("refers to height 0"));
+            [Naming(Root, 1_000 + parent.Height.Value)])), Does.Contain("reference height 0"));
 
     [Test]
     public void ReferencesAreFresh_is_broken_by_a_collection_that_refers_to_its_own_block() =>
         Assert.That(Watched.Break<ReferencesAreFresh>(World, Ordering(parent => parent.Height.Value == 20
             ? [Naming(Root.Id, parent.Height.Next, 9)] : [])),
-            Does.Contain("refers to height 21"));
+            Does.Contain("reference height 21"));
 
     private static Guarantee Naming(Block reference, ulong collection) =>
         Naming(reference.Id, reference.Height, collection);

@@ -18,7 +18,7 @@ public sealed class ControllerOracleTests
         Assert.That(Watched.Break<PublicationTimes>(Some.World(views: 40), Plant.Saying(notice =>
             notice is Notice.Built { Block: var block, Target: var target }
                 ? [new Notice.Built(block, target + SimDuration.FromMilliseconds(-1))]
-                : [notice])), Does.Contain("means to publish"));
+                : [notice])), Does.Contain("schedules publication"));
 
     [Test]
     public void EpochEndsOnTime_is_broken_by_a_controller_that_does_not_steer() =>
@@ -33,7 +33,7 @@ public sealed class ControllerOracleTests
         {
             Parameters = Some.Set(
                 CruiseControlConfig.Default with { MinViewDuration = SimDuration.FromMilliseconds(900) }),
-        })), Does.Contain("within its limits"));
+        })), Does.Contain("clamping"));
 
     [Test]
     public void ControllerObservesOnce_is_broken_by_a_controller_that_takes_a_block_twice() =>
@@ -52,7 +52,7 @@ public sealed class ControllerOracleTests
         Assert.That(Watched.Break<ControllerObservesOnce>(spec, Plant.Starting(start => start with
         {
             Parameters = Some.Set(CruiseControlConfig.Default with { OwnBlock = actual }),
-        })), Does.Contain("the block just taken in"));
+        })), Does.Contain("the block just incorporated"));
     }
 
     [Test]
@@ -85,7 +85,7 @@ public sealed class ControllerOracleTests
             Plant.Starting(start => start with
             {
                 Epochs = KnownEpochs.Planned(spec.Nodes, more, new Luck(spec.Seed)),
-            })), Does.Contain("the epochs are views 0 to 39"));
+            })), Does.Contain("the epochs cover views 0 to 39"));
     }
 
     [Test]
@@ -102,5 +102,5 @@ public sealed class ControllerOracleTests
         Assert.That(Watched.Break<OnlyMembersSpeak>(Some.World(4, views: 40), Plant.Starting(start => start with
         {
             Self = new NodeId((start.Self.Index + 1) % 4),
-        })), Does.Contain("that is not its name"));
+        })), Does.Contain("that is not its identity"));
 }

@@ -13,12 +13,12 @@ public sealed class ExecutionOracleTests
     [Test]
     public void ExecutionFollowsTheChain_is_broken_by_a_node_that_executes_what_it_does_not_have() =>
         Assert.That(Broken(result => result with { BlockId = new BlockId(1) }),
-            Does.Contain("it has never taken that block in"));
+            Does.Contain("it never incorporated that block"));
 
     [Test]
     public void ExecutionFollowsTheChain_is_broken_by_a_result_on_somebody_elses_state() =>
         Assert.That(Broken(result => result.Height.Value == 5 ? result with { PreviousId = new ResultId(1) } : result),
-            Does.Contain("not on its own result of the parent"));
+            Does.Contain("not from its own parent result"));
 
     [Test]
     public void ExecutionFollowsTheChain_is_broken_by_a_node_that_executes_a_proposal()
@@ -37,7 +37,7 @@ public sealed class ExecutionOracleTests
 
                 into.Add(effect);
             })));
-        Assert.That(broken, Does.Contain("nobody knows a certificate for it"));
+        Assert.That(broken, Does.Contain("no node has a QC for it"));
     }
 
     /// <summary>Only the first block after that may build on a sealed result of others. Here the second does too.
@@ -48,7 +48,7 @@ public sealed class ExecutionOracleTests
         ExecutionResult Other(ExecutionResult result) =>
             result.Height.Value is 5 or 6 ? result with { PreviousId = new ResultId(1) } : result;
         string usual = Broken(Other), mended = Broken(Other, mendedAt: 5);
-        Assert.That(mended, Does.Contain("not on its own result of the parent").And.Not.EqualTo(usual));
+        Assert.That(mended, Does.Contain("not from its own parent result").And.Not.EqualTo(usual));
     }
 
     private static string Broken(Func<ExecutionResult, ExecutionResult?> said, ulong mendedAt = 0) =>

@@ -14,7 +14,7 @@ public sealed class LivenessOracleTests
     [Test]
     public void FinalizationAdvances_is_broken_by_replicas_to_which_nothing_is_final() =>
         Assert.That(Watched.Break<FinalizationAdvances>(
-            Some.World(4, views: 300), NeverFinal), Does.Contain("nothing became final"));
+            Some.World(4, views: 300), NeverFinal), Does.Contain("no block was finalized"));
 
     [Test]
     public void TimeoutsAreDue_is_broken_by_replicas_that_give_up_early() =>
@@ -55,7 +55,7 @@ public sealed class LivenessOracleTests
     public void ViewsAdvance_is_broken_by_replicas_that_never_give_up() =>
         Assert.That(Watched.Break<ViewsAdvance>(OneDown,
             Plant.Everywhere((_, effect, into) => into.Add(effect), input => input.Kind != InputKind.TimerFired)),
-            Does.Contain("a quorum is fit"));
+            Does.Contain("a quorum has been healthy"));
 
     [Test]
     public void LaggardsCatchUp_is_broken_by_a_node_that_stops_taking_proposals()

@@ -58,7 +58,7 @@ public sealed class SafetyOracleTests
         Assert.That(Watched.Break<NoContradiction>(
             OneDown, Plant.Saying(notice => notice is Notice.TimedOut { Timeout: var late }
             ? [notice, new Notice.Voted(new Message.Vote(late.View, default, late.Signer, true))]
-            : [notice])), Does.Contain("it gave up on view"));
+            : [notice])), Does.Contain("it timed out in view"));
 
     [Test]
     public void NoContradiction_is_broken_by_a_timeout_object_that_is_not_repeated_as_it_was() =>

@@ -34,7 +34,7 @@ public sealed class SporkOracleTests
                 ? new Replica(start)
                 : new Planted(new Replica(start), (_, effect, into) => into.Add(effect),
                     input => input.Kind != InputKind.TimerFired),
-        }), Does.Contain("a quorum is fit"));
+        }), Does.Contain("a quorum has been healthy"));
 
     [Test]
     public void Agreement_is_broken_by_another_chain_above_the_root() => Assert.That(Watched.Break<Agreement>(World,
@@ -46,7 +46,7 @@ public sealed class SporkOracleTests
         Watched.Break<FallbackEndsByRecovery>(
         World,
         Plant.Saying(notice => notice is Notice.Finalized { Block: { View.Value: > Later } block }
-            ? [new Notice.Finalized(InFallback(block))] : [notice])), Does.Contain("fallback mode begins"));
+            ? [new Notice.Finalized(InFallback(block))] : [notice])), Does.Contain("EFM starts"));
 
     [Test]
     public void NoConflictingSeals_is_broken_by_another_seal_than_the_roots()
@@ -58,7 +58,7 @@ public sealed class SporkOracleTests
             Sealing(parent, 2));
         oracle.On(new TraceEvent(SimTime.Zero, new NodeId(0), new Notice.Bootstrapped(root)));
         Assert.That(() => oracle.On(new TraceEvent(SimTime.Zero, new NodeId(0), new Notice.Finalized(next))),
-            Throws.TypeOf<InvariantViolation>().With.Message.Contains("another one of the same block"));
+            Throws.TypeOf<InvariantViolation>().With.Message.Contains("a different result for the same"));
     }
 
     /// <summary>The root is an epoch's first block: its clusters begin with it.</summary>

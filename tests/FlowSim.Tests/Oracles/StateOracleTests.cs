@@ -30,7 +30,7 @@ public sealed class StateOracleTests
             Prepared, PlantedKeeper.Everywhere(payload => new Payload.Main(payload.Guarantees,
             payload.Receipts, payload.Seals, payload.LastSeal,
             (KeyValueSnapshot)payload.State! with { EpochExtensionViewCount = 999 }))),
-        Does.Contain("who is honest, put"));
+        Does.Contain("an honest proposer, committed"));
 
     [Test]
     public void OneStatePerBlock_is_broken_by_nodes_that_hear_of_another_state_than_the_blocks() => Assert.That(
@@ -43,7 +43,7 @@ public sealed class StateOracleTests
         Watched.Break<BlocksWithinEpochs>(Prepared, Plant.Saying(notice => notice is Notice.Incorporated taken
             ? [new Notice.Incorporated(With(taken.Block, epochs => epochs.Previous is { } previous
                 ? new EpochState(null, previous, epochs.Current, epochs.IsFallback) : epochs))]
-            : [notice])), Does.Contain("the epoch of its own state is"));
+            : [notice])), Does.Contain("the epoch in its own state covers"));
 
     [Test]
     public void EpochsFollowEachOther_is_broken_by_an_extension_that_nothing_asks_for() => Assert.That(
@@ -53,13 +53,13 @@ public sealed class StateOracleTests
     [Test]
     public void EpochsFollowEachOther_is_broken_by_an_extension_that_comes_late() => Assert.That(
         Watched.Break<EpochsFollowEachOther>(Unprepared, Finalizing((block, epochs) => block.View.Value > 100 ? epochs
-            : epochs with { Current = Unextended(epochs.Current) })), Does.Contain("was near enough to the end"));
+            : epochs with { Current = Unextended(epochs.Current) })), Does.Contain("should have triggered it"));
 
     [Test]
     public void EpochsFollowEachOther_is_broken_by_an_epoch_that_ends_before_its_last_view() => Assert.That(
         Watched.Break<EpochsFollowEachOther>(Prepared, Finalizing((block, epochs) =>
             block.View.Value < 140 || epochs.Next is not { } next ? epochs
-            : new EpochState(epochs.Current, next, null, epochs.IsFallback))), Does.Contain("goes on to view 149"));
+            : new EpochState(epochs.Current, next, null, epochs.IsFallback))), Does.Contain("lasts until view 149"));
 
     [Test]
     public void FallbackEndsByRecovery_is_broken_by_fallback_that_ends_by_itself() => Assert.That(
@@ -71,7 +71,7 @@ public sealed class StateOracleTests
         Watched.Break<FallbackEndsByRecovery>(Unprepared, Finalizing((block, epochs) => epochs with
         {
             IsFallback = block.View.Value > 50,
-        })), Does.Contain("fallback mode begins"));
+        })), Does.Contain("EFM starts"));
 
     [Test]
     public void FallbackEndsByRecovery_is_broken_by_a_committed_epoch_that_is_given_up() => Assert.That(
@@ -81,7 +81,7 @@ public sealed class StateOracleTests
     [Test]
     public void EventsCountWhenSealed_is_broken_by_a_setup_that_counts_after_its_seal() => Assert.That(
         Watched.Break<EventsCountWhenSealed>(Prepared, Finalizing((block, epochs) => block.View.Value > 40 ? epochs
-            : epochs with { Next = null })), Does.Contain("fallback mode is off"));
+            : epochs with { Next = null })), Does.Contain("EFM is not active"));
 
     [Test]
     public void EventsCountWhenSealed_is_broken_by_a_commit_that_counts_before_its_seal() => Assert.That(
@@ -94,12 +94,12 @@ public sealed class StateOracleTests
     public void NodesHearAtFinality_is_broken_by_nodes_that_do_not_hear_of_a_change() => Assert.That(
         Watched.Break<NodesHearAtFinality>(
             Prepared, Plant.Saying(notice => notice is Notice.StateChanged ? [] : [notice])),
-        Does.Contain("it has not heard"));
+        Does.Contain("it was not notified"));
 
     [Test]
     public void NodesHearAtFinality_is_broken_by_nodes_that_hear_of_a_change_twice() => Assert.That(
         Watched.Break<NodesHearAtFinality>(Prepared, Plant.Saying(notice => notice is Notice.StateChanged
-            ? [notice, notice] : [notice])), Does.Contain("the node has heard of it"));
+            ? [notice, notice] : [notice])), Does.Contain("it was already notified"));
 
     [Test]
     public void TargetsFollowViews_is_broken_by_a_next_epoch_that_is_planned_to_end_late() => Assert.That(
@@ -109,14 +109,14 @@ public sealed class StateOracleTests
             {
                 Next = EpochEntry.Of(
                     next.Setup with { TargetEndTimeSeconds = next.Setup.TargetEndTimeSeconds + 9 }, commit),
-            })), Does.Contain("is to end at 249 s"));
+            })), Does.Contain("scheduled to end at 249 s"));
 
     [Test]
     public void ControllersAimAtPlans_is_broken_by_controllers_that_aim_at_another_end() => Assert.That(
         Watched.Break<ControllersAimAtPlans>(Unprepared, Plant.Saying(notice =>
             notice is Notice.ControllerUpdated { Observation: { View.Value: > 100 } seen }
                 ? [new Notice.ControllerUpdated(seen with { ErrorSeconds = seen.ErrorSeconds + 1 })]
-                : [notice])), Does.Contain("by its epoch's plan"));
+                : [notice])), Does.Contain("by the epoch schedule"));
 
     /// <summary>Every replica says that it finalizes blocks with other epochs than they have.</summary>
     private static Seams Finalizing(Func<Block, EpochState, EpochState> altered) => Plant.Saying(notice =>

@@ -51,7 +51,7 @@ public sealed class SuccessionTests
         Watched.Break<ViewsAdvance>(World, Plant.Starting(start => start with
         {
             Epochs = new KnownEpochs([start.Epochs.All[0]]),
-        })), Does.Contain("a higher one was entered"));
+        })), Does.Contain("entered a higher view"));
 
     [Test]
     public void A_member_that_votes_on_after_its_epoch_is_found() => Assert.That(
@@ -70,7 +70,7 @@ public sealed class SuccessionTests
         InvariantViolation? broken = Assert.Throws<InvariantViolation>(
             () => Simulation.Run(World, [new OracleDispatcher(cast, [new CertificatesAddUp(cast)])]));
         Assert.That(broken!.Message, Does.StartWith("certificates-add-up at ")
-            .And.Contain("no epoch with this view is committed"));
+            .And.Contain("no committed epoch contains this view"));
     }
 
     [Test]

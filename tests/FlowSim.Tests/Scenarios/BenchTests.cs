@@ -14,9 +14,9 @@ public sealed class BenchTests
         int code = CommandLine.Run(["bench", "--quick", "--parallel", "--json", json], output, TextWriter.Null);
         Assert.That(code, Is.EqualTo(ExitCode.Ok));
         string report = output.ToString();
-        foreach (string words in (string[])["flowsim 0.", "cores", ".NET", "A message is one delivery",
-            "no faults", "15 % of the nodes off", "flags as shipped", "grows as nodes^", "Memory against",
-            "take one event", "CPU-s/answer", "CPU us/view",
+        foreach (string words in (string[])["flowsim 0.", "cores", ".NET", "A message is one proposal",
+            "no faults", "15 % offline", "default flags", "grows as nodes^", "Memory use",
+            "one dequeue", "CPU-s/answer", "CPU us/view",
             "A week of mainnet", "All five roles", "hundreds-each", "workers", "event of a bare loop", "smoke test"])
             Assert.That(report, Does.Contain(words));
 

@@ -40,6 +40,14 @@ public sealed class DiffTests
     }
 
     [Test]
+    public void Builds_that_word_the_same_event_differently_are_pointed_out()
+    {
+        ViewStory older = new([new("a", "x begins"), new("b", "x votes"), new("c", "x waits")], []);
+        ViewStory newer = new([new("a", "x starts"), new("b", "x times out"), new("d", "x waits")], []);
+        Assert.That(newer.Since(older), Has.Some.EndsWith("x times out").And.Some.Contains("in wording only"));
+    }
+
+    [Test]
     public void Figures_that_differ_have_both_values() => Assert.That(ChangedFigure.Between(
         """{"build":"a","metrics":{"same":1,"other":2,"gone":3},"finality":{"perMillisecond":[1,2,3]}}""",
         """{"build":"b","metrics":{"same":1,"other":4,"new":5},"finality":{"perMillisecond":[1,5,6]}}"""u8.ToArray())

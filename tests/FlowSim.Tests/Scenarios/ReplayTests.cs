@@ -63,10 +63,10 @@ public sealed class ReplayTests
         using Tiny tiny = new();
         string[] lines = Run(tiny, "explain", "9 --seed 1 --set base").Output.Split('\n');
         Assert.That(lines[0], Is.EqualTo("tiny, set base, seed 1"));
-        Assert.That(lines[1], Does.Match(@"^View 9 begins at \d+\.\d{6} s; times count from then\. It went well"));
+        Assert.That(lines[1], Does.Match(@"^View 9 starts at \d+\.\d{6} s; later times .*\. It succeeded"));
         Assert.That(lines[2],
-            Does.Match(@"^consensus-00\d \(\S+\) leads it; it enters at \+0\.000 s by QC\. At "
-                + @"\+0\.000 s it builds its block on that of view 8"));
+            Does.Match(@"^consensus-00\d \(\S+\) is the leader; it enters at \+0\.000 s by QC\. At "
+                + @"\+0\.000 s it builds a block on the QC of view 8"));
     }
 
     [TestCase("replay", "", "this names 4 runs and one is needed; add --set (base, slow) and --seed (1, 2)")]

@@ -26,7 +26,7 @@ public sealed class UnmeasuredTests
     [TestCase("tx-finality-p50", "rate: 0.5", "rate: 0",
         "transactions: a 'rate' above 0 under 'workload'")]
     [TestCase("epoch-end-error", "duration: { views: 70 }", "duration: { views: 50 }",
-        "a run that passes a whole epoch")]
+        "a run that completes an epoch")]
     [TestCase("recovery-time", "10s..20s", "10s..", "a fault that ends before the run does")]
     [TestCase("exposed-restarts", "", "", "an 'upgrade'")]
     [TestCase("epoch-switchovers", "", "", "a 'protocol'")]

@@ -19,7 +19,7 @@ public sealed class ValidateTests
 
         string page = File.ReadAllText(pages[0]);
         Assert.That(page, Does.Contain("| 030-peak-KI0.06 ").And.Contain("| agrees |").And.Contain("| differs |"));
-        Assert.That(page, Does.Contain("- 030-undershoot-KI0.6: the figure was made with KI 0.06"));
+        Assert.That(page, Does.Contain("- 030-undershoot-KI0.6: the published plot used KI 0.06"));
         Assert.That(page, Is.EqualTo(File.ReadAllText(pages[1])));
     }
 
@@ -88,7 +88,7 @@ public sealed class ValidateTests
         Assert.That(breaks.ToText(), Does.StartWith("| 25 % (24) | off | 1 of 6 (")
             .And.Contain("| 21.50 (-2.60 to never) | 2 | 0.8000 "));
         Assert.That(DeadlineRow.Answer("off", [holds, breaks]),
-            Is.EqualTo("off, every epoch is on time up to 10 % and most are not at 25 %"));
+            Is.EqualTo("off, every epoch is on time up to 10 % and most are late at 25 %"));
         Assert.That(DeadlineRow.Answer("off", [holds]),
             Is.EqualTo("off, every epoch is on time up to 10 %, the largest share tried"));
         Assert.That(DeadlineRow.Answer("off", [holds, Row(15, 0, 0, 3)]),
@@ -121,7 +121,7 @@ public sealed class ValidateTests
             .And.Contain("- wrong: two and two are not five."));
     }
 
-    [TestCase("validate --only nothing", "--only nothing is no family of figures; allowed: pacemaker, ")]
+    [TestCase("validate --only nothing", "--only nothing is not a known family; allowed: pacemaker, ")]
     [TestCase("validate --out ", "flowsim: Required argument missing for option: '--out'")]
     public void Mistakes(string line, string message)
     {

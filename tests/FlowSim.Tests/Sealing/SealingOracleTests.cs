@@ -11,12 +11,12 @@ public sealed class SealingOracleTests
     public void SealsAreEarned_is_broken_by_leaders_content_with_one_executor() =>
         Assert.That(Watched.Break<SealsAreEarned>(SealingWorld.Of(executors: 1, views: 40),
             WithRules(SealingWorld.Of(executors: 1, views: 40), rules => rules with { RequiredExecutors = 1 })),
-            Does.Contain("1 execution nodes came to it"));
+            Does.Contain("1 execution nodes produced it"));
 
     [Test]
     public void SealsAreEarned_is_broken_by_leaders_that_do_without_approvals() =>
         Assert.That(Watched.Break<SealsAreEarned>(Spec, WithRules(Spec, rules => rules with { RequiredApprovals = 0 })),
-            Does.Contain("has 0 approvals"));
+            Does.Contain("has 0 valid approvals"));
 
     [Test]
     public void SealsAreEarned_is_broken_by_a_seal_that_skips_a_height() =>
@@ -51,14 +51,14 @@ public sealed class SealingOracleTests
     public void SealedBelowFinal_is_broken_by_a_seal_of_what_is_not_final() =>
         Assert.That(Watched.Break<SealedBelowFinal>(
             Spec, SayingLastSeal((block, last) => last with { Height = block.Height })),
-            Does.Contain("is the last final one"));
+            Does.Contain("the finalized height is"));
 
     [Test]
     public void NoConflictingSeals_is_broken_by_another_result_for_a_sealed_block() =>
         Assert.That(Watched.Break<NoConflictingSeals>(Spec, Plant.Saying(notice =>
             notice is Notice.Finalized { Block: { Payload: Payload.Main { Seals.Count: > 0 } main } block }
                 ? [notice, new Notice.Finalized(block with { Payload = main with { Seals = [Other(main.Seals[0])] } })]
-                : [notice])), Does.Contain("another one of the same block"));
+                : [notice])), Does.Contain("a different result for the same"));
 
     [Test]
     public void NoConflictingSeals_is_broken_by_a_node_that_goes_on_sealing_after_an_execution_fork() =>

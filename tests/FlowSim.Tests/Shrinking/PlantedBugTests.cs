@@ -16,9 +16,9 @@ public sealed class PlantedBugTests
     });
 
     [TestCase(1, """
-        # 'flowsim run small.yaml' shows it: invariant violated: views-have-evidence at 6.856075765 s:
+        # 'flowsim run small.yaml' reproduces: invariant violated: views-have-evidence at 6.856075765 s:
         # consensus-001, view 8: proposes with the QC of view 6, but it has neither the QC nor the TC of the
-        # view before
+        # previous view
         format: 2
         scenarios:
           - name: world-1
@@ -32,9 +32,9 @@ public sealed class PlantedBugTests
 
         """)]
     [TestCase(3, """
-        # 'flowsim run small.yaml' shows it: invariant violated: views-have-evidence at 7.355820922 s:
+        # 'flowsim run small.yaml' reproduces: invariant violated: views-have-evidence at 7.355820922 s:
         # consensus-004, view 9: proposes with the QC of view 5, but it has neither the QC nor the TC of the
-        # view before
+        # previous view
         format: 2
         scenarios:
           - name: world-3
@@ -71,7 +71,7 @@ public sealed class PlantedBugTests
             },
         });
         Assert.That(code, Is.EqualTo(ExitCode.Interrupted));
-        Assert.That(output, Does.EndWith(" s, interrupted: there may be a smaller one\n"));
+        Assert.That(output, Does.EndWith(" s and was interrupted, so a smaller scenario may exist\n"));
         Assert.That(Plan.Of(ScenarioFile.Load(tiny.PathOf("small.yaml"))), Has.Count.EqualTo(1));
     }
 

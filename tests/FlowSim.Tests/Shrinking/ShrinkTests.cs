@@ -35,7 +35,7 @@ public sealed class ShrinkTests
         """;
 
     [TestCase("crash: { role: consensus, count: 3 }, during: 20s..", 1000, """
-        # 'flowsim run small.yaml' shows it: busy: the chain stopped with set other: no block became final
+        # 'flowsim run small.yaml' reproduces: busy: the chain stopped with set other: no block became final
         # after 1 s, in 1 of 1 runs
         format: 2
         scenarios:
@@ -51,7 +51,7 @@ public sealed class ShrinkTests
 
         """, TestName = "A chain that stops")]
     [TestCase("crash: { role: consensus, count: 2 }, during: 0s..", 10, """
-        # 'flowsim run small.yaml' shows it: expectation missed: lost-views of set other, seed 2 is 520.00;
+        # 'flowsim run small.yaml' reproduces: expectation missed: lost-views of set other, seed 2 is 520.00;
         # expected at most 10
         format: 2
         scenarios:
@@ -153,8 +153,8 @@ public sealed class ShrinkTests
         using Tiny tiny = Of("loss: 1%, during: 0s..", 1000);
         (int code, _, string error) = Shrink(tiny, "calm", "shipped", "1");
         Assert.That(code, Is.EqualTo(ExitCode.BadInput));
-        Assert.That(error, Is.EqualTo("calm, set shipped, seed 1 does not fail: its chain goes on, and it meets "
-            + "what is expected\n"));
+        Assert.That(error, Is.EqualTo("calm, set shipped, seed 1 does not fail, so there is nothing to shrink: "
+            + "the chain stays live, and all expectations are met\n"));
         Assert.That(tiny.PathOf("small.yaml"), Does.Not.Exist);
     }
 
@@ -165,7 +165,7 @@ public sealed class ShrinkTests
         File.WriteAllText(tiny.PathOf("small.yaml"), "mine");
         (int code, _, string error) = Shrink(tiny, "calm", "shipped", "1");
         Assert.That(code, Is.EqualTo(ExitCode.BadInput));
-        Assert.That(error, Does.EndWith("small.yaml is there already; name another file\n"));
+        Assert.That(error, Does.EndWith("small.yaml already exists; choose another file name\n"));
         Assert.That(File.ReadAllText(tiny.PathOf("small.yaml")), Is.EqualTo("mine"));
     }
 

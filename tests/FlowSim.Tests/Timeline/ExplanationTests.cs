@@ -11,13 +11,13 @@ public sealed class ExplanationTests
     public void A_good_view_tells_where_its_time_went()
     {
         string text = Explain(Calm, Lost);
-        Assert.That(text, Does.Contain("It went well: its block became final."));
-        Assert.That(text, Does.Contain($"{Leader(Calm, Lost)} leads it; it enters at +0.000 s by QC. At +0.000 s it "
-            + "builds its block on that of view 8"));
-        Assert.That(text, Does.Contain("7 of 7 members get the block"));
-        Assert.That(text, Does.Contain("assembles the QC from 5 votes"));
-        Assert.That(text, Does.Contain("0.000 s to build, ").And.Contain(" of delay chosen by the controller, "
-            + "0.040 s to spread the proposal and collect votes (protocol runtime 0.040 s)."));
+        Assert.That(text, Does.Contain("It succeeded: its block was finalized."));
+        Assert.That(text, Does.Contain($"{Leader(Calm, Lost)} is the leader; it enters at +0.000 s by QC. "
+            + "At +0.000 s it builds a block on the QC of view 8"));
+        Assert.That(text, Does.Contain("7 of 7 nodes incorporate the block"));
+        Assert.That(text, Does.Contain("builds the QC from 5 votes"));
+        Assert.That(text, Does.Contain("0.000 s block construction, ").And.Contain(" publication delay, "
+            + "0.040 s proposal propagation and vote collection (protocol runtime 0.040 s)."));
     }
 
     [Test]
@@ -25,11 +25,11 @@ public sealed class ExplanationTests
     {
         RunSpec spec = Silenced(Lost);
         string text = Explain(spec, Lost);
-        Assert.That(text, Does.Contain("It is lost: its leader published no block. "
-            + $"Its leader {Leader(spec, Lost)} was down since the run began."));
+        Assert.That(text, Does.Contain("It failed: the leader published no block. "
+            + $"The leader, {Leader(spec, Lost)}, was offline since the run began."));
         Assert.That(text, Does.Contain("It builds no block."));
-        Assert.That(text, Does.Contain("6 of 7 members time out: "));
-        Assert.That(text, Does.Contain($"These do not time out: {Leader(spec, Lost)}."));
+        Assert.That(text, Does.Contain("6 of 7 nodes time out: "));
+        Assert.That(text, Does.Contain($"No timeout from {Leader(spec, Lost)}."));
         Assert.That(text, Does.Contain(" by TC; the last of 6 leaves at "));
     }
 
@@ -38,11 +38,11 @@ public sealed class ExplanationTests
     {
         RunSpec spec = Silenced(Lost);
         string text = Explain(spec, Lost - 1);
-        Assert.That(text, Does.Contain("It is lost: its block was published, but is not on the final chain. "
-            + $"The next leader {Leader(spec, Lost)}, which alone gets the votes, was down since the run began."));
-        Assert.That(text, Does.Contain(" assembles no QC: it gets 0 of them.")
-            .And.Contain(": it was lost, or its receiver was down."));
-        Assert.That(text, Does.Match("The final chain skips the view: the block of view 10 builds on "
+        Assert.That(text, Does.Contain("It failed: its block was published but orphaned. "
+            + $"The votes go to the next leader, {Leader(spec, Lost)}, which was offline since the run began."));
+        Assert.That(text, Does.Contain(" builds no QC: it receives 0 of them.")
+            .And.Contain(": the vote was lost, or its recipient was offline."));
+        Assert.That(text, Does.Match("The finalized chain skips this view: the block of view 10 extends "
             + "that of view 7, which orphans"));
     }
 
@@ -60,11 +60,11 @@ public sealed class ExplanationTests
         var last = new ViewObserver(new NodeDirectory(spec), new View(1));
         Simulation.Run(spec, [last]);
         string text = Explain(spec, last.Facts.Highest.Value) + Explain(spec, last.Facts.Highest.Value - 1);
-        Assert.That(text, Does.Contain("The chain stands still in this view. To leave it without a QC, a member needs "
-            + "timeout objects that weigh 467 of 700; none gets more than "));
-        Assert.That(text, Does.Match("assembles no QC: it gets . of them. The votes that it has weigh [0-4](00)?, and "
-            + "a QC takes 467 of 700."));
-        Assert.That(Explain(Calm, Lost), Does.Not.Contain("stands still"));
+        Assert.That(text, Does.Contain("Consensus is stalled in this view. A TC needs "
+            + "timeout objects with a total weight of 467 of 700; no node receives more than "));
+        Assert.That(text, Does.Match("builds no QC: it receives . of them. Its votes have a weight of [0-4](00)?; "
+            + "a QC needs 467 of 700."));
+        Assert.That(Explain(Calm, Lost), Does.Not.Contain("is stalled"));
     }
 
     [Test]
@@ -78,8 +78,8 @@ public sealed class ExplanationTests
             LinkFaults = [new LinkFault.Cut(new Window(SimTime.Zero, SimTime.Never), new NodeSet(7, [leader]),
                 new NodeSet(7, [victim]))],
         };
-        Assert.That(Explain(spec, Lost), Does.Contain("6 of 7 members get the block").And.Contain(
-            $"No block at {Name(spec, victim)}: the proposal was lost, or the node was down."));
+        Assert.That(Explain(spec, Lost), Does.Contain("6 of 7 nodes incorporate the block").And.Contain(
+            $"Block missing at {Name(spec, victim)}: the proposal was lost, or the node was offline."));
     }
 
     [Test]

@@ -13,15 +13,15 @@ public sealed class SkippedActionTests
 
     [TestCase("mistakes: [ { act: swap, of: { role: access }, at: 9s, image: new }, "
         + "{ act: crash, of: { nodes: [access-001] }, at: 10s } ]", "",
-        "entry 2 of 'mistakes', because the node is down already")]
+        "entry 2 of 'mistakes', because the node is already offline")]
     [TestCase("mistakes: [ { act: swap, of: { nodes: [access-001] }, at: 9s, image: new } ]",
         "faults: [ { crash: { role: access }, during: 10s.. } ]",
-        "its restart, because a fault of the scenario keeps the node down")]
+        "its restart, because an injected fault keeps the node offline")]
     [TestCase("mistakes: [ { act: clone-database, of: { nodes: [access-001] }, at: 9s, from: access-002 } ]",
         "faults: [ { crash: { nodes: [access-002] }, during: 0s.. } ]",
         "entry 1 of 'mistakes', because the node, or the source of the copy, has no database yet")]
     [TestCase("mistakes: [ { act: forget-migration, of: { nodes: [access-001] }, at: 0s, image: raw } ]", "",
-        "entry 1 of 'mistakes', because the node had no migration to forget afterwards")]
+        "entry 1 of 'mistakes', because no migration followed that the operator could have missed")]
     [TestCase("rollouts: [ { image: new, of: { role: access }, from: 9s, "
         + "waves: [ { canaries: 1, soak: 1h }, { rest: true } ] } ]", "",
         "its step in wave 2 of rollout 1, because the run ends first")]
@@ -32,7 +32,7 @@ public sealed class SkippedActionTests
         var timeline = new RunTimeline(text, new NodeDirectory(run.Spec), ViewRange.All);
         foreach (TraceEvent entry in run.Trace) timeline.On(entry);
         Assert.That(run.Measured["skipped-operator-actions"], Is.EqualTo(1));
-        Assert.That(text.ToString(), Does.Contain($"has an operator action skipped: {reason}\n"));
+        Assert.That(text.ToString(), Does.Contain($"skips an operator action: {reason}\n"));
     }
 
     [Test]
