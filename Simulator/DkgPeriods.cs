@@ -19,8 +19,9 @@ internal static class DkgPeriods
         for (int epoch = 0; epoch < spec.Epochs.Count; epoch++)
         {
             EpochTiming timing = spec.Epochs[epoch];
-            SimTime end = SimTime.FromSeconds((long)timing.TargetEndTimeSeconds);
-            if (end <= at) continue;
+            if (timing.DurationRemaining(at) <= SimDuration.Zero) continue;
+            if (epoch == 0 && protocol.BeginsCommitted) return false;
+            SimTime end = SimTime.FromSeconds(timing.TargetEnd);
             SimDuration length = SimDuration.FromSeconds((long)timing.TargetDurationSeconds);
             (long staking, long phase) = ((long)protocol.StakingViewsOf(epoch), (long)protocol.DkgPhaseViews);
             SimTime begin = end - length;

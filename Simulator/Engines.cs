@@ -184,11 +184,23 @@ internal static class Genesis
         ServiceEvent.EpochSetup setup = planner.Root(
             first.FirstView, first.FinalView, first.TargetDurationSeconds, first.TargetEndTimeSeconds,
             protocol.StakingViewsOf(0));
-        var epochs = new EpochState(
-            null, EpochEntry.Of(setup, EpochPlanner.RootCommit(setup)), null, protocol.BeginsInFallback);
+        ServiceEvent.EpochCommit keys = EpochPlanner.RootCommit(setup);
+        var epochs = new EpochState(null, EpochEntry.Of(setup, keys), null, protocol.BeginsInFallback);
+        var contracts = SystemContracts.Root(planner, setup);
+        if (protocol.BeginsCommitted && planner.After(setup, []) is { } next)
+        {
+            // The DKG ended before the run, so nodes carry their current key over, as into a recovery epoch.
+            epochs = epochs with
+            {
+                Next = EpochEntry.Of(next, EpochPlanner.Commit(next.Counter, next.Clusters, keys.GroupKey,
+                    Participants.WithWeight(next.Participants, Role.Consensus))),
+            };
+            contracts = contracts with { Clock = new EpochClock(ContractPhase.Committed, setup, next) };
+        }
+
         var state = KeyValueSnapshot.Bootstrap(protocol.Support, protocol.Version, epochs, protocol.ExtensionViews,
             protocol.SafetyThreshold);
         state = state with { Readiness = run.Upgrade?.Strategy.Readiness };
-        return Block.Root(first.FirstView, state, SystemContracts.Root(planner, setup));
+        return Block.Root(first.FirstView, state, contracts);
     }
 }

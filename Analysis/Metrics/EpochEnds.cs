@@ -60,7 +60,7 @@ public sealed class EpochEnds(ObservedCommittee committee)
     {
         EpochTiming timing = committee.Epochs[epoch].Timing;
         return !HasEnded(epoch) && timing.FinalView < committee.StopView && (epoch == 0 || HasEnded(epoch - 1))
-            && end.TotalSeconds - timing.TargetEndTimeSeconds > PatienceViews * timing.TargetViewTimeSeconds;
+            && end.TotalSeconds - timing.TargetEnd > PatienceViews * timing.TargetViewTimeSeconds;
     }
 
     public void Report(MetricSheet sheet, SimTime end)
@@ -75,7 +75,7 @@ public sealed class EpochEnds(ObservedCommittee committee)
             if (!isOverdue && !HasEnded(epoch)) continue;
             if (isOverdue) bound = Bound.AtLeast;
             double error = (isOverdue ? end : endedAt[epoch]).TotalSeconds
-                - committee.Epochs[epoch].Timing.TargetEndTimeSeconds;
+                - committee.Epochs[epoch].Timing.TargetEnd;
             if (ended++ == 0 || Math.Abs(error) > Math.Abs(worst)) worst = error;
             sum += error;
         }

@@ -180,6 +180,9 @@ public readonly record struct EpochTiming(
     /// targetViewTime).</summary>
     public double TargetViewTimeSeconds => (double)TargetDurationSeconds / Views;
 
+    /// <summary>The target end as a signed number: negative if it had passed when the run began.</summary>
+    public long TargetEnd => unchecked((long)TargetEndTimeSeconds);
+
     /// <summary>Views left when a block of the given view appears; that view itself is among them.</summary>
     public ulong ViewsRemaining(View view) => unchecked(FinalView.Value + 1 - view.Value);
 
@@ -187,7 +190,7 @@ public readonly record struct EpochTiming(
     /// Go's does.</summary>
     public SimDuration DurationRemaining(SimTime at)
     {
-        Int128 end = (Int128)unchecked((long)TargetEndTimeSeconds) * SimDuration.NanosecondsPerSecond;
+        Int128 end = (Int128)TargetEnd * SimDuration.NanosecondsPerSecond;
         return new SimDuration((long)Int128.Clamp(end - at.Nanoseconds, long.MinValue, long.MaxValue));
     }
 

@@ -57,7 +57,7 @@ public sealed record EpochPlanner(EpochTable Table, ContractsSpec Spec)
         before.Counter + 1 < (ulong)Table.Count
             ? Setup(before.Counter + 1, before.Views.FinalView.Next, Final(before.Views.FinalView.Next, Spec.Views),
                 Spec.StakingViews, Spec.TargetDurationSeconds,
-                (scheduledEnd ?? before.TargetEndTimeSeconds) + Spec.TargetDurationSeconds, without)
+                unchecked((scheduledEnd ?? before.TargetEndTimeSeconds) + Spec.TargetDurationSeconds), without)
             : null;
 
     /// <summary>What governance makes up when the contracts failed to prepare an epoch.</summary>
@@ -94,7 +94,7 @@ public sealed record EpochPlanner(EpochTable Table, ContractsSpec Spec)
     {
         EpochShape shape = own ?? new EpochShape(Spec.Views, Spec.StakingViews, Spec.TargetDurationSeconds);
         ServiceEvent.EpochSetup setup = Setup(counter, first, Final(first, shape.Views), shape.StakingViews,
-            shape.TargetDurationSeconds, endSeconds + shape.TargetDurationSeconds, without, members);
+            shape.TargetDurationSeconds, unchecked(endSeconds + shape.TargetDurationSeconds), without, members);
         return new ServiceEvent.EpochRecover(setup, keys with { Counter = counter, ClusterVotes = setup.Clusters });
     }
 

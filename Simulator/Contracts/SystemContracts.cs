@@ -67,8 +67,8 @@ public sealed record SystemContracts(
                     Clock = EpochClock.In(recover.Event.Setup) with
                     {
                         ScheduledEnd = recover.KeepsSchedule
-                            ? (Clock.ScheduledEnd ?? Clock.Current.TargetEndTimeSeconds)
-                                + Planner.Spec.TargetDurationSeconds
+                            ? unchecked((Clock.ScheduledEnd ?? Clock.Current.TargetEndTimeSeconds)
+                                + Planner.Spec.TargetDurationSeconds)
                             : null,
                     },
                 };

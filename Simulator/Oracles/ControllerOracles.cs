@@ -151,7 +151,7 @@ internal sealed class ControllersAimAtPlans(Cast cast) : Oracle(
     {
         ulong left = plan.FinalView.Value + 1 - seen.View.Value;
         return left * (double)plan.TargetDurationSeconds / plan.Views
-            - (plan.TargetEndTimeSeconds - seen.At.TotalSeconds);
+            - (plan.TargetEnd - seen.At.TotalSeconds);
     }
 }
 
@@ -175,10 +175,10 @@ internal sealed class TargetsFollowViews(Cast cast) : FinalizedStates(
         ulong planned = setup.Views.FinalView.Value - setup.Views.FirstView.Value + 1;
         ulong added = current.FinalView.Value - setup.Views.FinalView.Value;
         ulong exact = added * setup.TargetDurationSeconds / planned;
-        JudgeGrowth(entry, step, "end", timing.TargetEndTimeSeconds - setup.TargetEndTimeSeconds, exact);
+        JudgeGrowth(entry, step, "end", unchecked(timing.TargetEndTimeSeconds - setup.TargetEndTimeSeconds), exact);
         JudgeGrowth(entry, step, "length", timing.TargetDurationSeconds - setup.TargetDurationSeconds, exact);
         if (step.After.Epochs.Next is { Commit: not null, Setup: var next }
-            && next.TargetEndTimeSeconds != timing.TargetEndTimeSeconds + next.TargetDurationSeconds
+            && next.TargetEndTimeSeconds != unchecked(timing.TargetEndTimeSeconds + next.TargetDurationSeconds)
             && !(keepsSchedule && next.TargetEndTimeSeconds == Scheduled(next)))
             throw Broken(entry, step.View, $"epoch {next.Counter} is scheduled to end at {next.TargetEndTimeSeconds} s",
                 $"it lasts {next.TargetDurationSeconds} s, and the one before ends at {timing.TargetEndTimeSeconds} s");
@@ -186,7 +186,7 @@ internal sealed class TargetsFollowViews(Cast cast) : FinalizedStates(
 
     /// <summary>The end that the schedule gives an epoch by its counter alone.</summary>
     private ulong Scheduled(ServiceEvent.EpochSetup epoch) =>
-        Cast.Spec.Epochs[0].TargetEndTimeSeconds + epoch.Counter * epoch.TargetDurationSeconds;
+        unchecked(Cast.Spec.Epochs[0].TargetEndTimeSeconds + epoch.Counter * epoch.TargetDurationSeconds);
 
     private void JudgeGrowth(in TraceEvent entry, in StateStep step, string what, ulong grown, ulong exact)
     {

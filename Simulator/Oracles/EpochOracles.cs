@@ -72,6 +72,7 @@ internal sealed class EpochEndsOnTime(Cast cast, Calm calm) : Oracle(
 
     private readonly bool isUndisturbed = IsUndisturbed(cast, calm);
     private int epoch;
+    private SimTime previousEnd;
 
     public override IReadOnlyList<Type> Hears { get; } = [typeof(Notice.Incorporated)];
 
@@ -86,10 +87,11 @@ internal sealed class EpochEndsOnTime(Cast cast, Calm calm) : Oracle(
         if (view <= current.FinalView || epoch + 1 == Cast.Epochs.All.Count) return;
         epoch++;
         double end = entry.At.TotalSeconds;
-        if (ending.Committee.Size >= LeastMembers && IsSteerable(current)
-            && double.Abs(end - current.TargetEndTimeSeconds) > 1)
+        bool isSteerable = IsSteerable(current);
+        previousEnd = entry.At;
+        if (ending.Committee.Size >= LeastMembers && isSteerable && double.Abs(end - current.TargetEnd) > 1)
             throw Broken(entry, view, $"the epoch before it ends at {entry.At.Nanoseconds} ns",
-                $"its target is {current.TargetEndTimeSeconds} s");
+                $"its target is {current.TargetEnd} s");
     }
 
     private static bool IsUndisturbed(Cast cast, Calm calm)
@@ -110,15 +112,14 @@ internal sealed class EpochEndsOnTime(Cast cast, Calm calm) : Oracle(
     /// <summary>Whether the plan itself is one that the controller can meet.</summary>
     private bool IsSteerable(EpochTiming timing)
     {
-        SimTime began = epoch == 1 ? SimTime.Zero
-            : SimTime.FromSeconds((long)Cast.Epochs.All[epoch - 2].Timing.TargetEndTimeSeconds);
-        SimDuration planned = SimTime.FromSeconds((long)timing.TargetEndTimeSeconds) - began;
-        var view = new SimDuration(planned.Nanoseconds / (long)timing.Views);
+        long began = epoch == 1 ? 0 : Cast.Epochs.All[epoch - 2].Timing.TargetEnd;
+        // By the time that was really left: a network may still be off schedule from an earlier epoch.
+        var view = new SimDuration(timing.DurationRemaining(previousEnd).Nanoseconds / (long)timing.Views);
         CruiseControlConfig config = Cast.Spec.Parameters.CruiseControl;
         return timing.Views >= LeastViews
             && view > config.MinViewDuration + Margin + calm.LongestDelay + calm.LongestDelay
             && view < config.MaxViewDuration - Margin
-            && planned == SimDuration.FromSeconds((long)timing.TargetDurationSeconds);
+            && timing.TargetEnd - began == (long)timing.TargetDurationSeconds;
     }
 }
 

@@ -31,6 +31,7 @@ public sealed class EpochRegister : Watcher
         foreach (NodeId member in first.Committee.Members)
             if (!losesKeys[member.Index]) holders.Add(member);
         cast.Entrust(first, holders);
+        if (cast.Spec.Protocol is { BeginsCommitted: true }) cast.Entrust(cast.Epochs.Newest, holders);
     }
 
     public override IReadOnlyList<Type> Hears { get; } =

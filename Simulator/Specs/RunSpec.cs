@@ -135,6 +135,9 @@ public sealed record ProtocolSpec
     /// <summary>Whether the network is in epoch fallback when the run begins.</summary>
     public bool BeginsInFallback { get; init; }
 
+    /// <summary>Whether the next epoch is already committed when the run begins.</summary>
+    public bool BeginsCommitted { get; init; }
+
     /// <summary>Views in each of the three phases of the key generation: on chain; mainnet 3,000, some 40 minutes (as
     /// above).</summary>
     public required ulong DkgPhaseViews { get; init; }
