@@ -116,6 +116,7 @@ internal static class BriefVerb
                 Announced = parsed.GetValue(announced),
                 Contact = parsed.GetValue(call),
             };
+            foreach (string note in order.Epoch?.Notes ?? []) output.Write($"note: {note}\n");
             using Interruption interruption = new();
             string command = $"flowsim {string.Join(' ', parsed.Tokens.Select(word => Quote.Shell(word.Value)))}";
             return new BriefCommand(order, options, output, error, columns).Run(command, interruption.Token);
@@ -165,9 +166,7 @@ internal static class BriefVerb
         if (order.At is not { } at)
             throw new ScenarioException((end is null ? "--snapshot" : "--epoch-ends")
                 + " goes with --at; write when the upgrade is to be, too");
-        if (snapshot is not null)
-            return EpochAhead.At(at, SavedState.Read(
-                InputFile.Read(snapshot, snapshot, problem => new ScenarioException(problem))), order.Lengths);
+        if (snapshot is not null) return EpochAhead.Read(at, snapshot, order.Profile, order.Inventory.Nodes);
         return end > at
             ? EpochAhead.Ending(end.Value, order.Lengths)
             : throw new ScenarioException("--epoch-ends: the epoch ends before the upgrade (--at); write when the "

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Briefing;
-using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Recovering;
@@ -19,7 +18,8 @@ internal static class RecoverVerb
     {
         Option<string?> snapshot = new("--snapshot")
         {
-            Description = "A file from 'flow snapshot save', which provides the protocol state.",
+            Description = "A file from 'flow snapshot save'. Provides the views, times, epoch lengths, thresholds and "
+                + "members; other options override it.",
         };
         Option<string?> view = new("--view") { Description = "The network's current view." };
         Option<string?> final = new("--final-view")
@@ -51,17 +51,18 @@ internal static class RecoverVerb
         };
         Option<string?> rate = new("--rate")
         {
-            Description = "Current view rate, in views per second (default: the target rate).",
+            Description = "Observed view rate, in views per second. Moves the deadlines only if that makes them "
+                + "earlier.",
         };
         Option<string?> after = new("--after-staking")
         {
             Description = "Views of the recovery epoch after its staking phase. Must exceed three DKG phases plus "
                 + "twice the safety threshold (default: 1.5 times that).",
         };
-        Option<string> profile = new("--profile")
+        Option<string?> profile = new("--profile")
         {
-            Description = "The built-in profile that provides epoch lengths, phases and thresholds.",
-            DefaultValueFactory = _ => "testnet-2026",
+            Description = "A built-in profile or a profile file (.yaml), for what the snapshot does not provide "
+                + "(default: mainnet-2024 for a mainnet snapshot, otherwise testnet-2026).",
         };
         Option<string?> seeds = new("--seeds")
         {
@@ -70,8 +71,9 @@ internal static class RecoverVerb
         MakingOptions making = new();
         Command verb = new("recover", """
             Write a runbook for recovering from epoch fallback mode (EFM).
-            Says what to submit, by when, and what applies if that deadline is missed. Also says whether the
-            block rate surges afterwards, and how to prevent it. Needs --snapshot, or --view and --final-view.
+            Says what to submit, by when, and how to retry after a missed deadline or a rejection. Also says
+            whether the block rate surges afterwards, and how to prevent it. Needs --snapshot, or --view and
+            --final-view.
             """)
         {
             snapshot, view, final, counter, at, targetEnd, duration, end, extensions, rate, after, profile, seeds,
@@ -79,96 +81,35 @@ internal static class RecoverVerb
         };
         verb.SetAction(parsed =>
         {
-            string world = parsed.GetRequiredValue(profile);
-            EpochLengths lengths = LengthsOf(world);
-            SavedState? saved = parsed.GetValue(snapshot) is { } path ? SavedOf(path) : null;
-            foreach (Option<string?> needed in (Option<string?>[])[view, final])
+            RecoverOrder order = new RecoverInput
             {
-                if (saved is null && parsed.GetValue(needed) is null)
-                    throw new ScenarioException($"{needed.Name} is missing; write it, or give a --snapshot");
-            }
-
-            long? clock = Clock.Read(at.Name, parsed.GetValue(at)) is { } read ? Seconds(read) : saved?.Seconds;
-            var started = new FallbackState(lengths, clock ?? Seconds(DateTime.UnixEpoch.AddYears(50)),
-                (ulong)Whole(view, 1, (long?)saved?.View),
-                (ulong)Whole(final, 1, (long?)saved?.Timing.FinalView.Value),
-                ViewTimeOf(parsed.GetValue(rate)) ?? lengths.ViewTime, 0,
-                (ulong)Whole(extensions, 0, (long?)saved?.Extensions ?? 1));
-            Refuse(started);
-            if (clock is null && (parsed.GetValue(targetEnd) ?? parsed.GetValue(end)) is not null)
-                throw new ScenarioException("--target-end and --end go with --at; write when the view was read, too");
-            FallbackState standing = started with
-            {
-                TargetEnd = Whole(targetEnd, 1, (long?)saved?.Timing.TargetEndTimeSeconds
-                    ?? (started with { ViewTime = lengths.ViewTime }).When(started.FinalView + 1)),
-            };
-            ulong afterStaking = (ulong)Whole(after, (long)lengths.LeastAfterStaking + 1,
-                (long)lengths.UsualAfterStaking);
-            if (parsed.GetValue(end) is not null && parsed.GetValue(duration) is not null)
-                throw new ScenarioException("--end and --duration say the same; write one of them");
-            long wanted = Clock.Read(end.Name, parsed.GetValue(end)) is { } time ? Seconds(time)
-                : standing.TargetEnd + (DurationOf(parsed.GetValue(duration)) ?? (long)lengths.Seconds);
-            FallbackState open = standing.IsOpen ? standing : standing.Extended;
-            RecoveryEpoch recovery = RecoveryEpoch.Ending(standing, wanted, afterStaking) is null
-                ? throw new ScenarioException(TooShort(standing, wanted, afterStaking))
-                : RecoveryEpoch.EndingFrom(open, wanted, afterStaking);
-            RecoverOrder order = new(open, recovery, afterStaking, world,
-                (int)CommandLine.Number(seeds.Name, parsed.GetValue(seeds), 1, 1000, 3))
-            {
-                Asked = started.Now,
-                Counter = parsed.GetValue(counter) is null ? saved?.Counter : (ulong)Whole(counter, 0),
-                HasClock = clock is not null,
-                KnowsTargetEnd = saved is not null || parsed.GetValue(targetEnd) is not null,
-                IsMissed = !standing.IsOpen,
-            };
+                Snapshot = parsed.GetValue(snapshot),
+                Profile = parsed.GetValue(profile),
+                View = (ulong?)Whole(view, 1),
+                FinalView = (ulong?)Whole(final, 1),
+                Counter = (ulong?)Whole(counter, 0),
+                Extensions = (ulong?)Whole(extensions, 0),
+                At = Seconds(at),
+                TargetEnd = Whole(targetEnd, 1),
+                End = Seconds(end),
+                Duration = DurationOf(parsed.GetValue(duration)),
+                ViewTime = ViewTimeOf(parsed.GetValue(rate)),
+                AfterStaking = (ulong?)Whole(after, 1),
+                Seeds = (int)CommandLine.Number(seeds.Name, parsed.GetValue(seeds), 1, 1000, 3),
+            }.ToOrder();
             RunOptions options = making.Of(parsed, "recover.yaml", new Selection(null, null, null));
             using Interruption interruption = new();
             string command = $"flowsim {string.Join(' ', parsed.Tokens.Select(word => Quote.Shell(word.Value)))}";
             return new RecoverCommand(order, options, output, error, columns).Run(command, interruption.Token);
 
-            long Whole(Option<string?> option, long least, long? otherwise = null) =>
-                CommandLine.Number(option.Name, parsed.GetValue(option), least, MostViews, otherwise ?? 0);
+            long? Whole(Option<string?> option, long least) =>
+                parsed.GetValue(option) is { } text ? CommandLine.Number(option.Name, text, least, MostViews, 0) : null;
+
+            long? Seconds(Option<string?> option) =>
+                (long?)(Clock.Read(option.Name, parsed.GetValue(option)) - DateTime.UnixEpoch)?.TotalSeconds;
         });
         return verb;
     }
-
-    private static SavedState SavedOf(string path)
-    {
-        SavedState saved = SavedState.Read(InputFile.Read(path, path, problem => new ScenarioException(problem)));
-        return saved.IsFallback ? saved : throw new ScenarioException(
-            $"{path}: this network is not in fallback, or its next epoch is committed; there is nothing to recover");
-    }
-
-    private static long Seconds(DateTime at) => (long)(at - DateTime.UnixEpoch).TotalSeconds;
-
-    private static EpochLengths LengthsOf(string world)
-    {
-        string[] worlds = [.. Profile.BuiltIn.Where(name => Read(name) is not null)];
-        return (worlds.Contains(world, StringComparer.Ordinal) ? Read(world) : null) ?? throw new ScenarioException(
-            $"--profile: '{world}' is no world with epochs out of the chain; {Nearest.Allowed(world, worlds)}");
-
-        static EpochLengths? Read(string name) =>
-            EpochLengths.Of(Profile.Read(InputFile.BuiltIn("Profiles", $"{name}.yaml")));
-    }
-
-    /// <exception cref="ScenarioException">No network in fallback stands so.</exception>
-    private static void Refuse(FallbackState at)
-    {
-        string final = FormattableString.Invariant($"--final-view: {at.FinalView}");
-        if (at.FinalView < at.Lengths.Views)
-            throw new ScenarioException($"{final} is in a network's first epoch, which is not in fallback yet");
-        if (at.View > at.FinalView)
-            throw new ScenarioException(FormattableString.Invariant($"{final} is before --view {at.View}"));
-        if (at.View >= at.NextExtension)
-            throw new ScenarioException(FormattableString.Invariant(
-                $"{final} is no longer the final view in view {at.View}: fallback has extended the epoch by ")
-                + FormattableString.Invariant($"{at.Lengths.ExtensionViews} views; write its final view of now"));
-    }
-
-    private static string TooShort(FallbackState at, long end, ulong afterStaking) => FormattableString.Invariant(
-        $"the new epoch would last {end - at.TargetEnd} s from the target end of the current one; it needs more than ")
-        + FormattableString.Invariant($"{afterStaking} views, which take ")
-        + Words.Time(afterStaking * at.Lengths.ViewTime.TotalSeconds);
 
     private static SimDuration? ViewTimeOf(string? rate)
     {
@@ -176,7 +117,7 @@ internal static class RecoverVerb
         return decimal.TryParse(rate, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out decimal views)
             && views is >= 0.01m and <= 100
             ? new SimDuration((long)(SimDuration.NanosecondsPerSecond / views))
-            : throw new ScenarioException($"--rate: '{rate}' is no rate; write views a second, for instance 2.0");
+            : throw new ScenarioException($"--rate: '{rate}' is not a view rate; write views per second, as in 2.0");
     }
 
     private static long? DurationOf(string? text)
@@ -188,7 +129,7 @@ internal static class RecoverVerb
             return duration > SimDuration.Zero && duration <= SimDuration.FromSeconds(366 * 86_400)
                 && duration.Nanoseconds % SimDuration.NanosecondsPerSecond == 0
                 ? duration.Nanoseconds / SimDuration.NanosecondsPerSecond
-                : throw new FormatException($"{text} is no duration of an epoch; write whole seconds, as in 47550s");
+                : throw new FormatException($"{text} is not an epoch duration; write whole seconds, as in 47550s");
         }
         catch (FormatException wrong)
         {

@@ -138,7 +138,8 @@ public sealed record Columns(IReadOnlyList<int?[]> Bands, IReadOnlyList<int> Los
         foreach (SeenView view in views)
         {
             double value = quantity(view.Row);
-            if (double.IsFinite(value)) values[known++] = value;
+            // A network that is weeks off schedule is beyond what a band can hold, and is not drawn.
+            if (Math.Abs(value) * Thousand < int.MaxValue) values[known++] = value;
         }
 
         if (known == 0) return;

@@ -36,6 +36,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
                 $"Simulated with {Words.Time(order.Rehearsed.Window)} for what has {Words.Time(order.Window)}: more "
                     + "nodes are then off at a time.",
             ],
+            .. order.Epoch?.Notes ?? [],
             .. order.HasUsualKeys ? (string[])[] :
             [
                 "Simulated without a key generation and the end of the epoch: by the snapshot the keys take another "

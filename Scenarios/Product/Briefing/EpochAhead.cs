@@ -1,4 +1,7 @@
+using FlowSim.HotStuff;
 using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
 using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Briefing;
@@ -16,6 +19,9 @@ public sealed record EpochAhead(DateTime KeysFrom, DateTime KeysUntil, DateTime 
     /// <summary>How long the epochs of its network are, out of a saved protocol state; null for those of the simulated
     /// world.</summary>
     public EpochLengths? Lengths { get; init; }
+
+    /// <summary>What was read from a snapshot, what was assumed, and where it conflicts with other inputs.</summary>
+    public IReadOnlyList<string> Notes { get; init; } = [];
 
     /// <summary>The state in which a run of some length begins, in the words of a scenario; null if nothing of the
     /// epoch falls into the run, or if it would begin after the staking phase.</summary>
@@ -56,28 +62,67 @@ public sealed record EpochAhead(DateTime KeysFrom, DateTime KeysUntil, DateTime 
         return Of(time, saved, lengths) with { Lengths = lengths };
     }
 
+    /// <summary>The epoch at a time, from a snapshot file.</summary>
+    /// <param name="time">The time, UTC.</param>
+    /// <param name="path">The snapshot.</param>
+    /// <param name="profile">The built-in profile that supplies what the file lacks.</param>
+    /// <param name="nodes">The user's node list, to compare with the snapshot's members.</param>
+    /// <exception cref="ScenarioException">The file is damaged, too old or not a snapshot.</exception>
+    public static EpochAhead Read(DateTime time, string path, string profile, IReadOnlyList<NodeSpec> nodes)
+    {
+        ProtocolSnapshot snapshot = SnapshotReader.Read(path);
+        Profile world = Profile.Read(InputFile.BuiltIn("Profiles", $"{profile}.yaml"));
+        List<string> notes = [.. new SnapshotLayer(snapshot, world, new Place(path, 1, 1), takesMembers: false).Notes];
+        string members = SnapshotLayer.ByRole(snapshot.Active);
+        string listed = SnapshotLayer.ByRole(role => nodes.Count(node => node.Role == role && node.Weight > 0));
+        if (members.Length > 0 && !members.Equals(listed, StringComparison.Ordinal))
+            notes.Add($"{path}: its members ({members}) differ from the node list ({listed}); the list is simulated");
+        if (snapshot is { Phase: SnapshotPhase.Committed, IsFallbackTriggered: true })
+            notes.Add($"{path}: epoch fallback mode (EFM) is triggered; after the committed next epoch no DKG takes "
+                + "place until the network is recovered");
+        double age = (time - DateTime.UnixEpoch).TotalSeconds - snapshot.Seconds;
+        if (age < 0 || age > snapshot.Epoch.Timing.TargetDurationSeconds)
+            notes.Add($"{path}: its newest block is from {Words.Time(Math.Abs(age))} {(age < 0 ? "after" : "before")} "
+                + "the upgrade, so the epoch times are extrapolated; check them with a snapshot from that epoch");
+        return At(time, SavedState.Of(snapshot), EpochLengths.Of(world)!) with { Notes = notes };
+    }
+
     private static EpochAhead Of(DateTime time, SavedState saved, EpochLengths lengths)
     {
-        DateTime read = DateTime.UnixEpoch.AddSeconds(saved.Seconds);
-        DateTime end = DateTime.UnixEpoch.AddSeconds((double)saved.Timing.TargetEndTimeSeconds);
-        ulong left = saved.Timing.FinalView.Value + 1 - saved.View;
+        // A network whose target is outside flow-go's default limits is taken to have flags that allow it.
+        double target = saved.Planned.TargetViewTimeSeconds;
+        CruiseControlConfig limits = CruiseControlConfig.Default;
+        ulong final = saved.Timing.FinalView.Value;
+        ViewSchedule schedule = new(saved.Seconds, saved.View, final, saved.Timing.TargetEnd, target,
+            Math.Min(target, limits.MinViewDuration.TotalSeconds),
+            Math.Max(target, limits.MaxViewDuration.TotalSeconds));
         if (saved.IsFallback)
         {
-            // The extension comes a threshold before the end.
-            DateTime extended = read.AddSeconds(lengths.SecondsOf(left) - lengths.SecondsOf(lengths.SafetyThreshold));
-            while (extended <= time) extended = extended.AddSeconds(lengths.ExtensionSeconds);
-            return new EpochAhead(time, time, extended) { IsFallback = true };
+            // Each extension comes a threshold before the final view.
+            ulong view = final + 1 - ulong.Min(final, lengths.SafetyThreshold);
+            double fewest = (time - TimeOf(view)).TotalSeconds / schedule.Slowest / lengths.ExtensionViews;
+            view += (ulong)Math.Max(0, fewest) * lengths.ExtensionViews;
+            while (TimeOf(view) <= time) view += lengths.ExtensionViews;
+            return new EpochAhead(time, time, TimeOf(view)) { IsFallback = true };
         }
 
-        if (time < end)
+        if (time < TimeOf(final + 1)) return Of(saved.StakingEndView, lengths.KeyViews, final);
+        DateTime end = DateTime.UnixEpoch.AddSeconds(saved.Timing.TargetEnd);
+        if (saved.Next is { Timing: var timing } next)
         {
-            double perView = (end - read).TotalSeconds / left;
-            DateTime keys = read.AddSeconds(perView * ((double)saved.StakingEndView + 1 - saved.View));
-            return new EpochAhead(keys, keys.AddSeconds(perView * lengths.KeyViews), end);
+            schedule = schedule with { FinalView = timing.FinalView.Value, TargetEnd = timing.TargetEnd };
+            if (time < TimeOf(timing.FinalView.Value + 1))
+                return Of(next.StakingEndView, 3 * next.DkgPhaseViews, timing.FinalView.Value);
+            end = DateTime.UnixEpoch.AddSeconds(timing.TargetEnd);
         }
 
-        while (end <= time) end = end.AddSeconds(lengths.Seconds);
-        return Ending(end, lengths);
+        double later = Math.Max(1, Math.Floor((time - end).TotalSeconds / lengths.Seconds) + 1);
+        return Ending(end.AddSeconds(later * lengths.Seconds), lengths);
+
+        DateTime TimeOf(ulong view) => DateTime.UnixEpoch.AddSeconds(Math.Round(schedule.TimeOf(view)));
+
+        EpochAhead Of(ulong stakingEnd, ulong dkgViews, ulong last) =>
+            new(TimeOf(stakingEnd + 1), TimeOf(stakingEnd + 1 + dkgViews), TimeOf(last + 1));
     }
 }
 
@@ -98,13 +143,14 @@ public sealed record EpochLengths(
     /// <summary>The share of consensus nodes without a key from which on the next epoch cannot begin.</summary>
     public double MayLackKeys { get; init; }
 
-    /// <summary>The same with what a saved protocol state says. It lacks the safety threshold.</summary>
+    /// <summary>The same with the values that a snapshot has.</summary>
     public EpochLengths With(SavedState saved) => this with
     {
         Views = saved.Planned.Views,
         Seconds = saved.Planned.TargetDurationSeconds,
         DkgPhaseViews = saved.DkgPhaseViews,
         StakingViews = saved.StakingEndView + 1 - saved.Planned.FirstView.Value,
+        SafetyThreshold = saved.SafetyThreshold ?? SafetyThreshold,
         ExtensionViews = saved.ExtensionViews ?? ExtensionViews,
     };
 

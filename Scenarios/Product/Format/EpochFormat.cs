@@ -250,14 +250,12 @@ public sealed record Timeline(
             throw state.At.Error(
                 "at the target view time the current epoch lasts more than 100 years; write an earlier 'final-view'");
         long firstEnd = (plan.State?.EndsInSeconds ?? left) - plan.BehindSeconds;
-        if (firstEnd <= 0)
-            throw at.Error("the target end time of the current epoch is already past at the start of the run; reduce "
-                + "'behind-schedule', or increase 'ends-in' under 'state'");
         List<EpochTiming> epochs = [];
         for (ulong i = 0; i <= (ulong)covered; i++)
         {
             epochs.Add(new EpochTiming(new View(plan.FirstViewOf(i)), new View(plan.FirstViewOf(i + 1) - 1),
-                (ulong)(i == 0 ? left : plan.TargetSeconds), (ulong)(firstEnd + (long)i * plan.TargetSeconds)));
+                (ulong)(i == 0 ? left : plan.TargetSeconds),
+                unchecked((ulong)(firstEnd + (long)i * plan.TargetSeconds))));
         }
 
         return new Timeline(epochs, stop, finished, planned);

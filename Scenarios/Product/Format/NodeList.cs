@@ -39,6 +39,7 @@ public sealed record NodeList(IReadOnlyList<ListedNode> Nodes, IReadOnlyList<str
     /// <summary>Reads a node list.</summary>
     public static NodeList Read(InputFile file)
     {
+        if (SnapshotReader.IsSnapshot(file)) return OfSnapshot(file);
         TableText sheet = TableText.Read(file);
         int header = 0;
         while (header < sheet.Rows.Count && !IsHeader(sheet.Rows[header])) header++;
@@ -48,6 +49,25 @@ public sealed record NodeList(IReadOnlyList<ListedNode> Nodes, IReadOnlyList<str
         IReadOnlyList<YamlScalar> names = sheet.Rows[header];
         return new Reader(file, names,
             [.. sheet.Rows.Skip(header + 1).TakeWhile(row => !IsHeader(row) || IsRepeated(row, names))]).Read();
+    }
+
+    /// <summary>The current epoch's participants that are not ejected.</summary>
+    private static NodeList OfSnapshot(InputFile file)
+    {
+        (ulong epoch, IReadOnlyList<SnapshotMember> members) = SnapshotReader.Members(file);
+        NodeList list = new Reader(file, Row("id", "role", "weight", "address"),
+        [
+            .. members.Where(member => !member.IsEjected).Select(member => Row(member.Id,
+                NodesFormat.NameOf(member.Role), member.Weight.ToString(CultureInfo.InvariantCulture), member.Address)),
+        ]).Read();
+        int ejected = members.Count(member => member.IsEjected);
+        string read = $"{file.Name}: read the IDs, roles, weights and addresses of the "
+            + FormattableString.Invariant($"{list.Nodes.Count} members of epoch {epoch}")
+            + (ejected > 0 ? FormattableString.Invariant($", without {ejected} ejected") : "");
+        return list with { Notes = [read, .. list.Notes] };
+
+        YamlScalar[] Row(params string[] cells) =>
+            [.. cells.Select(cell => new YamlScalar(new Place(file.Name, 1, 1), cell, IsQuoted: false))];
     }
 
     private static bool IsHeader(IReadOnlyList<YamlScalar> row) => ColumnOf(row, 0) >= 0 && ColumnOf(row, 1) >= 0;
@@ -97,7 +117,7 @@ public sealed record NodeList(IReadOnlyList<ListedNode> Nodes, IReadOnlyList<str
                 if (row.Count > header.Count)
                     throw row[0].At.Error(FormattableString.Invariant(
                         $"this line has {row.Count} cells, but the header has {header.Count}; ")
-                        + "put a cell that has a comma in quotes");
+                        + "quote cells that contain a comma");
                 YamlScalar id = Cell(row, 0)!;
                 if (id.Text.Length == 0) throw id.At.Error("the id is empty");
                 Scalars.Label.Read(id);
@@ -112,15 +132,15 @@ public sealed record NodeList(IReadOnlyList<ListedNode> Nodes, IReadOnlyList<str
             if (nodes.TrueForAll(node => node is not { Role: Role.Consensus, Weight: > 0 }))
                 throw header[0].At.Error("the consensus committee is empty; at least one node needs the role "
                     + "'consensus' and a weight above 0");
-            if (columns[2] < 0) Note("it has no column 'weight'; every node has 100, as in Flow");
+            if (columns[2] < 0) Note("no 'weight' column; assumed 100 for every node, as in Flow");
             else if (header[columns[2]].Text is var said && said.Contains("stake", StringComparison.OrdinalIgnoreCase)
                 && nodes.Where(node => node.Role is Role.Consensus).Select(node => node.Weight).Distinct().Count() > 1)
-                Note($"the column '{said}' is taken as voting weight, and differs between consensus nodes; in Flow all "
-                    + "have the same weight, whatever their stake: leave the column out if that is meant");
+                Note($"the column '{said}' is used as voting weight and differs between consensus nodes; in Flow all "
+                    + "have the same weight regardless of stake: remove the column to simulate that");
             int apart = nodes.Count(node => node.Operator.Text.Length == 0);
-            if (apart > 0) Note($"{Count(apart, nodes.Count)} no operator; each is taken as run by somebody else");
+            if (apart > 0) Note($"{Count(apart, nodes.Count)} no operator; assumed independent operators");
             int unplaced = nodes.Count(node => node.Region is null);
-            if (unplaced > 0) Note($"{Count(unplaced, nodes.Count)} no region; they are spread as 'placement' says");
+            if (unplaced > 0) Note($"{Count(unplaced, nodes.Count)} no region; assumed to follow 'placement'");
             return new NodeList(nodes, notes);
         }
 
@@ -139,13 +159,13 @@ public sealed record NodeList(IReadOnlyList<ListedNode> Nodes, IReadOnlyList<str
                 if (Array.IndexOf(columns, i) >= 0 || name.Length is 0 or > 100) continue;
                 string[] missing = [.. Columns.Where((_, column) => columns[column] < 0).Select(names => names[0])];
                 if (Columns.Take(6).Any(names => string.Equals(names[0], name, StringComparison.Ordinal)))
-                    throw header[i].At.Error($"column '{name}' stands twice");
+                    throw header[i].At.Error($"column '{name}' appears twice");
                 if (missing.Any(known => Nearest.Distance(known, name.ToLowerInvariant()) <= 2))
                     throw header[i].At.Error($"unknown column '{name}'; {Nearest.Allowed(name, missing)}");
                 others.Add(name);
             }
 
-            if (others.Count > 0) Note($"these columns have no meaning here: {string.Join(", ", others)}");
+            if (others.Count > 0) Note($"ignored columns: {string.Join(", ", others)}");
         }
 
         /// <summary>Titles of groups, sums and comments.</summary>
@@ -194,7 +214,7 @@ public sealed record NodeList(IReadOnlyList<ListedNode> Nodes, IReadOnlyList<str
             {
                 written = [.. rows.Select(row => Domain(Cell(row, 6)!))];
                 if (written.Any(one => one.Text.Length > 0))
-                    Note("it has no column 'operator'; who has a domain among the addresses is taken as one");
+                    Note("no 'operator' column; assumed one operator per domain in the addresses");
             }
 
             FillMerged(written);
@@ -233,8 +253,8 @@ public sealed record NodeList(IReadOnlyList<ListedNode> Nodes, IReadOnlyList<str
                 filled++;
             }
 
-            Note($"{Count(filled, written.Length)} an empty cell for the operator, as merged cells leave; the one "
-                + "above is taken");
+            Note($"{Count(filled, written.Length)} an empty operator cell, as merged cells produce; assumed the "
+                + "operator of the row above");
         }
 
         /// <summary>The domain of an address, such as example.org; empty for a number.</summary>

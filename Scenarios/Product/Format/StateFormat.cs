@@ -12,12 +12,22 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="At">Where it is written.</param>
 public sealed record WrittenState(ulong Views, ulong? StakingViews, bool IsFallback, long? EndsInSeconds, Place At)
 {
-    /// <summary>The saved protocol state that has the figures; null when they are written.</summary>
+    /// <summary>The snapshot that provides the values; null when they are written out.</summary>
     public YamlScalar? File { get; init; }
 
-    /// <summary>The state with its figures, out of its file if it has one.</summary>
-    public WrittenState Read(Func<YamlScalar, InputFile> include) =>
-        File is { } saved ? SavedState.Read(include(saved)).At(saved.At) : this;
+    /// <summary>Whether the next epoch is committed.</summary>
+    internal bool IsCommitted { get; init; }
+
+    /// <summary>The snapshot, once it is read.</summary>
+    internal ProtocolSnapshot? Snapshot { get; init; }
+
+    /// <summary>The state with its values, read from its snapshot if it has one.</summary>
+    public WrittenState Read(Func<YamlScalar, InputFile> include)
+    {
+        if (File is not { } saved) return this;
+        ProtocolSnapshot snapshot = SnapshotReader.Read(include(saved));
+        return SavedState.Of(snapshot).At(saved.At) with { Snapshot = snapshot };
+    }
 
     /// <summary>How long the views that are left take by an epoch's plan, whole seconds.</summary>
     public long SecondsAt(EpochPlan epoch) => long.Max(1, (long)(((Int128)Views * epoch.TargetSeconds
@@ -28,13 +38,28 @@ public sealed record WrittenState(ulong Views, ulong? StakingViews, bool IsFallb
     public ProtocolSpec Of(ProtocolSpec protocol, EpochPlan epoch)
     {
         if (IsFallback) return protocol with { BeginsInFallback = true, FirstStakingViews = 1 };
-        ulong after = epoch.Views - protocol.StakingViews;
+        if (IsCommitted)
+        {
+            return protocol with
+            {
+                BeginsCommitted = true,
+                BeginsInFallback = Snapshot?.IsFallbackTriggered ?? false,
+                FirstStakingViews = 1,
+            };
+        }
+
+        ulong after = epoch.Views - ulong.Min(epoch.Views, protocol.StakingViews);
         ulong? left = StakingViews ?? (Views > after ? Views - after : null);
         return left is > 0 and { } views
             ? protocol with { FirstStakingViews = views }
-            : throw At.Error("the staking phase is over by then, and a run cannot begin in a key generation; write an "
-                + "earlier 'view', or 'staking-ends'");
+            : throw At.Error("the staking phase is over, and a run cannot begin during the DKG; " + Advice());
     }
+
+    private string Advice() => Snapshot is { Epoch: var epoch }
+        ? "save a snapshot once the next epoch is committed, or begin just before the DKG with " + FormattableString
+            .Invariant($"'state: {{ view: {epoch.StakingEndView}, final-view: {epoch.Timing.FinalView.Value}, ")
+            + FormattableString.Invariant($"staking-ends: {epoch.StakingEndView} }}'")
+        : "write an earlier 'view', set 'staking-ends', or write 'phase: committed'";
 }
 
 /// <summary>The <c>state</c> section: a few figures, or a saved protocol state.</summary>
@@ -42,32 +67,36 @@ public static class StateFormat
 {
     private const long Most = 1_000_000_000_000;
     private const string InFallback = "fallback";
+    private const string Committed = "committed";
 
     private static readonly Field<long> View = new("view", Scalars.Whole(0, Most),
-        "The view that the network is in. It is view 0 of the run.", true);
+        "The network's current view. It becomes view 0 of the run.", true);
 
     private static readonly Field<long> Final = new("final-view", Scalars.Whole(1, Most),
-        "The last view of its current epoch, extensions included.", true);
+        "The final view of the current epoch, extensions included.", true);
 
-    private static readonly Field<string> Phase = new("phase", Scalars.OneOf("a phase", ["staking", InFallback]),
-        "staking, or fallback: then the epoch is extended until governance recovers the network. Default staking.");
+    private static readonly Field<string> Phase = new("phase",
+        Scalars.OneOf("a phase", ["staking", Committed, InFallback]),
+        "The epoch phase. In epoch fallback mode (EFM), the epoch is extended until governance recovers the network. "
+            + "Default staking.");
 
     private static readonly Field<long> StakingEnds = new("staking-ends", Scalars.Whole(1, Most),
-        "The last view of the epoch's staking phase. Default: where an ordinary epoch with that final view has it.");
+        "The last view of the staking phase. Default: as in a regular epoch with that final view.");
 
     private static readonly Field<SimDuration> EndsIn = new("ends-in",
-        Scalars.Duration(SimDuration.FromSeconds(1), SimDuration.FromSeconds(366 * 86_400)),
-        "How long until the epoch's planned end, whole seconds. Default: as long as its views take by their target.");
+        Scalars.Duration(SimDuration.FromSeconds(-366 * 86_400), SimDuration.FromSeconds(366 * 86_400)),
+        "Time until the epoch's target end, in whole seconds; negative if that has passed. Default: the network is on "
+            + "schedule.");
 
-    private static readonly ScalarShape<string> Path = new("the path of a saved protocol state ending in .json",
+    private static readonly ScalarShape<string> Path = new("the path of a protocol snapshot ending in .json",
         text => text.EndsWith(".json", StringComparison.OrdinalIgnoreCase)
             ? text
-            : throw new FormatException($"'{text}' is no state; write the path of a file ending in .json, or figures "
-                + "such as { view: 100, final-view: 900 }"),
+            : throw new FormatException($"'{text}' is not a state; write the path of a snapshot ending in .json, or "
+                + "values such as { view: 100, final-view: 900 }"),
         () => new JsonObject { ["type"] = "string", ["pattern"] = "\\.[jJ][sS][oO][nN]$" });
 
     public static readonly Shape<WrittenState> Shape = new EitherShape<WrittenState>(
-        "a mapping with a view and a final view, or the path of a saved protocol state",
+        "a mapping with a view and a final view, or the path of a protocol snapshot",
         new MappedShape<string, WrittenState>(
             Path, (_, node) => new WrittenState(0, null, false, null, node.At) { File = (YamlScalar)node }),
         null, new Section<WrittenState>("state", [View, Final, Phase, StakingEnds, EndsIn], Build));
@@ -77,16 +106,20 @@ public static class StateFormat
         (long view, long final) = (at.Get(View), at.Get(Final));
         if (final <= view) throw at.Error("the final view must be after 'view'", Final);
         bool isFallback = at.Or(Phase, "") is InFallback;
-        if (isFallback && at.Has(StakingEnds))
-            throw at.Error("in fallback nobody stakes; remove 'staking-ends'", StakingEnds);
+        bool isCommitted = at.Or(Phase, "") is Committed;
+        if ((isFallback || isCommitted) && at.Has(StakingEnds))
+            throw at.Error("'staking-ends' applies only to the staking phase; remove it", StakingEnds);
         if (at.Has(StakingEnds) && (at.Get(StakingEnds) < view || at.Get(StakingEnds) >= final))
             throw at.Error("staking must end between 'view' and 'final-view'", StakingEnds);
         SimDuration end = at.Or(EndsIn, SimDuration.Zero);
         if (end.Nanoseconds % SimDuration.NanosecondsPerSecond != 0)
-            throw at.Error("planned ends are whole seconds", EndsIn);
+            throw at.Error("'ends-in' must be whole seconds", EndsIn);
         return new WrittenState((ulong)(final - view + 1),
             at.Has(StakingEnds) ? (ulong)(at.Get(StakingEnds) - view + 1) : null, isFallback,
-            at.Has(EndsIn) ? end.Nanoseconds / SimDuration.NanosecondsPerSecond : null, at.At);
+            at.Has(EndsIn) ? end.Nanoseconds / SimDuration.NanosecondsPerSecond : null, at.At)
+        {
+            IsCommitted = isCommitted,
+        };
     }
 }
 
@@ -107,85 +140,39 @@ public sealed record SavedState(ulong View, long Seconds, ulong Counter, ulong S
     /// <summary>Views of each of the three phases in which keys are made.</summary>
     public ulong DkgPhaseViews { get; init; }
 
-    /// <summary>Views of the last extension; null if there is none.</summary>
+    /// <summary>Views of the next extension; null if the file does not say.</summary>
     public ulong? ExtensionViews { get; init; }
 
-    /// <summary>Reads a file.</summary>
-    /// <exception cref="ScenarioException">It has no protocol state with epochs.</exception>
-    public static SavedState Read(InputFile file)
-    {
-        try
-        {
-            using JsonDocument document = JsonDocument.Parse(file.Text);
-            return Of(document.RootElement);
-        }
-        catch (Exception e) when (e is JsonException or KeyNotFoundException or InvalidOperationException
-            or FormatException or OverflowException)
-        {
-            throw new ScenarioException($"{file.Name}: this is no protocol state with epochs; 'flow snapshot save' "
-                + "writes one");
-        }
-    }
+    /// <summary>The finalization safety threshold in views; null if the file does not say.</summary>
+    public ulong? SafetyThreshold { get; init; }
 
-    /// <summary>Where a run begins that goes on from here.</summary>
+    /// <summary>Whether the next epoch is committed.</summary>
+    internal bool IsCommitted { get; init; }
+
+    /// <summary>The committed next epoch.</summary>
+    internal SnapshotEpoch? Next { get; init; }
+
+    /// <summary>Reads a file.</summary>
+    /// <exception cref="ScenarioException">It is damaged, too old or not a snapshot.</exception>
+    public static SavedState Read(InputFile file) => Of(SnapshotReader.Read(file));
+
+    /// <summary>Where a run begins that continues from here.</summary>
     public WrittenState At(Place at) => new(Timing.FinalView.Value - View + 1,
         IsFallback ? null : StakingEndView >= View ? StakingEndView - View + 1 : 0, IsFallback,
-        (long)Timing.TargetEndTimeSeconds - Seconds, at);
-
-    private static SavedState Of(JsonElement root)
+        Timing.TargetEnd - Seconds, at)
     {
-        JsonElement segment = root.GetProperty("SealingSegment");
-        JsonElement newest = segment.GetProperty("Blocks").EnumerateArray()
-            .MaxBy(block => Holder(block, "View").GetProperty("View").GetUInt64());
-        JsonElement header = Holder(newest, "View");
-        string state = Holder(newest, "ProtocolStateID").GetProperty("ProtocolStateID").GetString()!;
-        JsonElement epochs = Holder(
-            segment.GetProperty("ProtocolStateEntries").GetProperty(state), "CurrentEpochSetup");
-        JsonElement setup = epochs.GetProperty("CurrentEpochSetup");
-        JsonElement extensions = epochs.GetProperty("CurrentEpoch").GetProperty("EpochExtensions");
-        JsonElement[] added = extensions.ValueKind == JsonValueKind.Null ? [] : [.. extensions.EnumerateArray()];
-        ulong phase = Number(setup, "DKGPhase2FinalView") - Number(setup, "DKGPhase1FinalView");
-        EpochTiming planned = new(new View(Number(setup, "FirstView")), new View(Number(setup, "FinalView")),
-            Number(setup, "TargetDuration"), Number(setup, "TargetEndTime"));
-        bool isCommitted = epochs.TryGetProperty("NextEpochCommit", out JsonElement next)
-            && next.ValueKind == JsonValueKind.Object;
-        return new SavedState(Number(header, "View"), SecondsOf(header.GetProperty("Timestamp")),
-            Number(setup, "Counter"), Number(setup, "DKGPhase1FinalView") - phase, (ulong)added.Length,
-            added.Length == 0 ? planned : planned.Extended(new View(Number(added[^1], "FinalView"))),
-            epochs.GetProperty("EpochFallbackTriggered").GetBoolean() && !isCommitted)
-        {
-            Planned = planned,
-            DkgPhaseViews = phase,
-            ExtensionViews = added.Length == 0 ? null
-                : Number(added[^1], "FinalView") + 1 - Number(added[^1], "FirstView"),
-        };
-    }
+        IsCommitted = IsCommitted,
+    };
 
-    private static ulong Number(JsonElement at, string name) => at.GetProperty(name).GetUInt64();
-
-    /// <summary>A time in words, or in milliseconds as newer releases have it.</summary>
-    private static long SecondsOf(JsonElement time) => time.ValueKind == JsonValueKind.Number
-        ? time.GetInt64() / 1000
-        : time.GetDateTimeOffset().ToUnixTimeSeconds();
-
-    /// <summary>The object with a property: releases differ in how deep it lies.</summary>
-    /// <exception cref="KeyNotFoundException">There is none.</exception>
-    private static JsonElement Holder(JsonElement within, string name)
+    internal static SavedState Of(ProtocolSnapshot snapshot) => new(snapshot.View, snapshot.Seconds,
+        snapshot.Epoch.Counter, snapshot.Epoch.StakingEndView, (ulong)snapshot.Extensions.Count, snapshot.Timing,
+        snapshot.Phase == SnapshotPhase.Fallback)
     {
-        if (within.ValueKind == JsonValueKind.Object)
-        {
-            if (within.TryGetProperty(name, out _)) return within;
-            foreach (JsonProperty inner in within.EnumerateObject())
-            {
-                if (inner.Value.ValueKind == JsonValueKind.Object && Has(inner.Value, name))
-                    return Holder(inner.Value, name);
-            }
-        }
-
-        throw new KeyNotFoundException(name);
-    }
-
-    private static bool Has(JsonElement within, string name) => within.TryGetProperty(name, out _)
-        || within.EnumerateObject().Any(
-            inner => inner.Value.ValueKind == JsonValueKind.Object && Has(inner.Value, name));
+        Planned = snapshot.Epoch.Timing,
+        DkgPhaseViews = snapshot.Epoch.DkgPhaseViews,
+        ExtensionViews = snapshot.ExtensionViews,
+        SafetyThreshold = snapshot.SafetyThreshold,
+        IsCommitted = snapshot.Phase == SnapshotPhase.Committed,
+        Next = snapshot.Next,
+    };
 }

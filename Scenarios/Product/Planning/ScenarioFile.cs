@@ -143,6 +143,10 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         Profile profile = Profile.Read(ProfileName.IsPath(text.Profile.Text)
             ? files.Include(text.Profile)
             : InputFile.BuiltIn("Profiles", $"{text.Profile.Text}.yaml"));
+        SnapshotLayer? saved = text.State is { Snapshot: { } snapshot, At: var named }
+            ? new SnapshotLayer(snapshot, profile, named, text.World)
+            : null;
+        profile = saved?.Profile ?? profile;
         if (text.Study is { } study) text = StudyExpansion.Of(text, study, profile, files) with { Seeds = text.Seeds };
         OtherWorlds others = new(text, profile);
         (IReadOnlyList<OtherWorld> below, IReadOnlyList<OtherWorld> above) = others.LayersOf(otherwise);
@@ -172,7 +176,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             Notes =
             [
                 .. YamlMistake.CutAt(files.Root, text.QuestionAt), .. matrix.Notes, .. list?.Notes ?? [],
-                .. network.Notes(matrix, nodes), .. text.Expanded?.Notes ?? [],
+                .. network.Notes(matrix, nodes), .. text.Expanded?.Notes ?? [], .. saved?.Notes ?? [],
                 .. Flags.Notes(text.World.Find(WorldFormat.Parameters.Key)), .. text.Sets.SelectMany(set => set.Notes),
                 .. AmbiguousNumbers.Notes(text.Source),
             ],

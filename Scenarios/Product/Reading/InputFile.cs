@@ -12,6 +12,9 @@ public sealed record InputFile(string Name, byte[] Bytes, string Text)
     /// <summary>Larger than any scenario, small enough to be read and refused at once.</summary>
     private const int MostBytes = 16 * Mebibyte;
 
+    /// <summary>Twice what the Flow CLI accepts as a protocol snapshot.</summary>
+    private const int MostSnapshot = 128 * Mebibyte;
+
     private const int Mebibyte = 1024 * 1024;
 
     private static readonly UTF8Encoding Utf8 = new(false, throwOnInvalidBytes: true);
@@ -32,7 +35,8 @@ public sealed record InputFile(string Name, byte[] Bytes, string Text)
         if (!File.Exists(path)) throw mention($"there is no file '{name}'");
         try
         {
-            return Of(name, Bounded(path, most) ?? throw mention(
+            return Of(name, Bounded(path, ref most) ?? throw mention(most == MostSnapshot
+                ? FormattableString.Invariant($"'{name}' is larger than {most / Mebibyte} MiB, the snapshot limit") :
                 FormattableString.Invariant($"'{name}' is larger than {most / Mebibyte} MiB; ")
                 + (most == MostBytes ? "no FlowSim input is that large" : "split it into several files")));
         }
@@ -100,19 +104,23 @@ public sealed record InputFile(string Name, byte[] Bytes, string Text)
 
     /// <summary>A file's bytes, or null if there are too many.</summary>
     /// <remarks>Its length is not trusted, as it may be a pipe.</remarks>
-    private static byte[]? Bounded(string path, int most)
+    private static byte[]? Bounded(string path, ref int most)
     {
         using FileStream file = File.OpenRead(path);
         using MemoryStream bytes = new();
         byte[] part = new byte[64 * 1024];
         for (int read = file.Read(part); read > 0; read = file.Read(part))
         {
+            if (bytes.Length == 0 && most == MostBytes && BeginsSnapshot(part.AsSpan(0, read))) most = MostSnapshot;
             if (bytes.Length + read > most) return null;
             bytes.Write(part, 0, read);
         }
 
         return bytes.ToArray();
     }
+
+    private static bool BeginsSnapshot(ReadOnlySpan<byte> start) => start.IndexOf("\"SealingSegment\""u8) >= 0
+        || start.IndexOf("\"serializedSnapshot\""u8) >= 0 || start.IndexOf("\"PayloadHash\""u8) >= 0;
 
     /// <summary>The encoding, and the length of the mark that tells it.</summary>
     private static (Encoding Encoding, int Mark) EncodingOf(ReadOnlySpan<byte> bytes) => bytes switch

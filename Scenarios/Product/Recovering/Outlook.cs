@@ -1,6 +1,8 @@
 using System.Text;
+using FlowSim.Analysis.Report;
 using FlowSim.HotStuff;
 using FlowSim.Scenarios.Briefing;
+using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Recovering;
@@ -21,20 +23,25 @@ internal sealed class Outlook
         this.viewSeconds = viewSeconds;
         planned = order.At.Lengths.ViewTime.TotalSeconds;
         Usual = config.MinViewDuration;
-        SimDuration[] tried = [.. ShortestViews.Below(order.At.Lengths.ViewTime).Where(one => one > Usual)];
+        SimDuration[] tried = [.. ShortestViews.Below(order.At.Lengths.ViewTime, config)];
         Tried = [.. tried.Append(Usual).Select(
-            one => new TriedView(one, SecondsOf(one), SecondsOf(one, isAway: true)))];
+            one => new TriedView(one, SecondsOf(one), order.CanLoseANode ? SecondsOf(one, isAway: true) : null))];
         // Views must not become so long that the network falls behind.
         Steps = [.. tried.Where(KeepsUp).Reverse().SkipWhile(IsTooFast).Take(1)];
         if (Steps.Count > 0) Steps = [.. tried.SkipWhile(one => one > Steps[0]), Usual];
-        var delay = new SimDuration((long)(SecondsOf(Usual) * 1e9) - Usual.Nanoseconds);
+        var delay = new SimDuration(long.Max(0, (long)(SecondsOf(Usual) * 1e9) - Usual.Nanoseconds));
+        Deadlines = new Deadlines(order, config, SecondsOf(Usual));
+        FallbackState at = order.IsMissed ? order.At with { Now = Deadlines.Earliest(order.At.View) } : order.At;
         Unmoved = Follow([Usual], isMoved: false);
         Moved = Follow([Usual], isMoved: true);
         Held = Steps.Count == 0 ? null : Follow(Steps, isMoved: true);
 
         Forecast Follow(IReadOnlyList<SimDuration> shortest, bool isMoved) =>
-            Forecast.Of(order.At, order.Recovery, config, delay, shortest, isMoved);
+            Forecast.Of(at, order.Recovery, config, delay, shortest, isMoved);
     }
+
+    /// <summary>When views begin at the earliest.</summary>
+    public Deadlines Deadlines { get; }
 
     /// <summary>The shortest view that nodes are set to.</summary>
     public SimDuration Usual { get; }
@@ -74,8 +81,8 @@ internal sealed class Outlook
 /// <summary>A shortest view, and how long views are with it while the network is late.</summary>
 /// <param name="Shortest">The shortest view.</param>
 /// <param name="Seconds">With all nodes.</param>
-/// <param name="SecondsWithOneAway">With a consensus node away.</param>
-internal sealed record TriedView(SimDuration Shortest, double Seconds, double SecondsWithOneAway);
+/// <param name="SecondsWithOneAway">With a consensus node offline; null if the committee needs them all.</param>
+internal sealed record TriedView(SimDuration Shortest, double Seconds, double? SecondsWithOneAway);
 
 /// <summary>How fast views pass in the two weeks from a network's present state on.</summary>
 /// <param name="Fastest">Views a second in the fastest minute.</param>
@@ -170,13 +177,14 @@ internal static class ShortestViews
 
     private const long Step = 100;
 
-    /// <summary>Whole tenths of a second between what flow-go ships and the planned view time, the longest first.
-    /// </summary>
-    public static IReadOnlyList<SimDuration> Below(SimDuration viewTime)
+    /// <summary>Multiples of 100 ms between the nodes' minimum view duration and the target view time, the longest
+    /// first.</summary>
+    public static IReadOnlyList<SimDuration> Below(SimDuration viewTime, CruiseControlConfig config)
     {
         List<SimDuration> steps = [];
-        long most = (viewTime.Nanoseconds - 1) / SimDuration.NanosecondsPerMillisecond / Step * Step;
-        for (var step = SimDuration.FromMilliseconds(most); step > CruiseControlConfig.Default.MinViewDuration;
+        long most = long.Min(viewTime.Nanoseconds - 1, config.MaxViewDuration.Nanoseconds)
+            / SimDuration.NanosecondsPerMillisecond / Step * Step;
+        for (var step = SimDuration.FromMilliseconds(most); step > config.MinViewDuration;
             step -= SimDuration.FromMilliseconds(Step))
             steps.Add(step);
         return steps;
@@ -186,32 +194,43 @@ internal static class ShortestViews
     public static string SetOf(SimDuration shortest) => $"shortest-{GoDuration.FormatFlag(shortest)}";
 
     /// <summary>The scenario file.</summary>
-    /// <remarks>A network that is late by seconds has its views as short as it may: an hour lasts the whole run.
+    /// <remarks>A network that is an hour behind schedule runs at its minimum view duration for the whole run.
     /// </remarks>
-    public static string FileOf(RecoverOrder order, string command)
+    /// <param name="order">The recovery.</param>
+    /// <param name="command">The command line, for the file's header.</param>
+    /// <param name="folder">The folder of the file.</param>
+    /// <param name="steps">The minimum view durations to simulate besides the profile's.</param>
+    public static string FileOf(RecoverOrder order, string command, string folder, IReadOnlyList<SimDuration> steps)
     {
-        StringBuilder text = new($"""
-            # Written by: {command}
-            # The same command writes it anew. Copy it before you change it; 'flowsim run' runs it.
-            format: 2
-            scenarios:
-              - name: late
-                question: How fast do blocks come while the network is behind its schedule?
-                profile: {order.Profile}
-                epoch: {"{ behind-schedule: 1h }"}
-                seeds: 1..{order.Seeds.ToString(CultureInfo.InvariantCulture)}
-                duration: {"{ time: 2m }"}
-                decides: [block-rate]
-                conditions:
-                  - name: {Away}
-                    faults: [ {"{ crash: { role: consensus, count: 1 }, during: 0s.. }"} ]
-                sets:
-                  - {"{"} name: {Usual} {"}"}
+        EpochLengths lengths = order.At.Lengths;
+        // Short epochs are joined, so that the run stays within one and can be an hour behind in it.
+        ulong joined = ulong.Min(7200 / lengths.Seconds + 1, 100_000_000 / lengths.Views);
+        ulong behind = ulong.Min(3600, joined * lengths.Seconds / 2);
+        string profile = ProfileName.IsPath(order.Profile)
+            ? Quote.Yaml(Path.GetRelativePath(folder, order.Profile).Replace('\\', '/'))
+            : order.Profile;
+        StringBuilder text = new();
+        Line($"# Written by: {command.ReplaceLineEndings(" ")}");
+        Line($"# That command overwrites this file. Copy it before you edit it; 'flowsim run' runs it.");
+        Line($"format: 2\nscenarios:\n  - name: late");
+        Line($"    question: What is the block rate while the network is behind schedule?");
+        Line($"    profile: {profile}");
+        if (order.Nodes is { } nodes) Line($"    nodes: {nodes}");
+        if (order.SimulatedClusters is { } clusters) Line($"    pipeline: {{ clusters: {clusters} }}");
+        Line($"    epoch:\n      views: {joined * lengths.Views}\n      target-duration: {joined * lengths.Seconds}s");
+        Line($"      behind-schedule: {behind}s");
+        Line($"    seeds: 1..{order.Seeds}\n    duration: {{ time: 2m }}\n    decides: [block-rate]");
+        if (order.CanLoseANode)
+        {
+            Line($"    conditions:\n      - name: {Away}");
+            Line($"        faults: [ {{ crash: {{ role: consensus, count: 1 }}, during: 0s.. }} ]");
+        }
 
-            """);
-        foreach (SimDuration shortest in Below(order.At.Lengths.ViewTime))
-            text.Append("      - { name: ").Append(SetOf(shortest)).Append(", cruise-ctl-min-view-duration: ")
-                .Append(GoDuration.FormatFlag(shortest)).Append(" }\n");
+        Line($"    sets:\n      - {{ name: {Usual} }}");
+        foreach (SimDuration step in steps)
+            Line($"      - {{ name: {SetOf(step)}, cruise-ctl-min-view-duration: {GoDuration.FormatFlag(step)} }}");
         return text.ToString();
+
+        void Line(FormattableString line) => text.Append(FormattableString.Invariant(line)).Append('\n');
     }
 }

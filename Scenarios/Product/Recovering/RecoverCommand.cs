@@ -3,6 +3,8 @@ using System.Threading;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report.Page;
+using FlowSim.HotStuff;
+using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
@@ -20,17 +22,27 @@ namespace FlowSim.Scenarios.Recovering;
 public sealed class RecoverCommand(
     RecoverOrder order, RunOptions options, TextWriter output, TextWriter error, int? columns)
 {
+    /// <summary>What the last <see cref="Run"/> found; null if it did not finish.</summary>
+    internal Outlook? Outlook { get; private set; }
+
     /// <summary>Makes the runs that are missing, and writes the page.</summary>
     /// <param name="command">The command line, for the head of the scenario file.</param>
     /// <param name="cancel">Stops soon; finished runs stay.</param>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
+    /// <exception cref="ScenarioException">The contract or the nodes would reject the arguments.</exception>
     public int Run(string command, CancellationToken cancel)
     {
+        RecoveryRules.Enforce(order.At, order.Recovery);
+        RecoveryRules.Enforce(order.At.Extended, order.Later);
         string file = Path.Combine(options.Out, options.File);
         // The folder says what is wrong with it before anything is written there.
         _ = new ResultsFolder(options.Out, line => error.Write(line + "\n"), hasFigures: false);
-        NewFile.Replace(file, stream => stream.Write(Encoding.UTF8.GetBytes(ShortestViews.FileOf(order, command))));
-        Batch batch = new(ScenarioFile.Load(file), options with { File = file }, output, error, columns)
+        CruiseControlConfig config = Written([]).Scenarios[0].Sets[0].Parameters.CruiseControl;
+        if (!config.Enabled)
+            throw new ScenarioException($"--profile: {order.Profile} disables the block-time controller, which the "
+                + "deadlines depend on; set cruise-ctl-enabled to true");
+        Batch batch = new(Written(ShortestViews.Below(order.At.Lengths.ViewTime, config)),
+            options with { File = file }, output, error, columns)
         {
             // It is for those who look further, and told last.
             TellsPage = false,
@@ -43,30 +55,42 @@ public sealed class RecoverCommand(
             bool isAway = on.Scenario.World is not null;
             foreach (IGrouping<string, Measurement> set in on.Measured.GroupBy(
                 run => run.Key.Set, StringComparer.Ordinal))
-                viewSeconds[(set.Key, isAway)] = set.Average(run => run[ViewTimes.Mean.Name]!.Value);
+            {
+                if (set.Average(run => run[ViewTimes.Mean.Name]) is { } mean) viewSeconds[(set.Key, isAway)] = mean;
+                // An offline node can stall a committee with unequal weights.
+                else if (isAway) viewSeconds[(set.Key, isAway)] = double.PositiveInfinity;
+            }
+
             if (!isAway) batch.Page.Add(on, on.Judged);
             return [];
         }, cancel);
         if (results is null || batch.Plan.Any(
             run => !viewSeconds.ContainsKey((run.Set.Name, run.Scenario.World is not null)))) return code;
-        var outlook = new Outlook(order, batch.Plan[0].Spec.Parameters.CruiseControl, viewSeconds);
-        Sheet sheet = new RecoverSheet(order, outlook).Make();
+        Outlook = new Outlook(order, config, viewSeconds);
+        Sheet sheet = new RecoverSheet(order, Outlook).Make();
         results.Write(file, "recover.html", stream => SheetHtml.Write(stream, sheet));
         results.Write(file, "recover.md", stream =>
         {
             using StreamWriter text = new(stream, new UTF8Encoding(false), leaveOpen: true);
             SheetText.Write(text, sheet);
         });
-        output.Write($"\n{sheet.Title}\n\n{sheet.Lead}\n\n");
+        output.Write($"\n{sheet.Title}\n\n{sheet.Lead}\n");
         foreach (SheetPart part in sheet.Parts)
         {
-            output.Write($"{$"{part.Question} {part.Answer}".TrimEnd()}\n");
+            output.Write($"\n{$"{part.Question} {part.Answer}".TrimEnd()}\n");
             foreach ((string name, string text) in part.Points) output.Write($"  {name}: {text}\n");
         }
 
-        output.Write($"\nfor operators: {Path.Combine(results.FolderOf(file), "recover.html")}, and recover.md beside "
-            + $"it for a chat\nfor a closer look: {batch.PageFile}, and its scenario in {file}\n");
+        output.Write($"\nRunbook: {Path.Combine(results.FolderOf(file), "recover.html")} (as Markdown: recover.md)\n"
+            + $"Simulation report: {batch.PageFile} (scenario: {file})\n");
         return code;
+
+        ScenarioFile Written(IReadOnlyList<SimDuration> steps)
+        {
+            NewFile.Replace(file, stream =>
+                stream.Write(Encoding.UTF8.GetBytes(ShortestViews.FileOf(order, command, options.Out, steps))));
+            return ScenarioFile.Load(file);
+        }
     }
 }
 
@@ -93,174 +117,33 @@ public sealed record RecoverOrder(
 
     /// <summary>Whether it is too late for the extension in which the network was.</summary>
     public bool IsMissed { get; init; }
+
+    /// <summary>The network as it was observed, if <see cref="At"/> is the state after the next extension.</summary>
+    internal FallbackState? Observed { get; init; }
+
+    /// <summary>The snapshot that the order was made from.</summary>
+    internal ProtocolSnapshot? Snapshot { get; init; }
+
+    /// <summary>The node counts to simulate, as the value of <c>nodes</c>; null for the profile's.</summary>
+    internal string? Nodes { get; init; }
+
+    /// <summary>The clusters to simulate; null for the profile's.</summary>
+    internal int? SimulatedClusters { get; init; }
+
+    /// <summary>Whether the consensus committee keeps its quorum with one node offline.</summary>
+    internal bool CanLoseANode { get; init; } = true;
+
+    /// <summary>Where each value came from.</summary>
+    internal RecoverSources Sources { get; init; } = new([], [], [], []);
+
+    /// <summary>The recovery to submit if the next extension comes first.</summary>
+    internal RecoveryEpoch Later => RecoveryEpoch.EndingFrom(At.Extended, Recovery.TargetEnd, AfterStaking);
 }
 
-/// <summary>What those who submit a recovery get to read.</summary>
-internal sealed class RecoverSheet(RecoverOrder order, Outlook outlook)
-{
-    private readonly FallbackState at = order.At;
-    private readonly RecoveryEpoch recovery = order.Recovery;
-    private readonly RecoveryEpoch later =
-        RecoveryEpoch.EndingFrom(order.At.Extended, order.Recovery.TargetEnd, order.AfterStaking);
-
-    /// <summary>The sheet.</summary>
-    public Sheet Make() => new("Recovery from epoch fallback", Lead(), [Parameters(), Steps(), Missed(), RunAway()],
-        [
-            $"Simulated with {Build.Name}, {Words.Count(order.Seeds, "time")} for each shortest view, in the world "
-                + $"{order.Profile}. How long it lasts was worked out with the block-time controller alone.",
-            FormattableString.Invariant($"Times hold for views of {at.ViewTime.TotalSeconds * 1000:0} ms, as now."),
-            .. order.KnowsTargetEnd ? Array.Empty<string>() :
-            [
-                "The target end of the current epoch was worked out from the planned pace. Compare it with the "
-                    + "protocol state's, or give that with --target-end: the new epoch's end counts from there.",
-            ],
-        ])
-    {
-        Facts =
-        [
-            ("Submit by", Short(at.When(at.LastToSubmit))),
-            ("The new epoch begins", Short(at.When(recovery.FirstView))),
-            ("It is to end", Short(recovery.TargetEnd)), ("Or, if that is missed", Short(later.TargetEnd)),
-        ],
-    };
-
-    private string Lead() =>
-        (order.IsMissed
-            ? $"It is too late for the present extension. Wait for view {Number(at.View)}, {When(at.View)}. " : "")
-            + $"Submit the recovery before view {Number(at.LastToSubmit)}, {When(at.LastToSubmit)}.";
-
-    private SheetPart Parameters() => new("What do you submit?",
-        $"An epoch of {Number(recovery.Views)} views, of which {Number(recovery.StakingViews)} are its staking phase.")
-    {
-        Table =
-        [
-            ["", "Submit by", "before view", "First view", "Length", "Staking", "Duration", "Target end"],
-            Row("Now", at, recovery), Row("If missed", at.Extended, later),
-        ],
-        Points =
-        [
-            ("The transaction then says", (order.Counter is { } counter
-                ? FormattableString.Invariant($"recoveryEpochCounter {counter + 1}, ") : "")
-                + FormattableString.Invariant($"startView {recovery.FirstView}, stakingEndView ")
-                + FormattableString.Invariant($"{recovery.StakingEndView}, endView {recovery.FinalView}, ")
-                + FormattableString.Invariant($"targetDuration {recovery.Seconds}")
-                + (order.KnowsTargetEnd ? FormattableString.Invariant($", targetEndTime {recovery.TargetEnd}.") : ".")),
-        ],
-    };
-
-    private string[] Row(string name, FallbackState state, RecoveryEpoch epoch) =>
-    [
-        name, Short(state.When(state.LastToSubmit)), Number(state.LastToSubmit), Number(epoch.FirstView),
-        Number(epoch.Views), Number(epoch.StakingViews), $"{Number((ulong)epoch.Seconds)} s", Short(epoch.TargetEnd),
-    ];
-
-    private SheetPart Steps()
-    {
-        List<(string, string)> points = [];
-        if (outlook.Held is { } held)
-        {
-            points.Add(("Before you submit", "Set cruise-ctl-min-view-duration to "
-                + $"{GoDuration.FormatFlag(outlook.Steps[0])} on all consensus nodes, while they run. Blocks then come "
-                + FormattableString.Invariant($"at {held.Fastest:0.0} a second at most. ")
-                + "A longer one makes the network late."
-                + (outlook.WithOneAway is { } away && away.Shortest < outlook.Steps[0]
-                    ? $" So does this one while a consensus node is away: then {GoDuration.FormatFlag(away.Shortest)}."
-                    : "")));
-        }
-
-        points.Add(("Submit", $"See that the final view still is {Number(at.FinalView)}. Minutes after the transaction "
-            + $"is sealed, the phase is committed. The new epoch begins with view {Number(recovery.FirstView)}, "
-            + $"{When(recovery.FirstView)}."));
-        long ahead = recovery.AheadOfSchedule(at);
-        if (ahead != 0)
-        {
-            string counter = order.Counter is { } current ? Number(current + 1) : "that of the new epoch";
-            points.Add(("Move the schedule", $"Do so once the phase is committed, and before view "
-                + $"{Number(recovery.StakingEndView)}, {When(recovery.StakingEndView)}. In the contract's timing the "
-                + $"reference counter becomes {counter}, the reference time its target end, and the duration "
-                + $"{Number(at.Lengths.Seconds)} s. As it stands, later epochs are to end {Lasting(Math.Abs(ahead))} "
-                + $"too {(ahead > 0 ? "early" : "late")}."));
-        }
-
-        if (outlook.Held is { Lowered: [var first, ..] })
-        {
-            string begin = ahead == 0 ? "Set" : "Once the schedule is moved, or blocks may run away: set";
-            points.Add(("Lower the shortest view", $"{begin} {string.Join(", then ", outlook.Steps.Skip(1)
-                .Select(GoDuration.FormatFlag))}, each after {Forecast.SettledMinutes} minutes at the planned rate: "
-                + $"the first {(order.HasClock ? "on " : "")}{Short(first)}."));
-        }
-
-        return new SheetPart("Who does what, and when?", "") { Points = points };
-    }
-
-    /// <summary>What the next extension does to the plan.</summary>
-    private SheetPart Missed()
-    {
-        long left = recovery.TargetEnd - at.Extended.TargetEnd;
-        string end = later.TargetEnd == recovery.TargetEnd ? "The same end can still be had, with a shorter epoch."
-            : (left <= 0
-                ? $"The end that you aim at is then out of reach: the new epoch begins {Lasting(-left)} after it. "
-                : $"The end that you aim at is then out of reach: {Lasting(left)} are too short for an epoch. ")
-                + $"The next one is {Lasting(later.TargetEnd - recovery.TargetEnd)} later.";
-        return new SheetPart("What if that is missed?", end)
-        {
-            Points =
-            [
-                ("Why", $"With view {Number(at.NextExtension)}, {When(at.NextExtension)}, fallback adds "
-                    + $"{Number(at.Lengths.ExtensionViews)} views to the epoch. Nodes refuse a recovery that was "
-                    + "worked out before."),
-            ],
-        };
-    }
-
-    private SheetPart RunAway()
-    {
-        string planned = FormattableString.Invariant(
-            $"{1 / at.Lengths.ViewTime.TotalSeconds:0.0} a second as planned");
-        return new SheetPart("Do blocks run away afterwards?", (outlook.Unmoved.RunsAway, outlook.Moved.RunsAway) switch
-        {
-            (null, null) => $"No. They go on at {planned}.",
-            ({ } away, null) => $"Yes, unless you move the schedule: {Told(outlook.Unmoved, away)} If you move it, "
-                + $"they go on at {planned}.",
-            (_, { } away) => $"Yes, as the network is late: {Told(outlook.Moved, away)}",
-        })
-        {
-            IsSimulated = true,
-            Table =
-            [
-                ["Shortest view", "Views a second while late", "with a node away", "Making up for an hour takes"],
-                .. outlook.Tried.Select(IReadOnlyList<string> (tried) =>
-                [
-                    $"{GoDuration.FormatFlag(tried.Shortest)}{(tried.Shortest == outlook.Usual ? ", as now" : "")}",
-                    FormattableString.Invariant($"{1 / tried.Seconds:0.0}"),
-                    FormattableString.Invariant($"{1 / tried.SecondsWithOneAway:0.0}"),
-                    outlook.SecondsPerHourLate(tried.Seconds) is { } needed ? Words.Time(needed) : "for ever",
-                ]),
-            ],
-        };
-    }
-
-    private string Told(Forecast forecast, (long From, long Until) away) =>
-        FormattableString.Invariant($"up to {forecast.Fastest:0.0} come in a second, ")
-        + $"{From(away.From)}, for {(forecast.IsOver ? Lasting(away.Until - away.From) : "two weeks or more")}.";
-
-    /// <summary>When a view comes, by the clock and from now on.</summary>
-    private string When(ulong view)
-    {
-        string after = $"in {Lasting(at.When(view) - order.Asked)}";
-        return order.HasClock ? $"on {Short(at.When(view))} UTC ({after})" : after;
-    }
-
-    private string From(long time) => time <= order.Asked ? "from now on"
-        : order.HasClock ? $"from {Short(time)} on" : $"beginning {Short(time)}";
-
-    private string Short(long time) => order.HasClock
-        ? DateTime.UnixEpoch.AddSeconds(time).ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture)
-        : $"in {Lasting(time - order.Asked)}";
-
-    private static string Lasting(long seconds) => seconds < 2 * 86_400
-        ? Words.Time(seconds)
-        : FormattableString.Invariant($"{seconds / 86_400.0:0.0} days");
-
-    private static string Number(ulong number) => number.ToString("N0", CultureInfo.InvariantCulture);
-}
+/// <summary>The inputs of a recovery by their origin, in words.</summary>
+/// <param name="Read">From the snapshot.</param>
+/// <param name="Given">From options.</param>
+/// <param name="Assumed">From the profile or from defaults.</param>
+/// <param name="Conflicts">Where snapshot and profile differ.</param>
+internal sealed record RecoverSources(IReadOnlyList<string> Read, IReadOnlyList<string> Given,
+    IReadOnlyList<string> Assumed, IReadOnlyList<string> Conflicts);

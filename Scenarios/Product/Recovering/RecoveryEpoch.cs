@@ -57,6 +57,10 @@ public sealed record RecoveryEpoch(ulong FirstView, ulong Views, ulong StakingVi
 public sealed record FallbackState(EpochLengths Lengths, long Now, ulong View, ulong FinalView, SimDuration ViewTime,
     long TargetEnd, ulong Extensions)
 {
+    /// <summary>The current epoch as it was set up, without extensions; null if that is not known.</summary>
+    /// <remarks>With it, targets are exact even if earlier extensions had another length.</remarks>
+    internal EpochTiming? Setup { get; init; }
+
     /// <summary>The last view in which to submit: a threshold before the extension, for sealing.</summary>
     public ulong LastToSubmit => FinalView - 2 * Lengths.SafetyThreshold;
 
@@ -72,16 +76,18 @@ public sealed record FallbackState(EpochLengths Lengths, long Now, ulong View, u
         Now = When(NextExtension),
         View = NextExtension,
         FinalView = FinalView + Lengths.ExtensionViews,
-        TargetEnd = TargetEnd + Lengths.ExtensionSeconds,
+        TargetEnd = Setup?.Extended(new View(FinalView + Lengths.ExtensionViews)).TargetEnd
+            ?? TargetEnd + Lengths.ExtensionSeconds,
         Extensions = Extensions + 1,
     };
 
-    /// <summary>When a view comes at the present pace.</summary>
+    /// <summary>When a view begins if the view time stays constant. Deadlines use <see cref="Deadlines"/>.</summary>
     public long When(ulong view) =>
         Now + (long)((Int128)(view - View) * ViewTime.Nanoseconds / SimDuration.NanosecondsPerSecond);
 
     /// <summary>When the contract's schedule has an epoch end, so many after the current one.</summary>
     /// <remarks>It counts epochs, and knows of no extension (FlowEpoch.cdc, getTargetEndTimeForEpoch).</remarks>
     public long Scheduled(int epochsLater) =>
-        TargetEnd - (long)Extensions * Lengths.ExtensionSeconds + epochsLater * (long)Lengths.Seconds;
+        (Setup?.TargetEnd ?? TargetEnd - (long)Extensions * Lengths.ExtensionSeconds)
+        + epochsLater * (long)Lengths.Seconds;
 }

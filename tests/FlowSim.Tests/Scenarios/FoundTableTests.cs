@@ -134,7 +134,7 @@ public sealed class FoundTableTests
             StringComparison.Ordinal)));
         Assert.That(list.Nodes.Select(node => node.Operator.Text),
             Is.EqualTo(new[] { "Alpha", "Alpha", "Beta Labs", "Beta Labs" }));
-        Assert.That(list.Notes, Has.One.Contains("2 of its 4 nodes have an empty cell for the operator"));
+        Assert.That(list.Notes, Has.One.Contains("2 of its 4 nodes have an empty operator cell"));
     }
 
     [TestCase("")]

@@ -22,14 +22,15 @@ public sealed class RecoverTests
         using Written files = new();
         (int code, string output, string error) = Recover(files, [.. Testnet, "--counter", "2718", "--seeds", "1"]);
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
-        Match away = Regex.Match(output, "Yes, unless you move the schedule: up to ([0-9.]+) come in a second");
+        Match away = Regex.Match(output, "Yes, unless you update the timing config: up to ([0-9.]+) blocks/s");
         Assert.That(double.Parse(away.Groups[1].Value, CultureInfo.InvariantCulture), Is.EqualTo(6.9).Within(0.15));
-        Assert.That(output, Does.Contain("later epochs are to end 13 h 53 min too early"));
+        Assert.That(output, Does.Contain("later epochs get target end times 13 h 53 min too early"));
         Assert.That(output, Does.Contain("Set cruise-ctl-min-view-duration to 400ms")
-            .And.Contain("2.0 a second at most"));
+            .And.Contain("at most 2.0 blocks/s"));
         string page = File.ReadAllText(files.PathOf("results/recover/recover.html"));
-        Assert.That(page, Does.Contain("Do blocks run away afterwards?").And.Not.Match("<script|<img|<link|https?:"));
-        Assert.That(File.ReadAllText(files.PathOf("results/recover/recover.md")), Does.Contain("2,719"));
+        Assert.That(page, Does.Contain("Does the block rate surge afterwards?")
+            .And.Not.Match("<script|<img|<link|https?:"));
+        Assert.That(File.ReadAllText(files.PathOf("results/recover/recover.md")), Does.Contain("refCounter 2719"));
     }
 
     [Test]
@@ -40,24 +41,18 @@ public sealed class RecoverTests
             "--at", "2026-11-25 20:00", "--target-end", "1795675640", "--end", "2026-11-26 20:00",
             "--extensions", "38"]);
         Assert.That(code, Is.EqualTo(ExitCode.Ok));
-        Assert.That(output, Does.Contain("before view 137,218,565, on 2026-11-26 06:29 UTC (in 10 h 30 min)")
+        Assert.That(output, Does.Contain("before view 137,218,565, on 2026-11-26 06:30 UTC (in 10 h 30 min)")
             .And.Contain("startView 137220566, stakingEndView 137303685, endView 137315685, targetDuration 47560")
             .And.Contain("targetEndTime 1795723200."));
     }
 
     [TestCase("--view 200000 --final-view 100000", "--final-view: 100000 is before --view 200000")]
-    [TestCase("--view 99500 --final-view 100000", "--final-view: 100000 is no longer the final view in view 99500: "
-        + "fallback has extended the epoch by 100000 views; write its final view of now")]
-    [TestCase("--view 5 --final-view 100", "--final-view: 100 is in a network's first epoch, which is not in fallback "
-        + "yet")]
-    [TestCase("--view 5 --final-view 100000 --duration 1h", "the new epoch would last 3600 s from the target end of "
-        + "the current one; it needs more than 12000 views, which take 1 h 40 min")]
-    [TestCase("--view 5 --final-view 100000 --end 2027-01-01", "--target-end and --end go with --at; write when the "
-        + "view was read, too")]
-    [TestCase("--view 5 --final-view 100000 --after-staking 8000", "--after-staking: 8000 is out of range; allowed: "
-        + "8001 to 1000000000000")]
-    [TestCase("--view 5 --final-view 100000 --rate fast", "--rate: 'fast' is no rate; write views a second, for "
-        + "instance 2.0")]
+    [TestCase("--view 99500 --final-view 100000", "--final-view: 100000 is outdated in view 99500")]
+    [TestCase("--view 5 --final-view 100", "--final-view: 100 is less than one epoch of profile testnet-2026")]
+    [TestCase("--view 5 --final-view 100000 --duration 1h", "the recovery epoch would last 3600 s")]
+    [TestCase("--view 5 --final-view 100000 --target-end 1795675640", "--target-end and --end require --at")]
+    [TestCase("--view 5 --final-view 100000 --after-staking 8000", "--after-staking: 8000 is too few")]
+    [TestCase("--view 5 --final-view 100000 --rate fast", "--rate: 'fast' is not a view rate")]
     [TestCase("--view 5 --final-view 100000 --duration 12", "--duration: ")]
     public void A_mistake_is_one_line(string options, string message)
     {

@@ -103,19 +103,19 @@ public sealed class StateTests
         Assert.That(Planned(files, "fallback.json", Short).Spec.Epochs[0],
             Is.EqualTo(new EpochTiming(default, new View(105_399), 52_700, 53_200)));
         Assert.That(() => Planned(files, "usual.json", Short), Throws.TypeOf<ScenarioException>()
-            .With.Message.Contains("a run cannot begin in a key generation"));
+            .With.Message.Contains("a run cannot begin during the DKG"));
         Assert.That(() => Planned(files, "other.json"), Throws.TypeOf<ScenarioException>()
-            .With.Message.Contains("other.json: this is no protocol state with epochs"));
+            .With.Message.Contains("other.json: not a protocol snapshot"));
     }
 
     [TestCase("{ view: 9, final-view: 9 }", "the final view must be after 'view'")]
     [TestCase("{ view: 9, final-view: 99, phase: setup }", "'setup' is not a phase")]
     [TestCase("{ view: 9, final-view: 99, phase: fallback }", "epoch fallback mode needs a protocol section")]
-    [TestCase("{ view: 9, final-view: 99, phase: fallback, staking-ends: 50 }", "in fallback nobody stakes")]
+    [TestCase("{ view: 9, final-view: 99, phase: fallback, staking-ends: 50 }", "applies only to the staking phase")]
     [TestCase("{ view: 9, final-view: 99, staking-ends: 99 }", "staking must end between 'view' and 'final-view'")]
-    [TestCase("{ view: 9, final-view: 99, ends-in: 1.5s }", "planned ends are whole seconds")]
+    [TestCase("{ view: 9, final-view: 99, ends-in: 1.5s }", "'ends-in' must be whole seconds")]
     [TestCase("{ view: 9, final-view: 1000000000000 }", "the current epoch lasts more than 100 years")]
-    [TestCase("testnet.csv", "'testnet.csv' is no state; write the path of a file ending in .json")]
+    [TestCase("testnet.csv", "'testnet.csv' is not a state; write the path of a snapshot")]
     public void A_mistake_is_told(string state, string message)
     {
         using Written files = new();

@@ -115,7 +115,7 @@ internal static class ProtocolRules
     /// only if the generation fails.</remarks>
     private static Note? RestartsIn(PlannedRun run, ProtocolSpec protocol, int epoch)
     {
-        if (epoch == 0 && protocol.BeginsInFallback) return null;
+        if (epoch == 0 && (protocol.BeginsInFallback || protocol.BeginsCommitted)) return null;
         ulong first = run.Set.Epoch.FirstViewOf((ulong)epoch) + protocol.StakingViewsOf(epoch);
         Window dealing = new(PlannedLength.TimeOf(first, run.Set),
             PlannedLength.TimeOf(first + Phases * protocol.DkgPhaseViews, run.Set));

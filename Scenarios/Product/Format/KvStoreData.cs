@@ -1,0 +1,100 @@
+using System.Text;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>Decodes the protocol state's key-value store: a MessagePack map from field names to values (flow-go
+/// state/protocol/protocol_state/kvstore).</summary>
+/// <remarks>Each protocol version may add fields, so values of every MessagePack type are skipped.</remarks>
+internal ref struct KvStoreData(ReadOnlySpan<byte> data)
+{
+    private ReadOnlySpan<byte> rest = data;
+
+    /// <summary>The fields that hold a non-negative integer.</summary>
+    /// <exception cref="FormatException">The data is not one complete map with text keys.</exception>
+    public static Dictionary<string, ulong> Integers(ReadOnlySpan<byte> data)
+    {
+        KvStoreData reader = new(data);
+        Dictionary<string, ulong> fields = new(StringComparer.Ordinal);
+        for (long left = reader.MapLength(); left > 0; left--)
+        {
+            string key = reader.Key();
+            if (reader.Value() is { } number) fields[key] = number;
+        }
+
+        return reader.rest.IsEmpty ? fields : throw new FormatException("there are bytes after its end");
+    }
+
+    private long MapLength() => Take(1)[0] switch
+    {
+        >= 0x80 and <= 0x8f and var code => code & 0x0f,
+        0xde => Length(2),
+        0xdf => Length(4),
+        _ => throw new FormatException("it is not a map"),
+    };
+
+    private string Key() => Encoding.UTF8.GetString(Take(Take(1)[0] switch
+    {
+        >= 0xa0 and <= 0xbf and var code => code & 0x1f,
+        >= 0xd9 and <= 0xdb and var code => Length(1 << (code - 0xd9)),
+        _ => throw new FormatException("a key is not text"),
+    }));
+
+    /// <summary>Consumes a value; null unless it is a non-negative integer.</summary>
+    private ulong? Value()
+    {
+        byte code = Take(1)[0];
+        if (code <= 0x7f) return code;
+        if (code is >= 0xcc and <= 0xcf) return Unsigned(1 << (code - 0xcc));
+        if (code is >= 0xd0 and <= 0xd3)
+        {
+            bool isNegative = rest is [>= 0x80, ..];
+            ulong number = Unsigned(1 << (code - 0xd0));
+            return isNegative ? null : number;
+        }
+
+        // A counter instead of recursion, so that deep nesting cannot overflow the stack.
+        for (long pending = Skip(code); pending > 0; pending--) pending += Skip(Take(1)[0]);
+        return null;
+    }
+
+    /// <summary>Skips the payload that follows a type code.</summary>
+    /// <returns>The number of values nested in it.</returns>
+    private long Skip(byte code)
+    {
+        (long bytes, long values) = code switch
+        {
+            <= 0x7f or >= 0xe0 or 0xc0 or 0xc2 or 0xc3 => (0L, 0L),
+            <= 0x8f => (0, 2 * (code & 0x0f)),
+            <= 0x9f => (0, code & 0x0f),
+            <= 0xbf => (code & 0x1f, 0),
+            0xc1 => throw new FormatException("it has the unused type code 0xc1"),
+            <= 0xc6 => (Length(1 << (code - 0xc4)), 0),
+            <= 0xc9 => (Length(1 << (code - 0xc7)) + 1, 0),
+            <= 0xcb => (4 << (code - 0xca), 0),
+            <= 0xd3 => (1 << (code & 3), 0),
+            <= 0xd8 => ((1 << (code - 0xd4)) + 1, 0),
+            <= 0xdb => (Length(1 << (code - 0xd9)), 0),
+            <= 0xdd => (0, Length(2 << (code - 0xdc))),
+            _ => (0, 2 * Length(2 << (code - 0xde))),
+        };
+        Take(bytes);
+        return values;
+    }
+
+    private long Length(int bytes) => (long)Unsigned(bytes);
+
+    private ulong Unsigned(int bytes)
+    {
+        ulong number = 0;
+        foreach (byte part in Take(bytes)) number = number << 8 | part;
+        return number;
+    }
+
+    private ReadOnlySpan<byte> Take(long bytes)
+    {
+        if (bytes > rest.Length) throw new FormatException("it is truncated");
+        ReadOnlySpan<byte> taken = rest[..(int)bytes];
+        rest = rest[(int)bytes..];
+        return taken;
+    }
+}

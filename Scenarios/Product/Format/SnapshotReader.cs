@@ -1,0 +1,244 @@
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>Reads protocol snapshots: the JSON of flow-go's <c>inmem.EncodableSnapshot</c>.</summary>
+/// <remarks>
+/// Since 2024 the sealing segment has one protocol state entry for each state that its blocks commit to, and the newest
+/// block names the current one. Other copies of epoch data, such as service events and the previous epoch, are ignored.
+/// Older snapshots have a top-level <c>Epochs</c> instead, from which only the members are usable.
+/// </remarks>
+internal static class SnapshotReader
+{
+    private const ulong MostViews = 1_000_000_000_000;
+    private const ulong LongestEpoch = 100_000_000;
+    private const ulong ShortestEpoch = 20;
+    private const ulong Year = 366 * 86_400;
+
+    /// <summary>2200-01-01 in UNIX seconds.</summary>
+    private const ulong LatestTime = 7_258_118_400;
+
+    private const string Fix = "save a new one with 'flow snapshot save'";
+
+    private static readonly JsonDocumentOptions Lenient =
+        new() { AllowTrailingCommas = true, CommentHandling = JsonCommentHandling.Skip };
+
+    /// <summary>Whether a file is meant to be a snapshot, valid or not.</summary>
+    public static bool IsSnapshot(InputFile file) => file.Text.AsSpan().TrimStart() is ['{', ..]
+        && (file.Text.Contains("\"SealingSegment\"", StringComparison.OrdinalIgnoreCase)
+            || file.Text.Contains("\"serializedSnapshot\"", StringComparison.Ordinal));
+
+    /// <exception cref="ScenarioException">The file is missing, damaged, too old or not a snapshot.</exception>
+    public static ProtocolSnapshot Read(string path) =>
+        Read(InputFile.Read(path, path, problem => new ScenarioException(problem)));
+
+    /// <exception cref="ScenarioException">The file is damaged, too old or not a snapshot.</exception>
+    public static ProtocolSnapshot Read(InputFile file) => Parse(file, root => Snapshot(file.Name, root));
+
+    /// <summary>The participants of the current epoch, also from snapshots that are too old for <c>Read</c>.</summary>
+    /// <exception cref="ScenarioException">The file is damaged or not a snapshot.</exception>
+    public static (ulong Counter, IReadOnlyList<SnapshotMember> Members) Members(InputFile file) => Parse(file, root =>
+    {
+        SnapshotJson? epochs = IsLegacy(root) ? null : EpochsOf(Head(root).State);
+        SnapshotJson setup = epochs?["CurrentEpochSetup"] ?? root["Epochs"]["Current"];
+        IReadOnlyList<SnapshotMember> members = epochs is { } entry
+            ? MembersOf(setup.Items("Participants"), entry["CurrentEpoch"].Items("ActiveIdentities"))
+            : MembersOf(setup.Items("InitialIdentities"), root.Items("Identities"));
+        return members.Count > 0
+            ? (setup["Counter"].Whole(0, MostViews), members)
+            : throw new FormatException($"{setup.Path} lists no participants");
+    });
+
+    private static T Parse<T>(InputFile file, Func<SnapshotJson, T> read)
+    {
+        try
+        {
+            using JsonDocument document = JsonDocument.Parse(file.Text, Lenient);
+            SnapshotJson root = new(document.RootElement, "");
+            bool isObject = root.Value.ValueKind == JsonValueKind.Object;
+            if (isObject && root.Find("SealingSegment") is not null) return read(root);
+            // The Access API's gRPC response has the same JSON in base64.
+            if (!isObject || root.Find("serializedSnapshot") is not { } wrapped) throw NoSnapshot(file);
+            using JsonDocument inner = JsonDocument.Parse(Bytes(wrapped), Lenient);
+            return read(new SnapshotJson(inner.RootElement, ""));
+        }
+        catch (JsonException wrong)
+        {
+            throw IsSnapshot(file)
+                ? new ScenarioException(FormattableString.Invariant(
+                    $"{file.Name}: the snapshot is truncated or not valid JSON at line {wrong.LineNumber + 1}, ")
+                    + FormattableString.Invariant($"column {wrong.BytePositionInLine + 1}; {Fix}"))
+                : NoSnapshot(file);
+        }
+        // System.Text.Json reports an escaped lone surrogate as an invalid operation.
+        catch (Exception wrong) when (wrong is FormatException or InvalidOperationException)
+        {
+            throw new ScenarioException($"{file.Name}: invalid snapshot: {InputFile.OneLine(wrong.Message)}; {Fix}");
+        }
+    }
+
+    private static ScenarioException NoSnapshot(InputFile file) => new($"{file.Name}: not a protocol snapshot (JSON "
+        + "with a SealingSegment); 'flow snapshot save' writes one");
+
+    private static bool IsLegacy(SnapshotJson root) => root["SealingSegment"] is var segment
+        && (segment.Value.ValueKind == JsonValueKind.Array || segment.Find("ProtocolStateEntries") is null)
+        && root.Find("Epochs") is not null;
+
+    private static ProtocolSnapshot Snapshot(string file, SnapshotJson root)
+    {
+        if (IsLegacy(root))
+        {
+            string dated = root.Find("Head")?.Find("Timestamp") is { } time ? FormattableString.Invariant(
+                $" (its newest block is dated {DateTime.UnixEpoch.AddSeconds(SecondsOf(time)):yyyy-MM-dd})") : "";
+            throw new ScenarioException($"{file}: the snapshot is too old{dated}: it has flow-go's format from before "
+                + $"mid-2024, without ProtocolStateEntries. It works only as a node list; {Fix}");
+        }
+
+        (SnapshotJson header, SnapshotJson state) = Head(root);
+        SnapshotJson epochs = EpochsOf(state);
+        SnapshotJson setup = epochs["CurrentEpochSetup"];
+        SnapshotEpoch epoch = EpochOf(setup);
+        (ulong[] extensions, ulong? lastLength) = ExtensionsOf(epochs["CurrentEpoch"], epoch);
+        bool isTriggered = (epochs.Find("InvalidEpochTransitionAttempted") ?? epochs["EpochFallbackTriggered"]).Flag();
+        SnapshotPhase phase = epochs.Find("NextEpochCommit") is not null ? SnapshotPhase.Committed
+            : isTriggered ? SnapshotPhase.Fallback
+            : epochs.Find("NextEpochSetup") is not null ? SnapshotPhase.Setup
+            : SnapshotPhase.Staking;
+        (ulong? threshold, ulong? extension) = ParametersOf(state, root.Find("Params"));
+        ulong final = extensions.Length > 0 ? extensions[^1] : epoch.Timing.FinalView.Value;
+        string? chain = (header.Find("ChainID") ?? root.Find("Params")?.Find("ChainID"))?.Text();
+        return new ProtocolSnapshot(file, header["View"].Whole(epoch.Timing.FirstView.Value, final),
+            SecondsOf(header["Timestamp"]), epoch, phase)
+        {
+            // The ID goes into a command line on the runbook.
+            ChainId = chain is { Length: > 0 and <= 64 }
+                && chain.All(letter => char.IsAsciiLetterOrDigit(letter) || letter == '-') ? chain : null,
+            Extensions = extensions,
+            IsFallbackTriggered = isTriggered,
+            Next = phase == SnapshotPhase.Committed && epochs.Find("NextEpochSetup") is { } next
+                && next.Find("FinalView") is not null ? EpochOf(next) : null,
+            SafetyThreshold = threshold,
+            ExtensionViews = extension ?? lastLength,
+            Members = MembersOf(setup.Items("Participants"), epochs["CurrentEpoch"].Items("ActiveIdentities")),
+            Clusters = setup.Items("Assignments").Length is > 0 and var clusters ? clusters : null,
+            BeaconHolders = epochs.Find("CurrentEpochCommit")?.Find("DKGIndexMap")?.Keys() ?? [],
+        };
+    }
+
+    /// <summary>The header of the newest block, and the protocol state entry that it commits to.</summary>
+    /// <remarks>During 2025 blocks were wrapped in proposals, and later lost their nested header.</remarks>
+    private static (SnapshotJson Header, SnapshotJson State) Head(SnapshotJson root)
+    {
+        SnapshotJson segment = root["SealingSegment"];
+        SnapshotJson[] blocks = [.. segment.Items("Blocks").Select(item => item.Find("Block") ?? item)];
+        if (blocks.Length == 0) throw new FormatException("SealingSegment.Blocks is empty");
+        SnapshotJson newest = blocks.MaxBy(block => HeaderOf(block)["View"].Whole(0, MostViews));
+        SnapshotJson id = newest["Payload"]["ProtocolStateID"];
+        return (HeaderOf(newest), (segment["ProtocolStateEntries"].Find(id.Text())
+            ?? throw id.Invalid("a key of ProtocolStateEntries")).Named("ProtocolStateEntries[…]"));
+
+        static SnapshotJson HeaderOf(SnapshotJson block) => block.Find("Header") ?? block;
+    }
+
+    private static SnapshotJson EpochsOf(SnapshotJson state) => state["EpochEntry"].Named("EpochEntry");
+
+    private static SnapshotEpoch EpochOf(SnapshotJson setup)
+    {
+        ulong first = setup["FirstView"].Whole(0, MostViews);
+        ulong final = setup["FinalView"].Whole(first + ShortestEpoch - 1, first + LongestEpoch - 1);
+        ulong phase1 = setup["DKGPhase1FinalView"].Whole(first + 1, final - 1);
+        ulong phase = setup["DKGPhase2FinalView"].Whole(phase1 + 1, final) - phase1;
+        // The event does not record the end of the staking phase; the first DKG phase is as long as the second.
+        return new SnapshotEpoch(setup["Counter"].Whole(0, MostViews), new EpochTiming(new View(first), new View(final),
+                setup["TargetDuration"].Whole(1, Year), setup["TargetEndTime"].Whole(0, LatestTime)),
+            phase1 - ulong.Min(phase, phase1 - first), phase);
+    }
+
+    private static (ulong[] FinalViews, ulong? LastLength) ExtensionsOf(SnapshotJson current, SnapshotEpoch epoch)
+    {
+        List<ulong> finals = [];
+        (ulong final, ulong? length) = (epoch.Timing.FinalView.Value, null);
+        foreach (SnapshotJson extension in current.Items("EpochExtensions"))
+        {
+            if (extension["FirstView"].Whole(0, 2 * MostViews) != final + 1)
+                throw extension["FirstView"].Invalid(FormattableString.Invariant($"{final + 1}, the next view"));
+            length = extension["FinalView"].Whole(final + 1, final + LongestEpoch) - final;
+            finals.Add(final += length.Value);
+        }
+
+        return (final - epoch.Timing.FinalView.Value) * epoch.Timing.TargetViewTimeSeconds <= 10 * Year
+            ? ([.. finals], length)
+            : throw new FormatException("the epoch's extensions last more than ten years");
+    }
+
+    /// <remarks>The threshold was renamed and moved from <c>Params</c> into the key-value store in 2024.</remarks>
+    private static (ulong? Threshold, ulong? Extension) ParametersOf(SnapshotJson state, SnapshotJson? older)
+    {
+        Dictionary<string, ulong> store = new(StringComparer.Ordinal);
+        if (state.Find("KVStore")?.Named("KVStore").Find("Data") is { } data)
+        {
+            byte[] bytes = Bytes(data);
+            try
+            {
+                store = KvStoreData.Integers(bytes);
+            }
+            catch (FormatException wrong)
+            {
+                throw new FormatException($"KVStore.Data is not valid MessagePack: {wrong.Message}", wrong);
+            }
+        }
+
+        return (Views("FinalizationSafetyThreshold") ?? Views("EpochCommitSafetyThreshold"),
+            Views("EpochExtensionViewCount"));
+
+        ulong? Views(string name) => !store.TryGetValue(name, out ulong views)
+            ? older?.Find(name)?.Whole(1, LongestEpoch)
+            : views is >= 1 and <= LongestEpoch ? views
+            : throw new FormatException(FormattableString.Invariant(
+                $"{name} in KVStore.Data must be from 1 to {LongestEpoch}, but is {views}"));
+    }
+
+    private static List<SnapshotMember> MembersOf(SnapshotJson[] participants, SnapshotJson[] dynamic)
+    {
+        HashSet<string> ejected = new(dynamic.Where(node => node.Find("Ejected")?.Flag() == true)
+            .Select(node => node["NodeID"].Text()), StringComparer.Ordinal);
+        HashSet<string> seen = new(StringComparer.Ordinal);
+        List<SnapshotMember> members = [];
+        foreach (SnapshotJson node in participants)
+        {
+            string id = node["NodeID"].Text();
+            if (!seen.Add(id)) throw node["NodeID"].Invalid("unique");
+            SnapshotJson weight = node.Find("Weight") ?? node.Find("Stake") ?? node["InitialWeight"];
+            members.Add(new SnapshotMember(id, RoleOf(node["Role"]), weight.Whole(0, long.MaxValue),
+                node.Find("Address")?.Text() ?? "", ejected.Contains(id)));
+        }
+
+        return members;
+    }
+
+    private static Role RoleOf(SnapshotJson written)
+    {
+        foreach ((string name, Role role) in NodesFormat.Roles)
+        {
+            if (name.Equals(written.Text(), StringComparison.OrdinalIgnoreCase)) return role;
+        }
+
+        throw written.Invalid("one of the five node roles");
+    }
+
+    /// <summary>A block's timestamp: RFC 3339 until 2025, then UNIX milliseconds.</summary>
+    private static long SecondsOf(SnapshotJson time)
+    {
+        if (time.Value.ValueKind != JsonValueKind.String || !time.Text().Contains('-', StringComparison.Ordinal))
+            return (long)(time.Whole(0, LatestTime * 1000) / 1000);
+        return DateTimeOffset.TryParse(time.Text(), CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal,
+                out DateTimeOffset at) && at.ToUnixTimeSeconds() is >= 0 and <= (long)LatestTime and var seconds
+            ? seconds
+            : throw time.Invalid("a time between 1970 and 2200");
+    }
+
+    private static byte[] Bytes(SnapshotJson text) =>
+        text.Value.ValueKind == JsonValueKind.String && text.Value.TryGetBytesFromBase64(out byte[]? bytes)
+            ? bytes
+            : throw text.Invalid("base64");
+}

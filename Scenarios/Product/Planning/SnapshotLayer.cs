@@ -1,0 +1,222 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Specs;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>A profile overridden by a snapshot, with an account of what was read, what was assumed and where the two
+/// conflict. A scenario's own keys override both.</summary>
+internal sealed class SnapshotLayer
+{
+    private readonly ProtocolSnapshot snapshot;
+    private readonly Profile original;
+    private readonly Place at;
+    private readonly YamlMapping own;
+    private readonly List<string> read = [];
+    private readonly List<string> assumed = [];
+    private readonly List<string> conflicts = [];
+    private readonly List<string> overridden = [];
+
+    /// <param name="snapshot">The snapshot.</param>
+    /// <param name="profile">The profile.</param>
+    /// <param name="at">Where the snapshot is named; errors about its values point there.</param>
+    /// <param name="scenario">The scenario's own sections, if there is a scenario.</param>
+    /// <param name="takesMembers">False if the command has its own node list.</param>
+    public SnapshotLayer(
+        ProtocolSnapshot snapshot, Profile profile, Place at, YamlMapping? scenario = null, bool takesMembers = true)
+    {
+        (this.snapshot, original, Profile, this.at) = (snapshot, profile, profile, at);
+        own = scenario ?? new YamlMapping(at, []);
+        TakeLengths();
+        if (takesMembers) TakeMembers();
+        assumed.Add("latencies, processing times and node flags");
+    }
+
+    /// <summary>The profile with the snapshot's values.</summary>
+    public Profile Profile { get; private set; }
+
+    /// <summary>The node counts as the value of <c>nodes</c>; null if the profile's nodes stay.</summary>
+    public string? Nodes { get; private set; }
+
+    /// <summary>The number of clusters to simulate; null if the profile's stays.</summary>
+    public int? Clusters { get; private set; }
+
+    /// <summary>The lengths and members that the file provides.</summary>
+    public IReadOnlyList<string> Read => read;
+
+    /// <summary>What the file lacks.</summary>
+    public IReadOnlyList<string> Assumed => assumed;
+
+    /// <summary>The values in which file and profile differ, the file's first.</summary>
+    public IReadOnlyList<string> Conflicts => conflicts;
+
+    /// <summary>The account as notes.</summary>
+    public IReadOnlyList<string> Notes =>
+    [
+        .. Note($"read {Position(snapshot)}", read, "; "),
+        .. Note($"assumed, with profile {original.Name}", assumed, ": "),
+        .. Note($"conflicts with profile {original.Name}; the snapshot's values (first) apply", conflicts, ": "),
+        .. Note("the scenario's own values (first) override the snapshot's", overridden, ": "),
+    ];
+
+    /// <summary>Where the network was when a snapshot was saved.</summary>
+    public static string Position(ProtocolSnapshot saved) => FormattableString.Invariant(
+        $"{(saved.ChainId is { } chain ? chain + ", " : "")}epoch {saved.Epoch.Counter} in the {saved.PhaseName} ")
+        + FormattableString.Invariant(
+            $"phase, view {saved.View:N0} at {DateTime.UnixEpoch.AddSeconds(saved.Seconds):yyyy-MM-dd HH:mm:ss} UTC, ")
+        + FormattableString.Invariant($"final view {saved.Timing.FinalView.Value:N0}, {Lag(saved.SecondsBehind)}");
+
+    /// <summary>For instance <c>6 h behind schedule</c>.</summary>
+    public static string Lag(double secondsBehind) => Math.Abs(secondsBehind) < 5 ? "on schedule"
+        : $"{Words.Time(Math.Abs(secondsBehind))} {(secondsBehind > 0 ? "behind" : "ahead of")} schedule";
+
+    /// <summary>For instance <c>7 consensus, 2 access</c>.</summary>
+    public static string ByRole(Func<Role, int> count) => string.Join(", ", NodesFormat.Roles
+        .Where(role => count(role.Role) > 0)
+        .Select(role => FormattableString.Invariant($"{count(role.Role)} {role.Name}")));
+
+    private string[] Note(string heading, List<string> items, string separator) =>
+        items.Count == 0 ? [] : [$"{snapshot.File}: {heading}{separator}{string.Join("; ", items)}"];
+
+    private void TakeLengths()
+    {
+        SnapshotEpoch epoch = snapshot.Epoch;
+        (string Name, string Unit, ulong? Value)[] lengths =
+        [
+            ("epoch length", "views", epoch.Timing.Views), ("target duration", "s", epoch.Timing.TargetDurationSeconds),
+            ("staking phase", "views", epoch.StakingViews), ("DKG phase", "views", epoch.DkgPhaseViews),
+            ("safety threshold", "views", snapshot.SafetyThreshold),
+            ("extension length", "views", snapshot.ExtensionViews),
+        ];
+        ulong?[] before = LengthsOf(original.World);
+        Override(WorldFormat.Epoch, EpochFormat.Section,
+            $"{{ views: {epoch.Timing.Views}, target-duration: {epoch.Timing.TargetDurationSeconds}s }}");
+        Override(WorldFormat.Protocol, ProtocolFormat.Section,
+            $"{{ staking-views: {epoch.StakingViews}, dkg-phase-views: {epoch.DkgPhaseViews} }}");
+        if (snapshot.SafetyThreshold is { } threshold)
+            Override(WorldFormat.Protocol, ProtocolFormat.Section, $"{{ safety-threshold: {threshold} }}");
+        if (snapshot.ExtensionViews is { } extension)
+            Override(WorldFormat.Protocol, ProtocolFormat.Section, $"{{ extension-views: {extension} }}");
+        ulong?[] used = LengthsOf(Profile.World, own);
+        for (int i = 0; i < lengths.Length; i++)
+        {
+            (string name, string unit, ulong? value) = lengths[i];
+            if (value is null)
+            {
+                assumed.Add(FormattableString.Invariant($"{name} {used[i] ?? before[i]:N0} {unit} (not in the file)"));
+                continue;
+            }
+
+            read.Add(FormattableString.Invariant($"{name} {value:N0} {unit}"));
+            if (used[i] is { } written && written != value)
+                overridden.Add(FormattableString.Invariant($"{name} {written:N0} vs {value:N0} {unit}"));
+            else if (before[i] is { } usual && usual != value)
+                conflicts.Add(FormattableString.Invariant($"{name} {value:N0} vs {usual:N0} {unit}"));
+        }
+
+        assumed.Add(snapshot.Next is { } next && next.Timing.Views != epoch.Timing.Views
+            ? FormattableString.Invariant(
+                $"regular epochs are like the current one (the committed next epoch has {next.Timing.Views:N0} views)")
+            : "regular epochs are like the current one");
+    }
+
+    /// <summary>Takes the number of nodes per role, so that generated names such as consensus-001 stay valid.</summary>
+    private void TakeMembers()
+    {
+        if (snapshot.Active(Role.Consensus) == 0)
+        {
+            assumed.Add("the members (not in the file)");
+            return;
+        }
+
+        string members = ByRole(snapshot.Active);
+        read.Add($"members {members}");
+        WrittenNodes? usual = Section(NodesFormat.Shape, WorldFormat.Nodes, original.World);
+        if (usual?.List is { } list)
+        {
+            assumed.Add($"the members in {list.Text} instead of the snapshot's");
+            return;
+        }
+
+        bool hasOwn = own.Find(WorldFormat.Nodes.Key) is not null;
+        if (!hasOwn && snapshot.Clusters is { } clusters && original.World.Find(WorldFormat.Pipeline.Key) is not null)
+        {
+            Override(WorldFormat.Pipeline, PipelineFormat.Section, $"{{ clusters: {Clusters = clusters} }}");
+            read.Add(Words.Count(clusters, "cluster"));
+        }
+
+        Dictionary<Role, int> counts =
+            NodesFormat.Roles.ToDictionary(role => role.Role, role => snapshot.Active(role.Role));
+        PipelineSpec? pipeline = Section(PipelineFormat.Section, WorldFormat.Pipeline, Profile.World, own)?.Spec;
+        foreach ((Role role, int least, _) in pipeline is null ? [] : MemberRules.Needs(pipeline))
+        {
+            if (counts[role] >= least) continue;
+            if (!hasOwn)
+                assumed.Add($"{Words.Count(least, $"{NodesFormat.NameOf(role)} node")}, the pipeline's minimum");
+            counts[role] = least;
+        }
+
+        Nodes = "{ " + string.Join(", ", NodesFormat.Roles.Select(
+            role => FormattableString.Invariant($"{role.Name}: {counts[role.Role]}"))) + " }";
+        Override(WorldFormat.Nodes, NodesFormat.Shape, $"{Nodes}");
+        if (hasOwn) Compare(Section(NodesFormat.Shape, WorldFormat.Nodes, Profile.World, own), members);
+        else if (usual is not null && !ByRole(usual).Equals(members, StringComparison.Ordinal))
+            conflicts.Add($"members {members} vs {ByRole(usual)}");
+        if (!hasOwn && snapshot.Members.Where(member => member is { Role: Role.Consensus, IsActive: true })
+            .DistinctBy(member => member.Weight).Count() > 1)
+            assumed.Add("equal weights (the file's differ; to simulate them, also give it as 'nodes')");
+    }
+
+    private void Compare(WrittenNodes? written, string members)
+    {
+        if (written?.List is { } list)
+        {
+            if (!Path.GetFileName(list.Text).Equals(Path.GetFileName(snapshot.File), StringComparison.Ordinal))
+                overridden.Add($"members in {list.Text} vs {members}");
+        }
+        else if (written is not null && !ByRole(written).Equals(members, StringComparison.Ordinal))
+        {
+            overridden.Add($"members {ByRole(written)} vs {members}");
+        }
+    }
+
+    private static string ByRole(WrittenNodes nodes) =>
+        ByRole(role => nodes.Counts.Where(one => one.Role == role).Sum(one => one.Count));
+
+    private ulong?[] LengthsOf(params YamlMapping[] layers)
+    {
+        EpochPlan? epoch = Section(EpochFormat.Section, WorldFormat.Epoch, layers);
+        ProtocolSpec? protocol = Section(ProtocolFormat.Section, WorldFormat.Protocol, layers)?.Spec;
+        return
+        [
+            epoch?.Views, (ulong?)epoch?.TargetSeconds, protocol?.StakingViews, protocol?.DkgPhaseViews,
+            protocol?.SafetyThreshold, protocol?.ExtensionViews,
+        ];
+    }
+
+    /// <summary>A section of some layers; null if it is absent or incomplete. Whoever uses it reports why.</summary>
+    private T? Section<T>(Shape<T> shape, Field field, params YamlMapping[] layers)
+        where T : class
+    {
+        try
+        {
+            return Layers.Read(shape, at, [.. layers.Select(layer => layer.Find(field.Key))]);
+        }
+        catch (ScenarioException)
+        {
+            return null;
+        }
+    }
+
+    private void Override(Field field, Shape shape, FormattableString yaml)
+    {
+        YamlNode merged = Layers.Merged(shape, at, Profile.World.Find(field.Key),
+            StudyExpansion.Parse(at, FormattableString.Invariant(yaml)));
+        YamlEntry[] others =
+            [.. Profile.World.Entries.Where(entry => !entry.Key.Text.Equals(field.Key, StringComparison.Ordinal))];
+        Profile = Profile with
+        {
+            World = Profile.World with { Entries = [.. others, new(new YamlScalar(at, field.Key, false), merged)] },
+        };
+    }
+}

@@ -1,0 +1,272 @@
+using FlowSim.Analysis.Report.Page;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Records;
+
+namespace FlowSim.Scenarios.Recovering;
+
+/// <summary>The runbook for those who submit a recovery.</summary>
+internal sealed class RecoverSheet(RecoverOrder order, Outlook outlook)
+{
+    private const string Overwrite = "unsafeAllowOverwrite";
+
+    private readonly FallbackState at = order.At;
+    private readonly RecoveryEpoch recovery = order.Recovery;
+    private readonly RecoveryEpoch later = order.Later;
+    private readonly Deadlines deadlines = outlook.Deadlines;
+
+    private readonly IReadOnlyList<string> memberProblems =
+        order.Snapshot is { } snapshot ? RecoveryRules.MemberProblems(snapshot) : [];
+
+    private string CurrentCounter => order.Counter is { } counter ? Plain(counter) : "the nodes' epoch counter";
+
+    private string RecoveryCounter => order.Counter is { } counter ? Plain(counter + 1) : "the nodes' counter + 1";
+
+    public Sheet Make() => new("Recovery from epoch fallback mode (EFM)", Lead(),
+        [Arguments(), Steps(), Missed(), Rejected(), Surge(), Inputs()],
+        [
+            $"Simulated with {Build.Name} and profile {order.Profile}, {Words.Count(order.Seeds, "seed")} per minimum "
+                + "view duration. The length of a surge is calculated with the block-time controller alone.",
+        ])
+    {
+        Facts =
+        [
+            ("Submit by", Short(deadlines.Earliest(at.LastToSubmit))),
+            ("Recovery epoch begins, at the earliest", Short(deadlines.Earliest(recovery.FirstView))),
+            ("Its target end", Short(recovery.TargetEnd)), ("Its target end on a retry", Short(later.TargetEnd)),
+        ],
+    };
+
+    private string Lead()
+    {
+        string missed = order.IsMissed
+            ? $"It is too late for the current extension. Wait for view {Number(at.View)}, at the earliest "
+                + $"{When(at.View)}. "
+            : "";
+        string pace = !order.KnowsTargetEnd
+            ? " This assumes that the network is on schedule. If it is behind, that view can come as early as "
+                + $"{Short(deadlines.EarliestIfBehind(at.LastToSubmit))}; give --snapshot or --target-end to be sure."
+            : deadlines.SecondsBehind >= 60
+                ? $" The network is {SnapshotLayer.Lag(deadlines.SecondsBehind)} and catches up, so views are shorter "
+                    + "than their target."
+                : "";
+        return $"{missed}Submit the recovery before view {Number(at.LastToSubmit)}, {When(at.LastToSubmit)}.{pace}"
+            + (order.HasClock ? $" Relative times count from {Short(order.Asked)} UTC, when the view was read." : "")
+            + (memberProblems.Count == 0 ? ""
+                : $" Warning: nodes would reject a recovery with the current members: {Joined(memberProblems)}");
+    }
+
+    private SheetPart Arguments() => new("What do you submit?",
+        $"The recoverEpoch transaction, for an epoch of {Number(recovery.Views)} views with a staking phase of "
+        + $"{Number(recovery.StakingViews)} views.")
+    {
+        Table =
+        [
+            ["", "Submit by", "before view", "First view", "Views", "Staking views", "Duration", "Target end"],
+            Row("Now", at, recovery), Row("If missed", at.Extended, later),
+        ],
+        Points =
+        [
+            ("Arguments", ArgumentsOf(recovery)),
+            ("Generate them", "The transaction also needs members, clusters and keys. Run flow-go's 'util epochs "
+                + $"efm-recover-tx-args' with {FlagsOf(recovery)} and your node configuration, and compare its output "
+                + "with the arguments above."),
+            ("Checked", "The views satisfy the contract's isValidPhaseConfiguration, follow the current final view, "
+                + "and leave time for the DKG before the commit deadline. " + MembersChecked()),
+        ],
+    };
+
+    private string MembersChecked() => order.Snapshot is not { Members.Count: > 0 } snapshot
+        ? "Members and keys were not checked."
+        : memberProblems.Count > 0 ? "The members failed the check; see the warning above."
+        : "Every required role has a member with weight"
+            + (snapshot.BeaconHolders.Count > 0 ? ", and enough members hold a random beacon key." : ".");
+
+    private string ArgumentsOf(RecoveryEpoch epoch) =>
+        (order.Counter is null ? "" : $"recoveryEpochCounter {RecoveryCounter}, ")
+        + FormattableString.Invariant($"startView {epoch.FirstView}, stakingEndView {epoch.StakingEndView}, ")
+        + FormattableString.Invariant($"endView {epoch.FinalView}, targetDuration {epoch.Seconds}")
+        + (order.KnowsTargetEnd ? FormattableString.Invariant($", targetEndTime {epoch.TargetEnd}.") : ".");
+
+    private string FlagsOf(RecoveryEpoch epoch) => (order.Counter is null ? "" : $"--epoch-counter {RecoveryCounter} ")
+        + FormattableString.Invariant($"--epoch-length {epoch.Views} --epoch-staking-phase-length ")
+        + FormattableString.Invariant($"{epoch.StakingViews} --epoch-timing-duration {epoch.Seconds}")
+        + (order.Snapshot?.Clusters is { } clusters ? $" --collection-clusters {Plain((ulong)clusters)}" : "")
+        + (order.Snapshot?.ChainId is { } chain ? $" --root-chain-id {chain}" : "");
+
+    private string[] Row(string name, FallbackState state, RecoveryEpoch epoch) =>
+    [
+        name, Short(deadlines.Earliest(state.LastToSubmit)), Number(state.LastToSubmit), Number(epoch.FirstView),
+        Number(epoch.Views), Number(epoch.StakingViews), $"{Number((ulong)epoch.Seconds)} s", Short(epoch.TargetEnd),
+    ];
+
+    private SheetPart Steps()
+    {
+        List<(string, string)> points = [];
+        if (outlook.Held is { } held)
+        {
+            points.Add(("Limit the block rate", "Set cruise-ctl-min-view-duration to "
+                + $"{GoDuration.FormatFlag(outlook.Steps[0])} on all consensus nodes; no restart is needed. The "
+                + FormattableString.Invariant($"rate is then at most {held.Fastest:0.0} blocks/s.")
+                + (outlook.WithOneAway is { } away && away.Shortest < outlook.Steps[0]
+                    ? $" While a consensus node is offline, use {GoDuration.FormatFlag(away.Shortest)}, or the network "
+                        + "falls behind schedule."
+                    : "")));
+        }
+
+        points.Add(("Check the counter", $"Read FlowEpoch.currentEpochCounter. If it is {CurrentCounter}, set "
+            + $"{Overwrite} to false. If it is {RecoveryCounter}, the contract is one epoch ahead of the nodes: set it "
+            + "to true. With any other value the transaction fails."));
+        points.Add(("Submit", $"Confirm that the final view is still {Number(at.FinalView)}. Within minutes of the "
+            + "seal, nodes enter the committed phase. The recovery epoch begins with view "
+            + $"{Number(recovery.FirstView)}, at the earliest {When(recovery.FirstView)}."));
+        long ahead = recovery.AheadOfSchedule(at);
+        if (ahead != 0)
+        {
+            points.Add(("Update the timing config", "Once the phase is committed, and before view "
+                + $"{Number(recovery.StakingEndView)}, {When(recovery.StakingEndView)}, call updateEpochTimingConfig "
+                + $"with {TimingOf(recovery)}. Otherwise later epochs get target end times "
+                + $"{Words.Time(Math.Abs(ahead))} too {(ahead > 0 ? "early" : "late")}."));
+        }
+
+        if (outlook.Held is { Lowered: [var first, ..] })
+        {
+            string begin = ahead == 0 ? "Set" : "After the timing config is updated, set";
+            points.Add(("Lift the limit", $"{begin} cruise-ctl-min-view-duration to {string.Join(", then ", outlook
+                .Steps.Skip(1).Select(GoDuration.FormatFlag))}, each after {Forecast.SettledMinutes} minutes at the "
+                + $"target rate. The first step is due {(order.HasClock ? "around " : "")}{Short(first)}."));
+        }
+
+        return new SheetPart("What are the steps?", "") { Points = points };
+    }
+
+    private string TimingOf(RecoveryEpoch epoch) =>
+        $"duration {Plain(at.Lengths.Seconds)}, refCounter {RecoveryCounter} and refTimestamp "
+        + (order.KnowsTargetEnd ? Plain((ulong)epoch.TargetEnd) : "equal to targetEndTime");
+
+    /// <summary>What the next extension does to the plan.</summary>
+    private SheetPart Missed()
+    {
+        FallbackState extended = at.Extended;
+        string end = later.TargetEnd == recovery.TargetEnd ? "The target end stays the same, with a shorter epoch."
+            : "The original target end is then out of reach, so it moves by "
+                + $"{Words.Time(later.TargetEnd - recovery.TargetEnd)}.";
+        return new SheetPart("What if you miss the deadline?", $"Wait for the next extension. {end}")
+        {
+            Points =
+            [
+                ("Why", $"At view {Number(at.NextExtension)}, at the earliest {When(at.NextExtension)}, fallback adds "
+                    + $"{Number(at.Lengths.ExtensionViews)} views to the epoch. Nodes then reject the old startView."),
+                ("New deadline", $"Once the final view is {Number(extended.FinalView)}, submit before view "
+                    + $"{Number(extended.LastToSubmit)}, {When(extended.LastToSubmit)}."),
+                ("New arguments", $"{ArgumentsOf(later)} Generate them with {FlagsOf(later)}."),
+                ("New timing config", $"Use {TimingOf(later)}."),
+            ],
+        };
+    }
+
+    /// <remarks>recover_epoch.cdc calls recoverNewEpoch or recoverCurrentEpoch by the contract's counter.</remarks>
+    private SheetPart Rejected() => new("What if the recovery is rejected?",
+        "The network stays in EFM and you can retry. The contract and the nodes decide separately.")
+    {
+        Points =
+        [
+            ("The transaction failed", "The contract is unchanged. Fix the cause in the error message and submit "
+                + "again."),
+            ("It was sealed, but nodes stay in EFM", "Nodes rejected the EpochRecover event, for instance because an "
+                + $"extension came first; their logs say why. The contract's counter is now {RecoveryCounter}, so the "
+                + "same transaction would fail."),
+            ("Retry", "Generate all arguments again, with the new arguments above if the final view is no longer "
+                + $"{Number(at.FinalView)}. Keep recoveryEpochCounter at {RecoveryCounter}, and set {Overwrite} to "
+                + "true (--unsafe-overwrite-epoch-data). This replaces the rejected epoch in the contract and pays no "
+                + "rewards twice."),
+            ("Do not retry", "If a new snapshot is in the committed phase, the recovery succeeded. Overwriting it "
+                + "would make the contract disagree with the nodes."),
+        ],
+    };
+
+    private SheetPart Surge()
+    {
+        string target = FormattableString.Invariant($"{1 / at.Lengths.ViewTime.TotalSeconds:0.0#} blocks/s");
+        return new SheetPart("Does the block rate surge afterwards?",
+            (outlook.Unmoved.RunsAway, outlook.Moved.RunsAway) switch
+            {
+                (null, null) => FormattableString.Invariant(
+                    $"No. It peaks at {outlook.Unmoved.Fastest:0.0} blocks/s; the target is {target}."),
+                ({ } away, null) => $"Yes, unless you update the timing config: {Told(outlook.Unmoved, away)} The "
+                    + $"target is {target}.",
+                (_, { } away) => $"Yes, because the network is behind schedule: {Told(outlook.Moved, away)} The target "
+                    + $"is {target}.",
+            })
+        {
+            IsSimulated = true,
+            Table =
+            [
+                [
+                    "Minimum view duration", "Views/s while behind schedule", "with one consensus node offline",
+                    "Time to catch up one hour",
+                ],
+                .. outlook.Tried.Select(IReadOnlyList<string> (tried) =>
+                [
+                    $"{GoDuration.FormatFlag(tried.Shortest)}{(tried.Shortest == outlook.Usual ? " (profile)" : "")}",
+                    FormattableString.Invariant($"{1 / tried.Seconds:0.0}"),
+                    tried.SecondsWithOneAway is { } slow ? FormattableString.Invariant($"{1 / slow:0.0}") : "no quorum",
+                    outlook.SecondsPerHourLate(tried.Seconds) is { } needed ? Words.Time(needed) : "never",
+                ]),
+            ],
+        };
+    }
+
+    private SheetPart Inputs()
+    {
+        RecoverSources sources = order.Sources;
+        List<(string, string)> points = [];
+        if (sources.Read.Count > 0) points.Add(($"Read from {order.Snapshot?.File}", Joined(sources.Read)));
+        if (sources.Given.Count > 0)
+            points.Add(("Given as options", string.Join(", ", sources.Given)
+                + (sources.Read.Count > 0 ? "; these override the snapshot." : ".")));
+        if (sources.Assumed.Count > 0) points.Add(($"Assumed, with profile {order.Profile}", Joined(sources.Assumed)));
+        if (sources.Conflicts.Count > 0)
+            points.Add(("Conflicts with the profile",
+                $"The snapshot's values (first) apply: {Joined(sources.Conflicts)}"));
+        points.Add(("Deadlines", "They are rounded down and allow for a network that catches up at "
+            + FormattableString.Invariant($"{deadlines.HighestRate:0.0} views/s until it is on schedule. ")
+            + "The view is the limit; the time is an early estimate."));
+        if (!deadlines.IsTargetReachable)
+            points.Add(("Warning", "With the profile's flags the network cannot hold its target view time of "
+                + FormattableString.Invariant($"{at.Lengths.ViewTime.TotalSeconds * 1000:0} ms. If your nodes have ")
+                + "other cruise-ctl flags, give them in a --profile file: they change all times and rates here."));
+        return new SheetPart("What is this based on?", "") { Points = points };
+    }
+
+    private string Told(Forecast forecast, (long From, long Until) away) =>
+        FormattableString.Invariant($"up to {forecast.Fastest:0.0} blocks/s, ")
+        + $"{From(away.From)}, for {(forecast.IsOver ? Words.Time(away.Until - away.From) : "two weeks or more")}.";
+
+    /// <summary>The earliest time of a view, by the clock and from the reading on.</summary>
+    private string When(ulong view)
+    {
+        long time = deadlines.Earliest(view);
+        return order.HasClock ? $"on {Short(time)} UTC ({After(time)})" : After(time);
+    }
+
+    private string From(long time) => time <= order.Asked ? "starting now" : $"starting {Short(time)}";
+
+    private string Short(long time) => order.HasClock
+        ? DateTime.UnixEpoch.AddSeconds(time).ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture)
+        : After(time);
+
+    /// <summary>Rounded down to the precision that is shown, so that a deadline is never late.</summary>
+    private string After(long time)
+    {
+        long seconds = time - order.Asked;
+        long step = seconds switch { < 60 => 1, < 600 => 10, < 2 * 86_400 => 60, _ => 8_640 };
+        return $"in {Words.Time(seconds / step * step)}";
+    }
+
+    private static string Joined(IReadOnlyList<string> items) => string.Join("; ", items) + ".";
+
+    private static string Number(ulong number) => number.ToString("N0", CultureInfo.InvariantCulture);
+
+    private static string Plain(ulong number) => number.ToString(CultureInfo.InvariantCulture);
+}

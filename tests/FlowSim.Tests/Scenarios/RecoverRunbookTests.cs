@@ -1,0 +1,169 @@
+namespace FlowSim.Tests.Scenarios;
+
+/// <summary>The arguments and deadlines that <c>recover</c> derives from a snapshot, and whether they work.</summary>
+public sealed class RecoverRunbookTests
+{
+    private static RecoverOrder OrderOf(Written files, SomeSnapshot snapshot, string? profile = null)
+    {
+        string path = files.With("snapshot.json", snapshot.Json).PathOf("snapshot.json");
+        return new RecoverInput { Snapshot = path, Profile = profile, Seeds = 1 }.ToOrder();
+    }
+
+    private static (Deadlines Deadlines, string Text) Runbook(Written files, RecoverOrder order)
+    {
+        using StringWriter output = new(), error = new();
+        RunOptions options = new("recover.yaml", new Selection(null, null, null), files.PathOf("results"), 1,
+            IsFresh: false, IsWatched: false);
+        RecoverCommand command = new(order, options, output, error, null);
+        Assert.That(command.Run("flowsim recover", default), Is.EqualTo(ExitCode.Ok), error.ToString());
+        return (command.Outlook!.Deadlines, output.ToString());
+    }
+
+    [TestCase(null, false)]
+    [TestCase("testnet-2026", true)]
+    public void A_mainnet_snapshot_gives_mainnets_lengths_with_any_profile(string? profile, bool conflicts)
+    {
+        using Written files = new();
+        RecoverOrder order = OrderOf(files, SomeSnapshot.Mainnet, profile);
+        Assert.That(order.Recovery,
+            Is.EqualTo(new RecoveryEpoch(8_516_000, 756_000, 739_500, 604_800, 1_800_160_000 + 604_800)));
+        Assert.That(order.Sources.Conflicts.Contains("epoch length 756,000 vs 86,400 views", StringComparer.Ordinal),
+            Is.EqualTo(conflicts));
+    }
+
+    /// <summary>The extensions so far had 300 views; governance has since set 600.</summary>
+    [Test]
+    public void A_small_network_has_its_own_threshold_and_extension_length()
+    {
+        using Written files = new();
+        RecoverOrder order = OrderOf(files, SomeSnapshot.Small);
+        Assert.That((order.At.LastToSubmit, order.Recovery.FirstView, order.Later.FirstView),
+            Is.EqualTo((7_560_919UL, 7_561_000UL, 7_561_600UL)));
+        Assert.That(order.Recovery.AheadOfSchedule(order.At), Is.EqualTo(300));
+    }
+
+    /// <summary>Submits the runbook's arguments at its deadline, with unchanged flags.</summary>
+    [Test]
+    public void Following_the_runbook_recovers_the_network([Values] bool isMainnet, [Values(0, 21_600)] int behind)
+    {
+        using Written files = new();
+        SomeSnapshot snapshot = (isMainnet ? SomeSnapshot.Mainnet : SomeSnapshot.Testnet) with
+        {
+            ViewsLeft = behind == 0 ? 2_300UL : 3_500UL,
+            SecondsBehind = behind,
+        };
+        RecoverOrder order = OrderOf(files, snapshot);
+        RecoveryEpoch printed = order.Recovery;
+        long deadline = Runbook(files, order).Deadlines.Earliest(order.At.LastToSubmit) - snapshot.Now;
+        RunSpec spec = Plan.Of(files.With("s.yaml", FormattableString.Invariant($$"""
+            format: 2
+            scenarios:
+              - name: recovery
+                question: Does it recover?
+                profile: {{(isMainnet ? "mainnet-2025" : "testnet-2026")}}
+                state: snapshot.json
+                pipeline: { workload: { rate: 0.1 } }
+                protocol:
+                  governance:
+                    - at: {{deadline}}s
+                      recover:
+                        views: {{printed.Views}}
+                        staking-views: {{printed.StakingViews}}
+                        target-duration: {{printed.Seconds}}s
+                seeds: 1..1
+                duration: { views: {{snapshot.ViewsLeft + 20}} }
+                sets: [ { name: base } ]
+            """)).Load())[0].Spec;
+        double reached = 0;
+        EpochState? epochs = null;
+        Simulation.Run(spec, [new Listener(entry =>
+        {
+            if (entry is not { Node.Index: 0, Notice: Notice.Finalized { Block: var block } }) return;
+            if (snapshot.View + block.View.Value <= order.At.LastToSubmit) reached = entry.At.TotalSeconds;
+            epochs = ((KeyValueSnapshot)block.State!).Epochs;
+        }), .. OracleCatalogue.All(spec)]);
+        EpochTiming entered = epochs!.Current.Timing;
+        Assert.That((epochs.Current.Counter, epochs.IsFallback), Is.EqualTo((1UL, false)));
+        Assert.That((snapshot.View + entered.FirstView.Value, snapshot.View + entered.FinalView.Value,
+            snapshot.Now + entered.TargetEnd), Is.EqualTo((printed.FirstView, printed.FinalView, printed.TargetEnd)));
+        Assert.That(deadline, Is.InRange(0.8 * reached - 70, reached), "early, but not by much");
+    }
+
+    /// <summary>A full simulation of this network reaches the view after 16,190 s.</summary>
+    [TestCase(null, 16_100, 16_190)]
+    [TestCase(1.0, 16_100, 16_190)]
+    [TestCase(7.0, 10_700, 10_798)]
+    public void A_late_network_reaches_the_deadline_when_its_schedule_says(double? rate, int least, int most)
+    {
+        RecoverOrder order = new RecoverInput
+        {
+            View = 137_142_984,
+            FinalView = 137_220_565,
+            At = 1_795_636_800,
+            TargetEnd = 1_795_653_991,
+            ViewTime = rate is { } views ? new SimDuration((long)(1e9 / views)) : null,
+        }.ToOrder();
+        Deadlines deadlines = new(order, CruiseControlConfig.Default, 1 / 7.0);
+        Assert.That(deadlines.Earliest(order.At.LastToSubmit) - order.Asked, Is.InRange(least, most));
+    }
+
+    [Test]
+    public void After_a_missed_deadline_the_times_still_count_from_the_reading()
+    {
+        using Written files = new();
+        RecoverOrder order = OrderOf(files, SomeSnapshot.Testnet with { ViewsLeft = 1_500, SecondsBehind = 21_600 });
+        Deadlines deadlines = new(order, CruiseControlConfig.Default, 1 / 7.0);
+        Assert.That(order.IsMissed);
+        Assert.That(deadlines.Earliest(order.At.LastToSubmit) - order.Asked,
+            Is.InRange(99_500 / 2 - 21_600 - 70, 99_500 / 2 - 21_600));
+    }
+
+    [Test]
+    public void The_runbook_covers_a_retry_and_a_committee_that_needs_every_node()
+    {
+        using Written files = new();
+        string text = Runbook(files, OrderOf(files, SomeSnapshot.Small with { Ejected = ["1a1"] })).Text;
+        Assert.That(text, Does.Contain("Keep recoveryEpochCounter at 201, and set unsafeAllowOverwrite to true")
+            .And.Contain("efm-recover-tx-args")
+            .And.Contain("New arguments: recoveryEpochCounter 201, startView 7561600")
+            .And.Contain("members 1 collection, 3 consensus"));
+        Assert.That(File.ReadAllText(files.PathOf("results/recover/recover.md")), Does.Contain("no quorum"));
+    }
+
+    /// <summary>Three DKG phases take 6,000 views and the threshold 1,000.</summary>
+    [TestCase(0UL, 79_399UL, null)]
+    [TestCase(0UL, 79_400UL, "commit deadline")]
+    [TestCase(0UL, 80_399UL, "commit deadline")]
+    [TestCase(0UL, 80_400UL, "isValidPhaseConfiguration")]
+    [TestCase(0UL, 0UL, "stakingEndView")]
+    [TestCase(1UL, 70_000UL, "startView to be")]
+    public void Arguments_that_break_a_rule_are_not_printed(ulong shifted, ulong staking, string? rule)
+    {
+        using Written files = new();
+        RecoverOrder order = OrderOf(files, SomeSnapshot.Testnet);
+        RecoveryEpoch epoch =
+            order.Recovery with { FirstView = order.Recovery.FirstView + shifted, StakingViews = staking };
+        if (rule is null) Assert.That(RecoveryRules.Violation(order.At, epoch), Is.Null);
+        else
+        {
+            Assert.That(() => Runbook(files, order with { Recovery = epoch }),
+                Throws.TypeOf<ScenarioException>().With.Message.Contains(rule));
+        }
+    }
+
+    [TestCase("1a1 1a2", null)]
+    [TestCase("1a1 1a2 1a3", "1 of the 4 holders of a random beacon key are left, and 2 are required")]
+    [TestCase("2a1 2a2", "no execution node is left")]
+    public void Members_that_nodes_would_reject_are_reported(string ejected, string? problem) => Assert.That(
+        RecoveryRules.MemberProblems(SnapshotReader.Read(
+            (SomeSnapshot.Testnet with { Ejected = ejected.Split(' ') }).File)).SingleOrDefault(), Is.EqualTo(problem));
+
+    [TestCase(false, "nothing to recover")]
+    [TestCase(true, "save a new snapshot after view 7,646,399")]
+    public void A_committed_next_epoch_cannot_be_recovered(bool isFallback, string message)
+    {
+        using Written files = new();
+        SomeSnapshot snapshot = SomeSnapshot.Testnet.Healthy with { IsCommitted = true, IsFallback = isFallback };
+        Assert.That(() => OrderOf(files, snapshot), Throws.TypeOf<ScenarioException>().With.Message.Contains(message));
+    }
+}
