@@ -104,7 +104,7 @@ internal sealed class World
 
             return true;
         }
-        catch (Exception broken) when (broken is not InvariantViolation)
+        catch (Exception broken) when (broken is not (InvariantViolation or OutOfMemoryException))
         {
             throw new InvariantViolation(string.Create(CultureInfo.InvariantCulture,
                 $"{spec.Nodes[last.Node].Name} at {now.TotalSeconds:F9} s: {broken.Message}"), broken);

@@ -269,7 +269,7 @@ public sealed class CommandLine
             if (parsed.GetValue(expand) && asked is not { Set: null, Seed: null })
                 throw new ScenarioException("--expand prints whole scenarios; leave out --set and --seed");
             ScenarioFile loaded = ScenarioFile.Load(parsed.GetRequiredValue(file), asked);
-            IReadOnlyList<PlannedRun> plan = Plan.Of(loaded);
+            IReadOnlyList<PlannedRun> plan = Plan.Sample(loaded, asked.Seed);
             IReadOnlyList<PlannedRun> runs = asked.Of(plan);
             if (parsed.GetValue(expand))
             {

@@ -59,7 +59,7 @@ internal static class ExportVerb
             string wanted = parsed.GetRequiredValue(format);
             if (!Formats.Contains(wanted, StringComparer.Ordinal))
                 throw new ScenarioException(
-                    $"export: there is no format '{wanted}'; {Nearest.Allowed(wanted, Formats)}");
+                    $"export: unknown format '{wanted}'; {Nearest.Allowed(wanted, Formats)}");
             string scenarios = parsed.GetRequiredValue(file);
             string name = Path.GetFileNameWithoutExtension(scenarios);
             string ending = wanted switch
@@ -82,7 +82,7 @@ internal static class ExportVerb
                 target, output, error);
             return Interruption.Guard(error, cancel => wanted switch
             {
-                Parquet => command.Parquet(),
+                Parquet => command.Parquet(cancel),
                 OpenMetrics => command.OpenMetrics(parsed.GetValue(node), pause, begin, cancel),
                 _ => command.Perfetto(parsed.GetValue(node), cancel),
             });
@@ -103,7 +103,7 @@ internal static class ExportVerb
         {
             SimDuration every = GoDuration.Parse(text ?? "15s");
             return every >= SimDuration.FromSeconds(1) ? every : throw new FormatException(
-                $"{text} is out of range; at least 1s");
+                $"{text} is too short; the minimum is 1s");
         }
         catch (FormatException wrong)
         {

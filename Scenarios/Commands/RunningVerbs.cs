@@ -137,7 +137,7 @@ internal static class CheckVerb
         DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None,
             out DateOnly night)
             ? night
-            : throw new ScenarioException($"--night: '{text}' is no date; write it as in 2026-12-23");
+            : throw new ScenarioException($"--night: '{text}' is not a date; write it as in 2026-12-23");
 }
 
 /// <summary>The verb <c>watch</c> on the command line.</summary>
@@ -179,7 +179,7 @@ public static class WorkerVerb
     /// <summary>The hidden verb.</summary>
     public static Command Of(TextWriter output)
     {
-        Command verb = new(Worker.Verb, "FlowSim's own: work for the process that started this one.");
+        Command verb = new(Worker.Verb, "Internal: a worker process of another flowsim command.");
         verb.Hidden = true;
         verb.SetAction(_ => Listen(output));
         return verb;

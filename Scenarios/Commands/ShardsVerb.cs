@@ -43,7 +43,7 @@ internal static class ShardsVerb
         {
             string wanted = parsed.GetRequiredValue(what);
             if (!Words.Contains(wanted, StringComparer.Ordinal))
-                throw new ScenarioException($"shards: there is no '{wanted}'; {Nearest.Allowed(wanted, Words)}");
+                throw new ScenarioException($"shards: unknown action '{wanted}'; {Nearest.Allowed(wanted, Words)}");
             RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file),
                 new Selection(parsed.GetValue(which.Scenario), parsed.GetValue(which.Set), null));
             ShardedStudy study = new(options, parsed.GetValue(parts) is { } count
@@ -57,7 +57,7 @@ internal static class ShardsVerb
                     new ShardsCommand(options, study, output, error).Verify(some, cancel));
             }
 
-            PlanNotes.Tell(study.Runs, error);
+            PlanNotes.Tell(study.Sample, error);
             output.Write(ShardScript.All.First(script => script.Name.Equals(wanted, StringComparison.Ordinal))
                 .Text(study));
             return ExitCode.Ok;

@@ -32,7 +32,9 @@ public static class DiffVerb
         {
             string path = parsed.GetRequiredValue(file);
             Selection asked = which.Of(parsed);
-            IReadOnlyList<PlannedRun> runs = asked.Of(Plan.Of(ScenarioFile.Load(path, asked)));
+            var read = ScenarioFile.Load(path, asked);
+            IReadOnlyList<PlannedRun> runs =
+                asked.Of(asked.Seed is null ? Plan.Of(read) : Plan.Sample(read, asked.Seed));
             DiffCommand command = new(path, runs, OlderProgram.At(parsed.GetRequiredValue(older)), output);
             return Interruption.Guard(error, command.Run);
         });
@@ -45,7 +47,7 @@ public static class DiffVerb
         Argument<string> file = new("FILE");
         SelectionOptions which = new();
         Option<string?> view = new("--view");
-        Command verb = new(Trail.Verb, "FlowSim's own: tell a run to another build.")
+        Command verb = new(Trail.Verb, "Internal: print a run's trace for 'diff' in another build.")
         {
             file, which.Scenario, which.Set, which.Seed, view,
         };

@@ -22,8 +22,8 @@ public static class ExitCode
         + "results.")]
     public const int Inconsistent = 3;
 
-    [Description("A file could not be read or written (disk full), a worker process was lost (killed, out of "
-        + "memory), or a time limit was reached. Finished runs are cached; repeat the command to resume.")]
+    [Description("A file could not be read or written (disk full), a worker process was lost (killed), memory "
+        + "ran out, or a time limit was reached. Finished runs are cached; repeat the command to resume.")]
     public const int InputOutputFailure = 75;
 
     [Description("Interrupted. Finished runs are cached; repeat the command to resume.")]

@@ -187,7 +187,7 @@ public sealed record PageNews(string Answer, bool IsBad)
 
     /// <summary>A figure of two nights, in a line.</summary>
     public static string Moved(MetricDefinition metric, Estimate before, Estimate tonight) =>
-        $"{NameOf(metric)}: {FigureText.Of(before, metric)} before, {FigureText.Of(tonight, metric)} tonight";
+        $"{NameOf(metric)}: {FigureText.Of(before, metric)} before, {FigureText.Of(tonight, metric)} now";
 
     /// <summary>A metric in plain words.</summary>
     public static string NameOf(MetricDefinition metric) => FigureText.NameOf(metric);
@@ -207,8 +207,8 @@ public sealed record TwoNights(
 
     internal string Markup => $"<figure><figcaption>{WebUtility.HtmlEncode(Caption)}</figcaption>"
         + Invariant($"<svg viewBox=\"0 0 {Width} {2 * Row}\" role=\"img\" ")
-        + $"aria-label=\"{WebUtility.HtmlEncode(Caption)}, before and tonight\">"
-        + Of("before", Before, Row / 2, "set-0") + Of("tonight", Tonight, Row + Row / 2, "set-1") + "</svg></figure>";
+        + $"aria-label=\"{WebUtility.HtmlEncode(Caption)}, before and now\">"
+        + Of("before", Before, Row / 2, "set-0") + Of("now", Tonight, Row + Row / 2, "set-1") + "</svg></figure>";
 
     private string Of(string night, IReadOnlyList<double> runs, int y, string colour)
     {

@@ -66,8 +66,8 @@ public static class BaselineText
     private const string FigureHeading = "figure";
     private static readonly string[] Before = ["seed", "asked", "digest", "wrong"];
     private const string Checkpoints = "checkpoints";
-    private const string Restore = "restore the file from version control, or rename it and accept tonight's runs with "
-        + "--accept";
+    private const string Restore = "restore the file from version control, or delete it and create a new one "
+        + "with --accept";
 
     private static readonly HashSet<string> Main = MetricCatalogue.All.Where(metric => metric.IsHeadline)
         .Select(metric => metric.Name).ToHashSet(StringComparer.Ordinal);
@@ -102,7 +102,7 @@ public static class BaselineText
         string[] lines = file.Text.ReplaceLineEndings("\n").Split('\n');
         if (lines[0].StartsWith(Family, StringComparison.Ordinal) && lines[0] is not (Format or First))
             throw new Place(file.Name, 1, 1).Error($"this baseline was written by another version of FlowSim "
-                + $"('{lines[0]}'); {Build.Name} reads '{Format}'. Use that version, and leave the file as it is");
+                + $"('{lines[0]}'); {Build.Name} reads '{Format}'. Update FlowSim");
         BlockReader blocks = new(areDigestsOld: lines[0] is First);
         for (int i = 0; i < lines.Length; i++)
         {
@@ -122,14 +122,14 @@ public static class BaselineText
             catch (Exception wrong) when (wrong is FormatException or IndexOutOfRangeException or ArgumentException
                 or KeyNotFoundException or OverflowException)
             {
-                throw new Place(file.Name, i + 1, 1).Error($"this is no line of a baseline; {Restore}");
+                throw new Place(file.Name, i + 1, 1).Error($"invalid line in the baseline file; {Restore}");
             }
         }
 
         // The metrics stand at the end, so that a file which was cut off is known by it.
         return metrics.Length > 0
             ? new Baseline(accepted, files, turned, blocks.Runs, metrics)
-            : throw new Place(file.Name, lines.Length, 1).Error($"this is no whole baseline; {Restore}");
+            : throw new Place(file.Name, lines.Length, 1).Error($"the baseline file is truncated; {Restore}");
     }
 
     private static string? After(string mark, string line) =>

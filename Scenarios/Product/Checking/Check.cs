@@ -29,6 +29,9 @@ public sealed record Check(string File, DateOnly Night, Baseline Baseline, IRead
     /// <summary>Why the night is not judged; null if it is.</summary>
     public string? Unjudged { get; init; }
 
+    /// <summary>The options that a printed command needs to act on the same runs.</summary>
+    internal string Options { get; init; } = "";
+
     /// <summary>A line for each of the scenario file that somebody changed, where the older file was kept.</summary>
     public IReadOnlyList<string> Edits { get; init; } = [];
 
@@ -64,6 +67,23 @@ public sealed record Check(string File, DateOnly Night, Baseline Baseline, IRead
 
     /// <summary>Whether something is not as it was accepted.</summary>
     public bool HasChanged => Changed.Count > 0 || Turned.Count > 0;
+}
+
+/// <summary>Why a check has no verdict. <c>check.json</c> has these released values; people read
+/// <see cref="Text"/>.</summary>
+internal static class Incomplete
+{
+    public const string InternalError = "FlowSim is wrong, so this night is not judged";
+    public const string RunsMissing = "not all runs were made, so this night is not judged";
+    public const string SeedsMissing = "not all new seeds were tried, so this night is not judged";
+
+    public static string Text(string why) => why switch
+    {
+        InternalError => "check incomplete: internal error in FlowSim",
+        RunsMissing => "check incomplete: some runs were not simulated",
+        SeedsMissing => "check incomplete: some new seeds were not simulated",
+        _ => why,
+    };
 }
 
 /// <summary>One run, held against the baseline.</summary>
@@ -283,7 +303,17 @@ public static class WrongRun
     /// <summary>Whether a word says that a figure is not as expected, and the chain may be well.</summary>
     public static bool IsMissed(string word) => word.StartsWith(Missed, StringComparison.Ordinal);
 
-    /// <summary>A word as a sentence says it of runs.</summary>
+    /// <summary>A word as people read it.</summary>
+    internal static string Text(string word) => word switch
+    {
+        Broken => "a protocol invariant was violated",
+        "chain-stopped" => "finalization halted",
+        "sealing-stopped" => "sealing halted",
+        "cut-short" => "the simulation ended early or before a fault began",
+        _ => Sentence(word),
+    };
+
+    /// <summary>A word as <c>check.json</c> has it. These values are released and do not change.</summary>
     /// <exception cref="FormatException">It is none of these words.</exception>
     public static string Sentence(string word) => word switch
     {

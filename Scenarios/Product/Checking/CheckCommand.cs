@@ -54,7 +54,7 @@ public sealed class CheckCommand(
         if (((int[])[code, tried]).Contains(ExitCode.Interrupted))
         {
             if (cancel.IsCancellationRequested) return ExitCode.Interrupted;
-            error.Write("the budget is used up before all runs were made\n");
+            error.Write("the time limit (--budget) was reached; repeat the command to resume\n");
         }
 
         Check check = Judged(tonight.Compared(options.Night, baseline) with
@@ -62,8 +62,8 @@ public sealed class CheckCommand(
             Found = seeds.Found,
             Failed = [.. tonight.Failed.Concat(seeds.Failed).Select(RunNote.Of)],
             Unjudged = code is ExitCode.Inconsistent || tried is ExitCode.Inconsistent
-                ? "FlowSim is wrong, so this night is not judged"
-                : code > ExitCode.ExpectationMissed ? "not all runs were made, so this night is not judged" : null,
+                ? Incomplete.InternalError
+                : code > ExitCode.ExpectationMissed ? Incomplete.RunsMissing : null,
         });
         string? folder = ResultsFolder.Find(run.Out, run.File);
         QuietProgram? quiet = folder is null ? null : new QuietProgram(Path.Combine(folder, "program"));
@@ -71,7 +71,7 @@ public sealed class CheckCommand(
         byte[] text = file.Files.Pack().Root;
         if (before is not null) check = check with { Edits = before.Edits(Path.GetFileName(run.File), text) };
         if (quiet?.Older is { } older && check.Asked is { } first)
-            check = check with { Beginning = BeginningOf(tonight.Planned(first.Key), older, cancel) };
+            check = check with { Beginning = BeginningOf(tonight.Planned(first.Key), first, older, cancel) };
         Tell(check, tonight.Notes);
         if (check.Unjudged is null && options.Accept is { } why)
             check = Judged(tonight.Compared(options.Night, Accept(path, tonight, check, why)) with
@@ -84,7 +84,7 @@ public sealed class CheckCommand(
             before?.Keep(text);
         }) is { } full && check.IsUnchanged) check = check with { Unjudged = full };
         CheckFiles.Write(run, check, tonight.Page!, line => error.Write(line + "\n"));
-        if (check.Unjudged is { } unjudged) error.Write(unjudged + "\n");
+        if (check.Unjudged is { } unjudged) error.Write(Incomplete.Text(unjudged) + "\n");
         return code is ExitCode.Inconsistent || tried is ExitCode.Inconsistent ? ExitCode.Inconsistent
             : check.Unjudged is not null ? ExitCode.InputOutputFailure
             : check.IsUnchanged ? ExitCode.Ok
@@ -92,7 +92,7 @@ public sealed class CheckCommand(
 
         // Nothing wrong is only as much as was tried, also after tonight's runs were accepted.
         Check Judged(Check one) => one.IsUnchanged && tried > ExitCode.ExpectationMissed
-            ? one with { Unjudged = "not all new seeds were tried, so this night is not judged" }
+            ? one with { Unjudged = Incomplete.SeedsMissing }
             : one;
     }
 
@@ -108,17 +108,19 @@ public sealed class CheckCommand(
         }
         catch (Exception failed) when (failed is IOException or UnauthorizedAccessException)
         {
-            return $"{run.Out}: this night could not be kept ({InputFile.Reason(failed, run.Out, run.Out)})";
+            return $"{run.Out}: the check could not be saved ({InputFile.Reason(failed, run.Out, run.Out)})";
         }
     }
 
-    private IReadOnlyList<string> BeginningOf(PlannedRun first, OlderProgram older, CancellationToken cancel)
+    private IReadOnlyList<string> BeginningOf(
+        PlannedRun first, ComparedRun compared, OlderProgram older, CancellationToken cancel)
     {
         try
         {
+            older = compared.Before!.IsDigestOld ? older with { HasOldDigests = true } : older.Identified();
             return Parting.Of(run.File, first, older, cancel) is { } parting
                 ? [$"{first.Name}: {parting}", .. parting.Story(run.File, older, cancel)]
-                : [$"{first.Name} is the same in the program of the last quiet night: FlowSim did not change it"];
+                : [$"{first.Name}: the build of the last passing check agrees, so FlowSim is not the cause"];
         }
         catch (Exception untold) when (untold is ScenarioException or WorkFailedException)
         {
@@ -135,7 +137,7 @@ public sealed class CheckCommand(
             using StreamWriter text = new(stream, new UTF8Encoding(false), leaveOpen: true);
             BaselineText.Write(text, accepted);
         });
-        output.Write($"\naccepted: {path} has what tonight's runs came to; put it under version control\n");
+        output.Write($"\naccepted: {path} has the current results; commit it\n");
         return accepted;
     }
 
@@ -156,7 +158,7 @@ public sealed class CheckCommand(
         foreach (string note in notes) told.Write($"{note}\n");
         if (CheckText.Moved(check) is { } moved)
         {
-            told.Write("\nbeyond their margins:\n");
+            told.Write("\nMetrics that changed by more than their margin:\n");
             moved.WriteText(told);
         }
 
@@ -167,9 +169,9 @@ public sealed class CheckCommand(
         foreach (string line in check.Beginning) told.Write($"{line}\n");
         if (check.Beginning.Count == 0 && CheckText.WhereItBegins(check) is { } command)
             told.Write((isSameFile && check.First is not null
-                ? "the file is as it was accepted, so FlowSim is another: its changelog says which results changed\n"
-                : "") + $"where it begins: {command}\n");
-        told.Write($"if this is right: {CheckText.AcceptCommand(check)}\n");
+                ? "The scenario file is unchanged, so the cause is the FlowSim build; see its release notes.\n"
+                : "") + $"To find the first difference: {command}\n");
+        told.Write($"To accept the change: {CheckText.AcceptCommand(check)}\n");
     }
 }
 
@@ -226,10 +228,10 @@ internal sealed class AcceptedFile(string path)
         IEnumerable<string> Told(int next)
         {
             while (came.TryDequeue(out (int Number, string Text) line))
-                yield return Invariant($"{name}:{line.Number} now says '{line.Text}'")
-                    + (gone.TryDequeue(out string? before) ? $", and said '{before}'" : "");
+                yield return Invariant($"{name}:{line.Number} is now '{line.Text}'")
+                    + (gone.TryDequeue(out string? before) ? $" (was '{before}')" : "");
             while (gone.TryDequeue(out string? before))
-                yield return Invariant($"{name}:{next} no longer has '{before}' before it");
+                yield return Invariant($"{name}:{next}: removed '{before}'");
         }
     }
 

@@ -49,22 +49,23 @@ public static class CheckFiles
 public sealed partial record CheckJson(
     [property: Description("`flowsim-check/1`. Fields may be added, and never change their meaning.")] string Format,
     [property: Description("The scenario file.")] string File,
-    [property: Description("The night, as in `2026-12-23`.")] DateOnly Night,
-    [property: Description("The program with its build.")] string Program,
-    [property: Description("Whether all is as in the baseline.")] bool Unchanged,
-    [property: Description("Why this night is not judged, such as a full disk; null if it is.")] string? Unjudged,
+    [property: Description("The date of the check, as in `2026-12-23`.")] DateOnly Night,
+    [property: Description("The FlowSim version and build.")] string Program,
+    [property: Description("Whether all runs match the baseline file.")] bool Unchanged,
+    [property: Description("Why the check is incomplete, such as a full disk; null if it is complete.")]
+    string? Unjudged,
     [property: Description("The answer in one sentence.")] string Answer,
     [property: Description("Every run of the file or the baseline.")] IReadOnlyList<CheckJson.Run> Runs,
-    [property: Description("Metrics that moved beyond their margins, what is worse first.")]
+    [property: Description("Metrics that changed by more than their margin, the worse ones first.")]
     IReadOnlyList<CheckJson.Figure> Moved,
-    [property: Description("Where the first run that changed parts from that of the last quiet night's program.")]
+    [property: Description("Where the first changed run differs from the build of the last passing check.")]
     IReadOnlyList<string> Beginning,
-    [property: Description("A line for each expectation that is missed and was not before.")]
+    [property: Description("A line for each expectation that is newly missed.")]
     IReadOnlyList<string> Missed,
-    [property: Description("A line for each verdict that turns in another world and did not before.")]
+    [property: Description("A line for each verdict that a model variant newly reverses.")]
     IReadOnlyList<string> Turned,
-    [property: Description("A line for each run under a new seed that went wrong.")] IReadOnlyList<string> Found,
-    [property: Description("A line for each run that has no result, as a worker was lost or FlowSim made a mistake.")]
+    [property: Description("A line for each run with a new seed that failed.")] IReadOnlyList<string> Found,
+    [property: Description("A line for each run without a result, after a lost worker or an internal error.")]
     IReadOnlyList<string> Failed)
 {
     private static readonly CheckFileJson Readable = new(new JsonSerializerOptions(JsonSerializerDefaults.Web)
@@ -89,13 +90,14 @@ public sealed partial record CheckJson(
         [property: Description("The scenario.")] string Scenario,
         [property: Description("The parameter set.")] string Set,
         [property: Description("The seed.")] ulong Seed,
-        [property: Description("`unchanged`, `changed`, `new`, or `gone` if it is no longer asked for.")] string State,
-        [property: Description("Its fingerprint tonight.")] string? Digest,
-        [property: Description("Its fingerprint in the baseline.")] string? Before,
-        [property: Description("The view before which it went another way, if that is known.")] ulong? PartedBefore,
-        [property: Description("The first night on which it went as tonight, if that is known.")] DateOnly? Since,
-        [property: Description("Metrics that are measured otherwise.")] IReadOnlyList<string> Metrics,
-        [property: Description("What is wrong with it tonight; mostly nothing.")] IReadOnlyList<string> Wrong)
+        [property: Description("`unchanged`, `changed`, `new`, or `gone` if it is no longer in the file.")]
+        string State,
+        [property: Description("Its current digest.")] string? Digest,
+        [property: Description("Its digest in the baseline.")] string? Before,
+        [property: Description("The first checkpoint view at which its trace differs, if known.")] ulong? PartedBefore,
+        [property: Description("The date of the first check with its current digest, if known.")] DateOnly? Since,
+        [property: Description("Metrics whose values differ.")] IReadOnlyList<string> Metrics,
+        [property: Description("Its halts, forks and missed expectations; usually empty.")] IReadOnlyList<string> Wrong)
     {
         internal static Run Of(ComparedRun run, IReadOnlyDictionary<RunKey, DateOnly> since) => new(
             run.Key.Scenario, run.Key.Set, run.Key.Seed, StateOf(run), run.Now?.Digest, run.Before?.Digest,
@@ -112,12 +114,12 @@ public sealed partial record CheckJson(
         [property: Description("The scenario.")] string Scenario,
         [property: Description("The parameter set.")] string Set,
         [property: Description("The [metric](metrics.md).")] string Metric,
-        [property: Description("The unit of all figures here.")] string Unit,
-        [property: Description("The typical run in the baseline.")] double? Before,
-        [property: Description("The typical run tonight.")] double? Tonight,
-        [property: Description("By how much a run typically moved.")] double? Difference,
-        [property: Description("What would have counted as equal; null for nothing.")] double? Margin,
-        [property: Description("What that says of other seeds: `worse`, `better`, `differs`, `undecided`.")]
+        [property: Description("The unit of all values here.")] string Unit,
+        [property: Description("The median (for failure counts, the mean) in the baseline.")] double? Before,
+        [property: Description("The same for the current runs.")] double? Tonight,
+        [property: Description("The same for the differences per seed.")] double? Difference,
+        [property: Description("The equivalence margin; null if there is none.")] double? Margin,
+        [property: Description("The verdict on the change: `worse`, `better`, `differs`, `undecided`.")]
         string Verdict)
     {
         internal static Figure Of(MovedFigure moved) => new(moved.Scenario, moved.Set, moved.Metric.Name,
@@ -142,7 +144,7 @@ public static class CheckXml
         XElement[] suites =
         [
             .. check.Unjudged is { } why ? [Suite(file, [Case(file, "all runs", "error",
-                [why, .. check.Failed.Select(note => note.Line)])])] : (XElement[])[],
+                [Incomplete.Text(why), .. check.Failed.Select(note => note.Line)])])] : (XElement[])[],
             .. CheckedSet.Of(check).GroupBy(set => set.Scenario, StringComparer.Ordinal).Select(scenario =>
                 Suite(scenario.Key, [.. scenario.Select(set => Case(set.Scenario, set.Set, "failure", set.Lines))])),
             .. check.Found.GroupBy(note => note.Run.Scenario, StringComparer.Ordinal).Select(scenario =>
@@ -244,28 +246,30 @@ public static class CheckMarkdown
     private static IEnumerable<string> Lines(Check check)
     {
         yield return "### " + Quote.Markdown($"{Path.GetFileName(check.File)}: {CheckText.Answer(check)}");
-        if (check.Unjudged is { } why) yield return $"\n**{Quote.Markdown(why)}**";
+        if (check.Unjudged is { } why) yield return $"\n**{Quote.Markdown(Incomplete.Text(why))}**";
         foreach (string line in List("", check.Failed.Select(note => note.Line))) yield return line;
         if (check.IsUnchanged) yield break;
         foreach (string line in List("", CheckText.Changes(check))) yield return line;
         foreach (string line in List("Changed in the file:", check.Edits)) yield return line;
-        foreach (string line in List("Under new seeds:", check.Found.Select(note => note.Line))) yield return line;
+        foreach (string line in List("Failures with new seeds:", check.Found.Select(note => note.Line)))
+            yield return line;
         if (check.Beginning.Count > 0)
-            yield return $"\nWhere it begins:\n\n```text\n{string.Join('\n', check.Beginning)}\n```";
+            yield return $"\nFirst difference:\n\n```text\n{string.Join('\n', check.Beginning)}\n```";
         else if (CheckText.WhereItBegins(check) is { } command)
-            yield return $"\nWhere it begins: {Quote.Markdown(command, MarkdownPlace.Code)}";
-        foreach (string line in List("Verdicts that turn:", check.Turned)) yield return line;
+            yield return $"\nTo find the first difference: {Quote.Markdown(command, MarkdownPlace.Code)}";
+        foreach (string line in List("Reversed verdicts:", check.Turned)) yield return line;
         if (check is { Unjudged: null, HasChanged: true })
-            yield return $"\nIf this is right: {Quote.Markdown(CheckText.AcceptCommand(check), MarkdownPlace.Code)}";
+            yield return "\nTo accept the change: "
+                + Quote.Markdown(CheckText.AcceptCommand(check), MarkdownPlace.Code);
         if (CheckText.Moved(check, MostMoved) is { } moved)
         {
-            yield return "\nBeyond their margins:\n";
+            yield return "\nMetrics that changed by more than their margin:\n";
             using StringWriter table = new();
             moved.WriteText(table);
             foreach (string line in table.ToString().TrimEnd().Split('\n')) yield return line;
         }
 
-        foreach (string line in List("Expectations:", check.Missed.Select(note => note.Line))) yield return line;
+        foreach (string line in List("Missed expectations:", check.Missed.Select(note => note.Line))) yield return line;
     }
 
     private static IEnumerable<string> List(string title, IEnumerable<string> lines) =>
@@ -292,8 +296,8 @@ internal static class CheckNews
         (string Scenario, string Text)[] others = [.. check.Baseline.Runs.Count == 0 ? [] : Otherwise(check)];
         MovedFigure[] moved = [.. check.Moved.Where(one => one.Difference.Bound is not Bound.InPart)
             .DistinctBy(one => one.Metric.Name, StringComparer.Ordinal)];
-        string why = check.Unjudged is { } unjudged ? $"{unjudged}; " : "";
-        return new PageNews($"Night of {check.Night:yyyy-MM-dd}: {why}{CheckText.Answer(check)}", !check.IsUnchanged)
+        string why = check.Unjudged is { } unjudged ? $"{Incomplete.Text(unjudged)}; " : "";
+        return new PageNews($"Check of {check.Night:yyyy-MM-dd}: {why}{CheckText.Answer(check)}", !check.IsUnchanged)
         {
             Changes = [.. wrong.Select(change => change.Text).Concat(InFile(check).Take(MostSentences))
                 .Concat(others.Take(MostSentences - wrong.Length).Select(change => change.Text))

@@ -13,19 +13,20 @@ public static class CheckText
     public static string Answer(Check check)
     {
         string baseline = Path.GetFileName(Baseline.PathOf(check.File));
-        if (check is { Unjudged: not null, Runs.Count: 0 }) return $"no run was held against {baseline}";
+        if (check is { Unjudged: not null, Runs.Count: 0 }) return $"no run was compared with {baseline}";
         if (!check.HasChanged && check.Found.Count == 0)
             return (check.Unjudged is null ? "unchanged: " : "so far ")
-                + Invariant($"{Runs(check.Runs.Count)} as in {baseline}") + Known(check) + string.Concat(
-                    check.Rejudged.Select(line => $"; this version judges the same runs otherwise: {line}"));
+                + $"{Runs(check.Runs.Count, "")} {(check.Runs.Count == 1 ? "matches" : "match")} {baseline}"
+                + Known(check) + string.Concat(
+                    check.Rejudged.Select(line => $"; this build evaluates the same runs differently: {line}"));
         if (check.Baseline.Runs.Count == 0)
             return Invariant($"there is no {baseline} yet: {Runs(check.Runs.Count)} new");
         string[] parts =
         [
-            check.Changed.Count == 0 ? ""
-                : Invariant($"{check.Changed.Count} of {Runs(check.Runs.Count)} not as in {baseline}"),
-            check.Turned.Count == 0 ? "" : "a verdict turns in another world",
-            check.Found.Count == 0 ? "" : Invariant($"{Runs(check.Found.Count, "")} under new seeds went wrong"),
+            check.Changed.Count == 0 ? "" : Invariant($"{check.Changed.Count} of {Runs(check.Runs.Count, "")} ")
+                + $"{(check.Changed.Count == 1 ? "differs" : "differ")} from {baseline}",
+            check.Turned.Count == 0 ? "" : "a model variant reverses a verdict",
+            check.Found.Count == 0 ? "" : Invariant($"{Runs(check.Found.Count, "")} with new seeds failed"),
         ];
         return string.Join(", and ", parts.Where(part => part.Length > 0)) + Meaning(check);
     }
@@ -40,8 +41,8 @@ public static class CheckText
             return $"; {Wrong(wrong, changed.Count(run => run.NewlyWrong.Contains(wrong, StringComparer.Ordinal)))}";
         int lost = changed.SelectMany(run => run.Recounted.Where(metric => !run.Now!.Figures.ContainsKey(metric)))
             .Distinct(StringComparer.Ordinal).Count();
-        if (lost > 0) return Invariant($"; no longer measured: {lost} {(lost == 1 ? "figure" : "figures")}");
-        if (check.Moved.Count == 0) return "; no figure moved beyond its margin";
+        if (lost > 0) return Invariant($"; no longer measured: {lost} {(lost == 1 ? "metric" : "metrics")}");
+        if (check.Moved.Count == 0) return "; no metric changed by more than its margin";
         const int Shown = 3;
         foreach (Claim claim in (Claim[])[Claim.Worse, Claim.Better, Claim.Differs])
         {
@@ -52,7 +53,7 @@ public static class CheckText
                     + (metrics.Length > Shown ? Invariant($" and {metrics.Length - Shown} more") : "");
         }
 
-        return "; figures moved, and more seeds would say whether that matters";
+        return "; the metric changes are inconclusive, add seeds";
     }
 
     /// <summary>What happened to the runs, a line per set and kind of change.</summary>
@@ -64,7 +65,7 @@ public static class CheckText
     /// <summary>What is wrong with runs and was accepted: nobody should forget it.</summary>
     private static string Known(Check check) => string.Concat(
         Counted(check.Runs.SelectMany(run => run.Now?.Wrong ?? []))
-            .Select(wrong => Invariant($"; as accepted, {WrongRun.Sentence(wrong.Word)} in {wrong.Count}")));
+            .Select(wrong => Invariant($"; accepted earlier: {WrongRun.Text(wrong.Word)} in {wrong.Count}")));
 
     /// <summary>The figures that moved beyond their margins; null for none.</summary>
     public static SummaryTable? Moved(Check check, int most = MostMoved)
@@ -75,17 +76,17 @@ public static class CheckText
                 StringComparer.Ordinal)
             .Select(alike => (string[])[alike.First()[0], string.Join(", ", alike.Select(row => row[1])),
                 .. alike.First()[2..]])];
-        string[] more = rows.Length > most ? [Invariant($"{rows.Length - most} more moved")] : [];
-        return new SummaryTable("", ["scenario", "set", "metric", "before", "tonight", "a run changed by", "verdict"],
+        string[] more = rows.Length > most ? [Invariant($"{rows.Length - most} more not shown")] : [];
+        return new SummaryTable("", ["scenario", "set", "metric", "baseline", "current", "paired change", "verdict"],
             [.. rows.Take(most)],
             [
                 .. more,
-                "before and tonight are medians of each night; a run changed by: the median over seeds, maybe another",
+                "baseline, current: medians over seeds; paired change: the median of the differences per seed",
                 .. check.Moved.Any(one => one.Metric.CountsCases)
-                    ? (string[])["for counts of failures all three are means per run"]
+                    ? (string[])["for failure counts, all three are means per run"]
                     : [],
                 .. check.Moved.Any(one => one.Claim is Claim.Undecided)
-                    ? (string[])["undecided: these runs moved; +n: about n more seeds say whether others would"]
+                    ? (string[])["undecided: the change is not significant; +n: about n more seeds are needed"]
                     : [],
             ]);
     }
@@ -94,17 +95,18 @@ public static class CheckText
     internal static string Moved(MovedFigure moved)
     {
         string[] row = RowOf(moved);
-        return $"{row[2]}: before {row[3]}, tonight {row[4]}, a run changed by {row[5]}: {row[6]}";
+        return $"{row[2]}: baseline {row[3]}, current {row[4]}, paired change {row[5]}: {row[6]}";
     }
 
     /// <summary>The command that takes what runs came to for right.</summary>
-    public static string AcceptCommand(Check check) => $"flowsim check {Quote.Shell(check.File)} --accept \"why\"";
+    public static string AcceptCommand(Check check) =>
+        $"flowsim check {Quote.Shell(check.File)}{check.Options} --accept \"reason\"";
 
     /// <summary>The command that shows where a change of the program begins; null if the program changed nothing.
     /// </summary>
     public static string? WhereItBegins(Check check) => check.First is not { Key: var run } ? null
-        : Invariant($"flowsim diff {Quote.Shell(check.File)} --scenario {run.Scenario} ")
-            + Invariant($"--set {Quote.Shell(run.Set)} --seed {run.Seed} --older PROGRAM");
+        : Invariant($"flowsim diff {Quote.Shell(check.File)} --scenario {Quote.Shell(run.Scenario)} ")
+            + Invariant($"--set {Quote.Shell(run.Set)} --seed {run.Seed} --older OLDER_BUILD");
 
     /// <summary>What happened to the runs of a set.</summary>
     internal static IEnumerable<string> Changes(Check check, IReadOnlyList<ComparedRun> set)
@@ -117,10 +119,10 @@ public static class CheckText
             DateOnly[] since = [.. parted.Where(run => check.Since.ContainsKey(run.Key))
                 .Select(run => check.Since[run.Key]).Where(night => night < check.Night)];
             string first = parted.Min(run => run.PartedBefore?.Value) is { } view
-                ? Invariant($", at the earliest before view {view}")
+                ? Invariant($", first before view {view}")
                 : "";
-            yield return Invariant($"{parted.Length} of {Runs(all, "went")} another way{first}")
-                + (since.Length > 0 ? Invariant($", since the night of {since.Min():yyyy-MM-dd}") : "");
+            yield return Invariant($"traces differ in {parted.Length} of {Runs(all, "")}{first}")
+                + (since.Length > 0 ? Invariant($", since {since.Min():yyyy-MM-dd}") : "");
         }
 
         ComparedRun[] recounted = [.. changed.Where(run => !run.HasParted && run.Recounted.Count > 0)];
@@ -128,7 +130,10 @@ public static class CheckText
         {
             string[] metrics = [.. recounted.SelectMany(run => run.Recounted).Distinct(StringComparer.Ordinal)];
             const int Shown = 8;
-            yield return Invariant($"{recounted.Length} of {Runs(all, "went")} as before, but are measured otherwise: ")
+            yield return Invariant($"metrics differ in {recounted.Length} of {Runs(all, "")} ")
+                + (recounted.Any(run => run.Before!.IsDigestOld)
+                    ? "(the baseline's digests are too old to compare traces): "
+                    : "with identical traces: ")
                 + string.Join(", ", metrics.Take(Shown))
                 + (metrics.Length > Shown ? Invariant($" and {metrics.Length - Shown} more") : "");
         }
@@ -136,14 +141,14 @@ public static class CheckText
         if (changed.FirstOrDefault(run => run.IsAskedOtherwise) is { } asked)
             yield return PlanChange(asked.Before!.Plan, asked.Now!.Plan);
         foreach ((string word, int count) in Counted(changed.SelectMany(run => run.NewlyWrong)))
-            yield return Wrong(word, count) + (changed.All(run => run.Before is null) ? "" : ", and did not before");
+            yield return Wrong(word, count) + (changed.All(run => run.Before is null) ? "" : ", not in the baseline");
         foreach ((string word, int count) in Counted(changed.SelectMany(run => run.NoLongerWrong)))
-            yield return Invariant($"no longer so in {Runs(count, "")}: {WrongRun.Sentence(word)}");
+            yield return Invariant($"resolved in {Runs(count, "")}: {WrongRun.Text(word)}");
         // Without a baseline all are new, which need not be said of each set.
         if (check.Baseline.Runs.Count > 0 && changed.Count(run => run.Before is null) is > 0 and { } added)
             yield return Invariant($"{Runs(added)} new");
         if (changed.Count(run => run.Now is null) is > 0 and { } gone)
-            yield return Invariant($"{Runs(gone)} no longer asked for");
+            yield return Invariant($"{Runs(gone)} no longer in the file");
     }
 
     /// <summary>What somebody changed in the file, as far as a plan says it.</summary>
@@ -154,10 +159,10 @@ public static class CheckText
         string[] came = [.. Words(now).Except(Words(before), StringComparer.Ordinal)];
         return (came.Length, gone.Length) switch
         {
-            (0, 0) => "the file changed in what decides them",
-            (0, _) => $"the file no longer says {string.Join(", ", gone)}",
-            (_, 0) => $"the file now says {string.Join(", ", came)}",
-            _ => $"the file says {string.Join(", ", came)} in place of {string.Join(", ", gone)}",
+            (0, 0) => "their inputs in the file changed",
+            (0, _) => $"removed from the file: {string.Join(", ", gone)}",
+            (_, 0) => $"added to the file: {string.Join(", ", came)}",
+            _ => $"the file has {string.Join(", ", came)} instead of {string.Join(", ", gone)}",
         };
 
         // A line of flags differs in a few of them.
@@ -167,7 +172,7 @@ public static class CheckText
 
     /// <summary>What is wrong with some runs.</summary>
     internal static string Wrong(string word, int runs) =>
-        Invariant($"{WrongRun.Sentence(word)} in {Runs(runs, "")}");
+        Invariant($"{WrongRun.Text(word)} in {Runs(runs, "")}");
 
     private static IEnumerable<(string Word, int Count)> Counted(IEnumerable<string> words) =>
         words.CountBy(word => word, StringComparer.Ordinal).Select(word => (word.Key, word.Value));

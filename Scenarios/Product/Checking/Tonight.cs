@@ -100,6 +100,7 @@ internal sealed class Tonight(
                 .Select(line => new RunNote(one.Key, line)))])
         {
             Since = nights?.Since(parted, night) ?? new Dictionary<RunKey, DateOnly>(),
+            Options = CommandHint.Options(run.Selection, run.Out),
             Turned = [.. turnedNow[false]],
             Rejudged = [.. turnedNow[true]],
         };
@@ -204,7 +205,7 @@ internal sealed class NewSeeds(
         {
             if (!IsKnown(planned, word))
                 found.Add(new RunNote(planned.Key,
-                    $"{planned.Name}: {WrongRun.Sentence(word)}; to see why: {batch.ShrinkLine(planned)}"));
+                    $"{planned.Name}: {WrongRun.Text(word)}; to reduce it: {batch.ShrinkLine(planned)}"));
         }
     }
 

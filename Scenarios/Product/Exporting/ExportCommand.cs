@@ -18,33 +18,44 @@ namespace FlowSim.Scenarios.Exporting;
 /// <param name="error">Told of damaged records.</param>
 public sealed class ExportCommand(RunOptions options, string to, TextWriter output, TextWriter error)
 {
-    private readonly IReadOnlyList<PlannedRun> plan = Plan.Of(ScenarioFile.Load(options.File, options.Selection));
+    private readonly ScenarioFile file = ScenarioFile.Load(options.File, options.Selection);
 
-    private IReadOnlyList<PlannedRun> Runs => options.Selection.Of(plan);
+    /// <remarks>With one seed, only that seed of a large study is planned.</remarks>
+    private IReadOnlyList<PlannedRun> Planned => field ??=
+        options.Selection.Seed is { } seed ? Plan.Sample(file, seed) : Plan.Of(file);
+
+    private IReadOnlyList<PlannedRun> Runs => options.Selection.Of(Planned);
 
     /// <summary>Writes the runs on record as tables, with a dictionary of their columns.</summary>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     /// <exception cref="ScenarioException">No run is on record; nothing was written.</exception>
-    public int Parquet()
+    public int Parquet() => Parquet(CancellationToken.None);
+
+    /// <summary>The same, until the token is cancelled. An earlier export is replaced whole or not at all.</summary>
+    public int Parquet(CancellationToken cancel)
     {
         if (File.Exists(to)) throw new ScenarioException($"--to: '{to}' is a file; name a folder");
         var store = RecordStore.In(options.Out, line => error.Write(line + "\n"));
         IReadOnlyList<PlannedRun> runs = Runs;
-        runs = [.. runs, .. OtherWorlds.Of(runs, plan)];
-        PlannedRun[] known = [.. runs.Where(run => store.Has(run.Id))];
+        runs = [.. runs, .. OtherWorlds.Of(runs, Planned)];
+        PlannedRun[] known = [.. Until(runs, cancel).Where(run => store.Has(run.Id))];
+        string simulate = $"flowsim run {CommandHint.Arguments(options)}";
         if (known.Length == 0)
-            throw new ScenarioException($"{options.Out} has no run of {options.File} by this program; "
-                + $"'flowsim run {Quote.Shell(options.File)}' makes them");
+            throw new ScenarioException(
+                $"{options.Out} has no runs of {options.File} by this build. Simulate them first: {simulate}");
         Directory.CreateDirectory(to);
-        IEnumerable<Measurement> measured = known.Select(store.Find).OfType<RunRecord>().Select(run => run.Measurement);
-        long rows = Table("runs", RunTables.Runs, measured);
-        long views = Table("views", RunTables.Views, ViewsCsv.Rows(measured));
-        NewFile.Replace(Path.Combine(to, "dictionary.csv"), WriteDictionary);
+        IEnumerable<Measurement> measured =
+            Until(known, cancel).Select(store.Find).OfType<RunRecord>().Select(run => run.Measurement);
+        (long rows, long views) = (0, 0);
+        NewFile.ReplaceAll(
+            (Path.Combine(to, "runs.parquet"), stream => rows = Table(stream, RunTables.Runs, measured, cancel)),
+            (Path.Combine(to, "views.parquet"),
+                stream => views = Table(stream, RunTables.Views, ViewsCsv.Rows(measured), cancel)),
+            (Path.Combine(to, "dictionary.csv"), WriteDictionary));
         output.Write(FormattableString.Invariant($"{to}: runs.parquet with {rows:N0} of {runs.Count:N0} runs, ")
             + FormattableString.Invariant($"views.parquet with {views:N0} views, and dictionary.csv\n"));
         if (known.Length < runs.Count)
-            output.Write($"not on record: {Lacking([.. runs.Except(known)])}; "
-                + $"'flowsim run {Quote.Shell(options.File)}' makes them\n");
+            output.Write($"not cached: {Lacking([.. runs.Except(known)])}. To simulate them: {simulate}\n");
         return ExitCode.Ok;
     }
 
@@ -71,10 +82,10 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
             using StreamWriter text = new(stream, new UTF8Encoding(false), leaveOpen: true);
             samples = new OpenMetrics(begin).Write(text, scraped);
         });
-        output.Write(FormattableString.Invariant($"{to}: {samples:N0} samples of {runs.Count:N0} runs from ")
-            + FormattableString.Invariant($"{begin:yyyy-MM-dd HH:mm} UTC on\n")
-            + $"'promtool tsdb create-blocks-from openmetrics {Quote.Shell(to)} DATA' puts them into a server's "
-            + "folder\n");
+        output.Write(FormattableString.Invariant($"{to}: {samples:N0} samples of {runs.Count:N0} runs, starting at ")
+            + FormattableString.Invariant($"{begin:yyyy-MM-dd HH:mm} UTC\n")
+            + "To import them into Prometheus's data folder DATA: "
+            + $"promtool tsdb create-blocks-from openmetrics {Quote.Shell(to)} DATA\n");
         return ExitCode.Ok;
     }
 
@@ -84,12 +95,13 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     public int Perfetto(string? node, CancellationToken cancel)
     {
-        OneRun one = new(OneRun.Only(Runs), options.Out);
+        OneRun one = new(
+            OneRun.Only(options.Selection.Of(Plan.Sample(file, options.Selection.Seed))), options.Out);
         RunTrace trace = new(one.Run.Spec, NodesOf(one.Run.Spec, node));
         string digest = one.Again(trace, error, cancel);
         NewFile.Replace(to, trace.Write);
         output.Write(FormattableString.Invariant($"{to}: {trace.Count:N0} events of {one.Run.Name}; open it in ")
-            + $"ui.perfetto.dev, which keeps it on your machine\n{digest}\n");
+            + $"ui.perfetto.dev, which does not upload it\n{digest}\n");
         return ExitCode.Ok;
     }
 
@@ -103,12 +115,21 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
             + (sets.Length > Most ? $"; and {Words.Count(sets.Length - Most, "other set")}" : "");
     }
 
-    private long Table<TRow>(string name, ParquetTable<TRow> table, IEnumerable<TRow> rows)
+    private static long Table<TRow>(
+        Stream stream, ParquetTable<TRow> table, IEnumerable<TRow> rows, CancellationToken cancel)
     {
-        long written = 0;
-        NewFile.Replace(Path.Combine(to, $"{name}.parquet"), stream =>
-            written = table.Write(stream, rows).GetAwaiter().GetResult());
+        long written = table.Write(stream, rows).GetAwaiter().GetResult();
+        cancel.ThrowIfCancellationRequested();
         return written;
+    }
+
+    private static IEnumerable<PlannedRun> Until(IEnumerable<PlannedRun> runs, CancellationToken cancel)
+    {
+        foreach (PlannedRun run in runs)
+        {
+            cancel.ThrowIfCancellationRequested();
+            yield return run;
+        }
     }
 
     private static void WriteDictionary(Stream stream)

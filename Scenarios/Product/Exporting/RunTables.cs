@@ -12,8 +12,8 @@ public static class RunTables
     public static readonly ParquetTable<Measurement> Runs = new("runs",
     [
         .. WithWorld(RunsCsv.Columns, run => run.Key),
-        new("bounds", "The columns of this row that are no figures but bounds, as the run ended first: "
-            + "the truth is at least that (>=), at most that (<=), or unknown (?).", BoundsOf),
+        new("bounds", "The censored columns of this row (the run ended first): the true value is "
+            + "at least (>=) or at most (<=) the one given, or unknown (?).", BoundsOf),
     ]);
 
     /// <summary>A row for each view of a run.</summary>
@@ -24,7 +24,7 @@ public static class RunTables
         IReadOnlyList<Column<TRow>> columns, Func<TRow, RunKey> key) =>
     [
         columns[0],
-        new("world", "The condition, or what is assumed otherwise; empty for the world that the scenario says.",
+        new("world", "The condition or model variant; empty for the base case.",
             row => OtherWorlds.Parts(key(row).Scenario).World),
         .. columns.Skip(1),
     ];

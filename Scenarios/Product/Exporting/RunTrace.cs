@@ -39,12 +39,12 @@ public sealed class RunTrace(RunSpec run, IReadOnlyList<int> nodes) : IProbe
                 Add(at, node, Instant, "stops");
                 break;
             case Notice.Started { IsRestart: true }:
-                Add(at, node, Instant, "starts again");
+                Add(at, node, Instant, "restarts");
                 break;
             case Notice.Published published:
                 if (published.Ready < at)
                 {
-                    Add(published.Ready, node, Begin, "holds its block back");
+                    Add(published.Ready, node, Begin, "publication delay");
                     Add(at, node, Finish);
                 }
 
@@ -54,19 +54,19 @@ public sealed class RunTrace(RunSpec run, IReadOnlyList<int> nodes) : IProbe
                 Add(at, node, Instant, $"votes in view {voted.Vote.View}");
                 break;
             case Notice.TimedOut timedOut:
-                Add(at, node, Instant, $"gives up on view {timedOut.Timeout.View}");
+                Add(at, node, Instant, $"times out in view {timedOut.Timeout.View}");
                 break;
             case Notice.QcAssembled assembled:
-                Add(at, node, Instant, $"has the certificate of view {assembled.Qc.View}", assembled.Qc.BlockId.Value);
+                Add(at, node, Instant, $"builds the QC of view {assembled.Qc.View}", assembled.Qc.BlockId.Value);
                 break;
             case Notice.TcAssembled assembled:
-                Add(at, node, Instant, $"has the timeout certificate of view {assembled.Tc.View}");
+                Add(at, node, Instant, $"builds the TC of view {assembled.Tc.View}");
                 break;
             case Notice.Finalized finalized:
-                Add(at, node, Instant, $"block {finalized.Block.Height} is final");
+                Add(at, node, Instant, $"finalizes block {finalized.Block.Height}");
                 break;
             case Notice.Executed executed:
-                Add(at, node, Instant, $"has executed block {executed.Result.Height}");
+                Add(at, node, Instant, $"executed block {executed.Result.Height}");
                 break;
         }
     }

@@ -1,12 +1,4 @@
-using System.Buffers;
-using System.Collections;
-using System.Collections.Concurrent;
-using System.Diagnostics.CodeAnalysis;
-using System.Reflection;
-using System.Runtime.InteropServices;
-using System.Security.Cryptography;
 using FlowSim.Analysis.Measures;
-using FlowSim.Faults;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Specs;
@@ -33,6 +25,9 @@ public sealed record PlannedRun(Scenario Scenario, ParameterSet Set, RunSpec Spe
     /// <summary>The run's name on record. Two planned runs may have the same: then they are one run.</summary>
     public string Id => names.Value.Id;
 
+    /// <summary>How many runs of its set it stands for: more than one in the sample of a large plan.</summary>
+    internal int Weight { get; init; } = 1;
+
     /// <summary>The scenario as the run's set meets it.</summary>
     internal Scenario Met => Scenario.In(Set);
 
@@ -49,15 +44,55 @@ public sealed record PlannedRun(Scenario Scenario, ParameterSet Set, RunSpec Spe
 /// <summary>Scenarios to runs: every set under every seed. Pure.</summary>
 public static class Plan
 {
+    /// <summary>Plans up to this many runs are never sampled.</summary>
+    private const int SampleSize = 2_000;
+
     /// <summary>All runs of a file: by scenario, then set, then seed.</summary>
     /// <exception cref="ScenarioException">No run can have a metric that is asked for.</exception>
     /// <param name="file">The file.</param>
     /// <param name="isWatched">Whether oracles are to watch.</param>
     public static IReadOnlyList<PlannedRun> Of(ScenarioFile file, bool isWatched = true)
     {
+        RunLimits.RefusePlan(file);
+        return Of(file, isWatched, scenario => scenario.Seeds);
+    }
+
+    /// <summary>A plan that is quick to make at any size: all runs of a small file; of a large one every scenario and
+    /// set under its first seeds and its last.</summary>
+    /// <param name="file">The file.</param>
+    /// <param name="seed">The only seed that is wanted; null for all.</param>
+    /// <param name="isWatched">Whether oracles are to watch.</param>
+    /// <exception cref="ScenarioException">The file has too many runs, or an error.</exception>
+    public static IReadOnlyList<PlannedRun> Sample(ScenarioFile file, ulong? seed = null, bool isWatched = true)
+    {
+        if (RunLimits.Checked(file) <= SampleSize) return Of(file, isWatched);
+        int each = Math.Max(2, SampleSize / file.Scenarios.Sum(scenario => scenario.Sets.Count));
+        IReadOnlyList<PlannedRun> sample = Of(file, isWatched, scenario =>
+        [
+            .. scenario.Seeds.Take(each - 1).Concat(scenario.Seeds.Where(one => one == seed)).Append(scenario.Seeds[^1])
+                .Distinct(),
+        ]);
+        return seed is not null ? sample :
+        [
+            .. sample.GroupBy(run => run.Scenario).SelectMany(scenario => scenario.GroupBy(run => run.Set))
+                .Select(set => set.ToArray()).SelectMany(set => set.Select((run, i) =>
+                    run with { Weight = (run.Scenario.Seeds.Count + i) / set.Length })),
+        ];
+    }
+
+    /// <summary>Plans the runs of one set one at a time, by seed.</summary>
+    internal static Func<ulong, PlannedRun> BySeed(Scenario scenario, ParameterSet set, bool isWatched)
+    {
+        Scenario met = scenario.In(set);
+        ResolvedScenario any = ResolvedScenario.OfAnySeed(met);
+        return seed => new PlannedRun(scenario, set, SpecOf(met, set, seed, Under(any, seed)), isWatched);
+    }
+
+    private static List<PlannedRun> Of(ScenarioFile file, bool isWatched, Func<Scenario, IReadOnlyList<ulong>> seedsOf)
+    {
         try
         {
-            return RunsOf(file, isWatched);
+            return RunsOf(file, isWatched, seedsOf);
         }
         catch (ScenarioException first)
         {
@@ -66,22 +101,24 @@ public static class Plan
         }
     }
 
-    private static List<PlannedRun> RunsOf(ScenarioFile file, bool isWatched)
+    private static List<PlannedRun> RunsOf(
+        ScenarioFile file, bool isWatched, Func<Scenario, IReadOnlyList<ulong>> seedsOf)
     {
         List<PlannedRun> runs = [];
         foreach (Scenario scenario in file.Scenarios)
         {
             Scenario? world = null;
             int first = runs.Count;
+            IReadOnlyList<ulong> seeds = seedsOf(scenario);
             List<ResolvedScenario> bySeed = [];
             foreach (ParameterSet set in scenario.Sets)
             {
                 Scenario met = scenario.In(set);
-                if (!ReferenceEquals(met, world)) bySeed = Meet(met);
+                if (!ReferenceEquals(met, world)) bySeed = Meet(met, seeds);
                 world = met;
-                for (int i = 0; i < scenario.Seeds.Count; i++)
+                for (int i = 0; i < seeds.Count; i++)
                 {
-                    RunSpec spec = SpecOf(met, set, scenario.Seeds[i], bySeed[i]);
+                    RunSpec spec = SpecOf(met, set, seeds[i], bySeed[i]);
                     runs.Add(new PlannedRun(scenario, set, spec, isWatched));
                 }
             }
@@ -93,11 +130,14 @@ public static class Plan
     }
 
     /// <summary>What goes wrong under each seed.</summary>
-    private static List<ResolvedScenario> Meet(Scenario world)
+    private static List<ResolvedScenario> Meet(Scenario world, IReadOnlyList<ulong> seeds)
     {
         ResolvedScenario any = ResolvedScenario.OfAnySeed(world);
-        return [.. world.Seeds.Select(seed => any.IsDrawn ? ResolvedScenario.Under(world, seed) : any)];
+        return [.. seeds.Select(seed => Under(any, seed))];
     }
+
+    private static ResolvedScenario Under(ResolvedScenario any, ulong seed) =>
+        any.IsDrawn ? ResolvedScenario.Under(any.Scenario, seed) : any;
 
     private static RunSpec SpecOf(Scenario scenario, ParameterSet set, ulong seed, ResolvedScenario resolved) => new()
     {
@@ -153,144 +193,10 @@ public sealed record Selection(string? Scenario, string? Set, ulong? Seed)
         IReadOnlyList<PlannedRun> runs, string option, string? wanted, Func<PlannedRun, string> name)
     {
         if (wanted is null) return runs;
-        List<PlannedRun> kept = [];
-        List<string> names = [];
-        foreach (PlannedRun run in runs)
-        {
-            string candidate = name(run);
-            if (string.Equals(candidate, wanted, StringComparison.Ordinal)) kept.Add(run);
-            if (!names.Contains(candidate)) names.Add(candidate);
-        }
-
-        return kept.Count > 0
+        PlannedRun[] kept = [.. runs.Where(run => string.Equals(name(run), wanted, StringComparison.Ordinal))];
+        return kept.Length > 0
             ? kept
-            : throw new ScenarioException(
-                $"{option} {wanted} matches no run; {Nearest.Allowed(wanted, names, "flowsim plan")}");
+            : throw new ScenarioException($"{option} {wanted} matches no run; "
+                + Nearest.Allowed(wanted, [.. runs.Select(name).Distinct(StringComparer.Ordinal)], "flowsim plan"));
     }
-}
-
-/// <summary>Names of runs: SHA-256 in lower-case hexadecimal of all that decides them.</summary>
-/// <remarks>
-/// The file that asks for a run is no part of it, nor are the names of scenario and set. So a run is made once, whoever
-/// asks for it.
-/// </remarks>
-public static class RunId
-{
-    /// <summary>What is asked of any program: the same in every version that knows the same specification.</summary>
-    /// <param name="spec">What the simulator is given.</param>
-    /// <param name="warmupViews">First views that the measurement leaves out.</param>
-    public static string Asked(RunSpec spec, ulong warmupViews) => Hash(new Question(spec, warmupViews));
-
-    /// <summary>The name of its record by this program.</summary>
-    /// <param name="asked">What is asked.</param>
-    /// <param name="isWatched">Whether oracles watch: a watched run must not take an unwatched one for its own.</param>
-    public static string Recorded(string asked, bool isWatched) => Hash(new Deciding(Build.Hash, asked, isWatched));
-
-    private static string Hash(object of) => Convert.ToHexStringLower(SHA256.HashData(CanonicalForm.Json(of)));
-
-    private sealed record Question(RunSpec Spec, ulong WarmupViews);
-
-    /// <summary>Equal values give equal records.</summary>
-    private sealed record Deciding(string Build, string Asked, bool IsWatched);
-}
-
-/// <summary>An object as text: equal texts are equal objects.</summary>
-/// <remarks>
-/// The text has every value that the object stores, found by reflection, so that nobody can forget one here.
-/// Each object stands under the name of its type, its values in the ordinal order of their names.
-/// </remarks>
-public static class CanonicalForm
-{
-    private static readonly ConcurrentDictionary<Type, Stored[]> StoredBy = new();
-
-    /// <summary>UTF-8 JSON without white space.</summary>
-    public static byte[] Json(object value)
-    {
-        ArrayBufferWriter<byte> buffer = new();
-        using (Utf8JsonWriter json = new(buffer)) Write(json, value);
-        return buffer.WrittenSpan.ToArray();
-    }
-
-    private static void Write(Utf8JsonWriter json, object? value)
-    {
-        switch (value)
-        {
-            case null:
-                json.WriteNullValue();
-                break;
-            case long number:
-                json.WriteNumberValue(number);
-                break;
-            case IConvertible scalar:
-                json.WriteStringValue(scalar.ToString(CultureInfo.InvariantCulture));
-                break;
-            case Quantiles quantiles:
-                json.WriteStringValue(HashOf(quantiles));
-                break;
-            case NodeSet nodes:
-                json.WriteStringValue(string.Join(' ', nodes.Members.ToArray()));
-                break;
-            case IList list:
-                json.WriteStartArray();
-                foreach (object? item in list) Write(json, item);
-                json.WriteEndArray();
-                break;
-            default:
-                WriteObject(json, value);
-                break;
-        }
-    }
-
-    private static void WriteObject(Utf8JsonWriter json, object value)
-    {
-        Type type = value.GetType();
-        json.WriteStartObject();
-        json.WriteString("type", type.Name);
-        foreach (Stored stored in StoredBy.GetOrAdd(type, StoredIn))
-        {
-            json.WritePropertyName(stored.Name);
-            Write(json, stored.Field.GetValue(value));
-        }
-
-        json.WriteEndObject();
-    }
-
-    /// <summary>What objects of a type store, in their base types too.</summary>
-    /// <exception cref="NotSupportedException">The type is not FlowSim's own: nobody knows which of its fields matter.
-    /// </exception>
-    [UnconditionalSuppressMessage("Trimming", "IL2070", Justification = "fields.xml keeps them, and no others pass")]
-    private static Stored[] StoredIn(Type type)
-    {
-        Assembly simulator = typeof(RunSpec).Assembly;
-        // Who adds a strategy in a program of their own compiles that one.
-        bool isAdded = type.BaseType?.Assembly == simulator && type.Assembly != typeof(RunId).Assembly;
-        if (type.Assembly != simulator && type.DeclaringType != typeof(RunId) && !isAdded)
-            throw new NotSupportedException($"what decides a run cannot store a {type}");
-        List<Stored> stored = [];
-        for (Type? level = type; level is not null; level = level.BaseType)
-        {
-            foreach (FieldInfo field in level.GetFields(BindingFlags.Instance | BindingFlags.DeclaredOnly
-                | BindingFlags.Public | BindingFlags.NonPublic))
-                stored.Add(new Stored(NameOf(field), field));
-        }
-
-        stored.Sort((a, b) => string.CompareOrdinal(a.Name, b.Name));
-        return [.. stored];
-    }
-
-    /// <summary>The name that the source gives: a property's field is called &lt;Name&gt;k__BackingField.</summary>
-    private static string NameOf(FieldInfo field) =>
-        field.Name[0] == '<' ? field.Name[1..field.Name.IndexOf('>', StringComparison.Ordinal)] : field.Name;
-
-    /// <summary>A distribution's table, which is what decides a draw, as a hash.</summary>
-    private static string HashOf(Quantiles quantiles)
-    {
-        using IncrementalHash hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        hash.AppendData(MemoryMarshal.AsBytes(quantiles.Body));
-        hash.AppendData(MemoryMarshal.AsBytes(quantiles.Tail));
-        return Convert.ToHexStringLower(hash.GetHashAndReset());
-    }
-
-    /// <summary>A value that an object stores, and its name.</summary>
-    private readonly record struct Stored(string Name, FieldInfo Field);
 }

@@ -24,13 +24,14 @@ public static class PlanText
                 continue;
             }
 
-            to.Write(Line($"{scenario.Key.Name}: the same sets, {Runs(scenario.Count())}"));
+            to.Write(Line($"{scenario.Key.Name}: the same sets, {Runs(scenario.Sum(run => run.Weight))}"));
             foreach (string line in lines[1..].Except(told[scenario.Key.NameInFile], StringComparer.Ordinal))
                 to.Write(line + "\n");
         }
 
         string what = runs.Any(run => run.Spec.Pipeline is not null) ? "consensus messages" : "messages";
-        to.Write(Line($"{Runs(runs.Count)}, about {Messages(runs):N0} {what} if no view times out"));
+        int total = runs.Sum(run => run.Weight);
+        to.Write(Line($"{Runs(total)}, about {Messages(runs):N0} {what} if no view times out"));
     }
 
     /// <summary>What a parameter set and its world are, without what depends on how many runs there are.</summary>
@@ -52,7 +53,7 @@ public static class PlanText
             int votes = 0;
             foreach (NodeSpec node in run.Spec.Nodes)
                 votes += node is { Role: Role.Consensus, Weight: > 0, TwinOf: null } ? 1 : 0;
-            messages += (decimal)run.Set.Timeline.PlannedViews * (run.Spec.Nodes.Count - 1 + votes - 1);
+            messages += (decimal)run.Weight * run.Set.Timeline.PlannedViews * (run.Spec.Nodes.Count - 1 + votes - 1);
         }
 
         return messages;
@@ -70,7 +71,7 @@ public static class PlanText
     private static void WriteScenario(TextWriter to, Scenario scenario, IReadOnlyList<PlannedRun> runs)
     {
         int count = 0;
-        foreach (PlannedRun run in runs) count += run.Scenario == scenario ? 1 : 0;
+        foreach (PlannedRun run in runs) count += run.Scenario == scenario ? run.Weight : 0;
         to.Write(Line($"{scenario.Name}: {scenario.Question}"));
         to.Write(Line($"  {NodesOf(scenario)}; {Runs(count)}"));
         foreach (string sentence in scenario.StudyAssumptions) to.Write(Line($"  {sentence}"));
@@ -171,16 +172,10 @@ public static class PlanText
 
     private static string SeedsOf(ParameterSet set, Scenario scenario, IReadOnlyList<PlannedRun> runs)
     {
-        List<string> seeds = [];
-        foreach (PlannedRun run in runs)
-        {
-            if (run.Set == set && run.Scenario == scenario)
-                seeds.Add(run.Spec.Seed.ToString(CultureInfo.InvariantCulture));
-        }
-
-        return seeds.Count > 1
-            ? FormattableString.Invariant($"{seeds.Count} seeds, {seeds[0]} to {seeds[^1]}")
-            : $"seed {seeds[0]}";
+        PlannedRun[] own = [.. runs.Where(run => run.Set == set && run.Scenario == scenario)];
+        return FormattableString.Invariant(own.Length > 1
+            ? $"{own.Sum(run => run.Weight)} seeds, {own[0].Spec.Seed} to {own[^1].Spec.Seed}"
+            : (FormattableString)$"seed {own[0].Spec.Seed}");
     }
 
     private static void WriteSet(TextWriter to, ParameterSet set, string seeds)
@@ -243,9 +238,9 @@ public static class LikelyTime
     /// <param name="workers">How many are made at a time.</param>
     public static string Text(IReadOnlyList<PlannedRun> runs, int workers)
     {
-        double[] each = [.. runs.DistinctBy(run => run.Id, StringComparer.Ordinal).Select(Seconds)];
-        int atOnce = Math.Min(workers, each.Length);
-        double seconds = OfProcess + Math.Max(each.Sum() / atOnce, each.Max());
+        PlannedRun[] each = [.. runs.DistinctBy(run => run.Id, StringComparer.Ordinal)];
+        int atOnce = Math.Min(workers, each.Sum(run => run.Weight));
+        double seconds = OfProcess + Math.Max(Seconds(each) / atOnce, each.Max(Seconds));
         string time = seconds < 60 ? "less than a minute"
             : seconds < 90 * 60 ? FormattableString.Invariant($"about {Math.Ceiling(seconds / 60)} min")
             : FormattableString.Invariant($"about {Math.Ceiling(seconds / 3600)} h");
@@ -254,7 +249,7 @@ public static class LikelyTime
     }
 
     /// <summary>Processor time of runs.</summary>
-    public static double Seconds(IEnumerable<PlannedRun> runs) => runs.Sum(Seconds);
+    public static double Seconds(IEnumerable<PlannedRun> runs) => runs.Sum(run => run.Weight * Seconds(run));
 
     /// <summary>Processor time of a run.</summary>
     private static double Seconds(PlannedRun run)

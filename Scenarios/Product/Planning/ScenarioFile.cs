@@ -233,7 +233,8 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         PlanRules.Refuse(new SharedWorld(scenario));
         ResolvedScenario.OfAnySeed(scenario);
         if (scenario.Protocol is not { Members.Count: > 0 }) return;
-        foreach (ulong seed in scenario.Seeds) ResolvedScenario.Under(scenario, seed);
+        // The other seeds are checked when their runs are planned.
+        foreach (ulong seed in scenario.Seeds.Take(1_000)) ResolvedScenario.Under(scenario, seed);
     }
 
     private static IReadOnlyList<ParameterSet> CellsOf(WrittenScenario text, ScenarioGrid? grid, WorldLayers world)

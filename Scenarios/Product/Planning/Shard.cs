@@ -14,13 +14,14 @@ public readonly record struct Shard(int Number, int Count)
     {
         string[] parts = text.Split('/');
         if (parts.Length != 2 || !IsNumber(parts[0], out int number) || !IsNumber(parts[1], out int count))
-            throw new ScenarioException($"--shard: '{text}' is no part of a study; write for instance 3/40");
+            throw new ScenarioException(
+                $"--shard: '{text}' is not a shard; write its number and the total, as in 3/40");
         if (count is 0 or > Most)
             throw new ScenarioException(FormattableString.Invariant(
-                $"--shard: a study has 1 to {Most} parts, not {parts[1]}"));
+                $"--shard: a study has 1 to {Most} shards, not {parts[1]}"));
         if (number == 0 || number > count)
-            throw new ScenarioException($"--shard: there is no part {parts[0]} of {parts[1]}; the first is 1/{count}, "
-                + $"the last {count}/{count}");
+            throw new ScenarioException($"--shard: there is no shard {parts[0]} of {parts[1]}; the first is "
+                + $"1/{count}, the last {count}/{count}");
         return new Shard(number, count);
     }
 
@@ -29,8 +30,8 @@ public readonly record struct Shard(int Number, int Count)
     public static void RefuseSearches(IReadOnlyList<PlannedRun> runs)
     {
         if (runs.FirstOrDefault(run => run.Scenario.Tune is not null) is { } one)
-            throw new ScenarioException($"{one.Scenario.Name}: a search cannot be made in parts, as each of its runs "
-                + "hangs on those before; name another scenario with --scenario, or use 'flowsim run' alone");
+            throw new ScenarioException($"{one.Scenario.Name}: a 'tune' search cannot be sharded, because each step "
+                + "depends on the one before; select another scenario with --scenario, or run it without shards");
     }
 
     /// <summary>The part of a run.</summary>

@@ -53,17 +53,18 @@ public sealed class RecordStore(string folder, Action<string> damaged, Shard? sh
         string[] programs = [.. others.Select(file => Build.ShortOf(file.Build)).Distinct(StringComparer.Ordinal)];
         if (programs.Length == 0) return;
         string whose = programs.Length == 1 ? $"flowsim build {programs[0]}"
-            : FormattableString.Invariant($"{programs.Length} other versions of FlowSim");
-        string show = $"flowsim records --out {results}" + (programs.Length == 1 ? $" --program {programs[0]}" : "");
-        output.Write(FormattableString.Invariant($"{others.Sum(file => file.Runs):N0} runs by {whose} are on record; ")
-            + $"this program simulates anew, and '{show}' shows them\n");
+            : FormattableString.Invariant($"{programs.Length} other builds");
+        int runs = others.SelectMany(file => file.ShortIds).Distinct().Count();
+        output.Write(FormattableString.Invariant($"{runs:N0} cached runs of {whose} ")
+            + $"are not reused by this build. To list them: flowsim records --out {Quote.Shell(results)}"
+            + (programs.Length == 1 ? $" --program {programs[0]}\n" : "\n"));
     }
 
     /// <summary>Whether something lies in the place of a run's record, or a part of a study has it.</summary>
-    public bool Has(string id) => Path.Exists(PathOf(id)) || packed.Find(id) is not null;
+    public bool Has(string id) => Path.Exists(PathOf(id)) || packed.Has(id);
 
     /// <summary>Whether only a part of a study has a run.</summary>
-    public bool IsPacked(string id) => !Path.Exists(PathOf(id)) && packed.Find(id) is not null;
+    public bool IsPacked(string id) => !Path.Exists(PathOf(id)) && packed.Has(id);
 
     /// <summary>Whether a run broke an invariant when it was made.</summary>
     public bool HasViolation(string id) => File.Exists(ViolationPathOf(id));
@@ -103,8 +104,8 @@ public sealed class RecordStore(string folder, Action<string> damaged, Shard? sh
         string path = PathOf(id);
         StoredRun? known = packed.Find(id);
         if (known?.Is(RecordText.Read(bytes, default)) == false)
-            throw new InvariantViolation($"the same run gave two results: what {folder} has of {id} in a part of a "
-                + "study differs from what was just simulated");
+            throw new InvariantViolation($"the same run gave two results: the shard record of {id} in {folder} "
+                + "differs from what was just simulated");
         if (shard is { } part)
         {
             if (known is null) packed.Add(part, RecordText.Read(bytes, default));
@@ -185,7 +186,7 @@ public sealed class RecordStore(string folder, Action<string> damaged, Shard? sh
 
             string what = isOfAnotherVersion ? "written by another version of FlowSim" : "damaged";
             damaged($"{path}: this record is {what}; "
-                + $"it is kept as {Path.GetFileName(aside)} and its run made again");
+                + $"it was renamed to {Path.GetFileName(aside)} and its run counts as missing");
             return;
         }
     }
@@ -197,7 +198,7 @@ public sealed class RecordStore(string folder, Action<string> damaged, Shard? sh
 public sealed class RunNames(string results)
 {
     /// <summary>Names that no table has any more.</summary>
-    private const string Kept = ".names.csv";
+    internal const string Kept = ".names.csv";
 
     private static readonly string[] Columns = ["digest", "scenario", "set", "seed"];
 
@@ -216,16 +217,20 @@ public sealed class RunNames(string results)
     public void Keep(string table)
     {
         if (!File.Exists(table) || File.ReadLines(table).Skip(1).All(line =>
-            line.EndsWith(Build.Name, StringComparison.Ordinal))) return;
+            line.Contains(Build.Name, StringComparison.Ordinal))) return;
         HashSet<(string, RunKey)> known = [.. Read(kept)];
         (string Digest, RunKey Key)[] more = [.. Read(table).Where(known.Add)];
         if (more.Length == 0) return;
         bool isNew = !File.Exists(kept);
         using StreamWriter text = new(kept, append: true);
-        foreach (string[] row in more.Select(one => (string[])[one.Digest, one.Key.Scenario, one.Key.Set,
-            one.Key.Seed.ToString(CultureInfo.InvariantCulture)]).Prepend(Columns).Skip(isNew ? 0 : 1))
-            text.Write(string.Join(',', row.Select(Quote.Csv)) + "\n");
+        foreach (string line in Lines(more).Skip(isNew ? 0 : 1)) text.Write(line);
     }
+
+    /// <summary>Names as the lines of a table, the header first.</summary>
+    internal static IEnumerable<string> Lines(IEnumerable<(string Digest, RunKey Key)> names) => names
+        .Select(one => (string[])[one.Digest, one.Key.Scenario, one.Key.Set,
+            one.Key.Seed.ToString(CultureInfo.InvariantCulture)])
+        .Prepend(Columns).Select(row => string.Join(',', row.Select(Quote.Csv)) + "\n");
 
     /// <remarks>Somebody may have changed a table, or holds it open: names are no more than a help.</remarks>
     private static List<(string Digest, RunKey Key)> Read(string table)

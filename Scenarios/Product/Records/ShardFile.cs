@@ -30,7 +30,7 @@ public sealed partial record ShardFile(string Path, int Count, string Build)
     {
         HashSet<string> wanted = new(ids, StringComparer.Ordinal);
         return [.. In(folder).Where(file => file.Build.Equals(Scenarios.Build.Hash, StringComparison.Ordinal)
-            && file.Runs(_ => { }).Any(run => wanted.Contains(run.Id)))];
+            && file.Entries(_ => { }).Any(entry => wanted.Contains(entry.Words[0])))];
     }
 
     /// <summary>The name of a file.</summary>
@@ -48,42 +48,86 @@ public sealed partial record ShardFile(string Path, int Count, string Build)
 
     /// <summary>The runs that are whole.</summary>
     /// <param name="damaged">Told in one line if others are not.</param>
-    public IEnumerable<StoredRun> Runs(Action<string> damaged)
+    public IEnumerable<StoredRun> Runs(Action<string> damaged) =>
+        Entries(damaged).Select(entry => RunOf(entry.Words, entry.Format));
+
+    /// <summary>The intact lines of runs, with their byte offsets.</summary>
+    internal IEnumerable<(string[] Words, long Offset, PackedRun Format)> Entries(Action<string> damaged)
     {
         PackedRun? format = null;
         int broken = 0;
-        foreach (string line in LinesOf(Path))
+        foreach ((string line, long offset) in LinesOf(Path))
         {
-            if (WordsOf(line) is not { } words) broken++;
-            else if (words[0] is Format) format = new PackedRun(words[1], words[2..]);
-            else if (format is not null)
-                yield return new StoredRun(words[0], Convert.FromBase64String(words[1]), format);
+            string[]? words = WordsOf(line);
+            if (words is [Format, var build, .. var metrics]) format = new PackedRun(build, metrics);
+            else if (words is not [_, _]) broken++;
+            else if (format is not null) yield return (words, offset, format);
         }
 
         // The last line may be a piece of one: its process was killed, or is writing it now.
         if (broken > 0 && !EndsWithLine()) broken--;
         if (broken > 0)
             damaged(FormattableString.Invariant($"{Path}: {broken} damaged {(broken == 1 ? "line" : "lines")}; ")
-                + "the runs are made again");
+                + "the affected runs count as missing");
     }
+
+    /// <summary>The run at an offset; null if the file has changed or is gone.</summary>
+    internal StoredRun? RunAt(long offset, string id, PackedRun format)
+    {
+        try
+        {
+            return LinesOf(Path, offset).Take(1).Select(line => WordsOf(line.Text)).FirstOrDefault() is [_, _] words
+                && words[0].Equals(id, StringComparison.Ordinal) ? RunOf(words, format) : null;
+        }
+        catch (Exception gone) when (gone is FileNotFoundException or DirectoryNotFoundException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Why its runs cannot be read; null if they can.</summary>
+    internal string? Problem => Build.Length > 0 ? null
+        : LinesOf(Path).Take(1).Select(line => WordsOf(line.Text)).FirstOrDefault() is null
+            ? $"{Path}: the header line is damaged, so its runs count as missing; delete the file"
+            : $"{Path}: written by a newer version of FlowSim, so its runs count as missing";
 
     /// <summary>The file at a path; null if its name is none of a part's.</summary>
     public static ShardFile? At(string path)
     {
         Match name = Name().Match(System.IO.Path.GetFileName(path));
         if (!name.Success) return null;
-        string[]? head = LinesOf(path).Take(1).Select(WordsOf).FirstOrDefault();
+        string[]? head = LinesOf(path).Take(1).Select(line => WordsOf(line.Text)).FirstOrDefault();
         return new ShardFile(path, int.Parse(name.Groups[1].Value, CultureInfo.InvariantCulture),
             head is [Format, { Length: 64 } build, ..] ? build : "");
     }
 
     /// <remarks>Another process may be writing to the file.</remarks>
-    private static IEnumerable<string> LinesOf(string path)
+    private static IEnumerable<(string Text, long Offset)> LinesOf(string path, long offset = 0)
     {
         using FileStream file = new(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
-        using StreamReader text = new(file, Encoding.ASCII);
-        while (text.ReadLine() is { } line) yield return line;
+        file.Position = offset;
+        byte[] buffer = new byte[offset == 0 ? 65_536 : 4_096];
+        int filled = 0;
+        while (file.Read(buffer, filled, buffer.Length - filled) is > 0 and var read)
+        {
+            filled += read;
+            int start = 0;
+            while (Array.IndexOf(buffer, (byte)'\n', start, filled - start) is >= 0 and var end)
+            {
+                yield return (Encoding.ASCII.GetString(buffer, start, end - start).TrimEnd('\r'), offset + start);
+                start = end + 1;
+            }
+
+            Array.Copy(buffer, start, buffer, 0, filled -= start);
+            offset += start;
+            if (filled == buffer.Length) Array.Resize(ref buffer, 2 * filled);
+        }
+
+        if (filled > 0) yield return (Encoding.ASCII.GetString(buffer, 0, filled).TrimEnd('\r'), offset);
     }
+
+    private static StoredRun RunOf(string[] words, PackedRun format) =>
+        new(words[0], Convert.FromBase64String(words[1]), format);
 
     /// <summary>The words of a line, if it is whole.</summary>
     private static string[]? WordsOf(string line)

@@ -1,3 +1,4 @@
+using System.Threading;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Scenarios.Planning;
 
@@ -5,7 +6,8 @@ namespace FlowSim.Scenarios.Records;
 
 /// <summary>The runs that this program has on record in files of shards.</summary>
 /// <remarks>No two processes write to one file: who repeats a part begins another. So a part may be made any number of
-/// times, also while it is still being made elsewhere.</remarks>
+/// times, also while it is still being made elsewhere. Only an index is kept in memory, about 50 bytes a run.
+/// </remarks>
 /// <param name="folder">Where the files are.</param>
 /// <param name="damaged">Told in one line of every file that has damaged lines.</param>
 public sealed class ShardFiles(string folder, Action<string> damaged)
@@ -13,23 +15,29 @@ public sealed class ShardFiles(string folder, Action<string> damaged)
     private static readonly string[] Metrics = [.. MetricCatalogue.All.Select(metric => metric.Name)];
     private static readonly PackedRun Format = new(Build.Hash, Metrics);
 
-    private readonly Lazy<Dictionary<string, StoredRun>> runs = new(() =>
-    {
-        Dictionary<string, StoredRun> found = new(StringComparer.Ordinal);
-        foreach (ShardFile file in ShardFile.In(folder))
-        {
-            if (!file.Build.Equals(Build.Hash, StringComparison.Ordinal)) continue;
-            RecordStore.MarkUsed(file.Path);
-            foreach (StoredRun run in file.Runs(damaged)) found.TryAdd(run.Id, run);
-        }
+    private readonly Lock gate = new();
+    private readonly List<(ShardFile File, PackedRun Format)> files = [];
+    private int? own;
 
-        return found;
-    });
-
-    private string? own;
+    private Dictionary<UInt128, (int File, long Offset)> Index => field ??= Read();
 
     /// <summary>A run by its name on record; null if it is not here.</summary>
-    public StoredRun? Find(string id) => runs.Value.TryGetValue(id, out StoredRun run) ? run : null;
+    public StoredRun? Find(string id)
+    {
+        lock (gate)
+        {
+            if (!Index.TryGetValue(RunId.Short(id), out (int File, long Offset) at)) return null;
+            StoredRun? run = files[at.File].File.RunAt(at.Offset, id, files[at.File].Format);
+            if (run is null) Index.Remove(RunId.Short(id));
+            return run;
+        }
+    }
+
+    /// <summary>Whether a run is here, without reading it.</summary>
+    internal bool Has(string id)
+    {
+        lock (gate) return Index.ContainsKey(RunId.Short(id));
+    }
 
     /// <summary>Puts a run on record. It stays if this process is killed.</summary>
     /// <param name="shard">The part that this process makes.</param>
@@ -37,27 +45,48 @@ public sealed class ShardFiles(string folder, Action<string> damaged)
     /// <exception cref="System.IO.IOException">The disk failed or is full; the run is not on record.</exception>
     public void Add(Shard shard, RunRecord record)
     {
-        StoredRun run = new(record.Id, Format.Write(record), Format);
-        own ??= Begin(shard);
-        Append(own, ShardFile.Line(run.Id, run.Packed));
-        runs.Value[run.Id] = run;
+        byte[] line = ShardFile.Line(record.Id, Format.Write(record));
+        lock (gate)
+        {
+            Dictionary<UInt128, (int File, long Offset)> index = Index;
+            own ??= Begin(shard);
+            using FileStream file =
+                new(files[own.Value].File.Path, FileMode.Append, FileAccess.Write, FileShare.ReadWrite);
+            long offset = file.Position;
+            file.Write(line);
+            file.Flush();
+            index[RunId.Short(record.Id)] = (own.Value, offset);
+        }
+    }
+
+    private Dictionary<UInt128, (int File, long Offset)> Read()
+    {
+        Dictionary<UInt128, (int File, long Offset)> index = [];
+        foreach (ShardFile file in ShardFile.In(folder))
+        {
+            if (file.Problem is { } problem) damaged(problem);
+            if (!file.Build.Equals(Build.Hash, StringComparison.Ordinal)) continue;
+            RecordStore.MarkUsed(file.Path);
+            foreach ((string[] words, long offset, PackedRun format) in file.Entries(damaged))
+            {
+                if (files is not [.., var last] || last.Format != format) files.Add((file, format));
+                index.TryAdd(RunId.Short(words[0]), (files.Count - 1, offset));
+            }
+        }
+
+        return index;
     }
 
     /// <summary>Makes the first file of a part that nobody else has made.</summary>
-    private string Begin(Shard shard)
+    private int Begin(Shard shard)
     {
         Directory.CreateDirectory(folder);
         for (int attempt = 1; ; attempt++)
         {
             string path = Path.Combine(folder, ShardFile.NameOf(shard, attempt));
             if (!NewFile.TryCreate(path, ShardFile.Head(Metrics))) continue;
-            return path;
+            files.Add((new ShardFile(path, shard.Count, Build.Hash), Format));
+            return files.Count - 1;
         }
-    }
-
-    private static void Append(string path, byte[] line)
-    {
-        using FileStream file = new(path, FileMode.Append, FileAccess.Write, FileShare.ReadWrite);
-        file.Write(line);
     }
 }

@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.Diagnostics;
 using System.Text.RegularExpressions;
 using FlowSim.Analysis.Measures;
+using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Records;
@@ -28,7 +29,12 @@ public enum Stored
 public sealed partial record StoredFile(string Path, Stored Kind, string Build, long Bytes, DateTime UsedAt)
 {
     /// <summary>How many runs it holds: one, or those of a part of a study.</summary>
-    public int Runs => ShardFile.At(Path)?.Runs(_ => { }).Count() ?? 1;
+    public int Runs => ShortIds.Count();
+
+    /// <summary>The ids of those runs; see <see cref="RunId.Short"/>.</summary>
+    internal IEnumerable<UInt128> ShortIds =>
+        ShardFile.At(Path)?.Entries(_ => { }).Select(entry => RunId.Short(entry.Words[0]))
+        ?? [RunId.Short(System.IO.Path.GetFileName(Path))];
 
     /// <summary>More than stands before the program's fingerprint, whatever a scenario is called.</summary>
     private const int HeadBytes = 4096;
@@ -131,6 +137,38 @@ public static class NewFile
         }
     }
 
+    /// <summary>Removes what killed processes left beside one path. The folder may be the user's, so only names that
+    /// <see cref="Beside"/> makes are touched.</summary>
+    internal static void RemoveLeftoversOf(string path)
+    {
+        string whole = Path.GetFullPath(path);
+        if (Path.GetDirectoryName(whole) is not { } folder || !Directory.Exists(folder)) return;
+        foreach (string found in Directory.GetFileSystemEntries(folder, $"*{Mark}*"))
+        {
+            if (!Regex.IsMatch(found, $@"^{Regex.Escape(whole + Mark)}\d+\.[0-9a-f]{{32}}$") || !IsLeftover(found))
+                continue;
+            if (Directory.Exists(found)) Directory.Delete(found, recursive: true);
+            else File.Delete(found);
+        }
+    }
+
+    /// <summary>Replaces several files that belong together. None is replaced until all are written.</summary>
+    /// <exception cref="IOException">The disk failed or is full; what was there stays.</exception>
+    internal static void ReplaceAll(params IReadOnlyList<(string Path, Action<Stream> Write)> files)
+    {
+        string[] temporary = [.. files.Select(file => Beside(file.Path))];
+        try
+        {
+            foreach ((string path, _) in files) RemoveLeftoversOf(path);
+            for (int i = 0; i < files.Count; i++) Write(temporary[i], files[i].Write);
+            for (int i = 0; i < files.Count; i++) File.Move(temporary[i], files[i].Path, overwrite: true);
+        }
+        finally
+        {
+            foreach (string path in temporary) File.Delete(path);
+        }
+    }
+
     /// <summary>Puts a whole file where nothing is.</summary>
     /// <returns>Whether nothing was there.</returns>
     /// <exception cref="IOException">The disk failed or is full; nothing is left behind.</exception>
@@ -186,6 +224,7 @@ public static class NewFile
         {
             File.WriteAllBytes(probe, []);
             File.Delete(probe);
+            RemoveLeftoversOf(path);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
@@ -227,7 +266,7 @@ public static class NewFile
         catch (ArgumentOutOfRangeException tooLarge) when (tooLarge.ParamName is "value")
         {
             // The platform's name for a file beyond what the file system or a quota allows.
-            throw new IOException("No file of this size is allowed there", tooLarge);
+            throw new IOException("The file exceeds the size limit of the file system or the quota", tooLarge);
         }
     }
 }

@@ -19,21 +19,24 @@ public sealed class DiffCommand(
 {
     /// <summary>Goes through the runs until one differs, and tells of that one.</summary>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
-    public int Run(CancellationToken cancel)
+    public int Run(CancellationToken cancel) => Run(older.Identified(), cancel);
+
+    private int Run(OlderProgram build, CancellationToken cancel)
     {
         for (int i = 0; i < runs.Count; i++)
         {
-            if (Parting.Of(file, runs[i], older, cancel) is not { } parting) continue;
+            if (Parting.Of(file, runs[i], build, cancel) is not { } parting) continue;
             output.Write($"{runs[i].Name}: {parting}\n");
-            foreach (string line in parting.Story(file, older, cancel)) output.Write($"{line}\n");
+            foreach (string line in parting.Story(file, build, cancel)) output.Write($"{line}\n");
             if (runs.Count > 1)
                 output.Write(FormattableString.Invariant(
                     $"\nThis is the first run that differs; {i + 1} of {runs.Count} were compared.\n"));
             return ExitCode.Ok;
         }
 
-        output.Write(FormattableString.Invariant(
-            $"no difference: {runs.Count} runs are the same in both programs, in every message and figure\n"));
+        output.Write($"no difference in {Words.Count(runs.Count, "run")}: " + (build.HasOldDigests
+            ? "both builds give the same views and metrics; their trace digests are not comparable\n"
+            : "both builds give the same traces and metrics\n"));
         return ExitCode.Ok;
     }
 }
@@ -45,6 +48,22 @@ public sealed record OlderProgram(string Name, string Path)
 {
     private const string Library = "flowsim.dll";
 
+    /// <summary>The build of release 19dbc6b9.</summary>
+    private const string BuildWithOldDigests = "ffec01a75119";
+
+    /// <summary>Whether its digests also cover timeout objects that change nothing, so that they differ from today's
+    /// for the same run.</summary>
+    internal bool HasOldDigests { get; init; }
+
+    /// <summary>The same program, after asking it which build it is.</summary>
+    internal OlderProgram Identified()
+    {
+        using OlderAnswer version = new(this, ["--version"]);
+        return version.Next()?.Contains(BuildWithOldDigests, StringComparison.Ordinal) == true
+            ? this with { HasOldDigests = true }
+            : this;
+    }
+
     /// <summary>Finds the program.</summary>
     /// <param name="path">An executable, a library, the folder of one, or a copy of the sources where it was built.
     /// </param>
@@ -52,7 +71,7 @@ public sealed record OlderProgram(string Name, string Path)
     public static OlderProgram At(string path)
     {
         if (File.Exists(path)) return new OlderProgram(path, System.IO.Path.GetFullPath(path));
-        if (!Directory.Exists(path)) throw new ScenarioException($"--older: there is no program '{path}'");
+        if (!Directory.Exists(path)) throw new ScenarioException($"--older: '{path}' not found");
         string built = System.IO.Path.Combine(path, "Scenarios", "bin", "Release");
         return new OlderProgram(path, Directory.Exists(built) && In(built, SearchOption.AllDirectories) is { } own
             ? own
@@ -116,8 +135,8 @@ public sealed class OlderAnswer : IDisposable
             ExitCode.Ok => null,
             ExitCode.BadInput when said.Result.Contains($"unknown verb '{Trail.Verb}'", StringComparison.Ordinal) =>
                 throw new ScenarioException($"--older: {program.Name} is too old to be compared; "
-                    + "take the first version that has 'flowsim diff', or a later one"),
-            ExitCode.BadInput => throw new ScenarioException($"--older: {program.Name} refuses: {said.Result.Trim()}"),
+                    + "use a build that has 'flowsim diff'"),
+            ExitCode.BadInput => throw new ScenarioException($"--older: {program.Name} failed: {said.Result.Trim()}"),
             int code => throw Lost(FormattableString.Invariant($"ended with exit code {code}"), said.Result),
         };
     }
@@ -138,7 +157,7 @@ public sealed class OlderAnswer : IDisposable
     }
 
     private WorkFailedException Lost(string how, string details) => new(new Failure(
-        ScenarioException.OneLine($"the older program {program.Name} {how}: {details.Trim()}".TrimEnd(' ', ':')),
+        ScenarioException.OneLine($"the older build {program.Name} {how}: {details.Trim()}".TrimEnd(' ', ':')),
         null, details, IsLost: true));
 }
 
@@ -159,6 +178,7 @@ public sealed record Parting(PlannedRun Run, View? View, IReadOnlyList<ChangedFi
     public static Parting? Of(string file, PlannedRun run, OlderProgram older, CancellationToken cancel)
     {
         using OlderAnswer answer = older.Make(file, run, null);
+        if (older.HasOldDigests) return ByRecords(run, answer, cancel);
         Waymark? agreed = null;
         bool hasParted = false;
         RunRecord? record = new Trail(run).Views(mark =>
@@ -179,10 +199,31 @@ public sealed record Parting(PlannedRun Run, View? View, IReadOnlyList<ChangedFi
         return figures.Count == 0 ? null : new Parting(run, null, figures);
     }
 
+    /// <summary>Whether only the records were compared, because the digests of the builds are not comparable.</summary>
+    private bool IsByRecords { get; init; }
+
     /// <summary>Where it is, in a few words.</summary>
-    public override string ToString() => View is { } view
-        ? $"the programs part in view {view}"
-        : "every message is the same, but figures differ";
+    public override string ToString() => View is { } view ? $"the traces first differ in view {view}"
+        : IsByRecords ? "these values differ (the builds' trace digests are not comparable)"
+        : "the traces are identical, but these values differ";
+
+    /// <remarks>The counts of messages and events changed with the digests, and what the older build does not measure
+    /// is no difference.</remarks>
+    private static Parting? ByRecords(PlannedRun run, OlderAnswer answer, CancellationToken cancel)
+    {
+        Task<IReadOnlyList<string>> told = Task.Run(answer.Rest, cancel);
+        RunRecord? record = new Trail(run).Views(_ => true, cancel);
+        string? before = told.GetAwaiter().GetResult() is [.., ['{', ..] last] ? last : null;
+        ChangedFigure[] figures = before is null || record is null
+            ? [new("outcome", Outcome(before), Outcome(record))]
+            : [.. ChangedFigure.Between(before, RecordText.Write(record))
+                .Where(figure => figure is { Older: not null, Name: not ("deliveries" or "events") })];
+        return figures.Length == 0 || (before is null && record is null)
+            ? null
+            : new Parting(run, null, figures) { IsByRecords = true };
+
+        static string Outcome(object? record) => record is null ? "invariant violated" : "finished";
+    }
 
     /// <summary>What a reader wants to know of it, line by line.</summary>
     /// <inheritdoc cref="Of"/>
@@ -217,7 +258,7 @@ public sealed record ChangedFigure(string Name, string? Older, string? Newer)
 
     /// <summary>The figure as a line.</summary>
     public override string ToString() =>
-        $"{Name}: {Older ?? "nothing"} in the older program, {Newer ?? "nothing"} in this one";
+        $"{Name}: {Older ?? "none"} in the older build, {Newer ?? "none"} in this one";
 
     private static IEnumerable<ChangedFigure> Between(string name, JsonElement? older, JsonElement? newer) =>
         (older?.ValueKind, newer?.ValueKind) switch

@@ -39,11 +39,12 @@ internal sealed class DivergenceMarks : IProbe
     public void Recap(TextWriter text)
     {
         if (marks.Count == 0) return;
-        text.Write("first wrong blocks of the whole run:\n");
+        text.Write("divergences in the whole run:\n");
         foreach ((View view, DivergenceCase one) in marks) RunTimeline.Write(text, one.Divergence!.At, view, Line(one));
     }
 
     private static string Line(DivergenceCase one) => FormattableString.Invariant(
-        $"DIVERGED {one.Node}: first wrong block at height {one.Divergence!.Height} ") + FormattableString.Invariant(
+        $"DIVERGED {one.Node}: first incorrect result at height {one.Divergence!.Height} ")
+        + FormattableString.Invariant(
         $"(case: {DivergenceText.NameOf(one.Kind)} at {one.BeganAt.TotalSeconds:0.#} s, image {one.Image})");
 }

@@ -1,5 +1,7 @@
 using System.Text;
+using System.Text.RegularExpressions;
 using System.Threading;
+using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Timeline;
 using FlowSim.Oracles;
 using FlowSim.Scenarios.Planning;
@@ -25,7 +27,7 @@ public sealed class ReplayCommand(OneRun one, TextWriter output, TextWriter erro
     {
         ViewRange range = views is null ? ViewRange.All : Range(views);
         int index = node is null ? -1 : IndexOf(node);
-        output.Write($"replay of {one.Run.Name}{(node is null ? "" : $", as {node} lives it")}\n");
+        output.Write($"replay of {one.Run.Name}{(node is null ? "" : $", as seen by {node}")}\n");
         DivergenceMarks marks = new(output, one.Run.Spec, range, node);
         View highest;
         string digest;
@@ -52,16 +54,30 @@ public sealed class ReplayCommand(OneRun one, TextWriter output, TextWriter erro
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     public int WriteHeaders(string path, CancellationToken cancel)
     {
+        NewFile.EnsureWritable("--headers", path);
         HeaderLog log = new(directory);
         string digest = one.Again(log, error, cancel);
+        if (File.Exists(path) && new FileInfo(path).Length > 0)
+            output.Write(HeaderLog.IsSimulated(path)
+                ? $"replacing the simulated headers in {path}\n"
+                : $"{path} was not written by replay; it is kept as {Backup(path)}\n");
         log.Write(path);
         output.Write(FormattableString.Invariant($"{log.Count} headers of {one.Run.Name}: {path}\n{digest}\n"));
         return ExitCode.Ok;
     }
 
+    /// <summary>Copies a file to the first free name: headers of a real network may be hard to get again.</summary>
+    private static string Backup(string path)
+    {
+        string copy = Enumerable.Range(1, int.MaxValue).Select(i => FormattableString.Invariant($"{path}.{i}.bak"))
+            .First(name => !Path.Exists(name));
+        File.Copy(path, copy);
+        return copy;
+    }
+
     /// <summary>The mistake of asking for a view that no member entered.</summary>
     public static ScenarioException Outside(View asked, NodeDirectory directory, View highest) => new(
-        FormattableString.Invariant($"view {asked} is outside the run; it has the views {directory.FirstView} ")
+        FormattableString.Invariant($"view {asked} is outside the run; it has views {directory.FirstView} ")
         + FormattableString.Invariant($"to {highest}"));
 
     private ViewRange Range(string text)
@@ -77,7 +93,7 @@ public sealed class ReplayCommand(OneRun one, TextWriter output, TextWriter erro
     private static ulong Number(string text) =>
         ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out ulong view)
             ? view
-            : throw new ScenarioException($"--views: '{text}' is not a view; write a view or two as in 10..20");
+            : throw new ScenarioException($"--views: '{text}' is not a view; write a view or a range such as 10..20");
 
     private int IndexOf(string name)
     {
@@ -122,7 +138,8 @@ public sealed class OneRun(PlannedRun run, string results)
     /// <exception cref="ScenarioException">The selection names none or several.</exception>
     public static OneRun Of(string file, Selection selection, string results)
     {
-        return new OneRun(Only(selection.Of(Plan.Of(ScenarioFile.Load(file, selection)))), results);
+        IReadOnlyList<PlannedRun> plan = Plan.Sample(ScenarioFile.Load(file, selection), selection.Seed);
+        return new OneRun(Only(selection.Of(plan)), results);
     }
 
     /// <summary>The one run that was chosen.</summary>
@@ -135,7 +152,7 @@ public sealed class OneRun(PlannedRun run, string results)
         Ask(add, "--set", runs.Select(run => run.Set.Name));
         Ask(add, "--seed", runs.Select(run => run.Spec.Seed.ToString(CultureInfo.InvariantCulture)));
         throw new ScenarioException(FormattableString.Invariant(
-            $"this names {runs.Count} runs and one is needed; add {string.Join(" and ", add)}"));
+            $"{runs.Sum(run => run.Weight)} runs match; select one with {string.Join(" and ", add)}"));
     }
 
     /// <summary>Makes the run again and holds its digest against the record.</summary>
@@ -148,9 +165,9 @@ public sealed class OneRun(PlannedRun run, string results)
         string digest = Simulation.Run(Run.Spec, probes, cancel: cancel).Digest;
         var records = RecordStore.In(results, line => error.Write(line + "\n"));
         if (records.Find(Run) is not { } record)
-            return $"digest {digest}; {results} has no record of this run by this build";
+            return $"digest {digest}; this run is not cached in {results}";
         return string.Equals(record.Digest, digest, StringComparison.Ordinal)
-            ? $"digest {digest} as on record"
+            ? $"digest {digest} matches the cached run"
             : throw new InvariantViolation($"the same run gave two digests: {digest}, "
                 + $"but {records.PathOf(Run.Id)} has {record.Digest}");
     }
@@ -209,8 +226,13 @@ public sealed class HeaderLog(NodeDirectory directory) : IProbe
     {
         if (!IsCsv(path) && !path.EndsWith(".json", StringComparison.OrdinalIgnoreCase))
             throw new ScenarioException($"--headers: '{path}' must end in .csv, for heights, times, views and leaders, "
-                + "or in .json, for heights and times as an access node's REST API answers");
+                + "or in .json, for heights and times in the format of the REST API");
     }
+
+    /// <summary>Whether a file begins as one that <see cref="Write"/> wrote: with height 1, on the simulated date.
+    /// </summary>
+    internal static bool IsSimulated(string path) => File.ReadLines(path).Skip(1).FirstOrDefault() is { } first
+        && Regex.IsMatch(first, """^(1,|\{"header":\{"height":"1","timestamp":")(2026-01-01T00|2025-12-31T23):""");
 
     private SimTime Written(NodeId leader, SimTime at)
     {
@@ -227,7 +249,8 @@ public sealed class HeaderLog(NodeDirectory directory) : IProbe
         text.Write("height,timestamp,view,proposer\n");
         foreach ((Block block, SimTime at) in final)
             text.Write(FormattableString.Invariant(
-                $"{block.Height.Value},{Date(at)},{block.View.Value},{directory.NameOf(block.Proposer)}\n"));
+                $"{block.Height.Value},{Date(at)},{block.View.Value},")
+                + $"{Quote.Csv(directory.NameOf(block.Proposer))}\n");
     }
 
     private void WriteJson(StreamWriter text)

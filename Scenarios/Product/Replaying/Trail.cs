@@ -146,17 +146,17 @@ public sealed record ViewStory(IReadOnlyList<Waymark> Deeds, IReadOnlyList<strin
             named++;
         if (named < older.Deeds.Count && named < Deeds.Count)
         {
-            yield return $"older program:  {older.Deeds[named].Name}";
-            yield return $"this program:   {Deeds[named].Name}";
+            yield return $"older build:  {older.Deeds[named].Name}";
+            yield return $"this build:   {Deeds[named].Name}";
         }
         else
-            yield return $"in both, but not with the same content:  {Deeds[first].Name}";
+            yield return $"same event, different content:  {Deeds[first].Name}";
         yield return "";
         if (older.Deeds.Zip(Deeds).Take(first).Any(pair => !Same(pair.First.Name, pair.Second.Name)))
             yield return "The two builds word their output differently, so lines may differ in wording only.";
         yield return Sentences.SequenceEqual(older.Sentences, StringComparer.Ordinal)
-            ? "Both explain the view alike:"
-            : "How they explain the view; - only the older program says, + only this one:";
+            ? "Both builds explain the view the same way:"
+            : "Explanation of the view (- older build only, + this build only):";
         foreach (string line in LineDifference.Of(older.Sentences, Sentences)) yield return line;
     }
 

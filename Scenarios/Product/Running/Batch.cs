@@ -25,7 +25,17 @@ public sealed class Batch(
     private bool hasBroken;
 
     /// <summary>All runs of the file, under the names that watched or unwatched runs have.</summary>
-    public IReadOnlyList<PlannedRun> Plan { get; } = Planning.Plan.Of(file, options.IsWatched);
+    /// <remarks>A shard is given its own runs instead.</remarks>
+    public IReadOnlyList<PlannedRun> Plan
+    {
+        get
+        {
+            if (field is null) RunLimits.RefuseReport(file, options.Selection);
+            return field ??= Planning.Plan.Of(file, options.IsWatched);
+        }
+
+        internal init;
+    }
 
     /// <summary>The file as its user wrote it.</summary>
     public string File => options.File;

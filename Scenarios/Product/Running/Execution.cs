@@ -2,9 +2,11 @@ using System.Diagnostics;
 using System.Text;
 using System.Text.Json.Serialization;
 using System.Threading;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.HotStuff;
 using FlowSim.Oracles;
+using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
@@ -159,6 +161,9 @@ public sealed partial class RunWork(
     private readonly Dictionary<string, PlannedRun> byId =
         runs.DistinctBy(run => run.Id, StringComparer.Ordinal).ToDictionary(run => run.Id, StringComparer.Ordinal);
 
+    /// <summary>The file from which a worker plans each run that it is given; null if the runs are known.</summary>
+    private ScenarioFile? File { get; init; }
+
     /// <summary>By this a worker plans the runs of a file.</summary>
     public static WorkOrder Order(ScenarioFile file, bool isWatched) =>
         WorkOrder.Of(Kind, JsonSerializer.Serialize(
@@ -171,17 +176,21 @@ public sealed partial class RunWork(
         Source source = JsonSerializer.Deserialize(order.Text, RunsJson.Default.Source)!;
         var file = ScenarioFile.Of(
             Closure.Unpack(source.Files), source.LeastSeeds, source.Others, source.MoreSeeds);
-        return new RunWork(Plan.Of(file, source.IsWatched), source.IsWatched);
+        return new RunWork([], source.IsWatched) { File = file };
     }
 
     /// <summary>The name of a piece.</summary>
     public static string Piece(PlannedRun run, QueueKind engine = QueueKind.Wheel) =>
-        $"{run.Id} {engine}";
+        FormattableString.Invariant($"{run.Id} {engine} {run.Spec.Seed} ")
+        + $"{Uri.EscapeDataString(run.Scenario.Name)} {Uri.EscapeDataString(run.Set.Name)}";
 
     public string Do(string piece, CancellationToken cancel)
     {
         string[] words = piece.Split(' ');
-        PlannedRun run = byId[words[0]];
+        PlannedRun run = File is not null && words is [var id, _, var seed, var scenario, var set]
+            ? Planned(File, id, new RunKey(Uri.UnescapeDataString(scenario), Uri.UnescapeDataString(set),
+                ulong.Parse(seed, CultureInfo.InvariantCulture)))
+            : byId[words[0]];
         IReadOnlyList<IProbe> oracles = isWatched ? OracleCatalogue.All(run.Spec) : [];
         IEnumerable<IProbe> share = within is null ? [] : [new RunShare(run, within)];
         RunRecord record = Simulate(run, [.. oracles, .. share], Seams.On(Enum.Parse<QueueKind>(words[1])), cancel);
@@ -210,6 +219,16 @@ public sealed partial class RunWork(
             broken.IsResult = true;
             throw;
         }
+    }
+
+    private PlannedRun Planned(ScenarioFile file, string id, RunKey key)
+    {
+        Scenario scenario = file.Scenarios.First(one => one.Name.Equals(key.Scenario, StringComparison.Ordinal));
+        ParameterSet set = scenario.Sets.First(one => one.Name.Equals(key.Set, StringComparison.Ordinal));
+        PlannedRun run = Plan.BySeed(scenario, set, isWatched)(key.Seed);
+        return run.Id.Equals(id, StringComparison.Ordinal)
+            ? run
+            : throw new InvalidOperationException($"a worker planned {run.Name} differently");
     }
 
     private sealed record Source(

@@ -32,22 +32,20 @@ public sealed class RunCommand(RunOptions options, TextWriter output, TextWriter
     public int Run(CancellationToken cancel)
     {
         var file = ScenarioFile.Load(options.File, options.Selection);
+        if (options.Shard is { } shard) return RunShard(file, shard, cancel);
         Batch batch = new(file, options, output, error, columns)
         {
             Progressed = Progressed,
-            IsReported = options.Shard is null,
-            IsContinued = options.Shard is not null,
             Summary = new FileSummary(),
         };
         IReadOnlyList<PlannedRun> asked = options.Selection.Of(batch.Plan);
-        if (options.Shard is not null) Shard.RefuseSearches(asked);
         ILookup<bool, PlannedRun> chosen = asked.ToLookup(run =>
             Search is not null && run.Scenario is { Tune: not null, World: null }
-            && options is { Shard: null, Selection: { Set: null, Seed: null } });
+            && options.Selection is { Set: null, Seed: null });
         PlannedRun[] runs = [.. chosen[false]];
         int code = ExitCode.Ok;
         if (runs.Length > 0)
-            code = batch.Make(options.Shard?.Of(runs) ?? runs, (on, folder) => Report(batch, on, folder), cancel);
+            code = batch.Make(runs, (on, folder) => Report(batch, on, folder), cancel);
         PageFile = batch.PageFile;
         foreach (Scenario scenario in chosen[true].Select(run => run.Scenario).Distinct())
         {
@@ -56,6 +54,20 @@ public sealed class RunCommand(RunOptions options, TextWriter output, TextWriter
         }
 
         return code;
+    }
+
+    private int RunShard(ScenarioFile file, Shard shard, CancellationToken cancel)
+    {
+        IndexedPlan plan = new(file, options.Selection, options.IsWatched);
+        Shard.RefuseSearches(plan.Sample);
+        PlannedRun[][] runs = plan.Of(shard);
+        return new Batch(file, options, output, error, columns)
+        {
+            Plan = [.. runs.SelectMany(variants => variants)],
+            Progressed = Progressed,
+            IsReported = false,
+            IsContinued = true,
+        }.Make([.. runs.Select(variants => variants[0])], (_, _) => [], cancel);
     }
 
     private IReadOnlyList<string> Report(Batch batch, OnRecord on, ResultsFolder folder)

@@ -17,10 +17,11 @@ public sealed record ShardScript(string Name, Func<ShardedStudy, string> Text)
     private static string Slurm(ShardedStudy study) => $"""
         #!/bin/bash
         # {study.Title}
-        #   begin:           sbatch THIS_FILE     in this folder, which all nodes have to see
-        #   what is missing: flowsim shards missing {study.Words} --parts {study.Parts}
-        #   repeat that:     sbatch --array=LIST THIS_FILE
-        #   the answer:      flowsim run {study.Words}
+        # Submit it from this folder, which all nodes must share.
+        #   submit:          sbatch THIS_FILE
+        #   list missing:    flowsim shards missing {study.Words} --parts {study.Parts}
+        #   resubmit those:  sbatch --array=LIST THIS_FILE
+        #   report:          flowsim run {study.Words}
         #SBATCH --job-name=flowsim
         #SBATCH --array=1-{study.Parts}
         #SBATCH --cpus-per-task=1
@@ -31,24 +32,33 @@ public sealed record ShardScript(string Name, Func<ShardedStudy, string> Text)
 
         """;
 
+    /// <remarks>The commands are parallel's input, not its template: in a template it replaces <c>{}</c> and
+    /// <c>{#}</c>, also in paths and in <c>--workdir</c>.</remarks>
     private static string Parallel(ShardedStudy study) => $$"""
         #!/bin/bash
         # {{study.Title}}
-        # GNU parallel makes them on this machine, or on the machines in hosts.txt, which have to see this folder.
-        # To repeat what is missing, run this script again. The answer: flowsim run {{study.Words}}
-        part=$(cat <<'END'
-        {{study.Command("{}")}}
+        # GNU parallel runs them on this machine, or on the machines in hosts.txt, which must share this folder.
+        # Run this script again to simulate missing runs. For the report: flowsim run {{study.Words}}
+        read -r command <<'END'
+        flowsim run {{study.Words}}
         END
-        )
-        [ -f hosts.txt ] && hosts=(--sshloginfile hosts.txt --workdir "$PWD")
-        seq {{study.Parts}} | parallel "${hosts[@]}" "$part"
+        [ -f hosts.txt ] && hosts=(--sshloginfile hosts.txt)
+        for shard in $(seq {{study.Parts}}); do
+          printf 'cd %q && %s --shard %s/{{study.Parts}} --workers 1\n' "$PWD" "$command" "$shard"
+        done | parallel "${hosts[@]}"
 
         """;
 
+    /// <remarks>Kubernetes expands <c>$(NAME)</c> and <c>$$</c> in arguments. A dollar sign of the user's stands in
+    /// single quotes, where two more quotes after it prevent that and change nothing for the shell.</remarks>
+    private static string KubernetesCommand(ShardedStudy study) => FormattableString.Invariant(
+        $"flowsim run {study.Words.Replace("$", "$''", StringComparison.Ordinal)} ")
+        + FormattableString.Invariant($"--shard \"$((JOB_COMPLETION_INDEX + 1))/{study.Parts}\" --workers 1");
+
     private static string Kubernetes(ShardedStudy study) => $$"""
         # {{study.Title}}
-        # Put your image of FlowSim and the claim of a volume that has this folder in the place of those below.
-        # To repeat what is missing, delete the job and apply it again. The answer: flowsim run {{study.Words}}
+        # Replace the image and the volume claim below; the volume must hold this folder.
+        # Delete and reapply the job to simulate missing runs. For the report: flowsim run {{study.Words}}
         apiVersion: batch/v1
         kind: Job
         metadata:
@@ -60,11 +70,11 @@ public sealed record ShardScript(string Name, Func<ShardedStudy, string> Text)
           backoffLimitPerIndex: 3
           podFailurePolicy:
             rules:
-              - action: FailIndex     # a mistake in the file, or in FlowSim: the same again
+              - action: FailIndex     # invalid input or an internal error: a retry would fail too
                 onExitCodes:
                   operator: In
                   values: [{{ExitCode.BadInput}}, {{ExitCode.Inconsistent}}]
-              - action: Ignore        # the machine went away
+              - action: Ignore        # the pod was evicted
                 onPodConditions: [{ type: DisruptionTarget, status: "True" }]
           template:
             spec:
@@ -76,7 +86,7 @@ public sealed record ShardScript(string Name, Func<ShardedStudy, string> Text)
                   command: [/bin/sh, -c]
                   args:
                     - |
-                      exec {{study.Command("$((JOB_COMPLETION_INDEX + 1))")}}
+                      exec {{KubernetesCommand(study)}}
                   resources: { requests: { cpu: "1", memory: {{Memory}}i }, limits: { memory: {{Memory}}i } }
                   volumeMounts: [{ name: study, mountPath: /flowsim/study }]
               volumes:

@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Records;
 using FlowSim.Scenarios.Running;
@@ -15,8 +14,10 @@ public sealed class ShardedStudy
     /// <summary>The numbers that a Slurm array takes if nobody has raised them.</summary>
     private const int UsualMost = 1000;
 
+    /// <summary>Keeps a shard of very short runs well within the memory that the scripts request.</summary>
+    private const double RunsOfPart = 20_000;
+
     private readonly RunOptions options;
-    private readonly IReadOnlyList<PlannedRun> chosen;
 
     /// <param name="options">What was asked.</param>
     /// <param name="parts">How many parts there are; null for as many as it has on record, or as suit a queue.</param>
@@ -25,12 +26,10 @@ public sealed class ShardedStudy
     {
         this.options = options;
         if ($"{options.File}{options.Out}".Any(char.IsControl))
-            throw new ScenarioException($"{ScenarioException.OneLine(options.File)}: a path with a line break does not "
-                + "fit into a script; rename it");
-        IReadOnlyList<PlannedRun> plan = Plan.Of(ScenarioFile.Load(options.File, options.Selection));
-        chosen = options.Selection.Of(plan);
-        Shard.RefuseSearches(chosen);
-        Runs = [.. chosen.Concat(OtherWorlds.Of(chosen, plan)).DistinctBy(run => run.Id, StringComparer.Ordinal)];
+            throw new ScenarioException($"{ScenarioException.OneLine(options.File)}: a path with a line break cannot "
+                + "be used in a script; rename it");
+        Plan = new IndexedPlan(ScenarioFile.Load(options.File, options.Selection), options.Selection, isWatched: true);
+        Shard.RefuseSearches(Plan.Sample);
         Parts = parts ?? OnRecord() ?? Usual();
     }
 
@@ -38,46 +37,60 @@ public sealed class ShardedStudy
     public int Parts { get; }
 
     /// <summary>All runs, each once.</summary>
-    public IReadOnlyList<PlannedRun> Runs { get; }
+    /// <remarks>This plans the whole study in memory, which no command does.</remarks>
+    public IReadOnlyList<PlannedRun> Runs => field ??= [.. Distinct.Select(one => one.Run)];
+
+    /// <summary>Some runs of every set, enough for the notes on the plan.</summary>
+    public IReadOnlyList<PlannedRun> Sample => Plan.Sample;
+
+    internal IndexedPlan Plan { get; }
+
+    /// <summary>All runs, each once, one at a time.</summary>
+    internal IEnumerable<(int Index, PlannedRun Run)> Distinct => Plan.All.DistinctBy(one => RunId.Short(one.Run.Id));
 
     /// <summary>The parts that some runs belong to, rising. A run in another world belongs to that of its own one.
     /// </summary>
     public IReadOnlyList<int> PartsOf(IEnumerable<PlannedRun> runs)
     {
-        Dictionary<RunKey, int> numbers = [];
-        for (int i = 0; i < chosen.Count; i++) numbers[chosen[i].Key] = Shard.NumberOf(i, Parts);
-        return [.. runs.Select(run => numbers.TryGetValue(run.Key, out int number)
-            ? number
-            : numbers[run.Key with { Scenario = run.Scenario.NameInFile }]).Distinct().Order()];
+        HashSet<RunKey> keys = [.. runs.Select(run => run.Key)];
+        return [.. Plan.All.Where(one => keys.Contains(one.Run.Key)).Select(one => Shard.NumberOf(one.Index, Parts))
+            .Distinct().Order()];
     }
 
     /// <summary>The study in one line.</summary>
     public string Title => FormattableString.Invariant(
-        $"The {Runs.Count:N0} runs of {options.File} in {Parts} {(Parts == 1 ? "part" : "parts")}, by {Build.Name}.");
+        $"{options.File}: {Plan.Total:N0} runs in {Parts} {(Parts == 1 ? "shard" : "shards")}, for {Build.Name}.");
 
     /// <summary>What every command on the study has.</summary>
-    public string Words => string.Join(' ',
-    [
-        Quote.Shell(options.File), .. Option("--scenario", options.Selection.Scenario),
-        .. Option("--set", options.Selection.Set),
-        .. Option("--out", options.Out is ResultsFolder.Usual ? null : options.Out),
-    ]);
+    public string Words => CommandHint.Arguments(options);
 
     /// <summary>The command that makes a part.</summary>
     /// <param name="number">Its number, or what a shell puts there.</param>
     public string Command(string number) => FormattableString.Invariant(
         $"flowsim run {Words} --shard \"{number}/{Parts}\" --workers 1");
 
-    private static IEnumerable<string> Option(string name, string? value) =>
-        value is null ? [] : [name, Quote.Shell(value)];
-
     private int? OnRecord()
     {
-        int[] counts = [.. ShardFile.With(Path.Combine(options.Out, RecordStore.Name), Runs.Select(run => run.Id))
-            .Select(file => file.Count).Distinct()];
+        int[] counts =
+        [
+            .. ShardFile.In(Path.Combine(options.Out, RecordStore.Name))
+                .Where(file => file.Build.Equals(Build.Hash, StringComparison.Ordinal)).GroupBy(file => file.Count)
+                .Where(HasAnyRun).Select(files => files.Key),
+        ];
         return counts.Length < 2 ? counts.Cast<int?>().FirstOrDefault() : throw new ScenarioException(
-            $"{options.Out} has this study in {string.Join(" and in ", counts)} parts; add --parts with one of them");
+            $"{options.Out} has this study in {string.Join(" and in ", counts)} shards; choose one with --parts");
     }
 
-    private int Usual() => (int)Math.Clamp(Math.Ceiling(LikelyTime.Seconds(Runs) / SecondsOfPart), 1, UsualMost);
+    private bool HasAnyRun(IEnumerable<ShardFile> files)
+    {
+        HashSet<UInt128> ids =
+            [.. files.SelectMany(file => file.Entries(_ => { })).Select(entry => RunId.Short(entry.Words[0]))];
+        return Plan.All.Any(one => ids.Contains(RunId.Short(one.Run.Id)));
+    }
+
+    private int Usual()
+    {
+        double seconds = LikelyTime.Seconds(Sample.DistinctBy(run => run.Id, StringComparer.Ordinal));
+        return (int)Math.Clamp(Math.Ceiling(Math.Max(seconds / SecondsOfPart, Plan.Total / RunsOfPart)), 1, UsualMost);
+    }
 }

@@ -17,19 +17,32 @@ public sealed class ShardsCommand(RunOptions options, ShardedStudy study, TextWr
     public int Missing()
     {
         var store = RecordStore.In(options.Out, line => error.Write(line + "\n"));
-        PlannedRun[] missing = [.. study.Runs.Where(run => !store.Has(run.Id) && !store.HasViolation(run.Id))];
-        if (missing.Length == 0)
+        (int runs, int missing, int broken) = (0, 0, 0);
+        SortedSet<int> parts = [];
+        foreach ((int index, PlannedRun run) in study.Distinct)
         {
-            int broken = study.Runs.Count(run => store.HasViolation(run.Id));
-            error.Write(FormattableString.Invariant($"all {study.Runs.Count:N0} runs are on record in {options.Out}")
-                + (broken > 0 ? $", {broken} of them with an invariant that broke\n" : "\n"));
+            runs++;
+            if (store.Has(run.Id)) continue;
+            if (store.HasViolation(run.Id))
+            {
+                broken++;
+                continue;
+            }
+
+            missing++;
+            parts.Add(Shard.NumberOf(index, study.Parts));
+        }
+
+        if (missing == 0)
+        {
+            error.Write(FormattableString.Invariant($"all {runs:N0} runs are cached in {options.Out}")
+                + (broken > 0 ? $"; {broken} of them violated an invariant\n" : "\n"));
             return ExitCode.Ok;
         }
 
-        IReadOnlyList<int> parts = study.PartsOf(missing);
-        error.Write(FormattableString.Invariant($"{missing.Length:N0} of {study.Runs.Count:N0} runs are missing, ")
-            + FormattableString.Invariant($"in {parts.Count} of {study.Parts} parts\n"));
-        output.Write(Ranges(parts) + "\n");
+        error.Write(FormattableString.Invariant(
+            $"{missing:N0} of {runs:N0} runs are missing, in {parts.Count} of {study.Parts} shards\n"));
+        output.Write(Ranges([.. parts]) + "\n");
         return ExitCode.ExpectationMissed;
     }
 
@@ -41,17 +54,21 @@ public sealed class ShardsCommand(RunOptions options, ShardedStudy study, TextWr
     {
         // Names are hashes, so that the first ones are any. A run that was made again has a record of its own since.
         var store = RecordStore.In(options.Out, line => error.Write(line + "\n"));
-        PlannedRun[] some = [.. study.Runs.Where(run => store.IsPacked(run.Id))
-            .OrderBy(run => run.Id, StringComparer.Ordinal).Take(count)];
+        PlannedRun[] some =
+        [
+            .. study.Distinct.Where(one => store.IsPacked(one.Run.Id))
+                .Select(one => (Id: RunId.Short(one.Run.Id), one.Index)).OrderBy(one => one.Id).Take(count)
+                .Select(one => study.Plan.At(one.Index).First(run => RunId.Short(run.Id) == one.Id)),
+        ];
         if (some.Length == 0)
-            throw new ScenarioException($"{options.Out} has no run of {options.File} that only another machine has "
-                + "made; 'flowsim run FILE --shard 1/40' makes some");
+            throw new ScenarioException($"{options.Out} has no unverified shard runs of {options.File}; "
+                + "simulate the shards first");
         Batch batch = new(ScenarioFile.Load(options.File, options.Selection), options with { IsFresh = true }, output,
             error, columns: null)
-        { Worlds = [], IsReported = false, IsContinued = true };
+        { Plan = some, Worlds = [], IsReported = false, IsContinued = true };
         int code = batch.Make(some, (_, _) => [], cancel);
         if (code == ExitCode.Ok)
-            output.Write(FormattableString.Invariant($"{some.Length:N0} runs came out as they are on record\n"));
+            output.Write(FormattableString.Invariant($"{some.Length:N0} repeated runs match their cached results\n"));
         return code;
     }
 

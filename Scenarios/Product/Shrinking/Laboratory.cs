@@ -78,7 +78,7 @@ public sealed class Laboratory(PackedFiles files, Seams seams, CancellationToken
         {
             return null;
         }
-        catch (Exception broken) when (broken is not OperationCanceledException)
+        catch (Exception broken) when (broken is not (OperationCanceledException or OutOfMemoryException))
         {
             return Came(null, broken);
         }

@@ -86,8 +86,8 @@ public sealed class ShrinkCommand(string path, PlannedRun run, string to, TextWr
     /// <summary>The file to write. Its folder may be another one, so it mentions other files by another path.</summary>
     private byte[] FileOf(Attempt smallest, PackedFiles files)
     {
-        string told = Regex.Replace($"'flowsim run {Path.GetFileName(to)}' reproduces: {smallest.Told}",
-            "(.{1,100})( |$)", "# $1\n");
+        string told = $"# To reproduce: flowsim run {ScenarioException.OneLine(Quote.Shell(Path.GetFileName(to)))}\n"
+            + Regex.Replace(smallest.Told, "(.{1,100})( |$)", "# $1\n");
         return Encoding.UTF8.GetBytes(told + LoneScenario.TextOf(smallest.Scenario, files, path, to));
     }
 

@@ -2,6 +2,7 @@ using System.IO.Compression;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.RegularExpressions;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Checking;
 using FlowSim.Scenarios.Planning;
@@ -92,8 +93,8 @@ public sealed partial record Bundle(string Scenario, int Runs, int Planned, stri
         # program: {Program}
         # sources: {Sources}
         #
-        # FlowSim simulated these runs. `flowsim unpack` checks this bundle and says how to go on. Without it, unzip
-        # the bundle, and check it with `sha256sum -c {Name}`.
+        # FlowSim simulated these runs. `flowsim unpack` verifies this bundle and prints the next steps. Without
+        # FlowSim, unzip it and verify it with `sha256sum -c {Name}`.
         {string.Concat(Sums.Select(sum => $"{sum.Value}  {sum.Key}\n"))}
         """).ReplaceLineEndings("\n").TrimEnd() + "\n";
 
@@ -132,20 +133,36 @@ public sealed class PackCommand(string file, string results, TextWriter output, 
             throw new ScenarioException($"--to: '{zip}' does not end in .zip; write '{zip}.zip'");
         NewFile.EnsureWritable("--to", zip);
         var read = ScenarioFile.Load(file);
-        PlannedRun[] plan = [.. Plan.Of(read).DistinctBy(run => run.Id, StringComparer.Ordinal)];
-        PlannedRun[] made = [.. plan.Where(run => store.Find(run) is not null)];
-        string[] records = [.. made.Select(run => store.PathOf(run.Id))
+        IReadOnlyList<PlannedRun> own = Plan.Of(read);
+        PlannedRun[] plan = [.. own.DistinctBy(run => run.Id, StringComparer.Ordinal)];
+        (string Id, string Digest, RunKey Key)[] named =
+        [
+            .. from run in own
+               let record = store.Find(run)
+               where record is not null
+               select (run.Id, record.Digest, run.Key),
+        ];
+        string[] made = [.. named.Select(run => run.Id).Distinct(StringComparer.Ordinal)];
+        string[] records = [.. made.Select(store.PathOf)
             .Concat(plan.Select(run => store.ViolationPathOf(run.Id))).Where(File.Exists)
-            .Concat(ShardFile.With(store.Folder, made.Select(run => run.Id)).Select(file => file.Path))];
+            .Concat(ShardFile.With(store.Folder, made).Select(file => file.Path))];
         if (records.Length == 0)
-            throw new ScenarioException($"{results} has no run of {file} by this program; "
-                + $"'flowsim run {Quote.Shell(file)}' makes them");
+            throw new ScenarioException($"{results} has no runs of {file} by this build. "
+                + $"Simulate them first: flowsim run {Quote.Shell(file)}{CommandHint.Options(null, results)}");
         (string scenario, IReadOnlyList<(string, Func<byte[]>)> inputs) = Inputs(read.Files.Pack());
         Bundle bundle = new(scenario, made.Length, plan.Length, Build.Name, Build.Hash);
-        NewFile.Replace(zip, stream => bundle.Write(stream, [.. inputs, .. records.Select(path =>
-            ($"{bundle.Results}/{Slashed(Path.GetRelativePath(results, path))}", Reader(path)))]));
-        output.Write($"{zip}: {file} with {bundle.RunsText}, {new FileInfo(zip).Length / 1e6:F1} MB; "
-            + $"'flowsim unpack {Quote.Shell(zip)}' opens and checks it\n");
+        // Records have no names, and a later build cannot derive them from the scenario file.
+        byte[] names =
+            Encoding.UTF8.GetBytes(string.Concat(RunNames.Lines(named.Select(run => (run.Digest, run.Key)))));
+        NewFile.Replace(zip, stream => bundle.Write(stream,
+        [
+            .. inputs, ($"{bundle.Results}/{RunNames.Kept}", () => names),
+            .. records.Select(path =>
+                ($"{bundle.Results}/{Slashed(Path.GetRelativePath(results, path))}", Reader(path))),
+        ]));
+        output.Write(FormattableString.Invariant(
+            $"{zip}: {file} with {bundle.RunsText}, {new FileInfo(zip).Length / 1e6:F1} MB\n")
+            + $"To open it: flowsim unpack {Quote.Shell(zip)}\n");
         return ExitCode.Ok;
     }
 
@@ -158,8 +175,8 @@ public sealed class PackCommand(string file, string results, TextWriter output, 
         foreach ((string mention, byte[] bytes) in packed.Included)
         {
             if (Path.IsPathRooted(mention))
-                throw new ScenarioException($"{file}: '{mention}' is an absolute path, which leads nowhere on another "
-                    + "machine; write it relative to this file");
+                throw new ScenarioException($"{file}: '{mention}' is an absolute path, which will not exist on "
+                    + "another machine; write it relative to this file");
             files.Add((Path.GetFullPath(mention, folder), () => bytes));
         }
 
@@ -189,9 +206,10 @@ public sealed class UnpackCommand(string zip, TextWriter output)
     /// <exception cref="ScenarioException">This is no bundle, or it is damaged; nothing was written.</exception>
     public int Run(string folder)
     {
-        if (!File.Exists(zip)) throw new ScenarioException($"there is no file '{zip}'");
+        if (!File.Exists(zip)) throw new ScenarioException($"{zip}: file not found");
         if (folder.Length == 0 || Path.Exists(folder))
-            throw new ScenarioException($"'{folder}' is there already; name a new folder with --to");
+            throw new ScenarioException($"'{folder}' already exists; name a new folder with --to");
+        NewFile.RemoveLeftoversOf(Path.TrimEndingDirectorySeparator(folder));
         string made = NewFile.Beside(Path.TrimEndingDirectorySeparator(folder));
         Bundle bundle;
         try
@@ -203,7 +221,7 @@ public sealed class UnpackCommand(string zip, TextWriter output)
         }
         catch (InvalidDataException broken)
         {
-            throw Wrong($"this is no zip, or it is damaged ({InputFile.OneLine(broken.Message)}); get it anew");
+            throw Wrong($"not a zip file, or damaged ({InputFile.OneLine(broken.Message)}); get a new copy");
         }
         finally
         {
@@ -221,17 +239,17 @@ public sealed class UnpackCommand(string zip, TextWriter output)
     {
         if (archive.GetEntry(Bundle.Name) is { } newer && Bundle.IsOfAnotherVersion(TextOf(newer)))
             throw Wrong($"this bundle was packed by another version of FlowSim, which {Build.Name} cannot read; update "
-                + "FlowSim, and leave the file as it is");
+                + "FlowSim");
         if (archive.GetEntry(Bundle.Name) is not { } entry || Bundle.Read(TextOf(entry)) is not { } bundle)
-            throw Wrong($"this is no bundle of FlowSim, as it has no {Bundle.Name} of one; 'flowsim pack' makes one");
+            throw Wrong($"not a FlowSim bundle: it has no valid {Bundle.Name}; create one with 'flowsim pack'");
         string[] names = [.. archive.Entries.Select(one => one.FullName).Where(name => name is not Bundle.Name)];
         if (names.FirstOrDefault(LeadsOut) is { } outside)
-            throw Wrong($"'{outside}' leads out of the bundle's folder; do not trust this file");
+            throw Wrong($"'{outside}' points outside the bundle's folder; do not trust this file");
         if (names.Concat(bundle.Sums.Keys).FirstOrDefault(name => !bundle.Sums.ContainsKey(name)
             || names.Count(one => one.Equals(name, StringComparison.Ordinal)) != 1) is { } odd)
-            throw Wrong($"'{odd}' is missing, or not one of the files that {Bundle.Name} names; get the bundle anew");
+            throw Wrong($"'{odd}' is missing, or not listed in {Bundle.Name}; get a new copy");
         if (!bundle.Sums.ContainsKey(bundle.Scenario))
-            throw Wrong($"'{bundle.Scenario}', its scenario file, is missing; get the bundle anew");
+            throw Wrong($"'{bundle.Scenario}', its scenario file, is missing; get a new copy");
         return bundle;
     }
 
@@ -243,7 +261,7 @@ public sealed class UnpackCommand(string zip, TextWriter output)
         byte[] bytes = BytesOf(entry);
         if (entry.FullName is not Bundle.Name && !bundle.Sums[entry.FullName].Equals(
             Convert.ToHexStringLower(SHA256.HashData(bytes)), StringComparison.Ordinal))
-            throw Wrong($"'{entry.FullName}' is damaged; get the bundle anew");
+            throw Wrong($"'{entry.FullName}' is damaged; get a new copy");
         string path = Path.Combine(folder, entry.FullName);
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
         File.WriteAllBytes(path, bytes);
@@ -262,19 +280,20 @@ public sealed class UnpackCommand(string zip, TextWriter output)
     private void Tell(Bundle bundle, string folder)
     {
         bool isThis = bundle.Sources.Equals(Build.Hash, StringComparison.Ordinal);
-        string words = $"{Quote.Shell(Path.Combine(folder, bundle.Scenario))} "
-            + $"--out {Quote.Shell(Path.Combine(folder, bundle.Results))}";
-        output.Write($"{folder}: {bundle.Scenario} with {bundle.RunsText}; every file is as it was packed\n");
+        string results = $"--out {Quote.Shell(Path.Combine(folder, bundle.Results))}";
+        string words = $"{Quote.Shell(Path.Combine(folder, bundle.Scenario))} {results}";
+        output.Write($"{folder}: {bundle.Scenario} with {bundle.RunsText}; all checksums match\n");
         output.Write(isThis
             ? $"""
-                simulated by this program, {bundle.Program}
+                simulated by this build, {bundle.Program}
                   show the results:            flowsim run {words}
                   simulate again and compare:  flowsim run {words} --fresh
 
                 """
             : $"""
-                simulated by another program, {bundle.Program}; this is {Build.Name}
-                  simulate with this one:      flowsim {(bundle.HasBaseline ? "check" : "run")} {words}
+                simulated by another build, {bundle.Program}; this is {Build.Name}
+                  show its results:            flowsim records {results} --program {Build.ShortOf(bundle.Sources)}
+                  simulate with this build:    flowsim {(bundle.HasBaseline ? "check" : "run")} {words}
 
                 """);
     }

@@ -1,10 +1,6 @@
-using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
-using FlowSim.Scenarios.Checking;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
-using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Upkeep;
 
@@ -37,7 +33,7 @@ public sealed class RecordsCommand(
         ];
         if (programs.Length == 0)
         {
-            output.Write($"{results} has no records\n");
+            output.Write($"{results} has no cached runs\n");
             return ExitCode.Ok;
         }
 
@@ -53,26 +49,28 @@ public sealed class RecordsCommand(
         Table(programs, recent).WriteText(output);
         ProgramRecords[] going = [.. programs.Where(program => WhyKept(program, recent) is null)];
         StoredFile[] pruned = [.. going.SelectMany(program => program.Files)];
+        // Counting reads shard files, so it comes before they are deleted.
+        Dictionary<StoredFile, UInt128[]> ids = pruned.ToDictionary(file => file, file => file.ShortIds.ToArray());
         if (isPruned) pruned = [.. pruned.Where(file => file.Delete())];
         output.Write(pruned.Length == 0 ? "\nnothing to prune\n"
-            : $"\n{(isPruned ? "deleted" : "--prune would delete")}: {Sum(pruned)}\n");
+            : $"\n{(isPruned ? "deleted" : "--prune would delete")}: {Sum(pruned, file => ids[file])}\n");
         return ExitCode.Ok;
     }
 
     private SummaryTable Table(ProgramRecords[] programs, DateTime recent) => new(
-        $"{results}: {Sum([.. programs.SelectMany(program => program.Files)])}",
-        ["program", "runs", "violations", "size", "last used (UTC)", "with --prune"],
+        $"{results}: {Sum([.. programs.SelectMany(program => program.Files)], file => file.ShortIds)}",
+        ["build", "runs", "violations", "size", "last used (UTC)", "with --prune"],
         [
             .. programs.Select(program => (IReadOnlyList<string>)
             [
                 program.Name, Count(program.Files, Stored.Run), Count(program.Files, Stored.Violation),
                 Size(program.Files), $"{program.UsedAt:yyyy-MM-dd HH:mm}",
-                WhyKept(program, recent) is { } why ? $"stays: {why}" : "goes",
+                WhyKept(program, recent) is { } why ? $"kept: {why}" : "deleted",
             ]),
         ], []);
 
     private string? WhyKept(ProgramRecords program, DateTime recent) =>
-        program.Build.Equals(Build.Hash, StringComparison.Ordinal) ? "this program"
+        program.Build.Equals(Build.Hash, StringComparison.Ordinal) ? "this build"
         : keep.Any(program.IsNamed) ? "--keep"
         : program.UsedAt > recent ? "used within a day"
         : null;
@@ -82,15 +80,15 @@ public sealed class RecordsCommand(
         if (programs.Any(program => program.IsNamed(name))) return;
         string[] names = [.. programs.Where(program => program.Build.Length > 0).Select(program => program.Name)];
         throw new ScenarioException(
-            $"{option}: there are no records of a program '{name}'; {Nearest.Allowed(name, names)}");
+            $"{option}: no cached runs of build '{name}'; {Nearest.Allowed(name, names)}");
     }
 
-    private static string Sum(IReadOnlyList<StoredFile> files)
+    private static string Sum(IReadOnlyList<StoredFile> files, Func<StoredFile, IEnumerable<UInt128>> ids)
     {
         string[] parts =
         [
             .. new[] { (Stored.Run, "run"), (Stored.Violation, "violation"), (Stored.Damaged, "damaged record") }
-                .Select(kind => (Number: Runs(files, kind.Item1), kind.Item2))
+                .Select(kind => (Number: Runs(files, kind.Item1, ids), kind.Item2))
                 .Where(kind => kind.Number > 0)
                 .Select(kind => FormattableString.Invariant(
                     $"{kind.Number:N0} {kind.Item2}{(kind.Number == 1 ? "" : "s")}")),
@@ -99,10 +97,13 @@ public sealed class RecordsCommand(
     }
 
     private static string Count(IReadOnlyList<StoredFile> files, Stored kind) =>
-        Runs(files, kind).ToString("N0", CultureInfo.InvariantCulture);
+        Runs(files, kind, file => file.ShortIds).ToString("N0", CultureInfo.InvariantCulture);
 
-    private static int Runs(IReadOnlyList<StoredFile> files, Stored kind) =>
-        files.Where(file => file.Kind == kind).Sum(file => file.Runs);
+    /// <remarks>A repeated shard stores the same runs again.</remarks>
+    private static int Runs(IReadOnlyList<StoredFile> files, Stored kind, Func<StoredFile, IEnumerable<UInt128>> ids) =>
+        kind == Stored.Damaged
+            ? files.Count(file => file.Kind == kind)
+            : files.Where(file => file.Kind == kind).SelectMany(ids).Distinct().Count();
 
     private static string Size(IReadOnlyList<StoredFile> files) =>
         FormattableString.Invariant($"{files.Sum(file => file.Bytes) / 1e6:N1} MB");
@@ -116,92 +117,4 @@ public sealed class RecordsCommand(
 
         public bool IsNamed(string name) => name.Length > 0 && Build.StartsWith(name, StringComparison.Ordinal);
     }
-}
-
-/// <summary>What another version of FlowSim has simulated: its runs are shown, compared and exported as its work, and
-/// never mixed with others.</summary>
-/// <param name="results">The results folder.</param>
-/// <param name="output">Gets the tables.</param>
-/// <param name="error">Told of records that cannot be read.</param>
-public sealed class OlderRuns(string results, TextWriter output, TextWriter error)
-{
-    /// <summary>Shows the runs of a program, scenario by scenario, and writes their figures as files.</summary>
-    /// <param name="build">The program's fingerprint.</param>
-    /// <param name="files">What it has left.</param>
-    public int Show(string build, IReadOnlyList<StoredFile> files)
-    {
-        string program = $"flowsim build {Build.ShortOf(build)}";
-        List<(string Digest, RunKey Key)> known = [.. new RunNames(results).All().Concat(InBaselines()).Distinct()];
-        ILookup<string, RunKey> names = known.ToLookup(one => one.Digest, one => one.Key, StringComparer.Ordinal);
-        // As the file had them, its baseline first.
-        List<string> sets = [.. known.Select(one => one.Key.Set).Distinct(StringComparer.Ordinal)];
-        Measurement[] runs = [.. files.Where(file => file.Kind == Stored.Run).SelectMany(file => Read(file, names))
-            .OrderBy(run => sets.IndexOf(run.Key.Set)).ThenBy(run => run.Key.Seed)];
-        string folder = Path.Combine(results, $"by-{Build.ShortOf(build)}");
-        output.Write($"{results}: {Count(runs.Length, "run")} by {program}, as it left them\n");
-        foreach (IGrouping<string, Measurement> scenario in runs
-            .GroupBy(run => run.Key.Scenario, StringComparer.Ordinal)
-            .OrderBy(scenario => scenario.Key, StringComparer.Ordinal))
-        {
-            Measurement[] made = [.. scenario.DistinctBy(run => run.Key)];
-            var judged = JudgedStudy.Of(made, Criteria.Usual);
-            SummaryTable table = judged.Study.Sets.Count == 1
-                ? SummaryTable.Of(judged.Study)
-                : CompareTable.Of(judged, metric => judged.Study.Metrics
-                    .Any(comparison => comparison.Metric == metric && SummaryTable.IsListed(comparison)));
-            output.Write("\n");
-            table.WriteText(output);
-            Write(Path.Combine(folder, scenario.Key), scenario.Key, program, table, judged, made);
-        }
-
-        foreach (StoredFile broken in files.Where(file => file.Kind == Stored.Violation))
-        {
-            using JsonDocument said = JsonDocument.Parse(File.ReadAllBytes(broken.Path));
-            output.Write($"\n{said.RootElement.GetProperty("violation").GetString()}\n"
-                + $"  it was seen with: {said.RootElement.GetProperty("replay").GetString()}\n");
-        }
-
-        if (runs.Length > 0) output.Write($"\nthe same as files, with every run and every view: {folder}\n");
-        return ExitCode.Ok;
-    }
-
-    /// <summary>What nights called their runs.</summary>
-    private IEnumerable<(string Digest, RunKey Key)> InBaselines() =>
-        Directory.EnumerateFiles(results, "*.baseline", SearchOption.AllDirectories).Order(StringComparer.Ordinal)
-            .SelectMany(Nights.RunsOf).Select(run => (run.Digest, run.Key));
-
-    private IEnumerable<Measurement> Read(StoredFile file, ILookup<string, RunKey> names)
-    {
-        try
-        {
-            return [.. file.Read().SelectMany(record => Named(record, [.. names[record.Digest]]))];
-        }
-        catch (InvalidDataException unreadable)
-        {
-            error.Write($"{file.Path}: not shown ({unreadable.Message})\n");
-            return [];
-        }
-    }
-
-    private static IEnumerable<Measurement> Named(RunRecord record, RunKey[] known) =>
-        record.IsNamed || known.Length == 0 ? [record.Measurement]
-            : known.Select(key => record.Measurement with { Key = key });
-
-    private void Write(string folder, string scenario, string program, SummaryTable table, JudgedStudy judged,
-        IReadOnlyList<Measurement> runs)
-    {
-        Directory.CreateDirectory(folder);
-        ReportFolder reports = new(folder, "records", scenario, hasFigures: false) { Program = program };
-        reports.Text("runs.csv", text => CsvFiles.Today.Runs(text, runs));
-        reports.Text("views.csv", text => CsvFiles.Today.Views(text, runs));
-        reports.Page("summary.md", table);
-        if (judged.Study.Sets.Count > 1)
-            reports.Text("compare.csv", text => CsvFiles.Today.Compare(text, judged, runs));
-        if (RatesTable.Of(runs) is not null)
-            reports.Text("divergence.csv", text => CsvFiles.Today.Divergence(text, runs));
-        foreach (string warning in reports.Warnings) error.Write(warning + "\n");
-    }
-
-    private static string Count(int number, string what) =>
-        FormattableString.Invariant($"{number:N0} {what}{(number == 1 ? "" : "s")}");
 }

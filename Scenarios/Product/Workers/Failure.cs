@@ -15,13 +15,18 @@ public sealed record Failure(
 
     /// <summary>What a worker answers to an order of another build.</summary>
     public static readonly Failure OtherBuild =
-        new("worker lost: the program was replaced while its runs were being made", null, "", IsLost: true);
+        new("worker lost: the FlowSim build was replaced during the simulation", null, "", IsLost: true);
 
     /// <summary>The stack trace, or nothing if it was not asked for.</summary>
     public string Trace => Environment.GetEnvironmentVariable(TraceVariable) is "1" ? Details + "\n" : "";
 
-    /// <summary>A violation, or a mistake in FlowSim.</summary>
-    public static Failure Of(Exception failure) => new(
+    /// <summary>A violation, a mistake in FlowSim, or a lack of memory, which is neither.</summary>
+    public static Failure Of(Exception failure) => failure.GetBaseException() is OutOfMemoryException
+        ? new("out of memory: finished runs are cached; repeat the command with more memory, fewer --workers or a "
+            + "smaller study", null, failure.ToString(), IsLost: true)
+        : OfFault(failure);
+
+    private static Failure OfFault(Exception failure) => new(
         ScenarioException.OneLine(failure is InvariantViolation
             ? $"invariant violated: {failure.Message}"
             : $"internal error: {failure.GetType().Name}: {failure.Message}"),
@@ -32,6 +37,6 @@ public sealed record Failure(
     /// <param name="lost">How it was lost.</param>
     /// <param name="work">What it was doing.</param>
     public static Failure Of(WorkerLostException lost, string work) => new(
-        ScenarioException.OneLine($"worker lost: the process that made {work} {lost.Message}"), null, lost.Said,
+        ScenarioException.OneLine($"worker lost: the process that simulated {work} {lost.Message}"), null, lost.Said,
         IsLost: true);
 }

@@ -202,7 +202,7 @@ public sealed class Worker : IDisposable
         int signal = process.ExitCode - SignalBase;
         if (signal is Interrupt or Terminate) return new OperationCanceledException();
         string how = signal > 0
-            ? FormattableString.Invariant($"ended by signal {signal}; is memory short?")
+            ? FormattableString.Invariant($"ended by signal {signal}; it may have run out of memory")
             : FormattableString.Invariant($"ended with exit code {process.ExitCode}");
         lock (said) return new WorkerLostException(how, said.ToString());
     }

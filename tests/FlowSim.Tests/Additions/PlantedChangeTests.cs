@@ -33,11 +33,11 @@ public sealed class PlantedChangeTests
         using Tiny tiny = new(Outage);
         string output = Diff(tiny.Scenario, AdditionsBuild.Sources);
         Assert.That(output, Does.Match("""
-            ^tiny, set base, seed 1: the programs part in view \d+
-            older program:  (\S+ s  consensus-00\d \(\S+\) sets its view timer to )\d+\.\d{6} s
-            this program:   \1\d+\.\d{6} s
+            ^tiny, set base, seed 1: the traces first differ in view \d+
+            older build:  (\S+ s  consensus-00\d \(\S+\) sets its view timer to )\d+\.\d{6} s
+            this build:   \1\d+\.\d{6} s
 
-            How they explain the view; - only the older program says, \+ only this one:
+            Explanation of the view \(- older build only, \+ this build only\):
               View \d+ starts at .*
             """));
         Assert.That(output, Does.Match(@"\n- consensus-00\d .*\n\+ consensus-00\d "));
@@ -49,9 +49,9 @@ public sealed class PlantedChangeTests
     {
         using Tiny tiny = new();
         Assert.That(Diff(tiny.Scenario, AdditionsBuild.Sources), Does.Match("""
-            ^tiny, set base, seed 1: every message is the same, but figures differ
-              finality-p99: \d\.\d+ in the older program, \d\.\d+ in this one
-              first-block: \d\.\d+ in the older program, nothing in this one
+            ^tiny, set base, seed 1: the traces are identical, but these values differ
+              finality-p99: \d\.\d+ in the older build, \d\.\d+ in this one
+              first-block: \d\.\d+ in the older build, none in this one
 
             """));
     }
@@ -79,7 +79,7 @@ public sealed class PlantedChangeTests
                 sources.Build(isStrict: false);
                 string output = Diff(Path.Combine(Repository.Root, "docs/examples/every-rule.yaml"), sources);
                 TestContext.Progress.WriteLine($"{change}: {output.Split('\n')[0]}");
-                Assert.That(output, Does.Match("^.*: the programs part in view |^.*: every message is the same, but "),
+                Assert.That(output, Does.Match("^.*: the traces first differ in view |^.*: the traces are ident"),
                     change.Name);
                 change.OutOf(sources);
             }

@@ -90,7 +90,8 @@ public sealed class DivergenceOutputTests
         Dictionary<string, string> first = cases.First(row => row["diverged"] is "1");
         string timeline = tiny.Call("replay", "--set", first["set"], "--seed", first["seed"]).Output;
         Assert.That(Regex.Count(timeline,
-            $"DIVERGED {first["node"]}: first wrong block at height {first["first-wrong-height"]} "), Is.EqualTo(2));
+            $"DIVERGED {first["node"]}: first incorrect result at height {first["first-wrong-height"]} "),
+            Is.EqualTo(2));
     }
 
     [Test]

@@ -42,8 +42,8 @@ public sealed class ExportTests
         using StringWriter output = new();
         CommandLine.Run(["export", "parquet", tiny.Scenario, "--out", tiny.Results, "--to", folder], output, output);
         Assert.That(output.ToString(), Does.Contain("with 4 of 8 runs").And
-            .EndsWith("\nnot on record: tiny, set slow (2 runs); tiny@away, set slow (2 runs); "
-                + $"'flowsim run {tiny.Scenario}' makes them\n"));
+            .EndsWith("\nnot cached: tiny, set slow (2 runs); tiny@away, set slow (2 runs). "
+                + $"To simulate them: flowsim run {tiny.Scenario} --out {tiny.Results}\n"));
     }
 
     [Test]
@@ -134,15 +134,16 @@ public sealed class ExportTests
         Assert.That(open.Values, Has.Exactly(5).Items.And.All.Zero);
     }
 
-    [TestCase("paquet", "out", "export: there is no format 'paquet'; allowed: parquet, openmetrics, perfetto "
+    [TestCase("paquet", "out", "export: unknown format 'paquet'; allowed: parquet, openmetrics, perfetto "
         + "(did you mean 'parquet'?)")]
     [TestCase("parquet", "s.yaml", "--to: 'TO' is a file; name a folder")]
-    [TestCase("parquet", "out", "RESULTS has no run of FILE by this program; 'flowsim run FILE' makes them")]
+    [TestCase("parquet", "out",
+        "RESULTS has no runs of FILE by this build. Simulate them first: flowsim run FILE --out RESULTS")]
     [TestCase("openmetrics", ".", "--to: 'TO' is a directory; name a file")]
     [TestCase("openmetrics", "s.yaml", "--to: 'TO' does not end in .openmetrics; write 'TO.openmetrics'")]
     [TestCase("perfetto", "s.yaml", "--to: 'TO' does not end in .pftrace; write 'TO.pftrace'")]
-    [TestCase("perfetto", "out.pftrace", "this names 4 runs and one is needed; "
-        + "add --set (base, slow) and --seed (1, 2)")]
+    [TestCase("perfetto", "out.pftrace", "4 runs match; "
+        + "select one with --set (base, slow) and --seed (1, 2)")]
     public void What_cannot_be_exported_costs_a_line(string format, string to, string problem)
     {
         using Tiny tiny = new();

@@ -78,7 +78,7 @@ public sealed class ReleasedTests
         then.Call(["sensitivity", .. file, "--scenario", "pace"]);
         (int code, _, string error) = then.Call(["check", .. file]);
         Assert.That(code, Is.AnyOf(ExitCode.Ok, ExitCode.ExpectationMissed), error);
-        Assert.That(error, Does.Not.Contain("no line of a baseline").And.Not.Contain("another version"));
+        Assert.That(error, Does.Not.Contain("invalid line in the baseline").And.Not.Contain("another version"));
         foreach (string name in Release.Offered(Release.Second, "file"))
         {
             Assert.That(File.Exists(Path.Combine(results, name)), Is.True, name);
@@ -136,9 +136,11 @@ public sealed class ReleasedTests
         // New runs lie beside them, and are never mixed with them.
         string file = then.PathOf(commit == Release.First ? "sample.yaml" : "nightly.yaml");
         string said = then.Call("run", file, "--out", results, "--workers", "1", "--scenario", scenario).Output;
-        Assert.That(said.Split('\n')[0], Does.Contain($"runs by flowsim build {program} are on record"));
-        Assert.That(then.Call("records", "--out", results, "--program", program).Output,
-            Is.EqualTo(output), "the names of old runs outlive the tables that had them");
+        Assert.That(said.Split('\n')[0], Does.Contain($"cached runs of flowsim build {program}"));
+        Directory.Delete(Path.Combine(results, $"by-{program}"), recursive: true);
+        then.Call("records", "--out", results, "--program", program);
+        Assert.That(File.ReadAllLines(Path.Combine(results, $"by-{program}", scenario, "runs.csv")),
+            Is.EqualTo(now), "the names of old runs outlive the tables that had them");
 
         static string[] Cells(string[] lines, string column)
         {
@@ -187,7 +189,7 @@ public sealed class ReleasedTests
         (int code, string output, string error) =
             then.Call("unpack", then.PathOf("nightly.zip"), "--to", then.PathOf("b"));
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
-        Assert.That(output, Does.Contain("every file is as it was packed"));
+        Assert.That(output, Does.Contain("all checksums match"));
         Baseline baseline = BaselineText.Read(
             InputFile.Read(then.PathOf("nightly.baseline"), "nightly.baseline", said => new ScenarioException(said)));
         Assert.That(baseline.Runs, Has.Count.EqualTo(6));

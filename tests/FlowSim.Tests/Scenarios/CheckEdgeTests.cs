@@ -8,15 +8,16 @@ public sealed class CheckEdgeTests : AcceptedNight
     {
         Edit(Baseline, "seed ", "sed ");
         (int code, _, string error) = Check();
-        Assert.That((code, error), Is.EqualTo((ExitCode.BadInput, $"{Baseline}:13:1: this is no line of a baseline; "
-            + "restore the file from version control, or rename it and accept tonight's runs with --accept\n")));
+        Assert.That((code, error), Is.EqualTo((ExitCode.BadInput, $"{Baseline}:13:1: invalid line in the "
+            + "baseline file; restore the file from version control, or delete it and create a new one with "
+            + "--accept\n")));
     }
 
     [Test]
     public void A_baseline_that_was_cut_off_is_refused()
     {
         File.WriteAllLines(Baseline, File.ReadAllLines(Baseline)[..^2]);
-        Assert.That(Check().Error, Does.Contain("this is no whole baseline; restore the file"));
+        Assert.That(Check().Error, Does.Contain("the baseline file is truncated; restore the file"));
     }
 
     [Test]
@@ -27,7 +28,7 @@ public sealed class CheckEdgeTests : AcceptedNight
         int code = CommandLine.Run(
             ["check", Night.Scenario, "--out", Night.Results, "--workers", "1"], output, error, columns: 200);
         Assert.That(error.ToString(), Does.Contain("records are gone since their runs were made")
-            .And.Contain("this night is not judged"));
+            .And.Contain("check incomplete"));
         Assert.That(code, Is.EqualTo(ExitCode.InputOutputFailure));
     }
 
@@ -56,7 +57,7 @@ public sealed class CheckEdgeTests : AcceptedNight
         Edit(Night.Scenario, "seeds: 1..2", "seeds: 1..40");
         (int code, _, string error) = Check("--budget", "1ns", "--accept", "anything");
         Assert.That(code, Is.EqualTo(ExitCode.InputOutputFailure));
-        Assert.That(error, Does.Contain("the budget is used up before all runs were made"));
+        Assert.That(error, Does.Contain("the time limit (--budget) was reached"));
         Assert.That(Read().Accepted, Has.Count.EqualTo(1));
     }
 
@@ -91,7 +92,7 @@ public sealed class CheckEdgeTests : AcceptedNight
         (int code, _, string error) = Check("--new-seeds", "9", "--night", "2026-12-24");
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
         Assert.That(error, Does.Match(
-            @"tiny, set base, seed 2026122400\d: the chain stopped; to see why: flowsim shrink \S+ --scenario tiny "));
+            @"tiny, set base, seed 2026122400\d: finalization halted; to reduce it: flowsim shrink \S+ --scenario "));
 
         Edit(Night.Scenario, "count: 1", "count: 3");
         Check("--accept", "three leave");
@@ -106,7 +107,7 @@ public sealed class CheckEdgeTests : AcceptedNight
         Edit(Night.Scenario, "hotstuff-min-timeout: 3s", "hotstuff-min-timeout: 900ms");
         Check("--night", "2026-12-24");
         Check("--night", "2026-12-25");
-        Assert.That(Check("--night", "2026-12-26").Error, Does.Contain("since the night of 2026-12-24"));
+        Assert.That(Check("--night", "2026-12-26").Error, Does.Contain("since 2026-12-24"));
     }
 
     /// <summary>Deletes all records when the last run is said to be done, before they are read for reports.</summary>

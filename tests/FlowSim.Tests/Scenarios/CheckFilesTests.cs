@@ -26,9 +26,9 @@ public sealed class CheckFilesTests
         Assert.That(suites.Descendants("testcase").Select(test => $"{test.Attribute("classname")!.Value} "
             + test.Attribute("name")!.Value), Is.EqualTo(new[] { "tiny base", "tiny slow" }));
         Assert.That(suites.Descendants("failure").Concat(suites.Descendants("error")), Is.Empty);
-        Assert.That(Text("check.md"), Is.EqualTo("### s.yaml: unchanged: 4 runs are as in s.baseline\n"));
+        Assert.That(Text("check.md"), Is.EqualTo("### s.yaml: unchanged: 4 runs match s.baseline\n"));
         Assert.That(Json("unchanged").GetBoolean(), Is.True);
-        Assert.That(Page, Does.Match(@"<p id=""news"">Night of \d{4}-\d\d-\d\d: unchanged: 4 runs are as in ")
+        Assert.That(Page, Does.Match(@"<p id=""news"">Check of \d{4}-\d\d-\d\d: unchanged: 4 runs match ")
             .And.Not.Contain("<ul id=\"changes\""));
     }
 
@@ -43,19 +43,19 @@ public sealed class CheckFilesTests
         XElement failure = suites.Descendants("failure").Single();
         Assert.That(failure.Parent!.Attribute("name")!.Value, Is.EqualTo("slow"));
         Assert.That(failure.Value, Does.StartWith(failure.Attribute("message")!.Value)
-            .And.Contain("lost-views [per 1000]: before ").And.Contain("expectation missed: mean-view-time"));
-        Assert.That(Text("check.md"), Does.StartWith("### s.yaml: 2 of 4 runs are not as in s.baseline; missed ")
-            .And.Contain("\n- tiny, set slow: 2 of 2 runs went another way").And.Contain("| lost-views [per 1000] ")
+            .And.Contain("lost-views [per 1000]: baseline ").And.Contain("expectation missed: mean-view-time"));
+        Assert.That(Text("check.md"), Does.StartWith("### s.yaml: 2 of 4 runs differ from s.baseline; missed ")
+            .And.Contain("\n- tiny, set slow: traces differ in 2 of 2 runs").And.Contain("| lost-views [per 1000] ")
             .And.Contain("expectation missed: mean-view-time").And.Contain("--accept"));
         Assert.That(Json("runs").EnumerateArray().Select(run => run.GetProperty("state").GetString()),
             Is.EqualTo(new[] { "unchanged", "unchanged", "changed", "changed" }));
         Assert.That(Json("moved").EnumerateArray().Select(figure => figure.GetProperty("metric").GetString()),
             Has.Member("local-timeouts"));
-        Assert.That(Page, Does.Contain("""<p id="news" class="worse">Night of 2026-12-24: 2 of 4 runs are not """)
+        Assert.That(Page, Does.Contain("""<p id="news" class="worse">Check of 2026-12-24: 2 of 4 runs differ """)
             .And.Match("<ul id=\"changes\" data-opens=\"tiny\"><li>tiny, set slow: missed the expected "
                 + "mean-view-time ≥ 0.5 ≤ 0.6 in \\d runs?</li>"
-                + "<li>s.yaml:14 now says &#39;hotstuff-min-timeout: 500ms&#39;, and said &#39;hotstuff-min-timeout: ")
-            .And.Match(@"<figcaption>[^<]+ \(set slow\)</figcaption><svg [^>]+>.*before.*<circle.*tonight.*<circle"));
+                + "<li>s.yaml:14 is now &#39;hotstuff-min-timeout: 500ms&#39; \\(was &#39;hotstuff-min-timeout: ")
+            .And.Match(@"<figcaption>[^<]+ \(set slow\)</figcaption><svg [^>]+>.*before.*<circle.*now.*<circle"));
     }
 
     [Test]
@@ -64,7 +64,7 @@ public sealed class CheckFilesTests
         Edit("max: 1.5", "max: 0.6");
         Check();
         Assert.That(Page, Does.Contain("data-opens=\"tiny\"><li>tiny, set slow: missed the expected "
-            + "mean-view-time ≥ 0.5 ≤ 0.6 in 2 runs</li><li>s.yaml:16 now says &#39;- { metric: mean-view-time"));
+            + "mean-view-time ≥ 0.5 ≤ 0.6 in 2 runs</li><li>s.yaml:16 is now &#39;- { metric: mean-view-time"));
     }
 
     [Test]
@@ -73,8 +73,8 @@ public sealed class CheckFilesTests
         Edit("seeds: 1..2", "seeds: 1..40");
         Assert.That(Check("--budget", "1ns"), Is.EqualTo(ExitCode.InputOutputFailure));
         Assert.That(XDocument.Parse(Text("check.xml")).Descendants("error").Single().Value,
-            Is.EqualTo("not all runs were made, so this night is not judged"));
-        Assert.That(Text("check.md"), Does.Contain("**not all runs were made, so this night is not judged**"));
+            Is.EqualTo("check incomplete: some runs were not simulated"));
+        Assert.That(Text("check.md"), Does.Contain("**check incomplete: some runs were not simulated**"));
         Assert.That((Json("unchanged").GetBoolean(), Json("unjudged").GetString()),
             Is.EqualTo((false, "not all runs were made, so this night is not judged")));
     }
@@ -112,8 +112,8 @@ public sealed class CheckFilesTests
             Baseline.None with { Runs = [Line("a", "block-rate")] },
             [new ComparedRun(Line("a", "block-rate"), Line("b", now), now.Length == 0 ? ["block-rate"] : [], false)],
             [], []));
-        Assert.That(Answer("block-rate"), Does.EndWith("; no figure moved beyond its margin"));
-        Assert.That(Answer(), Does.EndWith("; no longer measured: 1 figure"));
+        Assert.That(Answer("block-rate"), Does.EndWith("; no metric changed by more than its margin"));
+        Assert.That(Answer(), Does.EndWith("; no longer measured: 1 metric"));
     }
 
     [Test]

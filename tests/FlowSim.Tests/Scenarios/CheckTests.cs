@@ -30,7 +30,7 @@ public sealed class CheckTests : AcceptedNight
     {
         (int code, string output, string error) = Check();
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
-        Assert.That(output, Does.Contain("unchanged: 4 runs are as in s.baseline\n"));
+        Assert.That(output, Does.Contain("unchanged: 4 runs match s.baseline\n"));
     }
 
     [Test]
@@ -67,8 +67,8 @@ public sealed class CheckTests : AcceptedNight
         Edit(Night.Scenario, "hotstuff-min-timeout: 3s", "hotstuff-min-timeout: 900ms");
         (int code, _, string error) = Check();
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
-        Assert.That(error, Does.Contain("2 of 4 runs are not as in s.baseline")
-            .And.Contain("tiny, set slow: 2 of 2 runs went another way").And.Contain("local-timeouts"));
+        Assert.That(error, Does.Contain("2 of 4 runs differ from s.baseline")
+            .And.Contain("tiny, set slow: traces differ in 2 of 2 runs").And.Contain("local-timeouts"));
         Assert.That(Check("--accept", "shorter timeouts").Code, Is.EqualTo(ExitCode.Ok));
         Assert.That(Check().Code, Is.EqualTo(ExitCode.Ok));
         Assert.That(File.ReadAllText(Baseline), Does.Contain(": shorter timeouts\n"));
@@ -85,8 +85,8 @@ public sealed class CheckTests : AcceptedNight
     public void The_file_is_said_to_have_changed_and_how()
     {
         Edit(Night.Scenario, "hotstuff-min-timeout: 3s", "hotstuff-min-timeout: 900ms");
-        Assert.That(Check().Error, Does.Contain("tiny, set slow: the file says --hotstuff-min-timeout=900ms "
-            + "in place of --hotstuff-min-timeout=3000ms\n"));
+        Assert.That(Check().Error, Does.Contain("tiny, set slow: the file has --hotstuff-min-timeout=900ms "
+            + "instead of --hotstuff-min-timeout=3000ms\n"));
     }
 
     [Test]
@@ -101,7 +101,7 @@ public sealed class CheckTests : AcceptedNight
                     hotstuff-min-timeout: 3s
                   - name: slow
             """);
-        Assert.That(Check().Error, Does.Contain("4 of 4 runs are not as in s.baseline"));
+        Assert.That(Check().Error, Does.Contain("4 of 4 runs differ from s.baseline"));
     }
 
     [Test]
@@ -110,9 +110,9 @@ public sealed class CheckTests : AcceptedNight
         Edit(Night.Scenario, "warmup-views: 5",
             "warmup-views: 5\n    faults: [ { crash: { role: consensus, share: 60% }, during: 0s.. } ]");
         File.Delete(Baseline);
-        Assert.That(Check().Error, Does.Contain("tiny, set base: the chain stopped in 2 runs\n"));
-        Assert.That(Check("--accept", "dead").Output, Does.Contain("tiny, set base: the chain stopped in 2 runs\n"));
-        Assert.That(Check().Output, Does.Contain("; as accepted, the chain stopped in 4"));
+        Assert.That(Check().Error, Does.Contain("tiny, set base: finalization halted in 2 runs\n"));
+        Assert.That(Check("--accept", "dead").Output, Does.Contain("tiny, set base: finalization halted in 2 runs\n"));
+        Assert.That(Check().Output, Does.Contain("; accepted earlier: finalization halted in 4"));
     }
 
     [Test]
@@ -145,7 +145,7 @@ public sealed class CheckTests : AcceptedNight
         Check("--accept", "conditions");
         File.WriteAllText(Night.Scenario, Tiny.Text);
         Assert.That(Check("--scenario", "tiny").Error,
-            Does.Contain("tiny@cut, set slow: 2 runs are no longer asked for"));
+            Does.Contain("tiny@cut, set slow: 2 runs are no longer in the file"));
     }
 
     [Test]
@@ -153,14 +153,15 @@ public sealed class CheckTests : AcceptedNight
     {
         using Tiny judged = new(Judged);
         string[] alone = ["--workers", "1"];
-        Assert.That(judged.Call("check", [.. alone, "--accept", "first"]).Output, Does.Not.Contain("turn"));
+        Assert.That(judged.Call("check", [.. alone, "--accept", "first"]).Output,
+            Does.Not.Contain("reverses"));
         string text = File.ReadAllText(judged.Scenario);
         File.WriteAllText(judged.Scenario, text.Replace("    margins: { wait-to-finality-p99: 60s }\n", "",
             StringComparison.Ordinal));
         (int code, _, string error) = judged.Call("check", alone);
         Assert.That(judged.Run().Code, Is.EqualTo(code), "run and check agree");
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed), error);
-        Assert.That(error, Does.Contain("a verdict turns in another world"));
+        Assert.That(error, Does.Contain("a model variant reverses a verdict"));
         Assert.That(judged.Call("check", [.. alone, "--accept", "so be it"]).Code, Is.EqualTo(ExitCode.Ok));
         Assert.That(judged.Call("check", alone).Code, Is.EqualTo(ExitCode.Ok));
     }
@@ -174,7 +175,7 @@ public sealed class CheckTests : AcceptedNight
             (int code, _, string error) = Check();
             Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
             Assert.That(error, Does.Contain("expectation missed: mean-view-time of set slow, seed 1")
-                .And.Contain("missed the expected mean-view-time ≥ 0.5 ≤ 0.6 in 2 runs, and did not before"));
+                .And.Contain("missed the expected mean-view-time ≥ 0.5 ≤ 0.6 in 2 runs, not in the baseline"));
         }
 
         Check("--accept", "we know");
@@ -186,7 +187,7 @@ public sealed class CheckTests : AcceptedNight
     {
         Edit(Night.Scenario, "seeds: 1..2", "seeds: 2..3");
         string error = Check().Error;
-        Assert.That(error, Does.Contain("tiny, set base: 1 run is new").And.Contain("1 run is no longer asked for"));
+        Assert.That(error, Does.Contain("tiny, set base: 1 run is new").And.Contain("1 run is no longer in the file"));
     }
 
     [Test]
@@ -197,7 +198,7 @@ public sealed class CheckTests : AcceptedNight
         string digits = gaps[0].ToString(CultureInfo.InvariantCulture);
         Edit(Baseline, digits, digits + "1");
         Assert.That(Check().Error,
-            Does.Contain("tiny, set base: 1 of 2 runs went as before, but are measured otherwise: view-time-p50"));
+            Does.Contain("tiny, set base: metrics differ in 1 of 2 runs with identical traces: view-time-p50"));
     }
 
     [Test]

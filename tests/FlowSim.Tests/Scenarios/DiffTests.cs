@@ -3,7 +3,7 @@ using System.Threading;
 
 namespace FlowSim.Tests.Scenarios;
 
-/// <summary>The verb <c>diff</c>, but for the older program, and how it says what changed.</summary>
+/// <summary>The verb <c>diff</c>, but for the older build, and how it says what changed.</summary>
 public sealed class DiffTests
 {
     private static readonly string Program = typeof(CommandLine).Assembly.Location;
@@ -25,8 +25,8 @@ public sealed class DiffTests
             Sentences = ["It went well.", "x leads it.", "Few vote."],
         };
         Assert.That(after.Since(Before), Is.EqualTo([
-            "older program:  2 s  x votes", "this program:   2 s  x waits", "",
-            "How they explain the view; - only the older program says, + only this one:",
+            "older build:  2 s  x votes", "this build:   2 s  x waits", "",
+            "Explanation of the view (- older build only, + this build only):",
             "  It went well.", "  x leads it.", "- All vote.", "+ Few vote."]));
     }
 
@@ -35,8 +35,8 @@ public sealed class DiffTests
     {
         ViewStory after = Before with { Deeds = [Before.Deeds[0], new("c", "2 s  x votes")] };
         Assert.That(after.Since(Before), Is.EqualTo([
-            "in both, but not with the same content:  1 s  x starts", "",
-            "Both explain the view alike:", "  It went well.", "  x leads it.", "  All vote."]));
+            "same event, different content:  1 s  x starts", "",
+            "Both builds explain the view the same way:", "  It went well.", "  x leads it.", "  All vote."]));
     }
 
     [Test]
@@ -52,9 +52,9 @@ public sealed class DiffTests
         """{"build":"a","metrics":{"same":1,"other":2,"gone":3},"finality":{"perMillisecond":[1,2,3]}}""",
         """{"build":"b","metrics":{"same":1,"other":4,"new":5},"finality":{"perMillisecond":[1,5,6]}}"""u8.ToArray())
             .Select(figure => figure.ToString()), Is.EqualTo([
-                "other: 2 in the older program, 4 in this one", "gone: 3 in the older program, nothing in this one",
-                "new: nothing in the older program, 5 in this one",
-                "finality.perMillisecond[1]: 2 in the older program, 5 in this one"]));
+                "other: 2 in the older build, 4 in this one", "gone: 3 in the older build, none in this one",
+                "new: none in the older build, 5 in this one",
+                "finality.perMillisecond[1]: 2 in the older build, 5 in this one"]));
 
     [Test]
     public void A_view_is_told_from_its_first_entry_to_the_next_ones()
@@ -83,7 +83,7 @@ public sealed class DiffTests
     {
         using Tiny tiny = new();
         Assert.That(Diff(tiny, Program), Is.EqualTo((ExitCode.Ok,
-            "no difference: 4 runs are the same in both programs, in every message and figure\n", "")));
+            "no difference in 4 runs: both builds give the same traces and metrics\n", "")));
     }
 
     [Test]
@@ -92,17 +92,17 @@ public sealed class DiffTests
         using Tiny tiny = new();
         string folder = Path.GetDirectoryName(tiny.Scenario)!;
         Assert.That(Diff(tiny, "nowhere"), Is.EqualTo((ExitCode.BadInput, "",
-            "--older: there is no program 'nowhere'\n")));
+            "--older: 'nowhere' not found\n")));
         Assert.That(Diff(tiny, folder), Is.EqualTo((ExitCode.BadInput, "",
             $"--older: {folder} has no flowsim.dll; build it there with 'dotnet build -c Release Scenarios'\n")));
     }
 
     [TestCase("echo \"flowsim: unknown verb 'trail'; allowed: run\" >&2; exit 2", ExitCode.BadInput,
-        "--older: OLDER is too old to be compared; take the first version that has 'flowsim diff', or a later one")]
+        "--older: OLDER is too old to be compared; use a build that has 'flowsim diff'")]
     [TestCase("echo 's.yaml:3:5: unknown key' >&2; exit 2", ExitCode.BadInput,
-        "--older: OLDER refuses: s.yaml:3:5: unknown key")]
+        "--older: OLDER failed: s.yaml:3:5: unknown key")]
     [TestCase("echo short of memory >&2; exit 137", ExitCode.InputOutputFailure,
-        "the older program OLDER ended with exit code 137: short of memory")]
+        "the older build OLDER ended with exit code 137: short of memory")]
     [Platform("Linux,MacOsX")]
     [UnsupportedOSPlatform("windows")]
     public void An_older_program_that_does_not_answer_is_one_line(string script, int code, string line)
@@ -115,11 +115,30 @@ public sealed class DiffTests
             StringComparison.Ordinal)}\n")));
     }
 
-    private static (int Code, string Output, string Error) Diff(Tiny tiny, string older)
+    /// <summary>The older build is this one with other digests, as release 19dbc6b9 has for the same run.</summary>
+    [TestCase("ffec01a75119", "", "no difference in 1 run")]
+    [TestCase("ffec01a75119", "s/\"block-rate\":[^,]*/\"block-rate\":7/", "comparable)\n  block-rate: 7 in the older")]
+    [TestCase("f2f027fa3871", "", "the traces first differ in view 1")]
+    [Platform("Linux,MacOsX")]
+    [UnsupportedOSPlatform("windows")]
+    public void Digests_of_an_older_kind_are_no_difference(string build, string edit, string expected)
+    {
+        using Tiny tiny = new();
+        string older = tiny.PathOf("older");
+        File.WriteAllText(older, $$"""
+            #!/bin/sh
+            [ "$1" = --version ] && exec echo 'flowsim 0.1.0 (build {{build}})'
+            dotnet '{{Program}}' "$@" | sed -E -e 's/^[0-9a-f]{8}/00000000/' -e '{{edit}}'
+            """);
+        File.SetUnixFileMode(older, UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        Assert.That(Diff(tiny, older, "--set", "base", "--seed", "1").Output, Does.Contain(expected));
+    }
+
+    private static (int Code, string Output, string Error) Diff(Tiny tiny, string older, params string[] more)
     {
         using StringWriter output = new();
         using StringWriter error = new();
-        int code = CommandLine.Run(["diff", tiny.Scenario, "--older", older], output, error);
+        int code = CommandLine.Run(["diff", tiny.Scenario, "--older", older, .. more], output, error);
         return (code, output.ToString(), error.ToString());
     }
 }

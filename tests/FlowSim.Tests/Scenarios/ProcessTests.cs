@@ -67,7 +67,8 @@ public sealed class ProcessTests
         (int code, _, string error) = Start("", "run s.yaml --out results --workers 2", tiny,
             process => Signal(Family.AwaitChild(process), "KILL"));
         Assert.That(error, Does.Match(
-            @"^worker lost: the process that made tiny, set \w+, seed \d ended by signal 9; is memory short\?\n$"));
+            @"^worker lost: the process that simulated tiny, set \w+, seed \d ended by signal 9; "
+            + @"it may have run out of memory\n$"));
         Assert.That(code, Is.EqualTo(ExitCode.InputOutputFailure));
         Assert.That(tiny.Records(), Has.Count.EqualTo(3));
         Assert.That(tiny.Leftovers(), Is.Empty);
@@ -179,7 +180,7 @@ public sealed class ProcessTests
         string baseline = tiny.PathOf("s.baseline");
         File.WriteAllText(baseline, Regex.Replace(File.ReadAllText(baseline), "[0-9a-f]{32}", new string('0', 32)));
         Assert.That(Start("", check, tiny).Error,
-            Does.Contain("tiny, set base, seed 1 is the same in the program of the last quiet night: "));
+            Does.Contain("tiny, set base, seed 1: the build of the last passing check agrees"));
 
         // It is asked too if somebody changed the file, as the program may have changed the same run.
         Start("", $"{check} --accept restored", tiny);
@@ -188,7 +189,7 @@ public sealed class ProcessTests
         File.WriteAllText(tiny.Scenario, Tiny.Text.Replace("timeout: 3s", "timeout: 900ms", StringComparison.Ordinal));
         (int code, _, string error) = Start("", check, tiny);
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed), error);
-        Assert.That(error, Does.Contain("tiny, set slow, seed 1 is the same in the program of the last quiet night: "));
+        Assert.That(error, Does.Contain("tiny, set slow, seed 1: the build of the last passing check agrees"));
     }
 
     /// <inheritdoc cref="Reports_that_do_not_fit_cost_the_exit_code"/>

@@ -128,8 +128,8 @@ public sealed class RecordTests
             Assert.That(damaged, Has.Count.EqualTo(i));
         }
 
-        Assert.That(damaged[1], Is.EqualTo($"{store.PathOf(Id)}: this record is damaged; it is kept as "
-            + "ab12.json.corrupt.2 and its run made again"));
+        Assert.That(damaged[1], Is.EqualTo($"{store.PathOf(Id)}: this record is damaged; it was renamed to "
+            + "ab12.json.corrupt.2 and its run counts as missing"));
         store.Publish(Record());
         Assert.That(File.ReadAllBytes(store.PathOf(Id)), Is.EqualTo(Bytes));
     }

@@ -27,7 +27,7 @@ public sealed class ReplayTests
         using Tiny tiny = new();
         string output = Run(tiny, "replay", "--seed 1 --set base --views 7..8 --node consensus-002").Output;
         string[] lines = output.Split('\n');
-        Assert.That(lines[0], Is.EqualTo("replay of tiny, set base, seed 1, as consensus-002 lives it"));
+        Assert.That(lines[0], Is.EqualTo("replay of tiny, set base, seed 1, as seen by consensus-002"));
         Assert.That(lines[1..^2], Is.Not.Empty.And.All.Matches<string>(line =>
             line!.Contains(" view 7 ", StringComparison.Ordinal)
             || line.Contains(" view 8 ", StringComparison.Ordinal)));
@@ -40,10 +40,10 @@ public sealed class ReplayTests
     {
         using Tiny tiny = new();
         Assert.That(Run(tiny, "replay", "--seed 1 --set base").Output,
-            Does.Match(@"\ndigest [0-9a-f]{32}; \S+ has no record of this run by this build\n$"));
+            Does.Match(@"\ndigest [0-9a-f]{32}; this run is not cached in \S+\n$"));
         tiny.Run("--seed", "1", "--set", "base");
         Assert.That(Run(tiny, "explain", "9 --seed 1 --set base").Output,
-            Does.Match(@"\ndigest [0-9a-f]{32} as on record\n$"));
+            Does.Match(@"\ndigest [0-9a-f]{32} matches the cached run\n$"));
         string path = Directory.EnumerateFiles(Path.Combine(tiny.Results, "records"), "*", SearchOption.AllDirectories)
             .Single();
         RunRecord record = RecordText.Read(File.ReadAllBytes(path), default);
@@ -69,19 +69,19 @@ public sealed class ReplayTests
                 + @"\+0\.000 s it builds a block on the QC of view 8"));
     }
 
-    [TestCase("replay", "", "this names 4 runs and one is needed; add --set (base, slow) and --seed (1, 2)")]
-    [TestCase("replay", "--set base", "this names 2 runs and one is needed; add --seed (1, 2)")]
-    [TestCase("explain", "9 --seed 1", "this names 2 runs and one is needed; add --set (base, slow)")]
+    [TestCase("replay", "", "4 runs match; select one with --set (base, slow) and --seed (1, 2)")]
+    [TestCase("replay", "--set base", "2 runs match; select one with --seed (1, 2)")]
+    [TestCase("explain", "9 --seed 1", "2 runs match; select one with --set (base, slow)")]
     [TestCase("replay", "--set bse", "--set bse matches no run; allowed: base, slow (did you mean 'base'?)")]
     [TestCase("replay", "--set base --seed 1 --views 9..8", "--views: 9..8 ends before it begins; write it as 8..9")]
     [TestCase("replay", "--set base --seed 1 --views x", "--views: 'x' is not a view; "
-        + "write a view or two as in 10..20")]
+        + "write a view or a range such as 10..20")]
     [TestCase("replay", "--set base --seed 1 --node consensus-01", "--node consensus-01 is not a node of the run; "
         + "allowed: consensus-001, consensus-002, consensus-003, consensus-004, consensus-005 "
         + "(did you mean 'consensus-001'?)")]
-    [TestCase("replay", "--set base --seed 1 --views 900", "view 900 is outside the run; it has the views 1 to 69")]
-    [TestCase("explain", "0 --set base --seed 1", "view 0 is outside the run; it has the views 1 to 69")]
-    [TestCase("explain", "900 --set base --seed 1", "view 900 is outside the run; it has the views 1 to 69")]
+    [TestCase("replay", "--set base --seed 1 --views 900", "view 900 is outside the run; it has views 1 to 69")]
+    [TestCase("explain", "0 --set base --seed 1", "view 0 is outside the run; it has views 1 to 69")]
+    [TestCase("explain", "900 --set base --seed 1", "view 900 is outside the run; it has views 1 to 69")]
     [TestCase("explain", "x --set base --seed 1", "VIEW: 'x' is not a whole number")]
     public void A_wrong_question_is_one_line(string verb, string words, string message)
     {

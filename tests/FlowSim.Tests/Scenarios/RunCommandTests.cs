@@ -124,8 +124,8 @@ public sealed class RunCommandTests
         File.WriteAllBytes(path, bytes);
         (int code, string output, string error) = tiny.Run(isFresh ? ["--fresh"] : []);
         Assert.That(code, Is.EqualTo(ExitCode.Ok));
-        Assert.That(error, Is.EqualTo($"{path}: this record is damaged; it is kept as "
-            + $"{Path.GetFileName(path)}.corrupt.1 and its run made again\n"));
+        Assert.That(error, Is.EqualTo($"{path}: this record is damaged; it was renamed to "
+            + $"{Path.GetFileName(path)}.corrupt.1 and its run counts as missing\n"));
         if (!isFresh) Assert.That(output, Does.Contain("1 runs simulated, 3 taken from records"));
         records.Add($"{name}.corrupt.1", Convert.ToHexString(bytes));
         Assert.That(tiny.Records(), Is.EqualTo(records));

@@ -30,8 +30,8 @@ public sealed class UpkeepTests
         Assert.That(rows.Select(row => row.Split('|', StringSplitOptions.TrimEntries)).Select(row => (row[1], row[2],
             row[6])), Is.EqualTo(new[]
             {
-                ("bbbbbbbbbbbb", "1", "stays: used within a day"), ("aaaaaaaaaaaa", "2", "goes"),
-                (Build.Hash[..12], "1", "stays: this program"),
+                ("bbbbbbbbbbbb", "1", "kept: used within a day"), ("aaaaaaaaaaaa", "2", "deleted"),
+                (Build.Hash[..12], "1", "kept: this build"),
             }));
         Assert.That(output, Does.StartWith($"{folder.PathOf("results")}: 4 runs, 0.0 MB\n")
             .And.EndWith("\n--prune would delete: 2 runs, 0.0 MB\n"));
@@ -79,7 +79,7 @@ public sealed class UpkeepTests
         Store(folder, Other, "old", daysAgo: 2);
         (int code, _, string error) = Call(folder, "records", "--prune", "--keep", "aaab");
         Assert.That((code, error), Is.EqualTo((ExitCode.BadInput,
-            "--keep: there are no records of a program 'aaab'; allowed: aaaaaaaaaaaa\n")));
+            "--keep: no cached runs of build 'aaab'; allowed: aaaaaaaaaaaa\n")));
         Assert.That(Files(folder), Has.Length.EqualTo(1));
     }
 
@@ -92,8 +92,8 @@ public sealed class UpkeepTests
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
         string words = $"{folder}/s.yaml --out {folder}/results";
         Assert.That(output, Is.EqualTo($"""
-            {folder}: s.yaml with 4 of 4 runs; every file is as it was packed
-            simulated by this program, {Build.Name}
+            {folder}: s.yaml with 4 of 4 runs; all checksums match
+            simulated by this build, {Build.Name}
               show the results:            flowsim run {words}
               simulate again and compare:  flowsim run {words} --fresh
 
@@ -137,8 +137,8 @@ public sealed class UpkeepTests
         string[] file = [folder.PathOf("s.yaml"), "--out", folder.PathOf("results")];
         Assert.That(Call(["run", .. file, "--seed", "1", "--workers", "1"]).Error, Is.Empty);
         Assert.That(Call(["pack", .. file, "--to", folder.PathOf("n.zip")]).Error, Is.EqualTo(
-            $"{file[0]}: '{rtt}' is an absolute path, which leads nowhere on another machine; write it relative to "
-            + "this file\n"));
+            $"{file[0]}: '{rtt}' is an absolute path, which will not exist on another machine; write it "
+            + "relative to this file\n"));
     }
 
     [Test]
@@ -159,15 +159,14 @@ public sealed class UpkeepTests
         string zip = Packed("o.zip");
         Edit(zip, Bundle.Name, text => text.Replace(Build.Hash, Other, StringComparison.Ordinal));
         Assert.That(Call(["unpack", zip, "--to", tiny.PathOf("o")]).Output,
-            Does.Contain($"simulated by another program, {Build.Name}; this is {Build.Name}"));
+            Does.Contain($"simulated by another build, {Build.Name}; this is {Build.Name}"));
     }
 
-    [TestCase("s.yaml", "as it was", "no longer", "'s.yaml' is damaged; get the bundle anew")]
+    [TestCase("s.yaml", "as it was", "no longer", "'s.yaml' is damaged; get a new copy")]
     [TestCase("bundle.txt", "flowsim-bundle/1", "flowsim-bundel/1",
-        "this is no bundle of FlowSim, as it has no bundle.txt of one; 'flowsim pack' makes one")]
-    [TestCase("../out.txt", "", "x", "'../out.txt' leads out of the bundle's folder; do not trust this file")]
-    [TestCase("more.txt", "", "x", "'more.txt' is missing, or not one of the files that bundle.txt names; get the "
-        + "bundle anew")]
+        "not a FlowSim bundle: it has no valid bundle.txt; create one with 'flowsim pack'")]
+    [TestCase("../out.txt", "", "x", "'../out.txt' points outside the bundle's folder; do not trust this file")]
+    [TestCase("more.txt", "", "x", "'more.txt' is missing, or not listed in bundle.txt; get a new copy")]
     public void A_wrong_bundle_costs_one_line(string entry, string old, string now, string message)
     {
         string zip = Packed("wrong.zip");
@@ -178,15 +177,15 @@ public sealed class UpkeepTests
     }
 
     [Test]
-    public void What_is_no_zip_costs_one_line() => Refused(tiny.Scenario, $"{tiny.Scenario}: this is no zip, or it is "
-        + "damaged (End of Central Directory record could not be found); get it anew\n");
+    public void What_is_no_zip_costs_one_line() => Refused(tiny.Scenario, $"{tiny.Scenario}: not a zip file, or "
+        + "damaged (End of Central Directory record could not be found); get a new copy\n");
 
     [Test]
     public void A_folder_that_is_there_stays_as_it_is()
     {
         (int code, _, string error) = Call(["unpack", Packed("d.zip"), "--to", tiny.Results]);
         Assert.That((code, error), Is.EqualTo((ExitCode.BadInput,
-            $"'{tiny.Results}' is there already; name a new folder with --to\n")));
+            $"'{tiny.Results}' already exists; name a new folder with --to\n")));
     }
 
     [Test]
@@ -195,8 +194,9 @@ public sealed class UpkeepTests
         using Written folder = new();
         (int code, _, string error) = Call(["pack", tiny.Scenario, "--out", folder.PathOf("no"), "--to",
             folder.PathOf("no.zip")]);
-        Assert.That((code, error), Is.EqualTo((ExitCode.BadInput, $"{folder.PathOf("no")} has no run of "
-            + $"{tiny.Scenario} by this program; 'flowsim run {tiny.Scenario}' makes them\n")));
+        Assert.That((code, error), Is.EqualTo((ExitCode.BadInput, $"{folder.PathOf("no")} has no runs of "
+            + $"{tiny.Scenario} by this build. Simulate them first: flowsim run {tiny.Scenario} "
+            + $"--out {folder.PathOf("no")}\n")));
         Assert.That(File.Exists(folder.PathOf("no.zip")), Is.False);
     }
 

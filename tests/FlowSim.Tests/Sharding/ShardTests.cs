@@ -45,7 +45,7 @@ public sealed class ShardTests
             """);
         (int code, _, string error) = tiny.Run("--shard", "1/2");
         Assert.That(code, Is.EqualTo(ExitCode.BadInput));
-        Assert.That(error, Does.StartWith("tiny: a search cannot be made in parts"));
+        Assert.That(error, Does.StartWith("tiny: a 'tune' search cannot be sharded"));
     }
 
     [Test]
@@ -54,11 +54,11 @@ public sealed class ShardTests
         using Tiny tiny = new();
         Make(tiny, 1, 2);
         Make(tiny, 2, 2);
-        Assert.That(Shards(tiny, "missing"), Is.EqualTo((0, "", $"all 4 runs are on record in {tiny.Results}\n")));
+        Assert.That(Shards(tiny, "missing"), Is.EqualTo((0, "", $"all 4 runs are cached in {tiny.Results}\n")));
         string file = Path.Combine(tiny.Results, "records", "2-of-2.shard");
         byte[] bytes = File.ReadAllBytes(file);
         File.WriteAllBytes(file, bytes[..^40]);
-        Assert.That(Shards(tiny, "missing"), Is.EqualTo((1, "2\n", "1 of 4 runs are missing, in 1 of 2 parts\n")));
+        Assert.That(Shards(tiny, "missing"), Is.EqualTo((1, "2\n", "1 of 4 runs are missing, in 1 of 2 shards\n")));
         Assert.That(Make(tiny, 2, 2), Does.Contain("1 runs simulated, 1 taken from records"));
         Assert.That(File.ReadAllBytes(file), Is.EqualTo(bytes[..^40]), "another process may still write to it");
         Assert.That(Shards(tiny, "missing").Code, Is.EqualTo(ExitCode.Ok));
@@ -74,7 +74,7 @@ public sealed class ShardTests
         bytes[Array.IndexOf(bytes, (byte)'\n') + 100] ^= 1;
         File.WriteAllBytes(file, bytes);
         (_, string output, string error) = tiny.Run();
-        Assert.That(error, Is.EqualTo($"{file}: 1 damaged line; the runs are made again\n"));
+        Assert.That(error, Is.EqualTo($"{file}: 1 damaged line; the affected runs count as missing\n"));
         Assert.That(output, Does.Contain("\n1 runs simulated, 3 taken from records; "));
     }
 
@@ -85,7 +85,7 @@ public sealed class ShardTests
         Make(tiny, 1, 1);
         (int code, string output, _) = Shards(tiny, "verify", "--runs", "2");
         Assert.That((code, output), Is.EqualTo((0, output)));
-        Assert.That(output, Does.Contain("2 runs came out as they are on record\n"));
+        Assert.That(output, Does.Contain("2 repeated runs match their cached results\n"));
 
         string folder = Path.Combine(tiny.Results, "records");
         ShardFile file = ShardFile.In(folder).Single();
@@ -123,10 +123,10 @@ public sealed class ShardTests
             .Select(line => line.Length), Has.Exactly(4).Items.And.All.LessThan(1000));
     }
 
-    [TestCase("3", "'3' is no part of a study; write for instance 3/40")]
-    [TestCase("0/4", "there is no part 0 of 4; the first is 1/4, the last 4/4")]
-    [TestCase("5/4", "there is no part 5 of 4; the first is 1/4, the last 4/4")]
-    [TestCase("1/0", "a study has 1 to 100000 parts, not 0")]
+    [TestCase("3", "'3' is not a shard; write its number and the total, as in 3/40")]
+    [TestCase("0/4", "there is no shard 0 of 4; the first is 1/4, the last 4/4")]
+    [TestCase("5/4", "there is no shard 5 of 4; the first is 1/4, the last 4/4")]
+    [TestCase("1/0", "a study has 1 to 100000 shards, not 0")]
     public void A_part_that_is_none_is_refused(string shard, string problem)
     {
         using Tiny tiny = new();
@@ -139,7 +139,7 @@ public sealed class ShardTests
         using Tiny tiny = new();
         foreach ((string scheduler, string part) in new[]
         {
-            ("slurm", "$SLURM_ARRAY_TASK_ID/7"), ("parallel", "{}/7"),
+            ("slurm", "$SLURM_ARRAY_TASK_ID/7"),
             ("kubernetes", "$((JOB_COMPLETION_INDEX + 1))/7"),
         })
         {

@@ -1,0 +1,71 @@
+using FlowSim.Scenarios.Format;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>The selected runs of a file by their index, planned on demand. Memory does not grow with the number of
+/// runs, so a shard of a large study plans only its own.</summary>
+internal sealed class IndexedPlan
+{
+    private readonly ScenarioFile file;
+    private readonly List<Block> blocks = [];
+    private readonly List<int> starts = [];
+
+    /// <exception cref="ScenarioException">The file has an error or too many runs, or nothing is selected.</exception>
+    public IndexedPlan(ScenarioFile file, Selection selection, bool isWatched)
+    {
+        this.file = file;
+        IReadOnlyList<PlannedRun> all = Plan.Sample(file, selection.Seed, isWatched);
+        IReadOnlyList<PlannedRun> chosen = selection.Of(all);
+        IReadOnlyList<PlannedRun> others = OtherWorlds.Of(chosen, all);
+        Sample = [.. chosen, .. others];
+        ILookup<(string, string), PlannedRun> variants =
+            OnePerSet(others).ToLookup(run => (run.Scenario.NameInFile, run.Set.Name));
+        foreach ((Scenario scenario, ParameterSet set, _, _) in OnePerSet(chosen))
+        {
+            IReadOnlyList<ulong> seeds = selection.Seed is { } only ? [only]
+                : selection.FirstSeeds is { } most ? [.. scenario.Seeds.Take(most)]
+                : scenario.Seeds;
+            blocks.Add(new Block(seeds, [Plan.BySeed(scenario, set, isWatched),
+                .. variants[(scenario.Name, set.Name)].Select(run => Plan.BySeed(run.Scenario, run.Set, isWatched))]));
+            starts.Add(Count);
+            Count += seeds.Count;
+            Total += seeds.Count * blocks[^1].Variants.Length;
+        }
+    }
+
+    /// <summary>The selected runs, without those under conditions and in model variants.</summary>
+    public int Count { get; }
+
+    /// <summary>The selected runs, with those.</summary>
+    public int Total { get; }
+
+    /// <summary>Some runs of every selected set; see <see cref="Plan.Sample"/>.</summary>
+    public IReadOnlyList<PlannedRun> Sample { get; }
+
+    /// <summary>All runs with their indexes, one at a time.</summary>
+    public IEnumerable<(int Index, PlannedRun Run)> All =>
+        Enumerable.Range(0, Count).SelectMany(At, (index, run) => (index, run));
+
+    /// <summary>A selected run, followed by the same set and seed under each condition and model variant.</summary>
+    public PlannedRun[] At(int index)
+    {
+        int found = starts.BinarySearch(index);
+        int block = found >= 0 ? found : ~found - 1;
+        ulong seed = blocks[block].Seeds[index - starts[block]];
+        return Array.ConvertAll(blocks[block].Variants, plan => plan(seed));
+    }
+
+    /// <summary>The runs of a shard, each as <see cref="At"/> gives it.</summary>
+    /// <exception cref="ScenarioException">They do not fit in memory.</exception>
+    public PlannedRun[][] Of(Shard shard)
+    {
+        RunLimits.RefuseShard(file, Total / shard.Count);
+        return [.. Enumerable.Range(0, Count).Where(index => Shard.NumberOf(index, shard.Count) == shard.Number)
+            .Select(At)];
+    }
+
+    private static IEnumerable<PlannedRun> OnePerSet(IEnumerable<PlannedRun> runs) =>
+        runs.DistinctBy(run => (run.Scenario.Name, run.Set.Name));
+
+    private sealed record Block(IReadOnlyList<ulong> Seeds, Func<ulong, PlannedRun>[] Variants);
+}

@@ -1,0 +1,59 @@
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>The limits on the number of runs. They are checked by counting, before any run is planned.</summary>
+internal static class RunLimits
+{
+    /// <summary>Runs of one file, with all sets, conditions and model variants.</summary>
+    public const int MostRuns = 2_000_000;
+
+    /// <summary>The least memory that a planned run takes, with its id.</summary>
+    private const long PlannedBytes = 1_500;
+
+    /// <summary>The least memory that a run takes in a report: 7 KB were measured with four nodes.</summary>
+    private const long ReportedBytes = 6_000;
+
+    private static long Memory => GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
+
+    /// <summary>The number of runs of a file.</summary>
+    /// <exception cref="ScenarioException">It exceeds the limit.</exception>
+    public static long Checked(ScenarioFile file)
+    {
+        long runs = file.Scenarios.Sum(scenario => (long)scenario.Sets.Count * scenario.Seeds.Count);
+        return runs <= MostRuns ? runs : throw new ScenarioException(Invariant(
+            $"{file.Name}: the file has {runs:N0} runs, and the limit is {MostRuns:N0}; ")
+            + "use fewer seeds, sets or conditions, or split the scenarios into several files");
+    }
+
+    /// <summary>Refuses a file whose whole plan does not fit in memory.</summary>
+    public static void RefusePlan(ScenarioFile file) => Refuse(file, Checked(file), PlannedBytes, Memory,
+        "use a machine with more memory, or fewer seeds");
+
+    /// <summary>Refuses a shard whose runs do not fit in memory.</summary>
+    public static void RefuseShard(ScenarioFile file, long runs) =>
+        Refuse(file, runs, PlannedBytes, Memory, "use more shards");
+
+    /// <summary>Refuses a selection whose results do not fit in memory.</summary>
+    /// <param name="file">The file.</param>
+    /// <param name="selection">Its runs that are to be reported.</param>
+    /// <param name="memory">Bytes available; null for what this process may use.</param>
+    public static void RefuseReport(ScenarioFile file, Selection selection, long? memory = null)
+    {
+        Checked(file);
+        long runs = file.Scenarios.Where(scenario => selection.IsOf(scenario)
+                || string.Equals(selection.Scenario, scenario.NameInFile, StringComparison.Ordinal))
+            .Sum(scenario => (selection.Set is null ? scenario.Sets.Count : 1L)
+                * Math.Min(scenario.Seeds.Count, selection.Seed is null ? selection.FirstSeeds ?? MostRuns : 1));
+        Refuse(file, runs, ReportedBytes, memory ?? Memory, "use fewer seeds, or simulate in shards "
+            + "('flowsim shards --help') and write the report on a machine with more memory");
+    }
+
+    private static void Refuse(ScenarioFile file, long runs, long bytesEach, long memory, string fix)
+    {
+        if (runs * bytesEach > memory)
+            throw new ScenarioException(
+                Invariant($"{file.Name}: {runs:N0} runs need at least {runs * bytesEach / 1e9:0.0} GB of memory, ")
+                + Invariant($"and {memory / 1e9:0.0} GB are available; {fix}"));
+    }
+}

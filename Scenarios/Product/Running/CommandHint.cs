@@ -1,0 +1,20 @@
+using FlowSim.Analysis.Report;
+using FlowSim.Scenarios.Planning;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>Arguments for commands that FlowSim prints, so that a pasted command acts on the same runs.</summary>
+internal static class CommandHint
+{
+    /// <summary>The file, the selection and the results folder, quoted for a shell.</summary>
+    public static string Arguments(RunOptions options) =>
+        Quote.Shell(options.File) + Options(options.Selection, options.Out);
+
+    /// <summary>The options that differ from their defaults, each after a space.</summary>
+    public static string Options(Selection? selection, string results) =>
+        Option("--scenario", selection?.Scenario) + Option("--set", selection?.Set)
+        + Option("--seed", selection?.Seed?.ToString(CultureInfo.InvariantCulture))
+        + Option("--out", results is ResultsFolder.Usual ? null : results);
+
+    private static string Option(string name, string? value) => value is null ? "" : $" {name} {Quote.Shell(value)}";
+}

@@ -1,0 +1,115 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Report;
+using FlowSim.Scenarios.Records;
+using FlowSim.Scenarios.Running;
+
+namespace FlowSim.Scenarios.Upkeep;
+
+/// <summary>What another version of FlowSim has simulated: its runs are shown, compared and exported as its work, and
+/// never mixed with others.</summary>
+/// <param name="results">The results folder.</param>
+/// <param name="output">Gets the tables.</param>
+/// <param name="error">Told of records that cannot be read.</param>
+public sealed class OlderRuns(string results, TextWriter output, TextWriter error)
+{
+    private const string Unnamed = "unnamed";
+
+    /// <summary>Shows the runs of a program, scenario by scenario, and writes their figures as files.</summary>
+    /// <param name="build">The program's fingerprint.</param>
+    /// <param name="files">What it has left.</param>
+    public int Show(string build, IReadOnlyList<StoredFile> files)
+    {
+        string program = $"flowsim build {Build.ShortOf(build)}";
+        OlderNames names = new(results, build);
+        // A run may be in a shard too; its own record has the views.
+        RunRecord[] records = [.. files.Where(file => file.Kind == Stored.Run).SelectMany(Read)
+            .OrderBy(record => record.IsPacked).DistinctBy(record => record.Id, StringComparer.Ordinal)];
+        Measurement[] runs = [.. records
+            .SelectMany(names.Of, (record, key) => record.Measurement with { Key = key })
+            .OrderBy(run => names.PositionOf(run.Key)).ThenBy(run => run.Key.Seed).DistinctBy(run => run.Key)];
+        string folder = Path.Combine(results, $"by-{Build.ShortOf(build)}");
+        output.Write($"{results}: {Count(records.Length, "cached run")} by {program}\n");
+        foreach (IGrouping<string, Measurement> scenario in runs
+            .GroupBy(run => run.Key.Scenario, StringComparer.Ordinal)
+            .OrderBy(scenario => scenario.Key, StringComparer.Ordinal))
+            Show(Reports(folder, scenario.Key, program), [.. scenario], names.CriteriaOf(scenario.Key));
+
+        Measurement[] unnamed = [.. records.Where(record => !names.Of(record).Any())
+            .OrderBy(record => record.Id, StringComparer.Ordinal).Select(record => record.Measurement)];
+        if (unnamed.Length > 0) List(Reports(folder, Unnamed, program), unnamed);
+        foreach (StoredFile broken in files.Where(file => file.Kind == Stored.Violation))
+        {
+            using JsonDocument said = JsonDocument.Parse(File.ReadAllBytes(broken.Path));
+            output.Write($"\n{said.RootElement.GetProperty("violation").GetString()}\n"
+                + $"  to reproduce with that build: {said.RootElement.GetProperty("replay").GetString()}\n");
+        }
+
+        if (records.Length > 0) output.Write($"\nReports and CSV files: {folder}\n");
+        return ExitCode.Ok;
+    }
+
+    private IEnumerable<RunRecord> Read(StoredFile file)
+    {
+        try
+        {
+            return [.. file.Read()];
+        }
+        catch (InvalidDataException unreadable)
+        {
+            error.Write($"{file.Path}: skipped ({unreadable.Message})\n");
+            return [];
+        }
+    }
+
+    private void Show(ReportFolder reports, Measurement[] runs, Criteria? criteria)
+    {
+        var judged = JudgedStudy.Of(runs, criteria ?? Criteria.Usual);
+        bool isComparison = judged.Study.Sets.Count > 1;
+        SummaryTable table = !isComparison ? SummaryTable.Of(judged.Study)
+            : CompareTable.Of(judged, metric => judged.Study.Metrics
+                .Any(comparison => comparison.Metric == metric && SummaryTable.IsListed(comparison)));
+        const string Defaults = "the scenario file was not found, so the verdicts use default margins and no primary "
+            + "metric; they may differ from the original report";
+        if (isComparison && criteria is null) table = table with { Notes = [Defaults, .. table.Notes] };
+        output.Write("\n");
+        table.WriteText(output);
+        reports.Text("runs.csv", text => CsvFiles.Today.Runs(text, runs));
+        reports.Text("views.csv", text => CsvFiles.Today.Views(text, runs));
+        reports.Page("summary.md", table);
+        if (isComparison) reports.Text("compare.csv", text => CsvFiles.Today.Compare(text, judged, runs));
+        if (RatesTable.Of(runs) is not null)
+            reports.Text("divergence.csv", text => CsvFiles.Today.Divergence(text, runs));
+        foreach (string warning in reports.Warnings) error.Write(warning + "\n");
+    }
+
+    /// <summary>Exports runs whose names are unknown, without a set or a seed and without any comparison.</summary>
+    private void List(ReportFolder reports, Measurement[] runs)
+    {
+        reports.Text("runs.csv", text => CsvFormat.Write(text, Anonymous(RunsCsv.Columns, run => run), runs));
+        reports.Text("views.csv", text =>
+            CsvFormat.Write(text, Anonymous(ViewsCsv.Columns, row => row.Run), ViewsCsv.Rows(runs)));
+        foreach (string stale in (string[])["summary.md", "compare.csv"]) File.Delete(reports.PathOf(stale));
+        output.Write($"\n{Count(runs.Length, "run")} not compared: no runs.csv, baseline file or scenario file here "
+            + $"gives the scenario, set and seed. Metrics by record id: {reports.PathOf("runs.csv")}\n");
+        foreach (string warning in reports.Warnings) error.Write(warning + "\n");
+    }
+
+    /// <remarks><see cref="StoredFile.Read"/> puts the start of the record's id in the place of the set.</remarks>
+    private static Column<TRow>[] Anonymous<TRow>(IReadOnlyList<Column<TRow>> columns, Func<TRow, Measurement> run) =>
+    [
+        .. columns.Select(column =>
+            column.Name is "set" or "seed" ? new Column<TRow>(column.Name, "", _ => "") : column),
+        new("record", "", row => run(row).Key.Set),
+    ];
+
+    private static ReportFolder Reports(string folder, string scenario, string program)
+    {
+        string path = Path.Combine(folder, scenario);
+        Directory.CreateDirectory(path);
+        return new ReportFolder(path, "records", scenario, hasFigures: false) { Program = program };
+    }
+
+    private static string Count(int number, string what) =>
+        FormattableString.Invariant($"{number:N0} {what}{(number == 1 ? "" : "s")}");
+}

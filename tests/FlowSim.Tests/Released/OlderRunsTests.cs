@@ -1,0 +1,88 @@
+using System.Reflection;
+using FlowSim.Scenarios.Evidence.Validation;
+using FlowSim.Tests.Scenarios;
+
+namespace FlowSim.Tests.Released;
+
+/// <summary>Runs of another build keep their names and verdicts, and types of an older release their names.</summary>
+public sealed class OlderRunsTests
+{
+    [TestCase("19dbc6b9", "ffec01a75119")]
+    [TestCase("f6adba19", "f2f027fa3871")]
+    public void A_released_bundle_has_the_names_of_its_baseline(string commit, string build)
+    {
+        using Release then = new(commit);
+        string hint = then.Call("unpack", then.PathOf("nightly.zip"), "--to", then.PathOf("un")).Output.Split('\n')
+            .Single(line => line.Contains("flowsim records", StringComparison.Ordinal));
+        Assert.That(then.Call(hint.Split("flowsim ")[1].Split(' ')).Code, Is.Zero);
+        Assert.That(Names(then.PathOf($"un/results/by-{build}")), Is.EquivalentTo(
+            Nights.RunsOf(then.PathOf("un/nightly.baseline")).Where(run => !run.Is(WrongRun.Broken))
+                .Select(run => $"{run.Key.Scenario},{run.Key.Set},{run.Key.Seed}")).And.Not.Empty);
+    }
+
+    [Test]
+    public void Runs_without_names_get_no_seed_and_no_verdict()
+    {
+        using Release then = new(Release.Second);
+        then.Call("unpack", then.PathOf("nightly.zip"), "--to", then.PathOf("un"));
+        File.Delete(then.PathOf("un/nightly.baseline"));
+        File.Delete(then.PathOf("un/nightly.yaml"));
+        then.Call("records", "--out", then.PathOf("un/results"), "--program", "ffec");
+        string folder = then.PathOf("un/results/by-ffec01a75119");
+        Assert.That(Names(folder), Has.Length.EqualTo(5).And.All.EqualTo("unnamed,,"));
+        Assert.That(Directory.GetFiles(folder, "compare.csv", SearchOption.AllDirectories), Is.Empty);
+    }
+
+    [TestCase("s.yaml")]
+    [TestCase("results/.names.csv")]
+    public void A_bundle_without_a_baseline_has_two_sources_of_names(string deleted)
+    {
+        using Tiny tiny = new();
+        tiny.Run();
+        tiny.Call("pack", "--to", tiny.PathOf("s.zip"));
+        Call("unpack", tiny.PathOf("s.zip"), "--to", tiny.PathOf("un"));
+        File.Delete(tiny.PathOf($"un/{deleted}"));
+        Call("records", "--out", tiny.PathOf("un/results"), "--program", Build.Hash);
+        Assert.That(Names(tiny.PathOf($"un/results/by-{Build.Hash[..12]}")),
+            Is.EqualTo(["tiny,base,1", "tiny,base,2", "tiny,slow,1", "tiny,slow,2"]));
+    }
+
+    [Test]
+    public void Cached_runs_are_judged_by_the_metrics_and_margins_of_their_scenario()
+    {
+        using Tiny tiny = new(Tiny.Text.Replace("1..2", "1..10", StringComparison.Ordinal) + """
+
+                faults: [ { crash: { nodes: [consensus-001] }, during: 0s.. } ]
+                decides: [mean-view-time]
+            """);
+        tiny.Call("compare", "--workers", "1");
+        tiny.Run();
+        Call("records", "--out", tiny.Results, "--program", Build.Hash);
+        Assert.That(Row(Path.Combine(tiny.Results, $"by-{Build.Hash[..12]}", "tiny")),
+            Is.EqualTo(Row(tiny.Derived)).And.Contain("differs"));
+
+        static string Row(string folder) => File.ReadLines(Path.Combine(folder, "compare.csv"))
+            .Last(line => line.Contains(",mean-view-time,", StringComparison.Ordinal))
+            .Split([",s.yaml,", ",records,"], StringSplitOptions.None)[0];
+    }
+
+    [Test]
+    public void Types_that_the_second_release_documented_still_work()
+    {
+        Assert.That(Seams.On(EngineKind.SimSharp).Queue(), Is.TypeOf(Seams.On(QueueKind.SimSharp).Queue().GetType()));
+        Assert.That(FigureFamilies.All.Select(family => family.Id),
+            Is.EqualTo(PublishedFigures.All.Select(figures => figures.Id)));
+        Assembly program = typeof(CommandLine).Assembly;
+        foreach (Type type in (Type[])[typeof(IFigureFamily), typeof(Plan), typeof(ResultsFolder)])
+            Assert.That(program.GetType(type.FullName!), Is.EqualTo(type));
+    }
+
+    private static void Call(params string[] words) =>
+        Assert.That(CommandLine.Run(words, TextWriter.Null, TextWriter.Null), Is.Zero, words[0]);
+
+    private static string[] Names(string folder) =>
+    [
+        .. Directory.GetFiles(folder, "runs.csv", SearchOption.AllDirectories)
+            .SelectMany(file => File.ReadLines(file).Skip(1)).Select(line => string.Join(',', line.Split(',')[..3])),
+    ];
+}
