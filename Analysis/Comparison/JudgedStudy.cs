@@ -16,7 +16,7 @@ public sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictionary
 
     /// <summary>How a metric is judged here.</summary>
     public Criterion Of(MetricDefinition metric) => Margins.TryGetValue(metric.Name, out Margin own)
-        ? metric.Criterion with { Margin = own, Why = "the scenario says so" }
+        ? metric.Criterion with { Margin = own, Why = "set by the scenario" }
         : metric.Criterion;
 
     /// <summary>What counts as equal in a metric, in its unit; null for nothing.</summary>
@@ -109,11 +109,44 @@ public sealed record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric> Metric
             [.. sets.Select(set => BrokenRuns.Of(set.Runs))])
         {
             Runs = runs,
+            Groups = sets,
             Criteria = criteria,
         };
     }
 
-    private IReadOnlyList<Measurement> Runs { get; init; } = [];
+    internal IReadOnlyList<Measurement> Runs { get; private init; } = [];
+
+    /// <summary>The same runs by set.</summary>
+    internal SetOfRuns[] Groups { get; private init; } = [];
+
+    /// <summary>The condition of these runs themselves.</summary>
+    public string Condition { get; init; } = JudgedThere.Calm;
+
+    /// <summary>Sets with a run that has no result, because more nodes were faulty than the protocol tolerates.
+    /// </summary>
+    public IReadOnlyList<string> Violated { get; init; } = [];
+
+    /// <summary>These runs, then those under each condition.</summary>
+    public IReadOnlyList<JudgedThere> Worlds => [new JudgedThere(Condition, this), .. Conditions];
+
+    /// <summary>The same with the default primary metric if the scenario names none.</summary>
+    public JudgedStudy WithDefaultMetric() => Decisive > 0 ? this : Of(Runs, Criteria.Deciding) with
+    {
+        Condition = Condition,
+        Violated = Violated,
+        Conditions = Conditions,
+        Shortlist = Shortlist,
+        Challenged = Challenged,
+        Assumed = Assumed,
+    };
+
+    /// <summary>A set's position; -1 if it has no runs here.</summary>
+    internal int IndexOf(string set) =>
+        Array.FindIndex(Groups, group => group.Name.Equals(set, StringComparison.Ordinal));
+
+    /// <summary>A set's figure; null if it has no runs here.</summary>
+    internal SetFigure? FigureOf(JudgedMetric metric, string set) =>
+        IndexOf(set) switch { < 0 => null, 0 => metric.Baseline, var at => metric.Others[at - 1].Figure };
 
     private Criteria Criteria { get; init; } = Criteria.Usual;
 

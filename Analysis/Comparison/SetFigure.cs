@@ -249,9 +249,9 @@ public sealed record BrokenRuns(int Forked, int Stopped, int StoodStill)
         return new BrokenRuns(runs.Count(run => run.ForkedSince is not null), stopped, halts.Length - stopped);
     }
 
-    /// <summary>For instance <c>stopped in 1 and stood still in 2 of 10 runs</c>.</summary>
+    /// <summary>For instance <c>halted in 1 and stalled in 2 of 10 runs</c>.</summary>
     public string Text(int runs) => string.Join(" and ",
-        from way in ((string How, int Runs)[])[("forked", Forked), ("stopped", Stopped), ("stood still", StoodStill)]
+        from way in ((string How, int Runs)[])[("forked", Forked), ("halted", Stopped), ("stalled", StoodStill)]
         where way.Runs > 0
         select FormattableString.Invariant($"{way.How} in {way.Runs}"))
         + FormattableString.Invariant($" of {runs} runs");

@@ -11,17 +11,17 @@ public static class CostTable
     [
         new("scenario", "The scenario.", row => row.Study.Scenario),
         new("metric", "The metric.", row => row.Study.Metric.Name),
-        new("unit", "Its unit, which all figures of the line have.", row => row.Study.Metric.Unit),
+        new("unit", "The unit of all values in the line.", row => row.Study.Metric.Unit),
         new("set", "The parameter set.", row => row.Set.Figure.Set),
-        new("condition", "The condition; `calm` is the scenario without any of them.", row => row.Condition),
+        new("condition", "The condition; `calm` is the base case.", row => row.Condition),
         new("runs", "Runs of the set there.", row => row.Set.Figure.Runs),
         new("n", "Those in which the metric was measured.", row => row.Set.Figure.Estimate?.N ?? 0),
-        new("typical", "The median run; of what should never happen, the mean number per run.",
+        new("typical", "The median over runs; for a count of failures, the mean per run.",
             row => row.Set.Figure.Estimate?.Value),
-        new("low", "Lower end of its interval. " + CompareCsv.CountCaveat, row => row.Set.Figure.Estimate?.Low),
+        new("low", "Lower end of its 90% CI. " + CompareCsv.CountCaveat, row => row.Set.Figure.Estimate?.Low),
         new("high", "Upper end.", row => row.Set.Figure.Estimate?.High),
-        new("cost", "The same set there less in calm, at the median seed. Empty for calm.", row => row.Set.Cost?.Value),
-        new("cost-low", "Lower end of its interval.", row => row.Set.Cost?.Low),
+        new("cost", "The median paired difference from the base case. Empty for `calm`.", row => row.Set.Cost?.Value),
+        new("cost-low", "Lower end of its 90% CI.", row => row.Set.Cost?.Low),
         new("cost-high", "Upper end.", row => row.Set.Cost?.High),
     ];
 
@@ -35,14 +35,14 @@ public static class CostTable
     public static SummaryTable Of(CostStudy study, Shortlist? shortlist, bool isShort)
     {
         int decimals = study.Metric.Decimals;
-        string what = study.Conditions.Count == 0 ? "" : " in calm, and what each condition costs";
+        string what = study.Conditions.Count == 0 ? "" : " in the base case, and the change under each condition";
         string chance = study.Metric.CountsCases
-                ? "means per run, without intervals; costs are differences from calm, seed by seed"
-                    + (isShort ? "; in brackets: may be chance" : "")
-            : isShort ? "in brackets: may be chance; all intervals: conditions.md"
-            : "costs are differences from calm, seed by seed; an interval that holds 0 may be chance";
+                ? "means per run, without CIs; changes are paired by seed"
+                    + (isShort ? "; in parentheses: not significant" : "")
+            : isShort ? "in parentheses: the 90% CI includes 0; conditions.md has all CIs"
+            : "median [90% CI]; changes are paired by seed";
         return new SummaryTable(FormattableString.Invariant($"{study.Metric.Heading}{what} ({study.Seeds} seeds)"),
-            ["set", study.Here, .. study.Conditions, .. shortlist is null ? (string[])[] : ["limits"]],
+            ["set", Amounts.Heading(study.Here), .. study.Conditions, .. shortlist is null ? (string[])[] : ["limits"]],
             [
                 .. InOrder(study, shortlist).Select(IReadOnlyList<string> (set) =>
                 [

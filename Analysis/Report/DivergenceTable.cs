@@ -9,9 +9,6 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The tables of a divergence result, shared by the terminal, Markdown and HTML.</summary>
 public static class DivergenceTable
 {
-    /// <summary>Separates a row's group from its label: <c>execution nodes: restore</c>.</summary>
-    internal const string GroupMark = ": ";
-
     /// <summary>With more arms than these, each has a row instead of a column.</summary>
     private const int MostColumns = 6;
 
@@ -66,7 +63,7 @@ public static class DivergenceTable
         (Role Role, CaseKind[] Kinds)[] shown = [.. Shown(result, arms, isWhole)];
         foreach ((Role role, CaseKind[] kinds) in shown)
         {
-            string group = DivergenceText.NodesOf(role) + GroupMark;
+            string group = DivergenceText.NodesOf(role) + PlainTable.GroupMark;
             foreach (CaseKind kind in kinds) Row(group + Label(kind), arm => Cell(result, arm.Of(role)!.Of(kind)));
             Row(group + "distinct nodes", arm => Cell(result, arm.Of(role)!.Nodes));
             if (!isWhole && role != result.MainRole) continue;

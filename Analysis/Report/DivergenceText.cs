@@ -1,6 +1,7 @@
 using System.Text.Json;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
 using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
@@ -55,6 +56,15 @@ public static class DivergenceText
         if (result.Arms is [var only])
         {
             RoleDivergence role = Leading(result, only);
+            if (only.Cases.Where(one => one.DivergedInWindow).Select(one => one.Case.Node)
+                .Distinct(StringComparer.Ordinal).ToArray() is [var node])
+            {
+                return Invariant($"Only {node} diverged{Cause(role)}, in {only.RunsWithDivergence.Events} of ")
+                    + Count(only.Runs, "run") + (role.MedianTimeToDetection is { Bound: Bound.None } time
+                        ? Invariant($"; the median time to detection is {time.Value:0} s.")
+                        : "; this was mostly not detected by the end of the run.");
+            }
+
             return Invariant($"{role.Nodes.Events} of {role.Nodes.Total} {NodesOf(role.Role)} diverged{Cause(role)}")
                 + (only.Runs > 1
                     ? Invariant($". {only.RunsWithDivergence.Events} of {only.Runs} runs had a divergence.")

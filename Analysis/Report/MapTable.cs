@@ -1,5 +1,6 @@
 using System.IO;
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
@@ -12,19 +13,19 @@ public static class MapTable
         new("scenario", "The scenario.", row => row.Map.Scenario),
         new("x", "Level of the first factor.", row => row.Cell.X),
         new("y", "Level of the second.", row => row.Cell.Y),
-        new("outcome", "The condition.", row => row.Map.Outcome.Text),
+        new("outcome", "The outcome that is counted.", row => row.Map.Outcome.Text),
         new("met", "Runs that met it.", row => row.Cell.Met),
         new("runs", "Runs that count.", row => row.Cell.Runs),
         new("probability", "The share that met it.", row => row.Cell.Probability?.Value),
-        new("low95", "Lower end of its 95 % interval.", row => row.Cell.Probability?.Low),
+        new("low95", "Lower end of its 95% CI.", row => row.Cell.Probability?.Low),
         new("high95", "Upper end.", row => row.Cell.Probability?.High),
         new("not-measured", "Runs without the metric; they count as not met.", row => row.Cell.Unmeasured),
-        new("left-out", "Runs that do not count: they were over before the fault or before their time, their chain "
+        new("left-out", "Runs that are not counted: they ended before the fault or their duration, their chain "
             + "forked, or they cannot have the metric.", row => row.Cell.LeftOut),
         new("median",
             "The median of the metric over the runs that have it; for an outcome with within, of its distance from "
                 + "0.", row => row.Cell.Median?.Value),
-        new("median-low95", "Lower end of its interval.", row => row.Cell.Median?.Low),
+        new("median-low95", "Lower end of its CI, whose level is 90% despite the name.", row => row.Cell.Median?.Low),
         new("median-high95", "Upper end.", row => row.Cell.Median?.High),
         new("measured", "Runs that have the metric.", row => row.Cell.Median?.N ?? 0),
     ];
@@ -41,14 +42,16 @@ public static class MapTable
         }
 
         return new SummaryTable($"{map.Scenario}: {map.Outcome.Text}",
-            [map.YName, map.XName, "met", "probability [95 %]", "not measured", "left out", $"median ({unit})"], rows,
             [
-                "probability with Wilson's 95 % interval, Clopper and Pearson's where all runs met it or none did",
-                "a run without the metric, or whose chain stopped before it could be told, counts as not met",
-                "left out: runs that were over before the fault or before their time, whose chain forked, or that "
+                map.YName, map.XName, "met", "probability [95% CI]", "not measured", "left out",
+                $"median ({unit}) [90% CI]",
+            ], rows,
+            [
+                "probability: Wilson interval; Clopper-Pearson where all runs met the outcome or none did",
+                "a run without the metric, or whose chain halted before the outcome was known, counts as not met",
+                "left out: runs that ended before the fault or their duration, whose chain forked, or that "
                     + "cannot have the metric",
-                $"median of {map.Outcome.MeasuredText} over the runs that have it, with the 95 % interval between "
-                    + "order statistics; where runs are not measured it tells of the others only",
+                $"median of {map.Outcome.MeasuredText} over the runs that have it, with a CI from order statistics",
                 "all cells have the same seeds; the nodes of a smaller share are among those of a larger one",
             ]);
     }
@@ -68,7 +71,7 @@ public static class MapTable
         string interval = median.Bound != Bound.None ? ""
             : median.HasInterval ? $" {median.RangeText(decimals)}" : " [no interval]";
         string open = median.Unfinished > 0
-            ? FormattableString.Invariant($", not over in {median.Unfinished}") : "";
+            ? FormattableString.Invariant($", censored in {median.Unfinished}") : "";
         return FormattableString.Invariant(
             $"{median.ToValueText(decimals)}{interval} (n={median.N}){open}");
     }
@@ -76,26 +79,9 @@ public static class MapTable
     private static string Whole(int value) => value.ToString(CultureInfo.InvariantCulture);
 }
 
-/// <summary>What a map says before its table: where all runs meet the outcome, and where none does.</summary>
+/// <summary>What a map says before its table.</summary>
 public static class MapAnswer
 {
-    /// <summary>For instance <c>|epoch-end-error| ≤ 1 s holds in all runs with shipped at 0 %, and in none with shipped
-    /// at 30 %</c>.</summary>
-    public static string Of(MapStudy map)
-    {
-        string? always = Where(map, cell => cell.Met == cell.Runs);
-        string? never = Where(map, cell => cell.Met == 0);
-        string none = never is null ? "" : $", and in none with {never}";
-        return always is null
-            ? $"{map.Outcome.Text} holds in all runs nowhere{none}"
-            : $"{map.Outcome.Text} holds in all runs with {always}{none}";
-    }
-
-    private static string? Where(MapStudy map, Func<MapCell, bool> isSo)
-    {
-        string[] rows = [.. map.Cells.Where(cell => cell.Runs > 0 && isSo(cell))
-            .GroupBy(cell => cell.Y, StringComparer.Ordinal)
-            .Select(row => $"{row.Key} at {string.Join(", ", row.Select(cell => cell.X))}")];
-        return rows.Length == 0 ? null : string.Join("; ", rows);
-    }
+    /// <summary>The first sentence of the map's statement.</summary>
+    public static string Of(MapStudy map) => MapText.Of(MapResult.Of(map)).Answer;
 }

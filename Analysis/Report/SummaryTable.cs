@@ -1,4 +1,5 @@
 using System.IO;
+using System.Text.Json.Serialization;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
@@ -19,6 +20,12 @@ public sealed record SummaryTable(
 {
     private const string NotMeasured = "-";
 
+    /// <summary>By row, the tone of its last cell; rows beyond the list are plain.</summary>
+    [JsonIgnore]
+    public IReadOnlyList<Tone> Tones { get; init; } = [];
+
+    internal Tone ToneOf(int row) => row < Tones.Count ? Tones[row] : Tone.Plain;
+
     /// <summary>The table of a study: metric, unit, a column per set.</summary>
     public static SummaryTable Of(Study study)
     {
@@ -28,7 +35,8 @@ public sealed record SummaryTable(
             if (IsListed(comparison)) rows.Add(RowOf(comparison));
         }
 
-        string title = string.Create(CultureInfo.InvariantCulture, $"{study.Scenario} ({study.Seeds} seeds)");
+        string title = string.Create(CultureInfo.InvariantCulture,
+            $"{study.Scenario}: all metrics, median [90% CI] ({study.Seeds} seeds)");
         return new SummaryTable(title, ["metric", "unit", .. study.Sets], rows, NotesOf(study));
     }
 
@@ -54,10 +62,10 @@ public sealed record SummaryTable(
     {
         int[] widths = Widths();
         WriteTitle(text);
-        WriteLine(text, Header, widths);
+        WriteLine(text, Header, widths, Tone.Plain);
         for (int i = 0; i < widths.Length; i++) text.Write($"|{new string('-', widths[i] + 2)}");
         text.Write("|\n");
-        foreach (IReadOnlyList<string> row in Rows) WriteLine(text, row, widths);
+        for (int i = 0; i < Rows.Count; i++) WriteLine(text, Rows[i], widths, ToneOf(i));
         WriteNotes(text);
     }
 
@@ -120,8 +128,8 @@ public sealed record SummaryTable(
     /// <summary>How to read a figure.</summary>
     public static IEnumerable<string> FigureNotes(Study study)
     {
-        yield return "median [interval] (n runs): the median of all possible runs lies in the interval in 9 of 10 "
-            + "studies or more; \"-\" is not measured";
+        yield return "values: the median over n runs [distribution-free CI with at least 90% coverage]; "
+            + "\"-\" is not measured";
         if (study.Metrics.Any(metric => metric.Sets.Any(figure => figure.Any is not null))) yield return CountText.Note;
         foreach (string note in AlikeNotes(study)) yield return note;
     }
@@ -130,7 +138,7 @@ public sealed record SummaryTable(
     public static IEnumerable<string> AlikeNotes(Study study)
     {
         if (!study.Metrics.Any(metric => metric.Sets.Any(IsAlike))) yield break;
-        yield return $"all alike: no run differs, so that there is no interval; {Missed.Text(study.Seeds)}";
+        yield return $"identical in all runs: there is no CI; {Missed.Text(study.Seeds)}";
     }
 
     /// <summary>Which stage of which set does not keep up, so that waits grow with the length of the run.</summary>
@@ -140,9 +148,9 @@ public sealed record SummaryTable(
         from figure in metric.Sets
         let load = figure.Estimate?.Value ?? 1
         where load > 1
-        select FormattableString.Invariant($"not steady: {figure.Set}: {metric.Metric.Name} is ")
-            + FormattableString.Invariant($"{100 * load:0.#} %: what waits for that stage waits ")
-            + "longer the longer the run is, so that its times are marked ≥";
+        select FormattableString.Invariant($"overload: {figure.Set}: {metric.Metric.Name} is ")
+            + FormattableString.Invariant($"{100 * load:0.#}%, so latencies behind that stage grow ")
+            + "with the length of the run and are marked ≥";
 
     private static bool IsAlike(SetFigure figure) =>
         figure is { Any: null, Estimate: { HasInterval: true, HasSpread: false } };
@@ -175,9 +183,16 @@ public sealed record SummaryTable(
         return widths;
     }
 
-    private static void WriteLine(TextWriter text, IReadOnlyList<string> cells, int[] widths)
+    private static void WriteLine(TextWriter text, IReadOnlyList<string> cells, int[] widths, Tone last)
     {
-        for (int i = 0; i < widths.Length; i++) text.Write($"| {Escaped(cells[i]).PadRight(widths[i])} ");
+        for (int i = 0; i < widths.Length; i++)
+        {
+            string cell = Escaped(cells[i]);
+            text.Write("| ");
+            StatementWriter.Write(text, cell, i == widths.Length - 1 ? last : Tone.Plain);
+            text.Write(new string(' ', widths[i] - cell.Length + 1));
+        }
+
         text.Write("|\n");
     }
 
@@ -195,7 +210,7 @@ public static class CompareTable
         IReadOnlyList<string> sets = judged.Study.Sets;
         List<string> header = ["metric", "unit", $"{sets[0]} (baseline)"];
         for (int i = 1; i < sets.Count; i++) header.AddRange([sets[i], $"{sets[i]} − {sets[0]}", "verdict"]);
-        header.Add("margin");
+        header.Add("equivalence margin");
         List<IReadOnlyList<string>> rows = [];
         foreach (JudgedMetric metric in judged.Metrics)
         {
@@ -205,10 +220,9 @@ public static class CompareTable
         return new SummaryTable(TitleOf(judged), header, rows, NotesOf(judged));
     }
 
-    /// <summary>The answer, and what the table below it is.</summary>
     internal static string TitleOf(JudgedStudy judged) =>
-        string.Concat(Answer.Of(judged).Lines.Select(line => line + "\n")) + string.Create(CultureInfo.InvariantCulture,
-            $"{judged.Study.Scenario}: sets compared to {judged.Study.Sets[0]} ({judged.Study.Seeds} seeds)");
+        $"{judged.Study.Scenario}: sets compared with {judged.Study.Sets[0]}, median [90% CI] "
+        + $"({DivergenceText.Count(judged.Study.Seeds, "seed")})";
 
     /// <summary>The verdict as reports print it, with what would decide an open one.</summary>
     public static string VerdictText(JudgedMetric metric, Judged judged)
@@ -216,14 +230,14 @@ public static class CompareTable
         if (judged.Claim is Claim.Incomplete)
         {
             return judged.Unpaired > 0
-                ? FormattableString.Invariant($"incomplete: {judged.Unpaired} seeds not measured in both")
-                : "incomplete: runs ended first";
+                ? FormattableString.Invariant($"censored: {judged.Unpaired} seeds not measured in both")
+                : "censored: runs ended first";
         }
 
-        if (judged.Claim is not Claim.Undecided) return Name(judged);
-        if (judged.Sample is not { HasError: true } sample) return "undecided: one seed has no interval";
-        if (judged.SeedsNeeded is not { } all) return "undecided: too noisy for its margin";
-        string open = Math.Abs(sample.Mean) < metric.Margin ? "undecided, within the margin so far" : "undecided";
+        if (judged.Claim is not Claim.Undecided) return ContrastText.Verdict(judged);
+        if (judged.Sample is not { HasError: true } sample) return "inconclusive: one seed has no CI";
+        if (judged.SeedsNeeded is not { } all) return "inconclusive: too noisy for its margin";
+        string open = "inconclusive" + (Math.Abs(sample.Mean) < metric.Margin ? ", within the margin so far" : "");
         int more = Math.Max(1, all - sample.N);
         return FormattableString.Invariant($"{open}: about {more} more {(more == 1 ? "seed" : "seeds")}");
     }
@@ -276,19 +290,19 @@ public static class CompareTable
         .. SummaryTable.FigureNotes(judged.Study),
         .. SummaryTable.LoadNotes(judged.Study),
         "differences are paired by seed, of absolute values where 0 is best",
-        "identical: all pairs agree, which is no proof: what is rare may have been missed",
-        "≥, ≤: some runs ended first, so that the truth lies beyond; incomplete: the verdict depends on where",
-        "equivalent: the mean difference is shown to be smaller than the margin, by "
-            + FormattableString.Invariant($"{SequentialTest.FewestForMean} pairs of runs or more; ")
-            + Missed.Text(judged.Study.Seeds),
-        "mostly better, mostly worse, mostly differs: shown of most runs; what is rare may outweigh it, so that it "
-            + FormattableString.Invariant($"takes {SequentialTest.FewestForMean} seeds to speak for the mean"),
-        "better, worse, differs: shown in the mean, and beyond the margin; in 95 of 100 comparisons none of the "
-            + FormattableString.Invariant($"{judged.Claims} differences tested here is shown falsely, ")
-            + "however often seeds are added",
-        "differs, though a direction is good: the one that seems better stood still for longer, which figures per view "
-            + "or block hardly show; or a set is usually better and at times much worse",
-        "undecided: so many more seeds would decide with 80 % chance if mean and spread stay as they are",
+        "better, worse, higher or lower in K/N: the mean difference is significantly beyond the margin, and K of N "
+            + "pairs differ in that direction; the sequential test keeps the familywise error rate of the "
+            + FormattableString.Invariant($"{judged.Claims} tested differences at 5%, also when seeds are added"),
+        FormattableString.Invariant($"with fewer than {SequentialTest.FewestForMean} seeds these verdicts are about ")
+            + "most runs: rare outcomes may outweigh them; CSV files call them 'mostly better' and so on",
+        "higher or lower: the metric has no preferred direction, or the set that looks better in a per-view metric "
+            + "has more latencies over 10 s; mixed: the typical run and the mean differ in opposite directions",
+        "equivalent: the mean difference is within the margin (equivalence test at 5%, "
+            + FormattableString.Invariant($"at least {SequentialTest.FewestForMean} pairs); ")
+            + "identical: all pairs agree; " + Missed.Text(judged.Study.Seeds),
+        "inconclusive: neither a difference nor equivalence is shown; the seeds named give 80% power if the "
+            + "estimates hold",
+        "≥, ≤: censored, as runs ended first; the verdict 'censored' depends on the unobserved part",
         .. SummaryTable.MagnitudeNotes(judged.Study),
     ];
 }

@@ -70,7 +70,7 @@ public sealed record Estimate(double Value, double Low, double High, string Unit
     public string ToValueText(int decimals, bool isDifference = false) =>
         $"{Bounded.Sign(Bound)}{(isDifference && Value > 0 ? "+" : "")}{Text(Value, decimals)}";
 
-    /// <summary>For instance <c>0.8001 ± 0.0003 (n=10)</c>, or <c>≥ 147 ± 11 (n=5), not over in 5 runs</c>.</summary>
+    /// <summary>For instance <c>0.8001 ± 0.0003 (n=10)</c>, or <c>≥ 147 ± 11 (n=5), censored in 5</c>.</summary>
     public string ToText(int decimals) =>
         $"{ToValueText(decimals)} {IntervalText(decimals)}{UnfinishedText}";
 
@@ -92,7 +92,7 @@ public sealed record Estimate(double Value, double Low, double High, string Unit
     {
         string value = ToValueText(decimals, isDifference);
         return !HasInterval || Bound == Bound.InPart ? value
-            : !HasSpread ? $"{value} (all alike)"
+            : !HasSpread ? $"{value} (identical in all runs)"
             : IsRange ? $"{value} {RangeText(decimals)}"
             : $"{value} ± {HalfWidthText(decimals)}";
     }
@@ -107,8 +107,8 @@ public sealed record Estimate(double Value, double Low, double High, string Unit
 
     private string UnfinishedText => Unfinished == 0 ? ""
         : Bound == Bound.InPart
-            ? FormattableString.Invariant($", and unknown since the chain stood still in {Unfinished}")
-        : FormattableString.Invariant($", not over in {Unfinished}");
+            ? FormattableString.Invariant($", and unknown after the halt in {Unfinished}")
+        : FormattableString.Invariant($", censored in {Unfinished}");
 
     /// <summary>For figures of any magnitude, by significant digits: <c>1.24E-06 ± 3.1E-07 (n=10)</c>.</summary>
     public string ToShortText(int digits)
@@ -124,7 +124,7 @@ public sealed record Estimate(double Value, double Low, double High, string Unit
     {
         if (Bound == Bound.InPart) return string.Create(CultureInfo.InvariantCulture, $"(n={N})");
         if (!HasInterval) return string.Create(CultureInfo.InvariantCulture, $"(n={N}, no interval)");
-        if (!HasSpread) return string.Create(CultureInfo.InvariantCulture, $"(n={N}, all alike)");
+        if (!HasSpread) return string.Create(CultureInfo.InvariantCulture, $"(n={N}, identical in all runs)");
         string interval = IsRange ? RangeText(decimals) : $"± {HalfWidthText(decimals)}";
         return string.Create(CultureInfo.InvariantCulture, $"{interval} (n={N})");
     }

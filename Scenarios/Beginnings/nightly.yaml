@@ -1,18 +1,19 @@
 # Have the results changed since the accepted baseline?
 format: 2
 scenarios:
-  - name: usual                                                    # nothing goes wrong, in all roles
-    question: Are transactions sealed as soon as they were?
-    profile: mainnet-2025                                          # the network; 'flowsim schema' lists all profiles
+  - name: usual                                        # all five roles, no faults
+    question: How long do transactions take to be sealed?
+    profile: mainnet-2025                              # the network; 'flowsim schema' lists all profiles
     nodes: { consensus: 20, collection: 12, execution: 4, verification: 5, access: 2 }
     epoch: { views: 1000, target-view-time: 800ms }
-    seeds: 1..10                                                   # one shows a change, ten that it is worse
+    seeds: 1..10                                       # one detects a change; ten can show that it is worse
     duration: { time: 5m }
+    decides: [tx-seal-p50]
     sets:
-      - name: shipped                                              # flow-go's defaults; write your own flags here
+      - name: shipped                                  # flow-go's defaults; write your own flags here
         flags: --hotstuff-min-timeout=1045ms
-  - name: tenth-off                                                # trouble shows what calm hides
-    question: Does an epoch still end on time with a tenth of the nodes off?
+  - name: tenth-off                                    # faults reveal regressions that a healthy network hides
+    question: Does an epoch end on time with 10% of nodes offline?
     profile: mainnet-2024
     nodes: { consensus: 20, collection: 0, execution: 0, verification: 0, access: 0 }
     epoch: { views: 500, target-view-time: 800ms }
@@ -20,5 +21,5 @@ scenarios:
     seeds: 1..10
     duration: { epochs: 1 }
     sets: [ { name: shipped } ]
-    expect:                                                        # what must hold every night, under every seed
-      - { metric: epoch-end-error, min: -2.5, max: 2.5 }           # seconds
+    expect:                                            # must hold in every run
+      - { metric: epoch-end-error, min: -2.5, max: 2.5 }   # seconds

@@ -158,6 +158,7 @@ public sealed class CommandLine
         Argument<string> file = new("FILE") { Description = "A scenario file." };
         SelectionOptions which = new();
         MakingOptions making = new();
+        JsonOutput json = new();
         Option<string?> shard = new("--shard")
         {
             Description = "Simulate only this shard, as in 3/40, and write no reports. See 'flowsim shards --help'.",
@@ -170,7 +171,7 @@ public sealed class CommandLine
             """)
         {
             file, which.Scenario, which.Set, which.Seed, making.Results, making.Workers, making.Fresh, making.Unwatched,
-            making.Engine, making.Figures, shard,
+            making.Engine, making.Figures, shard, json.Option,
         };
         verb.SetAction(parsed =>
         {
@@ -179,10 +180,10 @@ public sealed class CommandLine
                 Shard = parsed.GetValue(shard) is { } part ? Shard.Read(part) : null,
             };
             using Interruption interruption = new();
-            return new RunCommand(options, output, error, columns)
+            return json.Run(parsed, options, output, (asked, text) => new RunCommand(asked, text, error, columns)
             {
-                Search = new TuneCommand(options, output, error, columns).Run,
-            }.Run(interruption.Token);
+                Search = new TuneCommand(asked, text, error, columns).Run,
+            }.Run(interruption.Token));
         });
         return verb;
     }

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using System.Text;
-using System.Text.RegularExpressions;
+using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Running;
@@ -51,7 +51,8 @@ public sealed record MakingOptions
             .ToDictionary(engine => engine.ToString().ToLowerInvariant(), StringComparer.Ordinal);
         return engines.TryGetValue(word, out QueueKind engine)
             ? engine
-            : throw new ScenarioException($"--engine {word} is no engine; {Nearest.Allowed(word, [.. engines.Keys])}");
+            : throw new ScenarioException(
+                $"--engine: unknown event queue '{word}'; {Nearest.Allowed(word, [.. engines.Keys])}");
     }
 
     /// <summary>The option of every verb that reads or writes results.</summary>
@@ -88,25 +89,23 @@ public sealed record SelectionOptions
 
 /// <summary>A terminal on which verdicts have colours. Words and columns are as in a pipe.</summary>
 /// <param name="terminal">The terminal.</param>
-public sealed partial class Coloured(TextWriter terminal) : TextWriter
+public sealed class Coloured(TextWriter terminal) : TextWriter, IToneWriter
 {
-    private const string Good = "\u001b[32m";
-    private const string Bad = "\u001b[31m";
-    private const string Strong = "\u001b[1m";
-    private const string Plain = "\u001b[0m";
-
     public override Encoding Encoding => terminal.Encoding;
 
     public override void Write(char value) => terminal.Write(value);
 
-    public override void Write(string? value) => terminal.Write(value is null ? null : Verdicts().Replace(value, word =>
-        (word.ValueSpan.Contains("better", StringComparison.Ordinal) || word.ValueSpan is "within" ? Good
-            : word.ValueSpan.Contains("worse", StringComparison.Ordinal) || word.ValueSpan is "out" ? Bad
-            : Strong) + word.Value + Plain));
+    public override void Write(string? value) => terminal.Write(value);
+
+    /// <inheritdoc/>
+    void IToneWriter.Write(string text, Tone tone) => terminal.Write(tone switch
+    {
+        Tone.Plain => text,
+        Tone.Good => $"\u001b[32m{text}\u001b[0m",
+        Tone.Bad => $"\u001b[31m{text}\u001b[0m",
+        Tone.Strong => $"\u001b[1m{text}\u001b[0m",
+        _ => throw new ArgumentOutOfRangeException(nameof(tone)),
+    });
 
     public override void Flush() => terminal.Flush();
-
-    /// <summary>A verdict in a cell of a table, or what speaks against an answer.</summary>
-    [GeneratedRegex(@"(?<=\| )(mostly )?(better|worse|within|out)(?= +\|)|^against it:", RegexOptions.Multiline)]
-    private static partial Regex Verdicts();
 }

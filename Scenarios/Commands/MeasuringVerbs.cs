@@ -72,6 +72,7 @@ internal static class MeasuringVerbs
         Argument<string> file = new("FILE") { Description = "A scenario file." };
         SelectionOptions which = new();
         MakingOptions making = new();
+        JsonOutput json = new();
         Command verb = new("robustness", """
             Find each parameter set's worst case over all conditions and assumptions.
             Simulates every set under every condition, with each assumption as stated and varied, and reports
@@ -79,14 +80,15 @@ internal static class MeasuringVerbs
             assumptions by effect, use 'sensitivity'.
             """)
         {
-            file, which.Scenario, making.Results, making.Workers,
+            file, which.Scenario, making.Results, making.Workers, json.Option,
         };
         verb.SetAction(parsed =>
         {
             RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file),
                 new Selection(parsed.GetValue(which.Scenario), null, null));
             using Interruption interruption = new();
-            return new RobustnessCommand(options, output, error, columns).Run(interruption.Token);
+            return json.Run(parsed, options, output,
+                (asked, text) => new RobustnessCommand(asked, text, error, columns).Run(interruption.Token));
         });
         return verb;
     }
@@ -97,6 +99,7 @@ internal static class MeasuringVerbs
         Argument<string> file = new("FILE") { Description = "A scenario file." };
         SelectionOptions which = new();
         MakingOptions making = new();
+        JsonOutput json = new();
         Command verb = new("sensitivity", """
             Rank the model assumptions by effect and report any that reverse the verdict.
             Sensitivity analysis: varies each assumption that the profile or the scenario lists under 'assumed',
@@ -104,14 +107,15 @@ internal static class MeasuringVerbs
             worst case of each parameter set, use 'robustness'.
             """)
         {
-            file, which.Scenario, making.Results, making.Workers,
+            file, which.Scenario, making.Results, making.Workers, json.Option,
         };
         verb.SetAction(parsed =>
         {
             RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file),
                 new Selection(parsed.GetValue(which.Scenario), null, null));
             using Interruption interruption = new();
-            return new SensitivityCommand(options, output, error, columns).Run(interruption.Token);
+            return json.Run(parsed, options, output,
+                (asked, text) => new SensitivityCommand(asked, text, error, columns).Run(interruption.Token));
         });
         return verb;
     }

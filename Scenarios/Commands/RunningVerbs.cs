@@ -20,6 +20,7 @@ public static class CompareVerb
         Argument<string> file = new("FILE") { Description = "A scenario file." };
         SelectionOptions which = new();
         MakingOptions making = new();
+        JsonOutput json = new();
         Option<string?> baseline = new("--baseline")
         {
             Description = "The parameter set to compare with (default: the first).",
@@ -34,11 +35,11 @@ public static class CompareVerb
         Command verb = new("compare", """
             Compare parameter sets in detail: choose the baseline set, metrics and seeds.
             Simulates the missing runs, like 'run', and gives each set a verdict per metric: better, worse,
-            equivalent or undecided. For a scenario with a map, prints the map.
+            equivalent or inconclusive. For a scenario with a map, prints the map.
             """)
         {
             file, which.Scenario, baseline, sets, metrics, all, until, making.Results, making.Workers, making.Fresh,
-            making.Unwatched, making.Engine, making.Figures,
+            making.Unwatched, making.Engine, making.Figures, json.Option,
         };
         verb.SetAction(parsed =>
         {
@@ -51,7 +52,8 @@ public static class CompareVerb
                     ? (int)CommandLine.Number("--until-decided", most, 1, 100_000, 0)
                     : null);
             using Interruption interruption = new();
-            return new CompareCommand(options, compare, output, error, columns).Run(interruption.Token);
+            return json.Run(parsed, options, output,
+                (asked, text) => new CompareCommand(asked, compare, text, error, columns).Run(interruption.Token));
         });
         return verb;
     }

@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report.Page;
@@ -85,7 +86,7 @@ public sealed record Margins(
     {
         HashSet<MetricDefinition> listed = [.. judged.Study.Metrics.Where(SummaryTable.IsListed)
             .Select(comparison => comparison.Metric)];
-        JudgedMetric[] main = [.. AnswerTable.InOrder(judged, named)];
+        JudgedMetric[] main = [.. SetEvaluation.InOrder(judged, named)];
         IEnumerable<JudgedMetric> others = judged.Metrics.Where(metric => listed.Contains(metric.Metric)).Except(main);
         IReadOnlyList<string> sets = judged.Study.Sets;
         return new Margins(sets[0], sets.Count == 1 ? sets : [.. sets.Skip(1)],
@@ -107,12 +108,17 @@ public sealed record MarginRow(
     {
         MetricDefinition of = metric.Metric;
         return new MarginRow(of.Name, FigureText.NameOf(of), of.Meaning,
-            $"{metric.Criterion.Margin.Text(of.Unit)} counts as equal, {metric.Criterion.Direction}",
+            $"Equivalence margin {metric.Criterion.Margin.Text(of.Unit)}, {metric.Criterion.Direction}",
             metric.Others.Count == 0
                 ? [new MarginCell("", LoneText(metric.Baseline, of), null)]
                 : [.. metric.Others.Select(other => new MarginCell(CompareTable.Name(other),
                     (of.CountsCases && other.Difference is not null ? "mean " : "")
-                        + FigureText.OfDifference(other.Difference, of), PlaceOf(metric, other)))]);
+                        + FigureText.OfDifference(other.Difference, of), PlaceOf(metric, other))
+                {
+                    Label = ContrastText.Verdict(other),
+                    Claim = DivergenceText.NameOf(other.Claim),
+                    IsOfMostRuns = other.IsOfMost,
+                })]);
     }
 
     private static string LoneText(SetFigure figure, MetricDefinition of) => figure.Any is { } any
@@ -137,7 +143,17 @@ public sealed record MarginRow(
 /// <param name="Text">The difference, or the figure of a lone set.</param>
 /// <param name="Place">Lower end, value and upper end of the difference in margins, where null is an open end; null if
 /// it has none.</param>
-public sealed record MarginCell(string Verdict, string Text, double?[]? Place);
+public sealed record MarginCell(string Verdict, string Text, double?[]? Place)
+{
+    /// <summary>The verdict as the report words it.</summary>
+    public string Label { get; init; } = Verdict;
+
+    /// <summary>The name of its <see cref="Statistics.Claim"/>, which selects symbol and colour.</summary>
+    public string Claim { get; init; } = "";
+
+    /// <summary>Whether the verdict is about most runs and not about the mean.</summary>
+    public bool IsOfMostRuns { get; init; }
+}
 
 /// <summary>What the sets come to in calm and under each condition.</summary>
 /// <param name="Scenario">The scenario.</param>
@@ -224,7 +240,7 @@ public sealed record Journey(IReadOnlyList<string> Stages, IReadOnlyList<Journey
 {
     private static readonly (string Name, IReadOnlyList<MetricDefinition> Times)[] All =
     [
-        ("accepted", PipelineMetrics.TimeToSubmission), ("final", PipelineMetrics.TimeToFinality),
+        ("accepted", PipelineMetrics.TimeToSubmission), ("finalized", PipelineMetrics.TimeToFinality),
         ("executed", PipelineMetrics.TimeToExecution), ("sealed", PipelineMetrics.TimeToSeal),
     ];
 

@@ -8,6 +8,7 @@ using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report.Page;
@@ -91,19 +92,28 @@ public sealed record PageScenario(string Name, string Question, IReadOnlyList<st
     /// <summary>Halts and other failures, shown above the answer.</summary>
     public IReadOnlyList<string> Failures { get; init; } = [];
 
-    /// <summary>The same scenario with its divergence result first, unless it compares sets by a metric.</summary>
-    public PageScenario With(DivergenceResult divergence)
+    /// <summary>The same scenario with the failures, answer, drawbacks and tables of its result.</summary>
+    public PageScenario With(ScenarioResult result)
     {
-        string answer = DivergenceText.Answer(divergence);
-        SummaryTable main = DivergenceAnswer.WithNotes(divergence);
-        Tables tables = new([main with { Title = $"{main.Title}; {DivergenceText.Size(divergence)}" },
-            .. DivergenceTable.Details(divergence)])
-        { Title = "Divergence" };
+        Statement statement = ResultText.Of(result);
+        string[] notes = [.. statement.Details, .. statement.Drawbacks, .. statement.Notes];
+        Tables tables = new([
+            .. statement.Tables.Select(table => table with
+            {
+                Title = $"{table.Title}; {statement.Size}",
+                Notes = [.. table.Notes, .. notes],
+            }),
+            .. result.Divergence is null ? [] : DivergenceTable.Details(result.Divergence),
+        ])
+        { Title = result.Divergence is null ? "Summary" : "Divergence" };
         return this with
         {
-            Failures = DivergenceText.Failures(divergence, isShort: true),
-            Answer = Sets.Count > 1 && Answer.Count > 0 ? [Answer[0], answer, .. Answer.Skip(1)] : [answer, .. Answer],
-            Pictures = [tables, .. Pictures],
+            Failures = statement.Failures,
+            Answer = [statement.Answer, .. statement.Details],
+            Against = statement.Drawbacks.Count == 0 ? null : string.Join(' ', statement.Drawbacks.Take(2)),
+            Pictures = tables.All.Count == 0 ? Pictures
+                : result.Divergence is null ? [.. Pictures, tables]
+                : [tables, .. Pictures],
         };
     }
 

@@ -1,7 +1,7 @@
 // Two factors against the share of runs that meet the outcome: the darker, the fewer.
 kinds.map = (panel, scenario) => {
   const cell = place => {
-    const made = button(() => tell(place.set + ': ' + place.met + ' runs meet it; the true share lies within ' + place.range + '.',
+    const made = button(() => tell(place.set + ': ' + place.met + ' runs meet the outcome (95% CI ' + place.range + ').',
       commandOf(scenario, place.set)), { class: 'cell' },
       element('b', {}, place.share === null ? 'no run' : Math.round(place.share * 100) + ' %'), element('span', {}, place.median));
     const light = place.share === null ? 100 : 25 + 75 * place.share;

@@ -1,10 +1,8 @@
 // Metrics by what they mean: differences to the baseline, in units of what counts as equal (the grey field).
 kinds.margins = (panel, scenario) => {
-  const signs = {
-    better: '▲', worse: '▼', differs: '◆', equivalent: '=', identical: '=',
-    'mostly better': '△', 'mostly worse': '▽', 'mostly differs': '◇',
-  };
+  const signs = { better: '▲△', worse: '▼▽', differs: '◆◇', equivalent: '==', identical: '==' };
   const isLone = panel.sets[0] === panel.baseline, isMany = panel.sets.length > 2;
+  const where = scenario.pictures.some(one => one.conditions?.length > 1) ? ', base case' : '';
   let all = false, metric = 0;
 
   /** Five margins to either side; an arrow stands for what lies beyond, and an open end leaves the picture. */
@@ -20,10 +18,10 @@ kinds.margins = (panel, scenario) => {
   };
 
   const cell = (row, i) => {
-    const { verdict, text, place } = row.cells[i];
-    const said = [signs[verdict] ?? '', verdict, verdict === 'identical' ? '' : text].join(' ').trim();
+    const { claim, isOfMostRuns, label, text, place } = row.cells[i];
+    const said = [signs[claim]?.[isOfMostRuns ? 1 : 0] ?? '', claim === 'identical' ? '' : text, label].join(' ').trim();
     return element('td', {}, button(() => tell(row.name + ': ' + row.meaning + ' ' + row.equal + '.', commandOf(scenario, panel.sets[i])),
-      { class: 'cell' }, ...(place ? [bar(place)] : []), element('span', { class: verdict.replace('mostly ', '').replace(' ', '-') }, said)));
+      { class: 'cell' }, ...(place ? [bar(place)] : []), element('span', { class: claim }, said)));
   };
 
   const lines = row => isLone
@@ -36,10 +34,10 @@ kinds.margins = (panel, scenario) => {
     const rows = all ? panel.rows : panel.rows.slice(0, panel.shown);
     const heads = panel.sets.map(set => element('th', { scope: 'col', class: colourOf(scenario, set) }, set));
     host.replaceChildren(element('table', { class: isLone ? 'lone' : 'few' },
-      ...(isLone ? [] : [element('caption', {}, 'Against ' + panel.baseline)]),
+      ...(isLone ? [] : [element('caption', {}, 'Difference vs ' + panel.baseline + where + ' (90% CI)')]),
       element('thead', {}, element('tr', {}, ...(isLone ? [element('th', { scope: 'col' }, 'metric')] : []), ...heads)),
       ...rows.map(row => element('tbody', {}, ...lines(row)))));
-    const more = button(() => { all = !all; draw(host); }, {}, all ? 'Only the main ones' : 'All ' + panel.rows.length + ' metrics');
+    const more = button(() => { all = !all; draw(host); }, {}, all ? 'Headline metrics only' : 'All ' + panel.rows.length + ' metrics');
     host.append(more);
     // Of the main ones as many as there is room for.
     const shown = [...host.querySelectorAll('tbody')];
@@ -61,7 +59,7 @@ kinds.margins = (panel, scenario) => {
     choice.selectedIndex = metric;
     choice.addEventListener('change', () => { metric = choice.selectedIndex; draw(host); host.querySelector('select').focus(); });
     host.replaceChildren(choice, element('table', { class: 'many' },
-      element('caption', {}, 'Against ' + panel.baseline + '. Click a set to draw it.'),
+      element('caption', {}, 'Difference vs ' + panel.baseline + where + ' (90% CI). Click a set to plot it.'),
       element('tbody', {}, ...order.sort((a, b) => valueOf(a) - valueOf(b)).map(i => element('tr', {},
         element('th', { scope: 'row' }, button(() => toggle(panel.sets[i]),
           { class: 'cell ' + colourOf(scenario, panel.sets[i]), 'aria-pressed': scenario.shown.includes(panel.sets[i]) }, panel.sets[i])),

@@ -5,6 +5,7 @@ kinds.tables = panel => {
   const draw = host => {
     const table = panel.all[chosen];
     const choice = element('select', { 'aria-label': 'Table' }, ...panel.all.map(one => element('option', {}, one.title)));
+    choice.hidden = panel.all.length < 2;
     choice.selectedIndex = chosen;
     choice.addEventListener('change', () => { chosen = choice.selectedIndex; draw(host); host.querySelector('select').focus(); });
     host.replaceChildren(choice, element('table', { class: 'plain' }, element('caption', {}, table.title),

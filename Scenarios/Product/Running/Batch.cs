@@ -4,6 +4,7 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Report.Page;
+using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
@@ -22,7 +23,9 @@ public sealed class Batch(
 {
     private readonly List<FinishedRun> broken = [];
     private readonly Dictionary<string, OnRecord> reported = new(StringComparer.Ordinal);
-    private bool hasBroken;
+
+    /// <summary>Prints and stores the results.</summary>
+    internal Reporter Reporter => field ??= new Reporter(this, options, output, columns);
 
     /// <summary>All runs of the file, under the names that watched or unwatched runs have.</summary>
     /// <remarks>A shard is given its own runs instead.</remarks>
@@ -73,8 +76,11 @@ public sealed class Batch(
     /// <summary>Whether what is on record is reported. A part of a study says nothing by itself.</summary>
     public bool IsReported { get; init; } = true;
 
-    /// <summary>Gets a line for each scenario, and is written last; null for none.</summary>
-    internal FileSummary? Summary { get; init; }
+    /// <summary>Whether it ends with a line for each scenario.</summary>
+    internal bool HasSummary { get; init; }
+
+    /// <summary>Whether a scenario whose runs all failed gets a result too.</summary>
+    internal bool PublishesFailures { get; init; }
 
     /// <summary>Notes what is likely not meant, makes what is missing, reports, and tells what failed.</summary>
     /// <param name="chosen">The runs that are asked for. What the plan has of them in other worlds is made too.</param>
@@ -118,44 +124,39 @@ public sealed class Batch(
                 .ToLookup(scenario => scenario.NameInFile, StringComparer.Ordinal);
             foreach (Scenario scenario in chosen.Select(run => run.Scenario).Distinct().Where(_ => IsReported))
             {
-                OnRecord records = OnRecord.Of(scenario, Plan, folder.Records) with
-                {
-                    Asked = asked,
-                    Others = [.. others[scenario.Name].Select(other =>
-                        OnRecord.Of(other, Plan, folder.Records, isWhole: false) with { Asked = asked })],
-                };
-                records = records.WithVariants(Plan);
+                OnRecord records =
+                    OnRecord.Of(scenario, others[scenario.Name], Plan, folder.Records.Find, finished, asked);
                 reported.Clear();
                 reported.Add(scenario.Name, records);
                 if (records.Runs.Count > 0) missed.AddRange(report(records, folder));
-                else if (broken.Any(done => done.Run.Scenario == scenario)) Head(records);
-                Summary?.Add(records, finished.Count(done => done.Run.Scenario == scenario && done.Failure != null));
+                else if (PublishesFailures && records.Failures.Count > 0) Reporter.PublishFailure(records, folder);
+                else if (records.Violated.Count > 0) Head(records);
             }
 
             if (!Page.IsEmpty)
             {
                 PageFile = folder.Write(PageOf ?? options.File, Page);
-                if (TellsPage) output.Write($"\nthe page: {PageFile}\n");
+                if (TellsPage) output.Write($"Report: {PageFile}\n");
             }
 
             int code = Conclude(finished, missed, folder);
             output.Write(Cost.Line(finished, Environment.CpuUsage.TotalTime - before, execution.CpuBeside,
                 Stopwatch.GetElapsedTime(begun)));
-            Summary?.Write(output);
+            if (HasSummary) FileSummary.Write(output, Reporter.Results);
             return code;
         }
         catch (OperationCanceledException)
         {
             int known = runs.Count(run => folder.Records.Has(run.Id));
             error.Write(FormattableString.Invariant(
-                $"interrupted: {known} of {runs.Count} runs are on record in {options.Out}; ")
-                + "run the same command again to go on\n");
+                $"interrupted: {known} of {runs.Count} runs are cached in {options.Out}; ")
+                + "run the same command again to resume\n");
             return ExitCode.Interrupted;
         }
         catch (Exception failed) when (failed is IOException or UnauthorizedAccessException)
         {
             error.Write($"{options.Out}: results could not be written "
-                + $"({InputFile.Reason(failed, options.Out, options.Out)}); what is on record stays\n");
+                + $"({InputFile.Reason(failed, options.Out, options.Out)}); cached runs are kept\n");
             return ExitCode.InputOutputFailure;
         }
     }
@@ -192,11 +193,13 @@ public sealed class Batch(
         // Reports read the records again: what somebody deleted or damaged meanwhile they know nothing of.
         int gone = finished.Count(done => done.Failure is null && !folder.Records.Has(done.Run.Id));
         if (gone > 0)
-            error.Write(FormattableString.Invariant($"{options.Out}: {gone} records are gone since their runs were ")
-                + "made; run the same command again\n");
-        return Failed.Any(done => !done.Failure!.IsLost) ? ExitCode.Inconsistent
-            : Failed.Count > 0 || gone > 0 || folder.HasFailed ? ExitCode.InputOutputFailure
-            : missed.Count > 0 || hasBroken ? ExitCode.ExpectationMissed : ExitCode.Ok;
+            error.Write(FormattableString.Invariant($"{options.Out}: {gone} cached runs were deleted or damaged ")
+                + "meanwhile; run the same command again\n");
+        // Commands without a typed result, such as audit and check, report their own failures.
+        ResultStatus own = Failed.Any(done => !done.Failure!.IsLost) ? ResultStatus.InternalError
+            : Failed.Count > 0 || gone > 0 || folder.HasFailed ? ResultStatus.Incomplete
+            : missed.Count > 0 ? ResultStatus.CheckFailed : ResultStatus.Ok;
+        return FileResult.ExitCodeOf(Reporter.Results.Select(result => result.Status).Append(own).Max());
     }
 
     private void Tell(FinishedRun done, ResultsFolder folder)
@@ -205,14 +208,14 @@ public sealed class Batch(
         error.Write(failure.Line + "\n");
         if (!failure.IsLost)
         {
-            error.Write($"  replay: {ReplayLine(done.Run)}\n");
-            error.Write($"  as a timeline: {TimelineLine(done.Run)}\n");
+            error.Write($"  repeat: {ReplayLine(done.Run)}\n");
+            error.Write($"  timeline: {TimelineLine(done.Run)}\n");
         }
 
         if (ViolationOf(done) is not null)
         {
-            error.Write($"  as a few lines: {ShrinkLine(done.Run)}\n");
-            error.Write($"  kept: {folder.Records.ViolationPathOf(done.Run.Id)}\n");
+            error.Write($"  minimal scenario: {ShrinkLine(done.Run)}\n");
+            error.Write($"  saved in: {folder.Records.ViolationPathOf(done.Run.Id)}\n");
         }
 
         error.Write(failure.Trace);
@@ -224,38 +227,12 @@ public sealed class Batch(
 
     /// <summary>Begins what is said of a scenario: with what makes its runs others than were asked for.</summary>
     /// <returns>Puts the same before a table that goes to a file.</returns>
-    public Func<SummaryTable, SummaryTable> Head(OnRecord on)
-    {
-        output.Write("\n");
-        string first = string.Concat(on.Others.Prepend(on).SelectMany(one => FirstLines(one, on.Divergence))
-            .Select(line => line + "\n"));
-        output.Write($"{first}{on.Scenario.Name}: {on.Scenario.Question}\n");
-        if (on.Divergence is not { } divergence)
-        {
-            output.Write("\n");
-            return table => table with { Title = first + table.Title };
-        }
+    public Func<SummaryTable, SummaryTable> Head(OnRecord on) => Reporter.Head(on);
 
-        DivergenceAnswer.WriteTerminal(output, divergence, columns);
-        string answer = DivergenceAnswer.Markdown(divergence, on.Scenario.Question);
-        return table => table with { Title = first + answer + table.Title };
-    }
-
-    private IEnumerable<string> FirstLines(OnRecord on, DivergenceResult? divergence)
-    {
-        (string, string)[] ended = [.. broken.Where(done => done.Run.Scenario == on.Scenario)
-            .Select(done => (done.Run.Set.Name, done.Failure!.Line))];
-        OnRecord asked = on.OfAsked;
-        hasBroken |= ended.Length > 0 || BrokenChains.IsMissed(on.Scenario, asked.Measured)
-            || (!on.Scenario.Format.MayEndEarly && CutShort.Lines(asked).Any());
-        // A divergence answer begins with its own halts.
-        bool isTold = divergence?.Arms.Any(arm => on.Scenario.Name.Equals(arm.Scenario, StringComparison.Ordinal))
-            ?? false;
-        Measurement[] told = isTold
-            ? [.. on.Measured.Select(run => run with { Halted = null, UnsealedSince = null })]
-            : on.Measured;
-        return [.. BrokenChains.Lines(on.Scenario, told, ended), .. CutShort.Lines(on)];
-    }
+    /// <summary>Prints a result, writes it to result.json, and counts it towards the exit code.</summary>
+    /// <returns>Puts its statement before a table that goes to a Markdown file.</returns>
+    internal Func<SummaryTable, SummaryTable> Publish(ScenarioResult result, ResultsFolder folder) =>
+        Reporter.Publish(result, folder);
 
     /// <summary>Shows a table as its width allows.</summary>
     /// <param name="table">The table.</param>
@@ -272,12 +249,9 @@ public sealed class Batch(
     /// <param name="folder">Where what conditions cost is written.</param>
     public void ShowAnswer(OnRecord on, JudgedStudy judged, ResultsFolder folder)
     {
-        string[] tally = Expected.Tally(on.Scenario, on.OfAsked.Measured) is { } line ? [line] : [];
-        string[] lines = [.. Answer.Of(judged).Lines, .. tally];
-        foreach (string told in lines) output.Write(told + "\n");
-        if (lines.Length > 0) output.Write("\n");
-        if (ReportCosts(on, judged.Shortlist, folder)) return;
-        Show(on.WithLength(AnswerTable.Of(judged, on.ExpectedMetrics)));
+        StatementWriter.WriteTerminal(output,
+            ResultText.Of(SetEvaluation.Of(judged, on.ExpectedMetrics)) with { Title = "", Size = "" }, columns);
+        Reporter.WriteCosts(on, judged, folder);
     }
 
     /// <summary>Writes and shows what a scenario's conditions cost, and which sets keep to its limits.</summary>
@@ -292,49 +266,13 @@ public sealed class Batch(
     }
 
     /// <summary>Writes and shows the map of a scenario that is one.</summary>
-    public void ReportMap(OnRecord on, ScenarioMap map, ResultsFolder folder)
-    {
-        var study = MapReport.Of(on, map);
-        SummaryTable table = on.WithLength(MapTable.Of(study));
-        Func<SummaryTable, SummaryTable> headed = Head(on);
-        output.Write(MapAnswer.Of(study) + "\n\n");
-        Show(table);
-        string derived = folder.Write(options.File, study, headed(table), on.Measured);
-        Page.Add(on, study);
-        output.Write(FormattableString.Invariant($"\n{on.Runs.Count} of {on.Planned} runs on record; "));
-        output.Write($"the map (map.md, map.csv) and every run: {derived}\n");
-        if (on.Divergence is null) WriteReplay(on.Runs[0].Run);
-        else WriteFiles(on, derived);
-    }
+    public void ReportMap(OnRecord on, ScenarioMap map, ResultsFolder folder) => Reporter.Map(on, map, folder);
 
     /// <summary>Writes and shows the grid of a scenario that is one.</summary>
-    public void ReportGrid(OnRecord on, ScenarioGrid grid, ResultsFolder folder)
-    {
-        var study = GridReport.Of(on, grid);
-        Func<SummaryTable, SummaryTable> headed = Head(on);
-        if (study.Scoreboard.Count > 0) Show(GridTables.Headline(study));
-        SummaryTable[] tables = [.. GridTables.Of(study).Select(on.WithLength)];
-        string derived = folder.Write(options.File, study, [headed(tables[0]), .. tables.Skip(1)], on.Measured);
-        Page.Add(on, study);
-        if (study.Scoreboard.Count > 0) output.Write("\n");
-        WriteFiles(on, derived);
-    }
-
-    /// <summary>Says where the divergence results are, and how to replay the first run in which a node diverged.
-    /// </summary>
-    internal void WriteFiles(OnRecord on, string derived)
-    {
-        string figure = options.HasFigures || on.Scenario.Format.HasFigures
-            ? "divergence.png and .svg"
-            : "--figures adds a plot";
-        output.Write($"Results: {derived} (divergence.md, divergence-rates.csv, divergence-cases.csv; {figure})\n");
-        RunKey? diverged = on.Divergence?.Arms.SelectMany(arm => arm.Cases)
-            .FirstOrDefault(one => one.Case.Divergence is not null)?.Run;
-        WriteReplay(Plan.FirstOrDefault(run => run.Key == diverged, on.Runs[0].Run));
-    }
+    public void ReportGrid(OnRecord on, ScenarioGrid grid, ResultsFolder folder) => Reporter.Grid(on, grid, folder);
 
     /// <summary>How to see one of the runs again.</summary>
-    public void WriteReplay(PlannedRun run) => output.Write($"one run as a timeline: {TimelineLine(run)}\n");
+    public void WriteReplay(PlannedRun run) => output.Write($"Timeline of one run: {TimelineLine(run)}\n");
 
     /// <summary>What a failed run leaves behind, if the simulation itself found the fault.</summary>
     private Violation? ViolationOf(FinishedRun done) => done.Failure is { Digest: { } digest }

@@ -9,24 +9,14 @@ namespace FlowSim.Scenarios.Running;
 /// <summary>Tells that chains stopped or broke, before anything else is said of a scenario.</summary>
 public static class BrokenChains
 {
-    /// <summary>A line per set and way to break: since when, and in how many runs. The cells of a map or a grid are too
-    /// many to name, and show by themselves that chains stopped.</summary>
+    /// <summary>A line per set and way to break: since when, and in how many runs.</summary>
     /// <param name="scenario">The scenario.</param>
     /// <param name="runs">Its runs on record.</param>
     /// <param name="broken">Runs that ended as an invariant broke: what broke.</param>
     public static IEnumerable<string> Lines(
-        Scenario scenario, IReadOnlyList<Measurement> runs, IReadOnlyList<(string Set, string What)> broken)
-    {
-        if (scenario is not { Map: null, Grid: null }) return Broken(scenario.Name, "", runs, broken);
-        return scenario.Sets.SelectMany(set =>
-        {
-            Measurement[] made = [.. runs.Where(run => IsOf(set, run.Key.Set))];
-            (string, string)[] ended = [.. broken.Where(run => IsOf(set, run.Set))];
-            string where = $" with set {set.Name}";
-            return Broken(scenario.Name, where, made, ended)
-                .Concat(Halted(scenario, where, made, made.Length + ended.Length));
-        });
-    }
+        Scenario scenario, IReadOnlyList<Measurement> runs, IReadOnlyList<(string Set, string What)> broken) =>
+        ProblemSearch.OfChains(scenario, runs, broken, runs)
+            .Select(problem => ProblemText.Line(problem, scenario.Sets.Count > 1));
 
     /// <summary>Whether that is a miss: a map or a grid asks where chains stop, and a scenario may allow it.</summary>
     public static bool IsMissed(Scenario scenario, IReadOnlyList<Measurement> runs)
@@ -35,47 +25,6 @@ public static class BrokenChains
         return runs.Any(run => run.ForkedSince is not null
             || (!mayHalt && (run.Halted is not null || run.UnsealedSince is not null)));
     }
-
-    private static IEnumerable<string> Broken(string scenario, string where, IReadOnlyList<Measurement> made,
-        IReadOnlyList<(string Set, string What)> ended)
-    {
-        int count = made.Count + ended.Count;
-        if (ended.Count > 0)
-            yield return Line(scenario, $"the protocol broke{where}: {ended[0].What}", ended.Count, count);
-        SimTime[] forked = [.. made.Select(run => run.ForkedSince).OfType<SimTime>()];
-        if (forked.Length == 0) yield break;
-        yield return Line(scenario, $"the chain forked{where}: two blocks of one height became final, after "
-            + $"{TimeRange.Text(forked)}; do not use its figures", forked.Length, count);
-    }
-
-    private static IEnumerable<string> Halted(Scenario scenario, string where, Measurement[] made, int count)
-    {
-        Halt[] halted = [.. made.Where(run => run.ForkedSince is null).Select(run => run.Halted).OfType<Halt>()];
-        SimTime[] stopped = [.. halted.Where(halt => halt.Timeout is null).Select(halt => halt.Since)];
-        if (stopped.Length > 0)
-            yield return Line(
-                scenario.Name, $"the chain stopped{where}: no block {Since(stopped)}", stopped.Length, count);
-        Halt[] waiting = [.. halted.Where(halt => halt.Timeout is not null)];
-        if (waiting.Length > 0)
-            yield return Line(scenario.Name, $"the chain stood still{where}: no block "
-                + Since([.. waiting.Select(halt => halt.Since)]), waiting.Length, count)
-                + "; it may go on after a timeout of "
-                + TimeRange.Text([.. waiting.Select(halt => SimTime.Zero + halt.Timeout!.Value)]);
-        SimTime[] unsealed = [.. made.Where(run => run.ForkedSince is null).Select(run => run.UnsealedSince)
-            .OfType<SimTime>()];
-        if (unsealed.Length > 0)
-            yield return Line(scenario.Name, $"sealing stood still{where}: no block "
-                + Since(unsealed, "was sealed", "was ever sealed"), unsealed.Length, count)
-                + $"; emergency sealing was {PipelineSwitches.EmergencyText(scenario.Pipeline!)}";
-    }
-
-    private static string Line(string scenario, string what, int runs, int of) =>
-        FormattableString.Invariant($"{scenario}: {what}, in {runs} of {of} runs");
-
-    private static string Since(SimTime[] last, string done = "became final", string ever = "ever became final") =>
-        last.Max() == SimTime.Zero ? ever : $"{done} after {TimeRange.Text(last)}";
-
-    private static bool IsOf(ParameterSet set, string name) => string.Equals(set.Name, name, StringComparison.Ordinal);
 }
 
 /// <summary>Tells runs that are not what their scenario asks for: they ended before their time, or before a fault.
@@ -108,37 +57,9 @@ public static class CutShort
         && !(record.Measurement.Halted?.Since <= fault.During.From);
 
     /// <summary>A line for each fault that runs ended before, and one for epochs that were used up.</summary>
-    public static IEnumerable<string> Lines(OnRecord on)
-    {
-        string name = on.Scenario.Name;
-        if (Where(on, _ => true, UsedUp) is { } usedUp)
-            yield return $"{name}: the epochs were used up before the time was over, {usedUp}; write longer epochs";
-        // The levels of a map write one fault for several cells, each with a share of its own.
-        foreach (WrittenFault fault in on.Runs.SelectMany(run => Missed(run.Run, run.Record))
-            .DistinctBy(fault => fault.At))
-        {
-            yield return $"{name}: the {fault.Name} never came, "
-                + Where(on, run => run.Met.Faults.Any(IsIt), (run, record) =>
-                    Missed(run, record).Any(IsIt))
-                + $": they were over before {PlannedLength.Format(fault.During.From)}; {FaultRules.Advice(fault)}";
+    public static IEnumerable<string> Lines(OnRecord on) =>
+        ProblemSearch.OfEarlyEnds(on).Select(problem => ProblemText.Line(problem, on.Scenario.Sets.Count > 1));
 
-            bool IsIt(WrittenFault other) => other.At == fault.At;
-        }
-    }
-
-    private static bool UsedUp(PlannedRun run, RunRecord record) =>
+    internal static bool UsedUp(PlannedRun run, RunRecord record) =>
         run.Scenario.Length.Time is not null && record.HighestView >= run.Spec.Stop.View.Value;
-
-    /// <summary>In how many of some runs something is so, by set; cells of a map or a grid are too many to name.
-    /// </summary>
-    private static string? Where(OnRecord on, Predicate<PlannedRun> counts, Func<PlannedRun, RunRecord, bool> isSo)
-    {
-        bool isNamed = on.Scenario is { Map: null, Grid: null };
-        var sets = on.Runs.Where(run => counts(run.Run))
-            .GroupBy(run => isNamed ? $" with set {run.Run.Set.Name}" : "", StringComparer.Ordinal)
-            .Select(set => (Name: set.Key, Runs: set.Count(run => isSo(run.Run, run.Record)), Of: set.Count()))
-            .Where(set => set.Runs > 0).ToArray();
-        return sets.Length == 0 ? null : "in " + string.Join(" and ", sets.Select(set =>
-            FormattableString.Invariant($"{set.Runs} of {set.Of} runs{set.Name}")));
-    }
 }

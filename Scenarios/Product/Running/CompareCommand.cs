@@ -4,6 +4,7 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Report.Plots;
+using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
@@ -45,7 +46,7 @@ public sealed class CompareCommand(
         int code = ExitCode.Ok;
         Scenario[] scenarios = [.. run.Selection.Of(Plan.Of(file)).Select(of => of.Scenario).Distinct()];
         if (Array.Find(scenarios, one => one.Criteria.Decides.Count == 0) is { } silent)
-            throw new ScenarioException($"--until-decided: scenario {silent.Name} does not say what decides; "
+            throw new ScenarioException($"--until-decided: scenario {silent.Name} has no primary metric; "
                 + "add for instance 'decides: [wait-to-finality-p50]', or pick another with --scenario");
         foreach (Scenario scenario in scenarios)
         {
@@ -75,7 +76,11 @@ public sealed class CompareCommand(
     /// <param name="cancel">Stops soon; finished runs stay.</param>
     private int Make(ScenarioFile file, Selection selection, Func<JudgedStudy, int?> more, CancellationToken cancel)
     {
-        Batch batch = new(file, run, output, error, columns) { IsContinued = file.LeastSeeds > 0 };
+        Batch batch = new(file, run, output, error, columns)
+        {
+            IsContinued = file.LeastSeeds > 0,
+            PublishesFailures = true,
+        };
         Dictionary<Scenario, IReadOnlyList<string>> sets = [];
         IReadOnlyList<PlannedRun> chosen = selection.Of(batch.Plan);
         foreach (Scenario scenario in chosen.Select(planned => planned.Scenario).Distinct())
@@ -85,7 +90,8 @@ public sealed class CompareCommand(
         }
 
         if (sets.Count == 0)
-            throw new ScenarioException($"{run.File}: nothing has two sets; compare needs two or more");
+            throw new ScenarioException(
+                $"{run.File}: no scenario has two parameter sets. Add one under 'sets', or use 'flowsim run'");
         PlannedRun[] runs = [.. chosen.Where(planned =>
             sets.TryGetValue(planned.Scenario, out IReadOnlyList<string>? names)
             && names.Contains(planned.Set.Name, StringComparer.Ordinal))];
@@ -112,52 +118,57 @@ public sealed class CompareCommand(
         JudgedStudy judged = on.Judged;
         if (more(judged) is { } seeds)
         {
-            foreach (string line in Answer.Of(judged).Sentences) output.Write(line + "\n");
-            output.Write(FormattableString.Invariant(
-                $"{judged.Study.Seeds} seeds do not decide; going on to {seeds}\n"));
+            output.Write(FormattableString.Invariant($"{judged.Study.Seeds} seeds: ")
+                + ResultText.Of(SetEvaluation.Of(judged)).Answer
+                + FormattableString.Invariant($" Continuing with {seeds} seeds.\n"));
             return [];
         }
 
         if (compare.Sets is not null)
-            error.Write("note: verdicts hold for the sets chosen; who chooses after a look at all errs more often\n");
+        {
+            error.Write("note: verdicts are adjusted for these sets only. Choosing sets after seeing the results "
+                + "raises the false-positive rate\n");
+        }
+
         HashSet<MetricDefinition> listed = [.. judged.Study.Metrics.Where(SummaryTable.IsListed)
             .Select(comparison => comparison.Metric)];
         bool IsShown(MetricDefinition metric) => metrics?.Contains(metric.Name, StringComparer.Ordinal)
             ?? ((compare.IsAll || metric.IsHeadline) && listed.Contains(metric));
-        SummaryTable whole = batch.Head(on)(on.WithLength(CompareTable.Of(judged, listed.Contains)));
-        if (compare is { Metrics: null, IsAll: false })
+        ScenarioResult result = Evaluation.Of(on, judged, metrics);
+        bool isUsual = compare is { Metrics: null, IsAll: false };
+        Func<SummaryTable, SummaryTable> headed = batch.Reporter.Publish(result, folder, hasTables: isUsual);
+        SummaryTable whole = headed(on.WithLength(CompareTable.Of(judged, listed.Contains)));
+        if (isUsual)
         {
-            batch.ShowAnswer(on, judged, folder);
+            batch.Reporter.WriteCosts(on, judged, folder);
         }
         else
         {
             batch.ReportCosts(on, judged.Shortlist, folder);
             batch.Show(
                 on.WithLength(StackedTable.Of(judged, IsShown)), on.WithLength(CompareTable.Of(judged, IsShown)));
+            output.Write("\n");
         }
 
-        HashSet<MetricDefinition> drawn = compare is { Metrics: null, IsAll: false }
+        HashSet<MetricDefinition> drawn = isUsual
             ? [.. AnswerTable.Shown(judged, on.ExpectedMetrics).Select(metric => metric.Metric)]
             : [.. listed.Where(IsShown)];
         string derived = folder.Write(run.File, judged, whole,
             () => ForestPlot.Of(judged, drawn.Contains, on.Measured), on.Measured);
-        batch.Page.Add(on, judged);
-        output.Write($"\nall metrics (compare.md, compare.csv): {derived}\n");
+        batch.Page.Add(on, judged, result);
         if (compare.MostSeeds is not null)
         {
-            string state = judged.IsHopeless ? "more seeds cannot decide it: some runs did not finish or measure it; "
-                : judged.Open.Count > 0 ? "still open; "
-                : "decided; ";
+            string state = judged.IsHopeless
+                ? "More seeds cannot decide, as the metric is censored or not measured in some runs. "
+                : judged.Open.Count > 0 ? "Not all verdicts are final. "
+                : "All verdicts are final. ";
             output.Write(FormattableString.Invariant(
-                $"{state}{judged.Study.Seeds} seeds, up to seed {all.Scenario.Seeds.Max()}: ")
-                + "write them into the file to keep them\n");
+                $"{state}Used {judged.Study.Seeds} seeds, up to seed {all.Scenario.Seeds.Max()}; ")
+                + "write them under 'seeds' to keep them.\n");
         }
 
-        return
-        [
-            .. Expected.Missed(on.Scenario, on.OfAsked.Measured),
-            .. SensitivityText.Turns(on.Scenario.Name, judged.Challenged),
-        ];
+        batch.Reporter.WriteFiles(on, derived, "compare.md");
+        return Evaluation.Complaints(on, judged);
     }
 
     /// <summary>The runs of the sets compared, baseline first.</summary>
@@ -165,6 +176,7 @@ public sealed class CompareCommand(
     {
         Runs = [.. sets.SelectMany(set => all.Runs.Where(on =>
             string.Equals(on.Run.Set.Name, set, StringComparison.Ordinal)))],
+        Planned = all.Planned / all.Scenario.Sets.Count * sets.Count,
         Others = [.. all.Others.Select(other => Ordered(other, sets))],
     };
 

@@ -29,8 +29,7 @@ public static class Expected
         int all = scenario.Expectations.Count;
         if (all == 0) return null;
         int met = scenario.Expectations.Count(one => runs.All(run => IsMet(scenario, one, run)));
-        return FormattableString.Invariant($"{(met == all ? "as expected" : "not as expected")}: ")
-            + FormattableString.Invariant($"{met} of {all} expectations hold in all runs");
+        return FormattableString.Invariant($"{met} of {all} expectations hold in all runs");
     }
 
     /// <summary>Whether a run meets an expectation; so does one of another set.</summary>
@@ -66,9 +65,9 @@ public static class Expected
         return value.Bound switch
         {
             Bound.None => number,
-            Bound.AtLeast => $"at least {number}, as the run ended first",
-            Bound.AtMost => $"at most {number}, as the run ended first",
-            Bound.InPart => $"unknown, as the chain stood still ({number} until then)",
+            Bound.AtLeast => $"at least {number} (censored)",
+            Bound.AtMost => $"at most {number} (censored)",
+            Bound.InPart => $"unknown ({number} until the halt)",
             _ => throw new InvalidOperationException($"{value.Bound} has no words"),
         };
     }

@@ -21,13 +21,38 @@ public sealed record OnRecord(
     /// <param name="store">Where records are.</param>
     /// <param name="isWhole">Whether the course of views is wanted, if the scenario can show it.</param>
     public static OnRecord Of(
-        Scenario scenario, IReadOnlyList<PlannedRun> plan, RecordStore store, bool isWhole = true)
+        Scenario scenario, IReadOnlyList<PlannedRun> plan, RecordStore store, bool isWhole = true) =>
+        Of(scenario, plan, store.Find, isWhole);
+
+    /// <summary>A scenario's runs in the base case and in some variants, wherever their records are.</summary>
+    /// <param name="scenario">The scenario.</param>
+    /// <param name="others">Its variants.</param>
+    /// <param name="plan">All runs of its file.</param>
+    /// <param name="find">Gives a run's record, or null.</param>
+    /// <param name="finished">The runs that this call asked for.</param>
+    /// <param name="asked">Their keys; null for all.</param>
+    internal static OnRecord Of(Scenario scenario, IEnumerable<Scenario> others, IReadOnlyList<PlannedRun> plan,
+        Func<PlannedRun, RunRecord?> find, IReadOnlyList<FinishedRun> finished, IReadOnlySet<RunKey>? asked)
+    {
+        return (One(scenario, isWhole: true) with { Others = [.. others.Select(other => One(other, isWhole: false))] })
+            .WithVariants(plan);
+
+        OnRecord One(Scenario which, bool isWhole) => Of(which, plan, find, isWhole) with
+        {
+            Asked = asked,
+            Failures = [.. finished.Where(done => done.Failure is not null && done.Run.Scenario == which)
+                .OrderBy(done => done.Run.Spec.Seed)],
+        };
+    }
+
+    private static OnRecord Of(
+        Scenario scenario, IReadOnlyList<PlannedRun> plan, Func<PlannedRun, RunRecord?> find, bool isWhole)
     {
         PlannedRun[] planned = [.. plan.Where(run => run.Scenario == scenario)];
         List<(PlannedRun, RunRecord)> runs = [];
         foreach (PlannedRun run in planned)
         {
-            if (store.Find(run) is { } record)
+            if (find(run) is { } record)
                 runs.Add((run, isWhole && scenario is { Map: null, Grid: null } ? record : record.Compact()));
         }
 
@@ -44,7 +69,7 @@ public sealed record OnRecord(
 
     /// <summary>The same with the runs under its conditions and challenges in its divergence result.</summary>
     /// <param name="plan">All runs of its file.</param>
-    internal OnRecord WithVariants(IReadOnlyList<PlannedRun> plan)
+    private OnRecord WithVariants(IReadOnlyList<PlannedRun> plan)
     {
         OnRecord[] all = [this, .. In([.. Scenario.Conditions, .. Scenario.Challenge])];
         return all.Length == 1 || Divergence is null ? this : this with
@@ -60,6 +85,13 @@ public sealed record OnRecord(
 
     /// <summary>The same scenario in other worlds.</summary>
     public IReadOnlyList<OnRecord> Others { get; init; } = [];
+
+    /// <summary>Its runs of this call that have no result.</summary>
+    internal IReadOnlyList<FinishedRun> Failures { get; init; } = [];
+
+    /// <summary>The sets with a run in which more nodes were faulty than the protocol tolerates.</summary>
+    internal IReadOnlyList<string> Violated => [.. Failures.Where(done => done.Failure!.IsResult)
+        .Select(done => done.Run.Set.Name).Distinct(StringComparer.Ordinal)];
 
     /// <summary>The runs that this call asks for; null for all.</summary>
     public IReadOnlySet<RunKey>? Asked { get; init; }
@@ -89,15 +121,18 @@ public sealed record OnRecord(
     /// <summary>The verdicts on its sets, and whether they stand in the worlds that challenge them.</summary>
     public JudgedStudy Judged => JudgedStudy.Of(Comparable, Scenario.Criteria) with
     {
+        Condition = Condition,
+        Violated = Violated,
         Challenged = Scenario.Challenge.Count == 0 ? [] : SensitivityStudy.Of(Comparable,
             [.. In(Scenario.Challenge).Select(other => new OtherRuns(other.Scenario.World!, "", other.Comparable))],
             Scenario.Criteria).Answers,
         Assumed = [.. Scenario.Assumed.Select(one => one.Name.Text)],
         Conditions =
         [
-            .. from there in UnderConditions
+            .. from there in In(Scenario.Conditions)
                where there.Runs.Count > 0
-               select new JudgedThere(there.Condition, JudgedStudy.Of(there.Runs, Scenario.Criteria.Deciding)),
+               select new JudgedThere(there.Scenario.World!,
+                   JudgedStudy.Of(there.Comparable, Scenario.Criteria.Deciding) with { Violated = there.Violated }),
         ],
         Shortlist = Shortlist,
     };
@@ -158,12 +193,12 @@ public sealed record OnRecord(
         return table with { Notes = [.. table.Notes, .. length] };
     }
 
-    private IEnumerable<OnRecord> In(IReadOnlyList<string> worlds) =>
+    internal IEnumerable<OnRecord> In(IReadOnlyList<string> worlds) =>
         Others.Where(other => worlds.Contains(other.Scenario.World, StringComparer.Ordinal));
 
     private string LengthNote(string[] extremes)
     {
         string length = TimeRange.Text([.. Runs.Select(run => new SimTime(run.Record.EndedAtNanoseconds))]);
-        return $"the largest of a run, which grows with its length, here {length}: {string.Join(", ", extremes)}";
+        return $"maxima, which grow with the length of a run (here {length}): {string.Join(", ", extremes)}";
     }
 }

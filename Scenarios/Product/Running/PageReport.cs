@@ -5,6 +5,7 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Report.Page;
+using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Records;
@@ -39,12 +40,24 @@ public sealed class PageReport(IReadOnlyList<PlannedRun> plan, PageCommand repea
     }
 
     /// <summary>Adds a comparison, or a lone set.</summary>
-    public void Add(OnRecord on, JudgedStudy study)
+    public void Add(OnRecord on, JudgedStudy study) => Add(on, study, Evaluation.Of(on, study));
+
+    /// <summary>The same with its result.</summary>
+    /// <param name="on">Its runs.</param>
+    /// <param name="study">Its sets.</param>
+    /// <param name="result">What all formats say.</param>
+    /// <param name="first">A chart that comes before the usual ones; null for none.</param>
+    /// <param name="costs">The chart of its conditions; null for the usual one.</param>
+    internal void Add(OnRecord on, JudgedStudy study, ScenarioResult result, Panel? first = null, Costs? costs = null)
     {
         judged.Add((study, on.Measured));
-        Add(on, PageScenario.Of(on.Scenario.Question, study, on.Measured, Costs.Of(on.Costs, study.Shortlist),
-            on.ExpectedMetrics, repeat));
+        PageScenario page = PageScenario.Of(on.Scenario.Question, study, on.Measured,
+            costs ?? Costs.Of(on.Costs, study.Shortlist), on.ExpectedMetrics, repeat);
+        Add(on, (first is null ? page : page with { Pictures = [first, .. page.Pictures] }).With(result));
     }
+
+    /// <summary>Adds a scenario without any finished run.</summary>
+    internal void Add(OnRecord on, ScenarioResult result) => Add(on, Alone(on).With(result));
 
     /// <summary>Adds a comparison in all worlds.</summary>
     /// <param name="on">Its runs.</param>
@@ -82,15 +95,13 @@ public sealed class PageReport(IReadOnlyList<PlannedRun> plan, PageCommand repea
     /// <summary>Adds a map.</summary>
     public void Add(OnRecord on, MapStudy map) =>
         Add(on, Alone(on, Map.Of(map, [.. on.Scenario.Sets.Select(set => set.Name)]),
-            Software.Of(on.Measured, ["cell"], set => [set])) with
-        {
-            Answer = [MapAnswer.Of(map)],
-        });
+            Software.Of(on.Measured, ["cell"], set => [set])).With(Evaluation.Of(on, map)));
 
     /// <summary>Adds a grid.</summary>
     public void Add(OnRecord on, GridStudy grid) =>
         Add(on, Alone(on, Software.Of(on.Measured, ["strategy", "case", "sensitivity"], ScenarioGrid.PartsOf),
-            on.IsStudy ? null : new Tables([.. GridTables.Of(grid).Select(on.WithLength)])));
+            on.IsStudy ? null : new Tables([.. GridTables.Of(grid).Select(on.WithLength)]))
+            .With(Evaluation.Of(on, grid)));
 
     /// <summary>All scenarios of the file that have something to show.</summary>
     /// <param name="before">What the page has. A scenario that was changed since then is left out.</param>
@@ -108,8 +119,7 @@ public sealed class PageReport(IReadOnlyList<PlannedRun> plan, PageCommand repea
         new(on.Scenario.Name, on.Scenario.Question, [], null, [], repeat, [.. pictures.OfType<Panel>()], null);
 
     private void Add(OnRecord on, PageScenario scenario) =>
-        made[on.Scenario.Name] = PageBlock.Of(
-            on.Divergence is { } divergence ? scenario.With(divergence) : scenario, KeyOf(on.Scenario));
+        made[on.Scenario.Name] = PageBlock.Of(scenario, KeyOf(on.Scenario));
 
     /// <summary>The hash of what a scenario asks and of all that decides its runs.</summary>
     private string KeyOf(Scenario scenario)
@@ -118,6 +128,8 @@ public sealed class PageReport(IReadOnlyList<PlannedRun> plan, PageCommand repea
         [
             scenario.Question, .. scenario.Criteria.Decides, $"{scenario.DivergenceWindow?.From.Nanoseconds}",
             $"{scenario.DivergenceWindow?.Until.Nanoseconds}",
+            .. scenario.Expectations.Select(one => $"{one.Metric} {one.Set} {one.Min} {one.Max}"),
+            .. scenario.Limits.Select(limit => limit.AsSetLimit.Text),
             .. scenario.Criteria.Margins.Select(margin => $"{margin.Key} {margin.Value}"),
             .. plan.Where(run => run.Scenario == scenario).Select(run => $"{run.Set.Name} {run.Id}"),
         ];

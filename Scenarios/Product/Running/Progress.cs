@@ -111,7 +111,7 @@ public sealed class Progress : IDisposable
     private string Line(FinishedRun run) => FormattableString.Invariant(
         $"{done}/{total} {run.Run.Scenario.Name} {run.Run.Set.Name} seed {run.Run.Spec.Seed}: FAILED\n");
 
-    /// <summary>Time left at the pace so far; runs taken from records cost nothing. Other runs of the moment are taken
+    /// <summary>Time left at the pace so far; runs cached cost nothing. Other runs of the moment are taken
     /// to be as far as the one that is known.</summary>
     private string Remaining()
     {

@@ -193,6 +193,9 @@ public sealed class ReportFolder(string path, string file, string scenario, bool
         write(text);
     });
 
+    /// <summary>Writes a file as it is given.</summary>
+    internal void Bytes(string name, byte[] content) => Attempt(name, stream => stream.Write(content));
+
     /// <summary>Draws a figure, if figures are asked for, or if it is there already: one of other runs does not stay
     /// beside the tables.</summary>
     public void Figure(string name, Func<Picture> figure)

@@ -4,6 +4,7 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Report.Page;
 using FlowSim.Analysis.Report.Plots;
+using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
@@ -105,6 +106,17 @@ public sealed class ResultsFolder
             reports.Page("robustness.md", sets, RobustnessTable.OfWorlds(study));
             reports.Text("robustness.csv", text => RobustnessTable.WriteCsv(text, study));
         });
+
+    /// <summary>Writes result.json.</summary>
+    /// <returns>The scenario's folder.</returns>
+    internal string Write(string scenarioFile, ScenarioResult result) =>
+        Write(scenarioFile, result.Scenario, reports => reports.Bytes("result.json", Encoding.UTF8.GetBytes(
+            ResultJson.Of(new FileResult(Path.GetFileName(scenarioFile), Build.Name, [result])))));
+
+    /// <summary>Replaces a Markdown report by the statement of a result that has no runs.</summary>
+    internal void WriteStatement(string scenarioFile, ScenarioResult result, string name) =>
+        Write(scenarioFile, result.Scenario, reports =>
+            reports.Text(name, text => text.Write(StatementWriter.Markdown(ResultText.Of(result, isShort: false)))));
 
     /// <summary>Writes an audit.</summary>
     /// <returns>The scenario's folder.</returns>
@@ -253,7 +265,8 @@ public sealed class ResultsFolder
             tables = [.. DivergenceTable.Details(result), .. on.IsStudy ? [] : tables.Select(DivergenceTable.OfStarts)];
             tables[0] = tables[0] with
             {
-                Title = DivergenceAnswer.Markdown(result, on.Scenario.Question) + tables[0].Title,
+                Title = StatementWriter.Markdown(
+                    ResultText.Of(Evaluation.Frame(on, StudyKind.Divergence), isShort: false)) + tables[0].Title,
             };
             reports.Text("divergence-cases.csv", text => DivergenceCasesCsv.Write(text, result));
             reports.Text("divergence-rates.csv", text => DivergenceRatesCsv.Write(text, result));

@@ -3,6 +3,7 @@ using System.Threading;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 
@@ -36,7 +37,8 @@ public sealed class RunCommand(RunOptions options, TextWriter output, TextWriter
         Batch batch = new(file, options, output, error, columns)
         {
             Progressed = Progressed,
-            Summary = new FileSummary(),
+            HasSummary = true,
+            PublishesFailures = true,
         };
         IReadOnlyList<PlannedRun> asked = options.Selection.Of(batch.Plan);
         ILookup<bool, PlannedRun> chosen = asked.ToLookup(run =>
@@ -87,20 +89,13 @@ public sealed class RunCommand(RunOptions options, TextWriter output, TextWriter
         }
 
         JudgedStudy judged = on.Judged;
-        Func<SummaryTable, SummaryTable> headed = batch.Head(on);
-        batch.ShowAnswer(on, judged, folder);
+        ScenarioResult result = Evaluation.Of(on, judged);
+        Func<SummaryTable, SummaryTable> headed = batch.Publish(result, folder);
+        batch.Reporter.WriteCosts(on, judged, folder);
         string derived = folder.Write(options.File, judged, headed(on.WithLength(TableOf(judged))), measured);
-        output.Write(FormattableString.Invariant($"\n{on.Runs.Count} of {on.Planned} runs on record; "));
-        output.Write($"all metrics (summary.md), every run{(on.HasViews ? " and every view" : "")}: {derived}\n");
-        batch.Page.Add(on, judged);
-        batch.Summary?.Judge(judged);
-        if (on.Divergence is null) batch.WriteReplay(on.Runs[0].Run);
-        else batch.WriteFiles(on, derived);
-        return
-        [
-            .. Expected.Missed(scenario, on.OfAsked.Measured),
-            .. SensitivityText.Turns(scenario.Name, judged.Challenged),
-        ];
+        batch.Page.Add(on, judged, result);
+        batch.Reporter.WriteFiles(on, derived, "summary.md");
+        return Evaluation.Complaints(on, judged);
     }
 
     /// <summary>Several sets are judged as <c>compare</c> judges them, so that both say the same.</summary>
@@ -126,7 +121,11 @@ public sealed class RunCommand(RunOptions options, TextWriter output, TextWriter
 /// <param name="Shard">The part of the runs to make, without a report; null for all.</param>
 public sealed record RunOptions(
     string File, Selection Selection, string Out, int Workers, bool IsFresh, bool IsWatched,
-    QueueKind Engine = QueueKind.Wheel, bool HasFigures = false, Shard? Shard = null);
+    QueueKind Engine = QueueKind.Wheel, bool HasFigures = false, Shard? Shard = null)
+{
+    /// <summary>Gets the result of each scenario as soon as it is known; null for nobody.</summary>
+    public Action<ScenarioResult>? OnResult { get; init; }
+}
 
 /// <summary>Ctrl-C or a polite kill: the first asks the runs to stop, the second ends the process as usual.</summary>
 public sealed class Interruption : IDisposable
@@ -193,7 +192,7 @@ internal static class Cost
         int reused = finished.Count(run => run.IsReused);
         long messages = finished.Sum(run => run.Deliveries);
         return FormattableString.Invariant(
-            $"\n{finished.Count - reused} runs simulated, {reused} taken from records; ")
+            $"\n{finished.Count - reused} runs simulated, {reused} cached; ")
             + FormattableString.Invariant(
             $"{messages:N0} messages in {cpu:F1} CPU-seconds ({elapsed.TotalSeconds:F1} s of wall-clock time)\n");
     }

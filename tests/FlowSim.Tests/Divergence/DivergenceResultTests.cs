@@ -93,7 +93,7 @@ public sealed class DivergenceResultTests
         Assert.That((result.Arms[0].Runs, result.Arms[0].ForkedRuns, result.Arms[0].Cases.Count),
             Is.EqualTo((0, 1, 0)));
         using StringWriter text = new();
-        DivergenceAnswer.WriteTerminal(text, result, null);
+        StatementWriter.WriteTerminal(text, DivergenceAnswer.Of(result, isShort: true), null);
         Assert.That(text.ToString(), Does.Contain("FORK").And.Contain("No run can be counted."));
     }
 
@@ -134,7 +134,7 @@ public sealed class DivergenceResultTests
                     haltedAt: random.Next(6) == 0 ? 300 : null, seed: (ulong)seed,
                     set: FormattableString.Invariant($"strategy-number-{arm}"))]);
             using StringWriter terminal = new();
-            DivergenceAnswer.WriteTerminal(terminal, result, null);
+            StatementWriter.WriteTerminal(terminal, DivergenceAnswer.Of(result, isShort: true), null);
             string[] lines = terminal.ToString().Split('\n');
             Assert.That(DivergenceText.Answer(result).Split(' '), Has.Length.AtMost(25));
             Assert.That(lines, Has.All.Length.AtMost(100));

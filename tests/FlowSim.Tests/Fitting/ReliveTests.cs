@@ -53,7 +53,7 @@ public sealed class ReliveTests
 
         // The file runs as it is.
         Assert.That(Run(files, "run", files.PathOf("results/real-relived.yaml")).Output, Does.Contain(
-            "0 runs simulated, 2 taken from records"));
+            "0 runs simulated, 2 cached"));
     }
 
     [TestCase("height,timestamp\n1,0.8\n", "it takes 100 block headers, better those of a week; these are 1")]

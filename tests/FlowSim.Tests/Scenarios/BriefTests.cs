@@ -71,7 +71,7 @@ public sealed class BriefTests
 
         (code, output, error) = Brief(files, options);
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
-        Assert.That(output, Does.Contain("\n0 runs simulated, 3 taken from records; "));
+        Assert.That(output, Does.Contain("\n0 runs simulated, 3 cached; "));
         Assert.That(File.ReadAllText(files.PathOf("results/nodes-rolling/brief.html")), Is.EqualTo(page));
     }
 

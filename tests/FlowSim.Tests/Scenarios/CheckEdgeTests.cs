@@ -74,7 +74,7 @@ public sealed class CheckEdgeTests : AcceptedNight
     {
         (int code, string output, string error) = Check("--new-seeds", "1", "--night", "2026-12-24");
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")), output);
-        Assert.That(Night.Run("--seed", "20261224001").Output, Does.Contain("0 runs simulated, 2 taken from records"));
+        Assert.That(Night.Run("--seed", "20261224001").Output, Does.Contain("0 runs simulated, 2 cached"));
     }
 
     /// <summary>One of five nodes has three sevenths of the weight; a seed draws who leaves.</summary>

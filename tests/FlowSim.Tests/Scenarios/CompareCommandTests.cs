@@ -41,7 +41,7 @@ public sealed class CompareCommandTests
         using (Assert.EnterMultipleScope())
         {
             Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
-            Assert.That(output, Does.Contain("4 runs simulated, 0 taken from records"));
+            Assert.That(output, Does.Contain("4 runs simulated, 0 cached"));
             Assert.That(output, Does.Match(@"\| metric +\| base +\| slow +\| difference, n=2 +\| verdict +\|\n"));
             Assert.That(output, Does.Match(@"\n\| lost-views \[per 1000\] .*\| identical +\|\n"));
             Assert.That(output, Does.Not.Contain("| view-time-p50 "));
@@ -57,7 +57,7 @@ public sealed class CompareCommandTests
             Assert.That(tiny.Leftovers(), Is.Empty);
         }
 
-        Assert.That(tiny.Run().Output, Does.Contain("0 runs simulated, 4 taken from records"), "same records as run");
+        Assert.That(tiny.Run().Output, Does.Contain("0 runs simulated, 4 cached"), "same records as run");
     }
 
     [Test]
@@ -89,7 +89,7 @@ public sealed class CompareCommandTests
             Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
             Assert.That(output, Does.Contain("2 seeds do not decide; going on to "));
             Assert.That(output, Does.Contain("\nslow against base is better in most runs; up to "));
-            Assert.That(output, Does.Match("taken from records; .*\n$"), "what is on record is not made again");
+            Assert.That(output, Does.Match("cached; .*\n$"), "what is on record is not made again");
         }
 
         Assert.That(tiny.Call("compare", "--until-decided", "2").Output,

@@ -12,7 +12,7 @@ public sealed class EngineOptionTests
         (int code, string output, string error) = tiny.Run("--engine", "simsharp", "--workers", "2");
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
         Assert.That(output, Does.Contain("\n4 of 4 runs have the same digests on SimSharp\n")
-            .And.Contain("\n4 runs simulated, 0 taken from records; "));
+            .And.Contain("\n4 runs simulated, 0 cached; "));
         Assert.That(before, Has.Count.EqualTo(2).And.SubsetOf(tiny.Records()));
         Assert.That(tiny.Records(), Has.Count.EqualTo(4));
     }

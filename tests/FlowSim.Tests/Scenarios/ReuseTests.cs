@@ -46,7 +46,7 @@ public sealed class ReuseTests
     {
         using Tiny tiny = new(Tiny.Text.Replace("- name: base", "- name: base\n      - name: same",
             StringComparison.Ordinal));
-        Assert.That(tiny.Run("--workers", "2").Output, Does.Contain("\n4 runs simulated, 2 taken from records; "));
+        Assert.That(tiny.Run("--workers", "2").Output, Does.Contain("\n4 runs simulated, 2 cached; "));
         Assert.That(tiny.Records(), Has.Count.EqualTo(4));
         Assert.That(File.ReadLines(Path.Combine(tiny.Derived, "runs.csv")).Count(), Is.EqualTo(7));
     }

@@ -41,7 +41,7 @@ public sealed class RobustnessCommandTests
             }));
         }
 
-        Assert.That(tiny.Call("robustness").Output, Does.Contain("\n0 runs simulated, 64 taken from records"));
+        Assert.That(tiny.Call("robustness").Output, Does.Contain("\n0 runs simulated, 64 cached"));
     }
 
     /// <summary>A limit on what decides, which the world as assumed keeps to and another does not.</summary>

@@ -26,7 +26,7 @@ public sealed class RunCommandTests
                 line.Contains(",lost-views,", StringComparison.Ordinal)), Has.Exactly(4).Items
                 .And.Exactly(2).Contains(",identical,"), "a line per run and metric, with the verdict");
             Assert.That(output, Does.Contain("\n4 of 4 runs on record; "));
-            Assert.That(output, Does.Contain("4 runs simulated, 0 taken from records; "));
+            Assert.That(output, Does.Contain("4 runs simulated, 0 cached; "));
             Assert.That(tiny.Leftovers(), Is.Empty);
         }
 
@@ -54,8 +54,8 @@ public sealed class RunCommandTests
     {
         using Tiny tiny = new();
         tiny.Run("--no-oracles");
-        Assert.That(tiny.Run().Output, Does.Contain("4 runs simulated, 0 taken from records; "));
-        Assert.That(tiny.Run("--no-oracles").Output, Does.Contain("0 runs simulated, 4 taken from records; "));
+        Assert.That(tiny.Run().Output, Does.Contain("4 runs simulated, 0 cached; "));
+        Assert.That(tiny.Run("--no-oracles").Output, Does.Contain("0 runs simulated, 4 cached; "));
     }
 
     [Test]
@@ -70,7 +70,7 @@ public sealed class RunCommandTests
         using (Assert.EnterMultipleScope())
         {
             Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
-            Assert.That(output, Does.Contain("0 runs simulated, 4 taken from records; 0 messages"));
+            Assert.That(output, Does.Contain("0 runs simulated, 4 cached; 0 messages"));
             Assert.That(tiny.Records(), Is.EqualTo(records));
             Assert.That(tiny.DerivedFiles(), Is.EqualTo(derived));
         }
@@ -84,7 +84,7 @@ public sealed class RunCommandTests
         SortedDictionary<string, string> records = tiny.Records();
         (int code, string output, string error) = tiny.Run("--fresh");
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
-        Assert.That(output, Does.Contain("4 runs simulated, 0 taken from records"));
+        Assert.That(output, Does.Contain("4 runs simulated, 0 cached"));
         Assert.That(tiny.Records(), Is.EqualTo(records));
     }
 
@@ -126,7 +126,7 @@ public sealed class RunCommandTests
         Assert.That(code, Is.EqualTo(ExitCode.Ok));
         Assert.That(error, Is.EqualTo($"{path}: this record is damaged; it was renamed to "
             + $"{Path.GetFileName(path)}.corrupt.1 and its run counts as missing\n"));
-        if (!isFresh) Assert.That(output, Does.Contain("1 runs simulated, 3 taken from records"));
+        if (!isFresh) Assert.That(output, Does.Contain("1 runs simulated, 3 cached"));
         records.Add($"{name}.corrupt.1", Convert.ToHexString(bytes));
         Assert.That(tiny.Records(), Is.EqualTo(records));
     }
@@ -245,7 +245,7 @@ public sealed class RunCommandTests
         Assert.That(tiny.Records(), Has.Count.EqualTo(1));
         Assert.That(tiny.DerivedFiles(), Is.Empty);
         Assert.That(tiny.Leftovers(), Is.Empty);
-        Assert.That(tiny.Run().Output, Does.Contain("3 runs simulated, 1 taken from records"));
+        Assert.That(tiny.Run().Output, Does.Contain("3 runs simulated, 1 cached"));
         Assert.That(tiny.Records(), Is.EqualTo(whole.Records()));
         Assert.That(tiny.DerivedFiles(), Is.EqualTo(whole.DerivedFiles()));
     }

@@ -99,7 +99,7 @@ public sealed class UpkeepTests
 
             """).NoClip);
         Assert.That(Call(["run", .. words.Split(' '), "--workers", "1"]).Output,
-            Does.Contain("0 runs simulated, 4 taken from records"));
+            Does.Contain("0 runs simulated, 4 cached"));
     }
 
     [Test]

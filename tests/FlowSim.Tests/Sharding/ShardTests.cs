@@ -18,7 +18,7 @@ public sealed class ShardTests
         foreach (int part in Enumerable.Range(1, parts)) Make(tiny, part, parts);
         (int code, string output, string error) = tiny.Run();
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
-        Assert.That(output, Does.Contain("\n0 runs simulated, 4 taken from records; "));
+        Assert.That(output, Does.Contain("\n0 runs simulated, 4 cached; "));
         foreach (string report in Reports)
             Assert.That(tiny.DerivedFiles()[report], Is.EqualTo(alone.DerivedFiles()[report]), report);
     }
@@ -32,7 +32,7 @@ public sealed class ShardTests
             """);
         Make(tiny, 1, 2);
         Make(tiny, 2, 2);
-        Assert.That(tiny.Run().Output, Does.Contain("\n0 runs simulated, 8 taken from records; "));
+        Assert.That(tiny.Run().Output, Does.Contain("\n0 runs simulated, 8 cached; "));
     }
 
     [Test]
@@ -59,7 +59,7 @@ public sealed class ShardTests
         byte[] bytes = File.ReadAllBytes(file);
         File.WriteAllBytes(file, bytes[..^40]);
         Assert.That(Shards(tiny, "missing"), Is.EqualTo((1, "2\n", "1 of 4 runs are missing, in 1 of 2 shards\n")));
-        Assert.That(Make(tiny, 2, 2), Does.Contain("1 runs simulated, 1 taken from records"));
+        Assert.That(Make(tiny, 2, 2), Does.Contain("1 runs simulated, 1 cached"));
         Assert.That(File.ReadAllBytes(file), Is.EqualTo(bytes[..^40]), "another process may still write to it");
         Assert.That(Shards(tiny, "missing").Code, Is.EqualTo(ExitCode.Ok));
     }
@@ -75,7 +75,7 @@ public sealed class ShardTests
         File.WriteAllBytes(file, bytes);
         (_, string output, string error) = tiny.Run();
         Assert.That(error, Is.EqualTo($"{file}: 1 damaged line; the affected runs count as missing\n"));
-        Assert.That(output, Does.Contain("\n1 runs simulated, 3 taken from records; "));
+        Assert.That(output, Does.Contain("\n1 runs simulated, 3 cached; "));
     }
 
     [Test]
@@ -111,7 +111,7 @@ public sealed class ShardTests
         string folder = tiny.PathOf("back");
         Assert.That(Call("unpack", zip, "--to", folder).Code, Is.Zero);
         Assert.That(Call("run", Path.Combine(folder, "s.yaml"), "--out", Path.Combine(folder, "results")).Output,
-            Does.Contain("\n0 runs simulated, 4 taken from records; "));
+            Does.Contain("\n0 runs simulated, 4 cached; "));
     }
 
     [Test]

@@ -26,6 +26,7 @@ public sealed class StoreyTests
         ["FlowSim.Analysis.Divergence"],
         ["FlowSim.Analysis.Metrics"],
         ["FlowSim.Analysis.Comparison"],
+        ["FlowSim.Analysis.Result"],
         ["FlowSim.Analysis.Report"],
         ["FlowSim.Analysis.Report.Page", "FlowSim.Analysis.Report.Plots"],
     ];
@@ -41,7 +42,8 @@ public sealed class StoreyTests
         ["FlowSim.Scenarios.Briefing", "FlowSim.Scenarios.Checking", "FlowSim.Scenarios.Fitting",
             "FlowSim.Scenarios.Sharding", "FlowSim.Scenarios.Shrinking", "FlowSim.Scenarios.Tuning",
             "FlowSim.Scenarios.Watching"],
-        ["FlowSim.Scenarios.Exporting", "FlowSim.Scenarios.Recovering", "FlowSim.Scenarios.Upkeep"],
+        ["FlowSim.Scenarios.Embedding", "FlowSim.Scenarios.Exporting", "FlowSim.Scenarios.Recovering",
+            "FlowSim.Scenarios.Upkeep"],
         ["FlowSim.Scenarios.Evidence.Benching", "FlowSim.Scenarios.Evidence.Conformance",
             "FlowSim.Scenarios.Evidence.Validation", "FlowSim.Scenarios.Reference"],
         ["FlowSim.Scenarios.Commands"],

@@ -1,0 +1,110 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Values of one metric as text, with the same number of decimals: three significant digits of the values,
+/// or two of their difference.</summary>
+internal sealed class Amounts
+{
+    private readonly MetricDefinition metric;
+    private readonly int decimals;
+
+    public Amounts(string metric, IEnumerable<double?> values, double? difference = null)
+    {
+        this.metric = MetricCatalogue.Named(metric);
+        int most = Math.Max(0, this.metric.Decimals - (IsShare ? 2 : 0));
+        decimals = Math.Min(most,
+            Math.Max(Decimals(values.Select(value => Math.Abs(value ?? 0)).DefaultIfEmpty().Max(), 3),
+                Decimals(Math.Abs(difference ?? 0), 2)));
+
+        int Decimals(double size, int digits) =>
+            size == 0 ? 0 : Math.Max(0, digits - 1 - (int)Math.Floor(Math.Log10(size * Scale)));
+    }
+
+    public Amounts(Contrast contrast)
+        : this(contrast.Metric, [contrast.SetValue, contrast.ReferenceValue], contrast.Difference?.Value)
+    {
+    }
+
+    /// <summary>What a sentence calls the metric.</summary>
+    public string Called => metric.Called;
+
+    /// <summary>What a row calls it: with the unit, unless cells have that.</summary>
+    public string Label => CellUnit.Length > 0 || IsInName ? Called : $"{Called} [{metric.Unit}]";
+
+    private bool IsShare => metric.Unit is "share";
+
+    private bool IsInName => Called.Split(' ').Contains(metric.Unit, StringComparer.Ordinal);
+
+    private double Scale => IsShare ? 100 : 1;
+
+    private string CellUnit => IsShare ? "%" : metric.Unit is "s" ? " s" : "";
+
+    private string Unit => CellUnit.Length > 0 || IsInName ? CellUnit : metric.Unit is "1/s" ? "/s" : $" {metric.Unit}";
+
+    public string Number(double value, bool isSigned = false)
+    {
+        string text = Math.Abs(value * Scale).ToString(Invariant($"F{decimals}"), CultureInfo.InvariantCulture);
+        return text.AsSpan().IndexOfAnyExcept("0.") < 0 ? text : value < 0 ? $"-{text}" : isSigned ? $"+{text}" : text;
+    }
+
+    /// <summary>A value with its unit, for a sentence.</summary>
+    public string Text(double value) => Number(value) + Unit;
+
+    /// <summary>The same of an estimate that may be censored.</summary>
+    public string Text(IntervalEstimate estimate) => estimate.Censoring switch
+    {
+        Bound.AtLeast => "at least ",
+        Bound.AtMost => "at most ",
+        Bound.None or Bound.InPart => "",
+        var other => throw new InvalidOperationException($"{other} has no text"),
+    } + Text(estimate.Value) + (estimate.Statistic is Statistic.Mean ? " per run" : "");
+
+    /// <summary>The size of a difference, for a sentence.</summary>
+    public string Step(double difference) => Number(Math.Abs(difference)) + (IsShare ? " points" : Unit);
+
+    /// <summary>For instance <c>≥ 2.88 s</c> or <c>mean 0.25</c>.</summary>
+    public string Cell(IntervalEstimate? estimate, bool isSigned = false) => estimate is null ? "-"
+        : estimate.Censoring is Bound.InPart && isSigned ? "unknown"
+        : (estimate.Statistic is Statistic.Mean ? "mean " : "") + Bounded.Sign(estimate.Censoring)
+            + Number(estimate.Value, isSigned) + CellUnit + (estimate.Censoring is Bound.InPart ? " until halt" : "");
+
+    /// <summary>The same with its interval, under a heading that gives the level.</summary>
+    public string CellWithInterval(IntervalEstimate? estimate, bool isSigned = false) => Cell(estimate, isSigned)
+        + (estimate is { Censoring: Bound.None } && Range(estimate) is { } range ? $" ({range})" : "");
+
+    /// <summary>For instance <c>90% CI 0.31 to 0.43</c>; null without an interval.</summary>
+    public string? Interval(IntervalEstimate estimate) => estimate.Censoring is Bound.None
+        && Range(estimate) is { } range ? Invariant($"{100 * estimate.Level:0}% CI {range}") : null;
+
+    /// <summary>Where a contrast or an estimate holds: nothing for the base case of a study without conditions.
+    /// </summary>
+    public static string Under(string? condition, ScenarioResult result) =>
+        condition is null || (result.Conditions is [var only] && only.Equals(condition, StringComparison.Ordinal)) ? ""
+        : condition is JudgedThere.Calm ? " in the base case"
+        : $" under {condition}";
+
+    /// <summary>A condition as a heading.</summary>
+    public static string Heading(string condition) => condition is JudgedThere.Calm ? "base case" : condition;
+
+    public static string Capitalized(string text) => text is ['p', >= '0' and <= '9', ..] or ""
+        ? text
+        : char.ToUpperInvariant(text[0]) + text[1..];
+
+    /// <summary>A share in percent, with a decimal below 10%.</summary>
+    public static string Percent(double share) =>
+        share is > 0 and < 0.095 ? Invariant($"{100 * share:0.#}%") : Invariant($"{100 * share:0}%");
+
+    private string? Range(IntervalEstimate estimate) => (estimate.Low, estimate.High) switch
+    {
+        ({ } low, { } high) => $"{Number(low)} to {Number(high)}",
+        ({ } low, null) => $"{Number(low)} or more",
+        (null, { } high) => $"{Number(high)} or less",
+        _ => null,
+    };
+}

@@ -1,0 +1,148 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using MathNet.Numerics.Distributions;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Phrases for the comparison of two sets in one metric.</summary>
+internal static class ContrastText
+{
+    /// <summary>A verdict in a cell, for instance <c>worse in 10/10</c>.</summary>
+    public static string Verdict(Contrast contrast) => Verdict(contrast.Verdict, contrast.Difference?.Value,
+        contrast.MeanDifference ?? 0, contrast.Higher, contrast.Lower, contrast.Pairs);
+
+    /// <inheritdoc cref="Verdict(Contrast)"/>
+    public static string Verdict(Judged judged) => Verdict(judged.Claim, judged.Difference?.Value,
+        judged.Sample?.Mean ?? 0, judged.Sample?.Above ?? 0, judged.Sample?.Below ?? 0, judged.Sample?.N ?? 0);
+
+    public static Tone ToneOf(Claim verdict) =>
+        verdict is Claim.Better ? Tone.Good : verdict is Claim.Worse ? Tone.Bad : Tone.Plain;
+
+    public static string Called(Contrast contrast) => MetricCatalogue.Named(contrast.Metric).Called;
+
+    /// <summary>For instance <c>0.36 s (12%) higher</c>.</summary>
+    public static string Change(Contrast contrast) =>
+        $"{Amount(contrast)} {(IsHigher(contrast) ? "higher" : "lower")}{OnAverage(contrast)}";
+
+    /// <summary>For instance <c>raises median finality latency by 0.36 s (12%)</c>.</summary>
+    public static string Effect(Contrast contrast, bool hasAmount = true) =>
+        $"{(IsHigher(contrast) ? "raises" : "lowers")} {Called(contrast)}"
+        + (hasAmount ? $" by {Amount(contrast)}{OnAverage(contrast)}" : "");
+
+    /// <summary>For instance <c>in 9 of 10 paired runs</c>.</summary>
+    public static string InPairs(Contrast contrast) =>
+        Invariant($"in {(IsHigher(contrast) ? contrast.Higher : contrast.Lower)} of {contrast.Pairs} paired runs");
+
+    /// <summary>For instance <c>1.83 s vs 0.59 s</c>.</summary>
+    public static string Values(Contrast contrast) => contrast is { SetValue: { } set, ReferenceValue: { } reference }
+        ? $"{new Amounts(contrast).Text(set)} vs {new Amounts(contrast).Text(reference)}"
+        : "not measured";
+
+    /// <summary>How many pairs contradict a verdict and what that allows, or what so few seeds can miss.</summary>
+    /// <param name="contrast">What the answer rests on; null for nothing.</param>
+    /// <param name="seeds">The seeds of the study.</param>
+    public static string Evidence(Contrast? contrast, int seeds)
+    {
+        string means = contrast is { IsOfMostRuns: true }
+            ? Invariant($" The verdict is about most runs; {SequentialTest.FewestForMean} seeds also compare means.")
+            : "";
+        int contrary = contrast is null ? 0 : IsHigher(contrast) ? contrast.Lower : contrast.Higher;
+        if (contrary == 0 || contrary == contrast!.Pairs)
+            return $"{Amounts.Capitalized(Missed.Text(seeds))}.{means}";
+        double bound = Beta.InvCDF(contrary + 1, contrast.Pairs - contrary, Estimate.Confidence);
+        return Invariant($"{contrary} of {contrast.Pairs} pairs went the other way ")
+            + $"(95% upper bound: {Amounts.Percent(bound)} of runs).{means}";
+    }
+
+    /// <summary>The typical difference, or the mean where most pairs are equal.</summary>
+    private static double ValueOf(Contrast contrast) =>
+        contrast.Difference?.Value is { } typical and not 0 ? typical : contrast.MeanDifference ?? 0;
+
+    private static bool IsHigher(Contrast contrast) => ValueOf(contrast) > 0;
+
+    private static string OnAverage(Contrast contrast) =>
+        contrast.Difference is { Value: 0 } or { Statistic: Statistic.Mean } ? " on average" : "";
+
+    private static string Amount(Contrast contrast)
+    {
+        double value = ValueOf(contrast);
+        MetricDefinition metric = MetricCatalogue.Named(contrast.Metric);
+        Bound censoring = contrast.Difference?.Censoring ?? Bound.None;
+        string step = new Amounts(contrast.Metric, [contrast.SetValue, contrast.ReferenceValue], value).Step(value);
+        if (censoring is Bound.AtLeast or Bound.AtMost)
+            return $"{(censoring is Bound.AtLeast == value > 0 ? "at least" : "at most")} {step}";
+        bool hasShare = metric is { Criterion.Good: not Good.Zero, Unit: not "share", CountsCases: false }
+            && contrast.ReferenceValue > Math.Abs(value) / 10;
+        return hasShare ? $"{step} ({Amounts.Percent(Math.Abs(value) / contrast.ReferenceValue!.Value)})" : step;
+    }
+
+    private static string Verdict(Claim claim, double? typical, double mean, int higher, int lower, int pairs)
+    {
+        string count = Invariant($"in {(mean > 0 ? higher : lower)}/{pairs}");
+        return claim switch
+        {
+            Claim.Better => $"better {count}",
+            Claim.Worse => $"worse {count}",
+            Claim.Differs when typical * mean < 0 => "mixed",
+            Claim.Differs => $"{(mean > 0 ? "higher" : "lower")} {count}",
+            Claim.Equivalent => "equivalent",
+            Claim.Identical => "identical",
+            Claim.Undecided => "inconclusive",
+            Claim.Incomplete => "censored",
+            Claim.NotMeasured => "not measured",
+            _ => throw new ArgumentOutOfRangeException(nameof(claim)),
+        };
+    }
+}
+
+/// <summary>The drawbacks of a result as sentences.</summary>
+internal static class DrawbackText
+{
+    /// <summary>So many drawbacks of a set get a sentence each on a screen; the others are named in one.</summary>
+    private const int MostTold = 2;
+
+    /// <summary>The sentences for all sets that have a drawback.</summary>
+    public static IEnumerable<string> Lines(ScenarioResult result, IReadOnlyList<Drawback> drawbacks, bool isShort)
+    {
+        foreach (IGrouping<string, Drawback> set in drawbacks.GroupBy(one => one.Contrast.Set, StringComparer.Ordinal))
+        {
+            // Rare harm is in no table of medians, so it always gets its sentence.
+            Drawback[] told = [.. set.Where((one, i) => !isShort || i < MostTold
+                || (one.Kind is DrawbackKind.RareHarm
+                    && result.PrimaryMetrics.Contains(one.Contrast.Metric, StringComparer.Ordinal)))];
+            foreach (Drawback drawback in told) yield return Line(result, drawback);
+            foreach ((DrawbackKind kind, string what) in ((DrawbackKind, string)[])
+                [(DrawbackKind.Worse, "is also worse in"), (DrawbackKind.LargeChange, "also has large changes in")])
+            {
+                string[] more = [.. set.Except(told).Where(one => one.Kind == kind)
+                    .Select(one => ContrastText.Called(one.Contrast))];
+                if (more.Length > 0) yield return $"{set.Key} {what} {DivergenceText.Joined(more, "and")}.";
+            }
+        }
+    }
+
+    private static string Line(ScenarioResult result, Drawback drawback)
+    {
+        Contrast contrast = drawback.Contrast;
+        Amounts amounts = new(contrast);
+        string start =
+            $"{(drawback.Kind is DrawbackKind.LargeChange ? "Side effect" : "Drawback")} of {contrast.Set}: ";
+        string where = Amounts.Under(contrast.Condition, result);
+        if (drawback.Kind is DrawbackKind.RareHarm)
+        {
+            double mean = contrast.MeanDifference!.Value;
+            return $"{start}rare runs make {amounts.Called} "
+                + $"{new Amounts(contrast.Metric, [], mean).Step(mean)} {(mean > 0 ? "higher" : "lower")} on average "
+                + $"than with {contrast.Reference}{where}" + (contrast.IsMixed ? "." : " (not significant).");
+        }
+
+        return $"{start}{amounts.Called} is {ContrastText.Values(contrast)} with {contrast.Reference}{where} ("
+            + amounts.Cell(contrast.Difference, isSigned: true)
+            + (amounts.Interval(contrast.Difference!) is { } interval ? $", {interval}" : "")
+            + (drawback.Kind is DrawbackKind.NotSignificant ? "; not significant)." : ").");
+    }
+}

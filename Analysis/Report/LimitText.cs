@@ -1,0 +1,82 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>What limits say about parameter sets.</summary>
+internal static class LimitText
+{
+    public const string Rule = "A limit is met if the median's 90% CI is within it, and broken if the CI is beyond it.";
+
+    private const int MostNamed = 3;
+
+    /// <summary>Why sets are not eligible.</summary>
+    public static IEnumerable<string> Exclusions(ScenarioResult result, Decision decision, bool isShort)
+    {
+        foreach ((SetPlace place, string label) in ((SetPlace, string)[])
+            [(SetPlace.LimitUnconfirmed, "Not confirmed"), (SetPlace.BreaksLimit, "Ruled out")])
+        {
+            LimitResult[] limits = [.. decision.At(place).Select(set => Of(result, set).FirstOrDefault())
+                .OfType<LimitResult>()];
+            foreach (LimitResult limit in limits.Take(isShort ? MostNamed : limits.Length))
+                yield return $"{label}: {Sentence(result, limit)}";
+            if (isShort && limits.Length > MostNamed)
+                yield return Invariant($"{label}: {limits.Length - MostNamed} more sets; see conditions.md.");
+        }
+    }
+
+    /// <summary>The limits that single runs of some sets break, although their medians meet them.</summary>
+    public static IEnumerable<string> RareBreaches(ScenarioResult result, IReadOnlyList<string> sets) =>
+        from set in sets
+        from limit in Of(result, set).Where(one => one.State is LimitState.Met)
+            .OrderByDescending(one => (double)one.Runs / one.OfRuns).Take(1)
+        select $"Drawback of {set}: its median meets {limit.Limit}{Amounts.Under(limit.Condition, result)}, but "
+            + Invariant($"{limit.Runs} of {limit.OfRuns} runs {(limit.Runs == 1 ? "does" : "do")} not (worst: ")
+            + $"{new Amounts(limit.Metric, [limit.Worst]).Text(limit.Worst!.Value)}).";
+
+    /// <summary>What would confirm the limits.</summary>
+    public static string Advice(ScenarioResult result) => result.Limits.Any(limit =>
+        limit is { State: LimitState.Unconfirmed, Estimate.Censoring: Bound.None })
+        ? result.Seeds < Median.Fewest ? Invariant($"use at least {Median.Fewest} seeds") : "add seeds"
+        : "the limited metrics are censored or not measured";
+
+    /// <summary>A set's limits, the gravest first.</summary>
+    public static IEnumerable<LimitResult> Of(ScenarioResult result, string set) =>
+        result.Limits.Where(limit => limit.Set.Equals(set, StringComparison.Ordinal));
+
+    /// <summary>For instance <c>400ms breaks |epoch-end-error| ≤ 1 s under slow: 3.2 s (90% CI 2.9 to 3.5).</c>
+    /// </summary>
+    public static string Sentence(ScenarioResult result, LimitResult limit)
+    {
+        Amounts amounts = new(limit.Metric, [limit.Estimate?.Value]);
+        return $"{limit.Set} {(limit.State is LimitState.Broken ? "breaks" : "may break")} {limit.Limit}"
+            + $"{Amounts.Under(limit.Condition, result)}: " + (limit.Estimate is not { } value ? "not measured"
+                : amounts.Text(value) + (amounts.Interval(value) is { } interval ? $" ({interval})"
+                    : value.Censoring is Bound.None ? "" : " (censored)")) + ".";
+    }
+
+    /// <summary>A set's relation to the limits, for a cell.</summary>
+    /// <param name="limits">Its limits, the gravest first.</param>
+    /// <param name="isShort">Whether to name only the first.</param>
+    public static string Cell(IReadOnlyList<LimitResult> limits, bool isShort)
+    {
+        if (limits is not [var first, ..]) return "met";
+        if (first.State is LimitState.Met)
+        {
+            LimitResult most = limits.MaxBy(one => (double)one.Runs / one.OfRuns)!;
+            return Invariant($"met in {most.OfRuns - most.Runs} of {most.OfRuns} runs")
+                + (isShort ? "" : $": {most.Limit}{Where(most)}");
+        }
+
+        string[] told = [.. limits.Where(one => one.State == first.State).Select(one =>
+            $"{one.Metric} {new Amounts(one.Metric, [one.Estimate?.Value]).Cell(one.Estimate)}{Where(one)}")];
+        return (first.State is LimitState.Broken ? "broken: " : "not confirmed: ")
+            + (isShort && told.Length > 1 ? Invariant($"{told[0]}, and {told.Length - 1} more")
+                : string.Join(", ", told));
+
+        static string Where(LimitResult limit) =>
+            limit.Condition is JudgedThere.Calm ? "" : $" under {limit.Condition}";
+    }
+}

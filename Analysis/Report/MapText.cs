@@ -1,0 +1,94 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The statement of a map: up to which level its outcome holds.</summary>
+internal static class MapText
+{
+    /// <summary>A cell holds if at least this share of its runs meets the outcome.</summary>
+    private const double Holds = 0.9;
+
+    private const int MostDetails = 3;
+
+    public static Statement Of(MapResult map)
+    {
+        IGrouping<string, MapCellResult>[] lines = [.. map.Cells.Where(cell => cell.Met.Total > 0)
+            .GroupBy(cell => map.IsXSets ? cell.X : cell.Y, StringComparer.Ordinal)];
+        string outcome = Outcome(map);
+        return new Statement(lines.Length == 0 ? "No run can be counted: each forked or ended before its fault."
+            : lines.SelectMany(line => line).All(IsHeld) ? $"{Amounts.Capitalized(outcome)} in {Everywhere(map)}."
+            : Statement.Fitting($"With {NameOf(map, lines[0])}, {outcome} {Boundary(map, lines[0])}.",
+                $"With {NameOf(map, lines[0])}, the outcome holds {Boundary(map, lines[0])}.",
+                $"The outcome holds {Boundary(map, lines[0])}."))
+        {
+            Details = lines.SelectMany(line => line).All(IsHeld) ? []
+                : [.. lines.Skip(1).Take(MostDetails)
+                    .Select(line => $"With {NameOf(map, line)}: {Boundary(map, line)}.")],
+            Tables = [Table(map)],
+        };
+    }
+
+    private static bool IsHeld(MapCellResult cell) => cell.Met.Events >= Holds * cell.Met.Total;
+
+    private static string Everywhere(MapResult map) => map.Cells.All(cell => cell.Met.Events == cell.Met.Total)
+        ? "every counted run"
+        : $"at least {Amounts.Percent(Holds)} of the runs of every cell";
+
+    private static string NameOf(MapResult map, IGrouping<string, MapCellResult> line) =>
+        map.IsXSets || map.IsYSets ? line.Key : $"{Tight(line.Key)} {map.YName}";
+
+    private static string Tight(string level) => level.Replace(" %", "%", StringComparison.Ordinal);
+
+    /// <summary>The last level that holds and the first that does not.</summary>
+    private static string Boundary(MapResult map, IEnumerable<MapCellResult> line)
+    {
+        MapCellResult[] cells = [.. line];
+        string factor = map.IsXSets ? map.YName : map.XName;
+        int fails = Array.FindIndex(cells, cell => !IsHeld(cell));
+        return fails < 0 ? $"in {Runs(cells[^1])} runs even at {Level(cells[^1])} {factor}"
+            : fails == 0 ? $"in only {Runs(cells[0])} runs at {Level(cells[0])} {factor}"
+            : $"in {Runs(cells[fails - 1])} runs at {Level(cells[fails - 1])} {factor}, but only "
+                + $"{Runs(cells[fails])} at {Level(cells[fails])}";
+
+        string Level(MapCellResult cell) => Tight(map.IsXSets ? cell.Y : cell.X);
+    }
+
+    private static string Runs(MapCellResult cell) => Invariant($"{cell.Met.Events}/{cell.Met.Total}");
+
+    private static string Outcome(MapResult map)
+    {
+        Limit limit = new(MetricCatalogue.Named(map.Metric), map.Min, map.Max);
+        string unit = limit.Metric.Unit is "share" ? "" : $" {limit.Metric.Unit}";
+        return $"{limit.Metric.Called} is " + (map.Min, map.Max) switch
+        {
+            (_, { } max) when limit.IsDistance => Invariant($"within {max}{unit}"),
+            ({ } min, { } max) => Invariant($"{min} to {max}{unit}"),
+            ({ } min, null) => Invariant($"at least {min}{unit}"),
+            _ => Invariant($"at most {map.Max}{unit}"),
+        };
+    }
+
+    private static SummaryTable Table(MapResult map) => new(
+        $"Runs in which {Outcome(map)}, rate (95% CI in %)",
+        [$"{map.YName} \\ {map.XName}", .. map.Cells.Select(cell => cell.X).Distinct(StringComparer.Ordinal)],
+        [
+            .. map.Cells.GroupBy(cell => cell.Y, StringComparer.Ordinal)
+                .Select(row => (string[])[row.Key, .. row.Select(Cell)]),
+        ],
+        [
+            .. map.Cells.Any(cell => cell.Halted > 0) ? ["* The chain halted in some runs of the cell."] : (string[])[],
+            .. map.Cells.Sum(cell => cell.NotMeasured) is > 0 and var unmeasured
+                ? [Invariant($"Runs without the metric count as not met: {unmeasured}.")]
+                : (string[])[],
+            .. map.Cells.Sum(cell => cell.LeftOut) is > 0 and var leftOut
+                ? [Invariant($"Runs that forked, ended early or cannot have the metric are not counted: {leftOut}.")]
+                : (string[])[],
+        ]);
+
+    private static string Cell(MapCellResult cell) => cell.Met.Share is not { } share ? "-"
+        : Invariant($"{Runs(cell)} = {100 * share.Value:0}% ({100 * share.Low:0}-{100 * share.High:0})")
+            + (cell.Halted > 0 ? "*" : "");
+}

@@ -1,0 +1,41 @@
+using System.Text.Encodings.Web;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>A result as JSON: the properties of its records in camelCase, enumerated values in kebab-case.</summary>
+public static partial class ResultJson
+{
+    private static readonly JsonSerializerOptions Options = new(Records.Default.Options)
+    {
+        // It is never embedded in HTML, and people read it too.
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+        Converters = { new Names() },
+    };
+
+    /// <summary>The document, which ends with a line break.</summary>
+    public static string Of(FileResult result) => JsonSerializer.Serialize(
+        result with { Scenarios = [.. result.Scenarios.Select(ResultText.WithAnswer)] },
+        (JsonTypeInfo<FileResult>)Options.GetTypeInfo(typeof(FileResult))) + "\n";
+
+    /// <summary>Writes the enumerations that results have. A factory would need reflection in the native build.
+    /// </summary>
+    private sealed class Names : JsonConverter<Enum>
+    {
+        public override bool CanConvert(Type typeToConvert) => typeToConvert.IsEnum;
+
+        public override Enum Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
+            throw new NotSupportedException("Results are only written.");
+
+        public override void Write(Utf8JsonWriter writer, Enum value, JsonSerializerOptions options) =>
+            writer.WriteStringValue(JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString()));
+    }
+
+    [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, WriteIndented = true, NewLine = "\n",
+        GenerationMode = JsonSourceGenerationMode.Metadata)]
+    [JsonSerializable(typeof(FileResult))]
+    private sealed partial class Records : JsonSerializerContext;
+}

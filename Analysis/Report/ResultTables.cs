@@ -1,0 +1,188 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The few numbers beside an answer. One or two sets have a row per metric, more have a row per set.</summary>
+internal static class ResultTables
+{
+    /// <summary>Rows on a screen; primary metrics are never cut.</summary>
+    public const int MostRows = 9;
+
+    /// <summary>Rows beside a table of divergence rates.</summary>
+    private const int FewRows = 4;
+
+    public static IReadOnlyList<SummaryTable> Of(ScenarioResult result, bool isShort)
+    {
+        if (result.Sets.Count <= 2) return [ByMetric(result)];
+        IReadOnlyList<string> metrics = result.PrimaryMetrics.Count > 0
+            ? result.PrimaryMetrics
+            : [result.Estimates[0].Metric];
+        return [.. metrics.Select(metric => BySet(result, metric, isShort))];
+    }
+
+    private static SummaryTable ByMetric(ScenarioResult result)
+    {
+        MetricEstimate[] all = [.. result.Estimates.Where(one => Same(one.Set, result.Sets[^1])
+            && (IsPrimary(one) || Same(one.Condition, result.Conditions[0])))];
+        MetricEstimate[] shown = [.. all.Take(
+            Math.Max(result.Divergence is null ? MostRows : FewRows, all.Count(IsPrimary) + 3))];
+        bool hasConditions = result.Conditions.Count > 1;
+        bool isSingle = result.Sets.Count == 1;
+        string[] header = isSingle
+            ? ["", $"value{Interval(result)}", .. hasConditions ? [$"vs base case{Interval(result)}"] : (string[])[]]
+            : ["", .. result.Sets, $"difference{Interval(result)}", result.Sets[1] + " is"];
+        MetricEstimate[] printed = [.. result.Estimates.Where(one =>
+            shown.Any(row => Same(row.Metric, one.Metric) && Same(row.Condition, one.Condition)))];
+        return new SummaryTable(Title("Medians", result, printed), header, [.. shown.Select(Row)],
+            [.. Notes(result, printed)])
+        {
+            Tones = [.. shown.Select(one => ContrastText.ToneOf(one.VersusBaseline?.Verdict ?? Claim.Undecided))],
+        };
+
+        bool IsPrimary(MetricEstimate one) => result.PrimaryMetrics.Contains(one.Metric, StringComparer.Ordinal);
+
+        string[] Row(MetricEstimate one)
+        {
+            MetricEstimate? baseline = result.Find(one.Metric, result.Sets[0], one.Condition);
+            Amounts amounts = new(one.Metric, [one.Estimate?.Value, baseline?.Estimate?.Value],
+                one.VersusBaseline?.Difference?.Value);
+            Amounts change = new(one.Metric, [one.Estimate?.Value], one.VersusBaseCase?.Value);
+            string label = !hasConditions ? amounts.Label
+                : IsPrimary(one) ? amounts.Label + PlainTable.GroupMark + Amounts.Heading(one.Condition)
+                : Amounts.Heading(one.Condition) + PlainTable.GroupMark + amounts.Label;
+            if (isSingle)
+            {
+                return [label, Cell(result, amounts, one, hasInterval: true), .. !hasConditions ? (string[])[]
+                    : [one.VersusBaseCase is null ? "" : change.CellWithInterval(one.VersusBaseCase, isSigned: true)]];
+            }
+
+            return
+            [
+                label, Cell(result, amounts, baseline, hasInterval: false),
+                Cell(result, amounts, one, hasInterval: false),
+                amounts.CellWithInterval(one.VersusBaseline?.Difference, isSigned: true),
+                one.VersusBaseline is { } contrast ? ContrastText.Verdict(contrast) : "-",
+            ];
+        }
+    }
+
+    private static SummaryTable BySet(ScenarioResult result, string metric, bool isShort)
+    {
+        string[] ranked = [.. result.Decision?.Ranking.Select(set => set.Set) ?? result.Sets];
+        string[] sets = [.. ranked.Where((set, i) => !isShort || i < MostRows - 1 || Same(set, result.Sets[0]))];
+        MetricEstimate[] all = [.. result.Estimates.Where(one => Same(one.Metric, metric)
+            && sets.Contains(one.Set, StringComparer.Ordinal))];
+        Amounts amounts = new(metric, all.Select(one => one.Estimate?.Value), all
+            .Where(one => one.VersusBaseline is { IsSignificant: true })
+            .Min(one => (double?)Math.Abs(one.VersusBaseline!.Difference!.Value)));
+        bool hasConditions = result.Conditions.Count > 1;
+        string[] header = hasConditions ? [.. result.Conditions.Select(Amounts.Heading)]
+            : ["value", $"vs {result.Sets[0]}{Interval(result)}", "verdict"];
+        string[] place = result.Decision is null ? [] : ["overall"];
+        return new SummaryTable(
+            Title($"{Amounts.Capitalized(amounts.Label)}: medians", result, all)
+                + (hasConditions ? $", with verdicts vs {result.Sets[0]}" : ""),
+            ["", .. header, .. place],
+            [.. sets.Select(set => (string[])[set, .. Cells(set), .. place.Select(_ => PlaceText(result, set))])],
+            [
+                .. sets.Length < ranked.Length
+                    ? [Invariant($"{ranked.Length - sets.Length} more sets are in the Markdown report.")]
+                    : (string[])[],
+                .. Notes(result, all),
+            ])
+        {
+            Tones = [.. sets.Select(set => result.Decision?.PlaceOf(set).Place switch
+            {
+                SetPlace.Winner => Tone.Good,
+                SetPlace.BreaksLimit or SetPlace.Halts => Tone.Bad,
+                _ => Tone.Plain,
+            })],
+        };
+
+        IEnumerable<string> Cells(string set)
+        {
+            foreach (string condition in result.Conditions)
+            {
+                MetricEstimate? one = result.Find(metric, set, condition);
+                string value = Cell(result, amounts, one, hasInterval: false);
+                Contrast? contrast = one?.VersusBaseline;
+                if (hasConditions)
+                {
+                    yield return contrast is { IsSignificant: true } ? $"{value} {ContrastText.Verdict(contrast)}"
+                        : value;
+                    continue;
+                }
+
+                yield return value;
+                yield return contrast is null ? "" : amounts.CellWithInterval(contrast.Difference, isSigned: true);
+                yield return contrast is null ? "baseline" : ContrastText.Verdict(contrast);
+            }
+        }
+    }
+
+    private static string PlaceText(ScenarioResult result, string set) => result.Decision!.PlaceOf(set).Place switch
+    {
+        SetPlace.Winner => "best",
+        SetPlace.Unbeaten => "unbeaten",
+        SetPlace.MissingRuns => "lacks runs",
+        SetPlace.LimitUnconfirmed => "may break limit",
+        SetPlace.Beaten => "beaten",
+        SetPlace.BreaksLimit => "breaks limit",
+        SetPlace.Halts => "halts",
+        var place => throw new InvalidOperationException($"{place} has no text"),
+    };
+
+    private static string Cell(ScenarioResult result, Amounts amounts, MetricEstimate? one, bool hasInterval)
+    {
+        if (one?.Estimate is not { } estimate) return "-";
+        string text = hasInterval ? amounts.CellWithInterval(estimate) : amounts.Cell(estimate);
+        if (one.RunsWithAny is { Share: { } share } any)
+        {
+            return Invariant($"{text}; {(any.Censored > 0 ? "≥ " : "")}{any.Events}/{any.Total} runs")
+                + (hasInterval ? Invariant($" (95% CI {100 * share.Low:0} to {100 * share.High:0}%)") : "");
+        }
+
+        return text + (one.SkewedMean is { } mean ? $", mean {amounts.Number(mean)}" : "")
+            + (estimate.Runs == result.Seeds ? "" : Invariant($" (n={estimate.Runs})"));
+    }
+
+    private static string Interval(ScenarioResult result) => result.Seeds < Median.Fewest ? "" : " (90% CI)";
+
+    private static string Title(string start, ScenarioResult result, MetricEstimate[] shown) =>
+        $"{start} of {DivergenceText.Count(result.Seeds, "run")}"
+        + (shown.Any(one => one.RunsWithAny is not null) ? " unless marked" : "")
+        + (shown.Any(one => (one.VersusBaseline?.Difference ?? one.VersusBaseCase) is not null)
+            ? ", paired by seed"
+            : "");
+
+    private static IEnumerable<string> Notes(ScenarioResult result, MetricEstimate[] shown)
+    {
+        if (result.Seeds < Median.Fewest)
+            yield return Invariant($"A confidence interval of a median needs {Median.Fewest} seeds.");
+        if (shown.Any(one => one.Estimate is { Censoring: not Bound.None }))
+            yield return "Values with ≥, ≤ or 'until halt' are censored: runs halted or ended first.";
+        foreach (MetricDefinition metric in shown.Where(one => (one.VersusBaseline?.Difference ?? one.VersusBaseCase)
+            is not null).Select(one => MetricCatalogue.Named(one.Metric)).Distinct())
+        {
+            if (metric.Criterion.Good is Good.Zero)
+                yield return $"{Amounts.Capitalized(metric.Called)} is compared by absolute value.";
+        }
+
+        foreach (MetricEstimate one in shown)
+        {
+            if (one is { RunsWithAny.Events: > 0, FollowUpSeconds: [var least, var most] })
+            {
+                yield return $"{one.Metric} in {one.Set}: {CountText.NotDetected}"
+                    + $"{CountText.Followed(new Comparison.FollowUp(least, most))}.";
+            }
+        }
+
+        if (result.Limits.Count > 0) yield return LimitText.Rule;
+    }
+
+    private static bool Same(string name, string other) => string.Equals(name, other, StringComparison.Ordinal);
+}

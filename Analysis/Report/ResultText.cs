@@ -1,0 +1,80 @@
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+using static FlowSim.Analysis.Report.DivergenceText;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The one wording of a result, shared by the terminal, Markdown, HTML and JSON.</summary>
+public static class ResultText
+{
+    /// <summary>The statement of a result.</summary>
+    /// <param name="result">The result.</param>
+    /// <param name="isShort">Whether long lists of failures and sets are cut, as for a screen.</param>
+    public static Statement Of(ScenarioResult result, bool isShort = true)
+    {
+        Statement statement = Body(result, isShort);
+        string[] missing = result.Runs < result.PlannedRuns && result.Divergence is null
+            ? [Invariant($"{result.Runs} of {result.PlannedRuns} planned runs have a result.")]
+            : [];
+        return statement with
+        {
+            Title = $"{result.Scenario}: {result.Question}",
+            Size = statement.Size.Length > 0 ? statement.Size : Size(result),
+            // Halts lead, and a divergence result words its own.
+            Failures =
+            [
+                .. ProblemText.Lines(result, problem => problem.Kind < ProblemKind.ExpectationMissed, isShort),
+                .. statement.Failures,
+                .. ProblemText.Lines(result, problem => problem.Kind >= ProblemKind.ExpectationMissed, isShort),
+            ],
+            Notes = [.. missing, .. statement.Notes],
+        };
+    }
+
+    /// <summary>The same result with the first sentence of its statement.</summary>
+    public static ScenarioResult WithAnswer(ScenarioResult result) => result with { Answer = Of(result).Answer };
+
+    /// <summary>One line for the summary of a file: the kinds of failure, then the answer.</summary>
+    public static string Summary(ScenarioResult result) =>
+        string.Concat(ProblemText.Labels(result).Select(label => $"{label}; "))
+        + (result is { Divergence: { } divergence, PrimaryMetrics.Count: 0, Map: null }
+            ? DivergenceText.Summary(divergence)
+            : string.Concat((result.Divergence is null ? [] : DivergenceFailures.Labels(result.Divergence))
+                .Select(label => $"{label}; ")) + Of(result).Answer);
+
+    private static Statement Body(ScenarioResult result, bool isShort)
+    {
+        if (result.Runs == 0) return new Statement("No run has a result.");
+        Statement own = result switch
+        {
+            { Map: { } map } => MapText.Of(map),
+            { Estimates.Count: 0 } => new Statement("") { Tables = ScoreTables(result.Scoreboard) },
+            { Sets.Count: 1 } => SingleSetText.Of(result),
+            _ => DecisionText.Of(result, isShort),
+        };
+        if (result.Divergence is not { } divergence) return own;
+        Statement rates = DivergenceAnswer.Of(divergence, isShort);
+        if (result.Map is not null || result.PrimaryMetrics.Count > 0 || result.Kind > StudyKind.Divergence)
+            return own.Then(rates);
+        // Without a primary metric, divergence is the question.
+        return rates.Then(own with { Answer = "", Details = [.. SingleSetText.Tally(result)], Notes = [] });
+    }
+
+    private static string Size(ScenarioResult result) => Invariant($"{result.Nodes} nodes, ")
+        + (result.Sets.Count > 1
+            ? $"{Count(result.Sets.Count, result.Kind is StudyKind.Map or StudyKind.Grid ? "cell" : "set")} x "
+            : "")
+        + (result.Conditions.Count > 1 ? $"{Count(result.Conditions.Count, "condition")} x " : "")
+        + Count(result.Seeds, "seed");
+
+    private static SummaryTable[] ScoreTables(IReadOnlyList<ScoreResult> scores) => scores.Count == 0 ? [] :
+    [
+        new SummaryTable("Seeds that meet each criterion",
+            ["", .. scores.Select(score => score.Strategy).Distinct(StringComparer.Ordinal)],
+            [
+                .. scores.GroupBy(score => score.Criterion, StringComparer.Ordinal).Select(criterion => (string[])
+                    [criterion.Key, .. criterion.Select(score =>
+                        Invariant($"{score.Met}/{score.Seeds} {score.Verdict}"))]),
+            ], []),
+    ];
+}

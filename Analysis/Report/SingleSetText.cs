@@ -1,0 +1,96 @@
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static System.FormattableString;
+using static FlowSim.Analysis.Report.DivergenceText;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The statement of a scenario with one parameter set.</summary>
+internal static class SingleSetText
+{
+    public static Statement Of(ScenarioResult result)
+    {
+        bool isAboutExpectations = result is { PrimaryMetrics.Count: 0, Expectations: > 0 };
+        LimitResult? limit = result.Limits.FirstOrDefault(one => one.State is not LimitState.Met);
+        return new Statement(Halted(result) ?? (isAboutExpectations ? Tally(result).Single() : Value(result)))
+        {
+            Details =
+            [
+                .. limit is null ? (string[])[] : [$"Limits: {LimitText.Sentence(result, limit)}"],
+                .. isAboutExpectations && Halted(result) is null ? [] : Tally(result),
+            ],
+            Tables = ResultTables.Of(result, isShort: true),
+            Drawbacks = [.. LimitText.RareBreaches(result, result.Sets)],
+            Notes = [ContrastText.Evidence(null, result.Seeds)],
+        };
+    }
+
+    /// <summary>Whether the expectations hold; nothing without any.</summary>
+    public static IEnumerable<string> Tally(ScenarioResult result)
+    {
+        if (result.Expectations == 0) yield break;
+        ResultProblem[] missed = [.. result.Problems.Where(problem => problem.Kind is ProblemKind.ExpectationMissed)
+            .DistinctBy(problem => problem.Detail, StringComparer.Ordinal)];
+        yield return missed.Length > 0
+            ? Invariant($"{missed.Length} of {Count(result.Expectations, "expectation")} ")
+                + $"{(missed.Length == 1 ? "is" : "are")} missed."
+            : (result.Expectations == 1 ? "The expectation holds"
+                : Invariant($"All {result.Expectations} expectations hold"))
+                + " in every run.";
+    }
+
+    /// <summary>A halt in the base case is the answer: the estimates describe only the time before it.</summary>
+    private static string? Halted(ScenarioResult result)
+    {
+        ResultProblem[] halts = [.. result.Problems.Where(problem => problem is { IsHalt: true, Condition: null })];
+        if (halts.Length == 0) return null;
+        string what = halts[0].Kind switch
+        {
+            ProblemKind.ProtocolViolation => "The protocol broke",
+            ProblemKind.Fork => "The chain forked",
+            ProblemKind.SealingStall => "Sealing stalled",
+            ProblemKind.Stall => "Finalization stalled",
+            _ => "The chain halted",
+        };
+        string start = Invariant($"{what} in {halts[0].Runs} of {Count(halts[0].OfRuns, "run")}");
+        if (MainOf(result) is not { Estimate: { } estimate } main) return $"{start}.";
+        Amounts amounts = new(main.Metric, [estimate.Value]);
+        return estimate.Censoring is Bound.None && halts[0].Kind is not ProblemKind.Fork
+            ? $"{start}; in the median run, {amounts.Called} is {amounts.Text(estimate)}."
+            : $"{start}, so {amounts.Called} cannot be estimated.";
+    }
+
+    private static string Value(ScenarioResult result)
+    {
+        if (MainOf(result) is not { } main) return "No headline metric was measured.";
+        MetricEstimate[] others = [.. result.Estimates.Where(one => one != main && one.Estimate is not null
+            && one.Metric.Equals(main.Metric, StringComparison.Ordinal))];
+        if (main.Estimate is not { } estimate)
+        {
+            return others is [{ Estimate: { } only } there, ..] && new Amounts(main.Metric, [only.Value]) is var alone
+                ? $"{Amounts.Capitalized(alone.Called)} is {alone.Text(only)} under {there.Condition}."
+                : $"No run measured {main.Metric}; name another metric under 'decides'.";
+        }
+
+        Amounts amounts = new(main.Metric, [estimate.Value]);
+        string start = $"{Amounts.Capitalized(amounts.Called)} is {amounts.Text(estimate)}";
+        string remark = main.RunsWithAny is { } any ? Invariant($" (any in {any.Events} of {Count(any.Total, "run")})")
+            : estimate.Censoring is not Bound.None ? " (censored)"
+            : main.SkewedMean is { } mean ? $" in the median run, but {amounts.Text(mean)} on average"
+            : amounts.Interval(estimate) is { } interval ? $" ({interval})"
+            : "";
+        ResultProblem? halt = result.Problems.FirstOrDefault(problem => problem.IsHalt);
+        MetricEstimate? furthest = others.MaxBy(one => Math.Abs(one.Estimate!.Value - estimate.Value));
+        string under = halt is not null
+            ? Invariant($"; under {halt.Condition}, {halt.Runs} of {Count(halt.OfRuns, "run")} halted")
+            : furthest is null ? ""
+            : $", and {amounts.Text(furthest.Estimate!)} under {furthest.Condition}";
+        return Statement.Fitting($"{start}{remark}{under}.", $"{start}{under}.");
+    }
+
+    /// <summary>The first primary metric, or else the latency that users of the network notice.</summary>
+    private static MetricEstimate? MainOf(ScenarioResult result) => result.PrimaryMetrics is [var first, ..]
+        ? result.Find(first, result.Sets[0])
+        : result.Find(ArrivalObserver.FinalP50.Name, result.Sets[0]) ?? result.Estimates.FirstOrDefault();
+}

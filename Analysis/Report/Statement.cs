@@ -1,0 +1,61 @@
+namespace FlowSim.Analysis.Report;
+
+/// <summary>A result in words and tables, in the order in which every format shows them.</summary>
+/// <param name="Answer">The answer in at most 25 words; empty if no run has a result.</param>
+public sealed record Statement(string Answer)
+{
+    internal const int MostWords = 25;
+
+    /// <summary>The scenario and its question.</summary>
+    public string Title { get; init; } = "";
+
+    /// <summary>The size of the study.</summary>
+    public string Size { get; init; } = "";
+
+    /// <summary>Halts, missed expectations and the like, which stand above the answer.</summary>
+    public IReadOnlyList<string> Failures { get; init; } = [];
+
+    /// <summary>Sentences that complete the answer.</summary>
+    public IReadOnlyList<string> Details { get; init; } = [];
+
+    public IReadOnlyList<SummaryTable> Tables { get; init; } = [];
+
+    /// <summary>What speaks against the answer. Each names its set.</summary>
+    public IReadOnlyList<string> Drawbacks { get; init; } = [];
+
+    /// <summary>The limits of the evidence.</summary>
+    public IReadOnlyList<string> Notes { get; init; } = [];
+
+    /// <summary>The first of some wordings that has at most 25 words, or else the last.</summary>
+    internal static string Fitting(params IReadOnlyList<string> wordings) =>
+        wordings.FirstOrDefault(text => text.Split(' ').Length <= MostWords, wordings[^1]);
+
+    /// <summary>The same with a second statement after it, whose answer becomes a detail.</summary>
+    internal Statement Then(Statement next) => this with
+    {
+        Failures = [.. Failures, .. next.Failures],
+        Details = [.. Details, .. next.Answer.Length > 0 ? [next.Answer] : (string[])[], .. next.Details],
+        Tables = [.. Tables, .. next.Tables],
+        Drawbacks = [.. Drawbacks, .. next.Drawbacks],
+        Notes = [.. Notes, .. next.Notes],
+    };
+}
+
+/// <summary>What a piece of text means for the reader. A terminal shows it as a colour.</summary>
+public enum Tone
+{
+    Plain,
+
+    Good,
+
+    Bad,
+
+    Strong,
+}
+
+/// <summary>A writer that can show tones.</summary>
+public interface IToneWriter
+{
+    /// <summary>Writes text in a tone.</summary>
+    void Write(string text, Tone tone);
+}

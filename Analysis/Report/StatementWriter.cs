@@ -1,0 +1,151 @@
+using System.IO;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Lays out a statement for a terminal or as Markdown.</summary>
+public static class StatementWriter
+{
+    private const int MostColumns = 100;
+    private const string Indent = "  ";
+
+    /// <summary>Writes it as plain text; every paragraph ends with an empty line.</summary>
+    /// <param name="text">Gets it.</param>
+    /// <param name="statement">The statement.</param>
+    /// <param name="columns">The terminal's width; null if the output goes elsewhere.</param>
+    public static void WriteTerminal(TextWriter text, Statement statement, int? columns)
+    {
+        int width = Math.Min(columns ?? MostColumns, MostColumns);
+        Paragraph([(statement.Title, Tone.Plain, Indent), (statement.Size, Tone.Plain, Indent)]);
+        Paragraph([.. statement.Failures.Select(line => (line, Tone.Bad, Indent))]);
+        Paragraph([(statement.Answer, Tone.Strong, ""),
+            .. statement.Details.Select(line => (line, Tone.Plain, Indent))]);
+        foreach (SummaryTable table in statement.Tables) PlainTable.Write(text, table, width);
+        Paragraph([.. statement.Tables.SelectMany(table => table.Notes).Concat(statement.Drawbacks)
+            .Concat(statement.Notes).Select(line => (line, Tone.Plain, Indent))]);
+
+        void Paragraph((string Text, Tone Tone, string Indent)[] lines)
+        {
+            foreach ((string line, Tone tone, string indent) in lines.Where(line => line.Text.Length > 0))
+            {
+                foreach (string part in Wrapped(line, width, indent))
+                {
+                    Write(text, part, tone);
+                    text.Write("\n");
+                }
+            }
+
+            if (lines.Any(line => line.Text.Length > 0)) text.Write("\n");
+        }
+    }
+
+    /// <summary>The same as Markdown that ends with an empty line.</summary>
+    public static string Markdown(Statement statement)
+    {
+        using StringWriter text = new(CultureInfo.InvariantCulture);
+        string[] paragraphs =
+        [
+            .. ((string[])[statement.Title, statement.Size, .. statement.Failures]).Select(Literal),
+            statement.Answer.Length > 0 ? $"**{Literal(statement.Answer)}**" : "", .. statement.Details.Select(Literal),
+        ];
+        foreach (string paragraph in paragraphs.Where(paragraph => paragraph.Length > 0))
+            text.Write(paragraph + "\n\n");
+        foreach (SummaryTable table in statement.Tables)
+        {
+            (table with { Notes = [] }).WriteText(text);
+            text.Write("\n");
+        }
+
+        string[] notes = [.. statement.Tables.SelectMany(table => table.Notes), .. statement.Drawbacks,
+            .. statement.Notes];
+        foreach (string note in notes) text.Write($"- {Literal(note)}\n");
+        return text + (notes.Length > 0 ? "\n" : "");
+    }
+
+    internal static void Write(TextWriter text, string words, Tone tone)
+    {
+        if (tone is not Tone.Plain && text is IToneWriter terminal) terminal.Write(words, tone);
+        else text.Write(words);
+    }
+
+    internal static IEnumerable<string> Wrapped(string line, int width, string indent)
+    {
+        while (line.Length > width && line.LastIndexOf(' ', width) is var end && end > indent.Length)
+        {
+            // A unit stays with its number.
+            if (line.AsSpan(end) is [' ', 's', ' ' or '.' or ',' or ';', ..] or [' ', 's'])
+                end = Math.Max(indent.Length + 1, line.LastIndexOf(' ', end - 1));
+            yield return line[..end];
+            line = indent + line[end..].TrimStart();
+        }
+
+        yield return line;
+    }
+
+    private static string Literal(string text) => Quote.Markdown(text);
+}
+
+/// <summary>A table as aligned columns, in as many blocks as the width takes.</summary>
+internal static class PlainTable
+{
+    /// <summary>Separates a row's group from its label: <c>execution nodes: restore</c>.</summary>
+    public const string GroupMark = ": ";
+
+    private const int Gap = 3;
+
+    /// <summary>Writes the title and the rows, each block followed by an empty line.</summary>
+    public static void Write(TextWriter text, SummaryTable table, int width)
+    {
+        List<(string[] Cells, Tone Tone)> lines = Lines(table);
+        for (int column = 1; column < table.Header.Count; column++)
+            AlignRates(lines.Select(line => line.Cells), column);
+        int[] widths = [.. table.Header.Select((_, column) => lines.Max(line => line.Cells[column].Length))];
+        // A narrower gap is better than a second block.
+        int gap = widths.Sum() + (widths.Length - 1) * Gap <= width ? Gap
+            : widths.Sum() + (widths.Length - 1) * (Gap - 1) <= width ? Gap - 1
+            : Gap;
+        if (table.Title.Length > 0)
+            text.Write(string.Join('\n', StatementWriter.Wrapped(table.Title, width, "  ")) + "\n");
+        for (int first = 1, count; first < widths.Length; first += count)
+        {
+            count = 1;
+            while (first + count < widths.Length
+                && widths[0] + widths[first..(first + count + 1)].Sum(one => one + gap) <= width) count++;
+            int last = first + count - 1;
+            int[] before = [0, .. Enumerable.Range(first, count - 1)];
+            foreach ((string[] cells, Tone tone) in lines)
+            {
+                string start = string.Concat(before.Select(column => cells[column].PadRight(widths[column] + gap)));
+                text.Write(cells[last].Length == 0 ? start.TrimEnd() : start);
+                StatementWriter.Write(text, cells[last], last == widths.Length - 1 ? tone : Tone.Plain);
+                text.Write("\n");
+            }
+
+            text.Write("\n");
+        }
+    }
+
+    private static List<(string[], Tone)> Lines(SummaryTable table)
+    {
+        List<(string[], Tone)> lines = [([.. table.Header], Tone.Plain)];
+        string? group = null;
+        foreach ((int i, IReadOnlyList<string> row) in table.Rows.Index())
+        {
+            string[] label = row[0].Split(GroupMark, 2);
+            if (label is [var own, _] && !string.Equals(own, group, StringComparison.Ordinal))
+                lines.Add(([group = own, .. row.Skip(1).Select(_ => "")], Tone.Plain));
+            lines.Add(([label.Length > 1 ? $"  {label[1]}" : row[0], .. row.Skip(1)], table.ToneOf(i)));
+        }
+
+        return lines;
+    }
+
+    /// <summary>Pads the cells of the form <c>3/7 = 43% (10-82)</c> so that their rates line up.</summary>
+    private static void AlignRates(IEnumerable<string[]> lines, int column)
+    {
+        (string[] Line, string[] Parts)[] rates = [.. lines.Skip(1).Select(line => (line, line[column].Split(' ')))
+            .Where(cell => cell.Item2 is [_, "=", _, _])];
+        int width = rates.Select(cell => cell.Parts[0].Length + cell.Parts[2].Length).DefaultIfEmpty().Max() + 1;
+        foreach ((string[] line, string[] parts) in rates)
+            line[column] = $"{parts[0]}{parts[2].PadLeft(width - parts[0].Length)} {parts[3]}";
+    }
+}

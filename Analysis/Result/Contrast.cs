@@ -1,0 +1,136 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>One set compared with another in one metric under one condition, paired by seed.</summary>
+/// <param name="Metric">The metric's name.</param>
+/// <param name="Unit">Its unit.</param>
+/// <param name="Condition">The condition; <c>calm</c> is the base case.</param>
+/// <param name="Set">The set.</param>
+/// <param name="Reference">The set that it is compared with.</param>
+/// <param name="Verdict">What the test shows about the set.</param>
+public sealed record Contrast(string Metric, string Unit, string Condition, string Set, string Reference, Claim Verdict)
+{
+    /// <summary>Whether a difference is shown for most runs only, because there are too few to compare means.</summary>
+    public bool IsOfMostRuns => Judgement.IsOfMost(Verdict, Pairs);
+
+    public double? SetValue { get; init; }
+
+    public double? ReferenceValue { get; init; }
+
+    /// <summary>Set minus reference; of absolute values where 0 is best. Null without pairs.</summary>
+    public IntervalEstimate? Difference { get; init; }
+
+    /// <summary>The mean of the same differences, on which the test rests.</summary>
+    public double? MeanDifference { get; init; }
+
+    /// <summary>Seeds that both sets measured.</summary>
+    public int Pairs { get; init; }
+
+    /// <summary>Pairs in which the set's value is higher.</summary>
+    public int Higher { get; init; }
+
+    /// <summary>Pairs in which it is lower.</summary>
+    public int Lower { get; init; }
+
+    /// <summary>The equivalence margin in the metric's unit; null for a share of a baseline of 0.</summary>
+    public double? Margin { get; init; }
+
+    /// <summary>Null if the metric has no preferred direction.</summary>
+    public bool? IsHigherBetter { get; init; }
+
+    /// <summary>The anytime-valid p-value after Holm's adjustment; null if nothing was tested.</summary>
+    public double? AdjustedP { get; init; }
+
+    /// <summary>Seeds in all that give 80% power if the estimates hold; null if decided, or more than 500.</summary>
+    public int? SeedsNeeded { get; init; }
+
+    /// <summary>Whether the typical run and the mean differ significantly in opposite directions.</summary>
+    internal bool IsMixed => Verdict is Claim.Differs && MedianGain * MeanGain < 0;
+
+    internal bool IsGain => Verdict is Claim.Better || IsMixed;
+
+    internal bool IsCost => Verdict is Claim.Worse || IsMixed;
+
+    internal bool IsEqual => Verdict is Claim.Equivalent or Claim.Identical;
+
+    internal bool IsSignificant => Verdict is Claim.Better or Claim.Worse or Claim.Differs;
+
+    /// <summary>Whether the set is worse by more than the margin, and by the unadjusted interval, without a verdict.
+    /// The adjustment guards claims of a benefit; it must not make harm easier to overlook.</summary>
+    internal bool IsSuspect => Verdict is Claim.Undecided or Claim.Incomplete && -MedianGain > (Margin ?? 0)
+        && (IsHigherBetter is true ? Difference!.High < 0 : Difference!.Low > 0);
+
+    /// <summary>By how much the set is better in the typical pair; negative if it is worse.</summary>
+    internal double MedianGain => Sign * (Difference?.Value ?? 0);
+
+    internal double MeanGain => Sign * (MeanDifference ?? 0);
+
+    /// <summary>The larger of the typical and the mean difference, in margins: it orders effects across metrics.
+    /// </summary>
+    internal double Size => Margin is > 0 and { } margin
+        ? Math.Max(Math.Abs(Difference?.Value ?? 0), Math.Abs(MeanDifference ?? 0)) / margin
+        : 0;
+
+    private int Sign => IsHigherBetter switch { null => 0, true => 1, false => -1 };
+
+    /// <summary>The same comparison from the reference's side.</summary>
+    internal Contrast Reversed => this with
+    {
+        Set = Reference,
+        Reference = Set,
+        Verdict = Verdict is Claim.Better ? Claim.Worse : Verdict is Claim.Worse ? Claim.Better : Verdict,
+        SetValue = ReferenceValue,
+        ReferenceValue = SetValue,
+        Difference = Difference is not { } known ? null : known with
+        {
+            Value = 0 - known.Value,
+            Low = 0 - known.High,
+            High = 0 - known.Low,
+            Censoring = known.Censoring is Bound.AtLeast ? Bound.AtMost
+                : known.Censoring is Bound.AtMost ? Bound.AtLeast
+                : known.Censoring,
+        },
+        MeanDifference = 0 - MeanDifference,
+        Higher = Lower,
+        Lower = Higher,
+    };
+
+    /// <summary>Compares two sets; null if one lacks runs there, or the pair was not tested.</summary>
+    /// <remarks>Primary metrics are tested for all pairs, others only against the baseline.</remarks>
+    internal static Contrast? Of(JudgedThere there, JudgedMetric metric, int set, int reference)
+    {
+        if (set < 0 || reference < 0 || set == reference) return null;
+        if (set < reference) return Of(there, metric, reference, set)?.Reversed;
+        if (reference >= metric.Against.Count) return null;
+        Judged judged = metric.Against[reference][set - reference - 1];
+        SetFigure other = reference == 0 ? metric.Baseline : metric.Others[reference - 1].Figure;
+        return new Contrast(metric.Metric.Name, metric.Metric.Unit, there.Name, judged.Figure.Set, other.Set,
+            judged.Claim)
+        {
+            SetValue = judged.Figure.Estimate?.Value,
+            ReferenceValue = other.Estimate?.Value,
+            Difference = IntervalEstimate.Of(judged.Difference, metric.Metric),
+            MeanDifference = judged.Sample?.Mean,
+            Pairs = judged.Sample?.N ?? 0,
+            Higher = judged.Sample?.Above ?? 0,
+            Lower = judged.Sample?.Below ?? 0,
+            Margin = metric.Margin,
+            IsHigherBetter = metric.Criterion.IsHigherGood,
+            AdjustedP = IntervalEstimate.Finite(judged.AdjustedP),
+            SeedsNeeded = judged.SeedsNeeded,
+        };
+    }
+
+    /// <summary>Compares two sets in some metrics of every world.</summary>
+    internal static IEnumerable<Contrast> Between(IEnumerable<JudgedThere> worlds, string set, string reference,
+        Func<JudgedStudy, IEnumerable<JudgedMetric>> metrics) =>
+        from there in worlds
+        let at = there.Judged.IndexOf(set)
+        let other = there.Judged.IndexOf(reference)
+        from metric in metrics(there.Judged)
+        select Of(there, metric, at, other) into contrast
+        where contrast is { Verdict: not Claim.NotMeasured }
+        select contrast;
+}

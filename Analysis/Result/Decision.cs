@@ -1,0 +1,103 @@
+using FlowSim.Analysis.Comparison;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>What a comparison of parameter sets recommends.</summary>
+public enum DecisionOutcome
+{
+    /// <summary>One set wins, or several tie for first.</summary>
+    Winner,
+
+    /// <summary>The eligible sets are within the equivalence margins of each other, or identical.</summary>
+    Equivalent,
+
+    /// <summary>Among the best sets, each gain has a cost in a primary metric.</summary>
+    TradeOff,
+
+    /// <summary>The runs show neither a winner nor equivalence.</summary>
+    Inconclusive,
+
+    /// <summary>Every set breaks a limit or halts.</summary>
+    NoneEligible,
+
+    /// <summary>The sets differ only in primary metrics without a preferred direction.</summary>
+    Unranked,
+}
+
+/// <summary>Where a set stands in a decision, the best first.</summary>
+public enum SetPlace
+{
+    Winner,
+
+    /// <summary>Eligible, and beaten by no eligible set.</summary>
+    Unbeaten,
+
+    /// <summary>Some of its runs are missing.</summary>
+    MissingRuns,
+
+    /// <summary>It is not shown to meet a limit, nor to break it.</summary>
+    LimitUnconfirmed,
+
+    Beaten,
+
+    BreaksLimit,
+
+    /// <summary>Its chain halted or forked under a condition in which another set's never did.</summary>
+    Halts,
+}
+
+/// <summary>A set in a decision.</summary>
+/// <param name="Set">Its name.</param>
+/// <param name="Place">Where it stands.</param>
+/// <param name="Beats">The sets than which it is better in a primary metric and worse in none.</param>
+public sealed record PlacedSet(string Set, SetPlace Place, IReadOnlyList<string> Beats);
+
+/// <summary>The recommendation or tie. All commands decide by this one rule.</summary>
+/// <param name="Outcome">The kind of answer.</param>
+/// <param name="Ranking">All sets, the best first.</param>
+public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> Ranking)
+{
+    /// <summary>The winners; empty unless the outcome is <see cref="DecisionOutcome.Winner"/>.</summary>
+    public IReadOnlyList<string> Winners => At(SetPlace.Winner);
+
+    /// <summary>Whether several winners or unbeaten sets are shown to be equivalent, and not merely not shown to
+    /// differ.</summary>
+    public bool AreEquivalent { get; init; }
+
+    /// <summary>The set that the answer is about; null if no set is eligible.</summary>
+    public string? Leader { get; init; }
+
+    /// <summary>The set that the leader is compared with; null if there is none.</summary>
+    public string? Reference { get; init; }
+
+    /// <summary>Primary metrics in which the leader is better than the reference, the largest effect first.</summary>
+    public IReadOnlyList<Contrast> Gains { get; init; } = [];
+
+    /// <summary>Those in which it is worse.</summary>
+    public IReadOnlyList<Contrast> Costs { get; init; } = [];
+
+    /// <summary>Those in which the two are neither better, worse nor equivalent.</summary>
+    public IReadOnlyList<Contrast> Open { get; init; } = [];
+
+    /// <summary>With fewer seeds no difference can be significant.</summary>
+    public int FewestSeeds { get; init; }
+
+    /// <summary>Decides between the sets of a study, in its base case and under its conditions.</summary>
+    public static Decision Of(JudgedStudy judged) => Of(judged.Worlds, judged.Shortlist);
+
+    /// <summary>Decides between sets across some conditions or model variants.</summary>
+    /// <param name="worlds">The sets in each; the first has all of them, the baseline first.</param>
+    /// <param name="limits">How they relate to the limits; null without limits.</param>
+    public static Decision Of(IReadOnlyList<JudgedThere> worlds, Shortlist? limits = null) =>
+        new DecisionRule(worlds, limits).Decide();
+
+    /// <summary>The sets at a place.</summary>
+    public IReadOnlyList<string> At(SetPlace place) =>
+        [.. Ranking.Where(set => set.Place == place).Select(set => set.Set)];
+
+    /// <summary>A set's entry.</summary>
+    public PlacedSet PlaceOf(string set) => Ranking.First(one => one.Set.Equals(set, StringComparison.Ordinal));
+
+    /// <summary>Whether a set is better than another in a primary metric and worse in none.</summary>
+    public bool Beats(string set, string other) => PlaceOf(set).Beats.Contains(other, StringComparer.Ordinal);
+}

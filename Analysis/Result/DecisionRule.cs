@@ -1,0 +1,151 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>A set beats another if it is better in one primary metric and worse in none, across the conditions. The
+/// eligible sets that no other beats win, provided that each of them beats one.</summary>
+internal sealed class DecisionRule
+{
+    private readonly IReadOnlyList<JudgedThere> worlds;
+    private readonly Shortlist? limits;
+    private readonly string baseline;
+
+    /// <summary>All sets, those with the best point estimates first.</summary>
+    private readonly string[] sets;
+
+    private readonly HashSet<(string Set, string Other)> beats = [];
+
+    public DecisionRule(IReadOnlyList<JudgedThere> worlds, Shortlist? limits)
+    {
+        this.worlds = worlds;
+        this.limits = limits;
+        baseline = worlds[0].Judged.Study.Sets[0];
+        sets = [.. worlds[0].Judged.Study.Sets.OrderBy(Behind)];
+        foreach (string set in sets)
+        {
+            foreach (string other in sets)
+            {
+                Contrast[] aims = Aims(set, other);
+                if (aims.Any(aim => aim.IsGain) && !aims.Any(aim => aim.IsCost || aim.IsSuspect))
+                    beats.Add((set, other));
+            }
+        }
+    }
+
+    public Decision Decide()
+    {
+        var excluded = sets.ToDictionary(set => set, Exclusion, StringComparer.Ordinal);
+        string[] eligible = [.. sets.Where(set => excluded[set] is null)];
+        string[] front = [.. eligible.Where(set => !eligible.Any(other => beats.Contains((other, set))))];
+        // Verdicts need not be transitive: in a cycle no set is ruled out.
+        if (front.Length == 0) front = eligible;
+        (string Set, string Other, Contrast[] Aims)[] pairs =
+        [
+            .. from set in front
+               from other in front
+               where Array.IndexOf(front, set) < Array.IndexOf(front, other)
+               select Same(set, baseline) ? (other, set, Aims(other, set)) : (set, other, Aims(set, other)),
+        ];
+        DecisionOutcome outcome = OutcomeOf([.. excluded.Values], eligible, front, [.. pairs.Select(one => one.Aims)]);
+        (string? leader, string? reference) =
+            outcome is DecisionOutcome.Winner ? (front[0], ReferenceOf(front[0], eligible))
+            : pairs.Length > 0 ? MostTelling(pairs)
+            : (front.FirstOrDefault(), front.Length == 0 ? null : ReferenceOf(front[0], eligible));
+        Contrast[] aims = reference is null ? [] : [.. Aims(leader!, reference).OrderByDescending(aim => aim.Size)];
+        return new Decision(outcome,
+        [
+            .. sets.Select(set => new PlacedSet(set, excluded[set] ?? PlaceOf(set),
+                [.. sets.Where(other => beats.Contains((set, other)))])).OrderBy(set => set.Place),
+        ])
+        {
+            AreEquivalent = pairs.Length > 0 && pairs.All(pair => AreEqual(pair.Aims)),
+            Leader = leader,
+            Reference = reference,
+            Gains = [.. aims.Where(aim => aim.IsGain)],
+            Costs = [.. aims.Where(aim => aim.IsCost)],
+            Open = [.. aims.Where(aim => aim is { IsGain: false, IsCost: false, IsEqual: false })],
+            FewestSeeds = worlds[0].Judged.FewestSeeds,
+        };
+
+        SetPlace PlaceOf(string set) => !front.Contains(set, StringComparer.Ordinal) ? SetPlace.Beaten
+            : outcome is DecisionOutcome.Winner ? SetPlace.Winner
+            : SetPlace.Unbeaten;
+    }
+
+    private DecisionOutcome OutcomeOf(SetPlace?[] excluded, string[] eligible, string[] front, Contrast[][] pairs)
+    {
+        if (excluded.Contains(SetPlace.MissingRuns)) return DecisionOutcome.Inconclusive;
+        if (eligible.Length == 0)
+        {
+            return excluded.Contains(SetPlace.LimitUnconfirmed)
+                ? DecisionOutcome.Inconclusive
+                : DecisionOutcome.NoneEligible;
+        }
+
+        if (front.Length == 1) return DecisionOutcome.Winner;
+        if (pairs.Any(IsTradeOff)) return DecisionOutcome.TradeOff;
+        if (pairs.Any(IsOneSided)) return DecisionOutcome.Inconclusive;
+        if (front.All(set => eligible.Any(other => beats.Contains((set, other))))) return DecisionOutcome.Winner;
+        if (pairs.All(AreEqual)) return DecisionOutcome.Equivalent;
+        return pairs.Any(aims => aims.Any(IsUndirected))
+            && pairs.All(aims => aims.All(aim => aim.IsEqual || aim.IsHigherBetter is null))
+            ? DecisionOutcome.Unranked
+            : DecisionOutcome.Inconclusive;
+    }
+
+    private static bool IsTradeOff(Contrast[] aims) => aims.Any(aim => aim.IsGain) && aims.Any(aim => aim.IsCost);
+
+    /// <summary>Of two unbeaten sets: one is better in a metric, and may be worse in another.</summary>
+    private static bool IsOneSided(Contrast[] aims) => aims.Any(aim => aim.IsGain || aim.IsCost);
+
+    private static bool AreEqual(Contrast[] aims) => aims.Length > 0 && aims.All(aim => aim.IsEqual);
+
+    private static bool IsUndirected(Contrast aim) => aim is { Verdict: Claim.Differs, IsHigherBetter: null };
+
+    /// <summary>The pair of unbeaten sets that shows best why there is no winner.</summary>
+    private (string, string) MostTelling((string Set, string Other, Contrast[] Aims)[] pairs)
+    {
+        (string set, string other, Contrast[] aims) = pairs.OrderByDescending(pair => IsTradeOff(pair.Aims))
+            .ThenByDescending(pair => IsOneSided(pair.Aims)).ThenBy(pair => AreEqual(pair.Aims))
+            .ThenByDescending(pair => Same(pair.Other, baseline)).First();
+        return !IsTradeOff(aims) && aims.Any(aim => aim.IsCost) ? (other, set) : (set, other);
+    }
+
+    /// <summary>The baseline if the set beats it, otherwise the best set that it beats.</summary>
+    private string? ReferenceOf(string set, string[] eligible) =>
+        eligible.Concat(sets).Prepend(baseline).FirstOrDefault(other => beats.Contains((set, other)))
+        ?? sets.Prepend(baseline).FirstOrDefault(other => !Same(other, set));
+
+    private Contrast[] Aims(string set, string other) =>
+        [.. Contrast.Between(worlds, set, other, judged => judged.Metrics.Take(judged.Decisive))];
+
+    private SetPlace? Exclusion(string set)
+    {
+        SetStanding? standing = limits?.Sets.FirstOrDefault(one => Same(one.Set, set));
+        if (worlds.Any(there => Halts(there, set) is true && sets.Any(other => Halts(there, other) is false)))
+            return SetPlace.Halts;
+        if (standing is { IsOut: true } || worlds.Any(there => there.Out.Contains(set, StringComparer.Ordinal)))
+            return SetPlace.BreaksLimit;
+        if (worlds.Any(there => Halts(there, set) is not true
+            && (there.Judged.FigureOf(there.Judged.Metrics[0], set)?.Runs ?? 0) < there.Judged.Study.Seeds))
+            return SetPlace.MissingRuns;
+        return standing is { IsIn: false } ? SetPlace.LimitUnconfirmed : null;
+    }
+
+    /// <summary>Whether any run of a set halted, forked or broke there; null if it has no runs.</summary>
+    private static bool? Halts(JudgedThere there, string set) =>
+        there.Judged.Violated.Contains(set, StringComparer.Ordinal) ? true
+        : there.Judged.IndexOf(set) is >= 0 and var at ? there.Judged.Broken[at].All > 0
+        : null;
+
+    /// <summary>A set's point estimates in margins, summed over primary metrics and conditions; lower is better.
+    /// </summary>
+    private double Behind(string set) => worlds.Sum(there => there.Judged.Metrics.Take(there.Judged.Decisive)
+        .Sum(metric => metric is { Margin: > 0 and { } margin, Criterion.IsHigherGood: { } isHigherGood }
+            && there.Judged.FigureOf(metric, set)?.Estimate is { } estimate
+                ? (isHigherGood ? -1 : 1) * metric.Criterion.Compared(estimate.Value).Value / margin
+                : 0));
+
+    private static bool Same(string name, string other) => string.Equals(name, other, StringComparison.Ordinal);
+}

@@ -1,0 +1,77 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>How a set is at a disadvantage, in the order of reports.</summary>
+public enum DrawbackKind
+{
+    /// <summary>A metric is significantly worse.</summary>
+    Worse,
+
+    /// <summary>It is worse on average by more than the margin, but not in the typical run.</summary>
+    RareHarm,
+
+    /// <summary>It is worse by more than the margin, without a significant verdict.</summary>
+    NotSignificant,
+
+    /// <summary>A metric without a preferred direction changes significantly by a quarter or more.</summary>
+    LargeChange,
+}
+
+/// <summary>What speaks against a set.</summary>
+/// <param name="Kind">How sure and of what kind it is.</param>
+/// <param name="Contrast">The set compared with another, under the condition in which the effect is largest.</param>
+public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
+{
+    private const double LargeShare = 0.25;
+
+    /// <summary>A difference without a verdict is named from so many margins on, whatever its interval.</summary>
+    private const double ManyMargins = 5;
+
+    /// <summary>The drawbacks of a set, one for each metric, the gravest first.</summary>
+    /// <param name="worlds">The sets in the base case and under each condition.</param>
+    /// <param name="set">The set.</param>
+    /// <param name="reference">The set that it would replace or be preferred to. Metrics that are not primary are
+    /// tested only if one of the two is the baseline.</param>
+    public static IReadOnlyList<Drawback> Of(IReadOnlyList<JudgedThere> worlds, string set, string reference) =>
+    [
+        .. Contrast.Between(worlds, set, reference, judged =>
+                judged.Metrics.Where((metric, i) => i < judged.Decisive || metric.Metric.IsHeadline))
+            .Select(contrast => KindOf(contrast) is { } kind ? new Drawback(kind, contrast) : null).OfType<Drawback>()
+            .OrderBy(one => one.Kind).ThenByDescending(one => IsGrave(MetricCatalogue.Named(one.Contrast.Metric)))
+            .ThenByDescending(one => one.Contrast.Size)
+            .DistinctBy(one => one.Contrast.Metric, StringComparer.Ordinal),
+    ];
+
+    /// <summary>Failures and a missed schedule come before slower responses, whatever their size in margins.</summary>
+    private static bool IsGrave(MetricDefinition metric) => metric.IsTrouble || metric.Criterion.Good is Good.Zero;
+
+    private static DrawbackKind? KindOf(Contrast contrast)
+    {
+        if (contrast is not { Difference: { Censoring: not Bound.InPart } difference, IsEqual: false }) return null;
+        double margin = contrast.Margin ?? 0;
+        if (contrast.IsHigherBetter is null)
+        {
+            return contrast.IsSignificant
+                && Math.Abs(difference.Value) >= LargeShare * Math.Abs(contrast.ReferenceValue ?? 0)
+                ? DrawbackKind.LargeChange
+                : null;
+        }
+
+        // A verdict that a stall turned into "differs" still is a price that the set pays.
+        if (contrast.IsSignificant && contrast.MedianGain <= 0 && contrast.MeanGain < 0) return DrawbackKind.Worse;
+        if (-contrast.MedianGain > margin)
+        {
+            return contrast.IsSuspect || contrast.IsMixed || difference.Statistic is Statistic.Mean
+                || -contrast.MedianGain > ManyMargins * margin
+                ? DrawbackKind.NotSignificant
+                : null;
+        }
+
+        bool isOutside = !(difference.Low <= contrast.MeanDifference && contrast.MeanDifference <= difference.High);
+        return -contrast.MeanGain > margin && (contrast.IsMixed || isOutside) ? DrawbackKind.RareHarm : null;
+    }
+}

@@ -1,0 +1,169 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>What summarizes the runs.</summary>
+public enum Statistic
+{
+    Median,
+
+    /// <summary>For counts of failures, whose median is mostly 0.</summary>
+    Mean,
+
+    /// <summary>A share of runs, nodes or cases.</summary>
+    Share,
+}
+
+/// <summary>A statistic over runs with its confidence interval.</summary>
+/// <param name="Value">The point estimate.</param>
+/// <param name="Statistic">What it is.</param>
+/// <param name="Runs">The runs or pairs of runs behind it.</param>
+public sealed record IntervalEstimate(double Value, Statistic Statistic, int Runs)
+{
+    /// <summary>The lower end of the interval; null if there is no interval or the end is open.</summary>
+    public double? Low { get; init; }
+
+    /// <summary>The upper end.</summary>
+    public double? High { get; init; }
+
+    /// <summary>The confidence level; null if there is no interval.</summary>
+    public double? Level { get; init; }
+
+    /// <summary>Whether the value is only a bound, because runs ended first.</summary>
+    public Bound Censoring { get; init; }
+
+    /// <summary>The runs that left only a bound, if that affects the value.</summary>
+    public int CensoredRuns { get; init; }
+
+    /// <summary>A metric's median, or the mean of a count of failures, which has no valid interval.</summary>
+    public static IntervalEstimate? Of(Estimate? estimate, MetricDefinition metric) => estimate is null ? null
+        : metric.CountsCases ? Of(estimate, Statistic.Mean, level: null)
+        : Of(estimate, Statistic.Median, Median.Confidence);
+
+    /// <summary>A share with its 95% interval.</summary>
+    public static IntervalEstimate? OfShare(Estimate? share) =>
+        share is null ? null : Of(share, Statistic.Share, Estimate.Confidence);
+
+    private static IntervalEstimate Of(Estimate estimate, Statistic statistic, double? level)
+    {
+        double? low = level is null ? null : Finite(estimate.Low), high = level is null ? null : Finite(estimate.High);
+        return new IntervalEstimate(estimate.Value, statistic, estimate.N)
+        {
+            Low = low,
+            High = high,
+            Level = (low ?? high) is null ? null : level,
+            Censoring = estimate.Bound,
+            CensoredRuns = estimate.Unfinished,
+        };
+    }
+
+    internal static double? Finite(double? value) => value is { } known && double.IsFinite(known) ? known : null;
+}
+
+/// <summary>One metric of one set under one condition.</summary>
+/// <param name="Metric">The metric's name.</param>
+/// <param name="Unit">Its unit.</param>
+/// <param name="Set">The parameter set.</param>
+/// <param name="Condition">The condition; <c>calm</c> is the base case.</param>
+/// <param name="Estimate">Its value; null if no run measured it.</param>
+public sealed record MetricEstimate(
+    string Metric, string Unit, string Set, string Condition, IntervalEstimate? Estimate)
+{
+    /// <summary>The mean, if rare runs take it further from the median than the equivalence margin.</summary>
+    public double? SkewedMean { get; init; }
+
+    /// <summary>The worst run; null if the metric has no preferred direction.</summary>
+    public double? Worst { get; init; }
+
+    /// <summary>For a count of failures, the runs that have any.</summary>
+    public RateResult? RunsWithAny { get; init; }
+
+    /// <summary>For a count of undetected divergences, the least and most seconds for which they were observed.
+    /// </summary>
+    public IReadOnlyList<double>? FollowUpSeconds { get; init; }
+
+    /// <summary>The difference from the same set in the base case, paired by seed.</summary>
+    public IntervalEstimate? VersusBaseCase { get; init; }
+
+    /// <summary>The comparison with the baseline set under the same condition; null for the baseline.</summary>
+    public Contrast? VersusBaseline { get; init; }
+
+    internal static MetricEstimate Of(SetFigure figure, MetricDefinition metric, string condition) =>
+        new(metric.Name, metric.Unit, figure.Set, condition, IntervalEstimate.Of(figure.Estimate, metric))
+        {
+            SkewedMean = metric.CountsCases ? null : figure.MeanBeside?.Value,
+            Worst = figure.Worst?.Value,
+            RunsWithAny = figure.Any is { } any
+                ? new RateResult(any.Affected, any.Runs, IntervalEstimate.OfShare(any.Share))
+                {
+                    Censored = any.Censored,
+                }
+                : null,
+            FollowUpSeconds = figure.FollowUp is { } time ? [time.ShortestSeconds, time.LongestSeconds] : null,
+        };
+}
+
+/// <summary>So many events in so many runs, nodes or cases.</summary>
+/// <param name="Events">The numerator.</param>
+/// <param name="Total">The denominator.</param>
+/// <param name="Share">Their ratio; null if the total is 0.</param>
+public sealed record RateResult(int Events, int Total, IntervalEstimate? Share)
+{
+    /// <summary>Those without an event that might still have had one. With any, the share is a lower bound.</summary>
+    public int Censored { get; init; }
+
+    internal static RateResult Of(Frequency frequency) =>
+        new(frequency.Events, frequency.Total, IntervalEstimate.OfShare(frequency.Rate));
+}
+
+/// <summary>How a set relates to a limit.</summary>
+public enum LimitState
+{
+    /// <summary>The median's confidence interval is within the limit. Single runs may break it.</summary>
+    Met,
+
+    /// <summary>The interval includes the limit, or there is no interval.</summary>
+    Unconfirmed,
+
+    /// <summary>The whole interval is beyond the limit.</summary>
+    Broken,
+}
+
+/// <summary>A limit that a set breaks, may break, or breaks in some runs.</summary>
+/// <param name="Set">The parameter set.</param>
+/// <param name="Condition">The condition.</param>
+/// <param name="Metric">The limited metric.</param>
+/// <param name="Limit">The limit as text, for people.</param>
+/// <param name="State">What the median shows.</param>
+public sealed record LimitResult(string Set, string Condition, string Metric, string Limit, LimitState State)
+{
+    /// <summary>The limited value; null if the limit is met or the metric was not measured.</summary>
+    public IntervalEstimate? Estimate { get; init; }
+
+    /// <summary>Runs that break the limit.</summary>
+    public int Runs { get; init; }
+
+    /// <summary>Runs that measured the metric; 0 if none breaks the limit.</summary>
+    public int OfRuns { get; init; }
+
+    /// <summary>The run furthest beyond the limit.</summary>
+    public double? Worst { get; init; }
+
+    internal static IEnumerable<LimitResult> Of(SetStanding set) =>
+        from at in set.Breaches.Select(one => (one.Limit, one.Condition))
+            .Union(set.Rare.Select(one => (one.Limit, one.Condition)))
+        let breach = set.Breaches.FirstOrDefault(one => (one.Limit, one.Condition) == at)
+        let rare = set.Rare.FirstOrDefault(one => (one.Limit, one.Condition) == at)
+        let state = breach is null ? LimitState.Met : breach.IsShown ? LimitState.Broken : LimitState.Unconfirmed
+        orderby state descending
+        select new LimitResult(set.Set, at.Condition, at.Limit.Limit.Metric.Name, (at.Limit with { In = [] }).Text,
+            state)
+        {
+            Estimate = IntervalEstimate.Of(breach?.Figure, at.Limit.Limit.Metric),
+            Runs = rare?.Runs ?? 0,
+            OfRuns = rare?.Of ?? 0,
+            Worst = rare?.Worst.Value,
+        };
+}

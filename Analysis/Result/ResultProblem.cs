@@ -1,0 +1,87 @@
+namespace FlowSim.Analysis.Result;
+
+/// <summary>What went wrong, in order of gravity.</summary>
+public enum ProblemKind
+{
+    /// <summary>FlowSim violated an invariant or was not reproducible.</summary>
+    InternalError,
+
+    /// <summary>A worker process was lost.</summary>
+    RunLost,
+
+    /// <summary>An invariant broke because more nodes were faulty than the protocol tolerates.</summary>
+    ProtocolViolation,
+
+    /// <summary>Two blocks of one height were finalized.</summary>
+    Fork,
+
+    /// <summary>Finalization stopped for good.</summary>
+    Halt,
+
+    /// <summary>Finalization was stalled at the end of the run and may resume.</summary>
+    Stall,
+
+    /// <summary>Sealing was stalled at the end of the run while blocks were finalized.</summary>
+    SealingStall,
+
+    /// <summary>The chain was halted when the divergence window closed, and resumed later.</summary>
+    ResumedHalt,
+
+    ExpectationMissed,
+
+    /// <summary>The run used up its epochs before its duration.</summary>
+    EpochsUsedUp,
+
+    /// <summary>The run ended before a fault began.</summary>
+    FaultNotReached,
+
+    /// <summary>A model variant reverses a verdict, or may.</summary>
+    VerdictReversed,
+
+    /// <summary>A pipeline stage cannot keep up, so latencies grow with the length of the run.</summary>
+    Overload,
+}
+
+/// <summary>One kind of failure in the runs of one set under one condition.</summary>
+/// <param name="Kind">The kind.</param>
+/// <param name="Runs">Runs that have it.</param>
+/// <param name="OfRuns">Runs that could have it.</param>
+public sealed record ResultProblem(ProblemKind Kind, int Runs, int OfRuns)
+{
+    /// <summary>The parameter set or cell; null if it concerns all.</summary>
+    public string? Set { get; init; }
+
+    /// <summary>The condition or model variant; null for the base case.</summary>
+    public string? Condition { get; init; }
+
+    /// <summary>Its effect on the exit code. A halt that the scenario allows has none.</summary>
+    public ResultStatus Status { get; init; }
+
+    /// <summary>The earliest simulated time at which it began.</summary>
+    public double? FirstSeconds { get; init; }
+
+    /// <summary>The latest.</summary>
+    public double? LastSeconds { get; init; }
+
+    /// <summary>The metric of an expectation or an overload.</summary>
+    public string? Metric { get; init; }
+
+    /// <summary>An expectation's lower limit.</summary>
+    public double? Min { get; init; }
+
+    /// <summary>An expectation's upper limit.</summary>
+    public double? Max { get; init; }
+
+    /// <summary>The value furthest from an expectation, or a stage's load; null if it was not measured.</summary>
+    public double? Value { get; init; }
+
+    /// <summary>The cause, the place in the file or the fix, for people.</summary>
+    public string? Detail { get; init; }
+
+    /// <summary>Whether the divergence result holds the same halt, so that reports print it once.</summary>
+    [System.Text.Json.Serialization.JsonIgnore]
+    public bool IsInDivergence { get; init; }
+
+    /// <summary>Whether the chain did not stay live.</summary>
+    internal bool IsHalt => Kind is >= ProblemKind.ProtocolViolation and <= ProblemKind.ResumedHalt;
+}

@@ -1,0 +1,162 @@
+using System.Text.Json.Serialization;
+using FlowSim.Analysis.Comparison;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>The results of one command on one scenario file: what <c>--json</c> prints.</summary>
+/// <param name="File">The scenario file's name.</param>
+/// <param name="Program">The build that simulated it.</param>
+/// <param name="Scenarios">One result for each scenario that was run.</param>
+public sealed record FileResult(string File, string Program, IReadOnlyList<ScenarioResult> Scenarios)
+{
+    /// <summary>The version of the JSON format. Fields and enumerated values are added without raising it.</summary>
+    [JsonPropertyOrder(-3)]
+    public int Version { get; } = 1;
+
+    /// <summary>The gravest status of any scenario, unless the command itself failed.</summary>
+    [JsonPropertyOrder(-2)]
+    public ResultStatus Status { get; init; } = Scenarios.Select(one => one.Status).DefaultIfEmpty().Max();
+
+    /// <summary>The exit code of the command.</summary>
+    [JsonPropertyOrder(-1)]
+    public int ExitCode => ExitCodeOf(Status);
+
+    /// <summary>The exit code that stands for a status.</summary>
+    public static int ExitCodeOf(ResultStatus status) => status switch
+    {
+        ResultStatus.Ok => 0,
+        ResultStatus.CheckFailed => 1,
+        ResultStatus.Incomplete => 75,
+        ResultStatus.InternalError => 3,
+        ResultStatus.Interrupted => 130,
+        _ => throw new ArgumentOutOfRangeException(nameof(status)),
+    };
+}
+
+/// <summary>Whether a result can be used, in order of gravity.</summary>
+public enum ResultStatus
+{
+    /// <summary>No check failed. There may still be halts that the scenario allows.</summary>
+    Ok,
+
+    /// <summary>An unexpected halt, a fork, a missed expectation, a run that ended early or a reversed verdict.
+    /// </summary>
+    CheckFailed,
+
+    /// <summary>A worker was lost or a file could not be written. Repeating the command resumes it.</summary>
+    Incomplete,
+
+    /// <summary>FlowSim violated an invariant. Do not use the result.</summary>
+    InternalError,
+
+    /// <summary>The command was interrupted.</summary>
+    Interrupted,
+}
+
+/// <summary>The kind of question that a result answers.</summary>
+public enum StudyKind
+{
+    /// <summary>One parameter set.</summary>
+    Single,
+
+    /// <summary>Several parameter sets, listed or from a sweep.</summary>
+    Comparison,
+
+    Map,
+
+    Grid,
+
+    /// <summary>An <c>upgrade-study</c>.</summary>
+    Divergence,
+
+    Tune,
+
+    Sensitivity,
+
+    Robustness,
+}
+
+/// <summary>Everything that the runs of one scenario show. Terminal, Markdown, HTML, JSON and the exit code all come
+/// from it.</summary>
+public sealed record ScenarioResult
+{
+    public required string Scenario { get; init; }
+
+    public required string Question { get; init; }
+
+    public required StudyKind Kind { get; init; }
+
+    /// <summary>The gravest status of any problem.</summary>
+    public ResultStatus Status => Problems.Select(problem => problem.Status).DefaultIfEmpty().Max();
+
+    /// <summary>The first sentence of the reports, for people. Its wording may change.</summary>
+    public string Answer { get; init; } = "";
+
+    /// <summary>The size of the network.</summary>
+    public required int Nodes { get; init; }
+
+    /// <summary>Distinct seeds that have a result.</summary>
+    public required int Seeds { get; init; }
+
+    /// <summary>Runs that have a result, over all sets and conditions.</summary>
+    public required int Runs { get; init; }
+
+    /// <summary>Runs that the file plans for the same sets and conditions.</summary>
+    public required int PlannedRuns { get; init; }
+
+    /// <summary>The parameter sets, the baseline first; the cells of a map or grid.</summary>
+    public required IReadOnlyList<string> Sets { get; init; }
+
+    /// <summary>The base case (<c>calm</c>) and the conditions.</summary>
+    public IReadOnlyList<string> Conditions { get; init; } = [JudgedThere.Calm];
+
+    /// <summary>Halts, missed expectations and all else that must be known before any estimate, the gravest first.
+    /// </summary>
+    public IReadOnlyList<ResultProblem> Problems { get; init; } = [];
+
+    /// <summary>The number of entries under <c>expect</c>.</summary>
+    public int Expectations { get; init; }
+
+    /// <summary>The metrics that decide.</summary>
+    public IReadOnlyList<string> PrimaryMetrics { get; init; } = [];
+
+    /// <summary>Whether the scenario names no primary metric, so that the default ranks its sets.</summary>
+    public bool HasDefaultMetric { get; init; }
+
+    /// <summary>The recommendation or tie; null for one set, or without a primary metric.</summary>
+    public Decision? Decision { get; init; }
+
+    /// <summary>What gets worse or changes much with the leading sets, the largest first.</summary>
+    public IReadOnlyList<Drawback> Drawbacks { get; init; } = [];
+
+    /// <summary>Limits that a set breaks, may break, or breaks in some runs.</summary>
+    public IReadOnlyList<LimitResult> Limits { get; init; } = [];
+
+    /// <summary>Primary, limited, expected and headline metrics, in this order, by condition and set.</summary>
+    public IReadOnlyList<MetricEstimate> Estimates { get; init; } = [];
+
+    /// <summary>The model assumptions that the scenario or its profile lists.</summary>
+    public IReadOnlyList<string> Assumptions { get; init; } = [];
+
+    /// <summary>The model variants under <c>challenge</c> that were run.</summary>
+    public IReadOnlyList<string> Challenges { get; init; } = [];
+
+    public MapResult? Map { get; init; }
+
+    /// <summary>A grid's criteria by strategy.</summary>
+    public IReadOnlyList<ScoreResult> Scoreboard { get; init; } = [];
+
+    /// <summary>How often nodes diverged, with every case; null without an upgrade.</summary>
+    [JsonIgnore]
+    public DivergenceResult? Divergence { get; init; }
+
+    /// <summary>The same without the single cases.</summary>
+    public DivergenceRates? DivergenceRates => Divergence is null ? null : DivergenceRates.Of(Divergence);
+
+    /// <summary>An estimate; null if the result lacks it.</summary>
+    /// <param name="metric">The metric's name.</param>
+    /// <param name="set">The parameter set.</param>
+    /// <param name="condition">The condition; null for the base case.</param>
+    public MetricEstimate? Find(string metric, string set, string? condition = null) => Estimates.FirstOrDefault(one =>
+        (one.Metric, one.Set, one.Condition) == (metric, set, condition ?? Conditions[0]));
+}

@@ -1,0 +1,122 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>From the verdicts on parameter sets to estimates, a decision and drawbacks.</summary>
+public static class SetEvaluation
+{
+    /// <summary>The result of a study by itself, without what only its scenario knows.</summary>
+    /// <param name="judged">The sets in the base case and under the conditions.</param>
+    /// <param name="named">Metrics to include besides the primary and headline ones.</param>
+    public static ScenarioResult Of(JudgedStudy judged, IEnumerable<string>? named = null)
+    {
+        bool hasDefault = judged is { Decisive: 0, Shortlist: not null };
+        if (hasDefault) judged = judged.WithDefaultMetric();
+        IReadOnlyList<JudgedThere> worlds = judged.Worlds;
+        IReadOnlyList<string> sets = judged.Study.Sets;
+        HashSet<string> wanted = new(
+            (named ?? []).Concat(judged.Shortlist?.Limits.Select(limit => limit.Limit.Metric.Name) ?? []),
+            StringComparer.Ordinal);
+        Decision? decision = sets.Count > 1 && judged.Decisive > 0 ? Decision.Of(judged) : null;
+        int runs = worlds.Sum(there => there.Judged.Runs.Count);
+        return new ScenarioResult
+        {
+            Scenario = judged.Study.Scenario,
+            Question = "",
+            Kind = sets.Count > 1 ? StudyKind.Comparison : StudyKind.Single,
+            Nodes = 0,
+            Seeds = judged.Study.Seeds,
+            Runs = runs,
+            PlannedRuns = runs,
+            Sets = sets,
+            Conditions = [.. worlds.Select(there => there.Name)],
+            Problems = [.. worlds.SelectMany(there => Overloads(there, there == worlds[0]))],
+            PrimaryMetrics = [.. judged.Metrics.Take(judged.Decisive).Select(metric => metric.Metric.Name)],
+            HasDefaultMetric = hasDefault,
+            Decision = decision,
+            Drawbacks = decision is null ? [] : [.. DrawbacksOf(worlds, decision)],
+            Limits = [.. judged.Shortlist?.Sets.SelectMany(LimitResult.Of) ?? []],
+            Estimates = [.. InOrder(judged, wanted).SelectMany(metric => EstimatesOf(worlds, metric.Metric))],
+            Assumptions = judged.Assumed,
+            Challenges = [.. judged.Challenged.SelectMany(answer => answer.Others).Select(other => other.Name)
+                .Distinct(StringComparer.Ordinal)],
+        };
+    }
+
+    /// <summary>Primary metrics, then named ones, then the measured headline metrics: those first in which the sets
+    /// differ by the most margins, or which show a failure of a single set.</summary>
+    internal static IEnumerable<JudgedMetric> InOrder(JudgedStudy judged, IReadOnlySet<string> named) =>
+        judged.Metrics.Select((metric, i) => (Metric: metric, Decides: i < judged.Decisive))
+            .Where(one => one.Decides || named.Contains(one.Metric.Metric.Name)
+                || (one.Metric.Metric.IsHeadline && IsMeasured(one.Metric)))
+            .OrderBy(one => one.Decides ? 0 : named.Contains(one.Metric.Metric.Name) ? 1 : 2)
+            .ThenByDescending(one => Weight(one.Metric))
+            .Select(one => one.Metric);
+
+    private static bool IsMeasured(JudgedMetric metric) =>
+        metric.Baseline.Estimate is not null || metric.Others.Any(other => other.Figure.Estimate is not null);
+
+    private static double Weight(JudgedMetric metric) =>
+        metric.Others.Count == 0
+            ? metric.Metric.IsTrouble && metric.Baseline.Worst?.Value > 0 ? 3
+                : metric.Metric.CountsCases ? 2
+                : metric.Metric.IsOccasional ? 1 : 0
+        : metric.Margin is > 0 and { } margin
+            ? metric.Others.Where(other => other.Claim is Claim.Better or Claim.Worse or Claim.Differs)
+                .Max(other => Math.Abs(other.Difference?.Value ?? 0) / margin as double?) ?? 0
+            : 0;
+
+    private static IEnumerable<MetricEstimate> EstimatesOf(IReadOnlyList<JudgedThere> worlds, MetricDefinition metric)
+    {
+        SetOfRuns[] calm = worlds[0].Judged.Groups;
+        foreach (JudgedThere there in worlds)
+        {
+            JudgedMetric judged = there.Judged.Metrics.First(one => ReferenceEquals(one.Metric, metric));
+            int baseline = there.Judged.IndexOf(calm[0].Name);
+            foreach (SetOfRuns set in calm)
+            {
+                int at = there.Judged.IndexOf(set.Name);
+                if (at < 0) continue;
+                yield return MetricEstimate.Of(there.Judged.FigureOf(judged, set.Name)!, metric, there.Name) with
+                {
+                    VersusBaseline = Contrast.Of(there, judged, at, baseline),
+                    VersusBaseCase = ReferenceEquals(there, worlds[0]) ? null : IntervalEstimate.Of(
+                        Differences.Of(there.Judged.Groups[at], set, 0, metric, null).Typical, metric),
+                };
+            }
+        }
+    }
+
+    /// <summary>Each winner is compared with the baseline, which it would replace. If the baseline itself wins, it is
+    /// compared with the runner-up. Without a winner the leader's drawbacks are those of choosing it anyway.</summary>
+    private static IEnumerable<Drawback> DrawbacksOf(IReadOnlyList<JudgedThere> worlds, Decision decision)
+    {
+        string baseline = worlds[0].Judged.Study.Sets[0];
+        IReadOnlyList<string> sets = decision.Winners.Count > 0 ? decision.Winners
+            : decision.Leader is { } leader ? [leader]
+            : [];
+        return from set in sets
+               let reference = set.Equals(baseline, StringComparison.Ordinal) ? decision.Reference : baseline
+               where reference is not null
+               from drawback in Drawback.Of(worlds, set, reference)
+               select drawback;
+    }
+
+    private static IEnumerable<ResultProblem> Overloads(JudgedThere there, bool isBase) =>
+        from metric in there.Judged.Study.Metrics
+        where StageLoads.All.Contains(metric.Metric)
+        from figure in metric.Sets
+        where figure.Estimate?.Value > 1
+        select new ResultProblem(ProblemKind.Overload,
+            there.Judged.Groups[there.Judged.IndexOf(figure.Set)].Values(metric.Metric.Name)
+                .Count(load => load.Value > 1), figure.Runs)
+        {
+            Set = figure.Set,
+            Condition = isBase ? null : there.Name,
+            Metric = metric.Metric.Name,
+            Value = figure.Estimate!.Value,
+        };
+}

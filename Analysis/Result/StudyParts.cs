@@ -1,0 +1,124 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>How often an outcome holds, over two factors.</summary>
+/// <param name="Metric">The outcome's metric.</param>
+/// <param name="Min">Its lower limit.</param>
+/// <param name="Max">Its upper limit.</param>
+/// <param name="XName">The first factor.</param>
+/// <param name="YName">The second.</param>
+/// <param name="Cells">By level of the second factor, then of the first.</param>
+public sealed record MapResult(
+    string Metric, double? Min, double? Max, string XName, string YName, IReadOnlyList<MapCellResult> Cells)
+{
+    /// <summary>Whether the first factor is parameter sets, so that only the second has an order.</summary>
+    public bool IsXSets { get; init; }
+
+    /// <summary>Whether the second factor is parameter sets.</summary>
+    public bool IsYSets { get; init; }
+
+    /// <summary>The result of a map. Its factors lose the unit that their titles have.</summary>
+    public static MapResult Of(MapStudy map) => new(
+        map.Outcome.Metric.Name, map.Outcome.Min, map.Outcome.Max, map.XName.Split(" (")[0],
+        map.YName.Split(" (")[0],
+        [
+            .. map.Cells.Select(cell => new MapCellResult(cell.X, cell.Y,
+                new RateResult(cell.Met, cell.Runs, IntervalEstimate.OfShare(cell.Probability)), cell.Stopped,
+                cell.Unmeasured, cell.LeftOut)),
+        ]);
+}
+
+/// <summary>One cell of a map.</summary>
+/// <param name="X">The level of the first factor.</param>
+/// <param name="Y">The level of the second.</param>
+/// <param name="Met">Runs that met the outcome.</param>
+/// <param name="Halted">Counted runs whose chain halted.</param>
+/// <param name="NotMeasured">Runs without the metric, which count as not met.</param>
+/// <param name="LeftOut">Runs that are not counted: they forked, or ended before the fault.</param>
+public sealed record MapCellResult(string X, string Y, RateResult Met, int Halted, int NotMeasured, int LeftOut);
+
+/// <summary>A criterion of a grid's scoreboard under one strategy.</summary>
+/// <param name="Criterion">Its name.</param>
+/// <param name="Strategy">The strategy.</param>
+/// <param name="Verdict">As in scoreboard.csv.</param>
+/// <param name="Met">Seeds that meet it.</param>
+/// <param name="Seeds">Seeds that have all its runs.</param>
+public sealed record ScoreResult(string Criterion, string Strategy, string Verdict, int Met, int Seeds);
+
+/// <summary>The rates of a <see cref="DivergenceResult"/>.</summary>
+/// <param name="FromSeconds">The start of the window.</param>
+/// <param name="UntilSeconds">Its end.</param>
+/// <param name="Arms">The strategies, cells or parameter sets.</param>
+public sealed record DivergenceRates(double FromSeconds, double UntilSeconds, IReadOnlyList<ArmRates> Arms)
+{
+    internal static DivergenceRates Of(DivergenceResult result) => new(
+        result.Window.From.TotalSeconds, result.Window.Until.TotalSeconds,
+        [
+            .. result.Arms.Select(arm => new ArmRates(arm.Name, arm.Set, RateResult.Of(arm.RunsWithDivergence),
+                RateResult.Of(arm.RunsHalted), RateResult.Of(arm.RunsInFallback), RateResult.Of(arm.RunsWithWrongSeal),
+                [.. arm.Roles.Select(RoleRates.Of)])
+            {
+                LateFallbacks = arm.LateFallbacks,
+                LateIncorrectSeals = arm.LateWrongSeals,
+                NodesOutsideWindow = arm.NodesOutsideWindow,
+                RunsNotActivated = arm.RunsNotActivated,
+                SkippedActions = arm.SkippedActions,
+                Drawback = arm.Drawback,
+            }),
+        ]);
+}
+
+/// <summary>The rates of one strategy, cell or parameter set, within the window.</summary>
+/// <param name="Name">What reports call it.</param>
+/// <param name="Set">Its set in commands and CSV files.</param>
+/// <param name="RunsWithDivergence">Runs in which any node diverged.</param>
+/// <param name="RunsHalted">Runs that were halted when the window closed.</param>
+/// <param name="RunsInFallback">Runs that had entered epoch fallback mode.</param>
+/// <param name="RunsWithIncorrectSeal">Runs that had sealed an incorrect result.</param>
+/// <param name="Roles">The rates by role.</param>
+public sealed record ArmRates(string Name, string Set, RateResult RunsWithDivergence, RateResult RunsHalted,
+    RateResult RunsInFallback, RateResult RunsWithIncorrectSeal, IReadOnlyList<RoleRates> Roles)
+{
+    /// <summary>Runs that entered epoch fallback mode after the window.</summary>
+    public int LateFallbacks { get; init; }
+
+    /// <summary>Runs that sealed their first incorrect result after the window.</summary>
+    public int LateIncorrectSeals { get; init; }
+
+    /// <summary>Nodes that diverged only before or after the window.</summary>
+    public int NodesOutsideWindow { get; init; }
+
+    /// <summary>Runs without a halt in which the new rules never took effect.</summary>
+    public int RunsNotActivated { get; init; }
+
+    /// <summary>Planned operator actions that were not carried out.</summary>
+    public int SkippedActions { get; init; }
+
+    /// <summary>What speaks against it whatever its runs show, for people.</summary>
+    public string? Drawback { get; init; }
+}
+
+/// <summary>The rates of one role.</summary>
+/// <param name="Role">The role.</param>
+/// <param name="Diverged">Distinct nodes that diverged, summed over runs.</param>
+/// <param name="Exposed">Nodes that ran the wrong rules, with or without effect.</param>
+/// <param name="Cases">The rates by kind of case.</param>
+/// <param name="SecondsToDetection">The Kaplan-Meier median; null without a divergence.</param>
+/// <param name="Censoring">Whether that median is only a bound.</param>
+public sealed record RoleRates(Role Role, RateResult Diverged, RateResult Exposed, IReadOnlyList<CaseRate> Cases,
+    double? SecondsToDetection, Bound Censoring)
+{
+    internal static RoleRates Of(RoleDivergence role) => new(
+        role.Role, RateResult.Of(role.Nodes), RateResult.Of(role.Exposed),
+        [
+            .. role.Kinds.Select(kind =>
+                new CaseRate(kind.Kind, RateResult.Of(kind.Diverged) with { Censored = kind.Censored })),
+        ],
+        IntervalEstimate.Finite(role.MedianTimeToDetection?.Value), role.MedianTimeToDetection?.Bound ?? Bound.None);
+}
+
+/// <summary>How often upgrades, restarts, restores or joins diverged.</summary>
+public sealed record CaseRate(CaseKind Kind, RateResult Diverged);

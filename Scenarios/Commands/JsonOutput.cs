@@ -1,0 +1,34 @@
+using System.CommandLine;
+using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Running;
+
+namespace FlowSim.Scenarios.Commands;
+
+/// <summary>The option <c>--json</c>: standard output gets the typed result and nothing else.</summary>
+internal sealed class JsonOutput
+{
+    public Option<bool> Option { get; } = new("--json")
+    {
+        Description = "Print the result as JSON instead of text. Files and the exit code are the same.",
+    };
+
+    /// <summary>Runs a command, with or without the option.</summary>
+    /// <param name="parsed">The command line.</param>
+    /// <param name="options">What was asked.</param>
+    /// <param name="output">Standard output.</param>
+    /// <param name="command">Runs with these options, writes its text there, and returns the exit code.</param>
+    public int Run(ParseResult parsed, RunOptions options, TextWriter output, Func<RunOptions, TextWriter, int> command)
+    {
+        if (!parsed.GetValue(Option)) return command(options, output);
+        if (options.Shard is not null)
+            throw new ScenarioException("--json: a shard has no result; run without --shard when all shards are done");
+        List<ScenarioResult> results = [];
+        int code = command(options with { OnResult = results.Add }, TextWriter.Null);
+        output.Write(ResultJson.Of(new FileResult(Path.GetFileName(options.File), Build.Name, results)
+        {
+            Status = Enum.GetValues<ResultStatus>().First(status => FileResult.ExitCodeOf(status) == code),
+        }));
+        return code;
+    }
+}

@@ -1,0 +1,30 @@
+using System.Threading;
+using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Running;
+
+namespace FlowSim.Scenarios.Embedding;
+
+/// <summary>FlowSim as a library: from the text of a scenario file to its typed result.</summary>
+public static class Simulate
+{
+    /// <summary>Simulates every scenario on the calling thread, with the invariant checks on. It writes no file, uses
+    /// no cache, and reads only files that the text names, relative to the working directory.</summary>
+    /// <param name="yaml">The text of a scenario file.</param>
+    /// <param name="name">What messages and the result call the file.</param>
+    /// <param name="cancel">Stops soon.</param>
+    /// <returns>What <c>flowsim run --json</c> prints.</returns>
+    /// <exception cref="ScenarioException">The text has an error; the message gives its line.</exception>
+    /// <exception cref="OperationCanceledException">It was cancelled.</exception>
+    public static FileResult Yaml(string yaml, string name = "scenario.yaml", CancellationToken cancel = default)
+    {
+        var file = ScenarioFile.Of(name, yaml);
+        IReadOnlyList<PlannedRun> plan = Plan.Of(file);
+        return new FileResult(name, Build.Name,
+        [
+            .. plan.Select(run => run.Scenario).Where(scenario => scenario.World is null).Distinct()
+                .Select(scenario => ResultText.WithAnswer(Evaluation.Of(RunsInMemory.Of(scenario, plan, cancel)))),
+        ]);
+    }
+}

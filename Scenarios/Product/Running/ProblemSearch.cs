@@ -1,0 +1,189 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Records;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>Finds halts, forks, failed runs, early ends and missed expectations in the runs of a scenario.</summary>
+/// <remarks>All cached runs are searched, but only those that the command asked for affect its exit code.</remarks>
+internal static class ProblemSearch
+{
+    /// <summary>The problems in the base case and in all variants, the gravest kind first.</summary>
+    public static IReadOnlyList<ResultProblem> Of(OnRecord records) =>
+    [
+        .. records.Others.Prepend(records).SelectMany(there => In(there, records.Divergence).Select(problem =>
+                ReferenceEquals(there, records) ? problem : problem with { Condition = there.Scenario.World }))
+            .Concat(OfExpectations(records.OfAsked)).OrderBy(problem => problem.Kind),
+    ];
+
+    /// <summary>Violations, forks and halts by set; for a map, over all cells.</summary>
+    /// <param name="scenario">The scenario.</param>
+    /// <param name="runs">Its runs that have a result.</param>
+    /// <param name="broken">Runs that ended because an invariant broke, with what broke.</param>
+    /// <param name="asked">The runs that affect the exit code.</param>
+    public static IEnumerable<ResultProblem> OfChains(Scenario scenario, IReadOnlyList<Measurement> runs,
+        IReadOnlyList<(string Set, string What)> broken, IReadOnlyList<Measurement> asked)
+    {
+        HashSet<RunKey> keys = [.. asked.Select(run => run.Key)];
+        var bySet = runs.ToLookup(run => GroupOf(scenario, run.Key.Set), StringComparer.Ordinal);
+        foreach (string? set in scenario.Sets.Select(set => GroupOf(scenario, set.Name))
+            .Distinct(StringComparer.Ordinal))
+        {
+            string[] ended = [.. broken.Where(run => Same(GroupOf(scenario, run.Set), set)).Select(run => run.What)];
+            int all = bySet[set].Count() + ended.Length;
+            if (ended.Length > 0)
+            {
+                yield return new ResultProblem(ProblemKind.ProtocolViolation, ended.Length, all)
+                {
+                    Set = set,
+                    Status = ResultStatus.CheckFailed,
+                    Detail = ended[0],
+                };
+            }
+
+            foreach (var kind in bySet[set].SelectMany(HaltsOf).GroupBy(halt => halt.Kind).OrderBy(same => same.Key))
+            {
+                Measurement[] halted = [.. kind.Select(halt => halt.Run)];
+                yield return Timed(kind.Key, [.. kind.Select(halt => halt.Since)], all) with
+                {
+                    Set = set,
+                    Status = StatusOf(
+                        BrokenChains.IsMissed(scenario, [.. halted.Where(run => keys.Contains(run.Key))])),
+                    Detail = DetailOf(scenario, kind.Key, halted),
+                };
+            }
+        }
+    }
+
+    /// <summary>Runs that used up their epochs or ended before a fault.</summary>
+    public static IEnumerable<ResultProblem> OfEarlyEnds(OnRecord records)
+    {
+        IEnumerable<ResultProblem> found = Where(ProblemKind.EpochsUsedUp, _ => true, CutShort.UsedUp);
+        // The levels of a map write one fault for several cells, each with a share of its own.
+        foreach (WrittenFault fault in records.Runs.SelectMany(run => CutShort.Missed(run.Run, run.Record))
+            .DistinctBy(fault => fault.At))
+        {
+            string detail = $"the {fault.Name} is planned for {PlannedLength.Format(fault.During.From)}, after their "
+                + $"end; {FaultRules.Advice(fault)}";
+            found = found.Concat(Where(ProblemKind.FaultNotReached, run => run.Met.Faults.Any(IsIt),
+                (run, record) => CutShort.Missed(run, record).Any(IsIt)).Select(one => one with { Detail = detail }));
+
+            bool IsIt(WrittenFault other) => other.At == fault.At;
+        }
+
+        return found;
+
+        IEnumerable<ResultProblem> Where(
+            ProblemKind kind, Predicate<PlannedRun> counts, Func<PlannedRun, RunRecord, bool> isSo) =>
+            from set in records.Runs.Where(run => counts(run.Run))
+                .GroupBy(run => GroupOf(records.Scenario, run.Run.Set.Name), StringComparer.Ordinal)
+            let early = set.Where(run => isSo(run.Run, run.Record)).ToArray()
+            where early.Length > 0
+            select new ResultProblem(kind, early.Length, set.Count())
+            {
+                Set = set.Key,
+                Status = StatusOf(!records.Scenario.Format.MayEndEarly
+                    && early.Any(run => records.Asked?.Contains(run.Run.Key) ?? true)),
+            };
+    }
+
+    private static IEnumerable<ResultProblem> In(OnRecord records, DivergenceResult? divergence)
+    {
+        ResultProblem[] chains = [.. OfChains(records.Scenario, records.Measured,
+            [.. records.Failures.Where(done => done.Failure!.IsResult)
+                .Select(done => (done.Run.Set.Name, done.Failure!.Line))],
+            records.OfAsked.Measured)];
+        DivergenceArm[] arms = [.. divergence?.Arms.Where(arm => Same(arm.Scenario, records.Scenario.Name)) ?? []];
+        // A divergence result finds more halts, such as a stall that began during a rollout.
+        return
+        [
+            .. OfFailures(records), .. OfEarlyEnds(records), .. arms.SelectMany(arm => OfArm(records, arm)),
+            .. chains.Where(problem => problem.Kind is ProblemKind.ProtocolViolation or ProblemKind.Fork
+                || !arms.Any(arm => problem.Set is null || Same(arm.Set, problem.Set))),
+        ];
+    }
+
+    private static IEnumerable<ResultProblem> OfArm(OnRecord records, DivergenceArm arm) =>
+        from halts in arm.Halts.GroupBy(halt => KindOf(halt.Kind))
+        select Timed(halts.Key, [.. halts.Select(halt => halt.Since)], arm.Runs) with
+        {
+            Set = arm.Set,
+            Status = StatusOf(BrokenChains.IsMissed(records.Scenario, [.. records.OfAsked.Measured.Where(run =>
+                Same(run.Key.Set, arm.Set) && halts.Any(halt => halt.Seed == run.Key.Seed))])),
+            IsInDivergence = true,
+        };
+
+    private static ProblemKind KindOf(HaltKind kind) => kind switch
+    {
+        HaltKind.ExecutionFork or HaltKind.Finalization => ProblemKind.Halt,
+        HaltKind.FinalizationMayResume => ProblemKind.Stall,
+        HaltKind.Sealing => ProblemKind.SealingStall,
+        HaltKind.Resumed => ProblemKind.ResumedHalt,
+        _ => throw new ArgumentOutOfRangeException(nameof(kind)),
+    };
+
+    private static IEnumerable<ResultProblem> OfFailures(OnRecord records) =>
+        from failed in records.Failures.Where(done => !done.Failure!.IsResult).GroupBy(done => done.Failure!.IsLost)
+        select new ResultProblem(failed.Key ? ProblemKind.RunLost : ProblemKind.InternalError,
+            failed.Count(), records.Planned)
+        {
+            Status = failed.Key ? ResultStatus.Incomplete : ResultStatus.InternalError,
+            Detail = failed.First().Failure!.Line,
+        };
+
+    private static IEnumerable<ResultProblem> OfExpectations(OnRecord records) =>
+        from expectation in records.Scenario.Expectations
+        from set in records.Measured.Where(run => Same(expectation.Set ?? run.Key.Set, run.Key.Set))
+            .GroupBy(run => run.Key.Set, StringComparer.Ordinal)
+        let missed = set.Where(run => !Expected.IsMet(records.Scenario, expectation, run)).ToArray()
+        where missed.Length > 0
+        select new ResultProblem(ProblemKind.ExpectationMissed, missed.Length, set.Count())
+        {
+            Set = set.Key,
+            Status = StatusOf(records.Scenario.Grid is null),
+            Metric = expectation.Metric,
+            Min = expectation.Min,
+            Max = expectation.Max,
+            Value = missed.Select(run => run[expectation.Metric]).OfType<double>()
+                .OrderByDescending(value => Math.Max(expectation.Min - value ?? double.MinValue,
+                    value - expectation.Max ?? double.MinValue)).Cast<double?>().FirstOrDefault(),
+            Detail = Path.GetFileName(expectation.At.ToString()),
+        };
+
+    private static IEnumerable<(ProblemKind Kind, SimTime Since, Measurement Run)> HaltsOf(Measurement run)
+    {
+        if (run.ForkedSince is { } forked)
+        {
+            yield return (ProblemKind.Fork, forked, run);
+            yield break;
+        }
+
+        if (run.Halted is { } halt)
+            yield return (halt.Timeout is null ? ProblemKind.Halt : ProblemKind.Stall, halt.Since, run);
+        if (run.UnsealedSince is { } unsealed) yield return (ProblemKind.SealingStall, unsealed, run);
+    }
+
+    private static string? DetailOf(Scenario scenario, ProblemKind kind, Measurement[] runs) =>
+        kind is ProblemKind.Stall ? "it may resume after a timeout of "
+            + TimeRange.Text([.. runs.Select(run => SimTime.Zero + run.Halted!.Value.Timeout!.Value)])
+        : kind is ProblemKind.SealingStall
+            ? $"emergency sealing was {PipelineSwitches.EmergencyText(scenario.Pipeline!)}"
+        : null;
+
+    private static ResultProblem Timed(ProblemKind kind, SimTime[] times, int runs) => new(kind, times.Length, runs)
+    {
+        FirstSeconds = times.Min().TotalSeconds,
+        LastSeconds = times.Max().TotalSeconds,
+    };
+
+    /// <summary>The cells of a map or a grid are too many to name.</summary>
+    private static string? GroupOf(Scenario scenario, string set) => scenario is { Map: null, Grid: null } ? set : null;
+
+    private static ResultStatus StatusOf(bool fails) => fails ? ResultStatus.CheckFailed : ResultStatus.Ok;
+
+    private static bool Same(string? name, string? other) => string.Equals(name, other, StringComparison.Ordinal);
+}
