@@ -1,9 +1,9 @@
-# Checks nightly.yaml every night. Copy this file to .github/workflows/nightly.yml in your copy of FlowSim.
+# Checks nightly.yaml every night. Save this as .github/workflows/nightly.yml in the repository that holds it.
 name: nightly
 on:
   schedule:
     - cron: "17 3 * * *"          # UTC
-  workflow_dispatch:              # a button that starts it at once
+  workflow_dispatch:              # adds a button to start it by hand
 permissions:
   contents: read
 jobs:
@@ -12,19 +12,29 @@ jobs:
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v6
+      - uses: actions/checkout@v6
+        with:
+          repository: YOUR-ORG/flowsim    # a private repository also needs 'token'
+          ref: COMMIT                     # the FlowSim version to install
+          path: flowsim-src
       - uses: actions/setup-dotnet@v5
         with:
-          global-json-file: global.json
+          global-json-file: flowsim-src/global.json
+      - name: Install FlowSim
+        working-directory: flowsim-src
+        run: |
+          dotnet pack Scenarios -o packages -p:PublishAot=false
+          dotnet tool install flowsim --tool-path "$RUNNER_TEMP/bin" --add-source packages
+          echo "$RUNNER_TEMP/bin" >> "$GITHUB_PATH"
       - uses: actions/cache/restore@v5
         with:
           path: results
           key: results-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: results-
-      - run: dotnet build -c Release Scenarios
-      - run: dotnet run --no-build -c Release --project Scenarios -- check nightly.yaml --budget 100m
+      - run: flowsim check nightly.yaml --budget 100m
       - run: cat results/nightly/check.md >> "$GITHUB_STEP_SUMMARY"
         if: always()
-      - run: dotnet run --no-build -c Release --project Scenarios -- records --prune
+      - run: flowsim records --prune
         if: always()
       - uses: actions/cache/save@v5
         if: always()
