@@ -18,7 +18,7 @@ public sealed record Lanes(IReadOnlyList<Course> Quantities, double Seconds, IRe
     private static readonly (Course Name, Func<ViewRow, double> Value)[] All =
     [
         (new Course("View time", "s"), row => row.DurationSeconds),
-        (new Course("Finalization time", "s"), row => row.FinalitySeconds),
+        (new Course("Finality", "s"), row => row.FinalitySeconds),
         (new Course("Controller error", "s"), row => row.ErrorSeconds),
     ];
 
