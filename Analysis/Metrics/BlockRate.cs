@@ -76,7 +76,10 @@ public sealed class BlockRate(ObservedCommittee committee)
         return waited < PatienceSeconds ? null : blocks[node] / waited;
     }
 
-    private double PatienceSeconds => PatienceViews * committee.Epochs[0].Timing.TargetViewTimeSeconds;
+    /// <remarks>A target below the minimum view duration, as in test snapshots, cannot be met by a live chain.
+    /// </remarks>
+    private double PatienceSeconds => PatienceViews * Math.Max(committee.Epochs[0].Timing.TargetViewTimeSeconds,
+        committee.CruiseControl.Enabled ? committee.CruiseControl.MinViewDuration.TotalSeconds : 0);
 }
 
 /// <summary>What comes in steps, per second of a run.</summary>

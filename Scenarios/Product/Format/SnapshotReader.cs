@@ -24,9 +24,9 @@ internal static class SnapshotReader
         new() { AllowTrailingCommas = true, CommentHandling = JsonCommentHandling.Skip };
 
     /// <summary>Whether a file is meant to be a snapshot, valid or not.</summary>
-    public static bool IsSnapshot(InputFile file) => file.Text.AsSpan().TrimStart() is ['{', ..]
-        && (file.Text.Contains("\"SealingSegment\"", StringComparison.OrdinalIgnoreCase)
-            || file.Text.Contains("\"serializedSnapshot\"", StringComparison.Ordinal));
+    public static bool IsSnapshot(InputFile file) =>
+        file.Text.Contains("\"SealingSegment\"", StringComparison.OrdinalIgnoreCase)
+        || file.Text.Contains("\"serializedSnapshot\"", StringComparison.OrdinalIgnoreCase);
 
     /// <exception cref="ScenarioException">The file is missing, damaged, too old or not a snapshot.</exception>
     public static ProtocolSnapshot Read(string path) =>
@@ -148,9 +148,11 @@ internal static class SnapshotReader
         ulong final = setup["FinalView"].Whole(first + ShortestEpoch - 1, first + LongestEpoch - 1);
         ulong phase1 = setup["DKGPhase1FinalView"].Whole(first + 1, final - 1);
         ulong phase = setup["DKGPhase2FinalView"].Whole(phase1 + 1, final) - phase1;
+        // A view has a target of at least a millisecond.
+        ulong duration = setup["TargetDuration"].Whole((final - first) / 1000 + 1, Year);
         // The event does not record the end of the staking phase; the first DKG phase is as long as the second.
         return new SnapshotEpoch(setup["Counter"].Whole(0, MostViews), new EpochTiming(new View(first), new View(final),
-                setup["TargetDuration"].Whole(1, Year), setup["TargetEndTime"].Whole(0, LatestTime)),
+                duration, setup["TargetEndTime"].Whole(0, LatestTime)),
             phase1 - ulong.Min(phase, phase1 - first), phase);
     }
 
@@ -230,7 +232,12 @@ internal static class SnapshotReader
     private static long SecondsOf(SnapshotJson time)
     {
         if (time.Value.ValueKind != JsonValueKind.String || !time.Text().Contains('-', StringComparison.Ordinal))
-            return (long)(time.Whole(0, LatestTime * 1000) / 1000);
+        {
+            return time.Whole(0, LatestTime * 1000) is > LatestTime and var milliseconds
+                ? (long)(milliseconds / 1000)
+                : throw time.Invalid("in UNIX milliseconds");
+        }
+
         return DateTimeOffset.TryParse(time.Text(), CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal,
                 out DateTimeOffset at) && at.ToUnixTimeSeconds() is >= 0 and <= (long)LatestTime and var seconds
             ? seconds

@@ -107,7 +107,8 @@ internal sealed class SnapshotLayer
                 continue;
             }
 
-            read.Add(FormattableString.Invariant($"{name} {value:N0} {unit}"));
+            read.Add(FormattableString.Invariant(
+                $"{name} {value:N0} {(value == 1 && unit is "views" ? "view" : unit)}"));
             if (used[i] is { } written && written != value)
                 overridden.Add(FormattableString.Invariant($"{name} {written:N0} vs {value:N0} {unit}"));
             else if (before[i] is { } usual && usual != value)

@@ -115,7 +115,9 @@ internal sealed record Forecast(
         IReadOnlyList<SimDuration> shortest, bool isMoved)
     {
         double planned = 1 / at.Lengths.ViewTime.TotalSeconds;
-        var cruise = new CruiseControl(config with { MinViewDuration = shortest[0] }, new View(at.View - 1),
+        // A root snapshot has view 0, which no controller observes.
+        ulong view = ulong.Max(at.View, 1);
+        var cruise = new CruiseControl(config with { MinViewDuration = shortest[0] }, new View(view - 1),
             TimingOf(at, recovery, 0, isMoved), TimingOf(at, recovery, 1, isMoved));
         int epoch = 1, settled = 0;
         double fastest = 0;
@@ -123,7 +125,6 @@ internal sealed record Forecast(
         (long From, long Until)? away = null;
         List<long> lowered = [];
         var now = SimTime.FromSeconds(at.Now);
-        ulong view = at.View;
         for (long minute = at.Now; minute < at.Now + Horizon; minute += Minute)
         {
             (ulong before, SimTime begin) = (view, now);
@@ -163,7 +164,7 @@ internal sealed record Forecast(
 
     /// <remarks>Of the current epoch only the view time counts, which its ordinary part has too.</remarks>
     private static EpochTiming Ending(ulong final, ulong views, long seconds, long end) =>
-        new(new View(final - views + 1), new View(final), (ulong)seconds, unchecked((ulong)end));
+        new(new View(final + 1 - views), new View(final), (ulong)seconds, unchecked((ulong)end));
 }
 
 /// <summary>Simulates a network that is late, with one shortest view after the other.</summary>

@@ -126,7 +126,8 @@ internal sealed class RecoverSheet(RecoverOrder order, Outlook outlook)
             points.Add(("Update the timing config", "Once the phase is committed, and before view "
                 + $"{Number(recovery.StakingEndView)}, {When(recovery.StakingEndView)}, call updateEpochTimingConfig "
                 + $"with {TimingOf(recovery)}. Otherwise later epochs get target end times "
-                + $"{Words.Time(Math.Abs(ahead))} too {(ahead > 0 ? "early" : "late")}."));
+                + $"{Words.Time(Math.Abs(ahead))} too {(ahead > 0 ? "early" : "late")}. If the config now has another "
+                + "duration, keep that one."));
         }
 
         if (outlook.Held is { Lowered: [var first, ..] })

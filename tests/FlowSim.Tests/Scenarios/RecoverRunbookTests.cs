@@ -119,6 +119,16 @@ public sealed class RecoverRunbookTests
     }
 
     [Test]
+    public void A_root_snapshot_in_fallback_gets_a_forecast_from_view_0()
+    {
+        EpochLengths lengths = new(4_000, 4_000, 200, 100, 600);
+        FallbackState at = new(lengths, 0, 0, 3_999, lengths.ViewTime, 4_000, 0);
+        Forecast forecast = Forecast.Of(at, RecoveryEpoch.Ending(at, 8_000, 1_200)!, CruiseControlConfig.Default,
+            SimDuration.FromMilliseconds(90), [CruiseControlConfig.Default.MinViewDuration], isMoved: true);
+        Assert.That(forecast.RunsAway, Is.Null);
+    }
+
+    [Test]
     public void The_runbook_covers_a_retry_and_a_committee_that_needs_every_node()
     {
         using Written files = new();

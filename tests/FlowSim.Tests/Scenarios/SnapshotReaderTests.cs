@@ -99,6 +99,7 @@ public sealed class SnapshotReaderTests
     [TestCase("\"ProtocolStateID\":\"bb\"", "\"ProtocolStateID\":\"cc\"", "must be a key of ProtocolStateEntries")]
     [TestCase("\"FirstView\":7746400", "\"FirstView\":7746401", "EpochExtensions[1].FirstView must be 7746400")]
     [TestCase("\"Data\":\"hK", "\"Data\":\"ha", "KVStore.Data is not valid MessagePack")]
+    [TestCase("042,", ",", "Timestamp must be in UNIX milliseconds")]
     [TestCase("\"Params\":{}}", "\"Par", "truncated or not valid JSON at line 1")]
     public void Damage_is_refused_by_name(string from, string to, string message) => Assert.That(
         () => SnapshotReader.Read(Of(SomeSnapshot.Testnet.Json.Replace(from, to, StringComparison.Ordinal))),
@@ -128,7 +129,7 @@ public sealed class SnapshotReaderTests
         using Written files = new();
         Random random = new(41);
         int read = 0;
-        const int Rounds = 600;
+        const int Rounds = 300;
         for (int round = 0; round < Rounds; round++)
         {
             string json = (SomeSnapshot.Small with

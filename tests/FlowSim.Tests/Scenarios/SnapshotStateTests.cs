@@ -101,6 +101,17 @@ public sealed class SnapshotStateTests
         Assert.That(Directory.GetFiles(files.PathOf("results"), "*.html", SearchOption.AllDirectories), Is.Not.Empty);
     }
 
+    /// <summary>Views take 25 times their target of 36 ms, so the run ends within its warm-up.</summary>
+    [Test]
+    public void A_live_chain_with_an_unreachable_target_does_not_get_a_block_rate_of_zero()
+    {
+        using Written files = Files(SomeSnapshot.Testnet.Healthy with { Seconds = 3_110, SecondsBehind = -100_000 },
+            "", seconds: 60);
+        PlannedRun run = Plan.Of(files.Load())[0];
+        RunObserver metrics = new(run.Key, run.Spec, run.Scenario.WarmupViews);
+        Assert.That(metrics.Measure(Simulation.Run(run.Spec, [metrics]))["block-rate"], Is.Null);
+    }
+
     [Test]
     public void An_upgrade_runbook_takes_the_threshold_from_the_file_and_notes_other_members()
     {
