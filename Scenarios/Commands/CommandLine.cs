@@ -150,7 +150,7 @@ public sealed class CommandLine
             return $"{verb.Name} takes one file at a time; remove '{word}'";
         if (verb.Options.Count == 0) return $"{verb.Name} does not take the argument '{word}'";
         foreach (Option option in verb.Options) words.Add(option.Name);
-        return $"{verb.Name} has no option '{word}'; {Nearest.Allowed(word, words)}";
+        return $"{verb.Name} does not accept '{word}'; {Nearest.Allowed(word, words)}";
     }
 
     private Command RunVerb()

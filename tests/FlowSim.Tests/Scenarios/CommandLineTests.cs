@@ -17,17 +17,17 @@ public sealed class CommandLineTests
 
     [TestCase("plan", "flowsim: Required argument 'FILE' missing for command: 'plan'")]
     [TestCase("plan a --scenaro b",
-        "flowsim: plan has no option '--scenaro'; allowed: --scenario, --set, --seed, --expand (did you mean "
+        "flowsim: plan does not accept '--scenaro'; allowed: --scenario, --set, --seed, --expand (did you mean "
         + "'--scenario'?)")]
     [TestCase("plan no.yaml", "there is no file 'no.yaml'")]
-    [TestCase("schema x", "flowsim: schema has no option 'x'; allowed: --for")]
+    [TestCase("schema x", "flowsim: schema does not accept 'x'; allowed: --for")]
     [TestCase("run", "flowsim: Required argument 'FILE' missing for command: 'run'")]
     [TestCase("run GOOD --workers 0", "--workers: 0 is out of range; allowed: 1 to 1024")]
     [TestCase("run GOOD --workers x", "--workers: 'x' is not a whole number")]
     [TestCase("run GOOD --workers", "flowsim: Required argument missing for option: '--workers'")]
     [TestCase("plan GOOD other.yaml", "flowsim: plan takes one file at a time; remove 'other.yaml'")]
     [TestCase("run GOOD --freesh",
-        "flowsim: run has no option '--freesh'; allowed: --scenario, --set, --seed, --out, --workers, --fresh, "
+        "flowsim: run does not accept '--freesh'; allowed: --scenario, --set, --seed, --out, --workers, --fresh, "
         + "--no-oracles, --engine, --figures, --shard (did you mean '--fresh'?)")]
     [TestCase("plan GOOD --seed x", "--seed: 'x' is not a whole number")]
     [TestCase("plan GOOD --set oen", "--set oen matches no run; allowed: one, two (did you mean 'one'?)")]
