@@ -106,7 +106,7 @@ public sealed record Audit(string Scenario, int Runs, int Studies, int MostSeeds
                     {
                         Hold(Printed(metric.Others[i].Figure), Printed(of.Others[i].Figure), seeds, kind);
                         Hold(metric.Metric.CountsCases ? null : metric.Others[i].Difference, of.Others[i].Difference,
-                            seeds, $"{kind} less the baseline");
+                            seeds, $"{kind} minus the baseline");
                     }
 
                     Judge(metric.Others[i], of.Others[i], of.Margin, kind);

@@ -11,6 +11,9 @@ namespace FlowSim.Analysis.Report;
 /// or two of their difference.</summary>
 internal sealed class Amounts
 {
+    private static readonly HashSet<string> Prepositions =
+        new(["of", "with", "without", "per", "in", "at", "by", "to", "for", "from", "after"], StringComparer.Ordinal);
+
     private readonly MetricDefinition metric;
     private readonly int decimals;
 
@@ -33,6 +36,9 @@ internal sealed class Amounts
 
     /// <summary>What a sentence calls the metric.</summary>
     public string Called => metric.Called;
+
+    /// <summary>The same as the subject of a sentence, with "is" or "are".</summary>
+    public string Subject => SubjectOf(metric);
 
     /// <summary>What a row calls it: with the unit, unless cells have that.</summary>
     public string Label => CellUnit.Length > 0 || IsInName ? Called : $"{Called} [{metric.Unit}]";
@@ -66,13 +72,14 @@ internal sealed class Amounts
     } + Text(estimate.Value) + (estimate.Statistic is Statistic.Mean ? " per run" : "");
 
     /// <summary>The size of a difference, for a sentence.</summary>
-    public string Step(double difference) => Number(Math.Abs(difference)) + (IsShare ? " points" : Unit);
+    public string Step(double difference) => Number(Math.Abs(difference)) + (IsShare ? " pp" : Unit);
 
     /// <summary>For instance <c>≥ 2.88 s</c> or <c>mean 0.25</c>.</summary>
     public string Cell(IntervalEstimate? estimate, bool isSigned = false) => estimate is null ? "-"
         : estimate.Censoring is Bound.InPart && isSigned ? "unknown"
         : (estimate.Statistic is Statistic.Mean ? "mean " : "") + Bounded.Sign(estimate.Censoring)
-            + Number(estimate.Value, isSigned) + CellUnit + (estimate.Censoring is Bound.InPart ? " until halt" : "");
+            + Number(estimate.Value, isSigned) + (isSigned && IsShare ? " pp" : CellUnit)
+            + (estimate.Censoring is Bound.InPart ? " until halt" : "");
 
     /// <summary>The same with its interval, under a heading that gives the level.</summary>
     public string CellWithInterval(IntervalEstimate? estimate, bool isSigned = false) => Cell(estimate, isSigned)
@@ -88,6 +95,14 @@ internal sealed class Amounts
         condition is null || (result.Conditions is [var only] && only.Equals(condition, StringComparison.Ordinal)) ? ""
         : condition is JudgedThere.Calm ? " in the base case"
         : $" under {condition}";
+
+    /// <summary>A metric with its verb, which follows the last word before any preposition or participle.</summary>
+    public static string SubjectOf(MetricDefinition metric)
+    {
+        string noun = metric.Called.Split(' ').TakeWhile((word, i) => i == 0 || !(Prepositions.Contains(word)
+            || word.EndsWith("ed", StringComparison.Ordinal))).Last();
+        return $"{metric.Called} {(noun is [.., not 's', 's'] ? "are" : "is")}";
+    }
 
     /// <summary>A condition as a heading.</summary>
     public static string Heading(string condition) => condition is JudgedThere.Calm ? "base case" : condition;

@@ -22,8 +22,9 @@ public sealed record Answer(IReadOnlyList<string> Sentences, string? Against)
         if (judged is { Decisive: 0, Shortlist: null }) return new Answer([], null);
         ScenarioResult result = SetEvaluation.Of(judged);
         Statement statement = ResultText.Of(result);
+        string[] against = [.. statement.Drawbacks, .. SensitivityText.Turns(result.Scenario, judged.Challenged)];
         return new Answer([statement.Answer, .. statement.Details],
-            statement.Drawbacks.Count == 0 ? null : string.Join(' ', statement.Drawbacks))
+            against.Length == 0 ? null : string.Join(' ', against))
         {
             Set = result.Decision?.Leader,
         };

@@ -33,8 +33,8 @@ public static class StackedTable
         int seeds = judged.Study.Seeds;
         JudgedMetric[] shown = [.. judged.Metrics.Where(metric => isShown(metric.Metric))];
         List<IReadOnlyList<string>> rows = [.. shown.SelectMany(metric => RowsOf(metric, seeds))];
-        string statistic = FormattableString.Invariant($"{Statistic(shown)} [90% CI], n={seeds}");
-        string[] header = ["metric", statistic, $"vs {judged.Study.Sets[0]} [90% CI]", "verdict"];
+        string statistic = FormattableString.Invariant($"{Statistic(shown)}, n={seeds}");
+        string[] header = ["metric", statistic, $"− {judged.Study.Sets[0]}", "verdict"];
         string[] far = rows.Any(row => row[1].EndsWith('*'))
             ? ["*: the worst run lies far outside the CI; see compare.md"]
             : [];
@@ -101,6 +101,6 @@ public static class StackedTable
 
     internal static string VerdictText(Judged judged) =>
         judged is { Claim: Claim.Undecided, SeedsNeeded: { } all, Sample.N: var now }
-            ? FormattableString.Invariant($"inconclusive (+{Math.Max(1, all - now)} seeds)")
+            ? FormattableString.Invariant($"inconclusive +{Math.Max(1, all - now)}")
             : ContrastText.Verdict(judged);
 }

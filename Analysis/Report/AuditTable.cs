@@ -11,19 +11,19 @@ public static class AuditTable
     /// <summary>The table of a world.</summary>
     public static SummaryTable Of(Audit audit) => new(
         FormattableString.Invariant($"{audit.Scenario}: {audit.Studies} studies drawn from {audit.Runs} seeds"),
-        ["what", "promised", "measured", "worst"],
+        ["what", "nominal", "measured", "worst"],
         [
             .. audit.Coverages.Select(of => (IReadOnlyList<string>)
             [
-                FormattableString.Invariant($"intervals of {of.Seeds} seeds that hold the truth"),
-                $"{Percent(LeastCoverage)} or more", $"{Percent(of.Mean)}, least {Percent(of.Least)}", of.Worst,
+                FormattableString.Invariant($"CI coverage with {of.Seeds} seeds"),
+                $"{Percent(LeastCoverage)} or more", $"{Percent(of.Mean)}, lowest {Percent(of.Least)}", of.Worst,
             ]),
-            Row("better, worse or differs, falsely", audit.FalseDifferences, audit.Studies),
-            Row("equivalent, falsely", audit.FalseEquivalences, audit.Studies),
+            Row("false differences", audit.FalseDifferences, audit.Studies),
+            Row("false equivalences", audit.FalseEquivalences, audit.Studies),
         ],
         [
-            "the truth is what all seeds together say",
-            "false claims: studies that make one, whenever they are looked at from the 3rd seed to the "
+            "the reference is the full sample",
+            "false verdicts: the share of studies with any, evaluated after each seed from the 3rd to the "
                 + FormattableString.Invariant($"{audit.MostSeeds}th, in any metric and set"),
         ]);
 
@@ -33,8 +33,8 @@ public static class AuditTable
         foreach (Coverage of in audit.Coverages)
         {
             if (of.Least < LeastCoverage - Chance(LeastCoverage, audit.Studies))
-                yield return FormattableString.Invariant($"{audit.Scenario}: intervals of {of.Seeds} seeds hold the ")
-                    + $"truth in {Percent(of.Least)} for {of.Worst}; promised are {Percent(LeastCoverage)}";
+                yield return FormattableString.Invariant($"{audit.Scenario}: CI coverage with {of.Seeds} seeds is ")
+                    + $"{Percent(of.Least)} for {of.Worst}; the nominal level is {Percent(LeastCoverage)}";
         }
 
         foreach ((string claim, FalseClaims of) in ((string, FalseClaims)[])
@@ -43,7 +43,7 @@ public static class AuditTable
             double share = (double)of.Studies / audit.Studies;
             if (share > Judgement.Alpha + Chance(Judgement.Alpha, audit.Studies))
                 yield return $"{audit.Scenario}: {Percent(share)} of the studies claim {claim} falsely, mostly of "
-                    + $"{of.Example}; promised are {Percent(Judgement.Alpha)}";
+                    + $"{of.Example}; the nominal rate is {Percent(Judgement.Alpha)}";
         }
     }
 

@@ -111,12 +111,13 @@ internal static class DrawbackText
         foreach (IGrouping<string, Drawback> set in drawbacks.GroupBy(one => one.Contrast.Set, StringComparer.Ordinal))
         {
             // Rare harm is in no table of medians, so it always gets its sentence.
-            Drawback[] told = [.. set.Where((one, i) => !isShort || i < MostTold
+            Drawback[] told = [.. set.Where((one, i) => !isShort
+                || (i < MostTold && one.Kind is not DrawbackKind.LargeChange)
                 || (one.Kind is DrawbackKind.RareHarm
                     && result.PrimaryMetrics.Contains(one.Contrast.Metric, StringComparer.Ordinal)))];
             foreach (Drawback drawback in told) yield return Line(result, drawback);
             foreach ((DrawbackKind kind, string what) in ((DrawbackKind, string)[])
-                [(DrawbackKind.Worse, "is also worse in"), (DrawbackKind.LargeChange, "also has large changes in")])
+                [(DrawbackKind.Worse, "is also worse in"), (DrawbackKind.LargeChange, "causes large changes in")])
             {
                 string[] more = [.. set.Except(told).Where(one => one.Kind == kind)
                     .Select(one => ContrastText.Called(one.Contrast))];
@@ -140,7 +141,7 @@ internal static class DrawbackText
                 + $"than with {contrast.Reference}{where}" + (contrast.IsMixed ? "." : " (not significant).");
         }
 
-        return $"{start}{amounts.Called} is {ContrastText.Values(contrast)} with {contrast.Reference}{where} ("
+        return $"{start}{amounts.Subject} {ContrastText.Values(contrast)} with {contrast.Reference}{where} ("
             + amounts.Cell(contrast.Difference, isSigned: true)
             + (amounts.Interval(contrast.Difference!) is { } interval ? $", {interval}" : "")
             + (drawback.Kind is DrawbackKind.NotSignificant ? "; not significant)." : ").");

@@ -45,7 +45,8 @@ internal static class DecisionText
     {
         string[] differing = [.. result.Estimates.Where(one => one.VersusBaseline is { IsSignificant: true })
             .Select(one => one.Metric).Distinct(StringComparer.Ordinal)];
-        return (differing.Length == 0 ? "No headline metric differs significantly between the sets."
+        return (differing.Length == 0
+            ? $"With {Count(result.Seeds, "seed")}, no headline metric differs significantly."
             : $"The sets differ in {Count(differing.Length, "metric")}, most in "
                 + $"{MetricCatalogue.Named(differing[0]).Called}.") + " For a winner, list metrics under 'decides'.";
     }
@@ -161,7 +162,7 @@ internal static class DecisionText
         }
 
         if (decision.Open.FirstOrDefault(one => one.Verdict is Claim.Incomplete) is { } censored)
-            return $"{Called(censored)} is censored, because runs halted or ended before it was measured";
+            return $"{new Amounts(censored).Subject} censored, because runs halted or ended before it was measured";
         if (result.Seeds < decision.FewestSeeds)
         {
             return $"{Count(result.Seeds, "seed")} cannot show a difference; use at least "

@@ -184,13 +184,13 @@ public static class GridAnswer
         [
             grid.Scoreboard.Count == 0 ? null
                 : Order(grid, "criteria that every run meets", strategy => -Met(grid, strategy), MetText),
-            Order(grid, "cases in which a start comes to a wrong result",
+            Order(grid, "cases in which a start diverges",
                 strategy => WithStarts(grid, strategy) is > 0 and { } cases
                     ? Wrong(grid, strategy) / (double)cases
                     : null,
                 strategy => FormattableString.Invariant(
                     $"{Wrong(grid, strategy)} of {WithStarts(grid, strategy)}")),
-            Order(grid, "time per run until everything was back to normal", strategy => Lost(grid, strategy),
+            Order(grid, "network recovery time per run", strategy => Lost(grid, strategy),
                 strategy => (IsOver(grid, strategy) ? "" : "≥ ")
                     + FormattableString.Invariant($"{Lost(grid, strategy):F1} s")),
         ];

@@ -62,7 +62,7 @@ internal static class MapText
     {
         Limit limit = new(MetricCatalogue.Named(map.Metric), map.Min, map.Max);
         string unit = limit.Metric.Unit is "share" ? "" : $" {limit.Metric.Unit}";
-        return $"{limit.Metric.Called} is " + (map.Min, map.Max) switch
+        return $"{Amounts.SubjectOf(limit.Metric)} " + (map.Min, map.Max) switch
         {
             (_, { } max) when limit.IsDistance => Invariant($"within {max}{unit}"),
             ({ } min, { } max) => Invariant($"{min} to {max}{unit}"),

@@ -14,7 +14,7 @@ public static class RunsCsv
     public static readonly IReadOnlyList<Column<Measurement>> First =
     [
         .. Column<Measurement>.OfRun(run => run.Key),
-        new("digest", "The fingerprint of the run: equal digests, equal runs.", run => run.Digest),
+        new("digest", "The hash of the run's trace: equal digests mean equal runs.", run => run.Digest),
     ];
 
     /// <summary>Metrics whose columns follow all others, so that released columns keep their positions. A new metric
@@ -45,9 +45,9 @@ public static class ValuesCsv
         .. Column<Figure>.OfRun(figure => figure.Run),
         new("metric", "The metric.", figure => figure.Metric.Name),
         new("unit", "Its unit.", figure => figure.Metric.Unit),
-        new("value", "The figure. A bound stands as `>=12` or `<=12`, if the run ended first.",
+        new("value", "The value. A censored one is written as `>=12` or `<=12`.",
             figure => figure.Value),
-        new("verdict", "What the set is by this metric, beside the baseline; `baseline` for that itself.",
+        new("verdict", "The set's verdict against the baseline in this metric, or `baseline`.",
             figure => figure.Verdict),
     ];
 
@@ -94,13 +94,13 @@ public static class ViewsCsv
             "How far the epoch is behind its schedule by the nodes' controllers, on average; negative is ahead.",
             row => row.View.ErrorSeconds),
         new("target-view-duration [s]",
-            "How long the controllers want the view to take, within their limits, on average.",
+            "The controllers' target view duration after clamping, on average.",
             row => row.View.TargetSeconds),
-        new("publication-delay [s]", "How long the finished block waited, as the controller asked.",
+        new("publication-delay [s]", "How long the controller delayed the finished proposal.",
             row => row.View.DelaySeconds),
-        new("finality [s]", "From the block's publication until it is final at a node, on average.",
+        new("finality [s]", "From the block's publication to its finalization at a node, on average.",
             row => row.View.FinalitySeconds),
-        new("finalized", "1 if the block became final, else 0.", row => row.View.Finalized),
+        new("finalized", "1 if the block was finalized, else 0.", row => row.View.Finalized),
     ];
 
     /// <summary>The rows of some runs.</summary>
@@ -118,34 +118,34 @@ public static class DivergenceCsv
     public static readonly IReadOnlyList<Column<(RunKey Run, ProcessStart Start)>> Columns =
     [
         .. Column<(RunKey Run, ProcessStart Start)>.OfRun(row => row.Run),
-        new("class", "How the node came back, by the names that begin the metrics of upgrades.",
+        new("class", "The class of the start, as in the names of upgrade metrics.",
             row => ClassMetrics.NameOf(row.Start.Class)),
         new("node", "The node.", row => row.Start.Node),
         new("role", "Its role.", row => row.Start.Role.ToString().ToLowerInvariant()),
         new("image", "The image that started.", row => row.Start.Image),
         new("started-at [s]", "When it did.", row => row.Start.StartedAtSeconds),
-        new("head", "The last height that the node had final then.", row => row.Start.Head),
+        new("head", "The node's finalized height at that time.", row => row.Start.Head),
         new("rejoin", "1 if the node was new or ten heights or more behind, else 0.", row => row.Start.IsRejoin),
-        new("exposed-blocks", "Blocks that it executed or checked by other rules than those specified.",
+        new("exposed-blocks", "Blocks that it executed or verified with the wrong rules.",
             row => row.Start.ExposedBlocks),
-        new("exposed-chunks", "Chunks of these blocks, as long as its state was right.",
+        new("exposed-chunks", "Chunks of these blocks, until it diverged.",
             row => row.Start.ExposedChunks),
-        new("manifest-chance", "The probability that any of these chunks comes out wrong, given their number.",
+        new("manifest-chance", "The probability that any of these chunks has an incorrect result, given their number.",
             row => row.Start.ManifestChance),
-        new("manifest-height", "The first height that came out wrong, or the head with which a node began that "
-            + "had a wrong state already; empty if it came to no wrong result.", row => row.Start.ManifestHeight),
+        new("manifest-height", "The first height with an incorrect result, or the head of a node that started "
+            + "with a diverged state; empty if it did not diverge.", row => row.Start.ManifestHeight),
         new("manifest-at [s]", "When it did.", row => row.Start.ManifestAtSeconds),
-        new("heirs", "Blocks that are wrong only because the state before was.", row => row.Start.Heirs),
+        new("heirs", "Blocks that are incorrect only because their start state was.", row => row.Start.Heirs),
         new("detected-at [s]",
-            "When anybody noticed first; empty if nobody did. It is before the start if it was known already that the "
-                + "state is wrong with which the node began, and nobody noticed anew.",
+            "When the divergence was first detected; empty if it was not. It is before the start if the node "
+                + "started with a state that was already known to have diverged.",
             row => row.Start.DetectedAtSeconds),
         new("detected-by",
-            "Who did: checker is the node itself, which compares its state with the sealed one; state-mismatch the "
+            "What detected it: checker is the node itself, which compares its state with the sealed one; state-mismatch the "
                 + "node itself, by the protocol state; chunk-fault a verification node; suppressor a consensus node "
-                + "with two contradicting seals.", row => NameOf(row.Start.By)),
-        new("checked-at [s]", "When the node itself noticed.", row => row.Start.CheckedAtSeconds),
-        new("repaired-at [s]", "When its state was right again.", row => row.Start.RepairedAtSeconds),
+                + "with two conflicting seals.", row => NameOf(row.Start.By)),
+        new("checked-at [s]", "When the node itself detected it.", row => row.Start.CheckedAtSeconds),
+        new("repaired-at [s]", "When its state was correct again.", row => row.Start.RepairedAtSeconds),
     ];
 
     /// <summary>The starts of some runs that have something to tell.</summary>

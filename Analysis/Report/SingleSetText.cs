@@ -33,8 +33,7 @@ internal static class SingleSetText
         ResultProblem[] missed = [.. result.Problems.Where(problem => problem.Kind is ProblemKind.ExpectationMissed)
             .DistinctBy(problem => problem.Detail, StringComparer.Ordinal)];
         yield return missed.Length > 0
-            ? Invariant($"{missed.Length} of {Count(result.Expectations, "expectation")} ")
-                + $"{(missed.Length == 1 ? "is" : "are")} missed."
+            ? Invariant($"Expectations missed: {missed.Length} of {result.Expectations}.")
             : (result.Expectations == 1 ? "The expectation holds"
                 : Invariant($"All {result.Expectations} expectations hold"))
                 + " in every run.";
@@ -57,7 +56,7 @@ internal static class SingleSetText
         if (MainOf(result) is not { Estimate: { } estimate } main) return $"{start}.";
         Amounts amounts = new(main.Metric, [estimate.Value]);
         return estimate.Censoring is Bound.None && halts[0].Kind is not ProblemKind.Fork
-            ? $"{start}; in the median run, {amounts.Called} is {amounts.Text(estimate)}."
+            ? $"{start}; in the median run, {amounts.Subject} {amounts.Text(estimate)}."
             : $"{start}, so {amounts.Called} cannot be estimated.";
     }
 
@@ -69,12 +68,12 @@ internal static class SingleSetText
         if (main.Estimate is not { } estimate)
         {
             return others is [{ Estimate: { } only } there, ..] && new Amounts(main.Metric, [only.Value]) is var alone
-                ? $"{Amounts.Capitalized(alone.Called)} is {alone.Text(only)} under {there.Condition}."
+                ? $"{Amounts.Capitalized(alone.Subject)} {alone.Text(only)} under {there.Condition}."
                 : $"No run measured {main.Metric}; name another metric under 'decides'.";
         }
 
         Amounts amounts = new(main.Metric, [estimate.Value]);
-        string start = $"{Amounts.Capitalized(amounts.Called)} is {amounts.Text(estimate)}";
+        string start = $"{Amounts.Capitalized(amounts.Subject)} {amounts.Text(estimate)}";
         string remark = main.RunsWithAny is { } any ? Invariant($" (any in {any.Events} of {Count(any.Total, "run")})")
             : estimate.Censoring is not Bound.None ? " (censored)"
             : main.SkewedMean is { } mean ? $" in the median run, but {amounts.Text(mean)} on average"

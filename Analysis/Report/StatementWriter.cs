@@ -63,7 +63,7 @@ public static class StatementWriter
 
     internal static void Write(TextWriter text, string words, Tone tone)
     {
-        if (tone is not Tone.Plain && text is IToneWriter terminal) terminal.Write(words, tone);
+        if (tone is not Tone.Plain && words.Length > 0 && text is IToneWriter terminal) terminal.Write(words, tone);
         else text.Write(words);
     }
 
@@ -91,6 +91,7 @@ internal static class PlainTable
     public const string GroupMark = ": ";
 
     private const int Gap = 3;
+    private const int LeastLabel = 22;
 
     /// <summary>Writes the title and the rows, each block followed by an empty line.</summary>
     public static void Write(TextWriter text, SummaryTable table, int width)
@@ -99,10 +100,16 @@ internal static class PlainTable
         for (int column = 1; column < table.Header.Count; column++)
             AlignRates(lines.Select(line => line.Cells), column);
         int[] widths = [.. table.Header.Select((_, column) => lines.Max(line => line.Cells[column].Length))];
-        // A narrower gap is better than a second block.
-        int gap = widths.Sum() + (widths.Length - 1) * Gap <= width ? Gap
-            : widths.Sum() + (widths.Length - 1) * (Gap - 1) <= width ? Gap - 1
-            : Gap;
+        // A narrower gap and wrapped labels are better than a second block.
+        int room = width - widths.Skip(1).Sum(one => one + Gap - 1);
+        int gap = room - (widths.Length - 1) >= widths[0] || room < Math.Min(widths[0], LeastLabel) ? Gap : Gap - 1;
+        if (gap < Gap && room < widths[0])
+        {
+            lines = [.. lines.SelectMany(
+                line => WithWrappedLabel(line.Cells, room), (line, cells) => (cells, line.Tone))];
+            widths[0] = lines.Max(line => line.Cells[0].Length);
+        }
+
         if (table.Title.Length > 0)
             text.Write(string.Join('\n', StatementWriter.Wrapped(table.Title, width, "  ")) + "\n");
         for (int first = 1, count; first < widths.Length; first += count)
@@ -122,6 +129,14 @@ internal static class PlainTable
 
             text.Write("\n");
         }
+    }
+
+    /// <summary>A row on several lines; the last has its cells.</summary>
+    private static IEnumerable<string[]> WithWrappedLabel(string[] cells, int width)
+    {
+        string[] label = [.. StatementWriter.Wrapped(cells[0], width, "    ")];
+        return label.Select((part, i) =>
+            (string[])[part, .. cells.Skip(1).Select(cell => i == label.Length - 1 ? cell : "")]);
     }
 
     private static List<(string[], Tone)> Lines(SummaryTable table)

@@ -300,7 +300,7 @@ public static class CompareTable
         "equivalent: the mean difference is within the margin (equivalence test at 5%, "
             + FormattableString.Invariant($"at least {SequentialTest.FewestForMean} pairs); ")
             + "identical: all pairs agree; " + Missed.Text(judged.Study.Seeds),
-        "inconclusive: neither a difference nor equivalence is shown; the seeds named give 80% power if the "
+        "inconclusive: neither a difference nor equivalence is shown; the further seeds (+N) give 80% power if the "
             + "estimates hold",
         "≥, ≤: censored, as runs ended first; the verdict 'censored' depends on the unobserved part",
         .. SummaryTable.MagnitudeNotes(judged.Study),

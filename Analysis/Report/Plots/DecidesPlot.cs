@@ -48,7 +48,7 @@ public sealed record DecidesPlot(JudgedStudy Judged, IReadOnlyList<string> Sets)
             }
         }
 
-        string statistic = Metric.CountsCases ? "mean" : "median and its interval";
+        string statistic = Metric.CountsCases ? "mean" : "median and 90% CI";
         PlotFrame.Apply(plot, Judged.Study.Scenario, string.Create(CultureInfo.InvariantCulture,
             $"{Metric.Called}: {statistic} over {Judged.Study.Seeds} seeds"), Metric.Unit, "");
         plot.Axes.Left.TickGenerator = ticks;

@@ -217,7 +217,7 @@ internal static class SetLabel
         Measurement[] own = [.. runs.Where(run => string.Equals(run.Key.Set, set, StringComparison.Ordinal))];
         Halt[] halted = [.. own.Select(run => run.Halted).OfType<Halt>()];
         if (halted.Length == 0) return set;
-        string how = halted.All(halt => halt.Timeout is null) ? "stopped" : "stood still";
+        string how = halted.All(halt => halt.Timeout is null) ? "halted" : "stalled";
         string since = TimeRange.Text([.. halted.Select(halt => halt.Since)]);
         return FormattableString.Invariant($"{set} ({how} after {since} in {halted.Length} of {own.Length} runs)");
     }

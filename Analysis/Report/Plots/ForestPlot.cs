@@ -75,11 +75,11 @@ public sealed record ForestPlot(
         string format = metric.Margin >= 100 ? "0" : metric.Margin >= 1 ? "0.##" : "0.####";
         string? margin = metric.Margin?.ToString(format, CultureInfo.InvariantCulture);
         string mean = metric.Metric.CountsCases ? ", mean" : "";
-        return $"{metric.Metric.Called}{mean}\n(equal within {margin} {metric.Metric.Unit})";
+        return $"{metric.Metric.Called}{mean}\n(margin {margin} {metric.Metric.Unit})";
     }
 
     private string Subtitle() => string.Create(CultureInfo.InvariantCulture,
-        $"against {Sets[0]}, seed by seed: median and its interval over {Judged.Study.Seeds} seeds")
+        $"paired difference from {Sets[0]}: median and 90% CI over {Judged.Study.Seeds} seeds")
         + (Shown.Any(metric => metric.Metric.CountsCases) ? ", unless marked" : "");
 
     private static void DrawDifference(Plot plot, JudgedMetric metric, int set, double y)
@@ -107,8 +107,8 @@ public sealed record ForestPlot(
     }
 
     private static string VerdictText(Judged judged) => judged.SeedsNeeded is { } all
-        ? string.Create(CultureInfo.InvariantCulture, $"undecided, +{all - judged.Sample!.N} seeds")
-        : CompareTable.Name(judged);
+        ? string.Create(CultureInfo.InvariantCulture, $"inconclusive, +{all - judged.Sample!.N} seeds")
+        : ContrastText.Verdict(judged);
 
     private static double Clipped(double value) => Math.Clamp(value, -Reach, Reach);
 

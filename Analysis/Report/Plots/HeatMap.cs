@@ -24,7 +24,7 @@ public sealed record HeatMap(MapStudy Map) : Picture
         for (int i = 0; i < Map.Cells.Count; i++) DrawCell(plot, Map.Cells[i], i % Map.Xs.Count, i / Map.Xs.Count);
         string unit = Map.Outcome.Metric.Unit;
         PlotFrame.Apply(plot, $"{Map.Scenario}: share of runs with {Map.Outcome.Text}",
-            $"met of runs, 95 % interval; median of {Map.Outcome.MeasuredText} ({unit})", Map.XName, Map.YName);
+            $"runs met, 95% CI; median of {Map.Outcome.MeasuredText} ({unit})", Map.XName, Map.YName);
         plot.Axes.Bottom.TickGenerator = Ticks(Map.Xs);
         plot.Axes.Left.TickGenerator = Ticks(Map.Ys);
         plot.HideGrid();

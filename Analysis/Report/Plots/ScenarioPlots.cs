@@ -63,11 +63,11 @@ public static class ScenarioPlots
     private static string PointText(SetOfRuns[] sets)
     {
         ulong views = BinnedCurves.ViewsPerPoint(sets);
-        return views == 1 ? "" : $"{views.ToString(CultureInfo.InvariantCulture)} views a point, ";
+        return views == 1 ? "" : $"{views.ToString(CultureInfo.InvariantCulture)} views per point, ";
     }
 
     private static string MeanText(SetOfRuns[] sets) =>
-        MostSeeds(sets) == 1 ? "1 seed, no interval" : $"mean and 95 % interval over {SeedsText(sets)}";
+        MostSeeds(sets) == 1 ? "1 seed, no CI" : $"mean and 95% CI over {SeedsText(sets)}";
 
     private static string SeedsText(SetOfRuns[] sets)
     {
@@ -109,7 +109,7 @@ public static class BinnedCurves
         return curves;
     }
 
-    /// <summary>How many views a point is the mean of.</summary>
+    /// <summary>How many views per point is the mean of.</summary>
     public static ulong ViewsPerPoint(IReadOnlyList<SetOfRuns> sets)
     {
         (ulong first, ulong last) = Range(sets);

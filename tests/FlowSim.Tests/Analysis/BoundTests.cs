@@ -10,12 +10,12 @@ public sealed class BoundTests
     {
         SummaryTable table = SummaryTable.Of(Study.Of(Runs("base", [140, 150, 160], Bound.AtLeast)));
         Assert.That(table.Rows.Single(row => row[0] is Lost)[2],
-            Does.StartWith("≥ 150.0 (n=3, no interval), not over in 3"));
+            Does.StartWith("≥ 150.0 (n=3, no interval), censored in 3"));
     }
 
     /// <summary>Where neither of two outages was over, the difference may be anything.</summary>
     [TestCase(Bound.AtLeast, "unknown")]
-    [TestCase(Bound.None, "≥ +50.0, not over in 1")]
+    [TestCase(Bound.None, "≥ +50.0, censored in 1")]
     public void ADifferenceOfBoundsIsUnknown(Bound ofOther, string text)
     {
         Bounded difference = new Bounded(150, Bound.AtLeast).Less(new Bounded(100, ofOther));

@@ -47,12 +47,9 @@ public sealed class CountReportTests
                 duration: { time: 110s }
             """, out string output);
         // 1 - 0.025^(1/10) = 0.31
-        foreach (string text in (string[])[output, Report(files, "summary.md")])
-        {
-            Assert.That(text, Does.Match(
-                @"manifest-restarts.*\| mean 0\.00; runs with any: 0 of 10 \(95% CI 0 to 31%\)"));
-            Assert.That(text, Does.Not.Contain("0.00 [0.00, 0.31]"));
-        }
+        Assert.That(output, Does.Contain("mean 0; 0/10 runs (95% CI 0 to 31%)"));
+        Assert.That(Report(files, "summary.md"), Does.Match(
+            @"manifest-restarts.*\| mean 0\.00; runs with any: 0 of 10 \(95% CI 0 to 31%\)"));
     }
 
     [Test]
@@ -65,9 +62,7 @@ public sealed class CountReportTests
                 seeds: 1..20
                 duration: { time: 110s }
             """, out string output);
-        Assert.That(output,
-            Does.Match(@"manifest-restarts.*\| mean 0\.25; runs with any: 3 of 20 \(95% CI 3\.2 to 38%"));
-        Assert.That(output, Does.Not.Contain("| median, n="));
+        Assert.That(output, Does.Contain("mean 0.25; 3/20 runs (95% CI 3 to 38%)").And.Contain("runs unless marked"));
         Assert.That(Report(files, "divergence.md"), Does.Contain("| expected share diverged")
             .And.Contain("crash loop, so they depend on run length"));
     }

@@ -53,7 +53,7 @@ public sealed class JudgementTests
         Assert.That(median.ToText(0), Is.EqualTo("3 [1 or more] (n=5)"));
         Estimate late = Median.Of([1, 2, new Bounded(3, Bound.AtLeast), new Bounded(4, Bound.AtLeast),
             new Bounded(5, Bound.AtLeast)], "s")!;
-        Assert.That(late.ToText(0), Is.EqualTo("≥ 3 [1 or more] (n=5), not over in 3"));
+        Assert.That(late.ToText(0), Is.EqualTo("≥ 3 [1 or more] (n=5), censored in 3"));
     }
 
     /// <summary>Holm's own step-down by hand: 4 × 0.005, 3 × 0.01, 2 × 0.03, and 0.04 raised to that.</summary>
@@ -188,7 +188,7 @@ public sealed class JudgementTests
             Assert.That(ClaimOf(runs, new Margin(0.01, true)), Is.EqualTo(Claim.Worse));
             Assert.That(end.Claim, Is.EqualTo(Claim.Incomplete), "a seed lacks it in the baseline");
             Assert.That(CompareTable.VerdictText(Of(runs, "epoch-end-error"), end),
-                Is.EqualTo("incomplete: 1 seeds not measured in both"));
+                Is.EqualTo("censored: 1 seeds not measured in both"));
             // |−0.3| − |0.2|: distances from 0.
             Assert.That(end.Difference!.Value, Is.EqualTo(0.1).Within(1e-12));
             Assert.That(Of(runs, "block-rate").Others[0].Claim, Is.EqualTo(Claim.NotMeasured));
@@ -207,7 +207,7 @@ public sealed class JudgementTests
         JudgedMetric end = Of(runs, "epoch-end-error");
         Assert.That(end.Others[0].Claim, Is.EqualTo(Claim.Incomplete));
         Assert.That(CompareTable.VerdictText(end, end.Others[0]),
-            Is.EqualTo("incomplete: 2 seeds not measured in both"));
+            Is.EqualTo("censored: 2 seeds not measured in both"));
     }
 
     internal static Measurement Run(string set, ulong seed, double finality, double? endError)

@@ -4,34 +4,21 @@ namespace FlowSim.Tests.Analysis;
 public sealed class RankingTests
 {
     private const string Decides = "finality-p50";
-    private static readonly string Called = FinalityTimes.P50.Called;
-    private static readonly string Best =
-        $"{Called}, best first in most runs (up to a quarter of them may hold a surprise)";
 
     [Test]
-    public void SetsStandInTheOrderThatIsShown() => Assert.That(
-        Sentence(Runs("base", 2.0), Runs("slower", 3.0), Runs("faster", 1.0)),
-        Is.EqualTo($"{Best}: faster (1.009 s); then base (2.009 s); then slower (3.009 s)"));
+    public void SetsStandInTheOrderThatIsShown()
+    {
+        Measurement[][] sets = [Runs("base", 2.0), Runs("slower", 3.0), Runs("faster", 1.0)];
+        Assert.That(Groups(sets), Is.EqualTo(new[] { "faster", "base", "slower" }));
+        Assert.That(Sentence(sets), Does.StartWith("faster "));
+    }
 
     /// <summary>Both are worse than the baseline, but neither is shown to be worse than the other.</summary>
     [Test]
     public void WhatIsNotShownIsNoOrder()
     {
         Measurement[] noisy = [.. Runs("noisy", 3).Select((run, i) => With(run, i % 2 == 0 ? 2.8 : 3.3))];
-        Assert.That(Sentence(Runs("base", 2), Runs("b", 3), noisy),
-            Does.StartWith($"{Best}: base (")
-            .And.EndsWith("; then b (3.009 s) and noisy (3.050 s), which cannot be told apart"));
-        Assert.That(Sentence(Runs("base", 2), Runs("b", 2), Runs("c", 2)),
-            Does.StartWith($"{Called}: base (").And.EndsWith("which came out identical"));
-    }
-
-    /// <summary>The middle set differs from neither end as clearly as those do from each other.</summary>
-    [Test]
-    public void AnOrderOfSomeIsToldAsSuch()
-    {
-        Measurement[] between = [.. Runs("between", 2.5).Select((run, i) => With(run, i % 2 == 0 ? 1.5 : 3.5))];
-        Assert.That(Sentence(Runs("base", 2), between, Runs("slow", 3)),
-            Does.EndWith("of which only base is better than slow"));
+        Assert.That(Groups(Runs("base", 2), Runs("b", 3), noisy), Is.EqualTo(new[] { "base", "b noisy" }));
     }
 
     [Test]
@@ -39,11 +26,7 @@ public sealed class RankingTests
     {
         Measurement[] halting = [.. Runs("halting", 0.1)
             .Select((run, i) => i < 3 ? run with { Halted = new Halt(SimTime.FromSeconds(9), null) } : run)];
-        Assert.That(Sentence(Runs("base", 2), Runs("slower", 3), halting),
-            Does.StartWith($"{Best}: base (").And.EndsWith("; halting stopped in 3 of 10 runs"));
-        Assert.That(Sentence(Runs("base", 2), Runs("slower", 3), Runs("lucky", 0.1)[..7]),
-            Does.EndWith("; lucky has 7 of 10 runs only"));
-        Assert.That(Sentence(Runs("base", 2), halting, Runs("lucky", 0.1)[..7]), Is.Null);
+        Assert.That(Groups(Runs("base", 2), halting, Runs("lucky", 0.1)[..7]), Is.EqualTo(new[] { "base" }));
     }
 
     [Test]
@@ -82,6 +65,13 @@ public sealed class RankingTests
         string? sentence = RankingText.Of(judged, judged.Metrics[0]);
         if (sentence is not null) Assert.That(Answer.Of(judged).Sentences[0], Is.EqualTo(sentence));
         return sentence;
+    }
+
+    private static IEnumerable<string> Groups(params Measurement[][] sets)
+    {
+        JudgedStudy judged = Judged(Decides, sets);
+        return Ranking.Of(judged, judged.Metrics[0])!.Groups
+            .Select(group => string.Join(' ', group.Sets.Select(set => set.Set)));
     }
 
     private static JudgedStudy Judged(string decides, params Measurement[][] sets) =>

@@ -53,10 +53,11 @@ public sealed class ReportTests
             Assert.That(table.Header, Is.EqualTo(new[] { "metric", "unit", "base", "new|er" }));
             Assert.That(table.Rows, Has.One.EqualTo(new[]
             {
-                "mean-view-time", "s", "0.8000 (n=5, all alike) of 6 runs", "2.9500 [1.3000, 5.8000] (n=8)",
+                "mean-view-time", "s", "0.8000 (n=5, identical in all runs) of 6 runs",
+                "2.9500 [1.3000, 5.8000] (n=8)",
             }));
-            Assert.That(table.Notes, Has.One.StartsWith("all alike")
-                .And.One.Contains("up to 31 % of the runs may hold a surprise"));
+            Assert.That(table.Notes, Has.One.StartsWith("identical in all runs")
+                .And.One.Contains("under 31% of the runs"));
             Assert.That(table.Rows, Has.One.EqualTo(new[] { "view-time-p50", "s", "-", "-" }));
             Assert.That(table.Rows, Has.Count.EqualTo(MetricCatalogue.All.Count(metric => !metric.IsOccasional)));
         }
@@ -100,8 +101,7 @@ public sealed class ReportTests
 
         static string[] Shown(Measurement run) =>
         [
-            .. AnswerTable.Of(JudgedStudy.Of([run], Criteria.Usual), new HashSet<string>(StringComparer.Ordinal))
-                .Rows.Select(row => row[0].Split(' ')[0]),
+            .. SetEvaluation.Of(JudgedStudy.Of([run], Criteria.Usual)).Estimates.Select(one => one.Metric),
         ];
     }
 
@@ -120,7 +120,7 @@ public sealed class ReportTests
         };
         SummaryTable table = AnswerTable.Of(
             JudgedStudy.Of([run], Criteria.Usual), new HashSet<string>(StringComparer.Ordinal));
-        Assert.That(table.Rows[0][0], Does.StartWith(first));
+        Assert.That(table.Rows[0][0], Does.StartWith(MetricCatalogue.Named(first).Called));
     }
 
     [Test]

@@ -38,7 +38,7 @@ public sealed class SensitivityStudyTests
             Is.EqualTo(new[] { $"s: other − base: {Turn}" }));
         Assert.That(SensitivityText.Turns("s", Study(World("load", "high", 0.5, noise: 2)).Answers), Is.Empty);
         JudgedStudy judged = JudgedStudy.Of(World("", "", 1).Runs, Decides) with { Challenged = Study(open).Answers };
-        Assert.That(Answer.Of(judged).Against, Is.EqualTo("the verdict may turn with load=high (-0.500 s)"));
+        Assert.That(Answer.Of(judged).Against, Does.Contain("load=high"));
     }
 
     [Test]

@@ -88,14 +88,14 @@ public sealed class SequentialTestTests
     }
 
     /// <summary>The rule of three: about 3/n.</summary>
-    [TestCase(5, 0.4507, "45 %")]
-    [TestCase(10, 0.2589, "a quarter")]
-    [TestCase(20, 0.1391, "14 %")]
-    [TestCase(300, 0.0099, "0.99 %")]
+    [TestCase(5, 0.4507, "45%")]
+    [TestCase(10, 0.2589, "26%")]
+    [TestCase(20, 0.1391, "14%")]
+    [TestCase(300, 0.0099, "0.99%")]
     public void What_may_have_been_missed(int runs, double share, string word)
     {
         Assert.That(Missed.Share(runs), Is.EqualTo(share).Within(1e-4));
-        Assert.That(Missed.Text(runs), Does.Contain($"up to {word} of the runs may hold a surprise"));
+        Assert.That(Missed.Text(runs), Does.Contain($"under {word} of the runs"));
     }
 
     private static bool Errs(ulong study, double truth)

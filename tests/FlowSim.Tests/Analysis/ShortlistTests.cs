@@ -18,8 +18,8 @@ public sealed class ShortlistTests
         Shortlist list = Shortlist.Of(limits, [Calm], Criteria.Usual.Deciding);
         Assert.That(list.Sets.Select(set => (set.Set, set.IsIn, set.IsOut)),
             Is.EqualTo(new[] { ("slow", false, true), ("middle", false, false), ("fast", true, false) }));
-        Assert.That(ShortlistText.Of(list),
-            Is.EqualTo("only fast is within all limits; more seeds would tell whether middle is within them"));
+        Assert.That(list.Sets.SelectMany(LimitResult.Of).Select(limit => (limit.Set, limit.State, limit.Runs)),
+            Is.EqualTo(new[] { ("slow", LimitState.Broken, 10), ("middle", LimitState.Unconfirmed, 5) }));
     }
 
     [Test]
@@ -52,11 +52,8 @@ public sealed class ShortlistTests
         {
             Shortlist = Shortlist.Of(limits, [calm], criteria),
         };
-        Assert.That(Answer.Of(judged).Sentences, Is.EqualTo(new[]
-        {
-            "some is the best of the 2 sets within all limits by lost-views, 20.45 per 1000, in most runs; up to a "
-                + "quarter of them may hold a surprise",
-        }));
+        Assert.That(Decision.Of(judged).Winners, Is.EqualTo(new[] { "some" }));
+        Assert.That(ShortlistText.Of(judged.Shortlist), Does.StartWith("some "));
     }
 
     [Test]

@@ -13,7 +13,7 @@ public sealed class StackedTableTests
             {
                 ["finality-p50", "s", "±0.02 s", "lower is better"],
                 ["  base", "2.045 [2.010, 2.080]", "", ""],
-                ["  other", "3.090 [3.020, 3.160]", "+1.045 [1.010, 1.080]", "mostly worse"],
+                ["  other", "3.090 [3.020, 3.160]", "+1.045 [1.010, 1.080]", "worse in 10/10"],
             }));
     }
 
@@ -26,7 +26,7 @@ public sealed class StackedTableTests
         {
             "2.075 [2.000, 2.150] (n=6)", "+0.050 [0.000, 0.100] (n=6)",
         }));
-        Assert.That(table.Rows[2][3], Does.Match(@"^undecided \+\d+$"));
+        Assert.That(table.Rows[2][3], Does.Match(@"^inconclusive \+\d+$"));
     }
 
     [Test]

@@ -37,7 +37,7 @@ public sealed class StatisticsTests
 
     [TestCase(0.80012, 0.0003, "0.8001 ± 0.0003 (n=10)")]
     [TestCase(0.80012, 0.000001, "0.8001 ± <0.0001 (n=10)")]
-    [TestCase(0.80012, 0.0, "0.8001 (n=10, all alike)")]
+    [TestCase(0.80012, 0.0, "0.8001 (n=10, identical in all runs)")]
     public void ASmallIntervalDoesNotReadAsNone(double value, double half, string text)
     {
         Assert.That(new Estimate(value, value - half, value + half, "s", 10).ToText(4), Is.EqualTo(text));

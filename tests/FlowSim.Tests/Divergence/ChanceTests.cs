@@ -126,7 +126,7 @@ public sealed class ChanceTests
         Assert.That(text.ToString(), Does.Match(
             @"\| a +\| returned-upgraded +\| 2 in 2 runs \| 2 of 2 \(100%; 95% CI 16 to 100%\) +"
             + @"\| 1 of 2 \(50%; 95% CI 9\.5 to 90\.5%\) +"
-            + @"\| 0\.25 \(n=2, all alike\) +\| 1 of 1 \(100%; 95% CI 2\.5 to 100%\)"));
+            + @"\| 0\.25 \(n=2, identical in all runs\) +\| 1 of 1 \(100%; 95% CI 2\.5 to 100%\)"));
         Assert.That(text.ToString(), Does.Match(@"\| b +\| returned-upgraded +\| 1 in 1 run "));
         Assert.That(RatesTable.Of([Run("a", 1, false) with { Starts = [] }]), Is.Null);
         using var csv = new StringWriter();

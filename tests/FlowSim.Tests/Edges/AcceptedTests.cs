@@ -50,9 +50,9 @@ public sealed class AcceptedTests
     {
         using Tiny tiny = new(Text.Replace("extension-views: 100 }", "extension-views: 100, "
             + "governance: [ { at: 5s, eject: { role: verification, count: 1 } } ] }", StringComparison.Ordinal));
-        (int code, string output, string error) = tiny.Run();
+        (int code, _, string error) = tiny.Run();
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
-        Assert.That(output, Does.Contain("\nsmall: the chain stopped with set a: no block became final after"));
+        Assert.That(tiny.Problems("small").Select(one => (one.Kind, one.Set)), Does.Contain(("halt", "a")));
         Assert.That(error, Does.Contain("small: note: the ejection at 5s leaves 2 verification nodes, and each chunk "
             + "needs 3: consensus nodes exit because chunk assignment fails, and the chain halts"));
     }

@@ -124,7 +124,7 @@ public sealed class ReleasedTests
         (int code, string output, string error) = then.Call("records", "--out", results, "--program", program[..6]);
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
         Assert.That(output, Does.Contain($"by flowsim build {program}").And.Contain("| block-rate ")
-            .And.Contain("sets compared to shipped").And.Not.Contain("unnamed"));
+            .And.Contain("sets compared with shipped").And.Not.Contain("unnamed"));
         string[] now = File.ReadAllLines(Path.Combine(results, $"by-{program}", scenario, "runs.csv"));
         Assert.That(now.Count(line => line.Contains($",flowsim build {program},", StringComparison.Ordinal)),
             Is.EqualTo(runs));

@@ -42,16 +42,15 @@ public sealed class CompareCommandTests
         {
             Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
             Assert.That(output, Does.Contain("4 runs simulated, 0 cached"));
-            Assert.That(output, Does.Match(@"\| metric +\| base +\| slow +\| difference, n=2 +\| verdict +\|\n"));
-            Assert.That(output, Does.Match(@"\n\| lost-views \[per 1000\] .*\| identical +\|\n"));
-            Assert.That(output, Does.Not.Contain("| view-time-p50 "));
+            Assert.That(tiny.Result().All("estimates").Where(one => one.Text("metric") is "lost-views")
+                .Select(one => one.Part("versusBaseline")?.Text("verdict")), Is.EqualTo(new[] { null, "identical" }));
             string chosen = tiny.Call("compare", "--metrics", "lost-views,block-rate").Output;
-            Assert.That(chosen, Does.Contain("tiny: sets compared to base (2 seeds)"));
+            Assert.That(chosen, Does.Contain("tiny: sets compared with base"));
             Assert.That(chosen, Does.Match(@"\| lost-views .*\| ±2 per 1000 +\| lower is better +\|\n"
                 + @"\|   base .*\n\|   slow .*\| identical +\|\n"));
             Assert.That(chosen, Does.Match(@"\| ±1 % +\| higher is better \|"));
             Assert.That(tiny.DerivedFiles().Keys,
-                Is.EqualTo(new[] { "compare.csv", "compare.md" }));
+                Is.EqualTo(new[] { "compare.csv", "compare.md", "result.json" }));
             Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "compare.md")),
                 Does.Contain("| view-time-p50 ").And.Not.Contain("| tx-seal-p50 "), "nobody has transactions");
             Assert.That(tiny.Leftovers(), Is.Empty);
@@ -82,18 +81,18 @@ public sealed class CompareCommandTests
     public void It_adds_seeds_until_it_is_decided()
     {
         using Tiny tiny = new(Tiny.Text + "\n    decides: [local-timeouts]\n");
-        Assert.That(tiny.Call("compare").Output, Does.Contain("\n2 seeds cannot show any difference here: it takes "));
+        Assert.That(tiny.Call("compare").Output, Does.Contain("2 seeds cannot show a difference"));
         (int code, string output, string error) = tiny.Call("compare", "--until-decided", "20");
         using (Assert.EnterMultipleScope())
         {
             Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
-            Assert.That(output, Does.Contain("2 seeds do not decide; going on to "));
-            Assert.That(output, Does.Contain("\nslow against base is better in most runs; up to "));
+            Assert.That(output, Does.Contain("Continuing with "));
+            Assert.That(tiny.Result().GetProperty("decision").Texts("winners"), Is.EqualTo(new[] { "slow" }));
             Assert.That(output, Does.Match("cached; .*\n$"), "what is on record is not made again");
         }
 
         Assert.That(tiny.Call("compare", "--until-decided", "2").Output,
-            Does.Contain("2 seeds cannot show any difference"));
+            Does.Contain("2 seeds cannot show a difference"));
     }
 
     /// <summary>A chain that stopped leaves the verdict open for good, and the plan's note was to say why.</summary>
@@ -105,7 +104,7 @@ public sealed class CompareCommandTests
             "    faults: [ { crash: { role: consensus, count: 3 }, during: 10s.. } ]\n    decides: [finality-p99]",
             StringComparison.Ordinal));
         (_, string output, string error) = tiny.Call("compare", "--until-decided", "20");
-        Assert.That(output, Does.Contain("\nmore seeds cannot decide it: "));
+        Assert.That(output, Does.Contain("\nMore seeds cannot decide"));
         Assert.That(error, Does.Contain("tiny: note: "));
     }
 
@@ -114,10 +113,11 @@ public sealed class CompareCommandTests
     {
         using Tiny tiny = new();
         Assert.That(tiny.Call("compare", "--until-decided", "20").Error,
-            Does.StartWith("--until-decided: scenario tiny does not say what decides; add for instance 'decides:"));
+            Does.StartWith("--until-decided: scenario tiny has no primary metric; add for instance 'decides:"));
     }
 
-    [TestCase("--sets base", "SCENARIO: nothing has two sets; compare needs two or more")]
+    [TestCase("--sets base",
+        "SCENARIO: no scenario has two parameter sets. Add one under 'sets', or use 'flowsim run'")]
     [TestCase("--sets base,slo",
         "--sets: scenario tiny has no set 'slo'; allowed: base, slow (did you mean 'slow'?); "
         + "--scenario picks a scenario")]

@@ -31,16 +31,15 @@ public sealed class ForkTests
     [TestCase("crash: { role: consensus }, during: 20s..21s", false)]
     public void It_is_told_first(string fault, bool isFork)
     {
-        AssertTold("", " with set shipped", 2);
-        AssertTold(Map, "", 4);
+        AssertTold("", "shipped", 2);
+        AssertTold(Map, null, 4);
 
-        void AssertTold(string map, string where, int runs)
+        void AssertTold(string map, string? set, int runs)
         {
             using Tiny tiny = new(Text.Replace("FAULT", fault, StringComparison.Ordinal) + map);
-            (int code, string output, _) = tiny.Run();
-            string told = $"\n\ntiny: the chain forked{where}: two blocks of one height became final, after .* s; "
-                + $"do not use its figures, in {runs} of {runs} runs\ntiny: Does it remember";
-            Assert.That($"\n{output}", isFork ? Does.Match(told) : Does.Not.Contain("the chain forked"));
+            int code = tiny.Run().Code;
+            Assert.That(tiny.Problems().Where(one => one.Kind is "fork").Select(one => (one.Set, one.Runs, one.OfRuns)),
+                isFork ? Is.EqualTo(new[] { (set, runs, runs) }) : Is.Empty);
             Assert.That(code, Is.EqualTo(isFork ? ExitCode.ExpectationMissed : ExitCode.Ok));
         }
     }

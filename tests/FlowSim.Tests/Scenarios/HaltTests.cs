@@ -43,15 +43,8 @@ public sealed class HaltTests
         string[] names = stopped.Split(' ', StringSplitOptions.RemoveEmptyEntries);
         foreach (string verb in (string[])["run", "compare"])
         {
-            (int code, string output, _) = tiny.Call(verb, "--workers", "1");
-            string[] lines = output[$"\n{output}".IndexOf("\n\n", StringComparison.Ordinal)..].Trim().Split('\n');
-            for (int i = 0; i < names.Length; i++)
-            {
-                Assert.That(lines[i], Does.Match($"^tiny: the chain stopped with set {names[i]}: "
-                    + "no block became final after .* s, in 2 of 2 runs$"));
-            }
-
-            Assert.That(lines[names.Length], Is.EqualTo("tiny: Does it live?"));
+            int code = tiny.Call(verb, "--workers", "1").Code;
+            Assert.That(tiny.Problems(), Is.EqualTo(names.Select(name => ("halt", name, 2, 2))));
             Assert.That(code, Is.EqualTo(names.Length > 0 ? ExitCode.ExpectationMissed : ExitCode.Ok));
         }
     }
@@ -68,9 +61,9 @@ public sealed class HaltTests
         using Tiny tiny = Of(fault, time, set);
         foreach (string verb in (string[])["run", "compare"])
         {
-            (int code, string output, _) = tiny.Call(verb, "--workers", "1");
-            Assert.That(output, Does.Match(@"(^|\n)\ntiny: the chain stood still with set other: no block became final "
-                + $@"after \d+( to \d+)? s, in 2 of 2 runs; it may go on after a timeout of {timeout} s\ntiny: Does"));
+            int code = tiny.Call(verb, "--workers", "1").Code;
+            Assert.That(tiny.Problems(), Does.Contain(("stall", "other", 2, 2)));
+            Assert.That(tiny.Result().All("problems")[^1].Text("detail"), Does.Match($" of {timeout} s$"));
             Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
         }
     }
@@ -122,10 +115,9 @@ public sealed class HaltTests
             """);
         (int code, string output, _) = tiny.Run();
         Assert.That(code, Is.EqualTo(isMissed ? ExitCode.ExpectationMissed : ExitCode.Ok));
-        Assert.That($"\n{output}", isMissed || more.Length > 0
-            ? Does.Match(@"\n\ntiny: sealing stood still with set shipped: no block was sealed after 2\d s, "
-                + @"in 1 of 1 runs; emergency sealing was off, as flow-go has it by default\ntiny: Does it seal\?\n")
-            : Does.Not.Contain("stood still"));
+        bool isStalled = isMissed || more.Length > 0;
+        Assert.That(tiny.Problems(), isStalled ? Is.EqualTo(new[] { ("sealing-stall", "shipped", 1, 1) }) : Is.Empty);
+        Assert.That(output, isStalled ? Does.Match(@"emergency\s+sealing\s+was\s+off") : Does.Not.Contain("HALT"));
     }
 
     /// <summary>Who asks for little time after an outage may not have seen the chain come back.</summary>
@@ -153,10 +145,8 @@ public sealed class HaltTests
                 duration: { time: 130s }
                 sets: [ { name: shipped } ]
             """);
-        (int code, string output, _) = tiny.Run();
-        Assert.That($"\n{output}",
-            Does.Match(@"\n\ntiny: the chain forked with set shipped: two blocks of one height became "
-            + @"final, after \d+( to \d+)? s; do not use its figures, in 1 of 1 runs\ntiny: Does it live\?\n"));
+        int code = tiny.Run().Code;
+        Assert.That(tiny.Problems(), Is.EqualTo(new[] { ("fork", "shipped", 1, 1) }));
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
     }
 
@@ -198,14 +188,14 @@ public sealed class HaltTests
             Alike + "\n    may-halt: true");
         (int code, string output, _) = tiny.Run("--seed", "1");
         Assert.That(code, Is.EqualTo(ExitCode.Ok));
-        Assert.That(output, Does.Contain("tiny: the chain stopped with set shipped: "));
+        Assert.That(output, Does.Contain("HALT  shipped: "));
     }
 
     /// <summary>How many nodes restarted until then is known; how long finality takes when there is none is not.
     /// </summary>
     [TestCase("finality-p50, max: 3", "is at least ")]
     [TestCase("lost-views, max: 10", "is at least ")]
-    [TestCase("controller-error-max, max: 5", "is unknown, as the chain stood still (")]
+    [TestCase("controller-error-max, max: 5", "is unknown (")]
     [TestCase("longest-finality-gap, min: 30", null)]
     public void What_nobody_measured_meets_no_expectation(string expected, string? missed)
     {

@@ -127,10 +127,11 @@ public sealed class MapTests
         using Tiny tiny = new(Edited("during: 0s..", "during: 2000s.."));
         (int code, string output, _) = tiny.Run();
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
-        Assert.That($"\n{output}",
-            Does.Contain("\n\ntiny: the crash in line 16 never came, in 8 of 8 runs: they were over "
-            + "before 33m20s; write 'duration: { time: 34m20s }' or longer\ntiny: How many"));
-        Assert.That(output, Does.Match(@"\| slow +\| 35 % +\| 0 of 0 \| - +\| 0 +\| 2 +\| - "));
+        Assert.That(tiny.Problems(), Is.EqualTo(new[] { ("fault-not-reached", (string?)null, 8, 8) }));
+        Assert.That(tiny.Result().All("problems")[0].Text("detail"),
+            Does.Contain("crash in line 16").And.Contain("write 'duration: { time: 34m20s }' or longer"));
+        Assert.That(tiny.Result().GetProperty("map").All("cells")[^1].GetProperty("leftOut").GetInt32(), Is.EqualTo(2));
+        Assert.That(output, Does.Contain("are not counted: 8"));
     }
 
     [TestCase("sets: [base, slow]", "sets: [base, slwo]",

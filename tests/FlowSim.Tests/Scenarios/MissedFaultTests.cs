@@ -16,12 +16,9 @@ public sealed class MissedFaultTests
         (int code, string output, string error) = tiny.Run("--seed", "1", "--set", "base");
         Assert.That(error, Is.EqualTo(note is null ? "" : $"tiny: note: {note}\n"));
         bool isLate = during.StartsWith("100h", StringComparison.Ordinal);
-        const string Told = "tiny: the loss in line 7 never came, in 1 of 1 runs with set base: they were over before "
-            + "100h0m0s; write 'duration: { time: 101h1m0s }' or longer\n";
-        Assert.That($"\n{output}".Contains($"\n\n{Told}tiny: Does it run?\n", StringComparison.Ordinal),
-            Is.EqualTo(isLate));
-        Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "summary.md")).StartsWith(Told,
-            StringComparison.Ordinal), Is.EqualTo(isLate));
+        Assert.That(tiny.Problems(), isLate ? Is.EqualTo(new[] { ("fault-not-reached", "base", 1, 1) }) : Is.Empty);
+        foreach (string text in (string[])[output, File.ReadAllText(Path.Combine(tiny.Derived, "summary.md"))])
+            Assert.That(text.Contains("ENDED EARLY", StringComparison.Ordinal), Is.EqualTo(isLate));
         Assert.That(code, Is.EqualTo(isLate ? ExitCode.ExpectationMissed : ExitCode.Ok));
     }
 
@@ -48,15 +45,11 @@ public sealed class MissedFaultTests
                   - name: quick
                     epoch: { target-view-time: 500ms }
             """);
-        (int code, string output, _) = tiny.Call(verb, "--workers", "1");
-        string[] verdicts = [.. output.Split('\n')
-            .Where(line => line.StartsWith("| quick ", StringComparison.Ordinal))
-            .Select(line => line.Split('|')[^2].Trim())];
-        Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
-        Assert.That($"\n{output}",
-            Does.Contain("\n\ntiny: the crash in line 10 never came, in 5 of 5 runs with set quick: "
-            + "they were over before 35s; write 'duration: { time: 1m35s }' or longer\ntiny: Which"));
-        Assert.That(verdicts, Is.Not.Empty.And.All.AnyOf("incomplete", "not measured"));
-        Assert.That(output, Does.Match("identical|equivalent|undecided"), "the others are compared");
+        Assert.That(tiny.Call(verb, "--workers", "1").Code, Is.EqualTo(ExitCode.ExpectationMissed));
+        Assert.That(tiny.Problems(), Is.EqualTo(new[] { ("fault-not-reached", "quick", 5, 5) }));
+        var verdicts = tiny.Result().All("estimates").ToLookup(one => one.Text("set"),
+            one => one.Part("versusBaseline")?.Text("verdict"), StringComparer.Ordinal);
+        Assert.That(verdicts["quick"], Is.Not.Empty.And.All.AnyOf("incomplete", "not-measured"));
+        Assert.That(verdicts["alike"], Has.Some.AnyOf("identical", "undecided"), "the others are compared");
     }
 }

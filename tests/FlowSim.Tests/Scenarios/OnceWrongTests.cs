@@ -117,7 +117,8 @@ public sealed class OnceWrongTests
             """);
         (int code, string output, _) = tiny.Run();
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
-        Assert.That(output, Does.Match("tiny: the protocol broke with set shipped: .* two QCs of one view"));
+        Assert.That(output, Does.Match(@"(?s)VIOLATION .*two\s+QCs\s+of\s+one\s+view"));
+        Assert.That(tiny.Problems().Select(one => one.Kind), Does.Contain("protocol-violation"));
     }
 
     [Test]

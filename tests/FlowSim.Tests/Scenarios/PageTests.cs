@@ -17,7 +17,7 @@ public sealed class PageTests
     public void It_lies_beside_the_reports_and_is_made_again_from_records()
     {
         using Tiny tiny = new();
-        Assert.That(tiny.Run().Output, Does.Contain($"the page: {PageOf(tiny)}\n"));
+        Assert.That(tiny.Run().Output, Does.Contain($"Report: {PageOf(tiny)}\n"));
         string first = File.ReadAllText(PageOf(tiny));
         File.Delete(PageOf(tiny));
         Assert.That(tiny.Run().Output, Does.Contain("0 runs simulated"));

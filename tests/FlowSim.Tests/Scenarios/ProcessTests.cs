@@ -52,7 +52,7 @@ public sealed class ProcessTests
             Signal(process.Id, signal);
         });
         Assert.That(error, Is.EqualTo(
-            "interrupted: 0 of 2 runs are on record in results; run the same command again to go on\n"));
+            "interrupted: 0 of 2 runs are cached in results; run the same command again to resume\n"));
         Assert.That(code, Is.EqualTo(ExitCode.Interrupted));
         Assert.That(others.Where(Family.IsAlive), Is.Empty);
         Assert.That(tiny.Records(), Is.Empty);

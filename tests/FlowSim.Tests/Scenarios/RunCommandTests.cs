@@ -18,34 +18,32 @@ public sealed class RunCommandTests
             Assert.That(tiny.DerivedFiles().Keys, Is.EqualTo(new[]
             {
                 "controller-error.png", "controller-error.svg", "decides.png", "decides.svg", "finality.png",
-                "finality.svg", "runs.csv", "summary.md", "view-duration.png", "view-duration.svg", "views.csv",
+                "finality.svg", "result.json", "runs.csv", "summary.md", "view-duration.png", "view-duration.svg",
+                "views.csv",
             }));
             Assert.That(tiny.DerivedFiles().Values, Has.All.Not.Empty);
             Assert.That(File.ReadLines(Path.Combine(tiny.Derived, "runs.csv")).Count(), Is.EqualTo(5));
             Assert.That(File.ReadLines($"{Path.GetDirectoryName(tiny.Derived)}.csv").Where(line =>
                 line.Contains(",lost-views,", StringComparison.Ordinal)), Has.Exactly(4).Items
                 .And.Exactly(2).Contains(",identical,"), "a line per run and metric, with the verdict");
-            Assert.That(output, Does.Contain("\n4 of 4 runs on record; "));
             Assert.That(output, Does.Contain("4 runs simulated, 0 cached; "));
             Assert.That(tiny.Leftovers(), Is.Empty);
         }
 
         using Tiny plain = new();
         plain.Run();
-        Assert.That(plain.DerivedFiles().Keys, Is.EqualTo(new[] { "runs.csv", "summary.md", "views.csv" }),
+        Assert.That(plain.DerivedFiles().Keys,
+            Is.EqualTo(new[] { "result.json", "runs.csv", "summary.md", "views.csv" }),
             "figures are made when somebody asks for them");
         string summary = File.ReadAllText(Path.Combine(tiny.Derived, "summary.md"));
         foreach (MetricDefinition metric in MetricCatalogue.All)
         {
             Assert.That(summary.Contains($"| {metric.Name} ", StringComparison.Ordinal),
                 Is.EqualTo(!metric.IsOccasional), metric.Name);
-            if (!metric.IsHeadline || metric.IsOccasional)
-                Assert.That(output, Does.Not.Contain($"| {metric.Name} "), "a screen has the headlines only");
         }
 
-        Assert.That(output, Does.Contain("\nas expected: 1 of 1 expectations hold in all runs\n"));
-        Assert.That(output.Split('\n').Count(line => line.StartsWith("| ", StringComparison.Ordinal)),
-            Is.LessThanOrEqualTo(10), "and no more than a glance takes in");
+        Assert.That((tiny.Result().GetProperty("expectations").GetInt32(), tiny.Problems().Length), Is.EqualTo((1, 0)));
+        Assert.That(output.Split('\n'), Has.Length.LessThanOrEqualTo(35), "no more than a screen");
     }
 
     /// <summary>Runs that nobody watched must not count as watched ones.</summary>
@@ -103,9 +101,9 @@ public sealed class RunCommandTests
         Assert.That(code, Is.EqualTo(ExitCode.Inconsistent));
         Assert.That(error, Is.EqualTo(
             $"invariant violated: the same run gave two results: {path} differs from what was just simulated\n"
-            + $"  replay: flowsim run {tiny.Scenario} --scenario tiny --set {key.Set} --seed {key.Seed} "
+            + $"  repeat: flowsim run {tiny.Scenario} --scenario tiny --set {key.Set} --seed {key.Seed} "
             + $"--out {tiny.Results} --fresh\n"
-            + $"  as a timeline: flowsim replay {tiny.Scenario} --scenario tiny --set {key.Set} --seed {key.Seed} "
+            + $"  timeline: flowsim replay {tiny.Scenario} --scenario tiny --set {key.Set} --seed {key.Seed} "
             + $"--out {tiny.Results}\n"));
         Assert.That(output, Does.Contain($"tiny {key.Set} seed {key.Seed}: FAILED\n"));
     }
@@ -149,10 +147,11 @@ public sealed class RunCommandTests
     public void Options_select(string selection, int runs)
     {
         using Tiny tiny = new();
-        (int code, string output, _) = tiny.Run(selection.Split(' '));
+        int code = tiny.Run(selection.Split(' ')).Code;
         Assert.That(code, Is.EqualTo(ExitCode.Ok));
         Assert.That(tiny.Records(), Has.Count.EqualTo(runs));
-        Assert.That(output, Does.Contain($"\n{runs} of 4 runs on record; "));
+        Assert.That((tiny.Result().GetProperty("runs").GetInt32(), tiny.Result().GetProperty("plannedRuns").GetInt32()),
+            Is.EqualTo((runs, 4)));
     }
 
     [Test]
@@ -241,7 +240,7 @@ public sealed class RunCommandTests
         int code = new RunCommand(options, output, error, 200).Run(source.Token);
         Assert.That(code, Is.EqualTo(ExitCode.Interrupted));
         Assert.That(error.ToString(), Is.EqualTo(
-            $"interrupted: 1 of 4 runs are on record in {tiny.Results}; run the same command again to go on\n"));
+            $"interrupted: 1 of 4 runs are cached in {tiny.Results}; run the same command again to resume\n"));
         Assert.That(tiny.Records(), Has.Count.EqualTo(1));
         Assert.That(tiny.DerivedFiles(), Is.Empty);
         Assert.That(tiny.Leftovers(), Is.Empty);
@@ -261,22 +260,20 @@ public sealed class RunCommandTests
             .Replace("hotstuff-min-timeout: 3s", "flags: --cruise-ctl-enabled=false "
                 + "--cruise-ctl-fallback-proposal-duration=0s", StringComparison.Ordinal));
         File.WriteAllText(tiny.PathOf("m.csv"), "from\\to_rtt_ms,x\nx,1\n");
-        (int code, string output, _) = tiny.Run("--seed", "1");
-        Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
-        Assert.That($"\n{output}",
-            Does.Contain("\n\ntiny: the epochs were used up before the time was over, in 1 of 1 runs "
-            + "with set slow; write longer epochs\ntiny: Does it run?\n"));
+        Assert.That(tiny.Run("--seed", "1").Code, Is.EqualTo(ExitCode.ExpectationMissed));
+        Assert.That(tiny.Problems(), Does.Contain(("epochs-used-up", "slow", 1, 1)));
     }
 
-    [TestCase(300, "| mean-view-time ")]
-    [TestCase(60, "mean-view-time [s]\n  base             0.")]
-    public void A_terminal_gets_what_fits(int columns, string shown)
+    [TestCase(300, 100)]
+    [TestCase(60, 60)]
+    public void A_terminal_gets_what_fits(int columns, int widest)
     {
         using Tiny tiny = new();
         using StringWriter output = new();
         int code = CommandLine.Run(["run", tiny.Scenario, "--out", tiny.Results], output, TextWriter.Null, columns);
         Assert.That(code, Is.EqualTo(ExitCode.Ok));
-        Assert.That(output.ToString(), Does.Contain(shown));
+        string[] lines = Wording.Of(output.ToString().Split("\u001b[K")[^1]).Split('\n');
+        Assert.That(lines, Has.Some.StartWith("mean view time").And.All.Length.LessThanOrEqualTo(widest));
         Assert.That(output.ToString(), Does.StartWith("\r\u001b[K0/4 runs\r\u001b[K1/4 runs"));
     }
 

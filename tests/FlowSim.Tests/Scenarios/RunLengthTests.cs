@@ -46,9 +46,8 @@ public sealed class RunLengthTests
     public void A_chain_that_stands_still_for_good_does_not(string fault, double atMostSeconds)
     {
         using Tiny tiny = new(With(fault, "hotstuff-min-timeout: 1045ms"));
-        (int code, string output, _) = tiny.Run();
-        Assert.That($"\n{output}", Does.Match(
-            "\n\ntiny: the chain stopped with set one: no block became final after .* s, in 2 of 2 runs\ntiny: Does"));
+        int code = tiny.Run().Code;
+        Assert.That(tiny.Problems(), Is.EqualTo(new[] { ("halt", "one", 2, 2) }));
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
         Assert.That(HighestViews(tiny), Is.All.LessThan(31));
         Assert.That(Records(tiny).Select(run => run.EndedAtNanoseconds / 1e9), Is.All.LessThan(atMostSeconds));

@@ -39,12 +39,19 @@ public sealed class ShellTests
     [Test]
     public void Colours_change_no_word_and_no_column()
     {
-        const string Table = "against it: a word\n| a | better   | worse |\n| better set | mostly worse | 1 |\n";
-        using StringWriter terminal = new();
-        new Coloured(terminal).Write(Table);
+        Statement statement = new("better, or worse?")
+        {
+            Failures = ["HALT  a"],
+            Tables = [new SummaryTable("", ["", "b"], [["worse", "x"], ["a", "worse"]], []) { Tones = [Tone.Good] }],
+        };
+        using StringWriter terminal = new(), pipe = new();
+        StatementWriter.WriteTerminal(new Coloured(terminal), statement, 80);
+        StatementWriter.WriteTerminal(pipe, statement, 80);
         string coloured = terminal.ToString();
-        Assert.That(System.Text.RegularExpressions.Regex.Replace(coloured, "\u001b\\[\\d+m", ""), Is.EqualTo(Table));
-        Assert.That(coloured.Split('\u001b'), Has.Length.EqualTo(9));
+        Assert.That(System.Text.RegularExpressions.Regex.Replace(coloured, "\u001b\\[\\d+m", ""),
+            Is.EqualTo(pipe.ToString()));
+        Assert.That(coloured.Split('\u001b').Where(part => part is ['[', not '0', ..]),
+            Is.EqualTo(new[] { "[31mHALT  a", "[1mbetter, or worse?", "[32mx" }), "tones, not words, select colours");
     }
 
     private static (int Code, string Output) Call(params string[] words)

@@ -82,9 +82,8 @@ public sealed class StandstillTests
                 sets: [ {"{"} name: patient, hotstuff-min-timeout: 80s, constants: {"{"} max-timeout: 80s {"}"} {"}"} ]
 
             """);
-        (int code, string output, _) = tiny.Run();
-        Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
-        Assert.That(output, Does.Contain("the chain stopped with set patient"));
+        Assert.That(tiny.Run().Code, Is.EqualTo(ExitCode.ExpectationMissed));
+        Assert.That(tiny.Problems().Select(one => (one.Kind, one.Set)), Does.Contain(("halt", "patient")));
     }
 
     /// <summary>What else is on record changes no exit code: the same command gives the same answer.</summary>

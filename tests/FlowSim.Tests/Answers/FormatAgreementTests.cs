@@ -1,0 +1,128 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using FlowSim.Tests.Scenarios;
+
+namespace FlowSim.Tests.Answers;
+
+/// <summary>Terminal, Markdown, HTML, JSON and the exit code agree on status, winner and numbers.</summary>
+public sealed partial class FormatAgreementTests
+{
+    private static readonly int[] Numbers = [.. Enumerable.Range(0, RandomStudy.Kinds.Length * RandomStudy.Troubles)];
+
+    private static readonly Dictionary<string, string> Labels = new(StringComparer.Ordinal)
+    {
+        ["halt"] = "HALT",
+        ["stall"] = "HALT",
+        ["sealing-stall"] = "HALT",
+        ["resumed-halt"] = "HALT",
+        ["expectation-missed"] = "MISSED",
+        ["epochs-used-up"] = "ENDED EARLY",
+        ["fault-not-reached"] = "ENDED EARLY",
+        ["verdict-reversed"] = "NOT ROBUST",
+    };
+
+    [TestCaseSource(nameof(Numbers))]
+    public void In_a_random_study(int number)
+    {
+        RandomStudy study = new(number);
+        using Tiny tiny = new(study.Text);
+        (int code, string printed, string error) = tiny.Call(study.Verb, "--workers", "1", "--json");
+        Assert.That(code, Is.AnyOf(ExitCode.Ok, ExitCode.ExpectationMissed), study.Text + error);
+        JsonElement file = JsonDocument.Parse(printed).RootElement;
+        (int again, string terminal, _) =
+            tiny.Call(study.Verb,
+                ["--workers", "1", .. study.Verb is "run" or "compare" ? ["--figures"] : (string[])[]]);
+        JsonElement result = tiny.Result();
+        Assert.That((again, file.GetProperty("exitCode").GetInt32(), result.Text("status")),
+            Is.EqualTo((code, code, code == 0 ? "ok" : "check-failed")), study.Text);
+        Assert.That(JsonElement.DeepEquals(file.All("scenarios").Single(), result), "--json prints result.json");
+
+        JsonElement html = tiny.Html();
+        string[] texts = [Flat(terminal), Flat(Markdown(tiny, study).Replace("\\", "", StringComparison.Ordinal)),
+            Flat(string.Join(' ', Strings(html)))];
+        string answer = result.Text("answer")!;
+        Assert.That(answer.Split(' '), Has.Length.InRange(2, 25), answer);
+        Assert.That(html.Texts("answer")[0], Is.EqualTo(answer));
+        Assert.That(texts, Has.All.Contain(answer));
+        foreach (string label in result.All("problems").Select(problem => Labels[problem.Text("kind")!]))
+        {
+            Assert.That(html.Texts("failures"), Has.Some.StartWith(label));
+            foreach (string text in texts[..2])
+                Assert.That(text.IndexOf(label, StringComparison.Ordinal), Is.InRange(0, IndexOf(text, answer)), text);
+        }
+
+        if (code != 0) Assert.That(html.Texts("failures"), Is.Not.Empty);
+        string[] winners = result.Part("decision")?.Texts("winners") ?? [];
+        if (result.Text("kind") is "comparison")
+            Assert.That(winners.Where(set => !answer.Contains(set, StringComparison.Ordinal)), Is.Empty, answer);
+        foreach (string pattern in NumbersOf(tiny, study, result))
+            Assert.That(texts, Has.All.Match(pattern), study.Text);
+    }
+
+    [Test]
+    public void The_random_studies_cover_the_range()
+    {
+        RandomStudy[] studies = [.. Numbers.Select(number => new RandomStudy(number))];
+        Assert.That(studies.Select(study => study.Seeds), Does.Contain(1).And.Contain(45));
+        Assert.That(studies.Select(study => study.Format), Does.Contain(1).And.Contain(2));
+        Assert.That(studies.Select(study => study.Verb), Does.Contain("run").And.Contain("compare"));
+    }
+
+    /// <summary>Patterns for the main numbers of a result. Medians are first checked against runs.csv.</summary>
+    private static IEnumerable<string> NumbersOf(Tiny tiny, RandomStudy study, JsonElement result)
+    {
+        foreach (JsonElement cell in result.Part("map")?.All("cells") ?? [])
+        {
+            if (cell.GetProperty("met").GetProperty("total").GetInt32() > 0)
+                yield return Ratio(cell.GetProperty("met"));
+        }
+
+        foreach (JsonElement arm in result.Part("divergenceRates")?.All("arms") ?? [])
+            yield return Ratio(arm.GetProperty("runsWithDivergence"));
+        if (result.Text("kind") is not ("single" or "comparison")) yield break;
+        foreach (JsonElement one in result.All("estimates").Where(one =>
+            result.Texts("primaryMetrics").Contains(one.Text("metric"), StringComparer.Ordinal)))
+        {
+            if (one.Part("estimate")?.GetProperty("value").GetDouble() is not { } value) continue;
+            // Format 1 keeps the columns of the first release, which lack some metrics.
+            if (study is { Verb: "run", Format: 2 } && one.Text("condition") is "calm"
+                && result.All("problems").Length == 0)
+                Assert.That(value, Is.EqualTo(MedianInCsv(tiny, one)).Within(1e-4).Percent);
+            IEnumerable<string> roundings = ((string[])["F0", "F1", "F2", "F3", "F4"]).Skip(value is 0 or >= 10 ? 0 : 1)
+                .Select(format => Regex.Escape(value.ToString(format, CultureInfo.InvariantCulture)));
+            yield return $@"(?<![\d.])({string.Join('|', roundings)})(?!\.?\d)";
+        }
+
+        static string Ratio(JsonElement rate) => $@"\b{rate.GetProperty("events")}/{rate.GetProperty("total")}\b";
+    }
+
+    private static double MedianInCsv(Tiny tiny, JsonElement estimate)
+    {
+        string[][] rows =
+            [.. File.ReadAllLines(Path.Combine(tiny.Derived, "runs.csv")).Select(line => line.Split(','))];
+        int column = Array.FindIndex(rows[0],
+            name => name.Split(' ')[0].Equals(estimate.Text("metric"), StringComparison.Ordinal));
+        double[] values = [.. rows.Where(row => row[1].Equals(estimate.Text("set"), StringComparison.Ordinal))
+            .Select(row => double.Parse(row[column].TrimStart('>', '<', '='), CultureInfo.InvariantCulture)).Order()];
+        return (values[(values.Length - 1) / 2] + values[values.Length / 2]) / 2;
+    }
+
+    private static string Markdown(Tiny tiny, RandomStudy study) => File.ReadAllText(Path.Combine(tiny.Derived,
+        study.Kind is "map" ? "map.md" : study.Kind is "divergence" ? "divergence.md"
+        : study.Verb is "run" ? "summary.md" : $"{study.Verb}.md"));
+
+    private static IEnumerable<string> Strings(JsonElement json) => json.ValueKind switch
+    {
+        JsonValueKind.String => [json.GetString()!],
+        JsonValueKind.Array => json.EnumerateArray().SelectMany(Strings),
+        JsonValueKind.Object => json.EnumerateObject().SelectMany(property => Strings(property.Value)),
+        _ => [],
+    };
+
+    private static int IndexOf(string text, string part) => text.IndexOf(part, StringComparison.Ordinal);
+
+    private static string Flat(string text) => Blanks().Replace(text, " ");
+
+    [GeneratedRegex(@"\s+")]
+    private static partial Regex Blanks();
+}

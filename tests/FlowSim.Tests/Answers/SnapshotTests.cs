@@ -1,0 +1,23 @@
+using FlowSim.Tests.Scenarios;
+using FlowSim.Tests.Tidy;
+
+namespace FlowSim.Tests.Answers;
+
+/// <summary>The wording of answers. Each YAML file among the snapshots is run, and its output is the text file of the
+/// same name. All other tests assert on fields.</summary>
+[Category(Wording.Category)]
+public sealed class SnapshotTests
+{
+    private static readonly string[] Names =
+    [
+        .. Directory.GetFiles(Path.Combine(Repository.Root, Wording.Folder), "run-*.yaml")
+            .Select(path => Path.GetFileNameWithoutExtension(path)).Order(StringComparer.Ordinal),
+    ];
+
+    [TestCaseSource(nameof(Names))]
+    public void The_terminal_shows(string name)
+    {
+        using Tiny tiny = new(Repository.Text($"{Wording.Folder}{name}.yaml"));
+        Wording.Matches($"{name}.txt", Wording.Of(tiny.Run().Output));
+    }
+}

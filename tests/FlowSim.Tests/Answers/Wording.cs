@@ -1,0 +1,30 @@
+using System.Text.RegularExpressions;
+using FlowSim.Tests.Tidy;
+
+namespace FlowSim.Tests.Answers;
+
+/// <summary>Holds wording in files that one command regenerates:
+/// <c>FLOWSIM_UPDATE_SNAPSHOTS=1 dotnet test --filter Category=Snapshot</c>.</summary>
+internal static partial class Wording
+{
+    public const string Category = "Snapshot";
+    public const string Folder = "tests/FlowSim.Tests/Answers/snapshots/";
+
+    private const string UpdateVariable = "FLOWSIM_UPDATE_SNAPSHOTS";
+
+    /// <summary>Compares text with the snapshot of this name.</summary>
+    public static void Matches(string name, string text)
+    {
+        string path = Path.Combine(Repository.Root, Folder, name);
+        if (Environment.GetEnvironmentVariable(UpdateVariable) is "1") File.WriteAllText(path, text);
+        Assert.That(text, Is.EqualTo(File.ReadAllText(path)).NoClip,
+            $"{name} differs; if that is intended, run the tests with {UpdateVariable}=1. It is now:\n{text}");
+    }
+
+    /// <summary>What a command printed about its scenarios, without progress, paths and timings.</summary>
+    public static string Of(string output) => Varying().Replace(output, "").TrimEnd() + "\n";
+
+    [GeneratedRegex(@"^(\d+/\d+ runs|Results: |Report: |Timeline of one run: |\d+ runs simulated).*\n",
+        RegexOptions.Multiline)]
+    private static partial Regex Varying();
+}
