@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Measures;
+using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Exporting;
 
@@ -10,22 +11,19 @@ public sealed class OpenMetrics(DateTime begin)
     /// <returns>The number of samples.</returns>
     public long Write(TextWriter text, IReadOnlyList<(RunKey Run, IReadOnlyList<ScrapedNode> Answers)> runs)
     {
-        var series = runs.SelectMany(run => run.Answers.GroupBy(answer => answer.Node, StringComparer.Ordinal)
-            .Select(node => (Labels: LabelsOf(run.Run, node.Key), Answers: node.ToArray()))).ToArray();
+        var series = runs.SelectMany(run => run.Answers.GroupBy(answer => (answer.Node, answer.Chain))
+            .Select(same => (Labels: LabelsOf(run.Run, same.First()), same.Key.Chain, Answers: same.ToArray())))
+            .ToArray();
         long samples = 0;
-        for (int i = 0; i < Scrape.Metrics.Count; i++)
+        foreach ((int Index, ScrapedMetric Item)[] family in Scrape.Metrics.Index()
+            .GroupBy(metric => metric.Item.Family, StringComparer.Ordinal).Select(same => same.ToArray()))
         {
-            ScrapedMetric metric = Scrape.Metrics[i];
-            text.Write($"# HELP {metric.Family} {metric.Meaning}\n");
-            text.Write($"# TYPE {metric.Family} {(metric.IsCounter ? "counter" : "gauge")}\n");
-            foreach ((string labels, ScrapedNode[] answers) in series)
+            ScrapedMetric first = family[0].Item;
+            text.Write($"# HELP {first.Family} {first.Meaning}\n# TYPE {first.Family} {first.Type}\n");
+            foreach ((string target, string? chain, ScrapedNode[] answers) in series)
             {
-                foreach (ScrapedNode answer in answers)
-                {
-                    if (double.IsNaN(answer.Values[i])) continue;
-                    text.Write($"{metric.Name}{{{labels}}} {answer.Values[i]:R} {TimeOf(answer.At)}\n");
-                    samples++;
-                }
+                string labels = first.HasChain && chain is not null ? $"{target},chain=\"{Escaped(chain)}\"" : target;
+                foreach (ScrapedNode answer in answers) samples += Write(text, family, labels, answer);
             }
         }
 
@@ -33,8 +31,31 @@ public sealed class OpenMetrics(DateTime begin)
         return samples;
     }
 
-    private static string LabelsOf(RunKey run, string node) => $"job=\"flowsim\",instance=\"{Escaped(node)}\","
-        + $"scenario=\"{Escaped(run.Scenario)}\",set=\"{Escaped(run.Set)}\",seed=\"{run.Seed}\"";
+    /// <summary>Writes what one answer has of one family.</summary>
+    /// <returns>The number of samples.</returns>
+    private int Write(TextWriter text, (int Index, ScrapedMetric Item)[] family, string labels, ScrapedNode answer)
+    {
+        int samples = 0;
+        foreach ((int i, ScrapedMetric metric) in family)
+        {
+            if (i >= answer.Values.Count || double.IsNaN(answer.Values[i])) continue;
+            text.Write($"{metric.Name}{{{labels}{(metric.Label.Length > 0 ? "," : "")}{metric.Label}}} "
+                + $"{answer.Values[i].ToString("R", CultureInfo.InvariantCulture)} {TimeOf(answer.At)}\n");
+            samples++;
+        }
+
+        return samples;
+    }
+
+    /// <remarks>flow-go's dashboards select one <c>network</c> and aggregate over it, so each run is a network.
+    /// </remarks>
+    private static string LabelsOf(RunKey run, ScrapedNode node) =>
+        $"job=\"flowsim\",instance=\"{Escaped(node.Node)}\","
+        + $"scenario=\"{Escaped(run.Scenario)}\",set=\"{Escaped(run.Set)}\",seed=\"{run.Seed}\","
+        + $"network=\"{Escaped(run.Scenario)}/{Escaped(run.Set)}/{run.Seed}\""
+        + (node.Target is var (role, number)
+            ? FormattableString.Invariant($",role=\"{NodesFormat.NameOf(role)}\",num=\"{number:000}\"")
+            : "");
 
     private static string Escaped(string text) => text.Replace("\\", "\\\\", StringComparison.Ordinal)
         .Replace("\"", "\\\"", StringComparison.Ordinal).Replace("\n", "\\n", StringComparison.Ordinal);

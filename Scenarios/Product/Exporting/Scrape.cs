@@ -1,131 +1,94 @@
+using FlowSim.Pipeline;
 using FlowSim.ProtocolState;
 using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Exporting;
 
-/// <summary>A run as a Prometheus server sees it: every few seconds it asks each node for its metrics, by the names
-/// that flow-go gives them.</summary>
-/// <remarks>A node that is down does not answer, and its counters begin anew when it is back.</remarks>
+/// <summary>A run as a Prometheus server sees it: at a fixed interval it scrapes flow-go's metrics from each node.
+/// </summary>
+/// <remarks>An offline node yields only <c>up</c>, as 0. Its counters start from 0 when it is back.</remarks>
 /// <param name="run">The run.</param>
-/// <param name="nodes">The nodes that are asked, by their place in the run.</param>
-/// <param name="every">How often they are.</param>
+/// <param name="nodes">The nodes that are scraped, by their index in the run.</param>
+/// <param name="every">The scrape interval.</param>
 public sealed class Scrape(RunSpec run, IReadOnlyList<int> nodes, SimDuration every) : IProbe
 {
-    /// <summary>What is asked for; names and meanings are those of flow-go's module/metrics at dd885b28462c.</summary>
-    public static readonly IReadOnlyList<ScrapedMetric> Metrics =
-    [
-        new("consensus_hotstuff_cur_view", "The view that the node is in."),
-        new("consensus_hotstuff_qc_view", "The view of the newest quorum certificate that it knows."),
-        new("consensus_hotstuff_tc_view", "The view of the newest timeout certificate that it knows."),
-        new("consensus_hotstuff_timeouts_total", "Views that it left by a timeout certificate."),
-        new("consensus_hotstuff_skips_total", "How often it skipped views."),
-        new("consensus_hotstuff_timeout_seconds", "How long it waits until it gives up on the view."),
-        new("consensus_cruisectl_proportional_err_s", "The controller's error, smoothed."),
-        new("consensus_cruisectl_integral_err_s", "The integral of that error."),
-        new("consensus_cruisectl_derivative_err_per_s", "How fast the error changes."),
-        new("consensus_cruisectl_controller_output_s", "By how much the controller shortens views."),
-        new("consensus_cruisectl_target_proposal_dur_s", "How long it wants views to take, within its limits."),
-        new("consensus_cruisectl_proposal_publication_delay_s", "How long the node held back its last block."),
-        new("consensus_compliance_finalized_height", "The newest final height."),
-        new("consensus_compliance_finalized_blocks_total", "Blocks that became final."),
-        new("consensus_compliance_sealed_height", "The newest sealed height."),
-        new("consensus_compliance_sealed_blocks_total", "Blocks that were sealed."),
-        new("consensus_compliance_current_epoch_counter", "The number of the epoch."),
-        new("consensus_compliance_current_epoch_phase", "1 staking, 2 setup, 3 committed, 4 fallback."),
-        new("consensus_compliance_current_epoch_final_view", "The last view of the epoch."),
-        new("consensus_compliance_epoch_fallback_triggered", "1 in epoch fallback, else 0."),
-        new("consensus_compliance_protocol_state_version", "The version of the protocol."),
-        new("execution_runtime_last_executed_block_height", "The newest height that the node executed."),
-        new("verification_verifier_result_approvals_total", "Chunks that it approved."),
-    ];
+    /// <summary>What is scraped.</summary>
+    public static readonly IReadOnlyList<ScrapedMetric> Metrics = FlowGoMetrics.All;
 
-    private readonly Dictionary<int, double[]> now = nodes.ToDictionary(node => node, _ => Unknown());
-    private readonly HashSet<int> down = [];
+    private const string MainChain = "flow-sim";
+    private const string HotStuff = "consensus_hotstuff_";
+    private const string Compliance = "consensus_compliance_";
+
+    private readonly Dictionary<int, Target> targets = nodes.ToDictionary(node => node,
+        node => new Target(run.Nodes.Take(node + 1).Count(other => other.Role == run.Nodes[node].Role)));
+
+    private readonly ChunkAssignments? assignments = run.Pipeline is { } pipeline
+        ? new ChunkAssignments(new Roster(run.Nodes, NodeSpec.Keys(run.Nodes)), pipeline.Verification.PerChunk)
+        : null;
+
+    /// <summary>The number of transactions in each block that has any.</summary>
+    private readonly Dictionary<BlockId, int> transactions = [];
+
+    /// <summary>The first finalized block with a receipt for each result; it decides who verifies the result.</summary>
+    private readonly Dictionary<ResultId, BlockId> incorporatedIn = [];
+
     private SimTime next = SimTime.Zero + every;
 
-    /// <summary>What the nodes answered, in the order of time.</summary>
+    /// <summary>What the nodes answered, in the order of time. A collection node has one more answer per cluster.
+    /// </summary>
     public List<ScrapedNode> Answers { get; } = [];
 
     public void On(in TraceEvent entry)
     {
         while (next < entry.At) Ask();
-        if (!now.TryGetValue(entry.Node.Index, out double[]? node)) return;
+        Remember(entry.Notice);
+        if (!targets.TryGetValue(entry.Node.Index, out Target? target)) return;
+        MetricValues node = target.Values;
         switch (entry.Notice)
         {
             case Notice.Started:
-                down.Remove(entry.Node.Index);
-                Array.Copy(Unknown(), node, node.Length);
+                Start(target, run.Nodes[entry.Node.Index].Role);
                 break;
             case Notice.Stopped:
-                down.Add(entry.Node.Index);
+                target.IsUp = false;
+                break;
+            case Notice.Restored or Notice.Bootstrapped or Notice.Sporked:
+                node.Clear(metric => metric.IsStored);
                 break;
             case Notice.EnteredView entered:
-                Set("consensus_hotstuff_cur_view", entered.View.Value);
-                Set("consensus_hotstuff_timeout_seconds", entered.Timeout.TotalSeconds);
-                Count("consensus_hotstuff_timeouts_total", entered.ByTc ? 1 : 0);
-                Count("consensus_hotstuff_skips_total", entered.View.Follows(entered.From) ? 0 : 1);
-                if (entered.ByTc) Raise("consensus_hotstuff_tc_view", entered.View.Value - 1);
+                Entered(node, entered);
                 break;
-            case Notice.QcAssembled assembled:
-                Raise("consensus_hotstuff_qc_view", assembled.Qc.View.Value);
-                break;
-            case Notice.TcAssembled assembled:
-                Raise("consensus_hotstuff_tc_view", assembled.Tc.View.Value);
-                break;
-            case Notice.Incorporated incorporated:
-                Raise("consensus_hotstuff_qc_view", incorporated.Block.Qc.View.Value);
+            case Notice.OfCluster said:
+                OfCluster(target, said);
                 break;
             case Notice.ControllerUpdated { Observation: var seen }:
-                Set("consensus_cruisectl_proportional_err_s", seen.ProportionalSeconds);
-                Set("consensus_cruisectl_integral_err_s", seen.IntegralSeconds);
-                Set("consensus_cruisectl_derivative_err_per_s", seen.DerivativeSeconds);
-                Set("consensus_cruisectl_controller_output_s", seen.OutputSeconds);
-                Set("consensus_cruisectl_target_proposal_dur_s", seen.Target.TotalSeconds);
+                node.Set("consensus_cruisectl_proportional_err_s", seen.ProportionalSeconds);
+                node.Set("consensus_cruisectl_integral_err_s", seen.IntegralSeconds);
+                node.Set("consensus_cruisectl_derivative_err_per_s", seen.DerivativeSeconds);
+                node.Set("consensus_cruisectl_controller_output_s", seen.OutputSeconds);
+                node.Set("consensus_cruisectl_target_proposal_dur_s", seen.Target.TotalSeconds);
                 break;
             case Notice.Published published:
-                Set("consensus_cruisectl_proposal_publication_delay_s", (entry.At - published.Ready).TotalSeconds);
+                node.Set("consensus_cruisectl_proposal_publication_delay_s", (entry.At - published.Ready).TotalSeconds);
                 break;
             case Notice.Finalized { Block: var block }:
-                Set("consensus_compliance_finalized_height", block.Height.Value);
-                Count("consensus_compliance_finalized_blocks_total", 1);
-                if (block.Payload is Payload.Main main) Finalized(main);
+                Finalized(node, block);
+                if (run.Nodes[entry.Node.Index].Role == Role.Verification) Assigned(node, entry.Node, block);
                 break;
-            case Notice.Executed executed:
-                Raise("execution_runtime_last_executed_block_height", executed.Result.Height.Value);
+            case Notice.Executed { Result: var result }:
+                node.Set("execution_runtime_last_executed_block_height", result.Height.Value);
+                node.Add("execution_runtime_total_executed_transactions",
+                    transactions.GetValueOrDefault(result.BlockId) + 1);
                 break;
             case Notice.Approved:
-                Count("verification_verifier_result_approvals_total", 1);
+                node.Add("verification_verifier_result_approvals_total", 1);
                 break;
-        }
-
-        void Finalized(Payload.Main main)
-        {
-            if (run.Pipeline is not null)
-            {
-                Set("consensus_compliance_sealed_height", main.LastSeal.Height.Value);
-                Count("consensus_compliance_sealed_blocks_total", main.Seals.Count);
-            }
-
-            if (main.State is not KeyValueSnapshot { Epochs: var epochs } state) return;
-            Set("consensus_compliance_current_epoch_counter", epochs.Current.Counter);
-            Set("consensus_compliance_current_epoch_phase", 1 + (int)epochs.Phase);
-            Set("consensus_compliance_current_epoch_final_view", epochs.Current.FinalView.Value);
-            Set("consensus_compliance_epoch_fallback_triggered", epochs.IsFallback ? 1 : 0);
-            Set("consensus_compliance_protocol_state_version", state.Version);
-        }
-
-        void Set(string metric, double value) => node[PlaceOf(metric)] = value;
-
-        void Raise(string metric, double value)
-        {
-            ref double known = ref node[PlaceOf(metric)];
-            if (!(known >= value)) known = value;
-        }
-
-        void Count(string metric, int more)
-        {
-            ref double known = ref node[PlaceOf(metric)];
-            known = (double.IsNaN(known) ? 0 : known) + more;
+            case Notice.Submitted submitted:
+                target.Timings?.Received(submitted.Transaction.Id, entry.At);
+                break;
+            case Notice.StatusChanged changed:
+                target.Timings?.Changed(changed, entry.At);
+                break;
         }
     }
 
@@ -134,22 +97,153 @@ public sealed class Scrape(RunSpec run, IReadOnlyList<int> nodes, SimDuration ev
         while (next <= at) Ask();
     }
 
-    private static readonly Dictionary<string, int> Places =
-        Metrics.Select((metric, i) => (metric.Name, i)).ToDictionary(StringComparer.Ordinal);
+    private void Remember(Notice notice)
+    {
+        if (notice is Notice.Built { Block: { Payload: Payload.Main { Guarantees.Count: > 0 } payload } built })
+            transactions[built.Id] = payload.Guarantees.Sum(guarantee => guarantee.Collection.Transactions.Count);
+        if (notice is not Notice.Finalized { Block: { Payload: Payload.Main main } block }) return;
+        foreach (ExecutionReceipt receipt in main.Receipts) incorporatedIn.TryAdd(receipt.Result.Id, block.Id);
+    }
 
-    private static int PlaceOf(string metric) => Places[metric];
+    /// <summary>A new process has its counters at 0, and reads heights and epoch from its database.</summary>
+    private void Start(Target target, Role role)
+    {
+        MetricValues node = target.Values;
+        target.IsUp = true;
+        target.Clusters.Clear();
+        target.Timings = new TransactionTimings(node);
+        node.Clear(metric => !metric.IsStored);
+        node.Set(Compliance + "finalized_blocks_total", 0);
+        if (role == Role.Consensus) StartHotStuff(node);
+        if (run.Pipeline is null) return;
+        node.Set(Compliance + "sealed_blocks_total", 0);
+        if (role == Role.Execution) node.Set("execution_runtime_total_executed_transactions", 0);
+        if (role != Role.Verification) return;
+        node.Set("verification_verifier_result_approvals_total", 0);
+        node.Set("verification_assigner_chunk_assigned_total", 0);
+    }
 
-    private static double[] Unknown() => [.. Metrics.Select(_ => double.NaN)];
+    private static void StartHotStuff(MetricValues chain)
+    {
+        foreach (string metric in (string[])["cur_view", "qc_view", "tc_view", "timeouts_total", "skips_total"])
+            chain.Set(HotStuff + metric, 0);
+    }
+
+    /// <remarks>As flow-go's module/metrics/hotstuff/consumer.go, which counts every change by a QC as a skip.
+    /// </remarks>
+    private static void Entered(MetricValues chain, Notice.EnteredView entered)
+    {
+        chain.Set(HotStuff + "cur_view", entered.View.Value);
+        chain.Set(HotStuff + "timeout_seconds", entered.Timeout.TotalSeconds);
+        chain.Set(entered.ByTc ? HotStuff + "tc_view" : HotStuff + "qc_view", entered.View.Value - 1);
+        chain.Add(entered.ByTc ? HotStuff + "timeouts_total" : HotStuff + "skips_total", 1);
+    }
+
+    /// <remarks>The series of a past epoch's cluster keep their last values until the process ends.</remarks>
+    private static void OfCluster(Target target, Notice.OfCluster said)
+    {
+        if (said.Inner is not (Notice.EnteredView or Notice.Finalized)) return;
+        if (!target.Clusters.TryGetValue(said.Cluster.Index, out MetricValues? chain))
+            StartHotStuff(target.Clusters[said.Cluster.Index] = chain = new MetricValues());
+        if (said.Inner is Notice.EnteredView entered) Entered(chain, entered);
+        if (said.Inner is not Notice.Finalized { Block: { Payload: Payload.OfCluster payload } block }) return;
+        int size = payload.Collection.Transactions.Count;
+        chain.Set("collection_proposal_finalized_height", block.Height.Value);
+        chain.Add(FlowGoMetrics.Collections + "_sum", size);
+        chain.Add(FlowGoMetrics.Collections + "_count", 1);
+        foreach ((double bound, string label) in FlowGoMetrics.Buckets)
+            chain.Add(FlowGoMetrics.Collections + "_bucket", size <= bound ? 1 : 0, label);
+    }
+
+    private void Finalized(MetricValues node, Block block)
+    {
+        node.Set(Compliance + "finalized_height", block.Height.Value);
+        node.Add(Compliance + "finalized_blocks_total", 1);
+        if (run.Protocol is null)
+        {
+            int epoch = run.Epochs.SkipLast(1).Count(one => one.FinalView < block.View);
+            node.Set(Compliance + "current_epoch_counter", epoch);
+            node.Set(Compliance + "current_epoch_final_view", run.Epochs[epoch].FinalView.Value);
+        }
+
+        if (block.Payload is not Payload.Main main) return;
+        if (run.Pipeline is not null)
+        {
+            node.Set(Compliance + "sealed_height", main.LastSeal.Height.Value);
+            node.Add(Compliance + "sealed_blocks_total", main.Seals.Count);
+        }
+
+        if (main.State is not KeyValueSnapshot { Epochs: var epochs } state) return;
+        EpochViews views = epochs.Current.Setup.Views;
+        node.Set(Compliance + "current_epoch_counter", epochs.Current.Counter);
+        node.Set(Compliance + "current_epoch_phase", 1 + (int)epochs.Phase);
+        node.Set(Compliance + "current_epoch_final_view", epochs.Current.FinalView.Value);
+        node.Set(Compliance + "current_dkg_phase1_final_view", views.Phase1Final.Value);
+        node.Set(Compliance + "current_dkg_phase2_final_view", views.Phase2Final.Value);
+        node.Set(Compliance + "current_dkg_phase3_final_view", views.Phase3Final.Value);
+        node.Set(Compliance + "epoch_fallback_triggered", epochs.IsFallback ? 1 : 0);
+        node.Set(Compliance + "protocol_state_version", state.Version);
+    }
+
+    private void Assigned(MetricValues node, NodeId verifier, Block block)
+    {
+        if (assignments is null || block.Payload is not Payload.Main main) return;
+        node.Set("verification_assigner_finalized_height", block.Height.Value);
+        foreach (ExecutionResult result in main.Receipts.Select(receipt => receipt.Result).DistinctBy(one => one.Id))
+        {
+            if (incorporatedIn[result.Id] == block.Id && assignments.ArePossible(result))
+                node.Add("verification_assigner_chunk_assigned_total",
+                    assignments.Of(block.Id, result).Count(verifiers => verifiers.Contains(verifier)));
+        }
+    }
 
     private void Ask()
     {
-        foreach (int node in nodes.Where(node => !down.Contains(node)))
-            Answers.Add(new ScrapedNode(next, run.Nodes[node].Name, [.. now[node]]));
+        foreach (int node in nodes)
+        {
+            Target target = targets[node];
+            target.Timings?.Update(next);
+            MetricValues served = target.IsUp ? target.Values : new MetricValues();
+            served.Set(FlowGoMetrics.Up, target.IsUp ? 1 : 0);
+            ScrapedNode answer = new(next, run.Nodes[node].Name, served.ToArray())
+            {
+                Target = (run.Nodes[node].Role, target.Number),
+                Chain = MainChain,
+            };
+            Answers.Add(answer);
+            if (!target.IsUp) continue;
+            foreach ((int cluster, MetricValues chain) in target.Clusters)
+                Answers.Add(answer with { Values = chain.ToArray(), Chain = ChainOf(cluster) });
+        }
+
         next += every;
+    }
+
+    /// <summary>flow-go's form, with the run's epoch and the cluster's index in place of a hash of its members.
+    /// </summary>
+    private string ChainOf(int cluster)
+    {
+        (int epoch, int index) = Math.DivRem(cluster, run.Pipeline!.Clusters.Count);
+        return FormattableString.Invariant($"cluster-{epoch}-{index}");
+    }
+
+    /// <summary>A node that is scraped.</summary>
+    /// <param name="number">Its place among the nodes of its role, from 1.</param>
+    private sealed class Target(int number)
+    {
+        public int Number => number;
+
+        public bool IsUp { get; set; }
+
+        public MetricValues Values { get; } = new();
+
+        public SortedList<int, MetricValues> Clusters { get; } = [];
+
+        public TransactionTimings? Timings { get; set; }
     }
 }
 
-/// <summary>A metric of flow-go that a run has, too.</summary>
+/// <summary>A metric of flow-go that a run has, too; of a histogram or summary, one of its series.</summary>
 /// <param name="Name">What flow-go calls it; the name of a counter ends with <c>_total</c>.</param>
 /// <param name="Meaning">What it says.</param>
 public sealed record ScrapedMetric(string Name, string Meaning)
@@ -159,12 +253,34 @@ public sealed record ScrapedMetric(string Name, string Meaning)
     /// <summary>Whether it only grows while its node is up.</summary>
     public bool IsCounter => Name.EndsWith(End, StringComparison.Ordinal);
 
-    /// <summary>The name without the ending of counters.</summary>
-    public string Family => IsCounter ? Name[..^End.Length] : Name;
+    /// <summary>The name without the ending of counters, histograms and summaries.</summary>
+    public string Family => Group?.Family ?? (IsCounter ? Name[..^End.Length] : Name);
+
+    /// <summary>The label that tells it from other series of its name, such as <c>le="5"</c>; empty for none.</summary>
+    public string Label { get; init; } = "";
+
+    /// <summary>Its family's type in OpenMetrics.</summary>
+    internal string Type => Group?.Type ?? (IsCounter ? "counter" : "gauge");
+
+    /// <summary>Family and type, where the name does not tell them.</summary>
+    internal (string Family, string Type)? Group { get; init; }
+
+    /// <summary>Whether flow-go labels it with its chain.</summary>
+    internal bool HasChain { get; init; }
+
+    /// <summary>Whether a process reads it from its database when it starts.</summary>
+    internal bool IsStored { get; init; }
 }
 
 /// <summary>A node's answer.</summary>
 /// <param name="At">When it was asked.</param>
 /// <param name="Node">Who.</param>
 /// <param name="Values">A value for each of the metrics; not a number for none.</param>
-public readonly record struct ScrapedNode(SimTime At, string Node, IReadOnlyList<double> Values);
+public readonly record struct ScrapedNode(SimTime At, string Node, IReadOnlyList<double> Values)
+{
+    /// <summary>The node's role, and its place among the nodes of that role, from 1; null if unknown.</summary>
+    public (Role Role, int Number)? Target { get; init; }
+
+    /// <summary>The chain that its HotStuff and collection metrics are of; null if unknown.</summary>
+    public string? Chain { get; init; }
+}

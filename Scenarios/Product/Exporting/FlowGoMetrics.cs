@@ -1,0 +1,166 @@
+namespace FlowSim.Scenarios.Exporting;
+
+/// <summary>The exported metrics, with the names, types and labels of flow-go's module/metrics.</summary>
+internal static class FlowGoMetrics
+{
+    public const string Up = "up";
+    public const string Collections = "collection_proposal_guarantees_size_transactions";
+    public const string TimeToFinalized = "access_transaction_timing_time_to_finalized_seconds";
+    public const string TimeToExecuted = "access_transaction_timing_time_to_executed_seconds";
+    public const string TimeToFinalizedExecuted = "access_transaction_timing_time_to_finalized_executed_seconds";
+    public const string TimeToSeal = "access_transaction_timing_time_to_seal_seconds";
+
+    /// <summary>The upper bounds of the histogram of collection sizes.</summary>
+    public static readonly IReadOnlyList<(double Bound, string Label)> Buckets =
+    [
+        (1, "le=\"1\""), (2, "le=\"2\""), (5, "le=\"5\""), (10, "le=\"10\""), (20, "le=\"20\""),
+        (double.PositiveInfinity, "le=\"+Inf\""),
+    ];
+
+    /// <summary>The quantiles of the summaries of transaction latency.</summary>
+    public static readonly IReadOnlyList<(double Share, string Label)> Quantiles =
+        [(0.01, "quantile=\"0.01\""), (0.5, "quantile=\"0.5\""), (0.99, "quantile=\"0.99\"")];
+
+    /// <summary>All of them. Programs index this list, so new ones go last.</summary>
+    public static readonly IReadOnlyList<ScrapedMetric> All =
+    [
+        OfChain("consensus_hotstuff_cur_view", "The current view; 0 from a start until the first view change."),
+        OfChain("consensus_hotstuff_qc_view", "View of the last quorum certificate (QC) that caused a view change."),
+        OfChain("consensus_hotstuff_tc_view", "View of the last timeout certificate (TC) that caused a view change."),
+        OfChain("consensus_hotstuff_timeouts_total", "View changes caused by a TC."),
+        OfChain("consensus_hotstuff_skips_total", "View changes caused by a QC, whether or not views were skipped."),
+        OfChain("consensus_hotstuff_timeout_seconds", "The local timeout of the current view."),
+        new("consensus_cruisectl_proportional_err_s", "The block rate controller's proportional error term."),
+        new("consensus_cruisectl_integral_err_s", "The controller's integral error term."),
+        new("consensus_cruisectl_derivative_err_per_s", "The controller's derivative error term."),
+        new("consensus_cruisectl_controller_output_s", "The controller output, subtracted from the ideal view time."),
+        new("consensus_cruisectl_target_proposal_dur_s", "The controller's target view time, within its limits."),
+        new("consensus_cruisectl_proposal_publication_delay_s", "Publication delay of the node's last proposal."),
+        Stored("consensus_compliance_finalized_height", "The latest finalized height."),
+        new("consensus_compliance_finalized_blocks_total", "Blocks finalized."),
+        Stored("consensus_compliance_sealed_height", "The latest sealed height."),
+        new("consensus_compliance_sealed_blocks_total", "Blocks sealed."),
+        Stored("consensus_compliance_current_epoch_counter", "The current epoch's counter."),
+        Stored("consensus_compliance_current_epoch_phase", "1 staking, 2 setup, 3 committed, 4 fallback."),
+        Stored("consensus_compliance_current_epoch_final_view", "The current epoch's final view, with extensions."),
+        Stored("consensus_compliance_epoch_fallback_triggered", "1 in epoch fallback mode (EFM), else 0."),
+        Stored("consensus_compliance_protocol_state_version", "The protocol state version."),
+        Stored("execution_runtime_last_executed_block_height", "Height of the last executed block."),
+        new("verification_verifier_result_approvals_total", "Result approvals sent."),
+        new(Up, "1 if the node answered the scrape, else 0."),
+        Stored("consensus_compliance_current_dkg_phase1_final_view", "Final view of phase 1 of this epoch's DKG."),
+        Stored("consensus_compliance_current_dkg_phase2_final_view", "Final view of phase 2 of this epoch's DKG."),
+        Stored("consensus_compliance_current_dkg_phase3_final_view", "Final view of phase 3 of this epoch's DKG."),
+        OfChain("collection_proposal_finalized_height", "The latest finalized height of the cluster's chain."),
+        .. Parts(Collections, "histogram", "Transactions per finalized cluster block.", "_bucket",
+            Buckets.Select(bucket => bucket.Label)).Select(part => part with { HasChain = true }),
+        // A counter in flow-go, but OpenMetrics allows that type only for names that end in _total.
+        new("execution_runtime_total_executed_transactions", "Transactions executed, system transactions included.")
+        {
+            Group = ("execution_runtime_total_executed_transactions", "unknown"),
+        },
+        new("verification_assigner_finalized_height", "The last finalized height scanned for assigned chunks."),
+        new("verification_assigner_chunk_assigned_total", "Chunks assigned to the node."),
+        .. Latency(TimeToFinalized, "finalized"), .. Latency(TimeToExecuted, "executed"),
+        .. Latency(TimeToFinalizedExecuted, "both finalized and executed"), .. Latency(TimeToSeal, "sealed"),
+    ];
+
+    private static readonly Dictionary<(string Name, string Label), int> Places =
+        All.Select((metric, i) => ((metric.Name, metric.Label), i)).ToDictionary();
+
+    /// <summary>A metric's index in <see cref="All"/>.</summary>
+    public static int PlaceOf(string name, string label = "") => Places[(name, label)];
+
+    private static ScrapedMetric OfChain(string name, string meaning) => new(name, meaning) { HasChain = true };
+
+    private static ScrapedMetric Stored(string name, string meaning) => new(name, meaning) { IsStored = true };
+
+    private static IEnumerable<ScrapedMetric> Latency(string name, string state) => Parts(name, "summary",
+        $"Time from receiving a transaction until it is {state}; quantiles of the last 10 minutes.", "",
+        Quantiles.Select(quantile => quantile.Label));
+
+    private static IEnumerable<ScrapedMetric> Parts(
+        string family, string type, string meaning, string suffix, IEnumerable<string> labels) =>
+        labels.Select(label => (Suffix: suffix, Label: label)).Append(("_sum", "")).Append(("_count", ""))
+            .Select(part => new ScrapedMetric(family + part.Item1, meaning)
+            {
+                Group = (family, type),
+                Label = part.Item2,
+            });
+}
+
+/// <summary>The values that one process serves for one chain; not a number for a metric that it does not serve.
+/// </summary>
+internal sealed class MetricValues
+{
+    private readonly double[] values = [.. FlowGoMetrics.All.Select(_ => double.NaN)];
+
+    public void Set(string metric, double value, string label = "") =>
+        values[FlowGoMetrics.PlaceOf(metric, label)] = value;
+
+    public void Add(string metric, double more, string label = "")
+    {
+        ref double known = ref values[FlowGoMetrics.PlaceOf(metric, label)];
+        known = (double.IsNaN(known) ? 0 : known) + more;
+    }
+
+    /// <summary>Forgets the values of some metrics.</summary>
+    public void Clear(Func<ScrapedMetric, bool> which)
+    {
+        for (int i = 0; i < values.Length; i++)
+        {
+            if (which(FlowGoMetrics.All[i])) values[i] = double.NaN;
+        }
+    }
+
+    public double[] ToArray() => [.. values];
+}
+
+/// <summary>The transaction latencies that one access node measures.</summary>
+/// <param name="values">Where they are served.</param>
+internal sealed class TransactionTimings(MetricValues values)
+{
+    /// <summary>flow-go's summaries forget observations after this time.</summary>
+    private static readonly SimDuration MaxAge = SimDuration.FromSeconds(600);
+
+    private readonly Dictionary<TransactionId, SimTime> received = [];
+    private readonly Dictionary<string, Queue<(SimTime At, double Seconds)>> recent = new(StringComparer.Ordinal);
+
+    public void Received(TransactionId transaction, SimTime now) => received.TryAdd(transaction, now);
+
+    public void Changed(Notice.StatusChanged change, SimTime now)
+    {
+        if (!received.TryGetValue(change.TransactionId, out SimTime since)) return;
+        if (change.Status == TransactionStatus.Finalized) Observe(FlowGoMetrics.TimeToFinalized, now);
+        if (change.Status == TransactionStatus.Executed)
+        {
+            Observe(FlowGoMetrics.TimeToExecuted, change.Since);
+            Observe(FlowGoMetrics.TimeToFinalizedExecuted, now);
+        }
+
+        if (change.Status == TransactionStatus.Sealed) Observe(FlowGoMetrics.TimeToSeal, now);
+        if (change.Status >= TransactionStatus.Sealed) received.Remove(change.TransactionId);
+
+        void Observe(string summary, SimTime until)
+        {
+            double seconds = (until - since).TotalSeconds;
+            values.Add(summary + "_sum", seconds);
+            values.Add(summary + "_count", 1);
+            if (!recent.TryGetValue(summary, out Queue<(SimTime, double)>? queue)) recent[summary] = queue = [];
+            queue.Enqueue((now, seconds));
+        }
+    }
+
+    /// <summary>Brings the quantiles up to date for a scrape.</summary>
+    public void Update(SimTime now)
+    {
+        foreach ((string summary, Queue<(SimTime At, double Seconds)> queue) in recent)
+        {
+            while (queue.TryPeek(out (SimTime At, double) oldest) && oldest.At + MaxAge < now) queue.Dequeue();
+            double[] sorted = [.. queue.Select(one => one.Seconds).Order()];
+            foreach ((double share, string label) in FlowGoMetrics.Quantiles)
+                values.Set(summary,
+                    sorted.Length == 0 ? double.NaN : sorted[(int)Math.Ceiling(share * sorted.Length) - 1], label);
+        }
+    }
+}
