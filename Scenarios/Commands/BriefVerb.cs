@@ -16,7 +16,8 @@ internal static class BriefVerb
     {
         Argument<string> nodes = new("NODES")
         {
-            Description = "Your node list: a CSV with the columns id, role, weight, region, operator, version.",
+            Description = "Your node list: a CSV file with the columns id, role, weight, region, operator and "
+                + "version (each node's current version or image).",
         };
         Option<string?> rtt = new("--rtt")
         {
@@ -26,7 +27,11 @@ internal static class BriefVerb
         {
             Description = "Placement of nodes that have no region in the list, as in \"frankfurt: 60%, tokyo: 40%\".",
         };
-        Option<string> to = new("--to") { Description = "The version to upgrade to.", Required = true };
+        Option<string> to = new("--to")
+        {
+            Description = "The target version or image. With rolling or spork it may be an older one.",
+            Required = true,
+        };
         Option<string> strategy = new("--strategy")
         {
             Description = $"The upgrade strategy: {string.Join(", ", Playbook.All.Select(one => one.Name))}.",
@@ -95,15 +100,13 @@ internal static class BriefVerb
                 (int)CommandLine.Number("--seeds", parsed.GetValue(seeds), 1, 1000, 10));
             if (parsed.GetValue(height) is { } text)
             {
-                if (order.Playbook is not ByHeight) throw new ScenarioException("--height goes with --strategy hcu");
+                if (order.Playbook is not ByHeight) throw new ScenarioException("--height requires --strategy hcu");
                 order = order with { Height = CommandLine.Number("--height", text, 1, long.MaxValue, 0) };
             }
 
-            if (order.Inventory.IsDone && !order.Playbook.HasDeadline)
-                throw new ScenarioException($"{list}: all nodes run {order.Inventory.To} already; name a newer version "
-                    + "with --to");
+            order = order.Checked();
             if (order.At?.AddSeconds(order.Playbook.OpenFor(order).TotalSeconds) < DateTime.UtcNow)
-                throw new ScenarioException($"--at: {parsed.GetValue(at)} UTC is over; write when the upgrade will be");
+                throw new ScenarioException($"--at: {parsed.GetValue(at)} UTC is in the past; give the planned time");
             order = order with
             {
                 Epoch = EpochOf(
@@ -144,7 +147,7 @@ internal static class BriefVerb
 
     private static Playbook PlaybookOf(string name) =>
         Playbook.All.FirstOrDefault(one => one.Name.Equals(name, StringComparison.Ordinal))
-            ?? throw new ScenarioException($"--strategy: there is no '{name}'; "
+            ?? throw new ScenarioException($"--strategy: unknown strategy '{name}'; "
                 + Nearest.Allowed(name, [.. Playbook.All.Select(one => one.Name)]));
 
     private static string ProfileOf(string name)
@@ -154,7 +157,7 @@ internal static class BriefVerb
         return worlds.Contains(name, StringComparer.Ordinal)
             ? name
             : throw new ScenarioException(
-                $"--profile: '{name}' is no world with all roles; {Nearest.Allowed(name, worlds)}");
+                $"--profile: '{name}' is not a built-in profile with all five roles; {Nearest.Allowed(name, worlds)}");
     }
 
     /// <summary>The epoch in which the upgrade is; null if nobody says.</summary>
@@ -162,15 +165,15 @@ internal static class BriefVerb
     {
         if (end is null && snapshot is null) return null;
         if (end is not null && snapshot is not null)
-            throw new ScenarioException("--epoch-ends and --snapshot say the same; give one of them");
+            throw new ScenarioException("--epoch-ends and --snapshot both set the end of the epoch; use one");
         if (order.At is not { } at)
             throw new ScenarioException((end is null ? "--snapshot" : "--epoch-ends")
-                + " goes with --at; write when the upgrade is to be, too");
+                + " requires --at, the time of the upgrade");
         if (snapshot is not null) return EpochAhead.Read(at, snapshot, order.Profile, order.Inventory.Nodes);
         return end > at
             ? EpochAhead.Ending(end.Value, order.Lengths)
-            : throw new ScenarioException("--epoch-ends: the epoch ends before the upgrade (--at); write when the "
-                + "epoch ends in which the upgrade is");
+            : throw new ScenarioException("--epoch-ends: the epoch ends before the upgrade (--at); give the end of the "
+                + "epoch in which the upgrade takes place");
     }
 
     private static SimDuration WindowOf(string text)

@@ -20,6 +20,7 @@ public sealed class BriefCommand(
     BriefOrder order, RunOptions options, TextWriter output, TextWriter error, int? columns)
 {
     private readonly TextWriter error = TextWriter.Synchronized(error);
+    private readonly BriefOrder order = order.Checked();
 
     /// <summary>Makes the runs that are missing, and writes the page.</summary>
     /// <param name="command">The command line, for the head of the scenario file.</param>
@@ -31,11 +32,11 @@ public sealed class BriefCommand(
         string file = Path.Combine(options.Out, name);
         // The folder says what is wrong with it before anything is written there.
         ResultsFolder folder = new(options.Out, line => error.Write(line + "\n"), hasFigures: false);
-        if (order.Inventory.IsDone)
+        if (order.Plan.Steps.Count == 0)
         {
             Sheet done = BriefSheet.Done(order);
-            output.Write($"{done.Title}\n\n{done.Parts[0].Question} {done.Parts[0].Answer}\n\n"
-                + $"the page: {folder.Write(file, done, "brief")}\n");
+            output.Write($"{done.Title}\n\n{done.Parts[0].Question} {done.Parts[0].Answer}\n"
+                + $"{string.Join('\n', done.Small)}\n\nRunbook: {folder.Write(file, done, "brief")}\n");
             return ExitCode.Ok;
         }
 
@@ -48,7 +49,7 @@ public sealed class BriefCommand(
             [.. Trouble.Of(order, outcomes).Select(trouble => trouble.Trial(order)).OfType<Rehearsal>()];
         if (made.Code == ExitCode.Ok && trials.Length > 0)
         {
-            output.Write("\nwhat operators are told to do about a halt is tried where one was found\n");
+            output.Write("\nSome runs halted. Simulating the runbook's recovery steps on them.\n");
             made = Make(file, command, [.. rehearsals, .. trials], isContinued: true, cancel);
             if (made.Folder is null) return made.Code;
         }
@@ -59,9 +60,9 @@ public sealed class BriefCommand(
             || part.Question.Equals(BriefSheet.MayHalt, StringComparison.Ordinal)))
             output.Write($"{part.Question} {part.Answer}\n");
         if (order is { Announced: null } or { Contact: null })
-            output.Write("\nto fill in, by pen or with --announced and --call: what FlowSim cannot know\n");
-        output.Write($"\nfor operators: {made.Folder.Write(file, sheet, "brief")}, and brief.md beside it for a chat\n"
-            + $"for a closer look: {made.Page}, and its scenarios in {file}\n");
+            output.Write("\nThe runbook has blanks to fill in; --announced and --call set them.\n");
+        output.Write($"\nRunbook: {made.Folder.Write(file, sheet, "brief")} (as Markdown: brief.md)\n"
+            + $"Simulation report: {made.Page}\nScenarios: {file}\n");
         return made.Code;
     }
 
@@ -70,12 +71,12 @@ public sealed class BriefCommand(
     private void WriteFirst(string file, ResultsFolder folder)
     {
         Sheet sheet = new BriefSheet(order, [], new Dictionary<string, Outcome>(StringComparer.Ordinal)).Make();
-        output.Write($"{sheet.Title}\n\n");
-        foreach (Chore chore in order.Playbook.Day(order))
-            output.Write($"{chore.Nodes}: {chore.What} {chore.When}.\n");
+        output.Write($"{sheet.Title}\n\n{sheet.Lead}\n{string.Join('\n', BriefSheet.Fleet(order.Plan))}\n\n");
+        if (order.Plan.Boundary is { } boundary) output.Write($"Governance: Set the version boundary to {boundary}.\n");
+        foreach (string line in Duties.Lines(order)) output.Write($"{line}\n");
         foreach (SheetPart part in sheet.Parts.Where(part => part.Question.Equals(LateNodes.MaySet,
             StringComparison.Ordinal))) output.Write($"\n{part.Question} {part.Answer}\n");
-        output.Write($"\nthe page: {folder.Write(file, sheet, "brief")}; what is simulated now comes there, too\n\n");
+        output.Write($"\nRunbook: {folder.Write(file, sheet, "brief")} (simulation results will be added)\n\n");
     }
 
     /// <summary>Writes the scenario file and makes what it lacks.</summary>
@@ -137,6 +138,18 @@ public sealed record BriefOrder(
     /// <summary>Whom operators call; null if nobody says.</summary>
     public string? Contact { get; init; }
 
+    /// <summary>Which node starts which version, and when.</summary>
+    internal UpgradePlan Plan => Playbook.PlanFor(this);
+
+    /// <summary>The same, with the playbook that applies to the nodes' current versions.</summary>
+    /// <exception cref="ScenarioException">The strategy cannot reach the target, or has nothing to do.</exception>
+    public BriefOrder Checked()
+    {
+        BriefOrder order = this with { Playbook = Playbook.For(Inventory) };
+        return order.Plan.Steps.Count > 0 || Playbook.HasDeadline ? order : throw new ScenarioException(
+            $"{Inventory.File}: all nodes run {Inventory.To} already; name another version with --to");
+    }
+
     /// <summary>How often it is simulated with something otherwise.</summary>
     public int FewerSeeds => (Seeds + 1) / 2;
 
@@ -181,7 +194,8 @@ public sealed record Clock(string Moment, DateTime? At)
         : DateTime.TryParseExact(
             text, "yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture, DateTimeStyles.None, out DateTime at)
             ? at
-            : throw new ScenarioException($"{option}: '{text}' is no time; write it as in 2027-01-13 14:00 (UTC)");
+            : throw new ScenarioException(
+                $"{option}: '{text}' is not a UTC date and time such as \"2027-01-13 14:00\"");
 
     /// <summary>For instance <c>at 14:00</c>, or <c>5 min after the height</c>.</summary>
     public string Text(SimDuration after) =>

@@ -20,47 +20,67 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     private const string Blank = "________________";
 
     private readonly Inventory inventory = order.Inventory;
+    private readonly UpgradePlan plan = order.Plan;
     private readonly Preparations checks = new(order, order.Clusters);
 
     /// <summary>The sheet.</summary>
     public Sheet Make() => new(
-        $"Upgrade to {inventory.To}{(order.Clock.At is { } at ? $" on {Date(at)}" : "")}", order.Playbook.Told(order),
+        $"{(plan.IsDowngrade ? "Downgrade" : "Upgrade")} to {inventory.To}"
+            + (order.Clock.At is { } at ? $" on {Date(at)}" : ""), order.Playbook.Told(order),
         [Day(), .. Ready(), Trouble(), Check(), .. Simulated()],
         [
-            outcomes.Count == 0 ? "It is being simulated. This page gets what comes of it." :
-                $"Simulated with {Build.Name}: {Words.Count(Planned.Runs.Count, "time")} as planned, "
-                    + $"{Words.Count(order.FewerSeeds, "time")} with each thing otherwise, in the world "
-                    + $"{order.Profile}. Nodes: {Path.GetFileName(inventory.File)}.",
+            outcomes.Count == 0 ? "The simulation is running. Reload this page when it has finished." :
+                $"Simulated with {Build.Name} and the profile {order.Profile}: "
+                    + $"{Words.Count(Planned.Runs.Count, "run")} of the plan, and {order.FewerSeeds} of each variant. "
+                    + $"Node list: {Path.GetFileName(inventory.File)}.",
             .. order.IsShort ? (string[])[] :
             [
-                $"Simulated with {Words.Time(order.Rehearsed.Window)} for what has {Words.Time(order.Window)}: more "
-                    + "nodes are then off at a time.",
+                $"The window of {Words.Time(order.Window)} is simulated as {Words.Time(order.Rehearsed.Window)}, so "
+                    + "more nodes are offline at a time than in reality.",
             ],
             .. order.Epoch?.Notes ?? [],
             .. order.HasUsualKeys ? (string[])[] :
             [
-                "Simulated without a key generation and the end of the epoch: by the snapshot the keys take another "
-                    + $"time than in the world {order.Profile}.",
+                "The DKG and the epoch switchover are not simulated: the snapshot's DKG duration differs from that of "
+                    + $"the profile {order.Profile}.",
             ],
-            .. Newer(order),
+            .. plan.Nodes(StepKind.Revert).Any() ? (string[])
+            [
+                "Assumed: execution nodes that were upgraded too early revert at the latest time in the table, and "
+                    + "have not diverged by then.",
+            ] : [],
+            .. Fleet(plan),
             .. order.Playbook.Assumed,
         ])
     {
         Facts =
         [
             ("Announced in", order.Announced ?? Blank), ("If something goes wrong, call", order.Contact ?? Blank),
-            ("Call it off", order.Playbook.CallOff(order)),
+            .. plan.Boundary is { } boundary ? [("Version boundary", boundary.ToString())] : ((string, string)[])[],
+            ("Cancel", order.Playbook.CallOff(order)),
         ],
     };
 
-    /// <summary>The sheet when all nodes have the version, and nothing is left to simulate.</summary>
+    /// <summary>The sheet when no node is outdated, and nothing is left to simulate.</summary>
     public static Sheet Done(BriefOrder order) => new($"Upgrade to {order.Inventory.To}",
-        "All nodes have it.", [new LateNodes(order, order.Clusters).Part], [.. Newer(order)]);
+        "No node is outdated.", [new LateNodes(order, order.Clusters).Part], [.. Fleet(order.Plan)]);
 
-    private static IEnumerable<string> Newer(BriefOrder order) => order.Inventory.Newer
-        .GroupBy(one => one.Version.ToString(), StringComparer.Ordinal).Select(same =>
-            $"{Words.Nodes(same.Select(one => one.Node))} with {same.Key} "
-                + $"{(same.Count() == 1 ? "counts" : "count")} as having {order.Inventory.To}.");
+    /// <summary>What the node list was read as.</summary>
+    public static IEnumerable<string> Fleet(UpgradePlan plan)
+    {
+        Inventory inventory = plan.Inventory;
+        yield return "Current versions: " + string.Join(", ", inventory.Nodes.Select(inventory.Current).Order()
+            .GroupBy(version => version.ToString(), StringComparer.Ordinal)
+            .Select(same => $"{Words.Count(same.Count(), "node")} on {same.Key}")) + ".";
+        if (inventory.Flavours.Count > 0)
+            yield return $"Build suffixes ({string.Join(", ", inventory.Flavours.Values
+                .Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal))}) mark builds of the same release; "
+                + "each node keeps its suffix.";
+        string[] kept = [.. plan.KeptNewer.Select(one => one.Node.Name)];
+        if (kept.Length > 0)
+            yield return $"Newer than {inventory.To}, and assumed compatible with it: {Words.List(kept)}. The plan "
+                + "does not change them." + (inventory.IsDone ? " To downgrade them, use --strategy rolling." : "");
+    }
 
     private Outcome Planned => outcomes[0];
 
@@ -73,12 +93,12 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
 
     private SheetPart Day() => new("Who does what?", "")
     {
-        Table = Duties.Of(order, new Spares(inventory, order.Clusters)),
+        Table = Duties.Of(order),
         Heads = Duties.Heads,
     };
 
-    private SheetPart Trouble() => new("What if blocks or seals stop?",
-        "Change no software before you know which of these it is.")
+    private SheetPart Trouble() => new("What if finalization or sealing stalls?",
+        "Identify the cause before you change any software.")
     {
         Table =
         [
@@ -90,12 +110,12 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
 
     private IEnumerable<IReadOnlyList<string>> Rows() =>
     [
-        ["You see", "Do this, in this order", order.IsShort ? "In the simulations"
-            : $"In simulations of {Words.Time(order.Rehearsed.Window)}"],
+        ["Symptom", "Steps, in order", order.IsShort ? "Seen in the simulation"
+            : $"Seen in runs of {Words.Time(order.Rehearsed.Window)}"],
         .. Briefing.Trouble.Of(order, outcomes)
             .Select(trouble => trouble.Row(order, trials.GetValueOrDefault(trouble.Cause.Name))),
-        ["Something else", $"Change nothing. Call {order.Contact ?? Blank}.", Briefing.Trouble.Unexplained(outcomes)
-            is > 0 and { } others ? $"In {Words.Count(others, "simulation")}." : "In no simulation."],
+        ["Anything else", $"Change nothing. Call {order.Contact ?? Blank}.", Briefing.Trouble.Unexplained(outcomes)
+            is > 0 and { } others ? $"In {Words.Count(others, "run")}." : "In no run."],
     ];
 
     private SheetPart Halt() => new(MayHalt,
@@ -109,20 +129,19 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     {
         Outcome[] choices = [.. outcomes.Where(outcome => outcome == Planned || outcome.Rehearsal.Choice.Length > 0)];
         int n = Planned.Runs.Count;
-        return new SheetPart("How long does it pause?", string.Join(" ", choices.Select(Back)))
+        return new SheetPart("How long is the disruption?", string.Join(" ", choices.Select(Back)))
         {
             Table =
             [
-                ["As planned, late for", .. n == 1 ? (string[])["in the simulation"] :
+                ["As planned, delayed for", .. n == 1 ? (string[])["In the one run"] :
                 [
-                    "in half of the simulations at most",
-                    n < 10 ? FormattableString.Invariant($"in the worst of {n}") : "in nine of ten at most",
+                    FormattableString.Invariant($"Median of {n} runs"), n < 10 ? "Maximum" : "90th percentile",
                 ]],
                 .. ((ReadOnlySpan<(string, MetricDefinition)>)
                 [
-                    ("New blocks", DivergenceMetrics.FinalityNormalAfter),
-                    ("Execution of transactions", DivergenceMetrics.ExecutionNormalAfter),
-                    ("Confirmation of results (sealing)", DivergenceMetrics.SealingNormalAfter),
+                    ("Finalization", DivergenceMetrics.FinalityNormalAfter),
+                    ("Execution", DivergenceMetrics.ExecutionNormalAfter),
+                    ("Sealing", DivergenceMetrics.SealingNormalAfter),
                 ]).ToArray().Select(IReadOnlyList<string> (layer) => n == 1
                     ? [layer.Item1, Planned.HalfText(layer.Item2)]
                     : [layer.Item1, Planned.HalfText(layer.Item2), Planned.MostText(layer.Item2)]),
@@ -135,20 +154,23 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     private static string Back(Outcome outcome)
     {
         string condition = outcome.Rehearsal.Choice.Length > 0 ? $"{outcome.Rehearsal.Choice}, execution" : "Execution";
-        return $"{condition} is late for {outcome.HalfText(DivergenceMetrics.ExecutionNormalAfter)}, and all is as "
-            + $"usual after {outcome.HalfText(DivergenceMetrics.NormalAfter)}.";
+        return $"{condition} is delayed for {outcome.HalfText(DivergenceMetrics.ExecutionNormalAfter)}, and the "
+            + $"network is back to normal after {outcome.HalfText(DivergenceMetrics.NormalAfter)}.";
     }
 
     /// <summary>Who comes to wrong results as planned, or else under the first condition that makes somebody.</summary>
     private SheetPart Wrong()
     {
         Outcome? where = outcomes.FirstOrDefault(outcome => outcome.Wrong.Count > 0);
-        string answer = where == Planned ? "Execution nodes do, even if all goes as planned."
+        string runs = Words.Count(Planned.Runs.Count, "run");
+        string answer = where == Planned
+            ? "Yes, even if all goes as planned: execution nodes diverged in "
+                + FormattableString.Invariant($"{Planned.Runs.Count(run => Outcome.WrongOf(run).Any())} of {runs}.")
             : Planned.Misjudged == 0 ? "No, if all goes as planned."
-            : FormattableString.Invariant($"Execution nodes do not, if all goes as planned. In {Planned.Misjudged} of ")
-                + $"{Words.Count(Planned.Runs.Count, "simulation")} a verification node judged a block by the rules of "
-                + "the other version. That does no harm as long as another one of the block's three judges it rightly.";
-        return new SheetPart("Does a node come to a wrong result?", answer)
+            : FormattableString.Invariant($"No execution node, if all goes as planned. In {Planned.Misjudged} of ")
+                + $"{runs} a verification node checked a chunk under the other version's rules and got an incorrect "
+                + "result. That is harmless while another of the chunk's three verifiers approves it.";
+        return new SheetPart("Does a node diverge?", answer)
         {
             Points = where is null ? [] : [(where == Planned ? "As planned" : where.Rehearsal.If, Story(where))],
             IsSimulated = true,
@@ -166,33 +188,33 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         double blocks = Median.Of([.. each.Select(starts => starts.SelectMany(start => start.Wrong)
             .Sum(wrong => wrong.Last - wrong.First + 1.0))], "")!.Value;
         string story = nodes.Length == 1
-            ? FormattableString.Invariant($"{nodes[0]} comes to {blocks:0} wrong blocks. ")
-            : FormattableString.Invariant($"{Words.Nodes(nodes)} come to {blocks:0} wrong blocks each in the median. ");
+            ? FormattableString.Invariant($"{nodes[0]} executes {blocks:0} blocks incorrectly. ")
+            : Words.Nodes(nodes)
+                + FormattableString.Invariant($" each execute {blocks:0} blocks incorrectly (median). ");
         ProcessStart[] found = [.. outcome.Wrong.Where(start => start.By != Detector.Nobody)];
-        if (found.Length == 0) return story + "Nobody notices.";
+        if (found.Length == 0) return story + "It is not detected.";
         string who = string.Join(" or ", found.Select(start => NameOf(start.By)).Distinct(StringComparer.Ordinal));
         double[] delays = [.. each.Where(starts => starts.Any(start => start.By != Detector.Nobody)).Select(starts =>
             starts.Where(start => start.By != Detector.Nobody).Min(start => start.DetectedAtSeconds)
                 - starts.Min(start => start.ManifestAtSeconds))];
-        return $"{story}First to notice, after {Words.Time(Median.Of(delays, "s")!.Value)}: {who}.";
+        return $"{story}First detected after {Words.Time(Median.Of(delays, "s")!.Value)}, by {who}.";
     }
 
     private static string NameOf(Detector by) => by switch
     {
         Detector.Nobody => "nobody",
-        Detector.Checker or Detector.StateMismatch => "the node itself, which ends",
-        Detector.ChunkFault => "verification nodes, in their logs only",
-        Detector.Suppressor => "consensus nodes, which end",
+        Detector.Checker or Detector.StateMismatch => "the node itself (it exits)",
+        Detector.ChunkFault => "verification nodes (in their logs only)",
+        Detector.Suppressor => "consensus nodes (they exit)",
         _ => throw new InvalidOperationException($"{by} has no words"),
     };
 
     /// <summary>What runs show that have minutes in place of days: how conditions compare, and no more.</summary>
     private SheetPart Packed() => Hangs() with
     {
-        Question = $"What do simulations of {Words.Time(order.Rehearsed.Window)} show?",
-        Answer = $"They pack {Words.Time(order.Window)} into {Words.Time(order.Rehearsed.Window)}. Compare the rows "
-            + $"with each other: how long something pauses in {Words.Time(order.Window)}, and what happens rarely, "
-            + "they cannot tell.",
+        Question = $"What do runs of {Words.Time(order.Rehearsed.Window)} show?",
+        Answer = $"They compress {Words.Time(order.Window)} into {Words.Time(order.Rehearsed.Window)}. Use them only "
+            + "to compare the rows: they predict neither the real delays nor rare events.",
     };
 
     /// <summary>The condition that changes the answer most, and all that were tried.</summary>
@@ -203,20 +225,20 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         Outcome late = others.MaxBy(other => (!Normal(other).IsOver, Normal(other).Seconds))!;
         List<string> turns = [];
         if (Share(stuck) > Share(Planned))
-            turns.Add($"{stuck.Rehearsal.If}, blocks or seals stop for good in "
-                + FormattableString.Invariant($"{stuck.Stuck} of {Words.Count(stuck.Runs.Count, "simulation")}."));
+            turns.Add($"{stuck.Rehearsal.If}, finalization or sealing halts in "
+                + FormattableString.Invariant($"{stuck.Stuck} of {Words.Count(stuck.Runs.Count, "run")}."));
         if ((late != stuck || turns.Count == 0) && IsLonger(Normal(late), Normal(Planned)))
             turns.Add($"{late.Rehearsal.If}, " + (Normal(late).IsOver
-                ? $"all is as usual after {late.HalfText(DivergenceMetrics.NormalAfter)}, in place of "
+                ? $"the network is back to normal after {late.HalfText(DivergenceMetrics.NormalAfter)} instead of "
                     + $"{Planned.HalfText(DivergenceMetrics.NormalAfter)}."
-                : "not all is as usual when the simulation ends."));
+                : "the network is not back to normal when the runs end."));
         return new SheetPart("What would change these answers?",
-            turns.Count == 0 ? "None of the things that we tried." : string.Join(" ", turns))
+            turns.Count == 0 ? "None of the simulated variants." : string.Join(" ", turns))
         {
             Table =
             [
-                ["", "Stopped for good", "Execution is late for", "All is as usual after",
-                    "Execution nodes with a wrong result"],
+                ["Variant", "Runs that halted", "Execution delayed for (median)", "Back to normal after (median)",
+                    "Execution nodes that diverged in any run"],
                 .. outcomes.Select(IReadOnlyList<string> (outcome) =>
                 [
                     outcome == Planned ? "As planned" : outcome.Rehearsal.If,
@@ -240,7 +262,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     private static bool IsLonger((bool IsOver, double Seconds) one, (bool IsOver, double Seconds) other) =>
         one.IsOver == other.IsOver ? one.Seconds > other.Seconds + Layer.Tolerance.TotalSeconds : other.IsOver;
 
-    private SheetPart Check() => new("What to check before the day?", "") { Points = checks.All };
+    private SheetPart Check() => new("What to check beforehand?", "") { Points = checks.All };
 
     private static string Date(DateTime at) => at.ToString("yyyy-MM-dd HH:mm 'UTC'", CultureInfo.InvariantCulture);
 }
@@ -263,28 +285,27 @@ public sealed class FirstAnswer(Outcome planned, bool isStop, string? certain)
         isStop ? pauses.Length > 0
             ? $"Yes, as planned: no new blocks for about {Words.Time(Median.Of(pauses, "s")!.Value)}."
             : "Yes, as planned."
-        : planned.Halted > 0 ? "It may, and not come back by itself."
-        : planned.Unsealed > 0 ? "New blocks go on, but results may stop being confirmed (sealed)."
-        : pauses.Length == n ? "Yes, for a while."
-        : pauses.Length > 0 ? "It may, for a while."
+        : planned.Halted > 0 ? "Possibly, and without recovering."
+        : planned.Unsealed > 0 ? "Finalization stays live, but sealing may halt."
+        : pauses.Length == n ? "Yes, temporarily."
+        : pauses.Length > 0 ? "Possibly, but only temporarily."
         : "No, if all goes as planned.";
 
     private string Paused() => pauses.Length == 0 || isStop ? ""
         : pauses.Length == n
-            ? $"New blocks stop for {Words.Time(Median.Of(pauses, "s")!.Value)}, and come back by themselves."
-            : $"{In(pauses.Length)} new blocks stopped for up to {Words.Time(pauses[^1])}, and came back by "
-                + "themselves.";
+            ? $"Finalization stalls for {Words.Time(Median.Of(pauses, "s")!.Value)} (median), then resumes."
+            : $"{In(pauses.Length)} finalization stalled for up to {Words.Time(pauses[^1])}, then resumed.";
 
     private string Halted() => planned.Halted == 0 ? ""
-        : $"{In(planned.Halted)} new blocks stopped, and were not back at the end.";
+        : $"{In(planned.Halted)} finalization halted and had not resumed by the end.";
 
     private string Unsealed() => planned.Unsealed == 0 ? ""
-        : $"{In(planned.Unsealed)} sealing stopped, and was not back at the end.";
+        : $"{In(planned.Unsealed)} sealing halted and had not resumed by the end.";
 
     private string Never() => isStop || pauses.Length + planned.Halted > 0 ? ""
-        : $"New blocks never stopped in {Words.Count(n, "simulation")}, which cannot rule out rare halts.";
+        : $"Finalization never stalled in {Words.Count(n, "run")}; rare halts may have been missed.";
 
-    private string In(int runs) => FormattableString.Invariant($"In {runs} of {Words.Count(n, "simulation")}");
+    private string In(int runs) => FormattableString.Invariant($"In {runs} of {Words.Count(n, "run")}");
 }
 
 /// <summary>A cause, with the runs that stopped for good over it.</summary>
@@ -321,7 +342,8 @@ internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, 
             {
                 Name = Cause.Name,
                 Seed = run.Key.Seed,
-                If = (rehearsal.If.Length == 0 ? "If" : $"{rehearsal.If}, and") + " operators do as told about a halt",
+                If = (rehearsal.If.Length == 0 ? "If" : $"{rehearsal.If}, and")
+                    + " operators follow the recovery steps",
                 Recovery = steps,
                 Length = rehearsal.Length + Spare,
             }
@@ -335,19 +357,19 @@ internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, 
 
     private string Found()
     {
-        if (Stopped.Count == 0) return "In no simulation.";
+        if (Stopped.Count == 0) return "In no run.";
         string[] when = [.. Stopped.GroupBy(one => one.Rehearsal.If, StringComparer.Ordinal).Select(alike =>
-            $"{Words.Count(alike.Count(), "simulation")} "
+            $"{Words.Count(alike.Count(), "run")} "
                 + (alike.Key.Length == 0 ? "as planned" : $"{char.ToLowerInvariant(alike.Key[0])}{alike.Key[1..]}"))];
-        return $"In {string.Join("; in ", when)}. The first time it was "
+        return $"In {string.Join("; in ", when)}. Nodes involved in the first: "
             + $"{Words.Nodes(Cause.Guilty(Stopped[0].Run).Select(start => start.Node))}.";
     }
 
     private static string Tried(Outcome? trial) => trial switch
     {
         null => "",
-        { Stuck: 0 } => $"Tried there: results were sealed as usual "
+        { Stuck: 0 } => "With these steps, sealing was back to normal "
             + $"{trial.HalfText(DivergenceMetrics.SealingNormalAfter)} after the halt began.",
-        _ => "Tried there: it did not come back within 25 min.",
+        _ => "With these steps, the network did not recover within 25 min.",
     };
 }

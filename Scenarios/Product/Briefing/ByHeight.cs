@@ -1,10 +1,12 @@
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
 using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Briefing;
 
-/// <summary>A height-coordinated update: execution nodes stop at a height and go on with the new version.</summary>
+/// <summary>A height-coordinated upgrade (HCU): execution nodes stop at a height and resume with the new version.
+/// </summary>
 /// <remarks>Verification nodes are changed by hand, as in flow-go: half of them before the height, so that on either
 /// side of it few chunks find no verifier with the right software.</remarks>
 public sealed class ByHeight() : Playbook("hcu", "the height")
@@ -18,25 +20,32 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
     /// </summary>
     private static readonly SimDuration Frozen = SimDuration.FromSeconds(900);
 
+    /// <summary>When the first revert is in a simulation.</summary>
+    private static readonly SimDuration Now = SimDuration.FromSeconds(10);
+
+    /// <summary>From one batch of reverts to the next.</summary>
+    private static readonly SimDuration Slot = SimDuration.FromSeconds(300);
+
     public override IReadOnlyList<string> Assumed =>
     [
-        "Assumed: a script starts a stopped execution node again with the new version, and a ledger service keeps its "
-            + "state. So it was at mainnet's four updates since February 2026: execution was away for 8 s each time.",
-        "Assumed: the new rules change the result of one chunk in 10,000. A chunk is a part of a block.",
+        "Assumed: a script restarts a stopped execution node with the new version, and a ledger service keeps its "
+            + "state. Mainnet's four HCUs since February 2026 worked this way, and paused execution for 8 s each.",
+        "Assumed: the new rules change the result of 1 chunk in 10,000.",
     ];
 
-    public override string WithManyExecutionNodes => "Start none with the new version before the height.";
+    public override string WithManyExecutionNodes => "Start none of them with the new version before the height.";
 
     public override string Told(BriefOrder order) =>
-        "Execution nodes stop by themselves at "
-        + (order.Height is { } height ? FormattableString.Invariant($"height {height}") : "a height that is announced")
-        + $", and go on with {order.Inventory.To}. Consensus and collection nodes have nothing to do.";
+        "Execution nodes stop automatically at "
+        + (order.Height is { } height ? FormattableString.Invariant($"height {height}") : "the announced height")
+        + $", and resume with {order.Inventory.To}. Consensus and collection nodes need no action.";
 
     public override IReadOnlyList<Role> Needed => [Role.Execution, Role.Verification];
 
     public override double ChunksRefused => Sensitivity;
 
-    public override SimDuration MomentIn(BriefOrder order) => Start + Half(order);
+    public override SimDuration MomentIn(BriefOrder order) =>
+        SimDuration.Max(Start + Half(order), Now - PlanFor(order).Steps[0].From);
 
     public override IReadOnlyList<Duty> Duties(BriefOrder order) =>
     [
@@ -45,56 +54,123 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
         new Duty(Role.Access, SimDuration.Zero, Half(order)),
     ];
 
+    internal override Playbook For(Inventory inventory) =>
+        PreviousOf(inventory, Role.Execution, Role.Verification) is null && !inventory.IsDowngrade
+            ? new AfterHeight()
+            : this;
+
+    /// <remarks>Nothing stops an execution node that is too new for a block, so each of those reverts first. Two stay
+    /// online meanwhile where possible, as a seal needs two receipts.</remarks>
+    internal override UpgradePlan PlanFor(BriefOrder order)
+    {
+        Inventory inventory = order.Inventory;
+        if (inventory.IsDowngrade && PreviousOf(inventory, Role.Execution) is null)
+            throw new ScenarioException($"{inventory.File}: {inventory.To} is a downgrade from {inventory.Replaced}, "
+                + "and a version boundary stops only nodes that are too old; use --strategy rolling or spork");
+        SemanticVersion previous = PreviousOf(inventory, Role.Execution, Role.Verification) ?? inventory.Usual;
+        NodeSpec[] executors = [.. inventory.Of(Role.Execution)];
+        NodeSpec[][] batches = [.. executors.Except(inventory.Older)
+            .Chunk(Math.Max(1, executors.Count(node => node.Weight > 0) - 2))];
+        SimDuration first = SimDuration.Zero - Half(order) - Slot.Times(batches.Length, 1);
+        return new UpgradePlan(inventory, previous,
+        [
+            .. batches.Select((batch, i) =>
+                new PlanStep(StepKind.Revert, batch, previous, first + Slot.Times(i, 1), first + Slot.Times(i, 1))),
+            new PlanStep(StepKind.AtHeight, executors, inventory.To, SimDuration.Zero, SimDuration.Zero),
+            .. base.PlanFor(order).Steps,
+        ])
+        {
+            Boundary = BoundaryOf(inventory, previous),
+        };
+    }
+
+    /// <summary>The most common outdated version in the first of some roles that has one. Other roles skip HCUs, so
+    /// their versions may be too old to execute today's blocks.</summary>
+    private static SemanticVersion? PreviousOf(Inventory inventory, params Role[] roles) => roles
+        .Select(role => Inventory.MostCommon(inventory.Older.Intersect(inventory.Of(role)).Select(inventory.Current)))
+        .FirstOrDefault(version => version is not null);
+
+    /// <summary>A minimum version that stops every execution node's old build and admits its new one, flavour
+    /// included. Access nodes compare their version with it too, so it admits theirs if it can.</summary>
+    private static SemanticVersion BoundaryOf(Inventory inventory, SemanticVersion previous)
+    {
+        NodeSpec[] executors = [.. inventory.Of(Role.Execution)];
+        SemanticVersion newestOld = executors.SelectMany(IEnumerable<SemanticVersion> (node) =>
+        {
+            SemanticVersion before = inventory.Current(node) is var own && own.CompareTo(inventory.To) < 0
+                ? own
+                : previous;
+            return [before, NodeImage.Reported(before, inventory.FlavourOf(node))];
+        }).Max()!;
+        SemanticVersion needed = OldestNew(executors), wide = OldestNew([.. executors, .. inventory.Of(Role.Access)]);
+        return wide.CompareTo(newestOld) > 0 ? wide
+            : needed.CompareTo(newestOld) > 0 ? needed
+            : throw new ScenarioException($"{inventory.File}: no version boundary stops {newestOld} and admits "
+                + $"{needed}, because flow-go compares a build suffix as a pre-release; upgrade to a higher patch "
+                + "version");
+
+        SemanticVersion OldestNew(NodeSpec[] nodes) => nodes
+            .Select(node => NodeImage.Reported(inventory.To, inventory.FlavourOf(node))).Prepend(inventory.To).Min()!;
+    }
+
     public override IReadOnlyList<Chore> Day(BriefOrder order)
     {
-        (SemanticVersion old, SemanticVersion to) = (order.Inventory.Usual, order.Inventory.To);
+        IReadOnlyList<PlanStep> steps = PlanFor(order).Steps;
         string height = order.Height is { } known ? FormattableString.Invariant($"height {known}") : "the height";
-        string restart = $"Restart with {to}.";
-        return
-        [
-            new Chore("Execution nodes", [Role.Execution],
-                $"Keep {old} until the node stops at the height, also if it restarts before. Only then start {to}.",
-                $"At {height}{(order.At is null ? "" : $", expected {order.Clock.Text(SimDuration.Zero)}")}",
-                $"It executes blocks beyond {height}"),
-            new Chore("Verification nodes", [Role.Verification], restart,
-                Sentence(order.Clock.Text(SimDuration.Zero - Half(order), Half(order))), "It approves results again"),
-            new Chore("Access nodes", [Role.Access], restart,
-                Sentence(order.Clock.Text(SimDuration.Zero, Half(order))), "It answers calls about new blocks"),
-        ];
+        string old = steps[0].Kind == StepKind.Revert ? "the old version" : "the current version";
+        return [.. steps.Select((step, i) => (step.Kind, step.Roles[0]) switch
+        {
+            (StepKind.Revert, _) => Chore.Of(step,
+                "Execution nodes to revert"
+                    + (steps[1].Kind == StepKind.Revert ? FormattableString.Invariant($", batch {i + 1}") : ""),
+                $"Restart with {step.Version}.",
+                (i == 0 ? "Now" : $"{Words.Time(Slot)} after the previous batch")
+                    + $", at the latest {order.Clock.Text(step.From)}", "The node executes new blocks"),
+            (StepKind.AtHeight, _) => Chore.Of(step, "Execution nodes",
+                $"Keep {old}, also across restarts, until the node stops at the height. Then start {step.Version}.",
+                $"At {height}{(order.At is null ? "" : $", expected {order.Clock.Text(step.From)}")}",
+                $"The node executes blocks beyond {height}"),
+            (_, var role) => Chore.Of(step, $"{Sentence(NodesFormat.NameOf(role))} nodes",
+                $"Restart with {step.Version}.", Sentence(order.Clock.Text(step.From, step.Until)),
+                role == Role.Access ? "The node serves new blocks" : "The node sends result approvals"),
+        })];
     }
 
     public override string CallOff(BriefOrder order) =>
-        $"Until {order.Clock.Time(SimDuration.Zero - Frozen)}, if results are not being sealed or fewer than two "
-            + $"execution nodes are ready. Whoever has {order.Inventory.To} then goes back to {order.Inventory.Usual}. "
-            + "Later the height cannot be moved.";
+        $"Until {order.Clock.Time(SimDuration.Zero - Frozen)}, if sealing has stalled or fewer than two execution "
+            + $"nodes are ready. Upgraded nodes then return to {PlanFor(order).Previous}. After that the boundary is "
+            + "frozen.";
 
     public override string InsteadOfFaulty(BriefOrder order) =>
-        $"Wait for a version without the fault: {order.Inventory.Usual} does not go beyond the height.";
+        $"Wait for a fixed release: {PlanFor(order).Previous} cannot execute beyond the height.";
 
     public override IReadOnlyList<Rehearsal> Rehearsals(BriefOrder order)
     {
+        UpgradePlan plan = PlanFor(order);
         SimDuration height = MomentIn(order);
         string image = Rehearsal.ImageOf(order.Inventory.To);
-        PlannedChange change = ChangeOf(order, height, Sensitivity);
+        PlannedChange change = ChangeOf(order, height, Sensitivity) with { Version = plan.Boundary!.ToString() };
         Rehearsal planned = Planned(StrategySetup.Hcu, change) with
         {
-            Rollouts = Rollouts(order, height),
+            Rollouts = plan.Rollouts(height),
+            // A node ignores a release that is older than the last rollout that it followed.
+            ReleaseAt = plan.Nodes(StepKind.Revert).Any() ? height - Half(order) : SimDuration.Zero,
             Operators = "{ swap-delay: 0s }",
-            Length = height + Half(order) + Rest,
+            Length = height + Half(order) + plan.Overrun + Rest,
         };
         IGrouping<string, NodeSpec> largest = order.Inventory.Of(Role.Execution)
             .GroupBy(node => node.Operator, StringComparer.Ordinal).OrderByDescending(own => own.Count())
             .ThenBy(own => own.Key, StringComparer.Ordinal).First();
         return
         [
-            planned with { Choice = "If a script starts execution nodes again" },
+            planned with { Choice = "If a script restarts the execution nodes" },
             planned with
             {
                 // What the pauses booked until 2026-02-13 come to: hcu-backtest in VALIDATION.md.
                 Name = "by-hand", Operators = "{ swap-delay: { lognormal: { median: 13m, sigma: 0.6 } } }",
                 Length = planned.Length + Rest + Rest + Rest,
-                If = "If execution nodes are started by hand and load their state, as until February 2026",
-                Choice = "If operators start them by hand and they load their state",
+                If = "If execution nodes are restarted manually and load their state, as until February 2026",
+                Choice = "If they are restarted manually and load their state",
             },
             .. WithoutThoseBehind(order, planned, height),
             planned with
@@ -105,16 +181,16 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
             planned with
             {
                 Name = "too-early",
-                Mistakes = $"{{ act: swap, of: {Rehearsal.Named(largest)}, at: {Rehearsal.Text(Start)}, "
+                Mistakes = $"{{ act: swap, of: {Rehearsal.Named(largest)}, at: {Rehearsal.Text(height - Half(order))}, "
                     + $"image: {image} }}",
-                If = $"If {largest.Key} changes its execution nodes {Words.Time(Half(order))} too early",
+                If = $"If {largest.Key} upgrades its execution nodes {Words.Time(Half(order))} too early",
             },
             planned with
             {
                 // What is never sealed makes each further minute dearer to simulate.
                 Length = height + Rest,
                 Name = "bug", New = planned.New + ", bugs: [ { name: slip, chance: 0.002, effect: random-result } ]",
-                If = "If the new version has a bug, and one chunk in 500 comes out differently on every node",
+                If = $"If {order.Inventory.To} has a bug, and executes 1 chunk in 500 non-deterministically",
             },
         ];
     }
@@ -130,8 +206,8 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
             Name = "left-behind",
             New = StrategySetup.Hcu.NewImage(ChangeOf(order, height, 0.01)),
             Rollouts = Rollouts(order, height, behind),
-            If = $"If {Words.Nodes(behind)} {(behind.Length == 1 ? "misses" : "miss")} this change too, and the new "
-                + "rules change one chunk in 100",
+            If = $"If {Words.Nodes(behind)} {(behind.Length == 1 ? "misses" : "miss")} this upgrade too, and the new "
+                + "rules change 1 chunk in 100",
         };
     }
 

@@ -10,25 +10,25 @@ namespace FlowSim.Scenarios.Briefing;
 /// <param name="name">Names the scenario in which its remedy is tried.</param>
 public abstract class Cause(string name)
 {
-    private const string CheckAgain = "check again";
+    private const string CheckAgain = "re-verify";
     private const string CleanUp = "clean up";
 
     /// <summary>How a remedy ends if nodes refused something right.</summary>
-    protected const string ThenCheck = $"Then they {CheckAgain}.";
+    protected const string ThenCheck = $"Then they {CheckAgain} (see below).";
 
     /// <summary>How a remedy ends if nodes executed something wrongly.</summary>
-    protected const string ThenClean = $"Then {CleanUp}.";
+    protected const string ThenClean = $"Then {CleanUp} (see below).";
 
     /// <summary>What these words mean.</summary>
     /// <remarks>flow-go has no command by which a verification node looks at a chunk twice. Each step of cleaning up
     /// undoes what the one before leaves behind; in another order the network halts again.</remarks>
     public static IReadOnlyList<(string Name, string Text)> Terms { get; } =
     [
-        ("To " + CheckAgain, "Start the verification node from a backup of before the halt. It looks at no block twice "
-            + "by itself."),
-        ("To " + CleanUp, "Keep to this order, and wait until each step is done everywhere. 1: execution nodes with a "
-            + $"wrong state roll back to the last seal, and execute again. 2: verification nodes {CheckAgain}. 3: "
-            + "consensus nodes remove the execution fork that they have on record, and restart."),
+        ("To " + CheckAgain, "Start the verification node from a backup taken before the halt. It never verifies a "
+            + "block twice on its own."),
+        ("To " + CleanUp, "Finish each step on all nodes before the next. 1: Diverged execution nodes roll back to the "
+            + $"last sealed block and re-execute. 2: Verification nodes {CheckAgain}. 3: Consensus nodes remove their "
+            + "stored execution fork evidence and restart."),
     ];
 
     /// <summary>All of them, what is worst first. Of two that fit a run the first is its cause.</summary>
@@ -76,16 +76,16 @@ internal sealed class EarlyExecution() : Cause("early-execution")
     public override IReadOnlyList<ProcessStart> Guilty(Measurement run) =>
         [.. run.Starts.Where(start => start is { IsManifest: true, IsExposed: true, Role: Role.Execution })];
 
-    public override string Seen(BriefOrder order) => $"Execution nodes that had {order.Inventory.To} before the height "
-        + "come to other results than the rest, or end again and again.";
+    public override string Seen(BriefOrder order) => $"Execution nodes that ran {order.Inventory.To} before the height "
+        + "have diverged from the rest, or crash repeatedly.";
 
-    public override string Remedy(BriefOrder order) => $"These nodes go back to {order.Inventory.Usual}. {ThenClean} "
-        + $"Each gets {order.Inventory.To} once it has stopped at the height.";
+    public override string Remedy(BriefOrder order) => $"Revert these nodes to {order.Plan.Previous}. {ThenClean} "
+        + $"Start each with {order.Inventory.To} once it has stopped at the height.";
 
     public override string? Steps(BriefOrder order, Measurement run)
     {
         IReadOnlyList<ProcessStart> early = Guilty(run);
-        return $"{Install(order.Inventory.Usual, early)}, {CleaningUp}, {Install(order.Inventory.To, early, "10m")}";
+        return $"{Install(order.Plan.Previous, early)}, {CleaningUp}, {Install(order.Inventory.To, early, "10m")}";
     }
 }
 
@@ -101,13 +101,13 @@ internal sealed class FaultyVersion() : Cause("faulty-version")
     ];
 
     public override string Seen(BriefOrder order) =>
-        "Execution nodes come to different results, and each runs the version that it should.";
+        "Execution nodes report different results, although each runs the correct version.";
 
     public override string Remedy(BriefOrder order) =>
-        $"The new version has a fault. {order.Playbook.InsteadOfFaulty(order)} {ThenClean}";
+        $"{order.Inventory.To} has a bug. {order.Playbook.InsteadOfFaulty(order)} {ThenClean}";
 
     public override string? Steps(BriefOrder order, Measurement run) => order.Playbook.IsOldSound
-        ? $"{{ act: install, image: {Rehearsal.ImageOf(order.Inventory.Usual)} }}, {CleaningUp}"
+        ? $"{{ act: install, image: {Rehearsal.ImageOf(order.Plan.Previous)} }}, {CleaningUp}"
         : null;
 }
 
@@ -129,19 +129,18 @@ internal sealed class RefusingVerifiers() : Cause("refusing-verifiers")
     }
 
     public override string Seen(BriefOrder order) =>
-        "Execution nodes come to the same results. Verification nodes report a faulty chunk, and results are no longer "
-            + "sealed.";
+        "Execution nodes agree, but verification nodes report a chunk fault, and sealing has stalled.";
 
     public override string Remedy(BriefOrder order) =>
-        $"The new version is sound: nobody replaces it. The verification nodes that report the chunk install the "
-            + $"version of its block, which is {order.Inventory.To} from the height on and {order.Inventory.Usual} "
-            + $"before. {ThenCheck}";
+        "Do not roll back the upgrade. The verification nodes that report the fault install the version for that "
+            + $"block: {order.Inventory.To} from the height on, {order.Plan.Previous} before it. {ThenCheck}";
 
     public override string? Steps(BriefOrder order, Measurement run)
     {
         IReadOnlyList<ProcessStart> guilty = Guilty(run);
-        bool isBeforeHeight = guilty[0].Image.Equals(Rehearsal.ImageOf(order.Inventory.To), StringComparison.Ordinal);
-        SemanticVersion right = isBeforeHeight ? order.Inventory.Usual : order.Inventory.To;
+        bool isBeforeHeight = order.Inventory.Newer.Select(one => one.Version).Append(order.Inventory.To)
+            .Select(Rehearsal.ImageOf).Contains(guilty[0].Image, StringComparer.Ordinal);
+        SemanticVersion right = isBeforeHeight ? order.Plan.Previous : order.Inventory.To;
         return $"{Install(right, guilty)}, {{ act: verify-again, of: {Named(guilty)} }}";
     }
 }
@@ -158,9 +157,9 @@ internal sealed class OutdatedNodes() : Cause("outdated-nodes")
     ];
 
     public override string Seen(BriefOrder order) =>
-        "Nodes that stopped by themselves, as their version is too old, are still off.";
+        "Nodes that stopped because their version is too old are still offline.";
 
-    public override string Remedy(BriefOrder order) => $"Their operators start them with {order.Inventory.To}.";
+    public override string Remedy(BriefOrder order) => $"Start them with {order.Inventory.To}.";
 
     public override string? Steps(BriefOrder order, Measurement run) => Install(order.Inventory.To, Guilty(run));
 }

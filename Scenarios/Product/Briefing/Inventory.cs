@@ -1,5 +1,5 @@
+using System.Text.RegularExpressions;
 using FlowSim.Scenarios.Format;
-using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Upgrades;
 
@@ -8,25 +8,58 @@ namespace FlowSim.Scenarios.Briefing;
 /// <summary>The nodes that are to be upgraded, with what each runs today.</summary>
 /// <param name="File">The list as its user wrote its name.</param>
 /// <param name="Nodes">The nodes, by name.</param>
-/// <param name="Versions">What each runs.</param>
+/// <param name="Versions">What each runs, but at most <paramref name="To"/>; see <see cref="Newer"/>.</param>
 /// <param name="To">What they are to run.</param>
 public sealed record Inventory(
     string File, IReadOnlyList<NodeSpec> Nodes, IReadOnlyList<SemanticVersion> Versions, SemanticVersion To)
 {
-    /// <summary>Nodes with a newer version than is asked for, each with it. They count as having what they are to run.
-    /// </summary>
+    /// <summary>Nodes with a newer version than the target, each with that version.</summary>
     public IReadOnlyList<(NodeSpec Node, SemanticVersion Version)> Newer { get; init; } = [];
 
-    /// <summary>Whether nobody has anything left to change.</summary>
+    /// <summary>The build suffix of each node that has one, such as <c>-arm</c>, by node name.</summary>
+    internal IReadOnlyDictionary<string, string> Flavours { get; init; } =
+        new Dictionary<string, string>(StringComparer.Ordinal);
+
+    /// <summary>Whether no node is older than the target.</summary>
     public bool IsDone => Versions.All(version => version.CompareTo(To) == 0);
 
-    /// <summary>What most nodes run of those that are still to be changed.</summary>
-    public SemanticVersion Usual => Versions.Where(version => version.CompareTo(To) < 0)
-        .GroupBy(version => version.ToString(), StringComparer.Ordinal).OrderByDescending(same => same.Count())
-        .ThenBy(same => same.Key, StringComparer.Ordinal).First().First();
+    /// <summary>Whether the target is a step back: it is older than what most nodes run, or no node is older than it.
+    /// </summary>
+    internal bool IsDowngrade => Newer.Count > 0 && (IsDone || 2 * Newer.Count > Nodes.Count);
+
+    /// <summary>The most common version among the nodes that are older than the target; without any, among those that
+    /// are newer.</summary>
+    public SemanticVersion Usual =>
+        MostCommon(Versions.Where(version => version.CompareTo(To) < 0)) ?? MostCommon(Newer.Select(one => one.Version))
+            ?? To;
+
+    /// <summary>The version that the target replaces on most nodes.</summary>
+    internal SemanticVersion Replaced => IsDowngrade ? MostCommon(Newer.Select(one => one.Version))! : Usual;
+
+    /// <summary>The nodes that are older than the target.</summary>
+    internal IEnumerable<NodeSpec> Older => Nodes.Where((_, i) => Versions[i].CompareTo(To) < 0);
 
     /// <summary>The nodes that missed the last change.</summary>
-    public IEnumerable<NodeSpec> LeftBehind => Nodes.Where((_, i) => Versions[i].CompareTo(Usual) < 0);
+    public IEnumerable<NodeSpec> LeftBehind
+    {
+        get
+        {
+            SemanticVersion usual = Usual;
+            return IsDone ? [] : Nodes.Where((_, i) => Versions[i].CompareTo(usual) < 0);
+        }
+    }
+
+    /// <summary>The version that a node runs today.</summary>
+    internal SemanticVersion Current(NodeSpec node) => Newer.FirstOrDefault(one => one.Node == node).Version
+        ?? Versions[Nodes.TakeWhile(other => other != node).Count()];
+
+    /// <summary>A node's build suffix; empty for the default build.</summary>
+    internal string FlavourOf(NodeSpec node) => Flavours.GetValueOrDefault(node.Name, "");
+
+    /// <summary>The most common of some versions, the newest of several; null of none.</summary>
+    internal static SemanticVersion? MostCommon(IEnumerable<SemanticVersion> versions) => versions
+        .GroupBy(version => version.ToString(), StringComparer.Ordinal).OrderByDescending(same => same.Count())
+        .ThenByDescending(same => same.First()).FirstOrDefault()?.First();
 
     /// <summary>All nodes of a role.</summary>
     public IEnumerable<NodeSpec> Of(Role role) => Nodes.Where(node => node.Role == role);
@@ -42,81 +75,73 @@ public sealed record Inventory(
     /// <exception cref="ScenarioException">It has a mistake.</exception>
     public static Inventory Read(string path, string to, RttMatrix? regions = null)
     {
-        SemanticVersion target = ImageFormat.VersionIn(to)
-            ?? throw new ScenarioException($"--to: '{to}' is not a version such as 0.50.0");
-        InputFile file = InputFile.Read(path, path, problem => new ScenarioException(problem));
+        var wanted = NodeImage.Parse(to);
+        SemanticVersion target = wanted.Version ?? throw new ScenarioException(wanted.Digest is null
+            ? $"--to: '{to}' is not a version such as 0.50.0"
+            : "--to: an image digest does not name a version; add the tag, as in execution:v0.50.0@sha256:...");
+        InputFile file = InputFile.Read(path, path, problem => new ScenarioException(System.IO.File.Exists(path)
+            ? problem
+            : $"{problem}; list your nodes in a CSV file with the header id,role,weight,region,operator,version"));
         IReadOnlyList<ListedNode> listed =
             [.. NodeList.Read(file).Nodes.OrderBy(one => one.Id.Text, StringComparer.Ordinal)];
         Place start = new(path, 1, 1);
         if (listed[0].Version is null)
-            throw start.Error("the list lacks the column 'version': what each node runs today, as in 0.49.0");
+            throw start.Error("the column 'version' is missing; add each node's current version, as in 0.49.0");
         if (listed.FirstOrDefault(one => one.Operator.Text.Length == 0) is { } unowned)
             throw unowned.Operator.At.Error($"{unowned.Id.Text} has no operator; write who runs it");
-        SemanticVersion[] versions = [.. listed.Select(one => VersionIn(one.Version!))];
-        if (versions.All(version => version.CompareTo(target) > 0))
-            throw start.Error($"all nodes run newer versions than {target}; name the newest with --to");
+        NodeImage[] images = ImagesOf([.. listed.Select(one => one.Version!)], wanted);
+        SemanticVersion[] versions = [.. images.Select(image => image.Version!)];
         RttMatrix matrix = regions ?? RttMatrix.Aws;
         NodeSpec[] nodes = [.. listed.Select(one => new NodeSpec(one.Id.Text, one.Role, one.Weight,
             one.Region is null ? 0 : matrix.IndexOf(one.Region), one.Operator.Text))];
         Inventory inventory = new(path, nodes,
-            [.. versions.Select(version => version.CompareTo(target) > 0 ? target : version)], target)
+            [.. versions.Select(version => version.CompareTo(target) >= 0 ? target : version)], target)
         {
             Newer = [.. nodes.Zip(versions).Where(one => one.Second.CompareTo(target) > 0)],
+            Flavours = nodes.Zip(images).Where(one => one.Second.Flavour.Length > 0)
+                .ToDictionary(one => one.First.Name, one => one.Second.Flavour, StringComparer.Ordinal),
         };
         foreach ((Role role, int least, string why) in (ReadOnlySpan<(Role, int, string)>)
             [
-                (Role.Consensus, 1, "they build blocks"), (Role.Collection, 1, "they take transactions"),
-                (Role.Execution, 2, "a seal needs receipts by two"), (Role.Verification, 3, "three check each chunk"),
-                (Role.Access, 1, "clients call one"),
+                (Role.Consensus, 1, "to build blocks"), (Role.Collection, 1, "to collect transactions"),
+                (Role.Execution, 2, "for the receipts of a seal"), (Role.Verification, 3, "to verify a chunk"),
+                (Role.Access, 1, "to serve clients"),
             ])
         {
             int count = inventory.Of(role).Count(node => node.Weight > 0);
             if (count < least)
-                throw start.Error(FormattableString.Invariant($"a network needs {least} {NodesFormat.NameOf(role)} ")
-                    + FormattableString.Invariant($"nodes or more, as {why}; the list has {count}"));
+                throw start.Error(FormattableString.Invariant($"a network needs at least {least} ")
+                    + $"{NodesFormat.NameOf(role)} node{(least == 1 ? "" : "s")} {why}; "
+                    + FormattableString.Invariant($"the list has {count}"));
         }
 
         return inventory;
     }
 
-    private static SemanticVersion VersionIn(YamlScalar cell) => ImageFormat.VersionIn(cell.Text)
-        ?? throw cell.At.Error(
-            $"'{cell.Text}' is not a version; write for instance 0.49.0, or an image such as execution:v0.49.0");
-}
-
-/// <summary>Who does what when: a column for nodes that are treated alike, and a row per operator.</summary>
-internal static class Duties
-{
-    /// <summary>Rows before the first operator's.</summary>
-    public const int Heads = 4;
-
-    /// <summary>The table.</summary>
-    public static IReadOnlyList<IReadOnlyList<string>> Of(BriefOrder order, Spares spares)
+    /// <summary>The image of each cell. A bare digest takes the tag that the same digest has elsewhere.</summary>
+    private static NodeImage[] ImagesOf(YamlScalar[] cells, NodeImage target)
     {
-        IReadOnlyList<Chore> chores = order.Playbook.Day(order);
-        HashSet<NodeSpec> done = [.. order.Inventory.On(order.Inventory.To)];
-        return
-        [
-            ["Operator", .. chores.Select(chore => chore.Nodes)],
-            ["Do this", .. chores.Select(chore => chore.What)],
-            [order.At is null ? "When" : "When (UTC)", .. chores.Select(chore => chore.When)],
-            ["It worked if", .. chores.Select(chore => chore.Worked)],
-            .. order.Inventory.Nodes.GroupBy(node => node.Operator, StringComparer.Ordinal)
-                .OrderBy(own => own.Key, StringComparer.OrdinalIgnoreCase)
-                .Select(IReadOnlyList<string> (own) => [own.Key, .. chores.Select(chore => Nodes(chore, own))])
-                .Where(row => row.Skip(1).Any(cell => cell.Length > 0)),
-        ];
+        NodeImage[] images = [.. cells.Select(cell => NodeImage.Parse(cell.Text))];
+        NodeImage[] tagged = [.. images.Prepend(target).Where(one => one is { Version: not null, Digest: not null })];
+        return [.. cells.Zip(images, Resolve)];
 
-        string Nodes(Chore chore, IEnumerable<NodeSpec> own) => string.Join("; ",
-            from role in chore.Roles
-            let nodes = own.Where(node => node.Role == role && !IsDone(node)).ToArray()
-            where nodes.Length > 0
-            select Words.Nodes(nodes) + (spares.Of(role) is > 0 and { } most && nodes.Length > most
-                ? FormattableString.Invariant($" (at most {most} off at a time)")
-                : ""));
-
-        // An execution node with the new version before a height has still something to do: to go back.
-        bool IsDone(NodeSpec node) => done.Contains(node)
-            && order.Playbook is not BySpork && !(order.Playbook is ByHeight && node.Role == Role.Execution);
+        NodeImage Resolve(YamlScalar cell, NodeImage image)
+        {
+            NodeImage? known = Array.Find(tagged, one => one.Digest!.Equals(image.Digest, StringComparison.Ordinal));
+            if (image.Version is null)
+                return known ?? throw cell.At.Error(image.Digest is null
+                    ? $"'{cell.Text}' is not a version; write for instance 0.49.0, or an image such as "
+                        + "execution:v0.49.0"
+                    : "an image digest does not name a version; add the tag, as in execution:v0.49.0@sha256:..., to "
+                        + "at least one node with this digest");
+            if (known is not null && known.Version!.CompareTo(image.Version) != 0)
+                throw cell.At.Error($"this image digest is tagged {image.Version} here and {known.Version} elsewhere; "
+                    + "the digest decides what runs, so correct one of the tags");
+            // Read as 49.0.0, it would turn an upgrade into a downgrade.
+            if (Regex.IsMatch(cell.Text.Trim(), @"\A0?[1-9][0-9]*\.(0[0-9]\.[0-9]+|[0-9]+\.0[0-9])\z"))
+                throw cell.At.Error($"'{cell.Text}' looks like a date or time made by a spreadsheet; format the column "
+                    + "as text, or write versions with a 'v', as in v0.49.0");
+            return image;
+        }
     }
 }

@@ -30,11 +30,14 @@ public sealed class LateNodes(BriefOrder order, int clusters)
     /// <summary>The table, and whether the view may be set now where a list says who has changed.</summary>
     public SheetPart Part => new(order.Playbook.HasDeadline
         ? MaySet
-        : "How many nodes may be late?", order.Playbook.HasDeadline ? Verdict : "")
+        : "How many nodes may miss the upgrade?", order.Playbook.HasDeadline ? Verdict : "")
     {
         Table =
         [
-            ["Role", "Nodes", .. order.Playbook.HasDeadline ? (string[])["Late today"] : [], "May be late", "One more"],
+            [
+                "Role", "Nodes", .. order.Playbook.HasDeadline ? (string[])["Outdated today"] : [],
+                "May be outdated", "With one more",
+            ],
             .. Roles.Select(role => (string[])
             [
                 Name(role), Counted(role, [.. Of(role)]),
@@ -57,10 +60,9 @@ public sealed class LateNodes(BriefOrder order, int clusters)
                 && (Missing(role) > 0 || TooHeavy(role) > 0))];
             if (wanting.Length == 0)
                 return Roles.Any(role => Late(role).Length > 0)
-                    ? "Yes. Who is late then stops there, and the others go on."
-                    : "Yes. Everybody has changed.";
-            bool isOne = wanting.Length == 1 && Missing(wanting[0]) == 1 && TooHeavy(wanting[0]) <= 0;
-            return $"No. First {Words.List([.. wanting.Select(Wanted)])} {(isOne ? "has" : "have")} to change.";
+                    ? "Yes. Outdated nodes stop at that view, and the network stays live."
+                    : "Yes. All nodes are upgraded.";
+            return $"No. First upgrade {Words.List([.. wanting.Select(Wanted)])}.";
         }
     }
 
@@ -98,12 +100,12 @@ public sealed class LateNodes(BriefOrder order, int clusters)
         int all = Of(role).Count();
         return role switch
         {
-            Role.Consensus => "No new blocks",
-            Role.Collection => clusters == 1 ? "New transactions wait" : "Transactions of a cluster may wait",
-            Role.Execution => "Nothing is sealed",
-            Role.Verification => "Sealing stops within "
+            Role.Consensus => "Finalization halts",
+            Role.Collection => clusters == 1 ? "No transactions are collected" : "A cluster may stall",
+            Role.Execution => "Sealing halts",
+            Role.Verification => "Sealing halts within "
                 + $"{Words.Time(SecondsToHalt(Math.Min(all, MayBeLate(role) + 1), all))} on average",
-            Role.Access => "Its clients have to call another one",
+            Role.Access => "Its clients must use another node",
             _ => throw new InvalidOperationException($"{role} has no words"),
         };
     }
@@ -136,7 +138,7 @@ public sealed class LateNodes(BriefOrder order, int clusters)
     private string Wanted(Role role) => TooHeavy(role) > 0
         ? (Missing(role) > 0 ? FormattableString.Invariant($"{Missing(role)} or more ") : "")
             + $"{NodesFormat.NameOf(role)} nodes with "
-            + FormattableString.Invariant($"a weight of {TooHeavy(role)} or more in all")
+            + FormattableString.Invariant($"a total weight of at least {TooHeavy(role)}")
         : FormattableString.Invariant($"{Missing(role)} more ")
             + $"{NodesFormat.NameOf(role)} node{(Missing(role) == 1 ? "" : "s")}";
 

@@ -28,28 +28,28 @@ public sealed class LongAnswer(BriefOrder order, Outcome planned, Preparations c
                 + $"{Words.Time(order.Window.TotalSeconds + Median.Of(after, "s")!.Value)}.";
     }
 
-    private string Stuck() => planned.Stuck == 0 ? "" : "It may, and not come back by itself: so it was in "
-        + FormattableString.Invariant($"{planned.Stuck} of {Words.Count(planned.Runs.Count, "simulation")} with ")
-        + $"{window} packed into {minutes}.";
+    private string Stuck() => planned.Stuck == 0 ? "" : "Possibly, and without recovering: that happened in "
+        + FormattableString.Invariant($"{planned.Stuck} of {Words.Count(planned.Runs.Count, "run")} with ")
+        + $"{window} compressed into {minutes}.";
 
     private string Calculated() => order.Playbook is ByHeight ? Sealed() : Final();
 
     private string Sealed()
     {
-        string chance = $"the chance of that in {window} is {Preparations.Percent(checks.Unsealed)}, if the new rules "
-            + FormattableString.Invariant($"change one chunk in {1 / ByHeight.Sensitivity:N0}.");
+        string chance = $"the probability in {window} is {Preparations.Percent(checks.Unsealed)}, if the new rules "
+            + FormattableString.Invariant($"change 1 chunk in {1 / ByHeight.Sensitivity:N0}.");
         return checks.Unsealed < Rare
-            ? $"{No}Results may stop being confirmed (sealed), but {chance}"
-            : $"Results {(checks.Unsealed > 0.5 ? "will probably" : "may")} stop being confirmed (sealed) until "
-                + $"somebody mends it: {chance} Give verification nodes less time.";
+            ? $"{No}Sealing could stall, but {chance}"
+            : $"Sealing {(checks.Unsealed > 0.5 ? "will probably" : "may")} stall until operators intervene: {chance} "
+                + "Shorten the window for verification nodes.";
     }
 
     private string Final() => checks.Unfinal < Rare
-        ? $"{No}The chance that too many consensus nodes restart at the same time is {Preparations.Percent(0)}, if "
-            + $"their operators spread the restarts over {window}."
-        : "New blocks may stop for some minutes at a time, whenever too many consensus nodes restart at once: the "
-            + $"chance of that in {window} is {Preparations.Percent(checks.Unfinal)}.";
+        ? $"{No}The probability that too many consensus nodes restart at the same time is {Preparations.Percent(0)}, "
+            + $"if the restarts are spread over {window}."
+        : "Finalization may stall for some minutes, whenever too many consensus nodes restart at once: the "
+            + $"probability in {window} is {Preparations.Percent(checks.Unfinal)}.";
 
     /// <summary>Nothing else may speak against it.</summary>
-    private string No => checks.Fatal is null && planned.Stuck == 0 ? "Hardly, if all goes as planned. " : "";
+    private string No => checks.Fatal is null && planned.Stuck == 0 ? "Unlikely, if all goes as planned. " : "";
 }

@@ -12,7 +12,15 @@ public sealed record Duty(Role Role, SimDuration From, SimDuration Until);
 /// <param name="What">What they do.</param>
 /// <param name="When">At what time or height.</param>
 /// <param name="Worked">What they see when it worked.</param>
-public sealed record Chore(string Nodes, IReadOnlyList<Role> Roles, string What, string When, string Worked);
+public sealed record Chore(string Nodes, IReadOnlyList<Role> Roles, string What, string When, string Worked)
+{
+    /// <summary>The step of the plan that it describes.</summary>
+    internal PlanStep? Step { get; init; }
+
+    /// <summary>A step in words.</summary>
+    internal static Chore Of(PlanStep step, string nodes, string what, string when, string worked) =>
+        new(nodes, step.Roles, what, when, worked) { Step = step };
+}
 
 /// <summary>How a network changes its software, as a brief plans it. A new one is a class and its place in the list.
 /// </summary>
@@ -78,6 +86,45 @@ public abstract class Playbook(string name, string moment)
     /// <summary>The upgrade as planned, and then with one thing otherwise at a time.</summary>
     public abstract IReadOnlyList<Rehearsal> Rehearsals(BriefOrder order);
 
+    /// <summary>The playbook that applies to a fleet: another one if this one has nothing left to coordinate.
+    /// </summary>
+    internal virtual Playbook For(Inventory inventory) => this;
+
+    /// <summary>Which node starts which version, and when. By default outdated nodes restart as their duties say.
+    /// </summary>
+    /// <exception cref="ScenarioException">The strategy cannot bring this fleet to the target.</exception>
+    internal virtual UpgradePlan PlanFor(BriefOrder order) => new(order.Inventory, order.Inventory.Usual,
+    [
+        .. Duties(order).Where(duty => duty.From != duty.Until).SelectMany(duty =>
+            Restarts(order, order.Inventory.Older.Where(node => node.Role == duty.Role), duty.From, duty.Until)),
+    ]);
+
+    /// <summary>How many nodes of a role one operator may have offline at a time; null or 0 for no limit.</summary>
+    private protected virtual int? MostOffline(Role role, Spares spares) => spares.Of(role);
+
+    /// <summary>The step in which some nodes restart with the target version; none without nodes.</summary>
+    private protected IEnumerable<PlanStep> Restarts(
+        BriefOrder order, IEnumerable<NodeSpec> nodes, SimDuration begin, SimDuration end)
+    {
+        if (nodes.ToArray() is not { Length: > 0 } all) yield break;
+        Spares spares = new(order.Inventory, order.Clusters);
+        yield return new PlanStep(StepKind.Restart, all, order.Inventory.To, begin, end)
+        {
+            Limits =
+            [
+                .. from ofRole in all.GroupBy(node => node.Role)
+                   let most = MostOffline(ofRole.Key, spares) ?? 0
+                   from own in ofRole.GroupBy(node => node.Operator, StringComparer.Ordinal)
+                   where most > 0 && own.Count() > most
+                   select new BatchLimit([.. own], most),
+            ],
+        };
+    }
+
+    /// <summary>The heading of a step that may have nodes of every role.</summary>
+    private protected static string Heading(PlanStep step, Inventory inventory) =>
+        step.Nodes.Count == inventory.Nodes.Count ? "All nodes" : "Remaining nodes";
+
     /// <summary>The view or height that the chain has come to at a time, by its targets.</summary>
     protected static long ViewAt(BriefOrder order, SimDuration at) =>
         (long)order.Lengths.ViewsIn((long)at.TotalSeconds);
@@ -104,244 +151,10 @@ public abstract class Playbook(string name, string moment)
     protected static IReadOnlyList<Duty> Everybody(SimDuration from, SimDuration until) =>
         [.. NodesFormat.Roles.Select(role => new Duty(role.Role, from, until))];
 
-    /// <summary>A rollout for each role that restarts nodes at a time of its own.</summary>
+    /// <summary>The plan's restarts as entries of a scenario's <c>rollouts</c>.</summary>
     /// <param name="order">The order.</param>
     /// <param name="moment">When the moment is that their times count from.</param>
     /// <param name="without">Nodes that are never changed.</param>
     protected IReadOnlyList<string> Rollouts(BriefOrder order, SimDuration moment, params NodeSpec[] without) =>
-    [
-        .. from duty in Duties(order)
-           where duty.From != duty.Until
-           let nodes = order.Inventory.Of(duty.Role).Except(without).ToArray()
-           where nodes.Except(order.Inventory.On(order.Inventory.To)).Any()
-           let of = nodes.Length == order.Inventory.Of(duty.Role).Count()
-               ? $"{{ role: {NodesFormat.NameOf(duty.Role)} }}"
-               : Rehearsal.Named(nodes)
-           select $"{{ image: {Rehearsal.ImageOf(order.Inventory.To)}, of: {of}, "
-               + $"from: {Rehearsal.Text(moment + duty.From)}, window: {Rehearsal.Text(duty.Until - duty.From)} }}",
-    ];
-}
-
-/// <summary>A rolling upgrade: the new version does the same as the old, and everybody changes as it suits.</summary>
-internal sealed class NodeByNode() : Playbook("rolling", "the start")
-{
-    public override IReadOnlyList<string> Assumed =>
-        ["Assumed: a node is off for 2 min in the median when it restarts."];
-
-    public override string WithManyExecutionNodes => "Change one, look at it, and then the next.";
-
-    public override string Told(BriefOrder order) =>
-        $"{order.Inventory.To} does the same as what runs today, so that each operator changes when it suits.";
-
-    public override IReadOnlyList<Duty> Duties(BriefOrder order) => Everybody(SimDuration.Zero, order.Window);
-
-    public override SimDuration OpenFor(BriefOrder order) => order.Window;
-
-    public override bool IsOldSound => true;
-
-    public override IReadOnlyList<Role> Needed => [];
-
-    public override IReadOnlyList<Chore> Day(BriefOrder order) =>
-    [
-        new Chore("All nodes", AllRoles, $"Restart with {order.Inventory.To}, one after the other.",
-            Sentence(order.Clock.Text(SimDuration.Zero, order.Window)), "It follows new blocks"),
-    ];
-
-    public override string CallOff(BriefOrder order) =>
-        $"At any time, if a changed node ends by itself or results are no longer sealed. Whoever has "
-            + $"{order.Inventory.To} then goes back to {order.Inventory.Usual}.";
-
-    public override string InsteadOfFaulty(BriefOrder order) => $"Install {order.Inventory.Usual} again.";
-
-    public override IReadOnlyList<Rehearsal> Rehearsals(BriefOrder order)
-    {
-        Rehearsal planned = new("as-planned", "")
-        {
-            Strategy = "name: rolling",
-            Rollouts = Rollouts(order, Start),
-            Length = Start + order.Window + Rest,
-        };
-        return
-        [
-            planned,
-            planned with
-            {
-                Name = "bug", New = ", bugs: [ { name: slip, chance: 0.002 } ]",
-                If = "If the new version does not do the same after all, on one chunk in 500",
-            },
-            planned with
-            {
-                Name = "slow-starts", Operators = "{ downtime: { lognormal: { median: 10m, sigma: 0.5 } } }",
-                Length = planned.Length + Rest + Rest + Rest,
-                If = "If a restart takes 10 min in place of 2",
-            },
-        ];
-    }
-}
-
-/// <summary>A new version of the protocol state: an image with both rules is rolled out, canaries first, and from a
-/// view on the new rules hold.</summary>
-internal sealed class ByProtocolVersion() : Playbook("protocol-version", "the start")
-{
-    /// <summary>How long the first nodes run alone.</summary>
-    private static readonly SimDuration Soak = SimDuration.FromSeconds(300);
-
-    /// <summary>Beyond flow-go's safety threshold of 1,000 views, with the time until the event is sealed.</summary>
-    private static readonly SimDuration Soonest = SimDuration.FromSeconds(900);
-
-    /// <summary>For the last restarts, or to have the switch postponed.</summary>
-    private static readonly SimDuration Spare = SimDuration.FromSeconds(240);
-
-    public override IReadOnlyList<string> Assumed =>
-    [
-        "Assumed: the new rules change the result of one chunk in 10,000. A chunk is a part of a block.",
-    ];
-
-    public override string WithManyExecutionNodes => "Change one, look at it, and then the next.";
-
-    public override string Told(BriefOrder order) =>
-        $"Every node gets {order.Inventory.To}, which knows the old rules and the new. One node of each role goes "
-            + "first. When enough have it, governance sets the view from which on the new rules hold. Not possible "
-            + "with today's flow-go: its execution nodes do not follow the protocol version yet.";
-
-    public override bool HasDeadline => true;
-
-    public override SimDuration OpenFor(BriefOrder order) => Duties(order)[0].Until;
-
-    /// <summary>How long the first nodes have, and then run alone: a day each where there are many.</summary>
-    private static (SimDuration Change, SimDuration Soak) First(BriefOrder order)
-    {
-        if (order.IsShort) return (order.Window, Soak);
-        SimDuration day = SimDuration.Min(SimDuration.FromSeconds(86_400), order.Window.Times(1, 4));
-        return (day, day);
-    }
-
-    public override IReadOnlyList<Duty> Duties(BriefOrder order)
-    {
-        (SimDuration change, SimDuration soak) = First(order);
-        return Everybody(change + soak, order.IsShort ? change + soak + order.Window : order.Window);
-    }
-
-    public override IReadOnlyList<Chore> Day(BriefOrder order)
-    {
-        Clock clock = order.Clock;
-        Duty all = Duties(order)[0];
-        return
-        [
-            new Chore("All nodes", AllRoles,
-                $"Restart with {order.Inventory.To}. One node of each role goes first: agree whose. If one of them "
-                    + "ends by itself, everybody else waits.",
-                $"The first {clock.Text(SimDuration.Zero, First(order).Change)}, all others "
-                    + clock.Text(all.From, all.Until),
-                $"It follows new blocks, also after the switch {clock.Text(Switch(order) - Start)}"),
-        ];
-    }
-
-    public override string CallOff(BriefOrder order) =>
-        $"Until {order.Clock.Time(Switch(order) - Start - Spare)}, if one of the first nodes has failed or many nodes "
-            + "are not changed: have the switch postponed. Later it comes, and a node with "
-            + $"{order.Inventory.Usual} stops there.";
-
-    public override string InsteadOfFaulty(BriefOrder order) =>
-        $"Install {order.Inventory.Usual} again, and have the switch postponed.";
-
-    public override IReadOnlyList<Rehearsal> Rehearsals(BriefOrder order)
-    {
-        string rollout = $"{{ image: {Rehearsal.ImageOf(order.Inventory.To)}, from: {Rehearsal.Text(Start)}, "
-            + $"window: {Rehearsal.Text(order.Window)}, "
-            + $"waves: [ {{ canaries: 1, soak: {Rehearsal.Text(Soak)} }}, {{ rest: true }} ], gate: true";
-        PlannedChange change = ChangeOf(order, Switch(order), ByHeight.Sensitivity);
-        Rehearsal planned = Planned(StrategySetup.ProtocolVersion, change) with
-        {
-            Rollouts = [rollout + " }"],
-            Length = Switch(order) + Rest,
-        };
-        return
-        [
-            planned,
-            planned with
-            {
-                Name = "bug", New = planned.New + ", bugs: [ { name: slip, chance: 0.002, protocol-version: 2 } ]",
-                If = "If the new version has a bug, and executes one chunk in 500 wrongly under the old rules",
-            },
-            planned with
-            {
-                Name = "forgotten", Rollouts = [rollout + ", never: 10% }"],
-                If = "If one node in ten is never changed",
-            },
-            .. WithThoseChanged(order, planned),
-            planned with
-            {
-                Name = "slow-blocks", Processing = "{ execute-block: 500ms }",
-                If = "If a block takes 0.5 s to execute, five times as long as assumed",
-            },
-        ];
-    }
-
-    /// <summary>The switch with the nodes as they are, where some have changed already.</summary>
-    private static IEnumerable<Rehearsal> WithThoseChanged(BriefOrder order, Rehearsal planned)
-    {
-        if (order.Inventory.On(order.Inventory.To).Any())
-            yield return planned with
-            {
-                Name = "today",
-                Rollouts = [],
-                If = "If governance sets the view today, and nobody changes before it",
-            };
-    }
-
-    /// <summary>When the new rules hold, from the start of the run.</summary>
-    private SimDuration Switch(BriefOrder order) =>
-        SimDuration.Max(Start + Duties(order)[0].Until + Spare, Soonest);
-}
-
-/// <summary>A spork: everybody stops, and begins anew from one root.</summary>
-internal sealed class BySpork() : Playbook("spork", "the stop")
-{
-    public override IReadOnlyList<string> Assumed =>
-    [
-        "Assumed: the new root is ready when the window ends. Mainnet's sporks since November 2023 took 2.5 to 19 h.",
-        "Assumed: half of the operators start their nodes within 5 min after that.",
-    ];
-
-    public override string WithManyExecutionNodes => "Compare version and root of all before you start the first.";
-
-    public override string Told(BriefOrder order) =>
-        $"All nodes stop, and begin anew with {order.Inventory.To} as soon as the new root is ready.";
-
-    public override IReadOnlyList<Duty> Duties(BriefOrder order) => Everybody(order.Window, order.Window);
-
-    public override IReadOnlyList<Chore> Day(BriefOrder order) =>
-    [
-        new Chore("All nodes", AllRoles,
-            $"Stop. Begin anew with {order.Inventory.To} and the new root, but only once that root is announced.",
-            $"Stop {order.Clock.Text(SimDuration.Zero)}. The root is planned {order.Clock.Text(order.Window)}",
-            "New blocks become final"),
-    ];
-
-    public override string CallOff(BriefOrder order) =>
-        "Before anybody has begun with the new root, if it is not ready. Everybody then starts "
-            + $"{order.Inventory.Usual} again as it was.";
-
-    public override string InsteadOfFaulty(BriefOrder order) => "Wait for a version without the fault.";
-
-    public override IReadOnlyList<Rehearsal> Rehearsals(BriefOrder order)
-    {
-        Rehearsal planned = new("as-planned", "")
-        {
-            Strategy = $"name: spork, image: {Rehearsal.ImageOf(order.Inventory.To)}, at: {Rehearsal.Text(Start)}, "
-                + $"preparation: {Rehearsal.Text(order.Window)}",
-            Length = Start + order.Window + Rest + Rest + Rest,
-        };
-        return
-        [
-            planned,
-            planned with
-            {
-                Name = "slow-operators", Operators = "{ swap-delay: { lognormal: { median: 15m, sigma: 0.6 } } }",
-                Length = planned.Length + Rest + Rest + Rest + Rest,
-                If = "If operators take 15 min in place of 5 once the root is ready",
-            },
-        ];
-    }
+        PlanFor(order).Rollouts(moment, without);
 }

@@ -19,21 +19,22 @@ public sealed class Preparations(BriefOrder order, int clusters)
     private const double RestartSeconds = 136;
 
     private readonly Inventory inventory = order.Inventory;
+    private readonly UpgradePlan plan = order.Plan;
     private readonly Spares spares = new(order.Inventory, clusters);
     private readonly double chunksPerSecond = PerSecond(order, clusters);
 
     /// <summary>What applies, the most urgent first.</summary>
     public IReadOnlyList<(string Name, string Text)> All =>
     [
-        .. AlreadyNew(), .. Outdated(), .. ExecutionByOne(), .. NoneToSpare(), .. StoppedByOne(), .. Verifiers(),
+        .. VersionChecks.Of(order, plan), .. ExecutionByOne(), .. NoneToSpare(), .. StoppedByOne(), .. Verifiers(),
         .. Hurry(), .. Absent(), .. Keys(), .. Soak(),
     ];
 
     /// <summary>What stops the network whatever else goes well; null for nothing.</summary>
     public string? Fatal => Keyless >= order.Lengths.MayLackKeys * Consensus
-        ? FormattableString.Invariant($"The next epoch cannot begin: about {Keyless:0} of {Consensus} ")
-            + "consensus nodes restart while the keys for it are made. Blocks go on in epoch fallback until governance "
-            + "recovers the network. Move the upgrade."
+        ? FormattableString.Invariant($"The DKG fails: about {Keyless:0} of {Consensus} ")
+            + "consensus nodes restart during it. The network stays live in epoch fallback mode (EFM) until governance "
+            + "recovers it. Reschedule the upgrade."
         : null;
 
     /// <summary>Chunks that the network executes in a second: in each block one for each cluster, and the system's.
@@ -50,91 +51,73 @@ public sealed class Preparations(BriefOrder order, int clusters)
         {
             if (order is not { At: { } at, Epoch: { } epoch } || ConsensusRestarts is not { } duty) return 0;
             DateTime first = at.AddSeconds(duty.From.TotalSeconds), last = at.AddSeconds(duty.Until.TotalSeconds);
-            int restarting = inventory.Of(Role.Consensus).Except(inventory.On(inventory.To)).Count();
-            return restarting
+            return plan.Restarting(Role.Consensus).Count
                 * Math.Max(0, (Earlier(last, epoch.KeysUntil) - Later(first, epoch.KeysFrom)) / (last - first));
         }
     }
 
     /// <summary>When consensus nodes restart while the others go on; null if they do not.</summary>
-    private Duty? ConsensusRestarts => order.Playbook.Duties(order)
-        .FirstOrDefault(duty => duty.Role == Role.Consensus && duty.From != duty.Until);
-
-    /// <summary>Nothing holds a node that is too new for a height.</summary>
-    private IEnumerable<(string, string)> AlreadyNew()
-    {
-        NodeSpec[] early = [.. inventory.On(inventory.To).Where(node => node.Role == Role.Execution)];
-        if (order.Playbook is ByHeight && early.Length > 0)
-            yield return ("Too new", $"{Names(early)} already {Run(early)} {inventory.To}"
-                + $"{(inventory.Newer.Count > 0 ? " or a newer version" : "")}. An execution node with the "
-                + $"new version executes blocks before the height wrongly. Take it back to {inventory.Usual}.");
-    }
-
-    private IEnumerable<(string, string)> Outdated()
-    {
-        NodeSpec[] old = [.. inventory.LeftBehind];
-        if (old.Length > 0)
-            yield return ("Left behind", $"{Names(old)} {Run(old)} a version older than {inventory.Usual}. "
-                + "They missed the last change. Ask their operators whether anybody reads the announcements.");
-    }
+    private PlanStep? ConsensusRestarts =>
+        plan.Steps.FirstOrDefault(step => step.Kind == StepKind.Restart && step.Roles.Contains(Role.Consensus));
 
     private IEnumerable<(string, string)> ExecutionByOne()
     {
         int all = inventory.Of(Role.Execution).Count();
-        foreach (IGrouping<string, NodeSpec> own in ByOperator(Role.Execution).Where(own => own.Count() > 1))
+        IEnumerable<NodeSpec> changing = plan.Steps.SelectMany(step => step.Nodes).Distinct();
+        foreach (IGrouping<string, NodeSpec> own in ByOperator(Role.Execution)
+            .Where(own => own.Intersect(changing).Count() > 1))
             yield return ("One operator, several execution nodes", FormattableString.Invariant(
-                $"{own.Key} runs {own.Count()} of {all}. Two that run the wrong version at a time contradict the ")
-                + $"others, and that can stop the whole network. {order.Playbook.WithManyExecutionNodes}");
+                $"{own.Key} runs {own.Count()} of {all}. Two nodes on the wrong version can cause an execution fork, ")
+                + $"which halts the network. {order.Playbook.WithManyExecutionNodes}");
     }
-
-    /// <summary>The roles whose nodes restart while the others go on.</summary>
-    private Role[] Restarted =>
-        [.. order.Playbook.Duties(order).Where(duty => duty.From != duty.Until).Select(duty => duty.Role)];
 
     /// <summary>Few nodes need every one for a quorum.</summary>
     private IEnumerable<(string, string)> NoneToSpare()
     {
-        if (spares.Of(Role.Consensus) == 0 && Restarted.Contains(Role.Consensus))
-            yield return ("No consensus node to spare", (spares.AreWeighed(Role.Consensus)
-                ? $"Each restart of {Words.Nodes(inventory.Of(Role.Consensus).Where(node =>
-                    (ulong)node.Weight > spares.Weight(Role.Consensus)))}" : "Each restart of one")
-                    + " stops new blocks until it is back.");
-        if (spares.Of(Role.Collection) == 0 && Restarted.Contains(Role.Collection))
-            yield return ("Small clusters", "Each restart of a collection node makes its cluster wait.");
+        NodeSpec[] needed =
+            [.. plan.Restarting(Role.Consensus).Where(node => node.Weight > spares.Weight(Role.Consensus))];
+        if (needed.Length > 0)
+            yield return ("No spare consensus node",
+                $"Each restart of {Words.Nodes(needed)} stalls finalization until the node is back.");
+        if (spares.Of(Role.Collection) == 0 && plan.Restarting(Role.Collection).Count > 0)
+            yield return ("Small clusters", "Each restart of a collection node stalls its cluster.");
     }
 
     /// <summary>Operators who hold something up if they restart all of their nodes at once.</summary>
     private IEnumerable<(string, string)> StoppedByOne()
     {
-        Role[] restarted = Restarted;
         (Role Role, string Else)[] limits =
         [
-            (Role.Consensus, "consensus nodes, or new blocks stop"),
-            (Role.Collection, "collection nodes of a cluster, or its transactions wait"),
-            (Role.Verification, "verification nodes, or some chunks find nobody to check them"),
+            (Role.Consensus, "consensus nodes, or finalization stalls"),
+            (Role.Collection, "collection nodes, or a cluster may stall"),
+            (Role.Verification, "verification nodes, or some chunks have no verifier online"),
         ];
-        foreach (IGrouping<string, NodeSpec> own in inventory.Nodes
+        string caveat = plan.Steps.Any(step => step.Soak is not null)
+            ? " The simulation does not apply this limit, so it may overstate the disruption."
+            : "";
+        foreach (IGrouping<string, NodeSpec> own in plan.Nodes(StepKind.Restart)
             .GroupBy(node => node.Operator, StringComparer.Ordinal).OrderByDescending(own => own.Count()))
         {
-            string[] most = [.. limits.Where(limit => restarted.Contains(limit.Role) && spares.Of(limit.Role) is > 0
+            string[] most = [.. limits.Where(limit => spares.Of(limit.Role) is > 0
                     && own.Count(node => node.Role == limit.Role) > spares.Of(limit.Role))
                 .Select(limit => FormattableString.Invariant($"at most {spares.Of(limit.Role)} {limit.Else}"))];
             if (most.Length > 0)
-                yield return ("Too many at once", $"{own.Key} has to restart its nodes in portions. Off at a time: "
-                    + $"{string.Join("; ", most)}.");
+                yield return ("Restart in batches",
+                    $"{own.Key} may have offline at a time: {string.Join("; ", most)}.{caveat}");
         }
     }
 
     /// <summary>The share of chunks that find no verifier with the right version while these nodes change for a
-    /// height.</summary>
+    /// height. Those that are upgraded already have the wrong one until the height.</summary>
     private double Unverified
     {
         get
         {
-            int all = inventory.Of(Role.Verification).Count(), half = all / 2;
-            double off = all * Math.Min(0.5, RestartSeconds / order.Window.TotalSeconds);
+            int all = inventory.Of(Role.Verification).Count(), restarting = plan.Restarting(Role.Verification).Count;
+            int half = restarting / 2, early = all - restarting;
+            double off = restarting * Math.Min(0.5, RestartSeconds / order.Window.TotalSeconds);
             return Enumerable.Range(0, half + 1)
-                .Average(changed => (AllAmong(changed + (int)off, all) + AllAmong(half - changed, all)) / 2);
+                .Average(changed => (AllAmong(early + changed + (int)off, all) + AllAmong(half - changed, all)) / 2);
         }
     }
 
@@ -149,8 +132,7 @@ public sealed class Preparations(BriefOrder order, int clusters)
         get
         {
             if (ConsensusRestarts is not { } duty) return 0;
-            NodeSpec[] late = [.. inventory.Of(Role.Consensus).Except(inventory.On(inventory.To))
-                .OrderByDescending(node => node.Weight)];
+            NodeSpec[] late = [.. plan.Restarting(Role.Consensus).OrderByDescending(node => node.Weight)];
             int restarting = late.Length;
             int spare = Enumerable.Range(0, restarting + 1)
                 .Last(off => Spares.WeightOf(late.Take(off)) <= spares.Weight(Role.Consensus));
@@ -170,27 +152,27 @@ public sealed class Preparations(BriefOrder order, int clusters)
         int all = inventory.Of(Role.Verification).Count();
         double chunks = chunksPerSecond * order.Window.TotalSeconds * nobody;
         string rare = Chance(chunks, ByHeight.Sensitivity), common = Chance(chunks, 0.01);
-        yield return ("Verifiers left for a chunk", FormattableString.Invariant(
-            $"Each chunk is checked by {PerChunk} of {all} verification nodes. While they change, one chunk in ")
-            + FormattableString.Invariant($"{1 / nobody:0} finds none that is up with the right version. ")
-            + "If the new rules change such a chunk, nothing is sealed until somebody has it checked again. "
-            + $"The chance of that is {rare} if they change one chunk in "
-            + FormattableString.Invariant($"{1 / ByHeight.Sensitivity:N0}, and {common} if one in 100. ")
-            + "Ask those who made the release.");
+        yield return ("Verifier coverage", FormattableString.Invariant(
+            $"Each chunk is assigned to {PerChunk} of {all} verification nodes. During the window, 1 chunk in ")
+            + FormattableString.Invariant($"{1 / nobody:0} has no verifier online with the right version. ")
+            + "If the new rules change such a chunk, sealing halts until it is re-verified. "
+            + $"The probability is {rare} if they change 1 chunk in "
+            + FormattableString.Invariant($"{1 / ByHeight.Sensitivity:N0}, and {common} if 1 in 100. ")
+            + "Ask the release's authors which applies.");
     }
 
     /// <summary>A chunk waits if all of its verifiers are off at the same time.</summary>
     private IEnumerable<(string, string)> Hurry()
     {
-        int all = inventory.Of(Role.Verification).Count();
-        double off = all * RestartSeconds / order.Window.TotalSeconds;
-        if (order.Playbook is BySpork || off >= all) yield break;
+        int all = inventory.Of(Role.Verification).Count(), restarting = plan.Restarting(Role.Verification).Count;
+        double off = restarting * RestartSeconds / order.Window.TotalSeconds;
+        if (off >= restarting) yield break;
         double waits = chunksPerSecond * order.Window.TotalSeconds * AllAmong((int)Math.Round(off), all);
         if (waits < 1) yield break;
-        yield return ("Haste", FormattableString.Invariant(
-            $"{Words.Time(order.Window)} for {all} verification nodes means that {off:0} are off at a time. Then some ")
-            + FormattableString.Invariant($"{waits:0} chunks find all of their verifiers off, and sealing waits until ")
-            + "they are back. With twice the time it is a quarter as many.");
+        yield return ("Short window", FormattableString.Invariant(
+            $"If {restarting} verification nodes restart in {Words.Time(order.Window)}, about {off:0} are offline at ")
+            + FormattableString.Invariant($"a time. About {waits:0} chunks then have no verifier online, and sealing ")
+            + "stalls until one is back. Doubling the window cuts that to 25 %.");
     }
 
     private static string Chance(double chunks, double sensitivity) => Percent(1 - Math.Exp(-chunks * sensitivity));
@@ -206,39 +188,39 @@ public sealed class Preparations(BriefOrder order, int clusters)
     private IEnumerable<(string, string)> Absent()
     {
         if (order.Playbook is ByHeight)
-            yield return ("Nobody at home", FormattableString.Invariant(
-                $"Execution goes on once two of {inventory.Of(Role.Execution).Count()} execution nodes are back. ")
-                + "One that does not start again by itself stays off until somebody starts it. "
-                + $"Have a phone number of {Words.List(Operators(Role.Execution))}.");
+            yield return ("Operators on call", FormattableString.Invariant(
+                $"Sealing resumes once 2 of the {inventory.Of(Role.Execution).Count()} execution nodes are back. ")
+                + "A node without automatic restart stays offline until its operator starts it. "
+                + $"Have phone numbers for {Words.List(Operators(Role.Execution))}.");
         if (order.Playbook is not ByProtocolVersion) yield break;
-        yield return ("Never changed", "A node that still has the old version at the switch stops there. Count them: "
+        yield return ("Outdated nodes", "They stop at the activation view, so count them first. Finalization needs "
             + (spares.AreWeighed(Role.Consensus)
-                ? "blocks go on with consensus nodes of more than two thirds of the weight, and execution with 2."
-                : FormattableString.Invariant($"blocks go on with {Quorum.ToCertify((ulong)Consensus)} of {Consensus} ")
-                    + "consensus nodes or more, and execution with 2."));
+                ? "more than two thirds of the consensus weight"
+                : FormattableString.Invariant($"{Quorum.ToCertify((ulong)Consensus)} of {Consensus} consensus nodes"))
+            + ", and sealing needs 2 execution nodes.");
     }
 
     /// <summary>A consensus node that restarts while keys are made has none in the next epoch.</summary>
     private IEnumerable<(string, string)> Keys()
     {
-        const string name = "Keys for the next epoch";
+        const string name = "Distributed key generation (DKG)";
         EpochLengths lengths = order.Lengths;
         string phase = Words.Time(lengths.SecondsOf(lengths.KeyViews));
         if (order.Epoch is not { } epoch)
         {
             if (ConsensusRestarts is null) yield break;
-            yield return (name, $"They are made in {phase}, which begin "
+            yield return (name, $"It takes {phase}, and starts "
                 + $"{Words.Time(lengths.SecondsOf(lengths.Views - lengths.StakingViews))} before the epoch ends. A "
-                + "consensus node that restarts then gets no key, and if "
-                + FormattableString.Invariant($"{100 * lengths.MayLackKeys:0} % of them do, the next epoch cannot ")
-                + "begin. Keep this time free.");
+                + "consensus node that restarts during it gets no random beacon key. If "
+                + FormattableString.Invariant($"{100 * lengths.MayLackKeys:0} % of them do, the network enters epoch ")
+                + "fallback mode (EFM). Avoid that period.");
         }
         else if (epoch.IsFallback)
         {
-            yield return ("Epoch fallback", "The network is in it, and makes no keys: consensus nodes may restart at "
-                + FormattableString.Invariant($"any time. The epoch is extended about {epoch.Ends:yyyy-MM-dd HH:mm}, ")
-                + "which changes nothing here. Recover the network before the upgrade or after it, as results must be "
-                + "sealed for that.");
+            yield return ("Epoch fallback mode (EFM)", "The network is in EFM and runs no DKG, so consensus nodes may "
+                + "restart at any time. The next epoch extension, at about "
+                + FormattableString.Invariant($"{epoch.Ends:yyyy-MM-dd HH:mm}, does not affect the upgrade. ")
+                + "Recover from EFM before or after the upgrade, because recovery needs sealing.");
         }
         else if (!order.IsShort)
         {
@@ -247,18 +229,18 @@ public sealed class Preparations(BriefOrder order, int clusters)
                 .Where(one => one.KeysUntil > from).Select(one => FormattableString.Invariant(
                     $"{one.KeysFrom:yyyy-MM-dd HH:mm} to {one.KeysUntil:HH:mm}"))];
             if (times.Length > 0)
-                yield return (name, $"They are made from {Words.List(times)}. A consensus node that restarts then gets "
-                    + "no key.");
+                yield return (name, $"It runs from {Words.List(times)}. A consensus node that restarts during it gets "
+                    + "no random beacon key.");
         }
         else
         {
             yield return (name, FormattableString.Invariant(
-                $"They are made from {epoch.KeysFrom:yyyy-MM-dd HH:mm} to {epoch.KeysUntil:HH:mm}, and the epoch ends ")
+                $"It runs from {epoch.KeysFrom:yyyy-MM-dd HH:mm} to {epoch.KeysUntil:HH:mm}, and the epoch ends ")
                 + FormattableString.Invariant($"on {epoch.Ends:yyyy-MM-dd HH:mm}. ") + (Keyless == 0
-                ? "No consensus node restarts then. Look again if the upgrade is moved."
+                ? "No consensus node restarts during it. Check again if the upgrade is rescheduled."
                 : FormattableString.Invariant($"About {Keyless:0} of {Consensus} consensus nodes restart ")
-                    + $"then and get no key{(Fatal is null ? "" : ", so that the next epoch cannot begin")}. Move the "
-                    + FormattableString.Invariant($"upgrade: let it begin after {epoch.KeysUntil:HH:mm}.")));
+                    + $"during it and get no random beacon key{(Fatal is null ? "" : ", so the DKG fails")}. Start the "
+                    + FormattableString.Invariant($"upgrade after {epoch.KeysUntil:HH:mm}.")));
         }
     }
 
@@ -268,11 +250,11 @@ public sealed class Preparations(BriefOrder order, int clusters)
 
     private IEnumerable<(string, string)> Soak()
     {
-        if (order.Playbook is not ByProtocolVersion) yield break;
+        if (plan.Steps.All(step => step.Soak is null)) yield break;
         string[] times = [.. ((double[])[1_000, 10_000, 100_000]).Select(rarity => FormattableString.Invariant(
-            $"{Words.Time(-Math.Log(1 - Certainty) * rarity / chunksPerSecond)} for one chunk in {rarity:N0}"))];
-        yield return ("How long the first nodes have to run alone", "An execution node shows a fault when it meets a "
-            + $"chunk that has it. To be 95 % sure takes {string.Join(", ", times)}.");
+            $"{Words.Time(-Math.Log(1 - Certainty) * rarity / chunksPerSecond)} for 1 chunk in {rarity:N0}"))];
+        yield return ("Canary time", "A bug shows only when an execution node executes an affected chunk. Seeing it "
+            + $"with 95 % probability takes {string.Join(", ", times)}.");
     }
 
     /// <summary>The chance that all verifiers of a chunk are among some.</summary>
@@ -283,11 +265,6 @@ public sealed class Preparations(BriefOrder order, int clusters)
         inventory.Of(role).GroupBy(node => node.Operator, StringComparer.Ordinal);
 
     private string[] Operators(Role role) => [.. ByOperator(role).Select(own => own.Key)];
-
-    private static string Names(NodeSpec[] nodes) =>
-        Words.List([.. nodes.Select(node => $"{node.Name} ({node.Operator})")]);
-
-    private static string Run(NodeSpec[] nodes) => nodes.Length == 1 ? "runs" : "run";
 }
 
 /// <summary>How many nodes may be off at a time, so that the others do their work.</summary>

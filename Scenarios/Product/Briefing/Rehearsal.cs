@@ -40,6 +40,9 @@ public sealed record Rehearsal(string Name, string If)
     /// <summary>What operators do once sealing has stood still for five minutes; null for nothing.</summary>
     public string? Recovery { get; init; }
 
+    /// <summary>From when on a node that stops as outdated gets the new version.</summary>
+    internal SimDuration ReleaseAt { get; init; }
+
     /// <summary>The only seed; null for as many as the order says.</summary>
     public ulong? Seed { get; init; }
 
@@ -69,7 +72,7 @@ public sealed record Rehearsal(string Name, string If)
     {
         StringBuilder text = new($"""
             # Written by: {command}
-            # The same command writes it anew. Copy it before you change it; 'flowsim run' runs it.
+            # That command overwrites this file. To change a scenario, copy the file and use 'flowsim run'.
             format: 2
             scenarios:
 
@@ -83,7 +86,7 @@ public sealed record Rehearsal(string Name, string If)
         Inventory inventory = order.Inventory;
         Line("  - name: " + Name);
         string condition = If.Length > 0 ? $" {If}." : "";
-        Line("    question: " + Quote.Yaml($"What does the upgrade to {inventory.To} cost on the day?{condition}"));
+        Line("    question: " + Quote.Yaml($"What is the impact of the change to {inventory.To}?{condition}"));
         Line("    profile: " + order.Profile);
         Line("    nodes: " + Quote.Yaml(nodes));
         if (order.Network is { } network) Line($"    network: {{ {network} }}");
@@ -92,23 +95,13 @@ public sealed record Rehearsal(string Name, string If)
         if (order.StateFor(Length) is { } state) Line($"    state: {state}");
         Line("    protocol:");
         Line(FormattableString.Invariant($"      staking-views: {order.Lengths.StakingViews}                # ")
-            + "then the keys for the next epoch are made");
+            + "the DKG starts after these views");
         if (Governance.Length > 0) Line($"      governance: [ {Governance} ]");
         Line("    upgrade:");
-        Line("      images:");
-        SemanticVersion[] old = [.. inventory.Versions.DistinctBy(ImageOf, StringComparer.Ordinal).Order()
-            .Where(version => version.CompareTo(inventory.To) < 0)];
-        foreach (SemanticVersion version in old.OrderByDescending(version => version == inventory.Usual))
-            Line($"        - {{ name: {ImageOf(version)}, version: {version}{Old} }}");
-        Line($"        - {{ name: {ImageOf(inventory.To)}, version: {inventory.To}{New} }}");
-        string[] initial = [.. old.Append(inventory.To).Where(version => version.CompareTo(inventory.Usual) != 0)
-            .Select(version => (version, Nodes: inventory.On(version).ToArray())).Where(some => some.Nodes.Length > 0)
-            .Select(some => $"        - {{ image: {ImageOf(some.version)}, of: {Named(some.Nodes)} }}")];
-        if (initial.Length > 0) Line("      initial:");
-        foreach (string some in initial) Line(some);
+        WriteImages(order.Plan, Line);
         Line($"      strategy: {{ {Strategy} }}");
         if (Governance.Length > 0)
-            Line($"      releases: [ {{ image: {ImageOf(inventory.To)}, at: 0s }} ]");
+            Line($"      releases: [ {{ image: {ImageOf(inventory.To)}, at: {Text(ReleaseAt)} }} ]");
         if (Rollouts.Count > 0) Line("      rollouts:");
         foreach (string rollout in Rollouts) Line($"        - {rollout}");
         if (Operators is not null) Line($"      operators: {Operators}");
@@ -126,6 +119,33 @@ public sealed record Rehearsal(string Name, string If)
         Line("    may-halt: true");
 
         void Line(string line) => text.Append(line).Append('\n');
+    }
+
+    /// <summary>An image per version; each node starts with its current one. Flavours are the same code.</summary>
+    /// <remarks>Nodes that revert have an image of their own, without the new rules: whether they diverge before that
+    /// depends on how long they have run, which a list does not say.</remarks>
+    private void WriteImages(UpgradePlan plan, Action<string> line)
+    {
+        Inventory inventory = plan.Inventory;
+        NodeSpec[] early = [.. plan.Nodes(StepKind.Revert)];
+        ILookup<string, NodeSpec> running = inventory.Nodes.ToLookup(FirstImage, StringComparer.Ordinal);
+        // The first image is the default, and the one that executes correctly before the change.
+        SemanticVersion[] versions = [.. inventory.Nodes.Except(early).Select(inventory.Current).Append(inventory.To)
+            .Order().Prepend(plan.Previous).DistinctBy(ImageOf, StringComparer.Ordinal)];
+        line("      images:");
+        foreach (SemanticVersion version in versions)
+            line($"        - {{ name: {ImageOf(version)}, version: {version}"
+                + $"{(plan.IsLikeTarget(version) ? New : Old)} }}");
+        foreach (NodeSpec node in early.DistinctBy(FirstImage, StringComparer.Ordinal))
+            line($"        - {{ name: {FirstImage(node)}, version: {inventory.Current(node)} }}    # assumed not to "
+                + "diverge before the revert");
+        IGrouping<string, NodeSpec>[] others =
+            [.. running.Where(same => !same.Key.Equals(ImageOf(plan.Previous), StringComparison.Ordinal))];
+        if (others.Length > 0) line("      initial:");
+        foreach (IGrouping<string, NodeSpec> same in others)
+            line($"        - {{ image: {same.Key}, of: {Named(same)} }}");
+
+        string FirstImage(NodeSpec node) => ImageOf(inventory.Current(node)) + (early.Contains(node) ? "-early" : "");
     }
 }
 

@@ -130,7 +130,7 @@ public static class ImageFormat
     /// <summary>A version as people have it: <c>0.49.0</c>, <c>v0.49.0</c>, or an image's tag, as in
     /// <c>registry/execution:v0.49.0</c>; null if the text is none.</summary>
     public static SemanticVersion? VersionIn(string text) =>
-        SemanticVersion.Parse(Regex.Replace(Keyboard.Typed(text), "^(.*:)?[vV]?(?=[0-9])", ""));
+        SemanticVersion.Parse(Regex.Replace(Keyboard.Typed(text).Split("@sha256:")[0], "^(.*:)?[vV]?(?=[0-9])", ""));
 
     /// <summary>An entry that no block can ever meet is a slip of the pen.</summary>
     private static void RefuseUnused(int entry, IReadOnlyList<WrittenImageBehaviour> all, VersionSupport support,

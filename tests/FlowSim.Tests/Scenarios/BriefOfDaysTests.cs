@@ -27,13 +27,13 @@ public sealed class BriefOfDaysTests
     private const string SixNew = " 100@0.50.0 100@0.50.0 100@0.50.0 100@0.50.0 100@0.50.0 100@0.50.0";
 
     /// <summary>Of 1,100 the others need 734, and four of seven shares of the random beacon.</summary>
-    [TestCase("500@0.49.0" + SixNew, "No. First consensus nodes with a weight of 134 or more in all have to change.")]
-    [TestCase("100@0.49.0" + SixNew, "Yes. Who is late then stops there, and the others go on.")]
-    [TestCase("100@0.50.1" + SixNew, "Yes. Everybody has changed.")]
+    [TestCase("500@0.49.0" + SixNew, "No. First upgrade consensus nodes with a total weight of at least 134.")]
+    [TestCase("100@0.49.0" + SixNew, "Yes. Outdated nodes stop at that view, and the network stays live.")]
+    [TestCase("100@0.50.1" + SixNew, "Yes. All nodes are upgraded.")]
     [TestCase("10@0.49.0 10@0.49.0 10@0.49.0 100@0.50.0 100@0.50.0 100@0.50.0 100@0.50.0",
-        "Yes. Who is late then stops there, and the others go on.")]
+        "Yes. Outdated nodes stop at that view, and the network stays live.")]
     [TestCase("10@0.49.0 10@0.49.0 10@0.49.0 10@0.49.0 100@0.50.0 100@0.50.0 100@0.50.0",
-        "No. First 1 more consensus node has to change.")]
+        "No. First upgrade 1 more consensus node.")]
     public void Quorums_go_by_weight_and_newer_nodes_are_ready(string consensus, string verdict)
     {
         using Written files = new Written().With("nodes.csv", ListOf(consensus, "0.50.0"));
@@ -42,10 +42,10 @@ public sealed class BriefOfDaysTests
     }
 
     /// <summary>Nothing that minutes show is said of days.</summary>
-    [TestCase("hcu", "Results will probably stop being confirmed (sealed) until somebody mends it: the chance of that "
+    [TestCase("hcu", "Sealing will probably stall until operators intervene: the probability "
         + "in 14 days is 98 %")]
-    [TestCase("rolling", "Hardly, if all goes as planned. The chance that too many consensus nodes restart at the same "
-        + "time is below 1 %")]
+    [TestCase("rolling", "Unlikely, if all goes as planned. The probability that too many consensus nodes restart at "
+        + "the same time is below 1 %")]
     [TestCase("spork", "Yes, as planned: no new blocks for about 14 days.")]
     public void Days_are_answered_by_closed_forms(string strategy, string answer)
     {
@@ -59,8 +59,8 @@ public sealed class BriefOfDaysTests
         Assert.That(new LongAnswer(order, planned, checks).Text, Does.StartWith(answer));
         Outcome stuck = planned with { Runs = [run with { UnsealedSince = SimTime.Zero }] };
         if (strategy is not "spork")
-            Assert.That(new LongAnswer(order, stuck, checks).Text, Does.StartWith("It may, and not come back by "
-                + "itself: so it was in 1 of 1 simulation with 14 days packed into 30 min.").And.Not.Contain("Hardly"));
+            Assert.That(new LongAnswer(order, stuck, checks).Text, Does.StartWith("Possibly, and without recovering: "
+                + "that happened in 1 of 1 run with 14 days compressed into 30 min.").And.Not.Contain("Unlikely"));
     }
 
     [TestCase("500@0.50.0 100@0.49.0 100@0.50.0 100@0.50.0 100@0.50.0 100@0.50.0 100@0.50.0", 0)]
@@ -79,14 +79,14 @@ public sealed class BriefOfDaysTests
         string yesterday = DateTime.UtcNow.AddDays(-1).ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture);
         (int code, string output, string error) = Brief(files, "protocol-version", yesterday);
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
-        Assert.That(output, Does.Contain("\nMay governance set the view today? Yes. Everybody has changed.\n"));
+        Assert.That(output, Does.Contain("\nMay governance set the view today? Yes. All nodes are upgraded.\n"));
         Assert.That(File.ReadAllText(files.PathOf("results/nodes-protocol-version/brief.md")),
-            Does.Contain("Yes. Everybody has changed."));
-        Assert.That(Brief(files, "hcu", yesterday).Error, Does.EndWith("all nodes run 0.50.0 already; name a newer "
+            Does.Contain("Yes. All nodes are upgraded."));
+        Assert.That(Brief(files, "hcu", yesterday).Error, Does.EndWith("all nodes run 0.50.0 already; name another "
             + "version with --to\n"));
 
         string before = DateTime.UtcNow.AddDays(-20).ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture);
-        Assert.That(Brief(files, "protocol-version", before).Error, Does.Contain(" UTC is over; "));
+        Assert.That(Brief(files, "protocol-version", before).Error, Does.Contain(" UTC is in the past; "));
     }
 
     /// <summary>A list and a version that do not go together are no reason to say yes.</summary>
@@ -94,8 +94,8 @@ public sealed class BriefOfDaysTests
     public void Not_all_nodes_are_newer_than_what_is_asked_for()
     {
         using Written files = new Written().With("nodes.csv", ListOf("100@0.51.0", "0.51.0"));
-        Assert.That(() => OrderOf(files, "rolling"), Throws.TypeOf<ScenarioException>().With.Message.EndsWith(
-            "all nodes run newer versions than 0.50.0; name the newest with --to"));
+        Assert.That(() => OrderOf(files, "protocol-version").Plan,
+            Throws.TypeOf<ScenarioException>().With.Message.Contains("all nodes run versions newer than 0.50.0"));
     }
 
     /// <summary>Three phases of 10,000 views at 0.8 s, and not those of the simulated world.</summary>

@@ -59,12 +59,12 @@ public sealed class BriefTests
         string chat = File.ReadAllText(files.PathOf("results/nodes-rolling/brief.md"));
         foreach (string text in (string[])[output, page, chat])
             Assert.That(text, Does.Contain("Will the network halt?"));
-        Assert.That(output, Does.StartWith("Upgrade to 0.50.0\n\nAll nodes: Restart with 0.50.0, one after the other. ")
-            .And.Contain("to fill in, by pen or with --announced and --call"));
+        Assert.That(output, Does.StartWith("Upgrade to 0.50.0\n")
+            .And.Contain("\nAll nodes (16 nodes): Restart with 0.50.0").And.Contain("blanks to fill in"));
         Assert.That(chat.IndexOf("Who does what?", StringComparison.Ordinal), Is.Positive.And.LessThan(
-            chat.IndexOf("What if blocks or seals stop?", StringComparison.Ordinal)));
-        Assert.That(output.IndexOf("for operators: ", StringComparison.Ordinal), Is.Positive.And.LessThan(
-            output.IndexOf("for a closer look: ", StringComparison.Ordinal)));
+            chat.IndexOf("What if finalization or sealing stalls?", StringComparison.Ordinal)));
+        Assert.That(output.IndexOf("Runbook: ", StringComparison.Ordinal), Is.Positive.And.LessThan(
+            output.IndexOf("Simulation report: ", StringComparison.Ordinal)));
         Assert.That(File.ReadAllLines(files.PathOf("results/nodes-rolling.yaml"))[0], Does.StartWith("# Written by: ")
             .And.EndWith(" --strategy rolling --window 1m --seeds 1"));
         Assert.That(page, Does.Not.Match("<script|<img|<link|https?:"), "it needs no network and runs nothing");
@@ -82,7 +82,7 @@ public sealed class BriefTests
     [TestCase("c3,consensus,100,us-west-2,c,v0.49.0", "c3,consensus,100,us-west-2,,0.49.0",
         "nodes.csv:4:28: c3 has no operator; write who runs it")]
     [TestCase("e2,execution,100,us-east-2,a,0.49.0\ne3,execution,100,us-west-2,c,0.49.0\n", "",
-        "nodes.csv:1:1: a network needs 2 execution nodes or more, as a seal needs receipts from two; the list has 1")]
+        "nodes.csv:1:1: a network needs at least 2 execution nodes for the receipts of a seal; the list has 1")]
     public void A_mistake_in_the_list_is_one_line(string from, string to, string message)
     {
         using Written files = new Written().With("nodes.csv", Nodes.Replace(from, to, StringComparison.Ordinal));
@@ -100,7 +100,7 @@ public sealed class BriefTests
         (int code, _, string error) = Brief(files, "--strategy", "hcu", "--at", "2999-01-13 14:00", "--epoch-ends",
             "2999-01-13 13:00");
         Assert.That((code, error), Is.EqualTo((ExitCode.BadInput, "--epoch-ends: the epoch ends before the upgrade "
-            + "(--at); write when the epoch ends in which the upgrade is\n")));
+            + "(--at); give the end of the epoch in which the upgrade takes place\n")));
     }
 
     /// <summary>The mainnet of the documentation, by a strategy, in half an hour from two in the afternoon.</summary>
@@ -120,9 +120,9 @@ public sealed class BriefTests
         string text = string.Join('\n', ChecksOf("rolling", 22).Select(check => check.Text));
         Assert.That(text, Does.Contain("collection-022 (foundation) and consensus-050 (foundation) run a version older")
             .And.Contain("foundation runs 4 of 7.")
-            .And.Contain("at most 31 consensus nodes, or new blocks stop; at most 11 collection nodes of a cluster")
+            .And.Contain("at most 31 consensus nodes, or finalization stalls; at most 11 collection nodes")
             .And.Contain("from 2027-01-13 14:00 to 16:00, and the epoch ends on 2027-01-13 22:00. About 94 of 94 ")
-            .And.Contain("Move the upgrade: let it begin after 16:00."));
+            .And.Contain("Start the upgrade after 16:00."));
         Assert.That(string.Join('\n', ChecksOf("rolling", 24).Select(check => check.Text)), Does.Contain(
             "from 2027-01-13 16:00 to 18:00, and the epoch ends on 2027-01-14 00:00. No consensus node restarts"));
     }
@@ -132,9 +132,9 @@ public sealed class BriefTests
     [Test]
     public void Checks_rest_on_closed_forms()
     {
-        Assert.That(ChecksOf("hcu", 24).Select(check => check.Text), Has.Some.Contains("one chunk in 24 finds none"));
+        Assert.That(ChecksOf("hcu", 24).Select(check => check.Text), Has.Some.Contains("1 chunk in 24 has no"));
         Assert.That(ChecksOf("protocol-version", 24).Select(check => check.Text),
-            Has.Some.Contains("10 min for one chunk in 1,000, 1 h 40 min for one chunk in 10,000"));
+            Has.Some.Contains("10 min for 1 chunk in 1,000, 1 h 40 min for 1 chunk in 10,000"));
     }
 
     /// <summary>With 30 % of the consensus nodes without a key the next epoch cannot begin, whatever runs say.
@@ -149,27 +149,26 @@ public sealed class BriefTests
         Preparations Ending(double hours) => new(
             order with { Epoch = EpochAhead.Ending(at.AddHours(hours), order.Lengths) }, clusters: 4);
         Preparations lost = Ending(8);
-        Assert.That(lost.Fatal, Does.StartWith("The next epoch cannot begin: about 4 of 4 consensus nodes restart"));
+        Assert.That(lost.Fatal, Does.StartWith("The DKG fails: about 4 of 4 consensus nodes restart"));
         Assert.That((Ending(24).Fatal, Ending(8.4).Fatal, Ending(8.3).Fatal is null),
             Is.EqualTo(((string?)null, (string?)null, false)), "keys are made in the last 6 or 12 of 30 minutes");
         string all = string.Join('\n', lost.All) + string.Join('\n', new Preparations(
             order with { Playbook = Named("hcu") }, 4).All);
-        Assert.That(all, Does.Contain("Each restart of a collection node makes its cluster wait.")
+        Assert.That(all, Does.Contain("Each restart of a collection node stalls its cluster.")
             .And.Not.Contain("at most 0").And.Not.Contain("Infinity").And.Not.Contain("∞"));
     }
 
     /// <summary>Runs are known by what their blocks did: seconds without new ones, or −1 if they never came back,
     /// and −2 if seals did not.</summary>
-    [TestCase("0 0", false, "No, if all goes as planned. New blocks never stopped in 2 simulations, which cannot rule "
-        + "out rare halts.")]
-    [TestCase("184 184", false, "Yes, for a while. New blocks stop for 3 min 10 s, and come back by themselves.")]
-    [TestCase("0 184", false, "It may, for a while. In 1 of 2 simulations new blocks stopped for up to 3 min 10 s, and "
-        + "came back by themselves.")]
-    [TestCase("0 -1", false, "It may, and not come back by itself. In 1 of 2 simulations new blocks stopped, and were "
-        + "not back at the end.")]
-    [TestCase("0 -2", false, "New blocks go on, but results may stop being confirmed (sealed). In 1 of 2 simulations "
-        + "sealing stopped, and was not back at the end. New blocks never stopped in 2 simulations, which cannot rule "
-        + "out rare halts.")]
+    [TestCase("0 0", false, "No, if all goes as planned. Finalization never stalled in 2 runs; rare halts may have "
+        + "been missed.")]
+    [TestCase("184 184", false, "Yes, temporarily. Finalization stalls for 3 min 10 s (median), then resumes.")]
+    [TestCase("0 184", false, "Possibly, but only temporarily. In 1 of 2 runs finalization stalled for up to 3 min "
+        + "10 s, then resumed.")]
+    [TestCase("0 -1", false, "Possibly, and without recovering. In 1 of 2 runs finalization halted and had not resumed "
+        + "by the end.")]
+    [TestCase("0 -2", false, "Finalization stays live, but sealing may halt. In 1 of 2 runs sealing halted and had not "
+        + "resumed by the end. Finalization never stalled in 2 runs; rare halts may have been missed.")]
     [TestCase("2390 2390", true, "Yes, as planned: no new blocks for about 40 min.")]
     public void Every_standstill_counts_in_the_first_answer(string runs, bool isStop, string answer)
     {
@@ -187,16 +186,17 @@ public sealed class BriefTests
             Does.StartWith("Yes, when the epoch ends."));
     }
 
-    [TestCase("--strategy", "hcuu", "--strategy: there is no 'hcuu'; allowed: hcu, protocol-version, rolling, spork")]
+    [TestCase("--strategy", "hcuu",
+        "--strategy: unknown strategy 'hcuu'; allowed: hcu, protocol-version, rolling, spork")]
     [TestCase("--window", "10s", "--window: 10s is out of range; allowed: 1m to 60 days")]
     [TestCase("--window", "30", "--window: '30' has no unit; write 30m or 30h")]
     [TestCase("--window", "3 years", "--window: ")]
-    [TestCase("--snapshot", "state.json", "--snapshot goes with --at; write when the upgrade is to be, too")]
-    [TestCase("--at", "2020-01-13 14:00", "--at: 2020-01-13 14:00 UTC is over; write when the upgrade will be")]
-    [TestCase("--at", "14:00", "--at: '14:00' is no time; write it as in 2027-01-13 14:00 (UTC)")]
-    [TestCase("--epoch-ends", "2027-01-13 14:00", "--epoch-ends goes with --at; write when the upgrade is to be, too")]
+    [TestCase("--snapshot", "state.json", "--snapshot requires --at, the time of the upgrade")]
+    [TestCase("--at", "2020-01-13 14:00", "--at: 2020-01-13 14:00 UTC is in the past; give the planned time")]
+    [TestCase("--at", "14:00", "--at: '14:00' is not a UTC date and time such as \"2027-01-13 14:00\"")]
+    [TestCase("--epoch-ends", "2027-01-13 14:00", "--epoch-ends requires --at, the time of the upgrade")]
     [TestCase("--height", "x", "--height: 'x' is not a whole number")]
-    [TestCase("--profile", "mainnet-2024", "--profile: 'mainnet-2024' is no world with all roles; allowed: ")]
+    [TestCase("--profile", "mainnet-2024", "--profile: 'mainnet-2024' is not a built-in profile with all five roles; ")]
     public void A_mistake_in_an_option_is_one_line(string option, string value, string message)
     {
         using Written files = new Written().With("nodes.csv", Nodes);
@@ -240,7 +240,7 @@ public sealed class BriefTests
             Is.EqualTo((int[])[31, 5, 2]));
         Assert.That(ready.MayBeLate(Role.Collection), Is.InRange(12, 33), "between one cluster's and three");
         Assert.That(ready.Part.Table.Single(row => row[0] is "Verification")[^1],
-            Is.EqualTo("Sealing stops within 5 h 18 min on average"));
+            Is.EqualTo("Sealing halts within 5 h 18 min on average"));
         Assert.That(ready.Verdict, Does.StartWith("No. First "));
 
         // The height asks less: a late verification node refuses only what the new rules change.
@@ -285,15 +285,15 @@ public sealed class BriefTests
         string done = Nodes.Replace("0.49.0", "0.50.0", StringComparison.Ordinal);
         foreach ((string list, string verdict) in ((string, string)[])
         [
-            (done, "Yes. Who is late then stops there, and the others go on."),
+            (done, "Yes. Outdated nodes stop at that view, and the network stays live."),
             (done.Replace("0.48.0", "0.50.0", StringComparison.Ordinal)
                 .Replace("c1,consensus,100,us-east-1,a,0.50.0", "c1,consensus,100,us-east-1,a,0.49.0",
-                    StringComparison.Ordinal), "Yes. Who is late then stops there, and the others go on."),
+                    StringComparison.Ordinal), "Yes. Outdated nodes stop at that view, and the network stays live."),
             (done.Replace("a,0.50.0", "a,0.49.0", StringComparison.Ordinal),
-                "No. First 1 more collection node and 1 more execution node have to change."),
+                "No. First upgrade 1 more collection node and 1 more execution node."),
             (done.Replace("0.48.0", "0.50.0", StringComparison.Ordinal)
                 .Replace("a,0.50.0", "a,0.49.0", StringComparison.Ordinal),
-                "No. First 1 more execution node has to change."),
+                "No. First upgrade 1 more execution node."),
         ])
         {
             using Written files = new Written().With("nodes.csv", list);

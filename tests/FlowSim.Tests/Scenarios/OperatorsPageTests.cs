@@ -39,21 +39,21 @@ public sealed class OperatorsPageTests
         Assert.That((code, error.ToString()), Is.EqualTo((ExitCode.Ok, "")));
         string[] page = File.ReadAllLines(files.PathOf("results/nodes-hcu/brief.md"));
         Assert.That(page, Has
-            .Member("| Ada | execution-1 | verification-1 and 2 (at most 1 off at a time) | access-1 |")
+            .Member("| Ada | execution-1 | verification-1 and 2 (at most 1 offline at a time) | access-1 |")
             .And.Member("| Eve |  | verification-5 |  |")
             .And.Member("- **If something goes wrong, call:** Grace").And.Member("- **Announced in:** the forum"));
-        string row = page.Single(line => line.Contains("report a faulty chunk", StringComparison.Ordinal));
-        Assert.That(row, Does.Contain("The new version is sound: nobody replaces it.")
-            .And.Contain("if verification-3, 4 and 5 miss this change too")
-            .And.Match("Tried there: results were sealed as usual .* after the halt began"));
+        string row = page.Single(line => line.Contains("report a chunk fault", StringComparison.Ordinal));
+        Assert.That(row, Does.Contain("Do not roll back the upgrade.")
+            .And.Contain("if verification-3, 4 and 5 miss this upgrade too")
+            .And.Match("With these steps, sealing was back to normal .* after the halt began"));
         Assert.That(output.ToString(), Does.Not.Contain("to fill in"));
     }
 
     /// <summary>What operators see differs with the cause, and so does what they do.</summary>
-    [TestCase(Role.Verification, true, "The new version is sound")]
-    [TestCase(Role.Execution, true, "These nodes go back to 0.49.0")]
-    [TestCase(Role.Execution, false, "The new version has a fault")]
-    [TestCase(Role.Consensus, false, "Their operators start them with 0.50.0")]
+    [TestCase(Role.Verification, true, "Do not roll back the upgrade")]
+    [TestCase(Role.Execution, true, "Revert these nodes to 0.49.0")]
+    [TestCase(Role.Execution, false, "0.50.0 has a bug")]
+    [TestCase(Role.Consensus, false, "Start them with 0.50.0")]
     public void A_remedy_follows_from_the_cause(Role role, bool isExposed, string remedy)
     {
         using Written files = new Written().With("nodes.csv", Nodes);

@@ -1,0 +1,140 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Briefing;
+
+/// <summary>A protocol version upgrade: an image with the old and the new rules is rolled out, canaries first, and the
+/// new rules apply from an activation view on.</summary>
+internal sealed class ByProtocolVersion() : Playbook("protocol-version", "the start")
+{
+    /// <summary>How long the canaries run alone.</summary>
+    private static readonly SimDuration Soak = SimDuration.FromSeconds(300);
+
+    /// <summary>Beyond flow-go's safety threshold of 1,000 views, with the time until the event is sealed.</summary>
+    private static readonly SimDuration Soonest = SimDuration.FromSeconds(900);
+
+    /// <summary>For the last restarts, or to have the activation postponed.</summary>
+    private static readonly SimDuration Spare = SimDuration.FromSeconds(240);
+
+    public override IReadOnlyList<string> Assumed =>
+        ["Assumed: the new rules change the result of 1 chunk in 10,000."];
+
+    public override string WithManyExecutionNodes => "Restart one, check it, and only then restart the next.";
+
+    public override string Told(BriefOrder order) =>
+        $"Every node needs {order.Inventory.To} or newer, which supports the old and the new protocol version. Once "
+            + "enough nodes are upgraded, governance sets the activation view of the new version. Today's flow-go "
+            + "cannot do this yet: its execution nodes do not follow the protocol version.";
+
+    public override bool HasDeadline => true;
+
+    public override SimDuration OpenFor(BriefOrder order) => Duties(order)[0].Until;
+
+    /// <summary>How long the canaries have to restart, and then run alone: a day each in a long window.</summary>
+    private static (SimDuration Change, SimDuration Soak) First(BriefOrder order)
+    {
+        if (order.IsShort) return (order.Window, Soak);
+        SimDuration day = SimDuration.Min(SimDuration.FromSeconds(86_400), order.Window.Times(1, 4));
+        return (day, day);
+    }
+
+    public override IReadOnlyList<Duty> Duties(BriefOrder order)
+    {
+        (SimDuration change, SimDuration soak) = First(order);
+        return Everybody(change + soak, order.IsShort ? change + soak + order.Window : order.Window);
+    }
+
+    /// <remarks>Canaries are needed until every role has an upgraded node, and only if some node can wait for them.
+    /// Either way the main window stays, so that times do not move when the list is updated day by day.</remarks>
+    internal override UpgradePlan PlanFor(BriefOrder order)
+    {
+        Inventory inventory = order.Inventory;
+        if (inventory.Newer.Count == inventory.Nodes.Count)
+            throw new ScenarioException($"{inventory.File}: all nodes run versions newer than {inventory.To}, and a "
+                + "protocol version cannot be lowered; to downgrade, use --strategy rolling or spork");
+        NodeSpec[] older = [.. inventory.Older];
+        IGrouping<Role, NodeSpec>[] roles = [.. older.GroupBy(node => node.Role)];
+        bool needsCanaries = roles.Any(role => role.Count() == inventory.Of(role.Key).Count())
+            && roles.Any(role => role.Count() > 1);
+        Duty main = Duties(order)[0];
+        return new UpgradePlan(inventory, inventory.Usual,
+        [
+            // A gate spans one rollout, and a rollout has no limits per operator.
+            .. Restarts(order, older, main.From, main.Until)
+                .Select(step => needsCanaries ? step with { Soak = First(order).Soak, Limits = [] } : step),
+        ]);
+    }
+
+    public override IReadOnlyList<Chore> Day(BriefOrder order) =>
+        [.. PlanFor(order).Steps.Select(step => Describe(step, order))];
+
+    private Chore Describe(PlanStep step, BriefOrder order)
+    {
+        Clock clock = order.Clock;
+        string window = clock.Text(step.From, step.Until);
+        (string what, string when) = step.Soak is { } soak
+            ? (" Agree on one canary per role to go first. The others wait until all canaries have run for "
+                    + $"{Words.Time(soak)}, and do not restart if one fails.",
+                $"Canaries {clock.Text(SimDuration.Zero, step.From - soak)}; the others {window}")
+            : ("", Sentence(window));
+        return Chore.Of(step, Heading(step, order.Inventory), $"Restart with {step.Version}.{what}", when,
+            $"The node follows new blocks, also after the activation {clock.Text(Activation(order) - Start)}");
+    }
+
+    public override string CallOff(BriefOrder order) =>
+        $"Until {order.Clock.Time(Activation(order) - Start - Spare)}, if an upgraded node has failed or too few are "
+            + "upgraded: have the activation postponed. After that it takes place, and nodes older than "
+            + $"{order.Inventory.To} stop.";
+
+    public override string InsteadOfFaulty(BriefOrder order) =>
+        $"Reinstall {order.Inventory.Usual}, and have the activation postponed.";
+
+    public override IReadOnlyList<Rehearsal> Rehearsals(BriefOrder order)
+    {
+        UpgradePlan plan = PlanFor(order);
+        PlannedChange change = ChangeOf(order, Activation(order), ByHeight.Sensitivity);
+        Rehearsal planned = Planned(StrategySetup.ProtocolVersion, change) with
+        {
+            Rollouts = plan.Rollouts(Start),
+            Length = Activation(order) + plan.Overrun + Rest,
+        };
+        return
+        [
+            planned,
+            planned with
+            {
+                Name = "bug", New = planned.New + ", bugs: [ { name: slip, chance: 0.002, protocol-version: 2 } ]",
+                If = $"If {order.Inventory.To} has a bug, and executes 1 chunk in 500 incorrectly under the old rules",
+            },
+            planned with
+            {
+                Name = "forgotten",
+                Rollouts = [.. planned.Rollouts.Select(rollout => $"{rollout[..^2]}, never: 10% }}")],
+                If = "If 10 % of the remaining nodes are never upgraded",
+            },
+            .. WithCurrentVersions(order, planned),
+            planned with
+            {
+                Name = "slow-blocks", Processing = "{ execute-block: 500ms }",
+                If = "If a block takes 0.5 s to execute, five times as long as assumed",
+            },
+        ];
+    }
+
+    /// <summary>The activation with the fleet as it is, if that is partly upgraded.</summary>
+    private static IEnumerable<Rehearsal> WithCurrentVersions(BriefOrder order, Rehearsal planned)
+    {
+        if (order.Inventory.On(order.Inventory.To).Any())
+            yield return planned with
+            {
+                Name = "today",
+                Rollouts = [],
+                If = "If governance sets the view today, and no further node is upgraded before it",
+            };
+    }
+
+    /// <summary>When the new rules apply, from the start of the run.</summary>
+    private SimDuration Activation(BriefOrder order) =>
+        SimDuration.Max(Start + Duties(order)[0].Until + Spare, Soonest);
+}

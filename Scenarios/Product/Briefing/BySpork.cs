@@ -1,0 +1,65 @@
+namespace FlowSim.Scenarios.Briefing;
+
+/// <summary>A spork: all nodes stop, and start again from a new root snapshot.</summary>
+internal sealed class BySpork() : Playbook("spork", "the stop")
+{
+    public override IReadOnlyList<string> Assumed =>
+    [
+        "Assumed: the new root snapshot is ready when the window ends. Mainnet's sporks since November 2023 took 2.5 "
+            + "to 19 h.",
+        "Assumed: half of the operators start their nodes within 5 min after that.",
+    ];
+
+    public override string WithManyExecutionNodes =>
+        "Check the version and root snapshot of each before you start the first.";
+
+    public override string Told(BriefOrder order) =>
+        $"All nodes stop, and start again with {order.Inventory.To} once the new root snapshot is ready.";
+
+    public override IReadOnlyList<Duty> Duties(BriefOrder order) => Everybody(order.Window, order.Window);
+
+    internal override UpgradePlan PlanFor(BriefOrder order)
+    {
+        Inventory inventory = order.Inventory;
+        return new UpgradePlan(inventory, inventory.Replaced, inventory is { IsDone: true, IsDowngrade: false } ? []
+            : [new PlanStep(StepKind.Spork, inventory.Nodes, inventory.To, SimDuration.Zero, order.Window)])
+        {
+            IsDowngrade = inventory.IsDowngrade,
+        };
+    }
+
+    public override IReadOnlyList<Chore> Day(BriefOrder order) =>
+    [
+        .. PlanFor(order).Steps.Select(step => Chore.Of(step, "All nodes",
+            $"Stop the node. Start it with {step.Version} and the new root snapshot once that is announced.",
+            $"Stop {order.Clock.Text(step.From)}. The snapshot is expected {order.Clock.Text(step.Until)}",
+            "New blocks are finalized")),
+    ];
+
+    public override string CallOff(BriefOrder order) =>
+        "If the root snapshot is not ready, and only before any node has started from it. All nodes then start again "
+            + "with their current version and data.";
+
+    public override string InsteadOfFaulty(BriefOrder order) => "Wait for a fixed release.";
+
+    public override IReadOnlyList<Rehearsal> Rehearsals(BriefOrder order)
+    {
+        if (PlanFor(order).Steps is not [var step]) return [];
+        Rehearsal planned = new("as-planned", "")
+        {
+            Strategy = $"name: spork, image: {Rehearsal.ImageOf(step.Version)}, "
+                + $"at: {Rehearsal.Text(Start + step.From)}, preparation: {Rehearsal.Text(step.Until - step.From)}",
+            Length = Start + step.Until + Rest + Rest + Rest,
+        };
+        return
+        [
+            planned,
+            planned with
+            {
+                Name = "slow-operators", Operators = "{ swap-delay: { lognormal: { median: 15m, sigma: 0.6 } } }",
+                Length = planned.Length + Rest + Rest + Rest + Rest,
+                If = "If operators take 15 min instead of 5 once the snapshot is ready",
+            },
+        ];
+    }
+}

@@ -1,0 +1,53 @@
+using FlowSim.Scenarios.Planning;
+
+namespace FlowSim.Scenarios.Briefing;
+
+/// <summary>The runbook's table: a column per step of the plan, and a row per operator.</summary>
+internal static class Duties
+{
+    /// <summary>Rows before the first operator's.</summary>
+    public const int Heads = 4;
+
+    /// <summary>The table.</summary>
+    public static IReadOnlyList<IReadOnlyList<string>> Of(BriefOrder order)
+    {
+        IReadOnlyList<Chore> chores = order.Playbook.Day(order);
+        NodeSpec[][] members = [.. chores.Select(chore => MembersOf(chore, order))];
+        return
+        [
+            ["Operator", .. chores.Select(chore => chore.Nodes)],
+            ["Action", .. chores.Select(chore => chore.What)],
+            [order.At is null ? "When" : "When (UTC)", .. chores.Select(chore => chore.When)],
+            ["Success check", .. chores.Select(chore => chore.Worked)],
+            .. members.SelectMany(nodes => nodes).Select(node => node.Operator).Distinct(StringComparer.Ordinal)
+                .Order(StringComparer.OrdinalIgnoreCase).Select(IReadOnlyList<string> (name) =>
+                [
+                    name,
+                    .. chores.Zip(members, (chore, nodes) => Cell(chore, order.Inventory,
+                        [.. nodes.Where(node => node.Operator.Equals(name, StringComparison.Ordinal))])),
+                ]),
+        ];
+    }
+
+    /// <summary>The same for a terminal: a line per step, with the nodes' names if they are few.</summary>
+    public static IEnumerable<string> Lines(BriefOrder order) =>
+        from chore in order.Playbook.Day(order)
+        let nodes = MembersOf(chore, order)
+        select $"{chore.Nodes} ({(nodes.Length <= 3 ? Words.Nodes(nodes) : Words.Count(nodes.Length, "node"))}): "
+            + $"{chore.What} {chore.When}.";
+
+    /// <remarks>A playbook from outside this assembly names roles only.</remarks>
+    private static NodeSpec[] MembersOf(Chore chore, BriefOrder order) =>
+        [.. chore.Step?.Nodes ?? order.Inventory.Older.Where(node => chore.Roles.Contains(node.Role))];
+
+    private static string Cell(Chore chore, Inventory inventory, NodeSpec[] own) => string.Join("; ",
+        from role in chore.Roles
+        let nodes = own.Where(node => node.Role == role).ToArray()
+        where nodes.Length > 0
+        let limit = chore.Step?.Limits.FirstOrDefault(one => one.Nodes.Contains(nodes[0]))
+        select string.Join(", ", nodes.GroupBy(inventory.FlavourOf, StringComparer.Ordinal)
+                .OrderBy(build => build.Key, StringComparer.Ordinal)
+                .Select(build => Words.Nodes(build) + (build.Key.Length == 0 ? ""
+                    : $" (tag v{chore.Step?.Version ?? inventory.To}{build.Key})")))
+            + (limit is null ? "" : FormattableString.Invariant($" (at most {limit.MostOffline} offline at a time)")));
+}

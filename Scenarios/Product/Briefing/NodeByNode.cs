@@ -1,0 +1,104 @@
+using FlowSim.Scenarios.Planning;
+
+namespace FlowSim.Scenarios.Briefing;
+
+/// <summary>A rolling upgrade or downgrade: the versions are compatible, so each node restarts at its own time.
+/// </summary>
+internal class NodeByNode(string name = "rolling") : Playbook(name, "the start")
+{
+    public override IReadOnlyList<string> Assumed => ["Assumed: the median downtime of a restart is 2 min."];
+
+    public override string WithManyExecutionNodes => "Restart one, check it, and only then restart the next.";
+
+    public override string Told(BriefOrder order) =>
+        $"{order.Inventory.To} must be compatible with the current versions. Operators restart their nodes "
+            + "independently, spread over the window.";
+
+    public override IReadOnlyList<Duty> Duties(BriefOrder order) => Everybody(SimDuration.Zero, order.Window);
+
+    public override SimDuration OpenFor(BriefOrder order) => order.Window;
+
+    public override bool IsOldSound => true;
+
+    public override IReadOnlyList<Role> Needed => [];
+
+    internal override UpgradePlan PlanFor(BriefOrder order)
+    {
+        Inventory inventory = order.Inventory;
+        IEnumerable<NodeSpec> nodes = inventory.IsDowngrade
+            ? inventory.Nodes.Where(node => inventory.Current(node).CompareTo(inventory.To) != 0)
+            : inventory.Older;
+        return new UpgradePlan(inventory, inventory.Replaced,
+            [.. Restarts(order, nodes, SimDuration.Zero, order.Window)])
+        {
+            IsDowngrade = inventory.IsDowngrade,
+        };
+    }
+
+    private protected override int? MostOffline(Role role, Spares spares) =>
+        role == Role.Execution ? 1 : spares.Of(role);
+
+    public override IReadOnlyList<Chore> Day(BriefOrder order) =>
+    [
+        .. PlanFor(order).Steps.Select(step => Chore.Of(step, Heading(step, order.Inventory),
+            $"Restart with {step.Version}, each node at a different time.",
+            Sentence(order.Clock.Text(step.From, step.Until)), "The node follows new blocks")),
+    ];
+
+    public override string CallOff(BriefOrder order) =>
+        "At any time, if a restarted node crashes or sealing stops. Restarted nodes then return to "
+            + $"{PlanFor(order).Previous}.";
+
+    public override string InsteadOfFaulty(BriefOrder order) => $"Reinstall {PlanFor(order).Previous}.";
+
+    public override IReadOnlyList<Rehearsal> Rehearsals(BriefOrder order)
+    {
+        UpgradePlan plan = PlanFor(order);
+        Rehearsal planned = new("as-planned", "")
+        {
+            Strategy = "name: rolling",
+            Rollouts = plan.Rollouts(Start),
+            Length = Start + order.Window + plan.Overrun + Rest,
+        };
+        return
+        [
+            planned,
+            planned with
+            {
+                Name = "bug", New = ", bugs: [ { name: slip, chance: 0.002 } ]",
+                If = $"If {order.Inventory.To} executes 1 chunk in 500 differently",
+            },
+            planned with
+            {
+                Name = "slow-starts", Operators = "{ downtime: { lognormal: { median: 10m, sigma: 0.5 } } }",
+                Length = planned.Length + plan.Overrun.Times(4, 1) + Rest + Rest + Rest,
+                If = "If a restart takes 10 min instead of 2",
+            },
+        ];
+    }
+}
+
+/// <summary>The rest of an HCU once all execution and verification nodes have the new version: access nodes restart.
+/// </summary>
+internal sealed class AfterHeight() : NodeByNode("hcu")
+{
+    public override string Told(BriefOrder order) =>
+        $"All execution and verification nodes already run {order.Inventory.To} or newer, so the upgrade height is "
+            + $"taken to have passed. Only {Words.Count(PlanFor(order).Steps[0].Nodes.Count, "access node")} must "
+            + "restart.";
+
+    public override IReadOnlyList<Duty> Duties(BriefOrder order) =>
+        [new Duty(Role.Access, SimDuration.Zero, order.Window)];
+
+    internal override UpgradePlan PlanFor(BriefOrder order)
+    {
+        NodeSpec[] nodes = [.. order.Inventory.Older.Where(node => node.Role == Role.Access)];
+        if (nodes.Length == 0 && !order.Inventory.IsDone)
+            throw new ScenarioException($"{order.Inventory.File}: all execution, verification and access nodes run "
+                + $"{order.Inventory.To} or newer, and an HCU restarts no others; upgrade the rest with --strategy "
+                + "rolling");
+        return new UpgradePlan(order.Inventory,
+            Inventory.MostCommon(nodes.Select(order.Inventory.Current)) ?? order.Inventory.To,
+            [.. Restarts(order, nodes, SimDuration.Zero, order.Window)]);
+    }
+}

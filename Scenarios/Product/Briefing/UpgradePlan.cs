@@ -1,0 +1,140 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Scenarios.Briefing;
+
+/// <summary>How the nodes of a step change their version.</summary>
+internal enum StepKind : byte
+{
+    /// <summary>Each restarts at a random time of the window.</summary>
+    Restart,
+
+    /// <summary>Execution nodes that were upgraded before the height restart with the previous version.</summary>
+    Revert,
+
+    /// <summary>Each stops at the version boundary, and is then started with the new version.</summary>
+    AtHeight,
+
+    /// <summary>All stop when the window begins, and start from the new root when it ends.</summary>
+    Spork,
+}
+
+/// <summary>One column of the runbook's table, and the rollouts that simulate it.</summary>
+/// <param name="Kind">How the nodes change.</param>
+/// <param name="Nodes">Which nodes; never none.</param>
+/// <param name="Version">The version that they start.</param>
+/// <param name="From">When the window begins, relative to the playbook's moment.</param>
+/// <param name="Until">When it ends.</param>
+internal sealed record PlanStep(
+    StepKind Kind, IReadOnlyList<NodeSpec> Nodes, SemanticVersion Version, SimDuration From, SimDuration Until)
+{
+    /// <summary>The roles of its nodes.</summary>
+    public IReadOnlyList<Role> Roles =>
+        [.. NodesFormat.Roles.Select(one => one.Role).Where(role => Nodes.Any(node => node.Role == role))];
+
+    /// <summary>Operators who must restart their nodes of a role in batches.</summary>
+    public IReadOnlyList<BatchLimit> Limits { get; init; } = [];
+
+    /// <summary>How long one canary per role runs before the window begins; null without canaries. The canaries
+    /// restart in a window of their own, from the playbook's moment on.</summary>
+    public SimDuration? Soak { get; init; }
+}
+
+/// <summary>Nodes of one operator and role, of which only some may be offline at a time.</summary>
+internal sealed record BatchLimit(IReadOnlyList<NodeSpec> Nodes, int MostOffline);
+
+/// <summary>Which node starts which version, and when. The runbook and the simulated scenario both derive from it.
+/// </summary>
+/// <param name="Inventory">The nodes with their current versions.</param>
+/// <param name="Previous">The version to return to if the change is cancelled.</param>
+/// <param name="Steps">In the order of the table's columns. A node that is in none keeps its version.</param>
+internal sealed record UpgradePlan(Inventory Inventory, SemanticVersion Previous, IReadOnlyList<PlanStep> Steps)
+{
+    private const long Million = 1_000_000;
+
+    /// <summary>A little more than the mean downtime of a restart.</summary>
+    private static readonly SimDuration Batch = SimDuration.FromSeconds(150);
+
+    /// <summary>Whether nodes move back from a newer version.</summary>
+    public bool IsDowngrade { get; init; }
+
+    /// <summary>The version that the boundary of an HCU must name; null under other strategies.</summary>
+    public SemanticVersion? Boundary { get; init; }
+
+    /// <summary>How much later than the windows end the last batch may be back.</summary>
+    public SimDuration Overrun => Steps
+        .SelectMany(step => step.Limits, (step, limit) =>
+            Batch.Times((limit.Nodes.Count + limit.MostOffline - 1) / limit.MostOffline, 1)
+                - (step.Until - step.From).Times(1, 2))
+        .Aggregate(SimDuration.Zero, SimDuration.Max);
+
+    /// <summary>The nodes that are newer than the target and in no step.</summary>
+    public IEnumerable<(NodeSpec Node, SemanticVersion Version)> KeptNewer =>
+        Inventory.Newer.Where(one => !Steps.Any(step => step.Nodes.Contains(one.Node)));
+
+    /// <summary>The nodes of all steps of a kind.</summary>
+    public IEnumerable<NodeSpec> Nodes(StepKind kind) =>
+        Steps.Where(step => step.Kind == kind).SelectMany(step => step.Nodes);
+
+    /// <summary>The nodes of a role that restart while the others stay online.</summary>
+    public IReadOnlyList<NodeSpec> Restarting(Role role) =>
+        [.. Nodes(StepKind.Restart).Where(node => node.Role == role)];
+
+    /// <summary>Whether a version behaves as the target does. In an upgrade, newer versions do.</summary>
+    public bool IsLikeTarget(SemanticVersion version) =>
+        version.CompareTo(Inventory.To) is var order && (order == 0 || (order > 0 && !IsDowngrade));
+
+    /// <summary>The steps as entries of a scenario's <c>rollouts</c>. The strategy itself carries out the others.
+    /// </summary>
+    /// <param name="moment">When the playbook's moment is in the simulation.</param>
+    /// <param name="without">Nodes whose operators do nothing.</param>
+    public IReadOnlyList<string> Rollouts(SimDuration moment, params NodeSpec[] without) =>
+    [
+        .. Steps.Where(step => step.Kind is StepKind.Restart or StepKind.Revert)
+            .SelectMany(step => RolloutsOf(step, moment, [.. step.Nodes.Except(without)])),
+    ];
+
+    private IEnumerable<string> RolloutsOf(PlanStep step, SimDuration moment, NodeSpec[] nodes)
+    {
+        if (step.Soak is { } soak)
+        {
+            // Both waves have windows of one length, and 'wave-time' keeps the second from starting early.
+            yield return Rollout(nodes, moment, $", wave-time: {Rehearsal.Text(step.From - soak)}, waves: "
+                + $"[ {{ canaries: 1, soak: {Rehearsal.Text(soak)} }}, {{ rest: true }} ], gate: true");
+            yield break;
+        }
+
+        foreach (Role role in step.Roles)
+        {
+            NodeSpec[] free = [.. nodes.Where(node => node.Role == role)
+                .Except(step.Limits.SelectMany(limit => limit.Nodes))];
+            if (free.Length > 0) yield return Rollout(free, moment + step.From, "");
+        }
+
+        foreach (BatchLimit limit in step.Limits)
+        {
+            if (limit.Nodes.Intersect(nodes).ToArray() is { Length: > 0 } own)
+                yield return Rollout(own, moment + step.From,
+                    FormattableString.Invariant($", max-offline: {ShareOf(limit) / 10_000m:0.####}%"));
+        }
+
+        string Rollout(NodeSpec[] some, SimDuration from, string more) =>
+            $"{{ image: {Rehearsal.ImageOf(step.Version)}, of: {Choice(some)}, from: {Rehearsal.Text(from)}, "
+                + $"window: {Rehearsal.Text(step.Until - step.From)}{more} }}";
+    }
+
+    private string Choice(NodeSpec[] nodes) => Inventory.Of(nodes[0].Role).SequenceEqual(nodes)
+        ? $"{{ role: {NodesFormat.NameOf(nodes[0].Role)} }}"
+        : Rehearsal.Named(nodes);
+
+    /// <summary>A limit as a share of the role's weight, per million: too little for one more of the lightest nodes,
+    /// but enough for the heaviest.</summary>
+    private long ShareOf(BatchLimit limit)
+    {
+        NodeSpec[] byWeight = [.. limit.Nodes.OrderBy(node => node.Weight)];
+        ulong total = Spares.WeightOf(Inventory.Of(byWeight[0].Role));
+        ulong weight = Math.Max(byWeight[^1].Weight,
+            Spares.WeightOf(byWeight.Take(limit.MostOffline)) + byWeight[limit.MostOffline].Weight / 2);
+        return (long)(((UInt128)weight * Million + total - 1) / total);
+    }
+}

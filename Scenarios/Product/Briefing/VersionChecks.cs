@@ -1,0 +1,42 @@
+using FlowSim.Scenarios.Planning;
+
+namespace FlowSim.Scenarios.Briefing;
+
+/// <summary>The runbook's checks that follow from the nodes' current versions.</summary>
+internal static class VersionChecks
+{
+    /// <summary>Those that apply, the most urgent first.</summary>
+    public static IEnumerable<(string Name, string Text)> Of(BriefOrder order, UpgradePlan plan)
+    {
+        Inventory inventory = plan.Inventory;
+        if (plan.Nodes(StepKind.Revert).ToArray() is { Length: > 0 } early)
+            yield return ("Upgraded too early", $"{Run(early)} {inventory.To} or newer. An execution node on the new "
+                + "version can diverge on any block before the height: the probability is "
+                + Preparations.Percent(1 - Math.Exp(
+                    -3600 * Preparations.PerSecond(order, order.Clusters) * ByHeight.Sensitivity))
+                + " per hour if the new rules change 1 chunk in "
+                + FormattableString.Invariant($"{1 / ByHeight.Sensitivity:N0}")
+                + ". Revert now, and compare its state with the latest seal. If the height has already passed, do not "
+                + "revert: finish with a rolling upgrade.");
+        if (plan.Boundary is { } boundary && boundary.CompareTo(inventory.To) != 0)
+            yield return ("Version boundary", $"Set it to {boundary}, not {inventory.To}. flow-go reads a build "
+                + $"suffix as a pre-release, so a node on {boundary} would count as too old and stop again.");
+        NodeSpec[] verifiers = [.. inventory.Of(Role.Verification).Except(inventory.Older)];
+        if (order.Playbook is ByHeight && verifiers.Length >= Preparations.PerChunk)
+            yield return ("Verification nodes upgraded early", $"{Run(verifiers)} {inventory.To} or newer. Until the "
+                + "height, 1 chunk in " + FormattableString.Invariant(
+                    $"{1 / Preparations.AllAmong(verifiers.Length, inventory.Of(Role.Verification).Count()):N0} is ")
+                + "assigned to them alone. If the new rules change such a chunk, sealing halts.");
+        if (plan.IsDowngrade)
+            yield return ("Downgrade", $"Confirm that {inventory.To} can open a database written by {plan.Previous}, "
+                + "meets the current version boundary, and supports the current protocol version. The simulation "
+                + "assumes all three.");
+        else if (inventory.LeftBehind.ToArray() is { Length: > 0 } old)
+            yield return ("Missed the last upgrade", $"{Run(old)} a version older than {inventory.Usual}. Confirm that "
+                + "their operators receive the announcements.");
+    }
+
+    private static string Run(NodeSpec[] nodes) =>
+        Words.List([.. nodes.Select(node => $"{node.Name} ({node.Operator})")])
+            + (nodes.Length == 1 ? " runs" : " run");
+}

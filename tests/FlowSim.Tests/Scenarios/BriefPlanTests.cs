@@ -1,0 +1,273 @@
+using System.Text.RegularExpressions;
+
+namespace FlowSim.Tests.Scenarios;
+
+/// <summary>The runbook of <c>brief</c> and its simulation describe the same plan, from each node's current version.
+/// </summary>
+public sealed class BriefPlanTests
+{
+    private const string Digest = "@sha256:abababababababababababababababababababababababababababababababab";
+
+    private static readonly DateTime Noon = new(2999, 1, 13, 12, 0, 0);
+    private static readonly string[] Versions = ["0.48.2", "0.49.0", "0.50.0-rc.1", "0.50.0", "0.50.1", "0.51.0"];
+    private static readonly string[] Flavours = ["", "", "", "-arm", "-without-adx", "-without-netgo-without-adx"];
+
+    /// <summary>The table is read back as an operator would read it, and compared with the resolved scenario.</summary>
+    [Test]
+    public void The_table_and_the_scenario_agree_for_random_fleets()
+    {
+        Random random = new(41);
+        using Written files = new();
+        HashSet<string> seen = new(StringComparer.Ordinal);
+        for (int round = 0; round < 160; round++)
+        {
+            Node[] fleet = RandomFleet(random);
+            BriefOrder order = OrderOf(files, fleet, Playbook.All[round % Playbook.All.Count].Name);
+            UpgradePlan plan;
+            try
+            {
+                plan = order.Plan;
+            }
+            catch (ScenarioException)
+            {
+                Assert.That(order.Playbook.Name, Is.AnyOf("hcu", "protocol-version"), "others take every fleet");
+                continue;
+            }
+
+            if (plan.Steps.Count == 0) continue;
+            AssertAgreement(fleet, order, Resolve(files, order)[0].Spec, $"round {round}");
+            seen.UnionWith(plan.Steps.Select(step => step.Kind.ToString()));
+            if (plan.IsDowngrade) seen.Add("downgrade");
+            if (plan.KeptNewer.Any()) seen.Add("newer");
+            if (plan.Steps.Any(step => step.Limits.Count > 0)) seen.Add("limit");
+            if (plan.Steps.Any(step => step.Soak is not null)) seen.Add("canaries");
+        }
+
+        Assert.That(seen, Is.EquivalentTo(
+            (string[])["Restart", "Revert", "AtHeight", "Spork", "downgrade", "newer", "limit", "canaries"]));
+    }
+
+    /// <summary>The versions that each node starts in a run, after its current one.</summary>
+    [TestCase("protocol-version", "0.50.0", "accessA=0.49.0", "accessA: 0.50.0")]
+    [TestCase("hcu", "0.50.0", "accessA=0.49.0 consensusA=0.48.2", "accessA: 0.50.0")]
+    [TestCase("rolling", "0.50.0", "consensusA=0.51.0 executionB=0.51.0", "consensusA: 0.50.0; executionB: 0.50.0")]
+    [TestCase("rolling", "0.50.0", "consensusA=0.51.0 executionB=0.49.0", "executionB: 0.50.0")]
+    [TestCase("hcu", "0.50.0", "executionB=0.51.0 executionC=0.49.0 consensusA=0.48.2 consensusB=0.48.2",
+        "executionA: 0.49.0 0.50.0; executionB: 0.49.0 0.50.0; executionC: 0.50.0")]
+    public void Only_the_nodes_in_the_table_restart(string strategy, string usual, string others, string expected)
+    {
+        using Written files = new();
+        BriefOrder order = OrderOf(files, FleetOf(usual, others), strategy, minutes: 2);
+        RunSpec spec = Resolve(files, order)[0].Spec;
+        Starts starts = new();
+        Simulation.Run(spec, [starts]);
+        Assert.That(string.Join("; ", starts.Seen.GroupBy(start => start.Node).Where(own => own.Count() > 1)
+            .Select(own => $"{spec.Nodes[own.Key].Name}: "
+                + string.Join(' ', own.Skip(1).Select(start => spec.Upgrade!.Images[start.Image].Version)))
+            .Order(StringComparer.Ordinal)), Is.EqualTo(expected));
+    }
+
+    [TestCase("registry.example/consensus:v0.50.0-without-adx", "0.50.0", "-without-adx")]
+    [TestCase("v0.50.0-without-netgo-without-adx", "0.50.0", "-without-netgo-without-adx")]
+    [TestCase("0.33.1-without-netgo", "0.33.1", "-without-netgo")]
+    [TestCase(" registry.example:5000/access:v0.50.0-rc.1-arm" + Digest, "0.50.0-rc.1", "-arm")]
+    [TestCase("v0.50.0-warm", "0.50.0-warm", "")]
+    [TestCase("registry.example:5000/access" + Digest, null, "")]
+    [TestCase("sha256:0123", null, "")]
+    public void An_image_has_a_version_and_a_flavour(string text, string? version, string flavour)
+    {
+        var image = NodeImage.Parse(text);
+        Assert.That((image.Version?.ToString(), image.Flavour), Is.EqualTo((version, flavour)));
+    }
+
+    [Test]
+    public void Any_text_is_an_image_or_has_no_version()
+    {
+        Random random = new(7);
+        string[] pieces = ["v", "0.50.0", "-", "+", ".", ":", "@", "/", " ", "-arm", "-without-adx", "sha256:ab", "\n"];
+        int read = 0;
+        for (int i = 0; i < 5_000; i++)
+        {
+            string text = string.Concat(random.GetItems(pieces, random.Next(5)));
+            if (NodeImage.Parse(text) is not { Version: { } version } image) continue;
+            Assert.That(NodeImage.Reported(version, "-arm"), Is.Not.Null, text);
+            Assert.That(text, Does.Contain(version + image.Flavour).Or.Contain(" ").Or.Contain("\n"));
+            read++;
+        }
+
+        Assert.That(read, Is.GreaterThan(100));
+    }
+
+    [Test]
+    public void Flavours_of_the_target_are_upgraded()
+    {
+        using Written files = new();
+        BriefOrder order = OrderOf(files, FleetOf("0.50.0",
+            "consensusA=v0.50.0-without-adx consensusB=v0.50.0-arm"), "protocol-version");
+        Assert.That((order.Plan.Steps.Count, order.Inventory.IsDone), Is.EqualTo((0, true)));
+    }
+
+    [TestCase("executionA=0.49.0", "0.50.0")]
+    [TestCase("consensusA=0.49.0-arm", "0.50.0")]
+    [TestCase("executionA=0.49.0-without-adx", "0.50.0-without-adx")]
+    [TestCase("executionA=0.49.0-without-adx accessA=0.49.0-arm", "0.50.0-arm")]
+    [TestCase("executionA=0.50.0-rc.1-without-adx accessA=0.49.0-arm", "0.50.0-without-adx")]
+    public void The_boundary_admits_every_new_build(string others, string boundary)
+    {
+        using Written files = new();
+        Assert.That(OrderOf(files, FleetOf("0.49.0", others), "hcu").Plan.Boundary!.ToString(), Is.EqualTo(boundary));
+    }
+
+    [Test]
+    public void A_bare_digest_takes_its_tag_from_another_node_or_the_target()
+    {
+        using Written files = new();
+        Inventory inventory = OrderOf(files, FleetOf("0.49.0", $"consensusA=consensus:v0.48.2-arm{Digest} "
+            + $"consensusB=consensus{Digest} accessA=access@sha256:cd"), "rolling", to: "access:v0.50.0@sha256:CD")
+            .Inventory;
+        Assert.That(inventory.Nodes.Where(node => node.Name is "accessA" or "consensusB")
+            .Select(node => $"{inventory.Current(node)}{inventory.FlavourOf(node)}"),
+            Is.EqualTo((string[])["0.50.0", "0.48.2-arm"]));
+    }
+
+    [TestCase("rolling", "0.49.0", "accessA=access" + Digest, "an image digest does not name a version")]
+    [TestCase("rolling", "0.49.0" + Digest, "accessA=0.48.2" + Digest, "is tagged 0.49.0 here and 0.48.2 elsewhere")]
+    [TestCase("rolling", "49.00.00", "", "made by a spreadsheet")]
+    [TestCase("hcu", "0.51.0", "", "0.50.0 is a downgrade from 0.51.0")]
+    [TestCase("hcu", "0.51.0", "verificationA=0.48.2", "0.50.0 is a downgrade from 0.51.0")]
+    [TestCase("hcu", "0.50.0", "accessA=0.51.0", "0.50.0 is a downgrade from 0.51.0")]
+    [TestCase("hcu", "0.50.0", "consensusA=0.49.0", "an HCU restarts no others")]
+    [TestCase("hcu", "0.50.0-rc.1-arm", "", "no version boundary stops 0.50.0-rc.1-arm and admits 0.50.0-arm")]
+    public void A_plan_that_cannot_work_is_refused(string strategy, string usual, string others, string cause)
+    {
+        using Written files = new();
+        Assert.That(() => OrderOf(files, FleetOf(usual, others), strategy).Plan,
+            Throws.TypeOf<ScenarioException>().With.Message.Contains(cause));
+    }
+
+    private static void AssertAgreement(Node[] fleet, BriefOrder order, RunSpec spec, string round)
+    {
+        UpgradeSpec upgrade = spec.Upgrade!;
+        Assert.That(spec.Nodes.Select((node, i) => (node.Name, upgrade.FirstOf(i).Version!.ToString())),
+            Is.EquivalentTo(fleet.Select(node => (node.Name, node.Version))), round);
+
+        Sheet sheet = new BriefSheet(order, [], new Dictionary<string, Outcome>(StringComparer.Ordinal)).Make();
+        IReadOnlyList<IReadOnlyList<string>> table = sheet.Parts[0].Table;
+        List<string> printed = [];
+        for (int column = 1; column < table[0].Count; column++)
+        {
+            string version = Regex.Match(table[1][column], @"0\.\d+\.\d+(-rc\.1)?").Value;
+            string times = string.Join(' ', Regex.Matches(table[2][column], @"\d\d:\d\d").Select(time => time.Value)
+                .Distinct(StringComparer.Ordinal));
+            foreach (string part in table.Skip(Duties.Heads).SelectMany(row => row[column].Split(';')))
+            {
+                string limit = Regex.Match(part, @"at most (\d+)").Groups[1].Value;
+                printed.AddRange(Regex.Matches(part, "[a-z]+[A-Z]")
+                    .Select(node => $"{node} {version} {times} {limit}"));
+            }
+        }
+
+        Assert.That(printed, Is.EquivalentTo(Simulated(spec, order.Playbook.MomentIn(order))), round);
+        if (upgrade.Strategy is not HeightCoordinatedUpgrade) return;
+
+        // Real nodes compare their whole tag with the boundary that the page names.
+        var boundary = SemanticVersion.Parse(sheet.Facts.Single(fact => fact.Name is "Version boundary").Text);
+        foreach (Node node in fleet.Where(node => node.Role == Role.Execution))
+        {
+            string before = printed.Where(line => line.StartsWith(node.Name, StringComparison.Ordinal))
+                .Select(line => line.Split(' ')[1]).SkipLast(1).LastOrDefault(node.Version);
+            Assert.That(SemanticVersion.Parse(before + node.Flavour)!.CompareTo(boundary), Is.Negative, round);
+            Assert.That(SemanticVersion.Parse("0.50.0" + node.Flavour)!.CompareTo(boundary), Is.Not.Negative, round);
+        }
+    }
+
+    /// <summary>Each start that a scenario plans: node, version, clock times, and how many may be offline.</summary>
+    private static IEnumerable<string> Simulated(RunSpec spec, SimDuration moment)
+    {
+        UpgradeSpec upgrade = spec.Upgrade!;
+        foreach (Rollout rollout in upgrade.Rollouts)
+        {
+            int[] members = rollout.Nodes.Members.ToArray();
+            SimDuration window = rollout.Pace.Everybody!.Value;
+            SimTime[] starts = rollout.Waves.Count == 0 ? [rollout.From]
+                : [rollout.From, rollout.From + rollout.WaveTime + rollout.Waves[0].Soak];
+            long? most = rollout.MaxOfflinePerMillion
+                * spec.Nodes.Count(node => node.Role == spec.Nodes[members[0]].Role) / 1_000_000;
+            foreach (int node in members)
+                yield return Line(node, rollout.Image, most,
+                    [.. starts.SelectMany(at => (SimTime[])[at, at + window])]);
+        }
+
+        for (int node = 0; node < spec.Nodes.Count; node++)
+        {
+            if (upgrade.Strategy.Spork is { } spork)
+                yield return Line(node, spork.Image, null, spork.At, spork.At + spork.Preparation);
+            if (upgrade.Strategy is HeightCoordinatedUpgrade && spec.Nodes[node].Role == Role.Execution)
+                yield return Line(node, upgrade.Releases[0].Image, null, SimTime.Zero + moment);
+        }
+
+        string Line(int node, int image, long? most, params SimTime[] times) =>
+            $"{spec.Nodes[node].Name} {upgrade.Images[image].Version} " + string.Join(' ', times.Distinct().Select(at =>
+                Noon.AddSeconds((at - SimTime.Zero - moment).TotalSeconds)
+                    .ToString("HH:mm", CultureInfo.InvariantCulture))) + $" {most}";
+    }
+
+    private static Node[] RandomFleet(Random random)
+    {
+        string usual = random.GetItems(["0.49.0", "0.49.0", "0.50.0", "0.51.0"], 1)[0];
+        double mixed = random.GetItems([0, 0.1, 0.5], 1)[0];
+        return
+        [
+            .. NodesOf(4 + random.Next(4), 3 + random.Next(4), 2 + random.Next(4), 3 + random.Next(4), 2).Select(node =>
+                node with
+                {
+                    Operator = $"op{random.Next(4)}",
+                    Version = random.NextDouble() < mixed ? Versions[random.Next(Versions.Length)] : usual,
+                    Flavour = Flavours[random.Next(Flavours.Length)],
+                }),
+        ];
+    }
+
+    /// <summary>A small fleet on one version, but for some nodes given as <c>name=version</c>.</summary>
+    private static Node[] FleetOf(string usual, string others) =>
+    [
+        .. NodesOf(4, 3, 3, 3, 1).Select(node => node with
+        {
+            Version = others.Split(' ').Select(other => other.Split('='))
+                .FirstOrDefault(other => other[0].Equals(node.Name, StringComparison.Ordinal))?[1] ?? usual,
+        }),
+    ];
+
+    private static IEnumerable<Node> NodesOf(params int[] counts) =>
+        ((Role[])[Role.Consensus, Role.Collection, Role.Execution, Role.Verification, Role.Access]).Zip(counts)
+            .SelectMany(role => Enumerable.Range(0, role.Second).Select(i =>
+                new Node($"{NodesFormat.NameOf(role.First)}{(char)('A' + i)}", role.First, $"op{i}", "", "")));
+
+    private static BriefOrder OrderOf(
+        Written files, Node[] fleet, string strategy, int minutes = 10, string to = "0.50.0")
+    {
+        files.With("nodes.csv", "id,role,weight,region,operator,version\n" + string.Concat(fleet.Select(node =>
+            $"{node.Name},{NodesFormat.NameOf(node.Role)},100,us-east-1,{node.Operator},"
+                + $"{node.Version}{node.Flavour}\n")));
+        var inventory = Inventory.Read(files.PathOf("nodes.csv"), to);
+        Playbook playbook = Playbook.All.Single(one => one.Name.Equals(strategy, StringComparison.Ordinal));
+        return new BriefOrder(inventory, playbook.For(inventory), SimDuration.FromSeconds(60 * minutes), Noon, null,
+            "mainnet-2025", 1);
+    }
+
+    /// <summary>The runs of all scenarios, so that the variants are checked to be valid too.</summary>
+    private static IReadOnlyList<PlannedRun> Resolve(Written files, BriefOrder order) => Plan.Of(files.With("s.yaml",
+        Rehearsal.FileOf(order, "flowsim brief", "nodes.csv", order.Playbook.Rehearsals(order))).Load());
+
+    private sealed record Node(string Name, Role Role, string Operator, string Version, string Flavour);
+
+    private sealed class Starts : IProbe
+    {
+        public List<(int Node, int Image)> Seen { get; } = [];
+
+        public void On(in TraceEvent entry)
+        {
+            if (entry.Notice is Notice.Runs runs) Seen.Add((entry.Node.Index, runs.Image));
+        }
+    }
+}
