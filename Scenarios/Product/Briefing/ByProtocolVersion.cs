@@ -1,6 +1,5 @@
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
-using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Briefing;
 
