@@ -38,7 +38,9 @@ public sealed class SnapshotReaderTests
     public void The_phase_follows_flow_go(bool isFallback, bool isSetUp, bool isCommitted, string phase) =>
         Assert.That(SnapshotReader.Read((SomeSnapshot.Small with
         {
-            IsFallback = isFallback, IsSetUp = isSetUp, IsCommitted = isCommitted,
+            IsFallback = isFallback,
+            IsSetUp = isSetUp,
+            IsCommitted = isCommitted,
         }).File).PhaseName, Is.EqualTo(phase));
 
     [Test]
@@ -73,7 +75,9 @@ public sealed class SnapshotReaderTests
     {
         NodeList list = NodeList.Read((SomeSnapshot.Testnet with
         {
-            Layout = layout, IsSetUp = true, Ejected = ["1a2"],
+            Layout = layout,
+            IsSetUp = true,
+            Ejected = ["1a2"],
         }).File);
         Assert.That(list.Nodes.Where(node => node.Role == Role.Consensus).Select(node => node.Id.Text),
             Is.EqualTo(["1a1", "1a3", "1a4"]));
@@ -134,7 +138,9 @@ public sealed class SnapshotReaderTests
         {
             string json = (SomeSnapshot.Small with
             {
-                Layout = (SnapshotLayout)(round % 3), IsCommitted = round % 4 == 0, Counts = [0, 1, 0, 0, 0],
+                Layout = (SnapshotLayout)(round % 3),
+                IsCommitted = round % 4 == 0,
+                Counts = [0, 1, 0, 0, 0],
             }).Json;
             for (int i = random.Next(1, 3); i > 0; i--)
             {

@@ -47,7 +47,8 @@ public sealed class SnapshotStateTests
     {
         using Written files = Files(SomeSnapshot.Testnet.Healthy with
         {
-            Layout = SnapshotLayout.Mid2024, Counts = [1, 4, 2, 2, 1],
+            Layout = SnapshotLayout.Mid2024,
+            Counts = [1, 4, 2, 2, 1],
         }, "protocol: { safety-threshold: 500 }");
         PlannedRun run = Plan.Of(files.Load())[0];
         Assert.That(run.Spec.Protocol!.SafetyThreshold, Is.EqualTo(500));
@@ -71,7 +72,11 @@ public sealed class SnapshotStateTests
     {
         using Written files = Files(SomeSnapshot.Small.Healthy with
         {
-            IsCommitted = true, ViewsLeft = 60, SecondsBehind = behind, Staking = 20, Dkg = 90,
+            IsCommitted = true,
+            ViewsLeft = 60,
+            SecondsBehind = behind,
+            Staking = 20,
+            Dkg = 90,
         }, seconds: seconds);
         var state = (KeyValueSnapshot)LastOf(Plan.Of(files.Load())[0].Spec).State!;
         Assert.That((state.EpochCounter, state.Epochs.IsFallback), Is.EqualTo((2UL, false)));

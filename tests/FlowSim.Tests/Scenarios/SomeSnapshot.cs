@@ -27,13 +27,24 @@ internal sealed record SomeSnapshot
 
     public static readonly SomeSnapshot Mainnet = new()
     {
-        Chain = "flow-mainnet", Views = 756_000, Seconds = 604_800, Staking = 720_000, Dkg = 3_000,
+        Chain = "flow-mainnet",
+        Views = 756_000,
+        Seconds = 604_800,
+        Staking = 720_000,
+        Dkg = 3_000,
     };
 
     public static readonly SomeSnapshot Small = new()
     {
-        Chain = "flow-localnet", Views = 400, Seconds = 200, Staking = 150, Dkg = 30, Threshold = 40, Extension = 600,
-        Extensions = [300, 300], ViewsLeft = 200,
+        Chain = "flow-localnet",
+        Views = 400,
+        Seconds = 200,
+        Staking = 150,
+        Dkg = 30,
+        Threshold = 40,
+        Extension = 600,
+        Extensions = [300, 300],
+        ViewsLeft = 200,
     };
 
     public string Chain { get; init; } = "flow-testnet";
@@ -94,7 +105,8 @@ internal sealed record SomeSnapshot
                 {
                     ["ActiveIdentities"] = List(Nodes.Select(node => new JsonObject
                     {
-                        ["NodeID"] = node.Id, ["Ejected"] = Ejected.Contains(node.Id, StringComparer.Ordinal),
+                        ["NodeID"] = node.Id,
+                        ["Ejected"] = Ejected.Contains(node.Id, StringComparer.Ordinal),
                     })),
                     ["EpochExtensions"] = Extensions.Length == 0 ? null : List(Extensions.Select(
                         views => new JsonObject { ["FirstView"] = next, ["FinalView"] = (next += views) - 1 })),
@@ -166,7 +178,9 @@ internal sealed record SomeSnapshot
         ["FinalView"] = first + Views - 1,
         ["Participants"] = List(Nodes.Select(node => new JsonObject
         {
-            ["NodeID"] = node.Id, ["Address"] = $"{node.Id}.example.org:3569", ["Role"] = node.Role,
+            ["NodeID"] = node.Id,
+            ["Address"] = $"{node.Id}.example.org:3569",
+            ["Role"] = node.Role,
             ["InitialWeight"] = 100,
         })),
         ["Assignments"] = JsonNode.Parse("""[["0a1"]]"""),
