@@ -18,7 +18,7 @@ kinds.lanes = (panel, scenario) => {
     const [low, high] = lane.spreads[quantity];
     return (low === undefined ? 'not measured'
       : 'p5 to p95: ' + number(low) + ' to ' + number(high) + ' ' + panel.quantities[quantity].unit)
-      + (lane.lost > 0 ? ', ' + number(lane.lost * 100) + ' % of views failed' : '');
+      + (lane.lost > 0 ? ', ' + number(lane.lost * 100) + ' % failed' : '');
   };
 
   const pointsOf = (lane, quantity) => {
