@@ -84,14 +84,14 @@ public sealed class GrantedChangeTests
                 + "{ name: metering, sensitivity: 1, from-version: 0.42.0 } ]")} ], "
             + $"rollouts: [ {{ image: new, from: 5s, window: 20s }} ], {Operators}"), 80);
 
-    [TestCase("{ at: 50s, delete-boundary: 80 }", 80, "will refuse the deletion of the boundary at height 80")]
+    [TestCase("{ at: 50s, delete-boundary: 80 }", 80, "will reject the deletion of the boundary at height 80")]
     [TestCase("{ at: 20s, delete-boundary: 80 }", 0, null)]
     [TestCase("{ at: 20s, delete-boundary: 80 }, { at: 25s, version-boundary: { height: 100, version: 0.42.0 } }",
         100, null)]
     [TestCase("{ at: 50s, version-boundary: { height: 80, version: 0.43.0 } }", 80,
-        "will refuse the boundary for 0.43.0 at height 80")]
+        "will reject the boundary for 0.43.0 at height 80")]
     [TestCase("{ at: 45s, freeze-period: 5 }, { at: 50s, delete-boundary: 80 }", 80,
-        "will refuse a freeze period of 5 blocks")]
+        "will reject a freeze period of 5 blocks")]
     public void A_boundary_stands_unless_the_contract_grants_its_change(string later, int height, string? note)
     {
         string text = Text($"{later}, {Freeze}, {Boundary(10, 80)}",
@@ -107,7 +107,7 @@ public sealed class GrantedChangeTests
         string upgrade = Hcu(Image("new", "0.42.0"));
         Measurement run = AssertFlawless(Text(late, upgrade));
         Assert.That(run.Upgrade!.Changes.Single(), Is.EqualTo(new RuleChange("new", null, null, null, null)));
-        Assert.That(Notes(Text(late, upgrade)), Does.Contain("will refuse the boundary for 0.42.0 at height 80"));
+        Assert.That(Notes(Text(late, upgrade)), Does.Contain("will reject the boundary for 0.42.0 at height 80"));
         run = AssertFlawless(Text($"{late}, {Boundary(50, 110)}", upgrade), 110);
         Assert.That(run.Starts.Count(start => start.Class == RejoinClass.UpgradedAfterStop), Is.EqualTo(6));
     }
@@ -128,8 +128,8 @@ public sealed class GrantedChangeTests
         using Tiny tiny = new(Text($"{Freeze}, {Boundary(10, 80)}, {{ at: 50s, delete-boundary: 80 }}",
             Hcu(Image("new", "0.42.0")), 70));
         Assert.That(tiny.Call("replay").Output.Split('\n')
-            .Where(line => line.Contains("the contract refuses", StringComparison.Ordinal)),
-            Has.Exactly(1).Items.And.All.Match("at height 6[0-9] the contract refuses the deletion of the boundary at "
+            .Where(line => line.Contains("the contract rejects", StringComparison.Ordinal)),
+            Has.Exactly(1).Items.And.All.Match("at height 6[0-9] the contract rejects the deletion of the boundary at "
                 + "height 80: it is not more than the freeze period of 30 blocks ahead$"));
     }
 
