@@ -6,7 +6,6 @@ using FlowSim.Analysis.Report.Page;
 using FlowSim.HotStuff;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
-using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
 using FlowSim.Scenarios.Running;
 

@@ -1,7 +1,6 @@
 using FlowSim.Analysis.Report.Page;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
-using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Recovering;
 

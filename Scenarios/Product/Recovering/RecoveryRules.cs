@@ -1,6 +1,5 @@
 using FlowSim.ProtocolState;
 using FlowSim.Scenarios.Format;
-using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Recovering;
 
