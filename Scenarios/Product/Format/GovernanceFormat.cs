@@ -3,7 +3,6 @@ using FlowSim.HotStuff;
 using FlowSim.ProtocolState;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Specs;
-using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Format;
 
