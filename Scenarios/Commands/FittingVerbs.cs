@@ -17,7 +17,7 @@ internal static class FittingVerbs
         Argument<string[]> files = new("FILES")
         {
             Description = "Block headers (JSON from access nodes, or a table of heights and times), flow-go metrics "
-                + "(Prometheus query results or scrapes), or 'ping' output.",
+                + "(Prometheus range queries, OpenMetrics or Grafana CSV), or 'ping' output.",
             Arity = ArgumentArity.OneOrMore,
         };
         Option<string> profile = new("--profile")
@@ -27,14 +27,25 @@ internal static class FittingVerbs
             DefaultValueFactory = _ => "mainnet-2024",
         };
         Option<string?> seeds = new("--seeds") { Description = "Seeds per candidate model (default: 4)." };
+        Option<string?> flags = new("--flags")
+        {
+            Description = "Flags that the consensus nodes are known to have, as in "
+                + "\"--cruise-ctl-max-view-duration=910ms\", or 'profile' for all of the profile's. Others are "
+                + "unknown.",
+        };
+        Option<string?> gains = new("--gains")
+        {
+            Description = "Known gains of the block-time controller, as in KP=2,KI=0.6,KD=3, or 'profile'. Others are "
+                + "unknown.",
+        };
         MakingOptions making = new();
         Command verb = new("fit", """
             Calibrate a profile to a real network's block headers, metrics and ping times.
             Simulates each candidate model, reports which assumptions the data confirm, contradict or leave
-            open, and writes a profile of the network. Cached runs are reused.
+            open, and writes a profile of the network. Flags and gains are treated as unknown unless given.
             """)
         {
-            files, profile, seeds, making.Results, making.Workers,
+            files, profile, flags, gains, seeds, making.Results, making.Workers,
         };
         verb.SetAction(parsed =>
         {
@@ -46,7 +57,10 @@ internal static class FittingVerbs
             using Interruption interruption = new();
             return new FitCommand(data, ProfileOf(parsed.GetRequiredValue(profile)),
                 (int)CommandLine.Number("--seeds", parsed.GetValue(seeds), 2, 100, 4), options, output, error, columns)
-                .Run(interruption.Token);
+            {
+                KnownFlags = parsed.GetValue(flags),
+                KnownGains = parsed.GetValue(gains),
+            }.Run(interruption.Token);
         });
         return verb;
     }
@@ -104,5 +118,6 @@ internal static class FittingVerbs
         ? InputFile.Read(name, name, problem => new ScenarioException($"--profile: {problem}"))
         : Profile.BuiltIn.Contains(name, StringComparer.Ordinal)
             ? InputFile.BuiltIn("Profiles", $"{name}.yaml")
-            : throw new ScenarioException($"--profile: '{name}' is no world; {Nearest.Allowed(name, Profile.BuiltIn)}");
+            : throw new ScenarioException(
+                $"--profile: '{name}' is not a profile; {Nearest.Allowed(name, Profile.BuiltIn)}");
 }

@@ -20,7 +20,10 @@ internal sealed class Attendance
     private readonly IReadOnlyList<Header> blocks;
     private readonly List<Absence> absences = [];
     private readonly List<MissedTurn> missed = [];
-    private readonly (string Leader, Header From, Header Until)[] silences;
+    private readonly Silence[] silences;
+
+    /// <summary>By missed turn, the nodes that the known absences have offline then.</summary>
+    private readonly int[] away;
 
     /// <param name="blocks">Blocks with views and leaders, by height. Some may be missing.</param>
     public Attendance(IReadOnlyList<Header> blocks)
@@ -42,9 +45,14 @@ internal sealed class Attendance
                 missed.Add(new MissedTurn(from.View.Value + turn, from.Seconds));
         }
 
-        silences = [.. Silences()];
-        while (Clearest() is { } found) absences.Add(found);
-        absences.AddRange(Several());
+        away = new int[missed.Count];
+        Unexplained = missed.Count;
+        silences = [.. Silences().Select(one => new Silence(one.Leader, one.From, one.Until,
+                TurnsBefore(turn => turn.View <= one.From.View), TurnsBefore(turn => turn.View < one.Until.View)))
+            .Where(one => one.End > one.First && missed[one.End - 1].View - missed[one.First].View >= LeastBetween)];
+        absences.ForEach(Explain);
+        while (Clearest() is { } found) Add(found);
+        Several().ForEach(Add);
         absences.Sort((one, other) => (one.From, one.Node).CompareTo((other.From, other.Node)));
         Late = [.. LateLeaders()];
     }
@@ -65,7 +73,7 @@ internal sealed class Attendance
     public int Missed => missed.Count;
 
     /// <summary>Those that no absence explains.</summary>
-    public int Unexplained => missed.Count(turn => AwayAt(turn.Seconds) == 0);
+    public int Unexplained { get; private set; }
 
     private double PerView => 1.0 / Leaders.Count;
 
@@ -77,31 +85,65 @@ internal sealed class Attendance
     /// </summary>
     private double LeastBetween => Leaders.Count * Math.Log(Leaders.Count / Mistaken);
 
-    private int AwayAt(double seconds) =>
-        absences.Where(known => known.From <= seconds && seconds <= known.Until).Sum(known => known.Nodes);
+    /// <summary>How many missed turns come before the first that fails a test.</summary>
+    private int TurnsBefore(Predicate<MissedTurn> isBefore)
+    {
+        (int low, int high) = (0, missed.Count);
+        while (low < high)
+        {
+            int middle = (low + high) / 2;
+            (low, high) = isBefore(missed[middle]) ? (middle + 1, high) : (low, middle);
+        }
+
+        return low;
+    }
+
+    private void Add(Absence absence)
+    {
+        absences.Add(absence);
+        Explain(absence);
+    }
+
+    private void Explain(Absence absence)
+    {
+        int end = TurnsBefore(turn => turn.Seconds <= absence.Until);
+        for (int i = TurnsBefore(turn => turn.Seconds < absence.From); i < end; i++)
+        {
+            if (away[i] == 0) Unexplained--;
+            away[i] += absence.Nodes;
+        }
+
+        foreach (Silence silence in silences)
+        {
+            double share = absence.ShareOf(silence.From.Seconds, silence.Until.Seconds);
+            if (!(share > 0)) continue;
+            silence.Explained += absence.Nodes * share;
+            silence.IsTaken |= absence.IsOf(silence.Leader);
+        }
+    }
 
     /// <summary>The silence that explains missed turns best, beside the absences that are known; null if none clearly
     /// does.</summary>
     private Absence? Clearest()
     {
         double others = Math.Max(1, Unexplained) / (double)Math.Max(1, Views);
-        (double Evidence, Absence? Found) best = (Clear, null);
-        foreach ((string leader, Header from, Header until) in silences)
+        double[] weights = [.. Enumerable.Range(0, away.DefaultIfEmpty().Max() + 1)
+            .Select(nodes => Math.Log(1 + PerView / (others + nodes * PerView)))];
+        (double Evidence, Silence? Found) best = (Clear, null);
+        foreach (Silence silence in silences.Where(silence => !silence.IsTaken))
         {
-            if (absences.Exists(one => one.IsOf(leader) && one.ShareOf(from.Seconds, until.Seconds) > 0)) continue;
-            MissedTurn[] turns = [.. missed.Where(turn => turn.View > from.View && turn.View < until.View)];
-            if (turns.Length == 0 || turns[^1].View - turns[0].View < LeastBetween) continue;
-            double own = (until.View!.Value - from.View!.Value) * PerView;
-            double explained = absences.Sum(known => known.Nodes * own * known.ShareOf(from.Seconds, until.Seconds));
+            double own = (silence.Until.View!.Value - silence.From.View!.Value) * PerView;
             // Who is in no committee is silent, too, but has no turns to miss.
-            if (turns.Length - explained < own / 2) continue;
-            double evidence = turns.Sum(turn => Math.Log(1 + PerView / (others + AwayAt(turn.Seconds) * PerView)));
-            if (evidence <= best.Evidence) continue;
-            best = (evidence, new Absence(leader, 1, (from.Seconds + turns[0].Seconds) / 2,
-                (turns[^1].Seconds + until.Seconds) / 2));
+            if (silence.End - silence.First - silence.Explained * own < own / 2) continue;
+            double evidence = 0;
+            for (int i = silence.First; i < silence.End; i++) evidence += weights[away[i]];
+            if (evidence > best.Evidence) best = (evidence, silence);
         }
 
-        return best.Found;
+        if (best.Found is not { } found) return null;
+        found.IsTaken = true;
+        return new Absence(found.Leader, 1, (found.From.Seconds + missed[found.First].Seconds) / 2,
+            (missed[found.End - 1].Seconds + found.Until.Seconds) / 2);
     }
 
     /// <summary>Stretches in which a leader made no block.</summary>
@@ -129,7 +171,7 @@ internal sealed class Attendance
         ulong near = (ulong)Math.Max(2, Leaders.Count / 3);
         List<Absence> found = [];
         List<MissedTurn> group = [];
-        foreach (MissedTurn turn in missed.Where(turn => AwayAt(turn.Seconds) == 0))
+        foreach (MissedTurn turn in missed.Where((_, i) => away[i] == 0))
         {
             if (group.Count > 0 && turn.View - group[^1].View > near) Close();
             group.Add(turn);
@@ -178,6 +220,16 @@ internal sealed class Attendance
     {
         double[] sorted = [.. values.Order()];
         return sorted.Length == 0 ? 0 : sorted[(int)(share * (sorted.Length - 1))];
+    }
+
+    /// <summary>A stretch in which a leader made no block, with the indexes of the turns missed meanwhile.</summary>
+    private sealed record Silence(string Leader, Header From, Header Until, int First, int End)
+    {
+        /// <summary>How many of one node's turns in it the known absences account for, as a multiple.</summary>
+        public double Explained { get; set; }
+
+        /// <summary>Whether its leader is known to have been offline in it.</summary>
+        public bool IsTaken { get; set; }
     }
 
     /// <summary>A view whose leader was not there.</summary>

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Threading;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
@@ -9,11 +10,18 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Fitting;
 
-/// <summary>The worlds that may be the measured one, simulated: the one that a profile assumes, and each that it says
-/// may be true instead.</summary>
-/// <remarks>Consensus nodes alone, as nobody else takes part in the times between blocks. The profile and the scenario
-/// are written to files, so that its user can look at them and run them.</remarks>
-internal sealed class CandidateWorlds
+/// <summary>Simulates the candidate models: a profile, each alternative to its assumptions, and each level of the
+/// unknown flags and gains.</summary>
+/// <remarks>Consensus nodes alone, as no other role affects block intervals. The profile and the scenario are written
+/// to files, so that users can inspect and run them.</remarks>
+/// <param name="measured">What is known of the network already.</param>
+/// <param name="seeds">Runs of each model.</param>
+/// <param name="options">How runs are made; its file is the scenario that is written.</param>
+/// <param name="output">Gets progress.</param>
+/// <param name="error">Gets everything that is wrong.</param>
+/// <param name="columns">Width of the terminal; null if output goes elsewhere.</param>
+internal sealed class CandidateWorlds(
+    KnownNetwork measured, int seeds, RunOptions options, TextWriter output, TextWriter error, int? columns)
 {
     /// <summary>Times between blocks that a simulated run gives.</summary>
     public const int Length = 1_000;
@@ -23,89 +31,130 @@ internal sealed class CandidateWorlds
     /// <summary>A few more, as the last are not final when the run ends, and some views are lost.</summary>
     private const int Views = Warmup + Length + 20;
 
-    private const string Name = "as-assumed";
+    private const string Assumed = "as-assumed";
+    private const string Varied = "other-parameters";
+    private const string Set = "measured";
     private const string NoOthers = "collection: 0, execution: 0, verification: 0, access: 0";
 
     /// <summary>Parts of a profile that consensus does without.</summary>
     private static readonly string[] Beside = ["pipeline", "protocol"];
 
-    private readonly RunOptions options;
-    private readonly YamlMapping world;
-    private readonly ScenarioFile file;
-    private readonly Scenario asked;
-
+    /// <summary>Varies one model in one assumption or parameter at a time, and simulates what is not cached.</summary>
     /// <param name="profile">The profile.</param>
-    /// <param name="measured">What is known of the network already.</param>
-    /// <param name="seeds">Runs of each world.</param>
-    /// <param name="options">How runs are made; its file is the scenario that is written.</param>
-    public CandidateWorlds(InputFile profile, KnownNetwork measured, int seeds, RunOptions options)
-    {
-        this.options = options;
-        world = WithoutBeside((YamlMapping)YamlText.Parse(profile));
-        bool hasOutages = world.Find("outages") is not null;
-        string worldPath = Path.ChangeExtension(options.File, null) + "-profile.yaml";
-        long seconds = Math.Max(1, (long)Math.Round(Views * measured.ViewSeconds));
-        Write(worldPath, BlockText.Of(world));
-        Write(options.File, FormattableString.Invariant($$"""
-            # Written by 'flowsim fit', which writes it anew. Copy it before you change it; 'flowsim run' runs it.
-            format: 2
-            scenarios:
-              - name: {{Name}}
-                question: Which times between blocks does this world have?
-                profile: {{Path.GetFileName(worldPath)}}
-                nodes: { consensus: {{measured.Leaders}}, {{NoOthers}} }
-                epoch: { views: {{Views}}, target-duration: {{seconds}}s }
-                {{(hasOutages ? "outages: ordinary" : "")}}
-                seeds: 1..{{seeds}}
-                duration: { epochs: 1 }
-                warmup-views: {{Warmup}}
-                sets: [ { name: measured } ]
-
-            """));
-        file = ScenarioFile.Load(options.File);
-        asked = file.Scenarios[0];
-    }
-
-    /// <summary>Whether the profile says what may be otherwise.</summary>
-    public bool HasDoubts => asked.Assumed.Count > 0;
-
-    /// <summary>Simulates what is not on record.</summary>
-    /// <param name="held">By assumption, the choice that all worlds have beside the one that is asked for.</param>
-    /// <param name="needsRuns">Whether runs are wanted, or the worlds themselves say enough.</param>
-    /// <param name="output">Gets progress.</param>
-    /// <param name="error">Gets everything that is wrong.</param>
-    /// <param name="columns">Width of the terminal; null if output goes elsewhere.</param>
+    /// <param name="parameters">The nodes' parameters.</param>
+    /// <param name="held">The model: a choice per assumption and then per unknown parameter; 0 where missing.</param>
+    /// <param name="needsRuns">Whether runs are wanted, or the models themselves say enough.</param>
     /// <param name="cancel">Stops soon; finished runs stay.</param>
-    /// <returns>What is assumed with what may be true instead; one of <see cref="ExitCode"/> if runs are missing.
-    /// </returns>
-    public (IReadOnlyList<Doubt> Doubts, int Code) Simulate(IReadOnlyList<int> held,
-        bool needsRuns, TextWriter output, TextWriter error, int? columns, CancellationToken cancel)
+    /// <returns>The assumptions and then the parameters; one of <see cref="ExitCode"/> if runs are missing.</returns>
+    /// <exception cref="ScenarioException">The profile has no assumptions to test.</exception>
+    public (IReadOnlyList<Doubt> Doubts, int Code) Simulate(YamlMapping profile, NodeParameters parameters,
+        IReadOnlyList<int> held, bool needsRuns, CancellationToken cancel)
     {
-        IReadOnlyList<Assumption> assumed = asked.Assumed;
+        YamlMapping world = WithoutBeside(profile);
+        if (world.Find("assumed") is not YamlList { Items.Count: > 0 and var count })
+            throw new ScenarioException("--profile: this profile has no assumption that these data could test; list "
+                + "alternatives for its network or processing times under 'assumed'");
+        IReadOnlyList<UnknownParameter> unknown = parameters.Unknown;
+        int HeldOf(int parameter) => held.ElementAtOrDefault(count + parameter);
+        string SetOf(int parameter, int level) => level == HeldOf(parameter) ? Set
+            : FormattableString.Invariant($"{unknown[parameter].Key.ToLowerInvariant()}-{level}");
+        YamlMapping Values(int varied, int level) => parameters.OfCandidate(
+            [.. unknown.Select((one, i) => one.Levels[i == varied ? level : HeldOf(i)])]);
+        (string, YamlMapping)[] variants = !needsRuns ? [] : [.. unknown.SelectMany((one, i) => Enumerable
+            .Range(0, one.Levels.Count).Where(level => level != HeldOf(i))
+            .Select(level => (SetOf(i, level), Values(i, level))))];
+        ScenarioFile file = Written(options.File, world, (Assumed, [(Set, Values(-1, 0))]), (Varied, variants));
+        IReadOnlyList<Assumption> assumed = file.Scenarios[0].Assumed;
         string WorldOf(int assumption, int choice) => OtherWorlds.NameOf(assumed.Index()
             .Select(one => (one.Item, Candidate: one.Index == assumption ? choice : held.ElementAtOrDefault(one.Index)))
             .Where(one => one.Candidate > 0)
             .Select(one => (one.Item.Name.Text, one.Item.Instead[one.Candidate - 1].Name.Text)));
-        string[][] worlds = [.. assumed.Index().Select(one =>
-            Enumerable.Range(0, one.Item.Instead.Count + 1).Select(choice => WorldOf(one.Index, choice)).ToArray())];
-        string[] wanted = [.. worlds.SelectMany(names => names).Distinct(StringComparer.Ordinal)];
-        Batch batch = new(file.With(asked, wanted.Where(name => name.Length > 0)), options, output, error, columns)
+        string NameOf(string scenario, int assumption, int choice) =>
+            OtherWorlds.NameIn(scenario, WorldOf(assumption, choice) is { Length: > 0 } name ? name : null);
+        string[][] names = [.. assumed.Select((one, i) =>
+            Enumerable.Range(0, one.Instead.Count + 1).Select(choice => NameOf(Assumed, i, choice)).ToArray())];
+        string center = NameOf(Assumed, -1, 0), varied = NameOf(Varied, -1, 0);
+        string[] wanted = [.. names.SelectMany(one => one).Concat(variants.Length > 0 ? [varied] : [])
+            .Distinct(StringComparer.Ordinal)];
+        file = ScenarioFile.Of(file.Files, others: [.. wanted.Where(name => name is not (Assumed or Varied))]);
+        (Dictionary<(string, string), Candidate> made, int code) = Make(file, options, wanted, needsRuns, cancel);
+        return code != ExitCode.Ok ? ([], code) : (
+        [
+            .. assumed.Select((one, i) => new Doubt(one.Name.Text, one.Because,
+                [.. names[i].Select((name, choice) => made[(name, Set)] with
+                {
+                    Name = choice == 0 ? Candidate.Assumed : one.Instead[choice - 1].Name.Text,
+                })],
+                held.ElementAtOrDefault(i), CostOf(one, world))),
+            .. unknown.Where(_ => needsRuns).Select((one, i) => new Doubt(one.Key, "it was not given",
+                [.. one.Levels.Select((_, level) => made[(level == HeldOf(i) ? center : varied, SetOf(i, level))])],
+                HeldOf(i), null) { Parameter = one }),
+        ], code);
+    }
+
+    /// <summary>Simulates a fitted profile as it is.</summary>
+    /// <returns>Null and one of <see cref="ExitCode"/> if runs are missing.</returns>
+    public (Candidate? Runs, int Code) Check(YamlMapping profile, bool needsRuns, CancellationToken cancel)
+    {
+        string path = Path.ChangeExtension(options.File, null) + "-check.yaml";
+        ScenarioFile file = Written(path, WithoutBeside(profile), (Assumed, [(Set, YamlEdit.Mapping())]));
+        (Dictionary<(string, string), Candidate> made, int code) =
+            Make(file, options with { File = path }, [Assumed], needsRuns, cancel);
+        return (code == ExitCode.Ok ? made[(Assumed, Set)] : null, code);
+    }
+
+    /// <summary>Some scenarios of a file with their runs, by scenario and set.</summary>
+    private (Dictionary<(string, string), Candidate> Made, int Code) Make(
+        ScenarioFile file, RunOptions how, string[] scenarios, bool needsRuns, CancellationToken cancel)
+    {
+        // Notes on the plan would be about files that the user did not write.
+        Batch batch = new(file, how, output, error, columns) { TellsPage = false, IsContinued = true, Worlds = [] };
+        PlannedRun[] chosen =
+            [.. batch.Plan.Where(run => scenarios.Contains(run.Scenario.Name, StringComparer.Ordinal))];
+        Dictionary<(string, string), Candidate> made = [];
+        foreach (PlannedRun run in chosen)
+            made.TryAdd((run.Scenario.Name, run.Set.Name), new Candidate(run.Set.Name, run.Scenario, []));
+        int code = !needsRuns ? ExitCode.Ok : batch.Make(chosen, (on, _) =>
         {
-            TellsPage = false,
-        };
-        Dictionary<string, (Scenario World, Measurement[] Runs)> made = new(StringComparer.Ordinal);
-        foreach (PlannedRun run in batch.Plan) made.TryAdd(run.Scenario.World ?? "", (run.Scenario, []));
-        int code = !needsRuns ? ExitCode.Ok
-            : batch.Make([.. batch.Plan.Where(run => wanted.Contains(run.Scenario.World ?? ""))], (on, _) =>
-            {
-                made[on.Scenario.World ?? ""] = (on.Scenario, on.Measured);
-                return [];
-            }, cancel);
-        return code != ExitCode.Ok ? ([], code) : ([.. assumed.Index().Select(one => new Doubt(one.Item.Name.Text,
-            one.Item.Because, [.. worlds[one.Index].Select((world, choice) => new Candidate(
-                choice == 0 ? Candidate.Assumed : one.Item.Instead[choice - 1].Name.Text, made[world].World,
-                made[world].Runs))],
-            held.ElementAtOrDefault(one.Index), CostOf(one.Item)))], code);
+            foreach (IGrouping<string, Measurement> set in on.Runs.GroupBy(
+                run => run.Run.Set.Name, run => run.Record.Measurement, StringComparer.Ordinal))
+                made[(on.Scenario.Name, set.Key)] = new Candidate(set.Key, on.Scenario, [.. set]);
+            return [];
+        }, cancel);
+        return (made, code);
+    }
+
+    /// <summary>Writes and loads a scenario file with its profile. Scenarios without sets are left out.</summary>
+    private ScenarioFile Written(string path, YamlMapping profile,
+        params (string Name, (string Name, YamlMapping Parameters)[] Sets)[] scenarios)
+    {
+        string profilePath = Path.ChangeExtension(path, null) + "-profile.yaml";
+        long seconds = Math.Max(1, (long)Math.Round(Views * measured.ViewSeconds));
+        Write(profilePath, BlockText.Of(profile));
+        StringBuilder text = new("# 'flowsim fit' overwrites this file. Copy it before you edit it; 'flowsim run' "
+            + "runs it.\nformat: 2\nscenarios:\n");
+        foreach ((string name, (string Name, YamlMapping Parameters)[] sets) in scenarios)
+        {
+            if (sets.Length == 0) continue;
+            text.Append(FormattableString.Invariant($$"""
+                  - name: {{name}}
+                    question: Which block intervals does this model produce?
+                    profile: {{Quote.Yaml(Path.GetFileName(profilePath))}}
+                    nodes: { consensus: {{measured.Leaders}}, {{NoOthers}} }
+                    epoch: { views: {{Views}}, target-duration: {{seconds}}s }
+                    seeds: 1..{{seeds}}
+                    duration: { epochs: 1 }
+                    warmup-views: {{Warmup}}
+                    sets:
+
+                """));
+            foreach ((string set, YamlMapping parameters) in sets)
+                text.Append($"      - name: {set}\n{BlockText.Of(parameters)}".TrimEnd()
+                    .Replace("\n", "\n        ", StringComparison.Ordinal)).Append('\n');
+        }
+
+        Write(path, text.ToString());
+        return ScenarioFile.Load(path);
     }
 
     /// <summary>Seconds between the blocks of a simulated run.</summary>
@@ -113,20 +162,17 @@ internal sealed class CandidateWorlds
         [.. ViewRow.BetweenBlocks(run.Views.Rows.Where(view => view.View > Warmup)).Take(Length)];
 
     /// <summary>The cost that an assumption is about, if all that may be true instead changes the same one.</summary>
-    private DoubtedCost? CostOf(Assumption assumption)
+    private static DoubtedCost? CostOf(Assumption assumption, YamlMapping world)
     {
         YamlEntry?[] costs = [.. assumption.Instead.Select(other => other.World.Entries is
             [{ Key.Text: "processing", Value: YamlMapping { Entries: [var only] } }] ? only : null)];
-        if (costs[0] is not { Key.Text: var key } || costs.Any(cost => !Is(cost?.Key, key))) return null;
+        if (costs[0] is not { Key.Text: var key } || costs.Any(cost => !YamlEdit.Is(cost?.Key, key))) return null;
         YamlNode? now = (world.Find("processing") as YamlMapping)?.Find(key)
             ?? world.Find("calibration")?.Each.OfType<YamlMapping>()
-                .FirstOrDefault(one => Is(one.Find("constant"), key))?.Find("cost");
+                .FirstOrDefault(one => YamlEdit.Is(one.Find("constant"), key))?.Find("cost");
         return now is null ? null
             : new DoubtedCost(key, [.. costs.Select(cost => cost!.Value).Prepend(now).Select(MedianOf)]);
     }
-
-    private static bool Is(YamlNode? node, string text) =>
-        node is YamlScalar scalar && scalar.Text.Equals(text, StringComparison.Ordinal);
 
     private static double MedianOf(YamlNode cost) =>
         new SimDuration(Distributions.OfDurations.Read(cost).Body[Quantiles.Bins / 2]).TotalSeconds;
@@ -158,7 +204,11 @@ internal sealed class CandidateWorlds
 /// <param name="Held">The choice that the worlds of all other doubts have.</param>
 /// <param name="Cost">The one cost in which its choices differ; null if they differ otherwise.</param>
 internal sealed record Doubt(
-    string Name, string Because, IReadOnlyList<Candidate> Choices, int Held, DoubtedCost? Cost);
+    string Name, string Because, IReadOnlyList<Candidate> Choices, int Held, DoubtedCost? Cost)
+{
+    /// <summary>The unknown flag or gain whose levels the choices are; null for an assumption of the profile.</summary>
+    public UnknownParameter? Parameter { get; init; }
+}
 
 /// <summary>What may be true.</summary>
 /// <param name="Name">Its name.</param>

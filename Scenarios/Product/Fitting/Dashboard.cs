@@ -1,135 +1,216 @@
-using System.Text.RegularExpressions;
-using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
-using FlowSim.Analysis.Statistics;
-using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Fitting;
 
-/// <summary>What a network's own metrics say, under flow-go's names: Prometheus answers, or OpenMetrics text.</summary>
+/// <summary>What a network's Prometheus series say about its main chain.</summary>
 internal sealed class Dashboard
 {
-    private const string View = "consensus_hotstuff_cur_view";
-    private const string Total = "_total";
+    /// <summary>Timeouts or lost views per 1,000 views above which mean values describe outages, not the network.
+    /// </summary>
+    public const double MostLost = 10;
 
-    /// <summary>Fewest different values that have a mean.</summary>
+    /// <summary>Fewest changes of a gauge that give a mean.</summary>
     private const int Fewest = 5;
 
-    private static readonly Regex Sample = new(
-        @"^(?<name>[a-z_:][a-z0-9_:]*)(\{(?<labels>[^}]*)\})?"
-            + @"[ \t]+(?<value>[-+0-9.eE]+|NaN|[-+]?Inf)([ \t]+(?<time>[0-9.]+))?",
-        RegexOptions.Multiline | RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture);
+    /// <summary>Nodes whose rates are within this share of each other agree.</summary>
+    private const double SameRate = 0.05;
 
-    private readonly Dictionary<(string Name, string Of), List<(double At, double Value)>> series = [];
+    private const string RangeQuery = "save the result of Prometheus' query_range for ten minutes or more";
 
-    /// <summary>Whether it has nothing.</summary>
-    public bool IsEmpty => series.Count == 0;
+    private readonly DataUse use;
+    private readonly ILookup<string, MetricSeries> series;
+    private readonly Dictionary<string, ProgressGauge> nodes = new(StringComparer.Ordinal);
+    private readonly HashSet<string> outliers = new(StringComparer.Ordinal);
 
-    /// <summary>How fast the chain went; null if nobody says.</summary>
-    public ChainSpeed? Speed => Rises(View) is [var first, ..]
-        ? new ChainSpeed(first.Value, KnowsViews: true, first.Seconds)
-        : null;
-
-    /// <summary>What a Prometheus server answers to <c>query_range</c>.</summary>
-    /// <returns>Whether the JSON is that.</returns>
-    public bool Add(YamlNode json)
+    /// <param name="metrics">All series.</param>
+    /// <param name="chain">The chain that headers name; null if they name none.</param>
+    /// <param name="use">Gets what is used and what is ignored.</param>
+    /// <exception cref="ScenarioException">The series are from several networks.</exception>
+    public Dashboard(MetricSamples metrics, string? chain, DataUse use)
     {
-        bool isOne = false;
-        foreach (YamlMapping answer in json.Each.OfType<YamlMapping>())
+        this.use = use;
+        metrics.ListOthers();
+        series = OfOneNetwork([.. metrics.Series.Where(IsOfMainChain).Where(HasTimes)], chain)
+            .ToLookup(one => one.Name, StringComparer.Ordinal);
+        Speed = SpeedOf(MetricSamples.View);
+        if (Speed is null) Speed = SpeedOf(MetricSamples.Height);
+        else if (series[MetricSamples.Height].Any())
+            use.Ignore(IgnoredAs.NotNeeded, MetricSamples.Height, $"{MetricSamples.Height}: views give the rate");
+    }
+
+    /// <summary>The view rate that most nodes agree on; null if no series gives one.</summary>
+    public ChainSpeed? Speed { get; }
+
+    /// <summary>The gauges that simulated runs can be compared with.</summary>
+    /// <param name="viewSeconds">Mean time of a view.</param>
+    /// <param name="lost">Lost views per 1,000 according to headers; null if unknown.</param>
+    public IReadOnlyList<IWitness> Figures(double viewSeconds, double? lost)
+    {
+        bool isDisturbed = Math.Max(TimeoutsPerThousand(viewSeconds), lost ?? 0) > MostLost;
+        List<IWitness> figures = [];
+        foreach (string name in ((string[])[MetricSamples.Target, MetricSamples.Delay]).Where(series.Contains))
         {
-            if ((answer.Find("data") as YamlMapping)?.Find("result") is not YamlList results) continue;
-            isOne = true;
-            foreach (YamlMapping one in results.Items.OfType<YamlMapping>())
+            if (isDisturbed)
+                use.Ignore(IgnoredAs.Disturbed, name, $"{name}: over 1 % of views timed out, which shifts its mean");
+            else if (MeanOf(name) is var (mean, error))
+                figures.Add(name is MetricSamples.Delay ? new DashboardFigure(PublicationDelays.Mean, mean, error)
+                    : new DashboardFigure(ControllerLimits.Target, mean, error));
+        }
+
+        return figures;
+    }
+
+    /// <summary>Collection nodes report their cluster's HotStuff instance under the same names.</summary>
+    private bool IsOfMainChain(MetricSeries one)
+    {
+        bool isCluster = one["chain"].StartsWith("cluster", StringComparison.OrdinalIgnoreCase)
+            || (one["chain"].Length == 0 && one.Name is not MetricSamples.Height
+                && one["role"].Equals("collection", StringComparison.OrdinalIgnoreCase));
+        if (isCluster) use.Ignore(IgnoredAs.OtherChain, one.Name, $"{one}: a collection cluster, not the main chain");
+        return !isCluster;
+    }
+
+    private bool HasTimes(MetricSeries one)
+    {
+        if (one.Samples.Count < 2)
+            use.Ignore(IgnoredAs.NoTimestamps, one.Name, $"{one}: " + (one.Samples.Count == 0
+                ? "no samples with timestamps (a node's own endpoint has none)"
+                : "a single sample, as from an instant query") + $"; {RangeQuery}");
+        return one.Samples.Count >= 2;
+    }
+
+    private IEnumerable<MetricSeries> OfOneNetwork(MetricSeries[] all, string? chain)
+    {
+        foreach (string label in (string[])["chain", "network"])
+        {
+            string[] names = [.. all.Select(one => one[label]).Where(name => name.Length > 0)
+                .Distinct(StringComparer.OrdinalIgnoreCase)];
+            if (names.Length > 1)
+                throw new ScenarioException($"the metrics are from several networks: {label} is {Words.List(names)}; "
+                    + $"select one in the query, as in {{{label}=\"{names[0]}\"}}");
+            if (label is "chain" && chain is not null && names is [var other] && !HeaderList.IsSameChain(chain, other))
+                throw new ScenarioException(
+                    $"the headers are from {chain} and the metrics from {other}; give the data of one network");
+        }
+
+        // FlowSim's own export may hold several scenarios and parameter sets.
+        static string RunOf(MetricSeries one) => $"scenario {one["scenario"]}, set {one["set"]}";
+        foreach (MetricSeries one in all)
+        {
+            if (RunOf(one).Equals(RunOf(all[0]), StringComparison.Ordinal)) yield return one;
+            else use.Ignore(IgnoredAs.OtherChain, RunOf(one), $"{one} in {RunOf(one)}: only {RunOf(all[0])} is used");
+        }
+    }
+
+    private ChainSpeed? SpeedOf(string name)
+    {
+        List<ProgressGauge> moving = [];
+        foreach (ProgressGauge node in series[name].Select(one => new ProgressGauge(one)))
+        {
+            nodes[node.Series.Node] = node;
+            if (node.Zeros > 0)
+                use.Ignore(IgnoredAs.Restart, name,
+                    $"{node.Series}: {Words.Count(node.Zeros, "sample")} of 0 after a restart");
+            if (node.Speed is null)
+                use.Ignore(IgnoredAs.StuckNode, name, $"{node.Series}: does not advance; the node is stuck or offline");
+            else if (node.Speed.PerView is not (> 0.005 and < 60))
+                use.Ignore(IgnoredAs.Outlier, name + " unit", $"{node.Series}: no Flow network advances at this rate; "
+                    + "check that its times are dates or Unix timestamps");
+            else moving.Add(node);
+        }
+
+        if (moving.Count == 0) return null;
+        static bool Agree(ProgressGauge one, ProgressGauge other) =>
+            Math.Abs(other.Speed!.PerView / one.Speed!.PerView - 1) <= SameRate;
+        (ProgressGauge Node, double Support)[] supported = [.. moving.Select(node =>
+            (node, moving.Where(other => Agree(node, other)).Sum(other => other.Speed!.Seconds)))];
+        double most = supported.Max(one => one.Support);
+        // Where no rate has a clear majority, the node that is furthest ahead is not the one that is catching up.
+        ProgressGauge best = supported.Where(one => one.Support > 0.75 * most).MaxBy(one => one.Node.Level).Node;
+        foreach (ProgressGauge node in moving)
+        {
+            if (!Agree(best, node))
             {
-                if (one.Find("metric") is not YamlMapping labels || labels.Find("__name__") is not YamlScalar name)
-                    throw one.At.Error("this series has no name; ask for the metric itself, without a function "
-                        + "around it");
-                string of = FlowText.Of(labels);
-                foreach (YamlList pair in (one.Find("values") ?? new YamlList(one.At, [])).Each.OfType<YamlList>())
-                    Add(name.Text, of, Moment.Seconds(pair.Items[0]), Number(((YamlScalar)pair.Items[1]).Text));
+                outliers.Add(node.Series.Node);
+                use.Ignore(IgnoredAs.Outlier, name, FormattableString.Invariant(
+                    $"{node.Series}: one step per {node.Speed!.PerView:0.000} s, unlike the other nodes; ")
+                    + "it is catching up or falling behind");
+            }
+            else if (node.IdleSeconds > 0)
+                use.Ignore(IgnoredAs.StuckNode, name + " in part",
+                    $"{node.Series}: {Words.Time(node.IdleSeconds)} of stalls, stale samples or catching up");
+        }
+
+        ChainSpeed[] agreeing = [.. moving.Where(node => Agree(best, node)).Select(node => node.Speed!)];
+        double pace = agreeing.Sum(one => one.Seconds) / agreeing.Sum(one => one.Views);
+        ChainSpeed longest = agreeing.MaxBy(one => one.Views)!;
+        use.Use($"{name}: {agreeing.Length} series over {Words.Time(longest.Seconds)}, one step per {pace:0.000} s");
+        return longest with { Seconds = pace * longest.Views };
+    }
+
+    /// <summary>The samples from when the node took part in consensus, as far as its view shows that.</summary>
+    private MetricSample[] Live(MetricSeries one)
+    {
+        if (outliers.Contains(one.Node)) return [];
+        if (nodes.TryGetValue(one.Node, out ProgressGauge? node))
+            return [.. one.Samples.Where(sample => !node.WasIdle(sample.Seconds))];
+        return [.. one.Samples];
+    }
+
+    /// <summary>Timeouts per 1,000 views at the mean node. A counter that fell was reset by a restart.</summary>
+    private double TimeoutsPerThousand(double viewSeconds)
+    {
+        (double count, double seconds) = (0, 0);
+        foreach (MetricSample[] samples in series[MetricSamples.Timeouts].Select(Live))
+        {
+            foreach ((MetricSample from, MetricSample to) in samples.Zip(samples.Skip(1)))
+            {
+                if (to.Value >= from.Value)
+                    (count, seconds) = (count + to.Value - from.Value, seconds + to.Seconds - from.Seconds);
             }
         }
 
-        return isOne;
+        if (seconds <= 0) return 0;
+        double rate = 1000 * count * viewSeconds / seconds;
+        use.Use($"{MetricSamples.Timeouts}: {rate:0.0} per 1,000 views, to detect outages");
+        return rate;
     }
 
-    /// <summary>Text as a node serves it, one or several times over.</summary>
-    /// <returns>Whether the text has any metric of flow-go.</returns>
-    public bool Add(string text)
+    /// <summary>The mean of a gauge over time, and its standard error.</summary>
+    private (double Mean, double Error)? MeanOf(string name)
     {
-        int before = series.Count;
-        foreach (Match sample in Sample.Matches(text).Cast<Match>()
-            .Where(sample => sample.Groups["name"].Value.StartsWith("consensus_", StringComparison.Ordinal)))
+        const double Longest = 600;
+        List<double> values = [];
+        List<int> changes = [];
+        foreach (MetricSeries one in series[name])
         {
-            double at = sample.Groups["time"] is { Success: true, Value: var time } ? Number(time) : double.NaN;
-            while (at > 1e11) at /= 1000;
-            Add(sample.Groups["name"].Value, sample.Groups["labels"].Value, at, Number(sample.Groups["value"].Value));
+            // Both gauges are 0 after a restart, but only the delay can be 0 otherwise.
+            double[] own = [.. Live(one).Select(sample => sample.Value)
+                .Where(value => value < Longest && (name is MetricSamples.Delay ? value >= 0 : value > 0))];
+            int last = Array.FindLastIndex(own, value => value != own[^1]) + 1;
+            if (last == 0)
+            {
+                use.Ignore(IgnoredAs.StuckNode, name, $"{one}: never changes while the node is live");
+                continue;
+            }
+
+            // Without the node's view, only a final run of equal values can be recognized as stale.
+            if (!nodes.ContainsKey(one.Node)) own = own[..(last + 1)];
+            values.AddRange(own);
+            changes.Add(own.Where((value, i) => i == 0 || value != own[i - 1]).Count());
         }
 
-        return series.Count > before;
-    }
-
-    /// <summary>The figures that FlowSim measures too.</summary>
-    /// <param name="viewSeconds">Mean time of a view.</param>
-    /// <param name="notes">Gets what cannot be used, and why.</param>
-    public IEnumerable<IWitness> Figures(double viewSeconds, ICollection<string> notes)
-    {
-        foreach (string name in series.Keys.Select(key => key.Name).Distinct(StringComparer.Ordinal)
-            .Where(name => name is not View))
+        // Each leader has its own delay, but all controllers see the same blocks.
+        int independent = name is MetricSamples.Delay ? changes.Sum() : changes.DefaultIfEmpty().Max();
+        if (independent < Fewest)
         {
-            MetricDefinition? metric = MetricCatalogue.All.FirstOrDefault(one =>
-                string.Equals(one.FlowGo, name, StringComparison.Ordinal) && !one.IsOccasional);
-            (double Value, double Error)? figure = metric is null ? null
-                : name.EndsWith(Total, StringComparison.Ordinal) ? PerThousand(name, viewSeconds) : Mean(name);
-            if (metric is not null && figure is var (value, error))
-                yield return new DashboardFigure(metric, value, error);
-            else notes.Add($"{name}: not used, as " + (metric is null ? "FlowSim measures nothing of that name"
-                : "it takes several samples with their times"));
+            if (changes.Count > 0) use.Ignore(IgnoredAs.TooFew, name, $"{name}: too few values; {RangeQuery}");
+            return null;
         }
+
+        double mean = values.Average();
+        use.Use($"{name}: {values.Count:N0} samples of {changes.Count} series, mean {mean:0.000} s");
+        return (mean, Math.Sqrt(values.Average(value => (value - mean) * (value - mean)) / (independent - 1)));
     }
-
-    /// <summary>How often something was counted in a thousand views.</summary>
-    private (double, double)? PerThousand(string name, double viewSeconds)
-    {
-        (double Value, double Seconds)[] rises = Rises(name);
-        double views = rises.Sum(rise => rise.Seconds) / viewSeconds;
-        double counted = rises.Sum(rise => rise.Value);
-        return views > 0 ? (1000 * counted / views, 1000 * Math.Sqrt(Math.Max(1, counted)) / views) : null;
-    }
-
-    /// <summary>The mean of a gauge. That it is asked twice for the same value says nothing new.</summary>
-    private (double, double)? Mean(string name)
-    {
-        double[] values = [.. series.Where(one => Is(one.Key, name)).SelectMany(one => one.Value.Where((sample, i) =>
-            i == 0 || sample.Value != one.Value[i - 1].Value)).Select(sample => sample.Value)];
-        return values.Length < Fewest || PairedSample.Of(values) is not { } sample ? null
-            : (sample.Mean, sample.Deviation / Math.Sqrt(values.Length));
-    }
-
-    /// <summary>By how much a counter rose at each node, and in what time. A process that began anew counts from 0.
-    /// </summary>
-    private (double Value, double Seconds)[] Rises(string name) =>
-    [
-        .. series.Where(one => Is(one.Key, name) && one.Value.Count > 1 && !double.IsNaN(one.Value[0].At))
-            .Select(one => one.Value.OrderBy(sample => sample.At).ToArray())
-            .Select(samples => samples.Zip(samples.Skip(1)).Where(pair => pair.Second.Value >= pair.First.Value)
-                .Aggregate((Value: 0.0, Seconds: 0.0), (sum, pair) => (sum.Value + pair.Second.Value - pair.First.Value,
-                    sum.Seconds + pair.Second.At - pair.First.At)))
-            .Where(rise => rise.Seconds > 0),
-    ];
-
-    private static bool Is((string Name, string Of) key, string name) =>
-        string.Equals(key.Name, name, StringComparison.Ordinal);
-
-    private void Add(string name, string of, double at, double value)
-    {
-        if (!double.IsFinite(value)) return;
-        if (!series.TryGetValue((name, of), out List<(double, double)>? samples)) series[(name, of)] = samples = [];
-        samples.Add((at, value));
-    }
-
-    private static double Number(string text) =>
-        double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out double number)
-            ? number
-            : double.NaN;
 }

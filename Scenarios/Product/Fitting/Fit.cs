@@ -3,8 +3,8 @@ namespace FlowSim.Scenarios.Fitting;
 /// <summary>Holds what was measured against simulated worlds.</summary>
 /// <remarks>
 /// A choice is out if every world that has it is much further from the data than the nearest world of all, whatever
-/// holds beside it. So nothing is claimed that another assumption could explain as well. Where no world comes quite
-/// near, distances count by how far the nearest is off: what was clear gets less clear, and not wrong.
+/// holds beside it. So nothing is claimed that another assumption, flag or gain could explain as well. Where no world
+/// comes quite near, distances count by how far the nearest is off: what was clear gets less clear, and not wrong.
 /// </remarks>
 internal sealed class Fit
 {
@@ -16,9 +16,11 @@ internal sealed class Fit
     private const double Likely = 3.84;
 
     /// <summary>Beyond this no simulated world has anything of the network, and nothing is claimed.</summary>
-    private const double Strange = 5;
+    private const double Strange = 3;
 
     private readonly Mixture worlds;
+    private readonly IReadOnlyList<IWitness> witnesses;
+    private readonly Scatter[] scatters;
     private readonly double[] data;
     private readonly Nearby nearest;
 
@@ -28,7 +30,8 @@ internal sealed class Fit
     {
         Held = doubts[0].Choices[doubts[0].Held];
         Candidate[] choices = [Held, .. doubts.SelectMany(doubt => doubt.Choices.Where((_, i) => i != doubt.Held))];
-        Scatter[] scatters = [.. witnesses.Select(witness => witness.ScatterOf(choices, Held))];
+        this.witnesses = witnesses;
+        scatters = [.. witnesses.Select(witness => witness.ScatterOf(choices, Held))];
         double[][] middle = [.. witnesses.Select(witness => witness.Of(Held))];
         double[] Apart(Func<IWitness, double[]> figures) => [.. witnesses.SelectMany((witness, i) =>
             scatters[i].Scaled([.. figures(witness).Zip(middle[i], (one, other) => one - other)]))];
@@ -37,7 +40,9 @@ internal sealed class Fit
         data = Apart(witness => witness.Measured);
         nearest = worlds.Nearest(data);
         Misfit = nearest.Distance / data.Length;
-        Findings = [.. doubts.Select(Judged)];
+        Indication[] all = [.. doubts.Select(Judged)];
+        Findings = [.. all.Where(one => one.Doubt.Parameter is null)];
+        Parameters = [.. all.Where(one => one.Doubt.Parameter is not null)];
         Figures = [.. witnesses.SelectMany((witness, i) => witness.Names.Select((name, figure) =>
             (name, witness.Measured[figure], middle[i][figure])))];
     }
@@ -50,13 +55,37 @@ internal sealed class Fit
     public bool IsStrange => Misfit > Strange;
 
     /// <summary>What the data say of each assumption.</summary>
-    public IReadOnlyList<Indication> Findings { get; }
+    public IReadOnlyList<Indication> Findings { get; private set; }
+
+    /// <summary>What they say of each unknown flag and gain. These are nuisance parameters, and never verdicts.
+    /// </summary>
+    public IReadOnlyList<Indication> Parameters { get; }
 
     /// <summary>The world that the doubts hold.</summary>
     public Candidate Held { get; }
 
     /// <summary>All figures, measured and of that world.</summary>
     public IReadOnlyList<(string Name, double Measured, double Simulated)> Figures { get; }
+
+    /// <summary>The best of several rounds. A choice stays in if any round that fits as well keeps it.</summary>
+    public static Fit Of(IReadOnlyList<Fit> rounds)
+    {
+        double good = Math.Max(1, rounds.Min(round => round.Misfit));
+        Fit[] fitting = [.. rounds.Where(round => round.Misfit <= good)];
+        Fit best = fitting[^1];
+        best.Findings = [.. best.Findings.Select((finding, i) => finding with
+        {
+            Against = [.. finding.Against.Select((_, choice) => fitting.Min(one => one.Findings[i].Against[choice]))],
+        })];
+        return best;
+    }
+
+    /// <summary>Compares one more model with the data.</summary>
+    public ProfileCheck Check(Candidate model, double viewSeconds) => new(
+        witnesses.SelectMany((witness, i) => scatters[i].Scaled(
+            [.. witness.Measured.Zip(witness.Of(model), (one, other) => one - other)])).Sum(apart => apart * apart),
+        data.Length, viewSeconds,
+        model.Runs.SelectMany(CandidateWorlds.TimesOf).Average(seconds => (double?)seconds));
 
     private Indication Judged(Doubt doubt, int assumption) => new(doubt,
         [.. doubt.Choices.Select((_, choice) => Off(assumption, Unit(doubt, choice)) / Clear)],
@@ -127,7 +156,12 @@ internal sealed record Indication(Doubt Doubt, IReadOnlyList<double> Against, IR
     public Saying Saying => Against[0] > 1 ? Saying.Contradicted : Left.Count == 1 ? Saying.Settled : Saying.Open;
 
     /// <summary>The choice for worlds to hold: the one that they held, unless it is out.</summary>
-    public int ToHold => Against[Doubt.Held] <= 1 ? Doubt.Held : Weights.Index().MaxBy(one => one.Item).Index;
+    public int ToHold => Against[Doubt.Held] <= 1 ? Doubt.Held : Best;
+
+    /// <summary>The choice that the fitted profile has: the assumption, unless it is out.</summary>
+    public int InProfile => Against[0] <= 1 ? 0 : Best;
+
+    private int Best => Against.Index().MinBy(one => one.Item).Index;
 
     /// <summary>What the cost may be that is in doubt; null where it is none, or nothing is known of it.</summary>
     public CostRange? Range { get; init; }
@@ -183,12 +217,13 @@ internal sealed class Mixture(double[][][] shifts)
 
     private static void Improve(double[] left, double[][] choices, double[] weights)
     {
+        double[] way = new double[left.Length];
         for (int from = 0; from < choices.Length; from++)
         {
             for (int to = 0; to < choices.Length; to++)
             {
                 if (from == to || weights[from] == 0) continue;
-                double[] way = [.. choices[to].Zip(choices[from], (there, here) => there - here)];
+                for (int i = 0; i < way.Length; i++) way[i] = choices[to][i] - choices[from][i];
                 double length = Product(way, way);
                 double step = length > 0 ? Math.Min(weights[from], Product(left, way) / length) : 0;
                 if (step <= 0) continue;

@@ -1,49 +1,100 @@
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report.Page;
-using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Fitting;
 
-/// <summary>What data say of assumptions, in sentences and on a page.</summary>
+/// <summary>Renders the result of a fit for the terminal and as an HTML report.</summary>
 internal static class FitText
 {
-    private const string Near = "How near does a simulated world come?";
-
-    private static readonly (Saying Saying, string Question, string None)[] Questions =
+    private static readonly (Saying Saying, string Heading)[] Headings =
     [
-        (Saying.Contradicted, "What do the data contradict?", "Nothing that is assumed."),
-        (Saying.Settled, "What do they settle?", "Nothing."),
-        (Saying.Open, "What do they leave open?", "Nothing that is assumed."),
+        (Saying.Contradicted, "Contradicted assumptions"), (Saying.Settled, "Confirmed assumptions"),
+        (Saying.Open, "Open assumptions"),
     ];
 
-    /// <summary>What the data say of one assumption: <c>validation, not as assumed or half-validation</c>.
+    /// <summary>What the data show without simulation.</summary>
+    public static string Lead(FitResult result) =>
+        FormattableString.Invariant($"View time: {result.Known.ViewSeconds:F3} s ({result.Known.ViewFrom}).\n")
+        + FormattableString.Invariant($"Consensus nodes: {result.Known.Leaders} ({result.Known.LeadersFrom}).")
+        + (result.Data.Chain.Lost is { } lost
+            ? FormattableString.Invariant($"\nLost views (without a finalized block): {lost:0.0} per 1,000.")
+            : "");
+
+    /// <summary>What the data say about one assumption: <c>validation, not as assumed or half-validation</c>.
     /// </summary>
     public static string Answer(Indication finding)
     {
         string[] left = [.. finding.Left.Select(choice => choice.Name)];
         string[] gone = [.. finding.Out.Select(choice => choice.Name)];
-        string range = finding.Range is { } cost ? $"; likely {Text(cost)}" : "";
+        string range = finding.Range is { } cost ? $"; 95 % CI {Text(cost)}" : "";
         return left.Length > 0 ? Or(left) + (gone.Length == 0 ? "" : $", not {Or(gone)}") + range
-            : $"between {string.Join(" and ", Between(finding))}, and none of {string.Join(", ", gone)} itself{range}";
+            : $"between {string.Join(" and ", Between(finding))}; each alone is ruled out{range}";
     }
 
-    /// <summary>The page.</summary>
-    /// <param name="title">What it is about.</param>
-    /// <param name="lead">What the headers alone tell.</param>
-    /// <param name="fit">What the simulated worlds tell.</param>
-    /// <param name="notes">What a reader has to know of the data.</param>
-    public static Sheet Page(string title, string lead, Fit fit, IReadOnlyList<string> notes) => new(title, lead,
+    /// <summary>Whether the fitted profile reproduces the data, and if not, why.</summary>
+    public static string Reproduction(FitResult result) => result.Check switch
+    {
+        { IsDisturbed: true } => "The fitted profile does not reproduce the data: views were lost throughout, so the "
+            + "block intervals show outages, which a profile does not have. Fetch a period without lost views, or use "
+            + "'flowsim relive' to find the offline nodes.",
+        { MissesRate: true } check => FormattableString.Invariant(
+            $"The fitted profile does not reproduce the data: its blocks take {check.SimulatedSeconds:F3} s, not ")
+            + FormattableString.Invariant($"{check.ViewSeconds:F3} s. Check the flags and the number of nodes."),
+        { MissesStatistics: true } check => FormattableString.Invariant(
+            $"The fitted profile does not reproduce the data: it is off by {Math.Sqrt(check.Distance!.Value
+                / check.Statistics):F1} standard errors per statistic. ") + (result.Fit!.Misfit <= 1
+                ? "A mix of the open alternatives would; more data, --flags and --gains narrow them down."
+                : "Likely causes: slow or offline nodes, clock skew, another number of nodes, or other flags."),
+        { SimulatedSeconds: null } => "The fitted profile reproduces the ping times; pings test only jitter.",
+        _ => "The fitted profile reproduces the data within sampling and model error"
+            + (result.Data.Steady.Dropped > 0 ? ", outages excluded." : "."),
+    };
+
+    /// <summary>How flags and gains were treated.</summary>
+    public static string Parameters(FitResult result)
+    {
+        if (result.Unknown.Count == 0) return "as given.";
+        string[] estimated = [.. result.Unknown.Where(one => one.Value != one.Parameter.Levels[0])
+            .Select(one => $"{one.Parameter.Key} {one.Parameter.Text(one.Value)}")];
+        return $"{Words.List([.. result.Unknown.Select(one => one.Parameter.Key)])} "
+            + $"{(result.Unknown.Count == 1 ? "was" : "were")} treated as unknown."
+            + (estimated.Length == 0 ? "" : $" Estimates in the profile: {Words.List(estimated)}.")
+            + (result.Known.HasOwnPace ? " Unknown limits and timeouts follow the measured view time." : "")
+            + " The profile's values are not confirmed; pass the real ones with --flags and --gains to decide more.";
+    }
+
+    /// <summary>The HTML report.</summary>
+    public static Sheet Page(string title, FitResult result) => new(title, Lead(result).Replace('\n', ' '),
         [
-            .. Asked(fit).Select(asked => Part(fit, asked.Saying, asked.Question, asked.None)),
-            new SheetPart(Near, NearText(fit)) { Table = Table(fit) },
+            new SheetPart("Does the fitted profile reproduce the data?", Reproduction(result) + Caveat(result.Fit)),
+            .. Sections(result.Fit).Select(section => new SheetPart(section.Heading,
+                section.Findings.Length == 0 ? "None." : "")
+            {
+                Points = [.. section.Findings.Select(finding =>
+                    (finding.Doubt.Name, $"{Answer(finding)}. Why it is uncertain: {finding.Doubt.Because}."))],
+            }),
+            new SheetPart("Flags and gains", Parameters(result)),
+            .. result.Fit is not { } fit ? (SheetPart[])[] :
+            [
+                new SheetPart("Compared statistics", "Simulated values are those of the model that was varied.")
+                {
+                    Table =
+                    [
+                        ["Statistic", "measured", "simulated"],
+                        .. fit.Figures.Select(one => (string[])[one.Name, Text(one.Measured), Text(one.Simulated)]),
+                    ],
+                },
+            ],
+            result.Data.Use.Part,
         ],
         [
-            $"Simulated with {Build.Name}. An assumption is settled or contradicted only if no other assumption that "
-                + "the profile names explains the data as well.",
-            .. notes,
+            $"Simulated with {Build.Name}. A value is ruled out only if no combination of the other assumptions and "
+                + "of the unknown flags and gains explains the data with it.",
+            .. result.Data.Chain.Notes,
         ]);
 
-    /// <summary>What the network's dashboard shows if this world is like it: figures that were not fitted.</summary>
+    /// <summary>Metrics that were not fitted, as the network's dashboard shows them if the model is right.</summary>
     public static string Predicted(Fit fit)
     {
         string[] known = [.. fit.Figures.Select(figure => figure.Name)];
@@ -57,45 +108,25 @@ internal static class FitText
     }
 
     /// <summary>The answers as a terminal shows them.</summary>
-    public static void Write(TextWriter output, Fit fit)
+    public static void Write(TextWriter output, FitResult result)
     {
-        foreach ((Saying saying, string question, string none) in Asked(fit))
+        output.Write($"{Reproduction(result)}{Caveat(result.Fit)}\n");
+        foreach ((string heading, Indication[] findings) in Sections(result.Fit))
         {
-            Indication[] findings = [.. fit.Findings.Where(finding => finding.Saying == saying)];
-            output.Write(findings.Length == 0 ? $"{question} {none}\n" : $"{question}\n");
+            output.Write(findings.Length == 0 ? $"{heading}: none\n" : $"{heading}:\n");
             foreach (Indication finding in findings) output.Write($"  {finding.Doubt.Name}: {Answer(finding)}\n");
         }
 
-        output.Write($"{Near} {NearText(fit)}\n");
+        output.Write($"Flags and gains: {Parameters(result)}\n");
     }
 
-    /// <summary>Where no world comes near, the assumptions are beside the question.</summary>
-    private static (Saying Saying, string Question, string None)[] Asked(Fit fit) => fit.IsStrange ? [] : Questions;
+    private static string Caveat(Fit? fit) =>
+        fit is null or { IsStrange: true } ? " No candidate model matches, so all assumptions remain open."
+        : fit.Misfit > 1 ? " Even the closest candidate model misses the data; the verdicts allow for that." : "";
 
-    private static SheetPart Part(Fit fit, Saying saying, string question, string none)
-    {
-        Indication[] findings = [.. fit.Findings.Where(finding => finding.Saying == saying)];
-        return new SheetPart(question, findings.Length == 0 ? none : "")
-        {
-            Points = [.. findings.Select(finding =>
-                (finding.Doubt.Name, $"{Answer(finding)}. Why it was in doubt: {finding.Doubt.Because}."))],
-        };
-    }
-
-    private static string NearText(Fit fit) => fit.IsStrange
-        ? "None comes near, so these data neither settle nor contradict what is assumed. The network has something "
-            + "else: nodes that were away, late or slow, clocks that are apart, or other flags. Where headers name "
-            + "leaders, 'flowsim relive' tells who was away or late."
-        : fit.Misfit <= 1 ? "As near as chance and the model allow: the assumptions explain the data."
-        : FormattableString.Invariant($"Not quite: even the nearest is off by {Math.Sqrt(fit.Misfit):F1} times what ")
-            + "chance would do. The network has something that is not among the assumptions. What is said above allows "
-            + "for that.";
-
-    private static IReadOnlyList<IReadOnlyList<string>> Table(Fit fit) =>
-    [
-        ["Figure", "measured", "simulated"],
-        .. fit.Figures.Select(one => (string[])[one.Name, Text(one.Measured), Text(one.Simulated)]),
-    ];
+    private static IEnumerable<(string Heading, Indication[] Findings)> Sections(Fit? fit) =>
+        fit is null or { IsStrange: true } ? []
+        : Headings.Select(one => (one.Heading, fit.Findings.Where(finding => finding.Saying == one.Saying).ToArray()));
 
     private static IEnumerable<string> Between(Indication finding) => finding.Doubt.Choices
         .Where((_, i) => finding.Weights[i] > 0.05).Select(choice => choice.Name);
@@ -112,40 +143,4 @@ internal static class FitText
         names.Length < 2 ? names[0] : $"{string.Join(", ", names.SkipLast(1))} or {names[^1]}";
 
     private static string Text(double figure) => figure.ToString("F3", CultureInfo.InvariantCulture);
-}
-
-/// <summary>What headers tell of a network without any simulation.</summary>
-/// <param name="ViewSeconds">Mean time of a view.</param>
-/// <param name="ViewFrom">How that is known.</param>
-/// <param name="Leaders">Consensus nodes.</param>
-/// <param name="LeadersFrom">How these are known.</param>
-internal sealed record KnownNetwork(double ViewSeconds, string ViewFrom, int Leaders, string LeadersFrom)
-{
-    /// <summary>Seconds by which a chain may be off its plan at either end of the data: controllers keep it that near.
-    /// </summary>
-    private const double OffPlan = 3;
-
-    /// <summary>Takes what the headers tell, and what the profile assumes where they leave it open.</summary>
-    public static KnownNetwork Of(MeasuredData data, Profile profile)
-    {
-        ObservedChain chain = data.Chain;
-        double planned = (double)EpochFormat.Section.Read(profile.World.Find(WorldFormat.Epoch.Key)!).TargetViewTime;
-        int assumed = NodesFormat.Shape.Read(profile.World.Find(WorldFormat.Nodes.Key)!).Counts
-            .FirstOrDefault(count => count.Role == Role.Consensus).Count;
-        (double view, string viewFrom) = (planned, "as assumed");
-        if ((chain.Speed ?? data.Dashboard.Speed) is { } speed)
-        {
-            string over = FormattableString.Invariant($"{speed.Views:N0} {(speed.KnowsViews ? "views" : "blocks")}");
-            (view, viewFrom) = Math.Abs(speed.PerView - planned) * speed.Views > OffPlan
-                ? (speed.PerView, $"measured over {over}")
-                : (planned, FormattableString.Invariant($"as assumed; {speed.PerView:F3} s over {over}"));
-        }
-
-        int seen = chain.Proposers.Count;
-        // Leaders are drawn anew for each view: how many are likely still to come?
-        double unseen = seen == 0 ? 1 : seen * Math.Exp(-(double)chain.Count / seen);
-        return unseen < 0.05
-            ? new KnownNetwork(view, viewFrom, seen, FormattableString.Invariant($"by {chain.Blocks.Count:N0} blocks"))
-            : new KnownNetwork(view, viewFrom, Math.Max(seen, assumed), "as assumed");
-    }
 }

@@ -14,10 +14,13 @@ namespace FlowSim.Scenarios.Fitting;
 internal sealed class LeaderClocks
 {
     /// <summary>A block that follows within this share of the usual time, and within <see cref="Soonest"/>, does not
-    /// bear the time at which it was made. No simulated network came below a seventh.</summary>
+    /// bear the time at which it was made, unless the network is that fast: see <see cref="Fastest"/>.</summary>
     private const double ShareOfUsual = 0.1;
 
     private const double Soonest = 0.1;
+
+    /// <summary>A leader whose clock is behind the parent's timestamp writes one millisecond more than that.</summary>
+    private const double Clamped = 0.0025;
 
     /// <summary>Seconds by which a clock must be behind to be told.</summary>
     private const double Least = 0.08;
@@ -31,9 +34,13 @@ internal sealed class LeaderClocks
         if (steps.Count == 0) return;
         double[] times = [.. steps.Select(step => step.Seconds).Order()];
         double late = At(0.75, times);
-        double soonest = Math.Min(Soonest, ShareOfUsual * At(0.5, times));
+        double soonest = Math.Min(Math.Min(Soonest, ShareOfUsual * At(0.5, times)),
+            Math.Max(Clamped, Fastest(steps) / 2));
         foreach ((Header from, Header to, double seconds) in steps.Where(step => step.Seconds < soonest))
         {
+            // Consecutive blocks of one leader have one clock, and no network delay between them.
+            if (seconds > Clamped && from.Proposer is { } own && own.Equals(to.Proposer, StringComparison.Ordinal))
+                continue;
             misdated.Add(from);
             misdated.Add(to);
         }
@@ -62,6 +69,15 @@ internal sealed class LeaderClocks
 
     /// <summary>Blocks that follow each other sooner than blocks can, whosever clock it is.</summary>
     public IReadOnlySet<Header> Misdated => misdated;
+
+    /// <summary>How soon blocks can follow each other in this network: the shortest intervals after the median leader,
+    /// which a few wrong clocks do not change.</summary>
+    private static double Fastest(IReadOnlyList<(Header From, Header To, double Seconds)> steps) => At(0.5,
+    [
+        .. steps.Where(step => step.Seconds > Clamped)
+            .GroupBy(step => step.From.Proposer ?? "", step => step.Seconds, StringComparer.Ordinal)
+            .Select(own => At(0.02, [.. own.Order()])).Order(),
+    ]);
 
     private static bool IsAhead(double[] after, double soonest)
     {

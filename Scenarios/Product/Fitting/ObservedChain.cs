@@ -11,6 +11,7 @@ internal sealed class ObservedChain
 
     private readonly List<(Header Header, int File)> headers = [];
     private readonly List<string> notes = [];
+    private readonly List<(IgnoredAs, string)> ignored = [];
 
     /// <summary>Puts headers in order. Intervals are taken within a file only, as another may have another clock.
     /// </summary>
@@ -18,21 +19,22 @@ internal sealed class ObservedChain
     /// <exception cref="ScenarioException">They are of several chains.</exception>
     public ObservedChain(IReadOnlyList<IReadOnlyList<Header>> files)
     {
-        Dictionary<ulong, Header> known = [];
+        Dictionary<ulong, Header> known = new(files.Sum(file => file.Count));
+        headers.Capacity = files.Sum(file => file.Count);
         for (int file = 0; file < files.Count; file++)
         {
-            Dictionary<ulong, Header> own = [];
+            Dictionary<ulong, Header> own = new(files[file].Count);
             foreach (Header header in files[file])
             {
                 if (own.TryAdd(header.Height, header) || own[header.Height].Seconds == header.Seconds) continue;
                 throw header.At.Error(FormattableString.Invariant($"height {header.Height} has another time in line ")
-                    + FormattableString.Invariant($"{own[header.Height].At.Line}; a file can have one chain only"));
+                    + FormattableString.Invariant($"{own[header.Height].At.Line}; keep one chain per file"));
             }
 
             double ahead = Ahead(own, known);
             foreach (Header header in own.Values)
             {
-                if (known.TryAdd(header.Height, header with { Seconds = header.Seconds - ahead }))
+                if (known.TryAdd(header.Height, ahead == 0 ? header : header with { Seconds = header.Seconds - ahead }))
                     headers.Add((known[header.Height], file));
             }
         }
@@ -40,18 +42,25 @@ internal sealed class ObservedChain
         headers.Sort((one, other) => one.Header.Height.CompareTo(other.Header.Height));
         NotesOfFiles = [.. notes];
         Header[] all = [.. headers.Select(one => one.Header)];
-        IsCoarse = all.Length > 2 && Array.TrueForAll(all, header => double.IsInteger(header.Seconds));
+        RefuseViewJumps(all);
+        bool IsRounded(double step) => Array.TrueForAll(all, header =>
+            Math.Abs(header.Seconds / step - Math.Round(header.Seconds / step)) < 1e-4);
+        IsCoarse = all.Length > 2 && IsRounded(all.Length > Rhythm.Fewest ? 0.1 : 1);
         if (IsCoarse)
-            notes.Add("all times are whole seconds, which tell the pace and nothing else; it takes milliseconds, as "
-                + "the headers themselves have them");
+            ignored.Add((IgnoredAs.TooCoarse, "all block intervals: the times are rounded to seconds or tenths, which "
+                + "gives only the view time; export them with milliseconds"));
         else LeaveOutMisdated();
         Blocks = Redated(all);
-        Intervals = IsCoarse ? [] : [.. Pairs.Select(pair => pair.Seconds)];
+        Intervals = IsCoarse ? []
+            : [.. Pairs.Select(pair => new BlockInterval(pair.Seconds, pair.To.View - pair.From.View))];
         Speed = SpeedOf();
     }
 
     /// <summary>What a reader has to know of the data.</summary>
     public IReadOnlyList<string> Notes => notes;
+
+    /// <summary>Blocks whose times cannot be used, and why.</summary>
+    public IReadOnlyList<(IgnoredAs Reason, string Text)> Ignored => ignored;
 
     /// <summary>Those about the files alone, and not about what the blocks say.</summary>
     public IReadOnlyList<string> NotesOfFiles { get; }
@@ -63,11 +72,11 @@ internal sealed class ObservedChain
     /// <summary>Blocks whose times can be used.</summary>
     public int Count => headers.Count;
 
-    /// <summary>Whether times are cut off to whole seconds, as spreadsheets do.</summary>
+    /// <summary>Whether times are rounded to seconds or tenths, as spreadsheets do.</summary>
     public bool IsCoarse { get; }
 
     /// <summary>Seconds from a block to the next, for all neighbours whose times are exact.</summary>
-    public IReadOnlyList<double> Intervals { get; }
+    public IReadOnlyList<BlockInterval> Intervals { get; }
 
     /// <summary>Who made blocks; none where nobody says.</summary>
     public IReadOnlyList<string> Proposers =>
@@ -97,6 +106,22 @@ internal sealed class ObservedChain
         .Select(pair => (pair.First.Header, pair.Second.Header,
             pair.Second.Header.Seconds - pair.First.Header.Seconds));
 
+    private static void RefuseViewJumps(Header[] all)
+    {
+        // A day of timeouts.
+        const ulong MostLost = 100_000;
+        Header? last = null;
+        foreach (Header header in all.Where(header => header.View is not null))
+        {
+            if (last is not null && (header.View <= last.View
+                || (header.Height == last.Height + 1 && header.View - last.View > MostLost)))
+                throw header.At.Error(FormattableString.Invariant(
+                    $"view {header.View} cannot follow view {last.View} of height {last.Height}; keep the headers of ")
+                    + "one network and one spork");
+            last = header;
+        }
+    }
+
     private ChainSpeed? SpeedOf()
     {
         const double StoodStill = 10;
@@ -108,9 +133,11 @@ internal sealed class ObservedChain
         steps = WithLastPace(steps);
         double usual = Math.Max(steps.Select(PerBlock).Order().ElementAt(steps.Length / 2), IsCoarse ? 1 : 0);
         (Header From, Header To)[] moving = [.. steps.Where(step => PerBlock(step) < StoodStill * usual)];
-        double still = steps.Except(moving).Sum(step => step.To.Seconds - step.From.Seconds);
+        double still = steps.Where(step => PerBlock(step) >= StoodStill * usual)
+            .Sum(step => step.To.Seconds - step.From.Seconds);
+        if (moving.Length == 0) return null;
         if (still > 0)
-            notes.Add(FormattableString.Invariant($"the chain stood still for {still:N0} s in all; they are left out"));
+            notes.Add(FormattableString.Invariant($"the chain stalled for {still:N0} s, which the view time excludes"));
         bool knowsViews = headers.TrueForAll(one => one.Header.View is not null);
         return new ChainSpeed(
             moving.Sum(step => knowsViews ? (double)(step.To.View!.Value - step.From.View!.Value)
@@ -128,8 +155,8 @@ internal sealed class ObservedChain
         (Header From, Header To)[] same = [.. steps.Where(step =>
             !IsLong(step) || Math.Abs(PerBlock(step) / pace - 1) < Same)];
         if (same.Length < steps.Length)
-            notes.Add("the pace changed; only stretches count in which a block takes "
-                + FormattableString.Invariant($"about {pace:0.000} s, as in the last one"));
+            notes.Add("the block rate changed; only periods count in which a block takes "
+                + FormattableString.Invariant($"about {pace:0.000} s, as in the latest"));
         return same;
 
         static bool IsLong((Header From, Header To) step) => step.To.Height - step.From.Height >= Many;
@@ -146,12 +173,12 @@ internal sealed class ObservedChain
         if (ahead.Length == 0) return 0;
         double median = ahead[ahead.Length / 2];
         if (ahead[^1] - ahead[0] > SameClock)
-            throw own.Values.First().At.Error("this file and one before it have other times for the same heights, and "
-                + "not by the same difference; they are of two chains");
+            throw own.Values.First().At.Error("this file and an earlier one have different times for the same heights, "
+                + "and no clock offset explains it; they are from two chains");
         if (median != 0)
             notes.Add(own.Values.First().At.File
                 + FormattableString.Invariant($": its clock is {Math.Abs(median):F3} s ")
-                + $"{(median > 0 ? "ahead of" : "behind")} that of the files before, and is corrected");
+                + $"{(median > 0 ? "ahead of" : "behind")} that of the earlier files; the offset was removed");
         return median;
     }
 
@@ -175,15 +202,21 @@ internal sealed class ObservedChain
     private void LeaveOutMisdated()
     {
         LeaderClocks clocks = new([.. Pairs]);
-        notes.AddRange(clocks.Wrong.Select(wrong => $"{wrong}; its blocks are left out"));
-        headers.RemoveAll(one =>
-            clocks.Wrong.Any(wrong => wrong.Leader.Equals(one.Header.Proposer, StringComparison.Ordinal)));
+        notes.AddRange(clocks.Wrong.Select(wrong => wrong.ToString()));
+        HashSet<string?> skewed = new(clocks.Wrong.Select(wrong => wrong.Leader), StringComparer.Ordinal);
+        if (headers.RemoveAll(one => skewed.Contains(one.Header.Proposer)) is > 0 and var own)
+            ignored.Add((IgnoredAs.Misdated, $"the times of {Words.Count(own, "block")}: proposer with clock skew"));
         int others = headers.RemoveAll(one => clocks.Misdated.Contains(one.Header));
         if (others > 0)
-            notes.Add($"{Words.Count(others, "block")} beside a wrong clock left out: by their times they would "
-                + "follow each other sooner than blocks can");
+            ignored.Add((IgnoredAs.Misdated, $"the times of {Words.Count(others, "block")}: far closer to a neighbour "
+                + "than the other blocks are"));
     }
 }
+
+/// <summary>The time from a block to its child.</summary>
+/// <param name="Seconds">The time.</param>
+/// <param name="Views">The difference of their views; null if views are unknown.</param>
+internal readonly record struct BlockInterval(double Seconds, ulong? Views);
 
 /// <summary>How fast a chain went.</summary>
 /// <param name="Views">Views; where nobody tells them, blocks, as nearly every view has one.</param>

@@ -43,7 +43,7 @@ internal sealed class PastDays(IReadOnlyList<Header> blocks, Attendance who, str
     }
 
     /// <summary>The nodes as a list to which regions and operators can be added.</summary>
-    public string Nodes => string.Concat(who.Leaders.Select(leader => $"{leader}{NodesRest}\n")
+    public string Nodes => string.Concat(who.Leaders.Select(leader => $"{Quote.Csv(leader)}{NodesRest}\n")
         .Prepend($"{NodesHeader}\n"));
 
     /// <summary>Whether a node list has nothing that <see cref="Nodes"/> did not write.</summary>
@@ -62,20 +62,20 @@ internal sealed class PastDays(IReadOnlyList<Header> blocks, Attendance who, str
         double share = who.Unexplained / (double)Math.Max(1, who.Views);
         string[] lines =
         [
-            $"# Written by: {command}",
-            "# The same command writes it anew. Copy it before you change it; 'flowsim run' runs it.",
+            YamlEdit.Comment($"Written by: {command}").TrimEnd(),
+            "# That command overwrites this file. Copy it before you edit it; 'flowsim run' runs it.",
             "format: 2",
             "scenarios:",
             "  - name: past-days",
-            $"    question: {(flags is null ? "What do these days look like, played again?"
-                : "What would other flags have changed on these days?")}",
-            $"    profile: {profile}",
+            $"    question: {(flags is null ? "Does the simulation match the recorded period?"
+                : "What would other flags have changed in this period?")}",
+            $"    profile: {Quote.Yaml(profile)}",
             $"    nodes: {Quote.Yaml(nodes)}          # add the regions that you know",
             Invariant($"    epoch: {{ views: {epoch.Views}, target-duration: {target}s }}"),
             Invariant($"    duration: {{ time: {Seconds}s }}"),
             .. share == 0 ? (string[])[] :
             [
-                "    # Turns were missed by nodes that were away too briefly to tell which.",
+                "    # Outages that were too short to attribute to a node.",
                 Invariant($"    outages: {{ of: {{ role: consensus }}, every: {Math.Max(1, OutageSeconds / share):0}s,")
                     + Invariant($" for: {OutageSeconds:0}s }}"),
             ],

@@ -35,10 +35,16 @@ public sealed class ReliveCommand(IReadOnlyList<string> files, (string Name, Inp
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     public int Run(string command, CancellationToken cancel)
     {
-        MeasuredData data = new(files);
+        if (MeasuredData.Of(files, error, cancel) is not { } data) return ExitCode.Interrupted;
+        data.IgnoreAllButHeaders();
+        foreach (IgnoredData ignored in data.Use.Ignored.Where(_ => data.Chain.Blocks.Count < Fewest))
+            error.Write($"note: ignored {ignored}\n");
         RefuseSilent(data.Chain.Blocks);
         (IReadOnlyList<Header> blocks, double ofSeconds, string? gap) = Unbroken.Of(data.Chain.Blocks, Fewest);
-        string[] notes = [.. data.NotesOfFiles, .. gap is null ? (string[])[] : [gap]];
+        if (gap is not null) data.Use.Ignore(IgnoredAs.TooFew, "", FormattableString.Invariant(
+            $"{data.Chain.Blocks.Count - blocks.Count:N0} headers outside the longest complete stretch"));
+        List<string> notes = [.. data.Chain.NotesOfFiles, .. gap is null ? (string[])[] : [gap]];
+        blocks = WithValidIds(blocks, notes);
         Profile world = Profile.Read(profile.File);
         Attendance who = new(blocks);
         PastDays days = new(blocks, who, profile.Name,
@@ -47,12 +53,13 @@ public sealed class ReliveCommand(IReadOnlyList<string> files, (string Name, Inp
         string list = Path.Combine(options.Out, nodes);
         bool isEdited = IsEdited(list, who.Leaders);
         ResultsFolder results = new(options.Out, line => error.Write(line + "\n"), hasFigures: false);
-        if (isEdited) error.Write($"note: {list} was changed since it was written, and is used as it is\n");
+        if (isEdited) error.Write($"note: {list} was edited, and is used as it is\n");
         else Write(list, days.Nodes);
         Write(options.File, days.Text(command, nodes, flags, seeds));
         ReliveText text = new(blocks, gap is null ? null : ofSeconds, who, days);
         foreach (string note in notes) error.Write($"note: {note}\n");
         output.Write($"{text.Lead}\n");
+        data.Use.Write(output);
         Batch batch = new(ScenarioFile.Load(options.File), options, output, error, columns) { TellsPage = false };
         Measurement[] runs = [];
         IReadOnlyList<string> difference = [];
@@ -69,9 +76,9 @@ public sealed class ReliveCommand(IReadOnlyList<string> files, (string Name, Inp
         }, cancel);
         if (runs.Length == 0) return code;
         string names = string.Join(", ", files.Select(Path.GetFileName));
-        Sheet page = text.Page($"{names}, played again", runs, difference, notes);
-        output.Write($"\nthe page: {results.Write(options.File, page, "relive")}\n"
-            + $"the days as a scenario, to change and run: {options.File}\n");
+        Sheet page = text.Page($"Re-simulation of {names}", runs, difference, notes, data.Use);
+        output.Write($"\nHTML report: {results.Write(options.File, page, "relive")}\n"
+            + $"Scenario, to edit and run: {options.File}\n");
         return code;
     }
 
@@ -85,16 +92,36 @@ public sealed class ReliveCommand(IReadOnlyList<string> files, (string Name, Inp
             .Select(node => node.Id.Text), StringComparer.Ordinal)];
         if (lacking.Length == 0) return true;
         throw new ScenarioException(
-            $"{path}: this list was changed since it was written, and lacks {Words.Count(lacking.Length, "node")} that "
-            + $"made blocks, such as {lacking[0]}; add them as consensus nodes, or delete the file to have it anew");
+            $"{path}: this edited list lacks {Words.Count(lacking.Length, "proposer")}, such as {lacking[0]}; add "
+            + "them as consensus nodes, or delete the file to regenerate it");
+    }
+
+    /// <summary>The blocks, with another name for each proposer that a node list would refuse or misread.</summary>
+    private static IReadOnlyList<Header> WithValidIds(IReadOnlyList<Header> blocks, List<string> notes)
+    {
+        HashSet<string> taken = new(blocks.Select(block => block.Proposer!), StringComparer.Ordinal);
+        Dictionary<string, string> renamed = new(StringComparer.Ordinal);
+        foreach (string id in taken.Order(StringComparer.Ordinal).ToArray())
+        {
+            if (Scalars.Label.Takes(YamlEdit.Scalar(id)) && !id.AsSpan().ContainsAny('*', '[')) continue;
+            string plain = "node-" + string.Concat(id.Where(char.IsAsciiLetterOrDigit).Take(64)), name = plain;
+            for (int i = 2; !taken.Add(name); i++) name = FormattableString.Invariant($"{plain}-{i}");
+            renamed[id] = name;
+        }
+
+        if (renamed.Count == 0) return blocks;
+        notes.Add("proposers whose names are not valid node ids were renamed: "
+            + Words.List([.. renamed.Select(one => $"'{DataUse.Excerpt(one.Key)}' to {one.Value}")]));
+        return [.. blocks.Select(block =>
+            renamed.TryGetValue(block.Proposer!, out string? name) ? block with { Proposer = name } : block)];
     }
 
     private static void RefuseSilent(IReadOnlyList<Header> blocks)
     {
         if (blocks.Count >= Fewest
             && blocks.FirstOrDefault(block => block.View is null || block.Proposer is null) is { } poor)
-            throw poor.At.Error("this header has no view or no proposer, so that nobody can tell who was away; headers "
-                + "of the gRPC API have both");
+            throw poor.At.Error("this header has no view or no proposer, which relive needs to find offline nodes; "
+                + "fetch headers from the gRPC API, which has both");
     }
 
     private static void Write(string path, string text) =>

@@ -17,7 +17,7 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
 
     /// <summary>Said of other flags where the days do not fit.</summary>
     private const string Unfounded =
-        "What other flags change here rests on simulated days that are not like the real ones";
+        "The effect of the other flags is unreliable, because the simulation does not match";
 
     private static readonly MetricDefinition Lost = FinalizedChain.LostViews;
 
@@ -38,11 +38,11 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
             Absence[] named = [.. who.Absences.Where(absence => absence.Node is not null)];
             Absence[] halts = [.. who.Absences.Where(absence => absence.IsHalt)];
             return Words.Time(days.Seconds)
-                + (ofSeconds is { } all ? $" of the {Words.Time(all)} that the headers span, as some are missing," : "")
-                + FormattableString.Invariant($" with {blocks.Count:N0} blocks by ")
-                + FormattableString.Invariant($"{who.Leaders.Count} nodes. {LostPerThousand:0.0} of 1,000 views were ")
-                + $"lost. {Words.Count(named.Length, "absence")} of a node can be told"
-                + (halts.Length == 0 ? "." : $", and {Words.Count(halts.Length, "time")} no blocks came.");
+                + (ofSeconds is { } all ? $" of {Words.Time(all)} (headers are missing)" : "")
+                + FormattableString.Invariant($": {blocks.Count:N0} blocks by ")
+                + FormattableString.Invariant($"{who.Leaders.Count} nodes, {LostPerThousand:0.0} lost views per ")
+                + $"1,000, {Words.Count(named.Length, "outage")} attributed to a node"
+                + (halts.Length == 0 ? "." : $", {Words.Count(halts.Length, "stall")}.");
         }
     }
 
@@ -57,8 +57,8 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
             double chance = 1000 * 2 * 2 * Math.Sqrt(2 * who.Missed) / Math.Max(1, who.Views);
             return
             [
-                new ComparedFigure("Blocks a second", rate, BlockRate.Rate, "0.000", 0.02 * rate),
-                new ComparedFigure("Lost views of 1,000", LostPerThousand, Lost, "0.0", Math.Max(1, chance)),
+                new ComparedFigure("Blocks per second", rate, BlockRate.Rate, "0.000", 0.02 * rate),
+                new ComparedFigure("Lost views per 1,000", LostPerThousand, Lost, "0.0", Math.Max(1, chance)),
                 new ComparedFigure("Longest time without a new block, s", longest, FinalizedChain.LongestGap, "0",
                     Math.Max(5, 0.25 * longest)),
             ];
@@ -74,8 +74,9 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
     /// <param name="runs">The simulated days.</param>
     /// <param name="difference">What other flags change, in sentences; none if no others were asked for.</param>
     /// <param name="notes">What a reader has to know of the data.</param>
+    /// <param name="use">What was used and ignored.</param>
     public Sheet Page(string title, IReadOnlyList<Measurement> runs, IReadOnlyList<string> difference,
-        IReadOnlyList<string> notes) => new(title, Lead,
+        IReadOnlyList<string> notes, DataUse use) => new(title, Lead,
         [
             Beside(runs),
             .. difference.Count == 0 ? (SheetPart[])[] :
@@ -86,7 +87,7 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
                     IsSimulated = true,
                 },
             ],
-            Course(runs), Away(), Unknown(),
+            Course(runs), Away(), Unknown(), use.Part,
         ],
         [$"Simulated with {Build.Name}.", .. notes]);
 
@@ -103,14 +104,17 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
     {
         string[] sets = SetsOf(runs);
         IReadOnlyList<string> misfits = Misfits(runs);
-        string answer = misfits.Count == 0 ? "Yes, by these figures."
-            : $"No: {string.Join("; ", misfits)}." + (sets.Length > 1 ? $" {Unfounded}." : "");
-        return new SheetPart("Are the simulated days like the real ones?", answer)
+        string answer = misfits.Count == 0
+            ? "Yes, in these three values. They do not confirm the profile's flags and gains."
+            : $"No: {string.Join("; ", misfits)}." + (sets.Length > 1 ? $" {Unfounded}." : "")
+                + " Possible causes: a node that was offline throughout, or flags other than the profile's; 'flowsim "
+                + "fit' writes a profile for --profile.";
+        return new SheetPart("Does the simulation match the recorded period?", answer)
         {
             IsSimulated = true,
             Table =
             [
-                ["", "real", .. sets],
+                ["", "recorded", .. sets],
                 .. Figures.Select(figure => (string[])
                 [
                     figure.Name, figure.Real.ToString(figure.Format, CultureInfo.InvariantCulture),
@@ -128,8 +132,8 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
            where values.Length == 0 || figure.Real < values.Min() - figure.Margin
                || figure.Real > values.Max() + figure.Margin
            let real = figure.Real.ToString(figure.Format, CultureInfo.InvariantCulture)
-           select $"{char.ToLowerInvariant(figure.Name[0])}{figure.Name[1..]}: {real} in the real days, "
-               + $"{Figure(values, figure.Format)} in the simulated ones",
+           select $"{char.ToLowerInvariant(figure.Name[0])}{figure.Name[1..]}: {real} recorded, "
+               + $"{Figure(values, figure.Format)} simulated",
     ];
 
     private static double[] ValuesOf(MetricDefinition metric, IReadOnlyList<Measurement> runs, string set) =>
@@ -145,12 +149,12 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
         double[] real = new double[rows + 1];
         foreach (Header block in blocks) real[Math.Min(rows, (int)((block.Seconds - start) / length))]++;
         double[][] simulated = [.. sets.Select(set => CountIn(runs.Where(run => Is(run, set)), length, rows))];
-        return new SheetPart("How did they go?", $"Blocks a minute, in steps of {name}.")
+        return new SheetPart("How did the block rate develop?", $"Blocks per minute, in steps of {name}.")
         {
             IsSimulated = true,
             Table =
             [
-                ["From", "real", .. sets, "Away"],
+                ["From", "recorded", .. sets, "Offline"],
                 .. Enumerable.Range(0, rows).Select(i => (string[])
                 [
                     TimeText(start + i * length), PerMinute(real[i], i),
@@ -165,7 +169,8 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
             .ToString("0.0", CultureInfo.InvariantCulture);
     }
 
-    private SheetPart Away() => new("Who was away, and when?", who.Absences.Count == 0 ? "Nobody for long." : "")
+    private SheetPart Away() => new("Which nodes were offline?",
+        who.Absences.Count == 0 ? "None for long enough to identify it." : "")
     {
         Table = who.Absences.Count == 0 ? [] :
         [
@@ -177,23 +182,23 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
         ],
         Points =
         [
-            .. who.Late.Select(late => ("Always late", FormattableString.Invariant(
-                $"The blocks of {late.Leader} by {late.Seconds:0.00} s."))),
+            .. who.Late.Select(late => ("Slow leader", FormattableString.Invariant(
+                $"The blocks of {late.Leader} are {late.Seconds:0.00} s late."))),
         ],
     };
 
-    private SheetPart Unknown() => new("What can headers not tell?", "")
+    private SheetPart Unknown() => new("What do headers not show?", "")
     {
         Points =
         [
-            ("Short absences", who.Unexplained == 0 ? "All missed turns belong to the absences above."
-                : FormattableString.Invariant($"{who.Unexplained} of {who.Missed} missed turns belong to ")
-                + $"nodes that were away for less than about {Words.Time(ShortestNamed)}. "
-                + "The simulated days have as many, at other times and of any node."),
-            ("Who led nothing", "A node that was away all the time is in no header, and not in these days."),
-            ("Why", "A node that crashed, one that was cut off and one that was far too slow look the same. Here all "
-                + "of them crash."),
-            ("Chance", "Leaders are drawn anew. So single minutes differ, and days agree."),
+            ("Short outages", who.Unexplained == 0 ? "The outages above explain all missed proposals."
+                : FormattableString.Invariant($"{who.Unexplained} of {who.Missed} missed proposals are from ")
+                + $"nodes that were offline for less than about {Words.Time(ShortestNamed)}. "
+                + "The simulation has as many, at random times and nodes."),
+            ("Nodes offline throughout", "They appear in no header, and are not simulated."),
+            ("Causes", "A crashed, a partitioned and a very slow node look the same. All are simulated as crashes."),
+            ("Flags and gains", "The simulation uses the profile's. Others can match the period equally well."),
+            ("Leader order", "The simulation draws its own leaders, so single minutes differ while days agree."),
         ],
     };
 
@@ -202,7 +207,7 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
             .Distinct(StringComparer.Ordinal)]) is var names and not "nobody" ? names : "";
 
     private static string NameOf(Absence absence) => absence.Node
-        ?? (absence.IsHalt ? "a third or more" : Words.Count(absence.Nodes, "node") + " of unknown name");
+        ?? (absence.IsHalt ? "a third or more" : Words.Count(absence.Nodes, "unidentified node"));
 
     private string TimeText(double seconds) => seconds > 1e8
         ? DateTime.UnixEpoch.AddSeconds(seconds).ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture)

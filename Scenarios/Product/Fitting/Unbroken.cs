@@ -17,7 +17,7 @@ internal sealed record Unbroken(IReadOnlyList<Header> Blocks, double OfSeconds, 
     {
         if (all.Count < fewest)
             throw new ScenarioException(FormattableString.Invariant(
-                $"it takes {fewest} block headers, better those of a week; these are {all.Count}"));
+                $"relive needs {fewest} or more block headers, better a day's; the input has {all.Count}"));
         double seconds = all[^1].Seconds - all[0].Seconds;
         ulong missing = all[^1].Height - all[0].Height + 1 - (ulong)all.Count;
         if (missing == 0) return new Unbroken(all, seconds, null);
@@ -28,18 +28,18 @@ internal sealed record Unbroken(IReadOnlyList<Header> Blocks, double OfSeconds, 
             else stretches.Add((i, 1));
         }
 
-        string gap = FormattableString.Invariant($"{missing:N0} headers are missing between the heights ")
+        string gap = FormattableString.Invariant($"{missing:N0} headers are missing between heights ")
             + FormattableString.Invariant($"{all[0].Height} and {all[^1].Height}, the first at ")
             + FormattableString.Invariant($"{all[stretches[0].Length - 1].Height + 1}");
         (int from, int length) = stretches.MaxBy(stretch => stretch.Length);
         if (length < fewest)
             throw new ScenarioException(FormattableString.Invariant(
-                $"{gap}; it takes {fewest} in a row, and no more than {length} are: fetch those that are missing"));
+                $"{gap}; relive needs {fewest} in a row, but the longest stretch has {length}; fetch the rest"));
         string[] others = [.. stretches.Where(stretch => stretch.Length >= fewest && stretch.From != from)
             .Select(stretch => HeightsOf(all, stretch))];
-        return new Unbroken([.. all.Skip(from).Take(length)], seconds, $"{gap}; fetch them to play all. Now only the "
-            + $"longest stretch is played that has all headers, heights {HeightsOf(all, (from, length))}"
-            + (others.Length == 0 ? "" : $". To play {Words.List(others)}, too, give each as a file of its own"));
+        return new Unbroken([.. all.Skip(from).Take(length)], seconds, $"{gap}. Only the longest "
+            + $"complete stretch is simulated, heights {HeightsOf(all, (from, length))}"
+            + (others.Length == 0 ? "" : $". To simulate {Words.List(others)} too, pass each as its own file"));
     }
 
     private static string HeightsOf(IReadOnlyList<Header> all, (int From, int Length) stretch) =>

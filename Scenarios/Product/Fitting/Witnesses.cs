@@ -52,7 +52,11 @@ internal sealed class BlockTimes(IReadOnlyList<double> times) : IWitness
     }
 
     private static double[][] OfEach(Candidate choice, int length) =>
-        [.. choice.Runs.SelectMany(run => Rhythm.OfEach(CandidateWorlds.TimesOf(run), length))];
+    [
+        // A run that lost many views has fewer intervals than one stretch.
+        .. choice.Runs.Select(CandidateWorlds.TimesOf).SelectMany(run =>
+            run.Length < length ? [Rhythm.Of(run.Length > 0 ? run : [1.0])] : Rhythm.OfEach(run, length)),
+    ];
 
     /// <summary>Times to a stretch: a whole part of a simulated run, the longest that leaves out hardly any data.
     /// </summary>
@@ -83,9 +87,9 @@ internal static class Rhythm
     /// <summary>Names of the figures.</summary>
     public static IReadOnlyList<string> Names { get; } =
     [
-        .. Quantiles.Select(share => FormattableString.Invariant($"{100 * share:0} % of the times are below, s")),
-        .. OfMean.Select(part => FormattableString.Invariant($"share of times below {100 * part:0} % of the mean")),
-        "correlation of a time with the one before", "correlation of a time with the one before that",
+        .. Quantiles.Select(share => FormattableString.Invariant($"p{100 * share:0} of block intervals, s")),
+        .. OfMean.Select(part => FormattableString.Invariant($"share of intervals below {100 * part:0} % of the mean")),
+        "autocorrelation of intervals at lag 1", "autocorrelation of intervals at lag 2",
     ];
 
     /// <summary>By figure, what no model of a network is right to: flow-go's event loop alone takes some milliseconds
@@ -136,7 +140,8 @@ internal static class Rhythm
 
 /// <summary>Round trips between two nodes as a witness: how much they vary, whatever their length.</summary>
 /// <param name="times">Round trips of one path, in any unit.</param>
-internal sealed class Pings(IReadOnlyList<double> times) : IWitness
+/// <param name="rounding">The step to which they are rounded, as a share of their median.</param>
+internal sealed class Pings(IReadOnlyList<double> times, double rounding) : IWitness
 {
     /// <summary>Fewest that show a tail.</summary>
     public const int Fewest = 50;
@@ -144,7 +149,12 @@ internal sealed class Pings(IReadOnlyList<double> times) : IWitness
     private const int Sets = 50;
     private const double Million = 1e6;
 
+    /// <summary>Beyond so many pings the model's limits matter more than sampling error.</summary>
+    private const int MostDrawn = 2_000;
+
     private static readonly double[] Shares = [0.9, 0.95, 0.99];
+
+    private readonly Dictionary<(double, double, double, double), double[][]> drawn = [];
 
     public IReadOnlyList<string> Names { get; } = [.. Shares.Select(share =>
         FormattableString.Invariant($"p{100 * share:0} of pings as a multiple of their median"))];
@@ -156,15 +166,19 @@ internal sealed class Pings(IReadOnlyList<double> times) : IWitness
     public double[] Of(Candidate choice) => Rhythm.Mean(Drawn(choice));
 
     public Scatter ScatterOf(IReadOnlyList<Candidate> choices, Candidate held) =>
-        new([Drawn(held)], 1, [.. Shares.Select(_ => 0.005)]);
+        new([Drawn(held)], 1, [.. Shares.Select(_ => 0.005 + rounding)]);
 
     /// <summary>Sets of as many pings as were measured, in a simulated world.</summary>
     private double[][] Drawn(Candidate choice)
     {
         NetworkSpec network = choice.World.Network;
         Luck.Purpose luck = new Luck(1).For("pings of a fit");
-        return [.. Enumerable.Range(0, Sets).Select(set => Tail([.. Enumerable.Range(0, times.Count)
-            .Select(ping => OneWay(set, ping, 0) + OneWay(set, ping, 1))]))];
+        (double, double, double, double) jitter = (network.JitterPerMillion.Body[Quantiles.Bins / 2],
+            network.JitterPerMillion.Body[Quantiles.Bins - 1], network.SpikeChancePerMillion,
+            network.SpikeExtraPerMillion);
+        if (drawn.TryGetValue(jitter, out double[][]? known)) return known;
+        return drawn[jitter] = [.. Enumerable.Range(0, Sets).Select(set => Tail([.. Enumerable
+            .Range(0, Math.Min(times.Count, MostDrawn)).Select(ping => OneWay(set, ping, 0) + OneWay(set, ping, 1))]))];
 
         double OneWay(int set, int ping, int way)
         {
@@ -194,10 +208,23 @@ internal sealed class DashboardFigure(MetricDefinition metric, double value, dou
 
     public bool NeedsRuns => true;
 
-    public double[] Of(Candidate choice) => [choice.Runs.Average(run => run[metric.Name] ?? value)];
+    public double[] Of(Candidate choice) => [choice.Runs.Average(Sampled)];
 
     public Scatter ScatterOf(IReadOnlyList<Candidate> choices, Candidate held) => new(
-        [.. choices.Select(choice => choice.Runs.Select(run => (double[])[run[metric.Name] ?? value]).ToArray())],
+        [.. choices.Select(choice => choice.Runs.Select(run => (double[])[Sampled(run)]).ToArray())],
         1.0 / held.Runs.Count,
         [Math.Sqrt(error * error + Math.Pow(metric.Criterion.Margin.InUnit(value) ?? 0, 2))]);
+
+    /// <summary>The mean that scrapes of a run would have. The target gauge holds each value until the next block, so
+    /// scrapes see long views more often than short ones.</summary>
+    private double Sampled(Measurement run)
+    {
+        if (metric.FlowGo is not MetricSamples.Target) return run[metric.Name] ?? value;
+        ViewRow[] views = [.. run.Views.Rows.Where(view => double.IsFinite(view.TargetSeconds + view.PublishedSeconds))
+            .TakeLast(CandidateWorlds.Length)];
+        return views.Length < 2 ? value
+            : views.Zip(views.Skip(1), (view, next) => view.TargetSeconds
+                * (next.PublishedSeconds - view.PublishedSeconds)).Sum()
+            / (views[^1].PublishedSeconds - views[0].PublishedSeconds);
+    }
 }

@@ -54,7 +54,7 @@ public sealed class ClockTests
         Assert.That(Run("replay", files.PathOf("s.yaml"), "--headers", headers).Code, Is.EqualTo(ExitCode.Ok));
         (int code, string output, string error) = Run("fit", headers, "--profile", files.PathOf("world.yaml"));
         Assert.That((code, error), Is.EqualTo((ExitCode.BadInput, error)));
-        Assert.That(output, Does.Contain("30 nodes lead"));
+        Assert.That(output, Does.Contain("Consensus nodes: 30 (proposers"));
         Match[] wrong = Regex.Matches(error, @"clock of (?<node>\S+) is about (?<off>\S+) s (?<side>\w+)").ToArray();
         Assert.That(wrong.Select(one => one.Groups["node"].Value), Is.EqualTo(Regex.Matches(
             faults, @"clock-skew.*?\}").SelectMany(skew => Regex.Matches(skew.Value, @"consensus-\d+"))

@@ -1,139 +1,207 @@
-using System.Text.RegularExpressions;
-using FlowSim.Tests.Scenarios;
+using System.IO.Compression;
+using System.Text;
 using static System.FormattableString;
 
 namespace FlowSim.Tests.Fitting;
 
-/// <summary>Block headers as people have them. They are too few for worlds, so that nothing is simulated.</summary>
+/// <summary>Block headers as people have them.</summary>
 public sealed class HeaderTests
 {
-    private static readonly int[] Heights = [.. Enumerable.Range(500, 12)];
+    private const string Id = "X+zrZv/IbzjZUnhsbWlsecLbwjndTpG0ZynXOif7V+k=";
+    private const string HexId = "5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9";
+
+    private static readonly int[] Heights = [.. Enumerable.Range(130_000_500, 12)];
 
     private static readonly string Table = TableOf(Heights);
 
-    [Test]
-    public void Answers_of_access_nodes_and_tables_say_the_same()
+    private static IEnumerable<TestCaseData> Forms => new (string Name, string Text)[]
     {
-        string rest = Json(Heights[6..]) + "\n" + Json(Heights[..6]);
-        string grpc = string.Concat(Heights.Select(height => Invariant($"{{ \"block\": {{ \"height\": \"{height}\", ")
-            + Invariant($"\"timestamp\": \"{Date(height)}\", \"view\": \"{height}\" }} }}\n")));
-        const string Same = "12 blocks with 11 times from one to the next. A view takes 0.800 s";
-        foreach (string text in (string[])[Table, rest, grpc, Turned(Table), Table.Replace(',', ';')])
+        ("table", Table),
+        ("semicolons", Table.Replace(',', ';')),
+        ("reversed", TableOf([.. Heights.Reverse()])),
+        ("title and CR", "[mainnet] blocks\r\r" + Table.Replace('\n', '\r')),
+        ("two downloads", TableOf(Heights[..7]) + TableOf(Heights[5..])),
+        ("heights with decimals", Table.Replace(",2026", ".0,2026", StringComparison.Ordinal)),
+        ("Go times", Zoned(" +0000 UTC")),
+        ("Go times with a monotonic clock", Zoned(" +0000 UTC m=+12.5")),
+        ("Go times in another zone", Zoned(" +0100 CET").Replace(" 12:", " 13:", StringComparison.Ordinal)),
+        ("UTC", Zoned(" UTC")),
+        ("REST", Rest(Heights[6..]) + "\n" + Rest(Heights[..6])),
+        ("printed by Python", Rest(Heights).Replace('"', '\'')),
+        ("gRPC blocks", Grpc(Heights)),
+        ("seconds and nanos", string.Concat(Heights.Select(height => Invariant(
+            $"{{\"height\":{height},\"timestamp\":{{\"seconds\":{Milliseconds(height) / 1000},")
+            + Invariant($"\"nanos\":{Milliseconds(height) % 1000 * 1_000_000}}}}}")))),
+    }.Select(form => new TestCaseData(form.Text).SetArgDisplayNames(form.Name));
+
+    [TestCaseSource(nameof(Forms))]
+    public void All_forms_give_the_same_blocks(string text)
+    {
+        MeasuredData data = FitRun.Read(text);
+        Assert.That(data.Use.Ignored, Is.Empty);
+        AssertBlocks(data, Heights);
+    }
+
+    [Test]
+    public void Compressed_and_UTF16_files_are_read()
+    {
+        using MemoryStream packed = new();
+        using (GZipStream zip = new(packed, CompressionLevel.Fastest)) zip.Write(Encoding.UTF8.GetBytes(Grpc(Heights)));
+        AssertBlocks(FitRun.Read([packed.ToArray()]), Heights);
+        AssertBlocks(FitRun.Read([[0xFF, 0xFE, .. Encoding.Unicode.GetBytes(Rest(Heights))]]), Heights);
+    }
+
+    [Test]
+    public void A_full_gRPC_block_has_the_view_and_proposer_of_its_header() => Assert.That(
+        FitRun.Read(Grpc(Heights)).Chain.Blocks.Select(block => (block.View, block.Proposer)),
+        Is.EqualTo(Heights.Select(height => ((ulong?)(height + 7), HexId))));
+
+    [TestCase("{\n\t\"code\": 429,\n\t\"message\": \"too many requests\"\n}", "error 429, too many requests")]
+    [TestCase("{\"error\":{\"code\":500,\"message\":\"stream closed\"}}", "error 500, stream closed")]
+    [TestCase("upstream connect error or disconnect/reset before headers", "upstream connect error")]
+    [TestCase("<html><title>502 Bad Gateway</title><style>p{color:red}</style></html>\r\n", "502 Bad Gateway")]
+    [TestCase("ERROR:\n  Code: Unavailable\n", "Code: Unavailable")]
+    public void A_failed_request_is_listed_wherever_it_is(string failure, string listed)
+    {
+        (string first, string second) = (Rest(Heights[..6]), Rest(Heights[6..]));
+        string[][] inputs =
+        [
+            [failure + first + second], [first + failure + second], [first + second + failure],
+            [first, failure, second],
+        ];
+        foreach (MeasuredData data in inputs.Select(files => FitRun.Read(files)))
         {
-            (int code, string output, string error) = Fit(text);
-            Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")), text);
-            Assert.That(output, Does.StartWith(Same), text);
+            AssertBlocks(data, Heights);
+            Assert.That(data.Use.Ignored.Select(one => one.Reason), Is.EqualTo([IgnoredAs.FailedRequest]));
+            Assert.That(data.Use.Ignored[0].Text, Does.Contain(listed));
+        }
+
+        Assert.That(() => FitRun.Read(failure), Throws.TypeOf<ScenarioException>().With.Message.Contains(listed));
+    }
+
+    [Test]
+    public void A_stream_can_be_interrupted_at_any_byte_and_resumed()
+    {
+        Func<int[], string>[] writers = [Rest, Grpc, Quoted, heights => TableOf(heights)];
+        foreach (Func<int[], string> write in writers)
+        {
+            string first = write(Heights[..8]), rest = write(Heights[7..]);
+            for (int cut = write(Heights[..7]).Length + 1; cut < first.Length - 2; cut++)
+            {
+                MeasuredData stopped = FitRun.Read(first[..cut]);
+                Assert.That(stopped.Chain.Count, Is.InRange(7, 8), first[..cut]);
+                AssertBlocks(stopped, Heights[..stopped.Chain.Count]);
+                Assert.That(stopped.Use.Ignored.Select(one => one.Reason), Is.EqualTo([IgnoredAs.CutOff]),
+                    first[..cut]);
+                AssertBlocks(FitRun.Read(first[..cut] + rest), Heights, first[..cut] + rest);
+            }
+        }
+    }
+
+    /// <summary>The input is larger than the readers' buffers, so entries straddle their ends.</summary>
+    [Test]
+    public void Large_files_keep_all_blocks_and_their_line_numbers()
+    {
+        int[] heights = [.. Enumerable.Range(Heights[0], 3_000)];
+        foreach ((string text, int lastLine) in ((string, int)[])[(Grpc(heights), 3_000), (Quoted(heights), 3_001)])
+        {
+            MeasuredData data = FitRun.Read(text);
+            AssertBlocks(data, heights);
+            Assert.That((data.Chain.Blocks[^1].At.Line, data.Use.Ignored.Count), Is.EqualTo((lastLine, 0)));
         }
     }
 
     [Test]
-    public void A_gap_in_the_data_counts_by_its_heights()
+    public void Memory_does_not_depend_on_the_fields_that_are_not_read()
     {
-        // An hour at 0.5 s a block, of which the file has both ends.
-        (_, string output, string error) = Fit("height,seconds\n1,0.5\n2,1\n3,1.5\n7203,3601.5\n7204,3602\n");
-        Assert.That(error, Is.Empty);
-        Assert.That(output, Does.StartWith("5 blocks with 3 times from one to the next. "
-            + "A view takes 0.500 s (measured over 7,203 blocks)"));
+        int[] heights = [.. Enumerable.Range(Heights[0], 1_000)];
+        string voters = $"\"parentVoterIds\":[{string.Join(',', Enumerable.Repeat($"\"{Id}\"", 63))}],\"view\"";
+        byte[] lean = Encoding.UTF8.GetBytes(Grpc(heights));
+        byte[] full = Encoding.UTF8.GetBytes(Grpc(heights).Replace("\"view\"", voters, StringComparison.Ordinal));
+        static long Allocated(byte[] file)
+        {
+            long before = GC.GetAllocatedBytesForCurrentThread();
+            FitRun.Read([file]);
+            return GC.GetAllocatedBytesForCurrentThread() - before;
+        }
+
+        long least = Allocated(lean);
+        Assert.That(Allocated(full) - least, Is.LessThan((full.Length - lean.Length) / 10));
     }
 
     [Test]
-    public void A_chain_that_stood_still_is_no_slow_chain()
+    public void A_gap_in_the_data_counts_by_its_heights() => Assert.That(
+        FitRun.Read("height,seconds\n1,0.5\n2,1\n3,1.5\n7203,3601.5\n7204,3602\n").Chain.Speed,
+        Is.EqualTo(new ChainSpeed(7_203, KnowsViews: false, 3_601.5)));
+
+    [TestCase("1,0.8\n2,1.6\n3,2.4\n4,3602.4\n5,3603.2\n", "the chain stalled for 3,600 s")]
+    [TestCase("1,0.5\n1000001,1250000.5\n1002001,1251600.5\n", "the block rate changed")]
+    public void Stalls_and_earlier_rates_are_not_the_view_time(string rows, string note)
     {
-        (_, string output, string error) = Fit("height,seconds\n1,0.8\n2,1.6\n3,2.4\n4,3602.4\n5,3603.2\n");
-        Assert.That(error, Does.Contain("the chain stood still for 3,600 s in all"));
-        Assert.That(output, Does.Contain("A view takes 0.800 s"));
+        ObservedChain chain = FitRun.Read("height,seconds\n" + rows).Chain;
+        Assert.That(chain.Speed!.PerView, Is.EqualTo(0.8).Within(1e-6));
+        Assert.That(chain.Notes.Single(), Does.StartWith(note));
     }
 
-    [Test]
-    public void Years_ago_the_pace_may_have_been_another()
+    [TestCase("F0", true)]
+    [TestCase("F1", true)]
+    [TestCase("F3", false)]
+    public void Rounded_times_give_only_the_view_time(string format, bool isCoarse)
     {
-        (_, string output, string error) = Fit("height,seconds\n1,0.5\n1000001,1250000.5\n1002001,1251600.5\n");
-        Assert.That(error, Does.Contain("only stretches count in which a block takes about 0.800 s"));
-        Assert.That(output, Does.StartWith("3 blocks. A view takes 0.800 s (as assumed; 0.800 s over 2,000 blocks)"));
-    }
-
-    /// <summary>Spreadsheets cut times off, or write them with a comma.</summary>
-    [Test]
-    public void Whole_seconds_tell_the_pace_alone()
-    {
-        double[] times = [.. Heights.Select(height => 0.8 * height)];
-        (_, string output, string error) = Fit("height;seconds\n" + string.Concat(times.Select((time, i) =>
-            Invariant($"{i};{Math.Floor(time)}\n"))));
-        Assert.That(error, Does.Contain("all times are whole seconds, which tell the pace and nothing else"));
-        Assert.That(output, Does.StartWith("12 blocks. A view takes 0.800 s"));
-        (_, output, error) = Fit("height;seconds\n" + string.Concat(times.Select((time, i) =>
-            Invariant($"{i};{time:F3}\n").Replace('.', ','))));
-        Assert.That(error, Is.Empty);
-        Assert.That(output, Does.StartWith("12 blocks with 11 times from one to the next. A view takes 0.800 s"));
+        MeasuredData data = FitRun.Read("height;seconds\n" + string.Concat(Enumerable.Range(1, 300).Select(i =>
+            Invariant($"{i};{(0.803 * i).ToString(format, CultureInfo.InvariantCulture)}\n").Replace('.', ','))));
+        Assert.That(data.Chain.Speed!.PerView, Is.EqualTo(0.803).Within(0.004));
+        Assert.That(FitRun.Ignored(data), Is.EqualTo(isCoarse ? [IgnoredAs.TooCoarse] : (IgnoredAs[])[]));
     }
 
     [Test]
     public void The_clock_of_a_second_node_is_corrected()
     {
-        string late = TableOf(Heights[8..], 0.35);
-        (int code, string output, string error) = Fit(TableOf(Heights[..10]), late);
-        Assert.That(code, Is.EqualTo(ExitCode.Ok));
-        Assert.That(error, Does.Contain("its clock is 0.350 s ahead of that of the files before, and is corrected"));
-        Assert.That(output, Does.StartWith("12 blocks "));
+        MeasuredData data = FitRun.Read(TableOf(Heights[..10]), TableOf(Heights[8..], 350));
+        Assert.That(data.Chain.Notes.Single(), Does.Contain("its clock is 0.350 s ahead"));
+        AssertBlocks(data, Heights);
     }
+
+    [TestCase("height,seconds\n1,0.8\n1,0.9\n", "0:3:1: height 1 has another time in line 2")]
+    [TestCase("height,seconds\n1,0.8\n,1.6\n", "0:3:1: this line has no height or no time")]
+    [TestCase("network,height,seconds\nmainnet,1,0.8\ntestnet,2,1.6\n", "these blocks are from mainnet and testnet")]
+    [TestCase("height,seconds\n1,soon\n", "0:2:3: 'soon' is not a time")]
+    [TestCase("height,seconds\n1.5,1\n", "'1.5' is not a height or view")]
+    [TestCase("height,seconds,view\n1,0.8,9\n2,1.6,3\n", "view 3 cannot follow view 9")]
+    [TestCase("name,colour\na,b\n", "no usable data; expected block headers")]
+    [TestCase("{\"name\": 1}", "no usable data; expected block headers")]
+    [TestCase("PK\u0003\u0004", "this is not a text file")]
+    public void What_cannot_be_right_is_refused(string text, string why) =>
+        Assert.That(() => FitRun.Read(text), Throws.TypeOf<ScenarioException>().With.Message.Contains(why));
 
     [Test]
-    public void A_file_that_is_cut_off_says_so()
-    {
-        (int code, string output, string error) = Fit(Table[..^4]);
-        Assert.That((code, error), Is.EqualTo((ExitCode.Ok,
-            "note: 0.csv:13:1: the file ends within this line, which is left out\n")));
-        Assert.That(output, Does.StartWith("11 blocks "));
-        (code, _, error) = Fit(Json(Heights)[..^20]);
-        Assert.That((code, error), Is.EqualTo((ExitCode.BadInput,
-            "0.csv:1:1: the file is cut off: its JSON does not end; fetch it again\n")));
-    }
+    public void Two_chains_are_no_clock_offset() => Assert.That(
+        () => FitRun.Read(Table, "height,seconds\n130000500,1000\n130000501,1003\n"),
+        Throws.TypeOf<ScenarioException>().With.Message.EndsWith("they are from two chains"));
 
-    [TestCase("height,seconds\n1,0.8\n1,0.9\n", "height 1 has another time in line 2; a file can have one chain only")]
-    [TestCase("height,seconds\n1,0.8\n,1.6\n", "this line lacks a height or a time")]
-    [TestCase("network,height,seconds\nmainnet,1,0.8\ntestnet,2,1.6\n",
-        "these blocks are of mainnet and testnet; keep the lines of one network")]
-    [TestCase("height,seconds\n1,soon\n", "'soon' is no time; write it as 2026-02-05T12:42:33.226Z, or as seconds")]
-    [TestCase("name,colour\na,b\n", "nothing here can be used; it takes block headers with a height and a time each")]
-    public void What_cannot_be_right_is_refused(string text, string why)
-    {
-        (int code, _, string error) = Fit(text);
-        Assert.That(code, Is.EqualTo(ExitCode.BadInput));
-        Assert.That(error, Does.Contain(why));
-    }
-
-    [Test]
-    public void Two_chains_are_no_clock()
-    {
-        (int code, _, string error) = Fit(Table, "height,seconds\n500,1000\n501,1003\n");
-        Assert.That(code, Is.EqualTo(ExitCode.BadInput));
-        Assert.That(error, Does.EndWith("they are of two chains\n"));
-    }
-
-    private static (int Code, string Output, string Error) Fit(params string[] texts)
-    {
-        using Written files = new();
-        string[] names = [.. texts.Select((text, i) =>
-        {
-            files.With($"{i}.csv", text);
-            return files.PathOf($"{i}.csv");
-        })];
-        using StringWriter output = new();
-        using StringWriter error = new();
-        int code = CommandLine.Run(["fit", .. names, "--out", files.PathOf("results")], output, error);
-        string told = error.ToString().Replace(files.Root + Path.DirectorySeparatorChar, "", StringComparison.Ordinal);
-        return (code, output.ToString(), Regex.Replace(told, "note: .* are too few to tell worlds apart; .*\n", ""));
-    }
-
-    private static string TableOf(int[] heights, double ahead = 0) => "height,timestamp\n"
-        + string.Concat(heights.Select(height => Invariant($"{height},{Date(height, ahead)}\n")));
-
-    private static string Json(int[] heights) => $"[{string.Join(", ", heights.Select(height =>
+    internal static string Rest(int[] heights) => $"[{string.Join(", ", heights.Select(height =>
         Invariant($"{{\"header\":{{\"height\":\"{height}\",\"timestamp\":\"{Date(height)}\"}},\"_links\":{{}}}}")))}]";
 
-    private static string Date(int height, double ahead = 0) =>
-        Invariant($"2026-02-05T12:42:{(height - 500) * 0.8 + ahead:00.000000000}Z");
+    internal static string Grpc(int[] heights) => string.Concat(heights.Select(height => Invariant($$"""
+        {"block": {"height": "{{height}}", "timestamp": "{{Date(height)}}", "blockHeader": {"height": "{{height}}",
+        """) + Invariant($$"""
+         "timestamp": "{{Date(height)}}", "view": "{{height + 7}}", "proposerId": "{{Id}}", "chainId": "flow-mainnet",
+        """) + " \"lastViewTc\": {\"view\": \"3\"}}}}\n"));
 
-    private static string Turned(string table) =>
-        string.Concat(table.Split('\n')[1..^1].Reverse().Prepend("height,timestamp").Select(line => line + "\n"));
+    internal static string Quoted(int[] heights) => "height,timestamp,view,proposer\n" + string.Concat(
+        heights.Select(height => Invariant($"\"{height}\",\"{Date(height)}\",\"{height + 7}\",\"{Id}\"\n")));
+
+    private static void AssertBlocks(MeasuredData data, int[] heights, string? message = null) => Assert.That(
+        data.Chain.Blocks.Select(block => ((int)block.Height, (long)Math.Round(1000 * block.Seconds))),
+        Is.EqualTo(heights.Select(height => (height, Milliseconds(height)))), message ?? "");
+
+    private static string TableOf(int[] heights, int ahead = 0) => "height,timestamp\n"
+        + string.Concat(heights.Select(height => Invariant($"{height},{Date(height, ahead)}\n")));
+
+    private static string Zoned(string zone) => Table.Replace('T', ' ').Replace("Z", zone, StringComparison.Ordinal);
+
+    private static long Milliseconds(int height) => 1_770_295_320_000 + 801L * (height - Heights[0]);
+
+    private static string Date(int height, int ahead = 0) => Invariant(
+        $"{DateTime.UnixEpoch.AddMilliseconds(Milliseconds(height) + ahead):yyyy-MM-dd'T'HH:mm:ss.fff}000000Z");
 }

@@ -3,7 +3,8 @@ using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Fitting;
 
-/// <summary>The verb <c>fit</c> on ten simulated networks in each of which one fact is hidden from it.</summary>
+/// <summary>The verb <c>fit</c> on ten simulated networks in each of which one fact is hidden from it. It is given
+/// their flags and gains.</summary>
 public sealed class HiddenFactTests
 {
     private const string World = """
@@ -70,7 +71,8 @@ public sealed class HiddenFactTests
             string[] lines = File.ReadAllLines(headers);
             // The first hundred blocks are those of a network that has just begun.
             File.WriteAllText(headers, string.Join('\n', [lines[0], .. lines[101..], ""]));
-            string output = Run("fit", headers, "--profile", files.PathOf("world.yaml"), "--seeds", "2");
+            string output = Run("fit", headers, "--profile", files.PathOf("world.yaml"), "--seeds", "2",
+                "--flags", "profile", "--gains", "profile");
             foreach (Match said in Regex.Matches(output, "^  (?<name>\\w+): (?<left>.*?)(, not (?<out>.*?))?(;.*)?$",
                 RegexOptions.Multiline))
             {

@@ -3,54 +3,143 @@ using static System.FormattableString;
 
 namespace FlowSim.Tests.Fitting;
 
-/// <summary>What else people have of their network: pings, and metrics under flow-go's names.</summary>
+/// <summary>Prometheus series under flow-go's names. The network has views of 0.5 s, scraped every 15 s.</summary>
 public sealed class MetricTests
 {
-    [Test]
-    public void Steady_pings_rule_out_a_restless_network()
+    private const string View = "consensus_hotstuff_cur_view";
+    private const string Delay = "consensus_cruisectl_proposal_publication_delay_s";
+    private const string Target = "consensus_cruisectl_target_proposal_dur_s";
+    private const int Start = 1_790_000_000;
+
+    private static readonly string Healthy = Series(View, "a", Live);
+
+    private static IEnumerable<TestCaseData> Networks => new (string Name, string Text, IgnoredAs[] Ignored)[]
     {
-        string pings = string.Concat(Enumerable.Range(0, 200).Select(i => Invariant(
-            $"64 bytes from 192.0.2.7: icmp_seq={i} ttl=52 time={88 + 0.01 * (i * 37 % 100):F2} ms\n")));
-        (int code, string output, string error) = Fit(("ping.txt", pings));
-        Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
-        Assert.That(output, Does.Contain("contradict?\n  jitter: hardly-any, not as assumed"));
-        Assert.That(output, Does.Not.Contain("runs simulated"), "worlds say themselves how pings vary");
+        ("range query", Matrix(Healthy), []),
+        ("two queries in a row", Matrix(Series(View, "a", Live, from: 300)) + Matrix(Healthy), []),
+        ("finalized height", Matrix(Series("consensus_compliance_finalized_height", "a", Live)), []),
+        ("OpenMetrics", Text(time => Invariant($"{Start + time}")) + "# EOF\n", []),
+        ("text with milliseconds", Text(time => Invariant($"{Start + time}000")), []),
+        ("cut text", Text(time => Invariant($"{Start + time}"))[..^4], [IgnoredAs.CutOff]),
+        ("Grafana", Grafana($"{View}{{chain=\"\"flow-testnet\"\", instance=\"\"a\"\"}}"), []),
+        ("Grafana, name as a label", "sep=,\n" + Grafana($"{{__name__=\"\"{View}\"\"}}"), []),
+        ("step shorter than the scrapes", Matrix(Series(View, "a", time => Live(time - time % 15), step: 1)), []),
+        ("cluster first", Matrix(Series(View, "c", time => 9 + 5 * time, "\"chain\":\"cluster-2-4e07\","), Healthy),
+            [IgnoredAs.OtherChain]),
+        ("collection role", Matrix(Series(View, "c", time => 9 + 5 * time, "\"role\":\"collection\","), Healthy),
+            [IgnoredAs.OtherChain]),
+        ("restart", Matrix(Series(View, "a", time => time == 300 ? 0 : Live(time))), [IgnoredAs.Restart]),
+        ("stuck node first", Matrix(Series(View, "b", _ => 77), Healthy), [IgnoredAs.StuckNode]),
+        ("stale samples at the end", Matrix(Series(View, "a", time => Live(Math.Min(time, 300)))),
+            [IgnoredAs.StuckNode]),
+        ("stuck, then catching up", Matrix(Series(View, "a", time => time < 300 ? 1_000 : Live(time))),
+            [IgnoredAs.StuckNode]),
+        ("network stall", Matrix(Series(View, "a", time => Live(time < 150 ? time : Math.Max(150, time - 240)))),
+            [IgnoredAs.StuckNode]),
+        ("syncing node first", Matrix(Series(View, "b", time => 9 + 40 * time), Healthy), [IgnoredAs.Outlier]),
+        ("failed query", "{\"status\":\"error\",\"errorType\":\"timeout\",\"error\":\"query timed out\"}"
+            + Matrix(Healthy), [IgnoredAs.FailedRequest]),
+        ("other metrics", Matrix(Series("up", "a", _ => 1), Healthy), [IgnoredAs.OtherMetric]),
+    }.Select(one => new TestCaseData(one.Text, one.Ignored.Select(reason => reason.ToString()).ToArray())
+        .SetArgDisplayNames(one.Name));
+
+    [TestCaseSource(nameof(Networks))]
+    public void The_view_time_is_that_of_live_nodes_on_the_main_chain(string text, string[] ignored)
+    {
+        MeasuredData data = FitRun.Read(text);
+        Assert.That(data.Dashboard.Speed?.PerView, Is.EqualTo(0.5).Within(1e-9));
+        Assert.That(FitRun.Ignored(data).Select(reason => reason.ToString()), Is.EqualTo(ignored));
     }
 
     [Test]
-    public void Metrics_tell_the_pace()
+    public void A_step_that_is_no_multiple_of_the_scrape_interval_adds_no_bias() => Assert.That(
+        FitRun.Read(Matrix(Series(View, "a", time => Live(time - time % 15), step: 20))).Dashboard.Speed?.PerView,
+        Is.EqualTo(0.5).Within(0.01));
+
+    [TestCase(View + "{chain=\"x\"} 1.37e+08\n" + View + "{chain=\"x\"} 1.38e+08\n", nameof(IgnoredAs.NoTimestamps))]
+    [TestCase("{\"data\":{\"resultType\":\"vector\",\"result\":[{\"metric\":{\"__name__\":\"" + View
+        + "\"},\"value\":[1790000000,\"5\"]}]}}", nameof(IgnoredAs.NoTimestamps))]
+    [TestCase("{\"data\":{\"resultType\":\"matrix\",\"result\":[]}}", nameof(IgnoredAs.EmptyResult))]
+    [TestCase("{\"data\":{\"result\":[{\"metric\":{},\"values\":[[1,\"1\"],[2,\"2\"]]}]}}",
+        nameof(IgnoredAs.OtherMetric))]
+    [TestCase("consensus_compliance_finalized_blocks_per_second{quantile=\"0.5\"} 1.25 1790000000\n",
+        nameof(IgnoredAs.NotAMean))]
+    [TestCase("# TYPE " + Delay + " summary\n" + Delay + " 0.3 1790000000\n", nameof(IgnoredAs.NotAMean))]
+    public void Series_that_give_nothing_say_why(string text, string reason)
     {
-        const string Name = "consensus_hotstuff_cur_view";
-        string answer = $$$"""
-            {"status":"success","data":{"resultType":"matrix","result":[
-            {"metric":{"__name__":"{{{Name}}}","instance":"a"},
-            "values":[[1790000000,"1000"],[1790000015,"1030"],[1790000600,"2200"]]}]}}
-            """;
-        const string One = $"{Name}{{node=\"a\"}}";
-        const string Text = $"# TYPE {Name} gauge\n{One} 1000 1790000000\n{One} 2200 1790000600\n";
-        foreach (string one in (string[])[answer, Text])
-        {
-            (int code, string output, string error) = Fit(("metrics.txt", one));
-            Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
-            Assert.That(output, Does.StartWith("A view takes 0.500 s (measured over 1,200 views)"));
-        }
+        MeasuredData data = FitRun.Read(text);
+        Assert.That(FitRun.Ignored(data).Select(one => one.ToString()), Is.EqualTo([reason]));
+        Assert.That((data.Dashboard.Speed, data.Use.Used.Count), Is.EqualTo(((ChainSpeed?)null, 0)));
     }
 
     [Test]
-    public void What_FlowSim_does_not_measure_is_named()
+    public void Two_networks_are_refused() => Assert.That(
+        () => FitRun.Read(Matrix(Series(View, "a", Live, "\"network\":\"mainnet\","),
+            Series(View, "b", Live, "\"network\":\"testnet\","))).Dashboard,
+        Throws.TypeOf<ScenarioException>().With.Message.Contains("network is mainnet and testnet"));
+
+    /// <summary>The target is at its limit in three of four samples, and stale once the node is stuck.</summary>
+    [Test]
+    public void A_gauge_counts_repeated_values_but_not_stale_ones()
     {
-        (_, _, string error) = Fit(("metrics.txt", "consensus_hotstuff_wait_duration_seconds 1\n"));
-        Assert.That(error, Is.EqualTo(
-            "note: consensus_hotstuff_wait_duration_seconds: not used, as FlowSim measures nothing of that name\n"));
+        MeasuredData data = FitRun.Read(Matrix(Series(View, "a", time => Live(Math.Min(time, 345))),
+            Series(Target, "a", time => time >= 345 || time % 60 == 45 ? 0.1 : 0.9)));
+        Assert.That(data.Witnesses(0.5).Single().Measured[0], Is.EqualTo(0.7).Within(1e-9));
     }
 
-    private static (int Code, string Output, string Error) Fit((string Name, string Text) file)
+    [TestCase(1_000, 1)]
+    [TestCase(15, 0)]
+    public void Gauges_are_not_compared_while_views_time_out(int secondsPerTimeout, int compared)
     {
-        using Written files = new Written().With(file.Name, file.Text);
-        using StringWriter output = new();
-        using StringWriter error = new();
-        int code = CommandLine.Run(
-            ["fit", files.PathOf(file.Name), "--out", files.PathOf("results")], output, error);
-        return (code, output.ToString(), error.ToString());
+        // The counter starts again at a restart, which is no timeout.
+        MeasuredData data = FitRun.Read(Matrix(Series(Delay, "a", time => time % 45 / 100.0),
+            Series("consensus_hotstuff_timeouts_total", "a",
+                time => (time < 300 ? 900 : 0) + time / secondsPerTimeout)));
+        Assert.That(data.Witnesses(0.5), Has.Count.EqualTo(compared));
     }
+
+    [Test]
+    public void What_export_writes_is_read_back_and_reproduced()
+    {
+        using Written files = new Written().With("world.yaml", FitTests.World).With("s.yaml", """
+            format: 2
+            scenarios:
+              - name: real
+                question: Does fit read these metrics?
+                profile: world.yaml
+                nodes: { collection: 3, execution: 1 }
+                seeds: [7]
+                duration: { epochs: 1 }
+                sets: [ { name: shipped } ]
+            """);
+        string export = files.PathOf("real.openmetrics");
+        (int code, _, string error) =
+            FitRun.Command(files, "export", "openmetrics", files.PathOf("s.yaml"), "--to", export);
+        Assert.That(code, Is.EqualTo(ExitCode.Ok), error);
+        FitResult result = FitRun.Of(files, [export], FitTests.ProfileOf(files), flags: "profile", gains: "profile");
+        Assert.That(result.Known.Speed?.PerView, Is.EqualTo(0.8).Within(0.005));
+        Assert.That(result.Fit!.Figures, Has.Count.EqualTo(2));
+        Assert.That(result.Fit.Findings.Single().Saying, Is.Not.EqualTo(Saying.Contradicted));
+        Assert.That(result.Check!.IsReproduced, Is.True);
+    }
+
+    internal static string Example => Matrix(Healthy, Series(Delay, "a", time => time % 45 / 100.0));
+
+    internal static string Text(Func<int, string> time) => $"# TYPE {View} gauge\n" + string.Concat(Times().Select(at =>
+        Invariant($"{View}{{network=\"x\",role=\"consensus\",note=\"a \\\"}}\"}} {Live(at):e8} {time(at)}\n")));
+
+    internal static string Grafana(string column) => $"\"Time\",\"{column}\"\n" + string.Concat(Times().Select(at =>
+        Invariant($"{DateTime.UnixEpoch.AddSeconds(Start + at):yyyy-MM-dd HH:mm:ss},{Live(at)}\n")));
+
+    private static double Live(int seconds) => 9_000_000 + 2 * seconds;
+
+    private static IEnumerable<int> Times(int from = 0, int step = 15) =>
+        Enumerable.Range(0, 1 + 600 / step).Select(i => from + i * step);
+
+    private static string Matrix(params string[] series) =>
+        $"{{\"status\":\"success\",\"data\":{{\"resultType\":\"matrix\",\"result\":[{string.Join(',', series)}]}}}}";
+
+    private static string Series(string name, string node, Func<int, double> value, string labels = "", int from = 0,
+        int step = 15) => $"{{\"metric\":{{\"__name__\":\"{name}\",{labels}\"instance\":\"{node}\"}},\"values\":["
+        + string.Join(',', Times(from, step).Select(time => Invariant($"[{Start + time},\"{value(time)}\"]"))) + "]}";
 }

@@ -49,16 +49,16 @@ public sealed class ReliveTests
         Assert.That(found.Select(one => one.What), Is.EqualTo(hidden.Select(one => one.Item1)), written);
         foreach (((_, int from, int until), (_, int began, int ended)) in found.Zip(hidden))
             Assert.That(Math.Max(Math.Abs(from - began), Math.Abs(until - ended)), Is.LessThan(30), written);
-        Assert.That(output, Does.Contain("| Lost views of 1,000"));
+        Assert.That(output, Does.Contain("| Lost views per 1,000"));
 
         // The file runs as it is.
         Assert.That(Run(files, "run", files.PathOf("results/real-relived.yaml")).Output, Does.Contain(
             "0 runs simulated, 2 cached"));
     }
 
-    [TestCase("height,timestamp\n1,0.8\n", "it takes 100 block headers, better those of a week; these are 1")]
-    [TestCase("height,timestamp\n*", "0.csv:2:1: this header has no view or no proposer, so that nobody can tell who "
-        + "was away; headers of the gRPC API have both")]
+    [TestCase("height,timestamp\n1,0.8\n", "relive needs 100 or more block headers, better a day's; the input has 1")]
+    [TestCase("height,timestamp\n*", "0.csv:2:1: this header has no view or no proposer, which relive needs to find "
+        + "offline nodes; fetch headers from the gRPC API, which has both")]
     public void Headers_that_do_not_tell_are_refused(string text, string why)
     {
         using Written files = new();
@@ -78,13 +78,13 @@ public sealed class ReliveTests
         using Written files = new Written().With("gap.csv", Headers(0.8, [.. Range(1, 150), .. Range(1001, 300)]));
         (int code, string output, string error) = Run(files, "relive", files.PathOf("gap.csv"), "--seeds", "1");
         Assert.That(code, Is.EqualTo(ExitCode.Ok), error);
-        Assert.That(error, Does.StartWith("note: 850 headers are missing between the heights 1 and 1300, the first at "
-            + "151; fetch them to play all. Now only the longest stretch is played that has all headers, heights 1001 "
-            + "to 1300. To play 1 to 150, too, give each as a file of its own\n"));
+        Assert.That(error, Does.StartWith("note: 850 headers are missing between heights 1 and 1300, the first at "
+            + "151. Only the longest complete stretch is simulated, heights 1001 to 1300. To simulate 1 to 150 too, "
+            + "pass each as its own file\n"));
         Assert.That(output, Does.StartWith(
-            "4 min of the 17 min that the headers span, as some are missing, with 300 blocks "
-            + "by 10 nodes. 0.0 of 1,000 views were lost. 0 "));
-        Assert.That(output, Does.Contain("Are the simulated days like the real ones? Yes, by these figures.\n"));
+            "4 min of 17 min (headers are missing): 300 blocks by 10 nodes, 0.0 lost views per 1,000, 0 "));
+        Assert.That(output, Does.Contain("Ignored:\n  150 headers outside the longest complete stretch\n"));
+        Assert.That(output, Does.Contain("? Yes, in these three values. They do not confirm the profile's flags"));
     }
 
     [Test]
@@ -93,8 +93,8 @@ public sealed class ReliveTests
         using Written files = new Written().With(
             "tenth.csv", Headers(0.8, [.. Range(0, 200).Select(height => 1 + 10 * height)]));
         (int code, _, string error) = Run(files, "relive", files.PathOf("tenth.csv"));
-        Assert.That((code, error), Is.EqualTo((ExitCode.BadInput, "1,791 headers are missing between the heights 1 and "
-            + "1991, the first at 2; it takes 100 in a row, and no more than 1 are: fetch those that are missing\n")));
+        Assert.That((code, error), Is.EqualTo((ExitCode.BadInput, "1,791 headers are missing between heights 1 and "
+            + "1991, the first at 2; relive needs 100 in a row, but the longest stretch has 1; fetch the rest\n")));
     }
 
     /// <summary>Views of 2.4 s are more than the controller of the simulated days asks for.</summary>
@@ -104,10 +104,10 @@ public sealed class ReliveTests
         using Written files = new Written().With("slow.csv", Headers(2.4, Range(1, 300)));
         string output = Run(files, "relive", files.PathOf("slow.csv"), "--seeds", "1",
             "--flags", "--hotstuff-min-timeout=1500ms").Output;
-        Assert.That(output, Does.Match(@"like the real ones\? No: blocks a second: 0\.41\d in the real days, \d\.\d{3} "
-            + @"in the simulated ones.*\. What other flags change here rests on simulated days that are not like"));
+        Assert.That(output, Does.Match(@"recorded period\? No: blocks per second: 0\.41\d recorded, \d\.\d{3} "
+            + @"simulated.*\. The effect of the other flags is unreliable"));
         Assert.That(File.ReadAllText(files.PathOf("results/slow-relived/relive.html")),
-            Does.Contain("<p>What other flags change here rests on"));
+            Does.Contain("<p>The effect of the other flags is unreliable"));
     }
 
     [Test]
@@ -119,17 +119,31 @@ public sealed class ReliveTests
         string edited = File.ReadAllText(list).Replace("n3,consensus,100,,", "n3,consensus,100,eu-west-1,me",
             StringComparison.Ordinal);
         File.WriteAllText(list, edited);
-        Assert.That(Relive().Error, Does.StartWith($"note: {list} was changed since it was written, and is used as it "
-            + "is\n").And.Contain("9 of its 10 nodes have no region"));
+        Assert.That(Relive().Error, Does.StartWith($"note: {list} was edited, and is used as it is\n")
+            .And.Contain("9 of its 10 nodes have no region"));
         Assert.That(File.ReadAllText(list), Is.EqualTo(edited));
 
         File.WriteAllText(list, edited.Replace("n4,consensus,100,,\n", "", StringComparison.Ordinal));
-        Assert.That(Relive(), Is.EqualTo((ExitCode.BadInput, "", $"{list}: this list was changed since it was written, "
-            + "and lacks 1 node that made blocks, such as n4; add them as consensus nodes, or delete the file to have "
-            + "it anew\n")));
+        Assert.That(Relive(), Is.EqualTo((ExitCode.BadInput, "", $"{list}: this edited list lacks 1 proposer, such "
+            + "as n4; add them as consensus nodes, or delete the file to regenerate it\n")));
 
         (int Code, string Output, string Error) Relive() =>
             Run(files, "relive", files.PathOf("real.csv"), "--seeds", "1");
+    }
+
+    [Test]
+    public void Proposers_and_file_names_stay_text()
+    {
+        const string Name = "day #1, [b]";
+        using Written files = new Written().With($"{Name}.csv", Headers(0.8, Range(1, 200))
+            .Replace(",n1\n", ",=1+1\n", StringComparison.Ordinal).Replace(",n2\n", ",@11\n", StringComparison.Ordinal)
+            .Replace(",n3\n", ",\"a, b\"\n", StringComparison.Ordinal) + "201,160.8,201,\"n");
+        (int code, string output, string error) = Run(files, "relive", files.PathOf($"{Name}.csv"), "--seeds", "1");
+        Assert.That(code, Is.EqualTo(ExitCode.Ok), error);
+        Assert.That(error, Does.Contain("'=1+1' to node-11 and '@11' to node-11-2"));
+        Assert.That(output, Does.Contain("200 blocks by 10 nodes").And.Contain(":202:1: the file ends within"));
+        Assert.That(File.ReadAllText(files.PathOf($"results/{Name}-relived-nodes.csv")),
+            Does.Contain("\n\"a, b\",consensus").And.Contain("\nnode-11,consensus"));
     }
 
     private static int[] Range(int first, int count) => [.. Enumerable.Range(first, count)];

@@ -1,0 +1,97 @@
+using FlowSim.Analysis.Report.Page;
+
+namespace FlowSim.Scenarios.Fitting;
+
+/// <summary>Why part of the input was ignored.</summary>
+internal enum IgnoredAs
+{
+    FailedRequest,
+    CutOff,
+    DamagedRow,
+    DuplicateReply,
+    NoReplies,
+    TooFew,
+    TooCoarse,
+    Disturbed,
+    Misdated,
+    OtherChain,
+    OtherMetric,
+    NotAMean,
+    NoTimestamps,
+    EmptyResult,
+    Restart,
+    StuckNode,
+    Outlier,
+    NotNeeded,
+}
+
+/// <summary>A part of the input that was ignored.</summary>
+/// <param name="Reason">Why.</param>
+/// <param name="Text">The first such part, with its cause and remedy.</param>
+/// <param name="Count">How many parts of the same source were ignored for that reason.</param>
+internal sealed record IgnoredData(IgnoredAs Reason, string Text, int Count)
+{
+    public override string ToString() =>
+        Count == 1 ? Text : FormattableString.Invariant($"{Text} (and {Count - 1:N0} more like it)");
+}
+
+/// <summary>The list of what was used of the input and what was ignored.</summary>
+internal sealed class DataUse
+{
+    private const int MostShown = 20;
+
+    private readonly List<string> used = [];
+    private readonly List<IgnoredData> ignored = [];
+    private readonly Dictionary<(IgnoredAs, string), int> places = [];
+
+    public IReadOnlyList<string> Used => used;
+
+    public IReadOnlyList<IgnoredData> Ignored => ignored;
+
+    /// <summary>Both lists as a section of the HTML report.</summary>
+    public SheetPart Part => new("Which data were used?", used.Count == 0 ? "None." : "")
+    {
+        Points = [.. used.Select(line => ("Used", line)), .. ignored.Select(one => ("Ignored", one.ToString()))],
+    };
+
+    public void Use(FormattableString text) => used.Add(FormattableString.Invariant(text));
+
+    /// <param name="reason">Why it is ignored.</param>
+    /// <param name="source">A file or a metric. Each has one entry per reason, however large the input is.</param>
+    /// <param name="text">What is ignored, why, and what to do.</param>
+    public void Ignore(IgnoredAs reason, string source, string text)
+    {
+        if (places.TryGetValue((reason, source), out int at))
+        {
+            ignored[at] = ignored[at] with { Count = ignored[at].Count + 1 };
+            return;
+        }
+
+        places[(reason, source)] = ignored.Count;
+        ignored.Add(new IgnoredData(reason, text, 1));
+    }
+
+    /// <summary>Prints both lists.</summary>
+    public void Write(TextWriter output)
+    {
+        Write(output, "Used", used);
+        Write(output, "Ignored", [.. ignored.Select(one => one.ToString())]);
+    }
+
+    /// <summary>A short piece of foreign text on one line.</summary>
+    public static string Excerpt(string text)
+    {
+        const int Longest = 80;
+        string line = string.Join(' ', string.Concat(text.Take(10 * Longest)
+            .Select(sign => char.IsControl(sign) ? ' ' : sign)).Split(' ', StringSplitOptions.RemoveEmptyEntries));
+        return line.Length > Longest ? line[..Longest] + "..." : line;
+    }
+
+    private static void Write(TextWriter output, string heading, List<string> lines)
+    {
+        output.Write(lines.Count == 0 ? $"{heading}: nothing\n" : $"{heading}:\n");
+        foreach (string line in lines.Take(MostShown)) output.Write($"  {line}\n");
+        if (lines.Count > MostShown)
+            output.Write(FormattableString.Invariant($"  and {lines.Count - MostShown:N0} more\n"));
+    }
+}

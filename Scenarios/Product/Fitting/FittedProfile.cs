@@ -1,0 +1,160 @@
+using System.Text.RegularExpressions;
+using FlowSim.Analysis.Report;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+using static FlowSim.Scenarios.Fitting.YamlEdit;
+
+namespace FlowSim.Scenarios.Fitting;
+
+/// <summary>The profile that <c>fit</c> writes: the one it started from, changed where the data require it.</summary>
+/// <param name="from">The profile that the fit started from.</param>
+/// <param name="path">Where the new one is written.</param>
+/// <param name="source">The names of the data files.</param>
+/// <param name="known">What the data show without simulation.</param>
+/// <param name="fit">What the data say about each assumption; null if they test none.</param>
+internal sealed class FittedProfile(YamlMapping from, string path, string source, KnownNetwork known, Fit? fit)
+{
+    private const string Warning = "DOES NOT REPRODUCE THE DATA";
+
+    private IReadOnlyList<Indication> Findings => fit?.Findings ?? [];
+
+    private string Before => ((YamlScalar)from.Find("profile")!).Text;
+
+    /// <summary>The file's name, reduced to what a profile's name may contain.</summary>
+    private string Name
+    {
+        get
+        {
+            const int Longest = 80;
+            string file = Path.GetFileNameWithoutExtension(path).ToLowerInvariant();
+            string name = Regex.Replace(file[Math.Max(0, file.Length - Longest)..], "[^a-z0-9]+", "-").Trim('-');
+            return char.IsAsciiLetter(name[0]) ? name : $"data-{name}";
+        }
+    }
+
+    /// <summary>The file's text.</summary>
+    public string Text(YamlMapping parameters, FitResult result)
+    {
+        YamlMapping profile = Of(parameters);
+        if (result.Check is { IsReproduced: false })
+            profile = With(profile, "description", Scalar($"{Warning}. {Description}"));
+        string[] comments =
+        [
+            .. result.Check is { IsReproduced: false } ? [$"WARNING: THIS PROFILE {Warning}."] : (string[])[],
+            $"Written by 'flowsim fit' from {source}. To use it, write in a scenario:",
+            $"  profile: {Quote.Yaml(Path.GetFileName(path))}",
+            FitText.Reproduction(result),
+            $"Values that are not listed here come from {Before}, which names their sources.",
+            FormattableString.Invariant($"- epoch: view time {known.ViewSeconds:F4} s ({known.ViewFrom})"),
+            FormattableString.Invariant($"- nodes.consensus: {known.Leaders} ({known.LeadersFrom})"),
+            $"- parameters: {FitText.Parameters(result)}",
+            .. Findings.Select(finding => $"- {finding.Doubt.Name}: " + finding.Saying switch
+            {
+                Saying.Open => "open; see 'assumed'",
+                Saying.Settled => FitText.Answer(finding),
+                _ => $"{FitText.Answer(finding)}; this profile uses {finding.Doubt.Choices[finding.InProfile].Name}",
+            }),
+        ];
+        return string.Concat(comments.Select(Comment)) + BlockText.Of(profile);
+    }
+
+    /// <summary>The profile with some node parameters.</summary>
+    public YamlMapping Of(YamlMapping parameters)
+    {
+        YamlMapping changed = With(With(from, "profile", Scalar(Name)), "description", Scalar(Description));
+        YamlScalar leaders = Scalar(FormattableString.Invariant($"{known.Leaders}"));
+        changed = Lay(changed, "nodes", Mapping(("consensus", leaders)));
+        changed = With(changed, "epoch", Paced((YamlMapping)changed.Find("epoch")!));
+        if (parameters.Entries.Count > 0) changed = With(changed, WorldFormat.Parameters.Key, parameters);
+        List<YamlNode> fitted = [.. changed.Find("calibration") is { } own ? own.Each : []];
+        foreach (Indication finding in Findings.Where(finding => finding.Saying == Saying.Contradicted))
+        {
+            foreach (YamlEntry part in WorldOf(finding))
+            {
+                if (part.Key.Text is not "processing") changed = Lay(changed, part.Key.Text, part.Value);
+                else foreach (YamlEntry cost in ((YamlMapping)part.Value).Entries)
+                {
+                    fitted.RemoveAll(one => Is(((YamlMapping)one).Find("constant"), cost.Key.Text));
+                    fitted.Add(Mapping(("constant", cost.Key), ("cost", Likeliest(finding, cost.Value)),
+                        ("fitted-on", Scalar($"{source}: {FitText.Answer(finding)}")),
+                        ("predicts", Scalar(FitText.Predicted(fit!)))));
+                    if (changed.Find("processing") is YamlMapping costs)
+                        changed = With(changed, "processing", Without(costs, cost.Key.Text));
+                }
+            }
+        }
+
+        if (fitted.Count > 0) changed = With(changed, "calibration", new YamlList(Here, fitted));
+        YamlNode[] open = [.. changed.Find("assumed") is YamlList assumed
+            ? assumed.Items.Cast<YamlMapping>().Select(StillOpen).OfType<YamlNode>() : []];
+        return open.Length > 0 ? With(changed, "assumed", new YamlList(Here, open)) : Without(changed, "assumed");
+    }
+
+    private string Description => $"{Before}, fitted to {source}.";
+
+    /// <summary>A cost with the median of the closest model.</summary>
+    private static YamlNode Likeliest(Indication finding, YamlNode cost)
+    {
+        if (finding.Range is not { Likeliest: var seconds }) return cost;
+        YamlScalar median = Scalar(FormattableString.Invariant($"{1000 * seconds:0.###}ms"));
+        return cost is not YamlMapping { Entries: [{ Value: YamlMapping form } only] } ? median
+            : new YamlMapping(Here, [only with { Value = With(form, "median", median) }]);
+    }
+
+    /// <summary>An assumption with the alternatives that the data do not rule out; null if none is left.</summary>
+    private YamlMapping? StillOpen(YamlMapping assumption)
+    {
+        Indication? finding = Findings.FirstOrDefault(one => Is(assumption.Find("name"), one.Doubt.Name));
+        if (finding is null) return assumption;
+        YamlNode[] left = [.. ((YamlList)assumption.Find("instead")!).Items.Where((_, i) =>
+            i + 1 != finding.InProfile && finding.Against[i + 1] <= 1)];
+        return left.Length == 0 ? null : With(assumption, "instead", new YamlList(Here, left));
+    }
+
+    /// <summary>The sections that the chosen alternative overrides. A profile has no faults.</summary>
+    private IEnumerable<YamlEntry> WorldOf(Indication finding) => finding.InProfile == 0 ? []
+        : ((YamlMapping)((YamlList)((YamlList)from.Find("assumed")!).Items.Cast<YamlMapping>()
+                .First(one => Is(one.Find("name"), finding.Doubt.Name)).Find("instead")!).Items[finding.InProfile - 1])
+            .Entries.Where(entry => WorldFormat.Fields.Any(field => Is(entry.Key, field.Key)));
+
+    private YamlMapping Paced(YamlMapping epoch)
+    {
+        double views = EpochFormat.Section.Read(epoch).Views;
+        string length = FormattableString.Invariant($"{Math.Max(1, Math.Round(views * known.ViewSeconds)):0}s");
+        return With(Without(epoch, "target-view-time"), "target-duration", Scalar(length));
+    }
+
+    private static YamlMapping Lay(YamlMapping profile, string key, YamlNode over)
+    {
+        Shape shape = WorldFormat.Fields.First(field => field.Key.Equals(key, StringComparison.Ordinal)).Shape;
+        return With(profile, key, profile.Find(key) is { } under ? shape.Merge(under, over) : over);
+    }
+}
+
+/// <summary>Builds and changes the YAML that <c>fit</c> and <c>relive</c> write.</summary>
+internal static class YamlEdit
+{
+    public static readonly Place Here = new("the fitted profile", 1, 1);
+
+    public static YamlMapping With(YamlMapping mapping, string key, YamlNode value) => mapping.Find(key) is null
+        ? mapping with { Entries = [.. mapping.Entries, new YamlEntry(Scalar(key), value)] }
+        : mapping with
+        {
+            Entries = [.. mapping.Entries.Select(entry => Is(entry.Key, key) ? entry with { Value = value } : entry)],
+        };
+
+    public static YamlMapping Without(YamlMapping mapping, string key) =>
+        mapping with { Entries = [.. mapping.Entries.Where(entry => !Is(entry.Key, key))] };
+
+    public static YamlMapping Mapping(params (string Key, YamlNode Value)[] entries) =>
+        new(Here, [.. entries.Select(entry => new YamlEntry(Scalar(entry.Key), entry.Value))]);
+
+    public static YamlScalar Scalar(string text) => new(Here, text, IsQuoted: false);
+
+    public static bool Is(YamlNode? node, string text) =>
+        node is YamlScalar scalar && scalar.Text.Equals(text, StringComparison.Ordinal);
+
+    /// <summary>A comment line that no file name in it can end.</summary>
+    public static string Comment(string text) =>
+        $"# {string.Concat(text.ReplaceLineEndings(" ").Select(sign => char.IsControl(sign) ? ' ' : sign))}\n";
+}

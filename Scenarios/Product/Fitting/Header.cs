@@ -1,0 +1,142 @@
+using System.Text.RegularExpressions;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Fitting;
+
+/// <summary>A block as its network tells of it.</summary>
+/// <param name="Height">Its height.</param>
+/// <param name="Seconds">When its leader made it, by that leader's clock, since any moment.</param>
+/// <param name="View">Its view; null where nobody says.</param>
+/// <param name="Proposer">Who made it; null where nobody says.</param>
+/// <param name="At">Where it is written.</param>
+public sealed record Header(ulong Height, double Seconds, ulong? View, string? Proposer, Place At);
+
+/// <summary>The fields of a header that are read.</summary>
+internal enum HeaderField
+{
+    Height,
+    Time,
+    View,
+    Proposer,
+    Chain,
+}
+
+/// <summary>Collects the headers of all input files, whatever their format.</summary>
+internal sealed class HeaderList
+{
+    /// <summary>More than a month of mainnet.</summary>
+    public const int Most = 4_000_000;
+
+    private readonly List<List<Header>> files = [];
+    private readonly Dictionary<string, string> proposers = new(StringComparer.Ordinal);
+    private int count;
+
+    /// <summary>The names of each <see cref="HeaderField"/> as JSON keys and columns, in order of preference.</summary>
+    public static IReadOnlyList<string[]> Names { get; } =
+    [
+        ["height", "blockheight", "block"],
+        ["timestamp", "time", "timeutc", "blocktime", "blocktimestamp", "seconds", "date"],
+        ["view", "blockview"], ["proposer", "proposerid", "leader"], ["network", "chain", "chainid"],
+    ];
+
+    /// <summary>The headers of each file, in the file's order.</summary>
+    public IReadOnlyList<IReadOnlyList<Header>> Files => files;
+
+    /// <summary>The headers of the file that is being read.</summary>
+    public List<Header> Current => files[^1];
+
+    /// <summary>The chain that the headers name; null if they name none.</summary>
+    public string? Chain { get; private set; }
+
+    public void BeginFile() => files.Add([]);
+
+    /// <summary>Parses a header's fields.</summary>
+    /// <exception cref="ScenarioException">One is not a number or not a time.</exception>
+    public Header Parse(YamlScalar height, YamlScalar time, YamlScalar? view, YamlScalar? proposer) => new(
+        Number(height), Moment.Seconds(time), view is { Text.Length: > 0 } ? Number(view) : null,
+        proposer is { Text.Length: > 0 } ? ProposerOf(proposer.Text) : null, height.At);
+
+    /// <exception cref="ScenarioException">It belongs to a second chain, or there are too many.</exception>
+    public void Add(Header header, string? chain)
+    {
+        if (++count > Most)
+            throw header.At.Error(FormattableString.Invariant(
+                $"more than {Most:N0} headers; analyze a month or less at a time"));
+        if (!string.IsNullOrEmpty(chain) && !IsSameChain(Chain ??= chain, chain))
+            throw header.At.Error($"these blocks are from {Chain} and {chain}; keep the blocks of one network");
+        Current.Add(header);
+    }
+
+    /// <summary>Whether two names are one network's, as <c>flow-mainnet</c> and <c>mainnet</c> are.</summary>
+    public static bool IsSameChain(string one, string other) => Short(one).Equals(Short(other),
+        StringComparison.OrdinalIgnoreCase);
+
+    private static ReadOnlySpan<char> Short(string chain) =>
+        chain.AsSpan(chain.StartsWith("flow-", StringComparison.OrdinalIgnoreCase) ? "flow-".Length : 0);
+
+    /// <summary>One string per node, in hexadecimal: gRPC's JSON has the bytes of an id in base 64.</summary>
+    private string ProposerOf(string text)
+    {
+        const int Bytes = 32;
+        if (proposers.TryGetValue(text, out string? known)) return known;
+        Span<byte> id = stackalloc byte[Bytes + 1];
+        return proposers[text] =
+            text.EndsWith('=') && Convert.TryFromBase64String(text, id, out int length) && length == Bytes
+                ? Convert.ToHexStringLower(id[..Bytes])
+                : text;
+    }
+
+    private static ulong Number(YamlScalar cell)
+    {
+        // Differences and sums of heights must not overflow.
+        const ulong Largest = 1UL << 53;
+        if (Numeral.Plain(cell.Text, DecimalSign.Point) is { } plain
+            && ulong.TryParse(plain, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out ulong number)
+            && number <= Largest)
+            return number;
+        throw cell.At.Error($"{cell.Found} is not a height or view; it must be a whole number");
+    }
+}
+
+/// <summary>Timestamps as nodes, Go programs and spreadsheets write them: <c>2026-02-05T12:42:33.226Z</c>, or a number
+/// of seconds, milliseconds, microseconds or nanoseconds.</summary>
+internal static class Moment
+{
+    /// <summary>Numbers from here on count milliseconds since 1970, then microseconds, then nanoseconds.</summary>
+    private const double FirstMilliseconds = 1e11;
+
+    private static readonly Regex Finest = new(@"(\.\d{7})\d+");
+    private static readonly Regex DecimalComma = new(@"^([^.,]*\d),(?=\d+\D*$)");
+
+    /// <summary>Go prints the zone's name after its offset, and then a monotonic clock reading.</summary>
+    private static readonly Regex GoZone = new(@"( [-+]\d{4}) (?:[A-Za-z]{2,5}|[-+]\d{2,4})(?: m=[-+][0-9.]+)?\z");
+
+    private static readonly Regex Utc = new(@" ?\(?UTC\)?(?=\z|[-+]\d)", RegexOptions.IgnoreCase);
+
+    /// <summary>Seconds since an origin that is the same for all timestamps of one format.</summary>
+    /// <exception cref="ScenarioException">It is not a timestamp.</exception>
+    public static double Seconds(YamlScalar written) => Parse(written.Text) ?? throw written.At.Error(
+        $"'{DataUse.Excerpt(written.Text)}' is not a time; write it as 2026-02-05T12:42:33.226Z, or as seconds");
+
+    /// <summary>The same; null if it is not a timestamp.</summary>
+    public static double? Parse(string text)
+    {
+        const int Longest = 100;
+        if (text.Length > Longest) return null;
+        if (text.Contains(',', StringComparison.Ordinal)) text = DecimalComma.Replace(text, "$1.");
+        if (double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out double number))
+            return double.IsFinite(number) ? OfNumber(number) : null;
+        if (!text.EndsWith('Z')) text = Utc.Replace(GoZone.Replace(text, "$1"), "");
+        return DateTimeOffset.TryParse(Finest.Replace(text, "$1"), CultureInfo.InvariantCulture,
+            DateTimeStyles.AssumeUniversal, out DateTimeOffset date)
+            ? (date - DateTimeOffset.UnixEpoch).TotalSeconds
+            : null;
+    }
+
+    /// <summary>Seconds, from a finite number in any of the units.</summary>
+    public static double OfNumber(double number)
+    {
+        while (Math.Abs(number) >= FirstMilliseconds) number /= 1000;
+        return number;
+    }
+}

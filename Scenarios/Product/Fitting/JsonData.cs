@@ -1,0 +1,143 @@
+using System.Text;
+using System.Text.RegularExpressions;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Fitting;
+
+/// <summary>Streams the JSON that a loop of requests leaves in a file: one response after the other, with error pages
+/// and interrupted responses between them.</summary>
+/// <param name="file">The file.</param>
+/// <param name="records">Gets the tokens of well-formed JSON.</param>
+/// <param name="use">Gets what is not JSON.</param>
+internal sealed class JsonData(DataFile file, JsonRecords records, DataUse use)
+{
+    private const int Remembered = 400;
+
+    private static readonly Regex Markup = new("<[^>]*(?:>|$)");
+
+    private static readonly JsonReaderOptions Options = new()
+    {
+        AllowTrailingCommas = true,
+        CommentHandling = JsonCommentHandling.Skip,
+    };
+
+    private readonly List<byte> foreign = [];
+    private byte[] buffer = new byte[256 * 1024];
+    private int start;
+    private int end;
+    private int counted;
+    private long line = 1;
+    private long column = 1;
+    private Place foreignAt;
+    private Place? brokenAt;
+    private int recordsThen;
+
+    /// <summary>Reads the whole file.</summary>
+    public void Read()
+    {
+        JsonReaderState? inValue = null;
+        for (bool isLast = false; !isLast;)
+        {
+            isLast = Fill();
+            while (inValue is not null || FindValue())
+            {
+                inValue = ReadValue(inValue ?? new JsonReaderState(Options));
+                if (inValue is not null) break;
+            }
+        }
+
+        ReportForeign();
+        if (inValue is not null)
+            use.Ignore(IgnoredAs.CutOff, file.Name, $"{PlaceOf(end)}: the file ends within a response; only its "
+                + "complete entries are used");
+    }
+
+    /// <summary>Moves the unread bytes to the front and reads more; true at the end of the file.</summary>
+    private bool Fill()
+    {
+        PlaceOf(start);
+        buffer.AsSpan(start, end - start).CopyTo(buffer);
+        (start, end, counted) = (0, end - start, 0);
+        if (end == buffer.Length)
+            Array.Resize(ref buffer, end < DataFile.LongestToken ? 2 * end : throw file.TooLong());
+        end += file.Bytes.ReadAtLeast(buffer.AsSpan(end), buffer.Length - end, throwOnEndOfStream: false);
+        return end < buffer.Length;
+    }
+
+    /// <summary>Skips to the next object or array, and keeps the beginning of any text on the way.</summary>
+    private bool FindValue()
+    {
+        ReadOnlySpan<byte> rest = buffer.AsSpan(start, end - start);
+        int next = rest.IndexOfAny((byte)'{', (byte)'[');
+        ReadOnlySpan<byte> between = next < 0 ? rest : rest[..next];
+        int text = between.IndexOfAnyExcept(" \t\r\n,]}\0\uFEFF"u8);
+        if (text >= 0)
+        {
+            if (foreign.Count == 0 && brokenAt is null) Begin(start + text);
+            foreign.AddRange(between[text..Math.Min(between.Length, text + Remembered - foreign.Count)]);
+        }
+
+        start += between.Length;
+        return next >= 0;
+    }
+
+    /// <summary>Reads on in a top-level value.</summary>
+    /// <returns>The state to continue with if the buffer ends first; else null.</returns>
+    private JsonReaderState? ReadValue(JsonReaderState state)
+    {
+        int first = start;
+        Utf8JsonReader reader = new(buffer.AsSpan(first, end - first), isFinalBlock: false, state);
+        try
+        {
+            while (reader.Read())
+            {
+                start = first + (int)reader.BytesConsumed;
+                int before = records.Count;
+                records.Take(ref reader, records.NeedsPlace ? PlaceOf(first + (int)reader.TokenStartIndex) : default);
+                if (records.Count > before) ReportForeign();
+                if (reader is { CurrentDepth: 0, TokenType: JsonTokenType.EndObject or JsonTokenType.EndArray })
+                    return null;
+            }
+
+            start = first + (int)reader.BytesConsumed;
+            return reader.CurrentState;
+        }
+        catch (JsonException)
+        {
+            if (foreign.Count == 0 && brokenAt is null) brokenAt = Begin(start);
+            records.Abandon();
+            return null;
+        }
+    }
+
+    private Place Begin(int at)
+    {
+        recordsThen = records.Count;
+        return foreignAt = PlaceOf(at);
+    }
+
+    /// <summary>Lists all that lay between two records as one entry.</summary>
+    private void ReportForeign()
+    {
+        if (foreign.Count == 0 && brokenAt is null) return;
+        if (brokenAt is { } broken)
+            use.Ignore(IgnoredAs.CutOff, file.Name + " within", $"{broken}: the JSON breaks off here; "
+                + (records.Count > recordsThen ? "reading resumed at the next complete entry" : "no entry follows"));
+        else
+            use.Ignore(IgnoredAs.FailedRequest, file.Name, $"{foreignAt}: text that is not JSON, probably a failed "
+                + $"request: {DataUse.Excerpt(Markup.Replace(Encoding.UTF8.GetString([.. foreign]), " "))}");
+        foreign.Clear();
+        brokenAt = null;
+    }
+
+    /// <summary>The place of a byte in the buffer; places are asked for in ascending order.</summary>
+    private Place PlaceOf(int at)
+    {
+        ReadOnlySpan<byte> passed = buffer.AsSpan(counted, Math.Max(0, at - counted));
+        int last = passed.LastIndexOf((byte)'\n');
+        line += passed.Count((byte)'\n');
+        column = last < 0 ? column + passed.Length : passed.Length - last;
+        counted += passed.Length;
+        return new Place(file.Name, int.CreateSaturating(line), int.CreateSaturating(column));
+    }
+}

@@ -1,0 +1,207 @@
+using System.Text.RegularExpressions;
+using FlowSim.Scenarios.Planning;
+
+namespace FlowSim.Scenarios.Fitting;
+
+/// <summary>One sample of a Prometheus series.</summary>
+internal readonly record struct MetricSample(double Seconds, double Value);
+
+/// <summary>One Prometheus series, from any number of files.</summary>
+/// <param name="labels">Its labels, with <c>__name__</c>.</param>
+internal sealed class MetricSeries(SortedDictionary<string, string> labels)
+{
+    private List<MetricSample> samples = [];
+    private bool isSorted = true;
+
+    public string Name => this[MetricSamples.NameLabel];
+
+    /// <summary>The same text for all series of one node.</summary>
+    public string Node => field ??= string.Join(',', labels
+        .Where(label => label.Key is not (MetricSamples.NameLabel or "chain")).Select(one => $"{one.Key}={one.Value}"));
+
+    /// <summary>The samples that have a timestamp, in order of time, each time once.</summary>
+    public IReadOnlyList<MetricSample> Samples
+    {
+        get
+        {
+            if (!isSorted) samples = [.. samples.DistinctBy(one => one.Seconds).OrderBy(one => one.Seconds)];
+            isSorted = true;
+            return samples;
+        }
+    }
+
+    /// <summary>A label's value; empty if it is not set, as in Prometheus.</summary>
+    public string this[string label] => labels.GetValueOrDefault(label, "");
+
+    public void Add(double seconds, double value)
+    {
+        if (!double.IsFinite(value) || !double.IsFinite(seconds)) return;
+        seconds = Moment.OfNumber(seconds);
+        isSorted &= samples.Count == 0 || samples[^1].Seconds < seconds;
+        samples.Add(new MetricSample(seconds, value));
+    }
+
+    public override string ToString() =>
+        Name + (this["instance"].Length == 0 ? "" : $" of {DataUse.Excerpt(this["instance"])}");
+}
+
+/// <summary>The series of all input files that <c>fit</c> can use; the others are only named.</summary>
+internal sealed class MetricSamples(DataUse use)
+{
+    public const string NameLabel = "__name__";
+    public const string View = "consensus_hotstuff_cur_view";
+    public const string Height = "consensus_compliance_finalized_height";
+    public const string Timeouts = "consensus_hotstuff_timeouts_total";
+    public const string Target = "consensus_cruisectl_target_proposal_dur_s";
+    public const string Delay = "consensus_cruisectl_proposal_publication_delay_s";
+
+    /// <summary>A summary of 1 / interval in flow-go: neither its quantiles nor its mean are the block rate.</summary>
+    private const string BlockRate = "consensus_compliance_finalized_blocks_per_second";
+
+    private const int Most = 20_000_000;
+
+    private readonly Dictionary<string, MetricSeries> known = new(StringComparer.Ordinal);
+    private readonly List<MetricSeries> series = [];
+    private readonly SortedSet<string> others = new(StringComparer.Ordinal);
+    private readonly HashSet<string> distributions = new(StringComparer.Ordinal);
+    private int count;
+
+    public IReadOnlyList<MetricSeries> Series => series;
+
+    /// <summary>Whether no metric was seen at all.</summary>
+    public bool IsEmpty => series.Count + others.Count == 0;
+
+    /// <summary>Whether the samples of a series are needed.</summary>
+    public static bool IsRead(SortedDictionary<string, string> labels) =>
+        IsRead(labels.GetValueOrDefault(NameLabel, ""));
+
+    /// <inheritdoc cref="IsRead(SortedDictionary{string, string})"/>
+    public static bool IsRead(string name) => name is View or Height or Timeouts or Target or Delay;
+
+    /// <summary>Takes note of a <c># TYPE</c> line.</summary>
+    public void Declare(string name, string type)
+    {
+        if (type is "summary" or "histogram" or "gaugehistogram") distributions.Add(name);
+    }
+
+    /// <summary>The series with these labels; null if its samples are not needed.</summary>
+    public MetricSeries? SeriesOf(string file, SortedDictionary<string, string> labels)
+    {
+        string name = labels.GetValueOrDefault(NameLabel, "");
+        if (name.Length == 0)
+            use.Ignore(IgnoredAs.OtherMetric, file + " unnamed", $"{file}: a series without a metric name; query the "
+                + "metric itself, without a function or aggregation");
+        else if (!IsRead(name)) Skip(name);
+        else if (labels.ContainsKey("quantile") || labels.ContainsKey("le") || distributions.Contains(name))
+            use.Ignore(IgnoredAs.NotAMean, name, $"{name}: a summary or histogram, where flow-go has a plain value");
+        else
+        {
+            string key = string.Concat(labels.Select(label => $"{label.Key}\0{label.Value}\0"));
+            if (!known.TryGetValue(key, out MetricSeries? one)) series.Add(known[key] = one = new MetricSeries(labels));
+            return one;
+        }
+
+        return null;
+    }
+
+    /// <summary>Takes note of a metric that is not read.</summary>
+    public void Skip(string name) => others.Add(name);
+
+    /// <summary>Counts a sample against the limit.</summary>
+    public void Reserve(string file)
+    {
+        if (++count > Most)
+            throw new ScenarioException(FormattableString.Invariant(
+                $"{file}: more than {Most:N0} samples; query fewer nodes, or use a larger step"));
+    }
+
+    /// <summary>Lists the metrics that are not read as ignored.</summary>
+    public void ListOthers()
+    {
+        if (others.RemoveWhere(name => name.StartsWith(BlockRate, StringComparison.Ordinal)) > 0)
+            use.Ignore(IgnoredAs.NotAMean, BlockRate, $"{BlockRate}: a summary of 1 / interval, whose quantiles are "
+                + $"not the mean block rate; query {View}");
+        if (others.Count > 0)
+            use.Ignore(IgnoredAs.OtherMetric, "", Words.List([.. others.Select(DataUse.Excerpt)], 3)
+                + $": not among the metrics that fit reads ({View}, {Height}, {Timeouts}, {Target}, {Delay})");
+    }
+}
+
+/// <summary>The Prometheus text format and OpenMetrics.</summary>
+internal static class MetricText
+{
+    private const string Name = "[a-zA-Z_:][a-zA-Z0-9_:]*";
+    private const string Quoted = @"(?>[^""\\\n]+|\\.)*";
+    private const string Labels = $@"\{{(?>[^""}}\n]+|""{Quoted}"")*\}}";
+    private const string Value = @"(?:[-+]?[0-9.]+(?:[eE][-+]?[0-9]+)?|NaN|[-+]?Inf)";
+
+    private static readonly Regex Sample = new(
+        $@"^[ \t]*(?<series>(?<name>{Name})(?:[ \t]*{Labels})?)[ \t]+(?<value>{Value})"
+        + $@"(?:[ \t]+(?<time>{Value}))?[ \t]*(?:#.*)?\z", RegexOptions.ExplicitCapture);
+
+    private static readonly Regex Type = new($@"^[ \t]*# TYPE ({Name}) (\w+)", RegexOptions.Multiline);
+    private static readonly Regex Label = new($@"(?<![\w:])({Name}) *= *""({Quoted})""");
+    private static readonly Regex Whole = new($@"^({Name})? *({Labels})?\z");
+
+    /// <summary>Whether the beginning of a file is in this format.</summary>
+    public static bool IsIn(string head) => Type.IsMatch(head) || head.Split('\n', '\r').Any(line =>
+        Sample.Match(line) is { Success: true } sample && IsSelector(sample.Groups["series"].Value));
+
+    /// <summary>The labels of <c>name{label="value"}</c>; null if the text does not look like a metric.</summary>
+    public static SortedDictionary<string, string>? Selector(string text)
+    {
+        if (!IsSelector(text) || Whole.Match(text) is not { Success: true, Groups: var parts }) return null;
+        SortedDictionary<string, string> labels = new(StringComparer.Ordinal);
+        if (parts[1].Success) labels[MetricSamples.NameLabel] = parts[1].Value;
+        foreach (Match label in Label.Matches(parts[2].Value).Cast<Match>())
+            labels[label.Groups[1].Value] = label.Groups[2].Value;
+        return labels;
+    }
+
+    /// <summary>Reads a whole file: one scrape, several in a row, or an export with timestamps.</summary>
+    public static void Read(DataFile file, MetricSamples metrics, DataUse use)
+    {
+        Dictionary<string, MetricSeries?> known = new(StringComparer.Ordinal);
+        int number = 0;
+        foreach (string line in file.Lines())
+        {
+            number++;
+            if (line.AsSpan().TrimStart() is [] or ['#', ..])
+            {
+                if (Type.Match(line) is { Success: true, Groups: var type })
+                    metrics.Declare(type[1].Value, type[2].Value);
+            }
+            else if (file.EndsWithinLine && known.Count > 0 && !IsComplete(line, known))
+                use.Ignore(IgnoredAs.CutOff, file.Name, $"{At()}: the file ends within this line");
+            else if (Sample.Match(line) is not { Success: true, Groups: var parts })
+                use.Ignore(IgnoredAs.DamagedRow, file.Name, $"{At()}: not a sample: {DataUse.Excerpt(line)}");
+            else if (!MetricSamples.IsRead(parts["name"].Value)) metrics.Skip(parts["name"].Value);
+            else
+            {
+                string selector = parts["series"].Value;
+                if (!known.TryGetValue(selector, out MetricSeries? series))
+                    known[selector] = series = metrics.SeriesOf(file.Name, Selector(selector)!);
+                metrics.Reserve(file.Name);
+                series?.Add(Number(parts["time"].Value), Number(parts["value"].Value));
+            }
+        }
+
+        string At() => FormattableString.Invariant($"{file.Name}:{number}");
+    }
+
+    /// <summary>Whether a last line without a line break is whole: a cut timestamp is earlier than the others.
+    /// </summary>
+    private static bool IsComplete(string line, Dictionary<string, MetricSeries?> known) =>
+        Sample.Match(line) is { Success: true, Groups: var parts }
+        && (known.GetValueOrDefault(parts["series"].Value)?.Samples is not [.., var last]
+            || (Number(parts["time"].Value) is var time && double.IsFinite(time)
+                && Math.Abs(Moment.OfNumber(time) - last.Seconds) < last.Seconds / 2));
+
+    private static bool IsSelector(string text) =>
+        text.EndsWith('}') || text.StartsWith("consensus_", StringComparison.Ordinal);
+
+    private static double Number(string text) =>
+        double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out double number)
+            ? number
+            : double.NaN;
+}

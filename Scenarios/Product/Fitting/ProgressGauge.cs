@@ -1,0 +1,83 @@
+namespace FlowSim.Scenarios.Fitting;
+
+/// <summary>How one node's view or finalized height advanced, without restarts, stalls and stale samples.</summary>
+/// <remarks>
+/// flow-go's gauges are 0 from a restart to the first update. Prometheus repeats a node's last sample for five minutes
+/// after the node went offline, and also whenever the query's step is shorter than the scrape interval. So only the
+/// first sample of each value counts.
+/// </remarks>
+internal sealed class ProgressGauge
+{
+    /// <summary>Steps over which the typical rate is taken, which evens out scrape times.</summary>
+    private const int Window = 5;
+
+    private const double StallViews = 10;
+
+    private readonly MetricSample[] points;
+    private readonly bool[] isRegular;
+
+    public ProgressGauge(MetricSeries series)
+    {
+        Series = series;
+        MetricSample[] set = [.. series.Samples.Where(sample => sample.Value > 0)];
+        Zeros = series.Samples.Count - set.Length;
+        // A value that is repeated from the start may be any age.
+        points = [.. set.Where((sample, i) => i > 0 ? sample.Value != set[i - 1].Value
+            : set.Length == 1 || sample.Value != set[1].Value)];
+        isRegular = new bool[Math.Max(0, points.Length - 1)];
+        int lag = Math.Clamp(isRegular.Length / 4, 1, Window);
+        double[] paces = [.. points.Zip(points.Skip(lag), (from, to) => (to.Seconds - from.Seconds)
+            / (to.Value - from.Value)).Where(pace => pace > 0 && double.IsFinite(pace)).Order()];
+        if (paces.Length == 0) return;
+        double usual = paces[paces.Length / 2];
+        double step = points.Zip(points.Skip(1), (from, to) => to.Seconds - from.Seconds).Order()
+            .ElementAt((isRegular.Length - 1) / 2);
+        (double views, double seconds) = (0, 0);
+        for (int i = 0; i < isRegular.Length; i++)
+        {
+            double rise = points[i + 1].Value - points[i].Value, time = points[i + 1].Seconds - points[i].Seconds;
+            isRegular[i] = rise > 0
+                && Math.Abs(time - rise * usual) <= Math.Max(Math.Max(StallViews * usual, 1.5 * step), time / 4);
+            if (isRegular[i]) (views, seconds) = (views + rise, seconds + time);
+        }
+
+        bool knowsViews = series.Name is MetricSamples.View;
+        ChainSpeed regular = new(views, knowsViews, seconds);
+        ChainSpeed whole = new(points[^1].Value - points[0].Value, knowsViews, points[^1].Seconds - points[0].Seconds);
+        if (views <= 0) return;
+        // A node that caught up with all it missed has the right rate from end to end.
+        Speed = whole.Views > 0 && Math.Abs(whole.PerView - usual) < Math.Abs(regular.PerView - usual)
+            ? whole
+            : regular;
+        double idle = set[^1].Seconds - set[0].Seconds - Speed.Seconds;
+        IdleSeconds = idle > 2 * step ? idle : 0;
+    }
+
+    public MetricSeries Series { get; }
+
+    /// <summary>The node's rate; null if it made no progress.</summary>
+    public ChainSpeed? Speed { get; }
+
+    /// <summary>Samples taken between a restart and the first update.</summary>
+    public int Zeros { get; }
+
+    /// <summary>Time that <see cref="Speed"/> leaves out.</summary>
+    public double IdleSeconds { get; }
+
+    /// <summary>The sum of the first and last value: less for a node that is behind.</summary>
+    public double Level => points[0].Value + points[^1].Value;
+
+    /// <summary>Whether the node is known to have been stuck, offline or catching up at some time.</summary>
+    public bool WasIdle(double seconds)
+    {
+        const double StaleAfter = 60;
+        if (Speed is null) return true;
+        if (seconds < Series.Samples[0].Seconds || seconds > Series.Samples[^1].Seconds) return false;
+        int at = Array.BinarySearch(points, new MetricSample(seconds, 0),
+            Comparer<MetricSample>.Create((one, other) => one.Seconds.CompareTo(other.Seconds)));
+        int step = at >= 0 ? Math.Clamp(at - 1, 0, isRegular.Length - 1) : ~at - 1;
+        if (step < 0 || step >= isRegular.Length || !isRegular[step]) return true;
+        // A step can be regular as a whole and still hide a node that was stuck and then caught up.
+        return at < 0 && seconds - points[step].Seconds > StaleAfter;
+    }
+}

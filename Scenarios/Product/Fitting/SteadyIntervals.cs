@@ -1,0 +1,66 @@
+namespace FlowSim.Scenarios.Fitting;
+
+/// <summary>The block intervals that no outage affected.</summary>
+/// <remarks>After a lost view or a stall the block-time controllers catch up and then overshoot, and intervals
+/// describe that and not the network. Candidate models have no outages, so they are compared with undisturbed
+/// stretches only.</remarks>
+internal sealed class SteadyIntervals
+{
+    /// <summary>Blocks for which flow-go's controller remembers an error (N_itg).</summary>
+    private const int Memory = 50;
+
+    /// <summary>The chain has settled once two windows of that length are within this share of the view time.</summary>
+    private const double Settled = 0.06;
+
+    /// <summary>Multiples of the usual interval that mean a lost view where views are unknown, and else a stall.
+    /// </summary>
+    private const double LostView = 2, Stall = 10;
+
+    public SteadyIntervals(ObservedChain chain)
+    {
+        IReadOnlyList<BlockInterval> all = chain.Intervals;
+        Seconds = [.. all.Select(interval => interval.Seconds)];
+        if (all.Count < Rhythm.Fewest) return;
+        // Outages raise the mean. The median is near the controllers' upper limit, and they leave it alone.
+        double usual = Math.Min(Seconds.Average(), Seconds.Order().ElementAt(all.Count / 2));
+        bool IsBreak(BlockInterval one) =>
+            one.Views > 1 || one.Seconds > (one.Views is null ? LostView : Stall) * usual;
+        if (!all.Any(IsBreak)) return;
+        // Controllers make up for outages, so the whole period has the view time that they aim at.
+        double pace = Seconds.Sum() / all.Sum(one => (double?)one.Views
+            ?? (IsBreak(one) && one.Seconds < Stall * usual ? Math.Floor(one.Seconds / usual) : 1));
+        List<double> kept = [];
+        for (int from = 0; from < all.Count;)
+        {
+            int until = from;
+            while (until < all.Count && !IsBreak(all[until])) until++;
+            if (from > 0) from += Memory;
+            while (from > 0 && from + 2 * Memory <= until && !(IsSettled(from) && IsSettled(from + Memory)))
+                from += Memory / 2;
+            if (until - from >= Rhythm.Fewest)
+            {
+                for (int i = from; i < until; i++) kept.Add(all[i].Seconds);
+                Stretches++;
+            }
+
+            from = until + 1;
+        }
+
+        (Seconds, Dropped) = (kept, all.Count - kept.Count);
+
+        bool IsSettled(int first) =>
+            Math.Abs(Enumerable.Range(first, Memory).Average(i => all[i].Seconds) / pace - 1) < Settled;
+    }
+
+    /// <summary>The intervals, in order.</summary>
+    public IReadOnlyList<double> Seconds { get; }
+
+    /// <summary>How many were left out.</summary>
+    public int Dropped { get; }
+
+    /// <summary>Undisturbed stretches between outages; 0 if there was no outage.</summary>
+    public int Stretches { get; }
+
+    /// <summary>Whether outages affected all intervals.</summary>
+    public bool IsDisturbed => Dropped > 0 && Seconds.Count == 0;
+}
