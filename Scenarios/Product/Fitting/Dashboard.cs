@@ -84,8 +84,9 @@ internal sealed class Dashboard
     {
         foreach (string label in (string[])["chain", "network"])
         {
-            string[] names = [.. all.Select(one => one[label]).Where(name => name.Length > 0)
-                .Distinct(StringComparer.OrdinalIgnoreCase)];
+            // FlowSim's export calls each seed a network.
+            string[] names = [.. all.Where(one => label is "chain" || one["job"] is not "flowsim")
+                .Select(one => one[label]).Where(name => name.Length > 0).Distinct(StringComparer.OrdinalIgnoreCase)];
             if (names.Length > 1)
                 throw new ScenarioException($"the metrics are from several networks: {label} is {Words.List(names)}; "
                     + $"select one in the query, as in {{{label}=\"{names[0]}\"}}");

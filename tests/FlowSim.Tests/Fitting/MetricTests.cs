@@ -108,7 +108,7 @@ public sealed class MetricTests
                 question: Does fit read these metrics?
                 profile: world.yaml
                 nodes: { collection: 3, execution: 1 }
-                seeds: [7]
+                seeds: [7, 8]
                 duration: { epochs: 1 }
                 sets: [ { name: shipped } ]
             """);
