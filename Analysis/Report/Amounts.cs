@@ -51,7 +51,9 @@ internal sealed class Amounts
 
     private string CellUnit => IsShare ? "%" : metric.Unit is "s" ? " s" : "";
 
-    private string Unit => CellUnit.Length > 0 || IsInName ? CellUnit : metric.Unit is "1/s" ? "/s" : $" {metric.Unit}";
+    private string Unit => CellUnit.Length > 0 || IsInName ? CellUnit
+        : metric.Unit is "1/s" ? " per second"
+        : $" {metric.Unit}";
 
     public string Number(double value, bool isSigned = false)
     {

@@ -141,7 +141,7 @@ public static class DivergenceCsv
                 + "started with a state that was already known to have diverged.",
             row => row.Start.DetectedAtSeconds),
         new("detected-by",
-            "What detected it: checker is the node itself, which compares its state with the sealed one; state-mismatch the "
+            "By whom: checker is the node, which compares its state with the sealed one; state-mismatch the "
                 + "node itself, by the protocol state; chunk-fault a verification node; suppressor a consensus node "
                 + "with two conflicting seals.", row => NameOf(row.Start.By)),
         new("checked-at [s]", "When the node itself detected it.", row => row.Start.CheckedAtSeconds),

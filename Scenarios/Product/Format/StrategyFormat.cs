@@ -137,7 +137,7 @@ public static class StrategyFormat
         Field<StrategyKind> name = new("name",
             Choices.Of("a strategy", [.. kinds.Select(kind => (kind.Name, kind))]),
             string.Join(' ', kinds.Select(kind => $"{kind.Name}: {kind.Description}"
-                + (kind.Ahead is { } ahead ? $" (ahead of flow-go, {ahead})." : "."))), true);
+                + (kind.Ahead is { } ahead ? $" (not implemented in flow-go, {ahead})." : "."))), true);
         IEnumerable<Field> keys = kinds.SelectMany(kind => kind.Keys)
             .DistinctBy(key => key.Key, StringComparer.Ordinal);
         return new Section<WrittenStrategy>("a strategy", [name, .. keys], at =>

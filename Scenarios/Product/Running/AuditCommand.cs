@@ -30,7 +30,8 @@ public sealed class AuditCommand(
         Batch batch, OnRecord on, ResultsFolder folder, CancellationToken cancel)
     {
         if (on.Scenario is not { Map: null, Grid: null, Sets.Count: > 1 })
-            throw new ScenarioException($"scenario {on.Scenario.Name} has no sets to compare; choose another with --scenario");
+            throw new ScenarioException(
+                $"scenario {on.Scenario.Name} has no sets to compare; choose another with --scenario");
         var audit = Audit.Of(on.Comparable, on.Scenario.Criteria, studies, mostSeeds, cancel);
         SummaryTable table = AuditTable.Of(audit);
         batch.Show(table);

@@ -8,7 +8,7 @@ internal sealed class RandomStudy
 {
     public static readonly string[] Kinds = ["sets", "conditions", "sweep", "map", "divergence"];
 
-    /// <summary>Nothing; a halt; a run that ends in a stall; a missed expectation or a fault that never comes.</summary>
+    /// <summary>None; a halt; a run that ends in a stall; a missed expectation or an unreached fault.</summary>
     public const int Troubles = 4;
 
     private readonly Luck.Purpose luck;

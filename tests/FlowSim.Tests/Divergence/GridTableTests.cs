@@ -102,7 +102,8 @@ public sealed class GridTableTests
         GridStudy grid = new("g", ["a", "b"], [First], [1], null, 3, [absent, harmless], []);
         Assert.That(GridTables.Of(grid).Select(table => string.Join(' ', table.Rows[0].Skip(2))), Is.EqualTo(new[]
         {
-            "- 0 of 3 (0%; 95% CI 0 to 71%)", "- 0 (n=3, identical in all runs)", "- 0 of 3 (0%; 95% CI 0 to 71%)", "- -", "- -",
+            "- 0 of 3 (0%; 95% CI 0 to 71%)", "- 0 (n=3, identical in all runs)",
+            "- 0 of 3 (0%; 95% CI 0 to 71%)", "- -", "- -",
             "- -", "- -", "- -",
         }));
     }

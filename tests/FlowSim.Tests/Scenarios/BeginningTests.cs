@@ -43,7 +43,7 @@ public sealed class BeginningTests
 
     /// <summary>That flow-go lacks a strategy is said with every run of it.</summary>
     private static string WithoutFlowGoNotes(string text) => string.Join('\n',
-        text.Split('\n').Where(line => !line.Contains("is ahead of flow-go", StringComparison.Ordinal)));
+        text.Split('\n').Where(line => !line.Contains("is not implemented in flow-go", StringComparison.Ordinal)));
 
     private static (int Code, string Output, string Error) Call(params string[] words)
     {

@@ -96,6 +96,6 @@ internal static class StrategyRules
         if (run.Met.Upgrade is { } upgrade
             && upgrade is { WrittenStrategy.Kind: { Ahead: { } ahead, Name: var strategy } }
             && upgrade.Images.Any(image => image.Behaviours.Count > 0))
-            yield return new Note($"ahead {strategy}", $"'{strategy}' is ahead of flow-go, {ahead}");
+            yield return new Note($"ahead {strategy}", $"'{strategy}' is not implemented in flow-go, {ahead}");
     }
 }

@@ -63,7 +63,8 @@ public sealed class PlanNoteTests
         + "version will rarely activate; write for instance 'within: 18'\n")]
     public void When_enough_are_ready(string within, string notes) => AssertNoted(WithRelease,
         "strategy: { name: protocol-version }", $"strategy: {{ name: when-ready, share: 80%, {within} }}",
-        notes + "  note: 'when-ready' is ahead of flow-go, whose blocks carry no readiness signal, and whose execution "
+        notes + "  note: 'when-ready' is not implemented in flow-go, "
+        + "whose blocks carry no readiness signal, and whose execution "
             + "does not depend on the protocol version yet\n");
 
     [TestCase("view: 120", "view: 74", "")]
@@ -76,7 +77,8 @@ public sealed class PlanNoteTests
         "  note: at 50s execution-001 gets image 'old', which cannot start once 'new' has migrated the database, so "
         + "the node stays offline; to downgrade, use the action 'restore-backup'\n")]
     public void By_version(string from, string to, string notes) => AssertNoted(WithRelease, from, to,
-        notes + "  note: 'protocol-version' is ahead of flow-go, whose execution does not depend on the protocol "
+        notes + "  note: 'protocol-version' is not implemented in flow-go, "
+        + "whose execution does not depend on the protocol "
             + "version yet\n");
 
     /// <summary>Whoever runs it need not have planned it; what is read by machines has nothing of it.</summary>

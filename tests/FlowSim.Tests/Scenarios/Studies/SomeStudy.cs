@@ -20,7 +20,7 @@ internal static class SomeStudy
 
     /// <summary>The notes on a plan, except that flow-go lacks a strategy.</summary>
     public static string[] Warnings(IEnumerable<PlannedRun> runs) =>
-        [.. PlanNotes.Of(runs).Where(note => !note.Contains("is ahead of flow-go", StringComparison.Ordinal))];
+        [.. PlanNotes.Of(runs).Where(note => !note.Contains("implemented in flow-go", StringComparison.Ordinal))];
 
     /// <summary>When the rollouts take each node down and have it back.</summary>
     public static IEnumerable<(int Node, int Wave, SimTime Down, SimTime Back)> Steps(RunSpec spec)
