@@ -29,6 +29,9 @@ public sealed record Check(string File, DateOnly Night, Baseline Baseline, IRead
     /// <summary>Why the night is not judged; null if it is.</summary>
     public string? Unjudged { get; init; }
 
+    /// <summary>A line for each scenario with a search, which a check does not repeat.</summary>
+    internal IReadOnlyList<string> Searches { get; init; } = [];
+
     /// <summary>The options that a printed command needs to act on the same runs.</summary>
     internal string Options { get; init; } = "";
 

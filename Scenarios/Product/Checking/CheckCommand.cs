@@ -144,6 +144,7 @@ public sealed class CheckCommand(
     private void Tell(Check check, IEnumerable<string> notes)
     {
         string answer = $"{CheckText.Answer(check)}\n";
+        foreach (string line in check.Searches) output.Write($"{line}\n");
         if (check.IsUnchanged)
         {
             output.Write($"\n{answer}");

@@ -301,7 +301,7 @@ internal static class CheckNews
         {
             Changes = [.. wrong.Select(change => change.Text).Concat(InFile(check).Take(MostSentences))
                 .Concat(others.Take(MostSentences - wrong.Length).Select(change => change.Text))
-                .Concat(moved.Skip(MostPictures).Select(Line)).Take(MostLines)],
+                .Concat(moved.Skip(MostPictures).Select(Line)).Take(MostLines), .. check.Searches],
             Pictures = [.. moved.Take(MostPictures).Select(one => Picture(check, one))],
             Opens = wrong.Concat(others).FirstOrDefault() is { Scenario: { } first }
                 ? OtherWorlds.Parts(first).Scenario

@@ -1,6 +1,5 @@
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Statistics;
-using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Checking;
 
@@ -165,9 +164,10 @@ public static class CheckText
             _ => $"the file has {string.Join(", ", came)} instead of {string.Join(", ", gone)}",
         };
 
-        // A line of flags differs in a few of them.
-        static IEnumerable<string> Words(IEnumerable<string> plan) => plan.SelectMany(line =>
-            line.StartsWith("--", StringComparison.Ordinal) ? line.Split(' ') : [line]);
+        // A line of flags differs in a few of them. Notes on calibration are the profile's prose, not the file's.
+        static IEnumerable<string> Words(IEnumerable<string> plan) => plan
+            .Where(line => !line.StartsWith("calibrated: ", StringComparison.Ordinal))
+            .SelectMany(line => line.StartsWith("--", StringComparison.Ordinal) ? line.Split(' ') : [line]);
     }
 
     /// <summary>What is wrong with some runs.</summary>

@@ -25,6 +25,7 @@ internal sealed class Tonight(
     private readonly Dictionary<RunKey, RunLine> made = [];
     private readonly Dictionary<RunKey, IReadOnlyList<string>> missed = [];
     private readonly List<string> turned = [];
+    private readonly List<string> searches = [];
     private readonly string files = HashOf(file.Files.Pack());
     private IReadOnlyList<PlannedRun> asked = [];
     private Nights? nights;
@@ -73,7 +74,17 @@ internal sealed class Tonight(
             foreach (OnRecord world in on.Others.Prepend(on)) Take(world.OfAsked);
             if (on.Scenario.Challenge.Count > 0)
                 turned.AddRange(SensitivityText.Turns(on.Scenario.Name, on.Judged.Challenged));
+            if (SavedSearch.Find(run.Out, file, on.Scenario) is { } search
+                && search.Runs.Any(one => folder.Records.Has(one.Id)))
+            {
+                Page.Add(search, folder.Records);
+                searches.Add($"{search.Name}: only the sets in the file are checked; the report keeps the result of "
+                    + "the last 'tune' search");
+                return [];
+            }
+
             Page.Add(on);
+            if (on.Scenario.Tune is not null) searches.Add(SavedSearch.Missing(run.Out, file, on.Scenario));
             return [];
         }, cancel);
         Failed = batch.Failed;
@@ -100,6 +111,7 @@ internal sealed class Tonight(
                 .Select(line => new RunNote(one.Key, line)))])
         {
             Since = nights?.Since(parted, night) ?? new Dictionary<RunKey, DateOnly>(),
+            Searches = searches,
             Options = CommandHint.Options(run.Selection, run.Out),
             Turned = [.. turnedNow[false]],
             Rejudged = [.. turnedNow[true]],

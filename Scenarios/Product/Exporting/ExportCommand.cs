@@ -2,6 +2,7 @@ using System.Text;
 using System.Threading;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
+using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
@@ -24,7 +25,17 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
     private IReadOnlyList<PlannedRun> Planned => field ??=
         options.Selection.Seed is { } seed ? Plan.Sample(file, seed) : Plan.Of(file);
 
-    private IReadOnlyList<PlannedRun> Runs => options.Selection.Of(Planned);
+    /// <summary>The cached searches of the selected scenarios; null where a scenario has none.</summary>
+    private IReadOnlyList<(Scenario Scenario, SavedSearch? Search)> Searches => field ??=
+    [
+        .. SavedSearch.Scenarios(file)
+            .Where(one => options.Selection.Scenario is not { } name
+                || OtherWorlds.Parts(name).Scenario.Equals(one.Name, StringComparison.Ordinal))
+            .Select(one => (one, SavedSearch.Find(options.Out, file, one))),
+    ];
+
+    private IReadOnlyList<PlannedRun> Runs =>
+        options.Selection.Of(options.Selection.Set is null ? Planned : WithProposals(Planned));
 
     /// <summary>Writes the runs on record as tables, with a dictionary of their columns.</summary>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
@@ -36,8 +47,9 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
     {
         if (File.Exists(to)) throw new ScenarioException($"--to: '{to}' is a file; name a folder");
         var store = RecordStore.In(options.Out, line => error.Write(line + "\n"));
-        IReadOnlyList<PlannedRun> runs = Runs;
-        runs = [.. runs, .. OtherWorlds.Of(runs, Planned)];
+        IReadOnlyList<PlannedRun> plan = WithProposals(Planned);
+        IReadOnlyList<PlannedRun> runs = options.Selection.Of(plan);
+        runs = [.. runs, .. OtherWorlds.Of(runs, plan)];
         PlannedRun[] known = [.. Until(runs, cancel).Where(run => store.Has(run.Id))];
         string simulate = $"flowsim run {CommandHint.Arguments(options)}";
         if (known.Length == 0)
@@ -56,6 +68,10 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
             + FormattableString.Invariant($"views.parquet with {views:N0} views, and dictionary.csv\n"));
         if (known.Length < runs.Count)
             output.Write($"not cached: {Lacking([.. runs.Except(known)])}. To simulate them: {simulate}\n");
+        foreach ((Scenario scenario, SavedSearch? search) in Searches.Where(_ => options.Selection.Set is null))
+            output.Write(search is null
+                ? $"{SavedSearch.Missing(options.Out, file, scenario)}\n"
+                : $"{scenario.Name}: includes the sets that 'tune' proposed, but not the trials of its search\n");
         return ExitCode.Ok;
     }
 
@@ -95,8 +111,10 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     public int Perfetto(string? node, CancellationToken cancel)
     {
+        IReadOnlyList<PlannedRun> sample = Plan.Sample(file, options.Selection.Seed);
         OneRun one = new(
-            OneRun.Only(options.Selection.Of(Plan.Sample(file, options.Selection.Seed))), options.Out);
+            OneRun.Only(options.Selection.Of(options.Selection.Set is null ? sample : WithProposals(sample))),
+            options.Out);
         RunTrace trace = new(one.Run.Spec, NodesOf(one.Run.Spec, node));
         string digest = one.Again(trace, error, cancel);
         NewFile.Replace(to, trace.Write);
@@ -104,6 +122,9 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
             + $"ui.perfetto.dev, which does not upload it\n{digest}\n");
         return ExitCode.Ok;
     }
+
+    private IReadOnlyList<PlannedRun> WithProposals(IReadOnlyList<PlannedRun> plan) =>
+        [.. plan.Concat(Searches.SelectMany(one => one.Search?.Runs ?? [])).DistinctBy(run => run.Key)];
 
     /// <summary>Runs by scenario and set; the first few, as a sweep may have hundreds.</summary>
     private static string Lacking(IReadOnlyList<PlannedRun> runs)

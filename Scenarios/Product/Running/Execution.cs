@@ -50,6 +50,7 @@ public sealed class Execution(RecordStore store, ScenarioFile file, int workers,
     public void Run(IReadOnlyList<PlannedRun> runs, Action<FinishedRun> finished, Action<double> within,
         CancellationToken cancel)
     {
+        SavedSearch.Note(runs);
         IGrouping<string, PlannedRun>[] distinct = [.. runs.GroupBy(run => run.Id, StringComparer.Ordinal)];
         int toSimulate = distinct.Count(run => isFresh || isRepeated || !store.Has(run.Key));
         object gate = new();

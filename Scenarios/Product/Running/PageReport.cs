@@ -22,6 +22,8 @@ public sealed class PageReport(IReadOnlyList<PlannedRun> plan, PageCommand repea
 
     private readonly List<(JudgedStudy, IReadOnlyList<Measurement>)> judged = [];
 
+    private readonly HashSet<string> searches = new(StringComparer.Ordinal);
+
     /// <summary>What this call judged, with the runs.</summary>
     public IReadOnlyList<(JudgedStudy Judged, IReadOnlyList<Measurement> Runs)> Judged => judged;
 
@@ -37,6 +39,14 @@ public sealed class PageReport(IReadOnlyList<PlannedRun> plan, PageCommand repea
         if (on.Scenario.Map is { } map) Add(on, MapReport.Of(on, map));
         else if (on.Scenario.Grid is { } grid) Add(on, GridReport.Of(on, grid));
         else Add(on, on.Judged);
+    }
+
+    /// <summary>Adds an earlier search. The part of the page that the search wrote stays, if it is still there.
+    /// </summary>
+    internal void Add(SavedSearch search, RecordStore store)
+    {
+        Add(search.In(store));
+        searches.Add(search.PageKey);
     }
 
     /// <summary>Adds a comparison, or a lone set.</summary>
@@ -109,7 +119,8 @@ public sealed class PageReport(IReadOnlyList<PlannedRun> plan, PageCommand repea
     {
         ILookup<string, PageBlock> old = before.ToLookup(block => block.Scenario, StringComparer.Ordinal);
         return plan.Select(run => run.Scenario).Distinct().Select(scenario =>
-            made.GetValueOrDefault(scenario.Name)
+            old[scenario.Name].FirstOrDefault(block => searches.Contains(block.Key))
+                ?? made.GetValueOrDefault(scenario.Name)
                 ?? old[scenario.Name].FirstOrDefault(block =>
                     string.Equals(block.Key, KeyOf(scenario), StringComparison.Ordinal)))
             .OfType<PageBlock>();

@@ -52,7 +52,8 @@ public sealed class RunCommand(RunOptions options, TextWriter output, TextWriter
         foreach (Scenario scenario in chosen[true].Select(run => run.Scenario).Distinct())
         {
             if (code > ExitCode.ExpectationMissed) return code;
-            code = Math.Max(code, Search!(file, scenario, cancel));
+            code = Math.Max(code,
+                SavedSearch.Record(options, file, scenario, error, () => Search!(file, scenario, cancel)));
         }
 
         return code;

@@ -91,7 +91,8 @@ public sealed class OlderRuns(string results, TextWriter output, TextWriter erro
             CsvFormat.Write(text, Anonymous(ViewsCsv.Columns, row => row.Run), ViewsCsv.Rows(runs)));
         foreach (string stale in (string[])["summary.md", "compare.csv"]) File.Delete(reports.PathOf(stale));
         output.Write($"\n{Count(runs.Length, "run")} not compared: no runs.csv, baseline file or scenario file here "
-            + $"gives the scenario, set and seed. Metrics by record id: {reports.PathOf("runs.csv")}\n");
+            + "gives the scenario, set and seed (trials of a 'tune' search have none). "
+            + $"Metrics by record id: {reports.PathOf("runs.csv")}\n");
         foreach (string warning in reports.Warnings) error.Write(warning + "\n");
     }
 

@@ -77,6 +77,11 @@ public sealed class OlderRunsTests
             Assert.That(program.GetType(type.FullName!), Is.EqualTo(type));
     }
 
+    [Test]
+    public void A_reworded_profile_is_no_edit_of_the_file() => Assert.That(
+        CheckText.PlanChange(["calibrated: as worded then", "--a=1 --b=1"], ["calibrated: as now", "--a=1 --b=2"]),
+        Is.EqualTo("the file has --b=2 instead of --b=1"));
+
     private static void Call(params string[] words) =>
         Assert.That(CommandLine.Run(words, TextWriter.Null, TextWriter.Null), Is.Zero, words[0]);
 

@@ -1,0 +1,111 @@
+using System.Security.Cryptography;
+using System.Text;
+using System.Threading;
+using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Report.Page;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Records;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>What a finished <c>tune</c> search leaves for the commands that do not search.</summary>
+/// <remarks>The file <c>SCENARIO-search.txt</c> lies beside the proposals. Its lines are the format with a hash of the
+/// search's inputs, the key of its part of the HTML report, and the id of each run that it used.</remarks>
+/// <param name="Name">The scenario.</param>
+/// <param name="Path">The file.</param>
+/// <param name="PageKey">Identifies its part of the HTML report.</param>
+/// <param name="RunIds">The runs that the search used.</param>
+/// <param name="Proposals">The scenario with the sets that it found.</param>
+internal sealed record SavedSearch(
+    string Name, string Path, string PageKey, IReadOnlyList<string> RunIds, ScenarioFile Proposals)
+{
+    private const string Format = "flowsim-search/1";
+
+    /// <summary>The runs of the search in progress. Every stage of it goes through <see cref="Execution"/>, so that
+    /// none can be left out.</summary>
+    private static readonly AsyncLocal<HashSet<string>?> Used = new();
+
+    /// <summary>The runs of the proposed sets and of the scenario's own.</summary>
+    public IReadOnlyList<PlannedRun> Runs => field ??= Plan.Of(Proposals);
+
+    /// <summary>Performs a search and, if it finishes, saves which runs it used.</summary>
+    /// <param name="options">What was asked.</param>
+    /// <param name="file">The user's file.</param>
+    /// <param name="scenario">Its scenario.</param>
+    /// <param name="error">Told if the file cannot be written.</param>
+    /// <param name="search">Searches, writes the proposals and the report, and returns the exit code.</param>
+    public static int Record(
+        RunOptions options, ScenarioFile file, Scenario scenario, TextWriter error, Func<int> search)
+    {
+        HashSet<string> ids = Used.Value = new HashSet<string>(StringComparer.Ordinal);
+        int code;
+        try
+        {
+            code = search();
+        }
+        finally
+        {
+            Used.Value = null;
+        }
+
+        if (code > ExitCode.ExpectationMissed) return code;
+        ResultsFolder folder = new(options.Out, line => error.Write(line + "\n"), hasFigures: false);
+        string page = $"{folder.FolderOf(options.File)}.html";
+        string? key = PageBlock.In(File.Exists(page) ? File.ReadAllText(page) : "")
+            .FirstOrDefault(block => block.Scenario.Equals(scenario.Name, StringComparison.Ordinal))?.Key;
+        string[] lines = [Head(file, scenario), key ?? "-", .. ids.Order(StringComparer.Ordinal)];
+        folder.Write(options.File, $"{scenario.Name}-search.txt",
+            stream => stream.Write(Encoding.ASCII.GetBytes(string.Join('\n', lines) + "\n")));
+        return folder.HasFailed ? ExitCode.InputOutputFailure : code;
+    }
+
+    /// <summary>Notes runs as used, if the caller is part of a search.</summary>
+    public static void Note(IEnumerable<PlannedRun> runs) => Used.Value?.UnionWith(runs.Select(run => run.Id));
+
+    /// <summary>The scenarios of a file that have a search.</summary>
+    public static IEnumerable<Scenario> Scenarios(ScenarioFile file) =>
+        file.Scenarios.Where(scenario => scenario is { Tune: not null, World: null });
+
+    /// <summary>The search of a scenario as it is now, by this build; null if there is none.</summary>
+    public static SavedSearch? Find(string results, ScenarioFile file, Scenario scenario)
+    {
+        if (scenario.Tune is null || ResultsFolder.Find(results, file.Name) is not { } folder) return null;
+        string path = System.IO.Path.Combine(folder, $"{scenario.Name}-search.txt");
+        if (!File.Exists(path) || File.ReadAllLines(path) is not [var head, var key, .. var ids]
+            || !head.Equals(Head(file, scenario), StringComparison.Ordinal)
+            || !ids.All(id => id.Length == 64 && id.All(char.IsAsciiHexDigitLower))) return null;
+        try
+        {
+            return new SavedSearch(scenario.Name, path, key, ids,
+                ScenarioFile.Load(System.IO.Path.Combine(folder, $"{scenario.Name}-proposals.yaml")));
+        }
+        catch (ScenarioException)
+        {
+            // The proposals were deleted or edited; the next search writes them again.
+            return null;
+        }
+    }
+
+    /// <summary>The line that says that a scenario has no current search.</summary>
+    public static string Missing(string results, ScenarioFile file, Scenario scenario) =>
+        $"{scenario.Name}: no 'tune' search is cached for this scenario and build, so only the sets in the file are "
+        + $"included. To search: flowsim run {Quote.Shell(file.Name)}"
+        + CommandHint.Options(new Selection(scenario.Name, null, null), results);
+
+    /// <summary>The cached runs of the proposals, as the search reported them.</summary>
+    public OnRecord In(RecordStore store) =>
+        OnRecord.Of(Proposals.Scenarios[0], Proposals.Scenarios.Skip(1), Runs, store.Find, [], null);
+
+    /// <remarks>Comments and other scenarios of the file do not count.</remarks>
+    private static string Head(ScenarioFile file, Scenario scenario)
+    {
+        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        hash.AppendData(Encoding.UTF8.GetBytes(
+            Build.Hash + BlockText.Of(LoneScenario.Of(file.Files.Root, scenario.Name))));
+        foreach ((_, byte[] content) in file.Files.Pack().Included.OrderBy(one => one.Key, StringComparer.Ordinal))
+            hash.AppendData(content);
+        return $"{Format} {Convert.ToHexStringLower(hash.GetHashAndReset())}";
+    }
+}

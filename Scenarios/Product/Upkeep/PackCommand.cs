@@ -1,0 +1,120 @@
+using System.Text;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Report;
+using FlowSim.Scenarios.Checking;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Records;
+using FlowSim.Scenarios.Running;
+
+namespace FlowSim.Scenarios.Upkeep;
+
+/// <summary>The verb <c>pack</c>: a scenario file, all that it mentions, its baseline and its runs in one zip.
+/// </summary>
+/// <param name="file">The scenario file.</param>
+/// <param name="results">The results folder that has its runs on record.</param>
+/// <param name="output">Told what was packed.</param>
+/// <param name="error">Told of damaged records.</param>
+public sealed class PackCommand(string file, string results, TextWriter output, TextWriter error)
+{
+    private readonly RecordStore store = RecordStore.In(results, line => error.Write(line + "\n"));
+
+    /// <summary>Writes the zip.</summary>
+    /// <returns>One of <see cref="ExitCode"/>.</returns>
+    /// <exception cref="ScenarioException">There is nothing to pack, or no place for it.</exception>
+    public int Run(string zip)
+    {
+        if (!zip.EndsWith(".zip", StringComparison.OrdinalIgnoreCase))
+            throw new ScenarioException($"--to: '{zip}' does not end in .zip; write '{zip}.zip'");
+        NewFile.EnsureWritable("--to", zip);
+        var read = ScenarioFile.Load(file);
+        (Scenario Scenario, SavedSearch? Search)[] tuned =
+            [.. SavedSearch.Scenarios(read).Select(one => (one, SavedSearch.Find(results, read, one)))];
+        SavedSearch[] searches = [.. tuned.Select(one => one.Search).OfType<SavedSearch>()];
+        PlannedRun[] own = [.. Plan.Of(read).Concat(searches.SelectMany(one => one.Runs)).DistinctBy(run => run.Key)];
+        string[] trials = [.. searches.SelectMany(one => one.RunIds)];
+        string[] plan = [.. own.Select(run => run.Id).Union(trials, StringComparer.Ordinal)];
+        (string Id, string Digest, RunKey Key)[] named =
+        [
+            .. from run in own
+               let record = store.Find(run)
+               where record is not null
+               select (run.Id, record.Digest, run.Key),
+        ];
+        string[] made = [.. named.Select(run => run.Id)
+            .Union(trials.Where(id => store.Find(id, default) is not null), StringComparer.Ordinal)];
+        string[] records = [.. made.Select(store.PathOf)
+            .Concat(plan.Select(store.ViolationPathOf)).Where(File.Exists)
+            .Concat(ShardFile.With(store.Folder, made).Select(file => file.Path))];
+        if (records.Length == 0)
+            throw new ScenarioException($"{results} has no runs of {file} by this build. "
+                + $"Simulate them first: flowsim run {Quote.Shell(file)}{CommandHint.Options(null, results)}");
+        (string scenario, IReadOnlyList<(string, Func<byte[]>)> inputs) = Inputs(read.Files.Pack());
+        Bundle bundle = new(scenario, made.Length, plan.Length, Build.Name, Build.Hash);
+        // Records have no names, and a later build cannot derive them from the scenario file.
+        byte[] names =
+            Encoding.UTF8.GetBytes(string.Concat(RunNames.Lines(named.Select(run => (run.Digest, run.Key)))));
+        NewFile.Replace(zip, stream => bundle.Write(stream,
+        [
+            .. inputs, ($"{bundle.Results}/{RunNames.Kept}", () => names), .. FilesOf(searches, bundle),
+            .. records.Select(path =>
+                ($"{bundle.Results}/{Slashed(Path.GetRelativePath(results, path))}", Reader(path))),
+        ]));
+        output.Write(FormattableString.Invariant(
+            $"{zip}: {file} with {bundle.RunsText}, {new FileInfo(zip).Length / 1e6:F1} MB\n")
+            + $"To open it: flowsim unpack {Quote.Shell(zip)}\n");
+        foreach ((Scenario one, SavedSearch? search) in tuned)
+            output.Write(search is null
+                ? $"{SavedSearch.Missing(results, read, one)}\n"
+                : $"{one.Name}: includes the 'tune' search and its proposals\n");
+        return ExitCode.Ok;
+    }
+
+    /// <summary>What searches left in the folder of the file's reports, with paths that hold in the bundle.</summary>
+    private IEnumerable<(string, Func<byte[]>)> FilesOf(SavedSearch[] searches, Bundle bundle)
+    {
+        if (searches.Length == 0) yield break;
+        string name = Path.GetFileName(ReportPlace.Find(results, file)!.Newest);
+        string folder = $"{bundle.Results}/{name}";
+        yield return ($"{folder}/made.txt", () => Encoding.UTF8.GetBytes($"../{Path.GetFileName(file)}\n"));
+        foreach (SavedSearch search in searches)
+        {
+            ScenarioFile proposals = search.Proposals;
+            string to = Path.Combine(Path.GetDirectoryName(Path.GetFullPath(file))!, ResultsFolder.Usual, name,
+                Path.GetFileName(proposals.Name));
+            yield return ($"{folder}/{Path.GetFileName(search.Path)}", Reader(search.Path));
+            yield return ($"{folder}/{Path.GetFileName(to)}", () => Encoding.UTF8.GetBytes(LoneScenario.TextOf(
+                LoneScenario.Of(proposals.Files.Root, search.Name), proposals.Files.Pack(), proposals.Name, to)));
+        }
+    }
+
+    /// <summary>The user's files, from the deepest folder on that has them all: so they find each other.</summary>
+    private (string Scenario, IReadOnlyList<(string, Func<byte[]>)> Files) Inputs(PackedFiles packed)
+    {
+        string scenario = Path.GetFullPath(file);
+        string folder = Path.GetDirectoryName(scenario)!;
+        List<(string Path, Func<byte[]> Read)> files = [(scenario, () => packed.Root)];
+        foreach ((string mention, byte[] bytes) in packed.Included)
+        {
+            if (Path.IsPathRooted(mention))
+                throw new ScenarioException($"{file}: '{mention}' is an absolute path, which will not exist on "
+                    + "another machine; write it relative to this file");
+            files.Add((Path.GetFullPath(mention, folder), () => bytes));
+        }
+
+        string baseline = Baseline.PathOf(scenario);
+        if (File.Exists(baseline)) files.Add((baseline, Reader(baseline)));
+        string top = folder;
+        string up = $"..{Path.DirectorySeparatorChar}";
+        while (files.Any(one => Path.GetRelativePath(top, one.Path).StartsWith(up, StringComparison.Ordinal)))
+            top = Path.GetDirectoryName(top)!;
+        string NameOf(string path) => Slashed(Path.GetRelativePath(top, path));
+        return (NameOf(scenario), [.. files.DistinctBy(one => one.Path, StringComparer.Ordinal)
+            .Select(one => (NameOf(one.Path), one.Read))]);
+    }
+
+    private static Func<byte[]> Reader(string path) => () => File.ReadAllBytes(path);
+
+    private static string Slashed(string path) => path.Replace('\\', '/');
+}

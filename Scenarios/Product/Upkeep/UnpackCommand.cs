@@ -1,0 +1,110 @@
+using System.IO.Compression;
+using System.Security.Cryptography;
+using FlowSim.Analysis.Report;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Records;
+
+namespace FlowSim.Scenarios.Upkeep;
+
+/// <summary>The verb <c>unpack</c>: opens a bundle, checks every file of it, and says how to go on.</summary>
+/// <param name="zip">The bundle.</param>
+/// <param name="output">Told what it is.</param>
+public sealed class UnpackCommand(string zip, TextWriter output)
+{
+    /// <summary>Unpacks into a new folder, which appears whole or not at all.</summary>
+    /// <returns>One of <see cref="ExitCode"/>.</returns>
+    /// <exception cref="ScenarioException">This is no bundle, or it is damaged; nothing was written.</exception>
+    public int Run(string folder)
+    {
+        if (!File.Exists(zip)) throw new ScenarioException($"{zip}: file not found");
+        if (folder.Length == 0 || Path.Exists(folder))
+            throw new ScenarioException($"'{folder}' already exists; name a new folder with --to");
+        NewFile.RemoveLeftoversOf(Path.TrimEndingDirectorySeparator(folder));
+        string made = NewFile.Beside(Path.TrimEndingDirectorySeparator(folder));
+        Bundle bundle;
+        try
+        {
+            using ZipArchive archive = ZipFile.OpenRead(zip);
+            bundle = Described(archive);
+            foreach (ZipArchiveEntry entry in archive.Entries) Extract(entry, bundle, made);
+            Directory.Move(made, folder);
+        }
+        catch (InvalidDataException broken)
+        {
+            throw Wrong($"not a zip file, or damaged ({InputFile.OneLine(broken.Message)}); get a new copy");
+        }
+        finally
+        {
+            if (Directory.Exists(made)) Directory.Delete(made, recursive: true);
+        }
+
+        Tell(bundle, folder);
+        return ExitCode.Ok;
+    }
+
+    private ScenarioException Wrong(string what) => new($"{zip}: {what}");
+
+    /// <summary>What the bundle says of itself, if it has just the files that it names, and none leads out.</summary>
+    private Bundle Described(ZipArchive archive)
+    {
+        if (archive.GetEntry(Bundle.Name) is { } newer && Bundle.IsOfAnotherVersion(TextOf(newer)))
+            throw Wrong($"this bundle was packed by another version of FlowSim, which {Build.Name} cannot read; update "
+                + "FlowSim");
+        if (archive.GetEntry(Bundle.Name) is not { } entry || Bundle.Read(TextOf(entry)) is not { } bundle)
+            throw Wrong($"not a FlowSim bundle: it has no valid {Bundle.Name}; create one with 'flowsim pack'");
+        string[] names = [.. archive.Entries.Select(one => one.FullName).Where(name => name is not Bundle.Name)];
+        if (names.FirstOrDefault(LeadsOut) is { } outside)
+            throw Wrong($"'{outside}' points outside the bundle's folder; do not trust this file");
+        if (names.Concat(bundle.Sums.Keys).FirstOrDefault(name => !bundle.Sums.ContainsKey(name)
+            || names.Count(one => one.Equals(name, StringComparison.Ordinal)) != 1) is { } odd)
+            throw Wrong($"'{odd}' is missing, or not listed in {Bundle.Name}; get a new copy");
+        if (!bundle.Sums.ContainsKey(bundle.Scenario))
+            throw Wrong($"'{bundle.Scenario}', its scenario file, is missing; get a new copy");
+        return bundle;
+    }
+
+    private static bool LeadsOut(string name) => name.AsSpan().ContainsAny('\\', ':')
+        || name.Split('/').Any(part => part is "" or "." or "..");
+
+    private void Extract(ZipArchiveEntry entry, Bundle bundle, string folder)
+    {
+        byte[] bytes = BytesOf(entry);
+        if (entry.FullName is not Bundle.Name && !bundle.Sums[entry.FullName].Equals(
+            Convert.ToHexStringLower(SHA256.HashData(bytes)), StringComparison.Ordinal))
+            throw Wrong($"'{entry.FullName}' is damaged; get a new copy");
+        string path = Path.Combine(folder, entry.FullName);
+        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+        File.WriteAllBytes(path, bytes);
+    }
+
+    private static string TextOf(ZipArchiveEntry entry) => System.Text.Encoding.UTF8.GetString(BytesOf(entry));
+
+    private static byte[] BytesOf(ZipArchiveEntry entry)
+    {
+        using Stream content = entry.Open();
+        using MemoryStream bytes = new();
+        content.CopyTo(bytes);
+        return bytes.ToArray();
+    }
+
+    private void Tell(Bundle bundle, string folder)
+    {
+        bool isThis = bundle.Sources.Equals(Build.Hash, StringComparison.Ordinal);
+        string results = $"--out {Quote.Shell(Path.Combine(folder, bundle.Results))}";
+        string words = $"{Quote.Shell(Path.Combine(folder, bundle.Scenario))} {results}";
+        output.Write($"{folder}: {bundle.Scenario} with {bundle.RunsText}; all checksums match\n");
+        output.Write(isThis
+            ? $"""
+                simulated by this build, {bundle.Program}
+                  show the results:            flowsim run {words}
+                  simulate again and compare:  flowsim run {words} --fresh
+
+                """
+            : $"""
+                simulated by another build, {bundle.Program}; this is {Build.Name}
+                  show its results:            flowsim records {results} --program {Build.ShortOf(bundle.Sources)}
+                  simulate with this build:    flowsim {(bundle.HasBaseline ? "check" : "run")} {words}
+
+                """);
+    }
+}
