@@ -52,7 +52,10 @@ internal sealed class Fit
     public double Misfit { get; }
 
     /// <summary>Whether no simulated world comes anywhere near.</summary>
-    public bool IsStrange => Misfit > Strange;
+    public bool IsStrange => Misfit > Strange || IsWithdrawn;
+
+    /// <summary>Whether <see cref="Withdraw"/> was called.</summary>
+    public bool IsWithdrawn { get; private set; }
 
     /// <summary>What the data say of each assumption.</summary>
     public IReadOnlyList<Indication> Findings { get; private set; }
@@ -78,6 +81,14 @@ internal sealed class Fit
             Against = [.. finding.Against.Select((_, choice) => fitting.Min(one => one.Findings[i].Against[choice]))],
         })];
         return best;
+    }
+
+    /// <summary>Leaves all assumptions open. The effects of flags and gains add up only roughly, so verdicts that
+    /// vary them stand only if a direct simulation of the result reproduces the data.</summary>
+    public void Withdraw()
+    {
+        IsWithdrawn = true;
+        Findings = [.. Findings.Select(one => one with { Against = [.. one.Against.Select(_ => 0.0)], Range = null })];
     }
 
     /// <summary>Compares one more model with the data.</summary>

@@ -62,21 +62,16 @@ public sealed class FitCommand(IReadOnlyList<string> files, InputFile profile, i
         string path = Path.ChangeExtension(options.File, null) + "-network.yaml";
         FittedProfile fitted = new(from, path, source, known, fit);
         (double[] values, ProfileCheck? check) = (parameters.Plausible, null);
-        foreach (double[] attempt in Attempts(fit, parameters))
+        code = CheckProfile();
+        if (code == ExitCode.Ok && check is { IsReproduced: false }
+            && fit is { Parameters.Count: > 0, IsStrange: false })
         {
-            ProfileCheck here = new(null, 0, known.ViewSeconds, null) { IsDisturbed = data.Steady.IsDisturbed };
-            if (fit is not null && !here.IsDisturbed)
-            {
-                (Candidate? runs, code) = worlds.Check(fitted.Of(parameters.OfProfile(attempt)),
-                    known.HasOwnPace || witnesses.Any(witness => witness.NeedsRuns), cancel);
-                if (runs is null) return code;
-                here = fit.Check(runs, known.ViewSeconds);
-            }
-
-            if (check is null || here.IsReproduced || here.Distance < check.Distance) (values, check) = (attempt, here);
-            if (here.IsReproduced) break;
+            fit.Withdraw();
+            check = null;
+            code = CheckProfile();
         }
 
+        if (code != ExitCode.Ok) return code;
         Result = Result with { Fit = fit, Unknown = [.. parameters.Unknown.Zip(values)], Check = check };
         string text = fitted.Text(parameters.OfProfile(values), Result);
         NewFile.Replace(path, stream => stream.Write(Encoding.UTF8.GetBytes(text)));
@@ -85,6 +80,27 @@ public sealed class FitCommand(IReadOnlyList<string> files, InputFile profile, i
         output.Write($"\nHTML report: {results.Write(options.File, FitText.Page($"Fit to {source}", Result), "fit")}\n"
             + $"Fitted profile{(check!.IsReproduced ? "" : " (does not reproduce the data)")}: {path}\n");
         return ExitCode.Ok;
+
+        int CheckProfile()
+        {
+            foreach (double[] attempt in Attempts(fit, parameters))
+            {
+                ProfileCheck here = new(null, 0, known.ViewSeconds, null) { IsDisturbed = data.Steady.IsDisturbed };
+                if (fit is not null && !here.IsDisturbed)
+                {
+                    (Candidate? runs, int failure) = worlds.Check(fitted.Of(parameters.OfProfile(attempt)),
+                        known.HasOwnPace || witnesses.Any(witness => witness.NeedsRuns), cancel);
+                    if (runs is null) return failure;
+                    here = fit.Check(runs, known.ViewSeconds);
+                }
+
+                if (check is null || here.IsReproduced || here.Distance < check.Distance)
+                    (values, check) = (attempt, here);
+                if (here.IsReproduced) break;
+            }
+
+            return ExitCode.Ok;
+        }
     }
 
     /// <summary>Values of the unknown parameters for the profile: first estimates only where the data rule out the

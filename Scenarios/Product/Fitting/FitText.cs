@@ -121,7 +121,8 @@ internal static class FitText
     }
 
     private static string Caveat(Fit? fit) =>
-        fit is null or { IsStrange: true } ? " No candidate model matches, so all assumptions remain open."
+        fit is { IsWithdrawn: true } ? " No verdict was confirmed by simulation, so all assumptions remain open."
+        : fit is null or { IsStrange: true } ? " No candidate model matches, so all assumptions remain open."
         : fit.Misfit > 1 ? " Even the closest candidate model misses the data; the verdicts allow for that." : "";
 
     private static IEnumerable<(string Heading, Indication[] Findings)> Sections(Fit? fit) =>

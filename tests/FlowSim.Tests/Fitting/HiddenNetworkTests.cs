@@ -5,7 +5,7 @@ namespace FlowSim.Tests.Fitting;
 
 /// <summary>The error rate of <c>fit</c> on 40 simulated networks with hidden flags, gains or outages.</summary>
 /// <remarks>The table was fixed before any result was seen; do not adapt it to the fit. The suite runs three networks
-/// against three candidate models. With FLOWSIM_FIT_STUDY=1 it runs all 40 against the whole profile.</remarks>
+/// against three candidate models. With FLOWSIM_FIT_STUDY=k it runs all 40 against the whole profile.</remarks>
 public sealed class HiddenNetworkTests
 {
     private const string Longest = "cruise-ctl-max-view-duration";
@@ -14,7 +14,7 @@ public sealed class HiddenNetworkTests
     private const string Validation = "runtime=validation";
     private const string America = "placement=north-america";
 
-    /// <summary>Network n has seed 100 + n. Odd ones are read as CSV with views and proposers, even ones as REST.
+    /// <summary>Network n has seed 100 k + n. Odd ones are read as CSV with views and proposers, even ones as REST.
     /// </summary>
     private static readonly Network[] Networks =
     [
@@ -65,14 +65,15 @@ public sealed class HiddenNetworkTests
     [Test]
     public void Fit_is_rarely_certain_of_something_false()
     {
-        bool isWhole = Environment.GetEnvironmentVariable("FLOWSIM_FIT_STUDY") is "1";
+        bool isWhole = int.TryParse(
+            Environment.GetEnvironmentVariable("FLOWSIM_FIT_STUDY"), CultureInfo.InvariantCulture, out int series);
         using Written files = new();
         InputFile profile = InputFile.BuiltIn("Profiles", "mainnet-2024.yaml");
         (int wrong, int right, int decided) = (0, 0, 0);
         foreach (int number in isWhole ? Enumerable.Range(1, Networks.Length) : Quick)
         {
             Network network = Networks[number - 1];
-            FitResult result = FitRun.Of(files, [Headers(files, network, number)],
+            FitResult result = FitRun.Of(files, [Headers(files, network, 100 * Math.Max(1, series) + number)],
                 isWhole ? profile : FitRun.WithOnly(profile, Validation, America), seeds: isWhole ? 4 : 2);
             IReadOnlyList<Indication> findings = result.Fit?.Findings ?? [];
             bool IsTrue(Indication finding, Candidate choice) =>
@@ -99,7 +100,7 @@ public sealed class HiddenNetworkTests
         Assert.That(right, Is.Positive, "a fit that never decides is never wrong");
     }
 
-    private static string Headers(Written files, Network network, int number)
+    private static string Headers(Written files, Network network, int seed)
     {
         files.With("hidden.yaml", Invariant($$"""
             format: 2
@@ -110,11 +111,11 @@ public sealed class HiddenNetworkTests
                 nodes: { consensus: {{network.Nodes}}, collection: 0, execution: 0, verification: 0, access: 0 }
                 epoch: { views: 1120, target-view-time: {{network.ViewTime}} }
                 faults: [ {{network.Faults}} ]
-                seeds: [{{100 + number}}]
+                seeds: [{{seed}}]
                 duration: { epochs: 1 }
                 sets: [ { name: real, {{network.Parameters}} } ]
             """));
-        string headers = files.PathOf(number % 2 == 1 ? "headers.csv" : "headers.json");
+        string headers = files.PathOf(seed % 2 == 1 ? "headers.csv" : "headers.json");
         File.Delete(headers);
         (int code, _, string error) = FitRun.Command(files, "replay", files.PathOf("hidden.yaml"), "--headers", headers,
             "--scenario", network.Truth.Length == 0 ? "hidden" : $"hidden@{network.Truth}");
