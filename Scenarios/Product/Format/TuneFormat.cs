@@ -20,6 +20,9 @@ public sealed record TunedRange(Setting<Parameters> Setting, Place At, IReadOnly
     /// <summary>The duration that its values are relative to; null where they stand for themselves.</summary>
     public string? To { get; init; }
 
+    /// <summary>Whether operators can set it; a constant needs a release of flow-go.</summary>
+    internal bool IsFlag => ParameterFormat.FlagSettings.Contains(Setting);
+
     /// <summary>The value that a set has.</summary>
     public string ValueIn(ParameterSet set) => To is null
         ? Setting.TextIn(set.Parameters)
@@ -57,7 +60,7 @@ public static class TuneFormat
     private static readonly string[] Keys = [.. Settings.Select(setting => setting.Field.Key)];
 
     private static readonly Field<long> Runs = new("runs", Scalars.Whole(1, 10_000_000),
-        "How many runs the search may take in all; 'flowsim plan' says how long that is, and what fits into an hour.",
+        "The budget: the most runs that the search and its confirmation may use. 'flowsim plan' estimates the time.",
         true)
     {
         Example = "3000",
@@ -68,7 +71,7 @@ public static class TuneFormat
             new TableShape<YamlNode>("parameters with their ranges", new RangeShape(),
                 Scalars.OneOf("a flag or a constant", Keys)),
             (rows, _) => [.. rows.Select(row => Of(row.Item1, row.Item2))]),
-        "What may vary: flags and constants, each with a range such as 900ms..2s, or a list of values. A duration's "
+        "The flags and constants to search, each with a range such as 900ms..2s or a list of values. A duration's "
             + "range may be relative to another, as in cruise-ctl-max-view-duration + 50ms..500ms.", true)
     {
         Example = "{ hotstuff-min-timeout: 900ms..2s }",
@@ -77,8 +80,8 @@ public static class TuneFormat
     public static readonly Field<WrittenTune> Tune = new("tune",
         new Section<WrittenTune>("a search", [Runs, Ranges],
             at => new WrittenTune(at.At, (int)at.Get(Runs), at.Get(Ranges))),
-        "Search for the sets to propose in place of the first of 'sets', by what 'decides', under all conditions and "
-            + "limits.");
+        "Search for parameter values that beat the first of 'sets' in the metrics of 'decides', under all conditions "
+            + "and limits. Flags alone and changes that need a flow-go release are searched separately.");
 
     /// <summary>A value as a number: of a duration its nanoseconds; null if it is none.</summary>
     internal static decimal? NumberOf(string value)

@@ -27,7 +27,11 @@ public sealed record Space(IReadOnlyList<int> Levels, Point Home, Predicate<Poin
 /// <summary>What a set came to under one seed, in calm and under every condition.</summary>
 /// <param name="IsOut">Whether it broke a limit.</param>
 /// <param name="Aims">By each aim, in margins: the less, the better.</param>
-public sealed record Trial(bool IsOut, IReadOnlyList<double> Aims);
+public sealed record Trial(bool IsOut, IReadOnlyList<double> Aims)
+{
+    /// <summary>The aims under each condition in turn, of which <see cref="Aims"/> are the means.</summary>
+    internal IReadOnlyList<double> ByCondition { get; init; } = Aims;
+}
 
 /// <summary>Finds the sets that are worth a closer look.</summary>
 /// <remarks>
@@ -47,11 +51,14 @@ public sealed class Search(Space space, Func<IReadOnlyList<(Point Set, int Seed)
     /// <summary>Fewer trials are no search.</summary>
     public const int Fewest = 200;
 
+    /// <summary>Trials of the smallest generation.</summary>
+    internal const int Smallest = 90;
+
     /// <summary>Sets of a generation; the first has twice as many.</summary>
     private const int Size = 40;
 
     /// <summary>New seeds of a generation.</summary>
-    private const int Block = 10;
+    internal const int Block = 10;
 
     /// <summary>So many seeds at most that tell something rare.</summary>
     private const int MostTelling = 6;
@@ -69,14 +76,17 @@ public sealed class Search(Space space, Func<IReadOnlyList<(Point Set, int Seed)
     private int seen;
     private ulong drawn;
 
+    /// <summary>Sets that enter the first generation beside home, such as the best of an earlier search.</summary>
+    internal IReadOnlyList<Point> Start { get; init; } = [];
+
     private int Aims => known[(space.Home, 0)].Aims.Count;
 
     /// <summary>The sets that are left when the trials are used up, the best first.</summary>
     /// <param name="most">So many trials at most.</param>
     public IReadOnlyList<Point> Find(int most)
     {
-        IReadOnlyList<Point> left = [space.Home];
-        HashSet<Point> tried = [space.Home];
+        IReadOnlyList<Point> left = [space.Home, .. Start];
+        HashSet<Point> tried = [.. left];
         for (int generation = 0; SizeWithin(most - known.Count) is > Size / 4 and var size; generation++)
         {
             List<Point> next = generation == 0
@@ -103,6 +113,22 @@ public sealed class Search(Space space, Func<IReadOnlyList<(Point Set, int Seed)
     /// <summary>By how much a set differs from home by each aim, over the seeds that both met.</summary>
     public IReadOnlyList<double> Means(Point set) => Means(set,
         [.. known.Keys.Where(one => one.Set.Equals(set)).Select(one => one.Seed).Order()]);
+
+    /// <summary>Seeds on which the finalists were run, with the weight of each in a mean. Those that showed something
+    /// rare are among them, and weigh as much as their share of all seeds.</summary>
+    /// <param name="most">At most so many seeds.</param>
+    internal IReadOnlyList<(int Seed, double Weight)> Sample(int most)
+    {
+        int[] rare = [.. telling.Take(Math.Min(MostTelling, most / 3))];
+        int[] usual = [.. Enumerable.Range(Math.Max(0, seen - Block), Block).Except(telling).Take(most - rare.Length)];
+        if (usual.Length < 2) (rare, usual) = ([], [.. telling.Take(most)]);
+        double share = rare.Length == 0 ? 0 : (double)telling.Count / seen;
+        return
+        [
+            .. rare.Select(seed => (seed, share / rare.Length)),
+            .. usual.Select(seed => (seed, (1 - share) / usual.Length)),
+        ];
+    }
 
     /// <summary>How many new sets a generation may have, so that all of its stages fit in.</summary>
     private int SizeWithin(int trials)

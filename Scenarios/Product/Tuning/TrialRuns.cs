@@ -12,32 +12,56 @@ namespace FlowSim.Scenarios.Tuning;
 
 /// <summary>Makes the trials of a search as ordinary runs, in calm and under every condition.</summary>
 /// <remarks>Runs on record are not made again, so that an interrupted search goes on where it was.</remarks>
-/// <param name="tuned">The scenario.</param>
-/// <param name="options">Where runs are kept, and how many are made at a time.</param>
-/// <param name="firstSeed">The seed that the search counts as 0.</param>
-/// <param name="progress">Hears of every run.</param>
-/// <param name="cancel">Stops soon; finished runs stay.</param>
-public sealed class TrialRuns(
-    TunedScenario tuned, RunOptions options, ulong firstSeed, Progress progress, CancellationToken cancel)
+public sealed class TrialRuns
 {
     /// <summary>What a run counts, in margins, whose chain did not go on.</summary>
     private const double Broken = 1_000;
 
-    private readonly MetricDefinition[] aims =
-        [.. tuned.Scenario.Criteria.Deciding.Decides.Select(MetricCatalogue.Named)];
+    private readonly TunedScenario tuned;
+    private readonly RunSource source;
+    private readonly bool isWatched;
+    private readonly ulong firstSeed;
+    private readonly MetricDefinition[] aims;
+    private readonly Dictionary<(Point Set, int Seed), Trial> known = [];
+    private readonly Dictionary<string, (string Digest, Measurement Measurement)?> made = new(StringComparer.Ordinal);
 
-    private readonly RecordStore store = RecordStore.In(options.Out, _ => { });
+    /// <param name="tuned">The scenario.</param>
+    /// <param name="options">Where runs are kept, and how many are made at a time.</param>
+    /// <param name="firstSeed">The seed that the search counts as 0.</param>
+    /// <param name="progress">Hears of every run.</param>
+    /// <param name="cancel">Stops soon; finished runs stay.</param>
+    public TrialRuns(
+        TunedScenario tuned, RunOptions options, ulong firstSeed, Progress progress, CancellationToken cancel)
+        : this(tuned, CachedRuns.In(options, progress, cancel), options.IsWatched) => this.firstSeed = firstSeed;
+
+    /// <summary>Trials on the seeds after the scenario's own, which stay fresh for the confirmation.</summary>
+    internal TrialRuns(TunedScenario tuned, RunSource source, bool isWatched)
+    {
+        this.tuned = tuned;
+        this.source = source;
+        this.isWatched = isWatched;
+        firstSeed = tuned.Scenario.Seeds.Max() + 1;
+        aims = [.. tuned.Scenario.Criteria.Deciding.Decides.Select(MetricCatalogue.Named)];
+    }
+
+    /// <summary>The distinct runs so far, in trials. It does not depend on what was cached.</summary>
+    internal int Spent => (made.Count + tuned.Scenario.Conditions.Count) / (1 + tuned.Scenario.Conditions.Count);
 
     /// <summary>Makes each set under its seed.</summary>
     /// <exception cref="OperationCanceledException">Cancelled.</exception>
     /// <exception cref="WorkFailedException">FlowSim made a mistake, or lost a worker.</exception>
-    public IReadOnlyList<Trial> Make(IReadOnlyList<(Point Set, int Seed)> asked) => Make(asked, TrialOf);
+    public IReadOnlyList<Trial> Make(IReadOnlyList<(Point Set, int Seed)> asked)
+    {
+        (Point, int)[] missing = [.. asked.Where(one => !known.ContainsKey(one)).Distinct()];
+        foreach (((Point, int) one, Trial trial) in missing.Zip(Make(missing, TrialOf))) known.Add(one, trial);
+        return [.. asked.Select(one => known[one])];
+    }
 
     /// <summary>Whether runs under one seed come out the same, event by event, with others in a set's place.</summary>
     public IReadOnlyList<bool> AreSame(Point set, IReadOnlyList<Point> others)
     {
         string[] digests = [.. Make([(set, 0), .. others.Select(other => (other, 0))],
-            (worlds, _) => string.Join(' ', worlds.Select(run => store.Find(run)?.Digest)))];
+            (worlds, _) => string.Join(' ', worlds.Select(run => made[run.Id]?.Digest)))];
         return [.. digests.Skip(1).Select(one => string.Equals(one, digests[0], StringComparison.Ordinal))];
     }
 
@@ -51,19 +75,17 @@ public sealed class TrialRuns(
         int own = tuned.Scenario.Sets.Count;
         HashSet<(string, ulong)> wanted =
             [.. asked.Select(one => (NameOf(Array.IndexOf(sets, one.Set)), SeedOf(one.Seed)))];
-        ILookup<(string Set, ulong Seed), PlannedRun> plan = Plan.Of(file, options.IsWatched)
+        ILookup<(string Set, ulong Seed), PlannedRun> plan = Plan.Of(file, isWatched)
             .ToLookup(run => (run.Set.Name, run.Spec.Seed));
         // What a set is held against stands beside it; these runs are mostly on record.
         string[] others = [.. tuned.Scenario.Limits.Select(limit => limit.Than?.Text).OfType<string>()
             .Append(tuned.Scenario.Sets[0].Name).Distinct(StringComparer.Ordinal)];
-        PlannedRun[] runs = [.. wanted.Concat(others.SelectMany(set => seeds.Select(seed => (set, seed))))
-            .Distinct().SelectMany(one => plan[one])];
-        Simulate(file, runs);
-        Dictionary<PlannedRun, Measurement?> made = runs.ToDictionary(run => run,
-            run => store.Find(run)?.Compact().Measurement);
+        Simulate(file, [.. wanted.Concat(others.SelectMany(set => seeds.Select(seed => (set, seed))))
+            .SelectMany(one => plan[one]).Where(run => !made.ContainsKey(run.Id))
+            .DistinctBy(run => run.Id, StringComparer.Ordinal)]);
         return [.. asked.Select(one => read(
             [.. plan[(NameOf(Array.IndexOf(sets, one.Set)), SeedOf(one.Seed))]],
-            (set, world) => made[plan[(set, SeedOf(one.Seed))].First(run => run.Scenario == world)]))];
+            (set, world) => made[plan[(set, SeedOf(one.Seed))].First(run => run.Scenario == world).Id]?.Measurement))];
 
         string NameOf(int set) => file.Scenarios[0].Sets[own + set].Name;
     }
@@ -72,32 +94,30 @@ public sealed class TrialRuns(
 
     private void Simulate(ScenarioFile file, PlannedRun[] runs)
     {
-        Execution execution = new(store, file, options.Workers, options.IsFresh, options.IsWatched);
-        Failure? failure = null;
-        execution.Run(runs, done =>
-        {
-            if (done.Failure is { IsResult: false } failed) failure ??= failed;
-            progress.Finished(done);
-        }, progress.Within, cancel);
-        if (failure is not null) throw new WorkFailedException(failure);
+        if (runs.Length == 0) return;
+        Func<PlannedRun, RunRecord?> find = source(file, runs);
+        foreach (PlannedRun run in runs)
+            made.Add(run.Id, find(run) is { } record ? (record.Digest, record.Compact().Measurement) : null);
     }
 
     /// <summary>A set under a seed: by each aim its mean over calm and all conditions.</summary>
     private Trial TrialOf(PlannedRun[] worlds, Func<string, Scenario, Measurement?> made)
     {
         bool isOut = false;
-        double[] sums = new double[aims.Length];
+        List<double> all = [];
         foreach (PlannedRun run in worlds)
         {
             Measurement? measured = made(run.Set.Name, run.Scenario);
             Measurement? home = made(run.Scenario.Sets[0].Name, run.Scenario);
             bool isBroken = measured is null or { Halted: not null } or { ForkedSince: not null };
             isOut |= isBroken || run.Scenario.Limits.Any(limit => IsBroken(limit, run, measured!, made));
-            for (int aim = 0; aim < aims.Length; aim++)
-                sums[aim] += isBroken ? Broken : InMargins(aims[aim], measured!, home);
+            all.AddRange(aims.Select(aim => isBroken ? Broken : InMargins(aim, measured!, home)));
         }
 
-        return new Trial(isOut, [.. sums.Select(sum => sum / worlds.Length)]);
+        return new Trial(isOut, [.. aims.Select((_, aim) => all.Chunk(aims.Length).Average(world => world[aim]))])
+        {
+            ByCondition = all,
+        };
     }
 
     private double InMargins(MetricDefinition aim, Measurement run, Measurement? home)

@@ -70,28 +70,21 @@ public sealed class TuneCommand(RunOptions options, TextWriter output, TextWrite
         return code;
     }
 
-    private (string Name, Point Set)[] Find(TunedScenario tuned, TuneBudget budget, CancellationToken cancel)
+    private IReadOnlyList<(string Name, Point Set)> Find(
+        TunedScenario tuned, TuneBudget budget, CancellationToken cancel)
     {
         Scenario scenario = tuned.Scenario;
         using Progress progress =
             new(budget.Trials * budget.Worlds, output, columns is not null, options.Workers, Progressed);
-        TrialRuns runs = new(tuned, options, scenario.Seeds.Max() + 1, progress, cancel);
-        Search search = null!;
-        search = new Search(tuned.Space, runs.Make, left => Tell(left[0]));
-        Point[] found =
-            [.. search.Find(budget.Trials).Where(set => !set.Equals(tuned.Space.Home)).Take(TuneBudget.Found)];
-        if (found.Length == 0 && tuned.Refusal is { } refusal)
-            throw scenario.Tune!.At.Error($"no node starts with a set of these ranges: {refusal.Message}");
-        return [.. tuned.NamesOf("tuned").Zip(found.Select(set => NeededOf(tuned, runs, set)).Distinct()
-            .Where(set => !set.Equals(tuned.Space.Home)))];
+        TrialRuns runs = new(tuned, CachedRuns.In(options, progress, cancel), options.IsWatched);
+        return new Proposer(tuned, runs) { Leading = Tell }.Find();
 
-        void Tell(Point best)
+        void Tell(Point best, IReadOnlyList<double> margins)
         {
             IReadOnlyList<string> changes = tuned.Changes(best);
-            progress.Note("so far: "
-                + (changes.Count == 0 ? $"{scenario.Sets[0].Name} is ahead" : string.Join(", ",
-                    scenario.Criteria.Deciding.Decides.Select(MetricCatalogue.Named).Zip(search.Means(best), Amount))
-                    + $" with {string.Join(", ", changes)}"));
+            progress.Note("best so far (unconfirmed): "
+                + (changes.Count == 0 ? scenario.Sets[0].Name : $"{string.Join(", ", changes)}: " + string.Join(", ",
+                    scenario.Criteria.Deciding.Decides.Select(MetricCatalogue.Named).Zip(margins, Amount))));
         }
 
         string Amount(MetricDefinition aim, double margins)
@@ -103,16 +96,6 @@ public sealed class TuneCommand(RunOptions options, TextWriter output, TextWrite
                 ? FormattableString.Invariant($"{aim.Name} {sign}{100 * by:0.#} %")
                 : $"{aim.Name} {sign}{by.ToString($"F{aim.Decimals}", CultureInfo.InvariantCulture)} {aim.Unit}";
         }
-    }
-
-    /// <summary>A set without the changes that had no influence: its runs come out the same without them.</summary>
-    private static Point NeededOf(TunedScenario tuned, TrialRuns runs, Point set)
-    {
-        Point[] without = [.. tuned.WithoutEach(set)];
-        int[] idle = [.. without.Zip(runs.AreSame(set, without)).Where(one => one.Second)
-            .Select(one => Enumerable.Range(0, set.Levels.Count).First(at => one.First.Levels[at] != set.Levels[at]))];
-        Point needed = tuned.Without(set, idle);
-        return idle.Length < 2 || runs.AreSame(set, [needed])[0] ? needed : set;
     }
 
     private IReadOnlyList<string> Report(Batch batch, OnRecord on, ResultsFolder folder, Closer closer)

@@ -36,6 +36,7 @@ public sealed class TunedScenario
             new Point([.. parameters.Select(one => one.Values.ToList().IndexOf(
                 one.Range.ValueIn(scenario.Sets[0])))]),
             IsAllowed);
+        Flags = [.. Enumerable.Range(0, parameters.Count).Where(at => parameters[at].Range.IsFlag)];
     }
 
     /// <summary>The scenario.</summary>
@@ -44,15 +45,18 @@ public sealed class TunedScenario
     /// <summary>Where to search.</summary>
     public Space Space { get; }
 
+    /// <summary>The parameters that are flags; the others are constants, which only a release changes.</summary>
+    internal IReadOnlyList<int> Flags { get; }
+
     /// <summary>Why nodes refuse the set that was tried last of those they refuse; null for none.</summary>
     public ScenarioException? Refusal => refusal;
 
-    /// <summary>What a set changes, for instance <c>KI 0.06 (0.6)</c>: each parameter with the value at home.</summary>
+    /// <summary>What a set changes, for instance <c>KI 0.06 (now 0.6)</c>.</summary>
     public IReadOnlyList<string> Changes(Point set) =>
     [
         .. from at in Enumerable.Range(0, parameters.Count)
            where set.Levels[at] != Space.Home.Levels[at]
-           select $"{NameOf(at)} {ValueOf(set, at)} ({ValueOf(Space.Home, at)})",
+           select $"{NameOf(at)} {ValueOf(set, at)} (now {ValueOf(Space.Home, at)})",
     ];
 
     /// <summary>Values of a set at an end of their range, beyond which there may be better ones.</summary>
@@ -64,14 +68,14 @@ public sealed class TunedScenario
            select $"{NameOf(at)} {ValueOf(set, at)}",
     ];
 
-    /// <summary>Sets that are one step off in one parameter.</summary>
+    /// <summary>Sets that are one step off in one parameter; in one flag if the set changes no constant.</summary>
     public IEnumerable<(string Change, Point Set)> Beside(Point set) =>
-        from at in Enumerable.Range(0, parameters.Count)
+        from at in NeedsRelease(set) ? Enumerable.Range(0, parameters.Count) : Flags
         from step in (int[])[-1, 1]
         let level = set.Levels[at] + step
         where level >= 0 && level < Space.Levels[at]
         let other = new Point([.. set.Levels.Select((one, i) => i == at ? level : one)])
-        where IsAllowed(other)
+        where IsAllowed(other, [at])
         select ($"{NameOf(at)} {ValueOf(other, at)}", other);
 
     /// <summary>The scenario with other sets after its own, under other seeds.</summary>
@@ -105,6 +109,10 @@ public sealed class TunedScenario
     public Point Without(Point set, IReadOnlyCollection<int> changes) =>
         new([.. set.Levels.Select((level, at) => changes.Contains(at) ? Space.Home.Levels[at] : level)]);
 
+    /// <summary>Whether a set changes a constant.</summary>
+    internal bool NeedsRelease(Point set) =>
+        Enumerable.Range(0, parameters.Count).Except(Flags).Any(at => set.Levels[at] != Space.Home.Levels[at]);
+
     private string NameOf(int parameter) => parameters[parameter].Range.Setting.Field.Key;
 
     private string ValueOf(Point set, int parameter) => parameters[parameter].Values[set.Levels[parameter]];
@@ -132,7 +140,7 @@ public sealed class TunedScenario
         {
             YamlScalar value = Yaml.Word(ValueOf(set, at));
             Setting<Parameters> setting = parameters[at].Range.Setting;
-            made = ParameterFormat.FlagSettings.Contains(setting) ? made.With(setting.Field.Key, value)
+            made = parameters[at].Range.IsFlag ? made.With(setting.Field.Key, value)
                 : made.With("constants", ((YamlMapping?)made.Find("constants") ?? Yaml.Mapping())
                     .With(setting.Field.Key, value));
         }
@@ -141,10 +149,15 @@ public sealed class TunedScenario
     }
 
     /// <remarks>What home has may lie outside a range; no other set does.</remarks>
-    private bool IsAllowed(Point set)
+    private bool IsAllowed(Point set) => IsAllowed(set, Enumerable.Range(0, parameters.Count));
+
+    /// <summary>Whether the parameters that vary are within their ranges, and a node starts with the set.</summary>
+    internal bool IsAllowed(Point set, IEnumerable<int> varied) =>
+        (set.Equals(Space.Home) || varied.All(at => parameters[at].Range.Holds(ValueOf(set, at)))) && Starts(set);
+
+    /// <summary>Whether a node starts with a set.</summary>
+    internal bool Starts(Point set)
     {
-        if (!set.Equals(Space.Home) && Enumerable.Range(0, parameters.Count).Any(at =>
-            !parameters[at].Range.Holds(ValueOf(set, at)))) return false;
         try
         {
             With([set], [1]);

@@ -83,8 +83,8 @@ public sealed class TuneCommandTests
         using Tiny tiny = new(Text);
         using StringWriter output = new();
         Assert.That(CommandLine.Run(["plan", tiny.Scenario], output, TextWriter.Null), Is.EqualTo(ExitCode.Ok));
-        Assert.That(output.ToString(), Does.Match(@"\nsearch of tiny: 400 runs at most: [0-9,]+ to search, "
-            + ".* other times have room for: 5 min 'runs: [0-9]+', 20 min 'runs: [0-9]+', 60 min 'runs: [0-9]+'\n$"));
+        Assert.That(output.ToString(), Does.Match(@"\nsearch of tiny: up to 400 runs: [0-9,]+ to search, "
+            + ".* other budgets: 5 min 'runs: [0-9]+', 20 min 'runs: [0-9]+', 60 min 'runs: [0-9]+'\n$"));
     }
 
     [TestCase("900ms..3s", "900ms", "one value leaves nothing to search; write a range such as 900ms..2s")]
@@ -95,8 +95,8 @@ public sealed class TuneCommandTests
     [TestCase("900ms..3s", "900..3000", "'900' has no unit; write 900ms or 900s")]
     [TestCase("hotstuff-min-timeout:", "timeout:", "'timeout' is not a flag or a constant; ")]
     [TestCase("runs: 400", "runs: 100",
-        "100 runs are too few: with 8 seeds, in calm and under 0 conditions, it takes 'runs: ")]
-    [TestCase("[local-timeouts]", "[mean-view-time]", "more of mean-view-time is neither good nor bad")]
+        "100 runs are too few for a search with 8 seeds and 0 conditions; write 'runs: ")]
+    [TestCase("[local-timeouts]", "[mean-view-time]", "mean-view-time has no preferred direction")]
     public void A_mistake_is_one_line_with_its_place(string from, string to, string message)
     {
         using Tiny tiny = new(Text.Replace(from, to, StringComparison.Ordinal));

@@ -1,0 +1,75 @@
+namespace FlowSim.Scenarios.Tuning;
+
+/// <summary>Reverts the changes of a candidate whose effect is within the margin, and merges equivalent candidates.
+/// </summary>
+/// <remarks>This only selects what is proposed. Every reported value comes from fresh seeds.</remarks>
+/// <param name="home">Today's set.</param>
+/// <param name="order">The parameters in the order in which they are reverted: those that need a release first.</param>
+/// <param name="starts">Whether a node starts with a set.</param>
+/// <param name="make">Makes trials; one that was made before costs nothing.</param>
+/// <param name="sample">The seeds to compare on, with weights that add up to 1.</param>
+internal sealed class Pruner(Point home, IReadOnlyList<int> order, Predicate<Point> starts,
+    Func<IReadOnlyList<(Point Set, int Seed)>, IReadOnlyList<Trial>> make,
+    IReadOnlyList<(int Seed, double Weight)> sample)
+{
+    /// <summary>A mean loss of this many margins is never put down to noise: it may be rare harm.</summary>
+    private const double LargeLoss = 3;
+
+    /// <summary>How many parameters a set changes.</summary>
+    public int Changes(Point set) => order.Count(at => set.Levels[at] != home.Levels[at]);
+
+    /// <summary>The set without the changes that it does not need; today's set if it needs none.</summary>
+    /// <remarks>Each step is compared with the original set, so small losses cannot add up.</remarks>
+    /// <param name="set">The candidate.</param>
+    /// <param name="canAfford">Whether the budget allows one more set to be tried.</param>
+    public Point Pruned(Point set, Func<bool> canAfford)
+    {
+        if (!Gains(set, home, allowsForNoise: false)) return home;
+        Point kept = set;
+        for (Point? before = null; !kept.Equals(before);)
+        {
+            before = kept;
+            foreach (int at in order)
+            {
+                Point without = new([.. kept.Levels.Select((level, i) => i == at ? home.Levels[at] : level)]);
+                if (!without.Equals(kept) && !without.Equals(home) && starts(without) && canAfford()
+                    && !Gains(set, without, allowsForNoise: true)) kept = without;
+            }
+        }
+
+        return kept;
+    }
+
+    /// <summary>The candidates that gain something over every simpler one that is kept.</summary>
+    /// <param name="simplestFirst">Pruned candidates.</param>
+    public IReadOnlyList<Point> Merged(IEnumerable<Point> simplestFirst)
+    {
+        List<Point> kept = [];
+        foreach (Point set in simplestFirst)
+        {
+            if (!set.Equals(home) && kept.TrueForAll(other => Gains(set, other, allowsForNoise: false))) kept.Add(set);
+        }
+
+        return kept;
+    }
+
+    /// <summary>Whether a set meets the limits more often than another, or is better by more than the margin in some
+    /// metric under some condition.</summary>
+    private bool Gains(Point set, Point other, bool allowsForNoise)
+    {
+        (IReadOnlyList<Trial> own, IReadOnlyList<Trial> others) = (TrialsOf(set), TrialsOf(other));
+        (int ownOut, int otherOut) = (own.Count(trial => trial.IsOut), others.Count(trial => trial.IsOut));
+        if (otherOut > 2 * ownOut || (2 * otherOut > sample.Count && 2 * ownOut <= sample.Count)) return true;
+        return Enumerable.Range(0, own[0].ByCondition.Count).Any(aim =>
+        {
+            (double Gain, double Weight)[] pairs = [.. sample.Select((seed, i) =>
+                (others[i].ByCondition[aim] - own[i].ByCondition[aim], seed.Weight))];
+            double mean = pairs.Sum(pair => pair.Weight * pair.Gain);
+            double error = Math.Sqrt(pairs.Select(pair => pair.Weight * (pair.Gain - mean)).Sum(off => off * off)
+                * pairs.Length / (pairs.Length - 1));
+            return mean > (allowsForNoise ? Math.Clamp(2 * error, 1, LargeLoss) : 1);
+        });
+    }
+
+    private IReadOnlyList<Trial> TrialsOf(Point set) => make([.. sample.Select(one => (set, one.Seed))]);
+}
