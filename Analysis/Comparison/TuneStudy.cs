@@ -1,8 +1,11 @@
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Comparison;
 
 /// <summary>Sets that a search found beside the one that they may replace, by everything that decides.</summary>
+/// <remarks>A released view of <see cref="TuneResult"/>, which commands use instead.</remarks>
 /// <param name="Worlds">The sets in calm, and under each condition.</param>
 /// <param name="Sets">The sets; the first is the one that may be replaced.</param>
 public sealed record TuneStudy(IReadOnlyList<JudgedThere> Worlds, IReadOnlyList<FoundSet> Sets)
@@ -10,86 +13,54 @@ public sealed record TuneStudy(IReadOnlyList<JudgedThere> Worlds, IReadOnlyList<
     /// <summary>The set that is there already.</summary>
     public FoundSet Home => Sets[0];
 
-    /// <summary>The set to take: better somewhere than the one that is there, nowhere worse, and beaten by none. Of
-    /// several one that keeps to the limits in every run, and then the one that is better in the most. Home itself if
-    /// there is none.</summary>
-    public FoundSet ToTake => Sets.Skip(1)
-        .Where(set => set.IsOpen && !IsRisky(set) && (Home.IsOut || set is { Better.Count: > 0, Worse.Count: 0 }))
-        .OrderBy(set => set.Rare.Count == 0 ? 0 : 1)
-        .ThenByDescending(set => set.Better.Count - set.Worse.Count).ThenBy(set => set.Behind).FirstOrDefault()
-        ?? Home;
+    /// <summary>The recommended set; today's if no change is recommended.</summary>
+    public FoundSet ToTake => Advised(TuneAdvice.Change) ?? Home;
 
-    /// <summary>Holds the sets against each other.</summary>
-    /// <param name="judged">The sets in calm, with those under conditions.</param>
+    /// <summary>The set that is ahead of today's without a significant verdict; null if there is none.</summary>
+    public FoundSet? Candidate => Advised(TuneAdvice.Inconclusive);
+
+    /// <summary>Compares the sets.</summary>
+    /// <param name="judged">The sets in the base case, with those under conditions.</param>
     public static TuneStudy Of(JudgedStudy judged)
     {
-        JudgedThere[] worlds = [new(JudgedThere.Calm, judged), .. judged.Conditions];
-        IReadOnlyList<string> names = judged.Study.Sets;
-        bool[] isOut = [.. names.Select((name, set) =>
-            worlds.Any(world => world.Judged.Broken[set].All > world.Judged.Broken[0].All)
-            || judged.Shortlist?.Sets.Any(one => one.IsOut && one.Set.Equals(name, StringComparison.Ordinal)) is true)];
-        int[] kept = [.. Enumerable.Range(0, names.Count).Where(set => !isOut[set])];
-        IReadOnlyList<RareBreach>[] rare = [.. names.Select(name => judged.Shortlist?.Sets
-            .FirstOrDefault(one => one.Set.Equals(name, StringComparison.Ordinal))?.Rare ?? [])];
-        return new TuneStudy(worlds,
-        [
-            .. names.Select((name, set) => new FoundSet(name, isOut[set],
-                kept.Where(other => Beats(worlds, other, set) && (rare[other].Count == 0 || rare[set].Count > 0))
-                    .Select(other => names[other]).FirstOrDefault(),
-                Better(worlds, set, 0), Worse(worlds, set, 0), Behind(worlds, set))
+        judged = judged.WithDefaultMetric();
+        JudgedThere[] worlds = [.. judged.Worlds];
+        var decision = Decision.Of(judged);
+        return new TuneStudy(worlds, [.. judged.Study.Sets.Select(Found)]);
+
+        FoundSet Found(string name, int set)
+        {
+            Contrast[] aims = [.. Contrast.Between(worlds, name, judged.Study.Sets[0],
+                there => there.Metrics.Take(there.Decisive))];
+            AimThere[] Where(Func<Contrast, bool> holds) => [.. aims.Where(holds).Select(aim =>
+                new AimThere(MetricCatalogue.Named(aim.Metric), aim.Condition) { IsShown = aim.IsSignificant })];
+            SetPlace place = decision.PlaceOf(name).Place;
+            return new FoundSet(name, place is SetPlace.BreaksLimit or SetPlace.Halts,
+                place is SetPlace.Beaten ? decision.Ranking.First(other => decision.Beats(other.Set, name)).Set : null,
+                Where(aim => aim.IsGain), Where(aim => aim.IsCost || aim.IsSuspect), Behind(worlds, name))
             {
-                Ahead = [.. Aims(worlds).Where(aim => Ranking.Lead(aim.Of, set, 0) == 0 && IsAhead(aim.Of, set, 0))
-                    .Select(aim => aim.There with { IsShown = false })],
-                Rare = rare[set],
-            }),
-        ]);
+                Ahead = Where(aim => !aim.IsGain && TuneEvaluation.MayGain(aim)),
+                Rare = judged.Shortlist?.Sets[set].Rare ?? [],
+            };
+        }
     }
 
-    /// <summary>The set that is ahead of home so far, though nothing is shown; null if there is none.</summary>
-    public FoundSet? Candidate => Sets.Skip(1)
-        .Where(set => set is { IsOpen: true, Better.Count: 0, Worse.Count: 0, Ahead.Count: > 0 } && !IsRisky(set))
-        .OrderBy(set => set.Behind).FirstOrDefault();
+    private FoundSet? Advised(TuneAdvice advice) =>
+        TuneEvaluation.OfNames(Worlds[0].Judged).Tune!.Overall is var choice && choice.Advice == advice
+            ? Sets.FirstOrDefault(set => set.Set.Equals(choice.Set, StringComparison.Ordinal))
+            : null;
 
-    /// <summary>Whether a set breaks a limit in some runs, which home never does.</summary>
-    private bool IsRisky(FoundSet set) => set.Rare.Count > 0 && Home.Rare.Count == 0;
-
-    /// <summary>Whether a set's figure is better than another's by more than what counts as equal.</summary>
-    private static bool IsAhead(JudgedMetric metric, int set, int other) =>
-        Figure(metric, other) - Figure(metric, set) > (metric.Margin ?? 0);
-
-    /// <summary>Whether a set is shown to be better than another somewhere, and nowhere worse.</summary>
-    private static bool Beats(JudgedThere[] worlds, int set, int other) =>
-        set != other && Better(worlds, set, other).Count > 0 && Worse(worlds, set, other).Count == 0;
-
-    /// <summary>Where, and by what, a set is shown to be better than another.</summary>
-    private static List<AimThere> Better(JudgedThere[] worlds, int set, int other) =>
-        [.. Aims(worlds).Where(aim => Ranking.Lead(aim.Of, set, other) > 0).Select(aim => aim.There)];
-
-    /// <summary>The same where it is worse: shown to be, or so far by more than what counts as equal.</summary>
-    private static List<AimThere> Worse(JudgedThere[] worlds, int set, int other) =>
-    [
-        .. from aim in Aims(worlds)
-           let isShown = Ranking.Lead(aim.Of, set, other) < 0
-           where isShown || (Ranking.Lead(aim.Of, set, other) == 0 && IsAhead(aim.Of, other, set))
-           select aim.There with { IsShown = isShown },
-    ];
-
-    private static IEnumerable<(AimThere There, JudgedMetric Of)> Aims(JudgedThere[] worlds) =>
-        from world in worlds
-        from metric in world.Judged.Metrics.Take(world.Judged.Decisive)
-        where metric.Criterion.IsHigherGood is not null
-        select (new AimThere(metric.Metric, world.Condition), metric);
-
-    /// <summary>A set's figure, the less the better; null if it was not measured.</summary>
-    private static double? Figure(JudgedMetric metric, int set) =>
-        (set == 0 ? metric.Baseline : metric.Others[set - 1].Figure).Estimate is { } estimate
+    /// <summary>A set's value, the less the better; null if it was not measured.</summary>
+    private static double? Figure(JudgedStudy judged, JudgedMetric metric, string set) =>
+        judged.FigureOf(metric, set)?.Estimate is { } estimate
             ? (metric.Criterion.IsHigherGood is true ? -1 : 1) * metric.Criterion.Compared(estimate.Value).Value
             : null;
 
-    /// <summary>By how many margins it is behind the best so far, in all that decides together.</summary>
-    private static double Behind(JudgedThere[] worlds, int set) => Aims(worlds).Where(aim => aim.Of.Margin > 0)
-        .Sum(aim => (Figure(aim.Of, set) - Enumerable.Range(0, 1 + aim.Of.Others.Count)
-            .Min(other => Figure(aim.Of, other))) / aim.Of.Margin ?? 0);
+    /// <summary>By how many margins a set is behind the best, summed over primary metrics and conditions.</summary>
+    private static double Behind(JudgedThere[] worlds, string set) => worlds.Select(world => world.Judged).Sum(there =>
+        there.Metrics.Take(there.Decisive).Where(metric => metric is { Margin: > 0, Criterion.IsHigherGood: not null })
+            .Sum(metric => (Figure(there, metric, set) - there.Study.Sets.Min(other => Figure(there, metric, other)))
+                / metric.Margin ?? 0));
 }
 
 /// <summary>A set that a search found, or the one that it may replace.</summary>

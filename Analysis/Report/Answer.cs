@@ -1,7 +1,5 @@
 using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
-using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
@@ -29,31 +27,6 @@ public sealed record Answer(IReadOnlyList<string> Sentences, string? Against)
             Set = result.Decision?.Leader,
         };
     }
-
-    /// <summary>One figure in place of another, for instance <c>mean view time 0.801 in place of 1.250 s (-0.449
-    /// [-0.450, -0.448], n=10)</c>.</summary>
-    internal static string Change(JudgedMetric metric, Judged other)
-    {
-        MetricDefinition of = metric.Metric;
-        // Medians of two sets may go one way, and most pairs of runs the other.
-        string pairs = other.Difference?.Value * (other.Figure.Estimate?.Value - metric.Baseline.Estimate?.Value) < 0
-            ? "run by run "
-            : "";
-        return $"{of.Called} {Exchange(of, other.Figure, metric.Baseline)}"
-            + (other.Difference is not { } difference ? "" : $" ({(of.CountsCases ? "mean " : pairs)}"
-                + of.Reported(difference).ToBareText(of.Decimals, isDifference: true)
-                + FormattableString.Invariant(
-                    $"{Estimate.MeanText(other.MeanBeside, of.Decimals, isDifference: true)}, n={difference.N})"));
-    }
-
-    /// <summary>One figure in place of another, without the metric's name and the difference.</summary>
-    internal static string Exchange(MetricDefinition metric, SetFigure figure, SetFigure other) =>
-        $"{Value(figure, metric)} in place of {Value(other, metric)}"
-            + (metric.Unit is "share" ? "" : $" {metric.Unit}");
-
-    private static string Value(SetFigure figure, MetricDefinition metric) => figure.Estimate is not { } estimate
-        ? "unknown"
-        : estimate.ToValueText(metric.Decimals) + Estimate.MeanText(figure.MeanBeside, metric.Decimals);
 }
 
 /// <summary>The decision between three or more sets by one metric alone.</summary>

@@ -48,6 +48,9 @@ public static class ResultText
         Statement own = result switch
         {
             { Map: { } map } => MapText.Of(map),
+            { Tune: { } tune } => new TuneText(result, tune).Of(isShort),
+            { Sensitivity: { } sensitivity } => SensitivityStatement.Of(result, sensitivity, isShort),
+            { Robustness: { } robustness } => RobustnessStatement.Of(result, robustness, isShort),
             { Estimates.Count: 0 } => new Statement("") { Tables = ScoreTables(result.Scoreboard) },
             { Sets.Count: 1 } => SingleSetText.Of(result),
             _ => DecisionText.Of(result, isShort),

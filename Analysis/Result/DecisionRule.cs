@@ -16,12 +16,15 @@ internal sealed class DecisionRule
 
     private readonly HashSet<(string Set, string Other)> beats = [];
 
-    public DecisionRule(IReadOnlyList<JudgedThere> worlds, Shortlist? limits)
+    /// <param name="worlds">The sets in each condition or model variant.</param>
+    /// <param name="limits">How they relate to the limits; null without limits.</param>
+    /// <param name="competes">Which sets take part; null for all. The verdicts on their pairs stay the same.</param>
+    public DecisionRule(IReadOnlyList<JudgedThere> worlds, Shortlist? limits, Func<string, bool>? competes = null)
     {
         this.worlds = worlds;
         this.limits = limits;
         baseline = worlds[0].Judged.Study.Sets[0];
-        sets = [.. worlds[0].Judged.Study.Sets.OrderBy(Behind)];
+        sets = [.. worlds[0].Judged.Study.Sets.Where(competes ?? (_ => true)).OrderBy(Behind)];
         foreach (string set in sets)
         {
             foreach (string other in sets)

@@ -143,6 +143,15 @@ public sealed record ScenarioResult
 
     public MapResult? Map { get; init; }
 
+    /// <summary>What a search found; null for other kinds.</summary>
+    public TuneResult? Tune { get; init; }
+
+    /// <summary>The effect of each model assumption; null for other kinds.</summary>
+    public SensitivityResult? Sensitivity { get; init; }
+
+    /// <summary>The sets in every combination of condition and model variant; null for other kinds.</summary>
+    public RobustnessResult? Robustness { get; init; }
+
     /// <summary>A grid's criteria by strategy.</summary>
     public IReadOnlyList<ScoreResult> Scoreboard { get; init; } = [];
 

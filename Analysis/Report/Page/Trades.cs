@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report.Page;
@@ -14,24 +15,37 @@ public sealed record Trades(IReadOnlyList<string> Metrics, IReadOnlyList<double?
     /// <summary>The sets that a search found; null if only one metric decides, which trades nothing.</summary>
     /// <param name="study">The sets.</param>
     /// <param name="told">What a set is.</param>
-    public static Trades? Of(TuneStudy study, Func<string, string> told)
+    public static Trades? Of(TuneStudy study, Func<string, string> told) =>
+        Of(study.Worlds[0].Judged, TuneEvaluation.OfNames(study.Worlds[0].Judged).Tune!, told);
+
+    /// <summary>The same, with the parameter values of each set.</summary>
+    /// <param name="judged">The sets.</param>
+    /// <param name="tune">What the search found.</param>
+    public static Trades? Of(JudgedStudy judged, TuneResult tune) => Of(judged, tune, set =>
+        set.Equals(tune.Today, StringComparison.Ordinal) ? "today's values" : TuneText.Changes(tune.Find(set)));
+
+    private static Trades? Of(JudgedStudy judged, TuneResult tune, Func<string, string> told)
     {
-        JudgedMetric[] metrics = [.. study.Worlds[0].Judged.Metrics.Take(study.Worlds[0].Judged.Decisive)];
+        JudgedMetric[] metrics = [.. judged.Metrics.Take(judged.Decisive)];
+        string? taken = tune.Overall.Advice is TuneAdvice.Change ? tune.Overall.Set
+            : tune.Overall.Advice is TuneAdvice.Keep ? tune.Today
+            : null;
         return metrics.Length < 2 ? null : new Trades(
             [.. metrics.Select(metric => $"{metric.Metric.Called}, {metric.Metric.Unit}")],
             [.. metrics.Select(metric => metric.Margin)],
-            [.. study.Worlds.Select(world => world.Condition)],
+            [.. judged.Worlds.Select(world => Amounts.Heading(world.Condition))],
             [
-                .. study.Sets.Select((set, i) => new TradePoint(set.Set, told(set.Set), set == study.ToTake,
-                    set.IsOut || set.BeatenBy is not null,
-                    [.. study.Worlds.Select(world => metrics.Select((_, metric) =>
-                        PlaceOf(world.Judged.Metrics[metric], i)).ToArray())])),
+                .. judged.Study.Sets.Select(set => new TradePoint(set, told(set),
+                    set.Equals(taken, StringComparison.Ordinal),
+                    tune.Overall.Decision.PlaceOf(set).Place >= SetPlace.Beaten,
+                    [.. judged.Worlds.Select(world => metrics.Select((_, metric) =>
+                        PlaceOf(world.Judged, world.Judged.Metrics[metric], set)).ToArray())])),
             ]);
     }
 
-    private static double[]? PlaceOf(JudgedMetric metric, int set)
+    private static double[]? PlaceOf(JudgedStudy judged, JudgedMetric metric, string set)
     {
-        Estimate? figure = (set == 0 ? metric.Baseline : metric.Others[set - 1].Figure).Estimate;
+        Estimate? figure = judged.FigureOf(metric, set)?.Estimate;
         return figure is null ? null
             : !metric.Metric.CountsCases && double.IsFinite(figure.Low) && double.IsFinite(figure.High)
                 ? [figure.Value, figure.Low, figure.High]

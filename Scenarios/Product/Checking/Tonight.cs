@@ -24,7 +24,7 @@ internal sealed class Tonight(
 {
     private readonly Dictionary<RunKey, RunLine> made = [];
     private readonly Dictionary<RunKey, IReadOnlyList<string>> missed = [];
-    private readonly List<string> turned = [];
+    private readonly List<(string Key, string Line)> turned = [];
     private readonly List<string> searches = [];
     private readonly string files = HashOf(file.Files.Pack());
     private IReadOnlyList<PlannedRun> asked = [];
@@ -37,7 +37,7 @@ internal sealed class Tonight(
     public IReadOnlyList<FinishedRun> Failed { get; private set; } = [];
 
     /// <summary>What the runs came to.</summary>
-    public Baseline AsBaseline => new([], files, turned,
+    public Baseline AsBaseline => new([], files, [.. turned.Select(one => one.Key)],
         [.. asked.Where(planned => made.ContainsKey(planned.Key)).Select(planned => made[planned.Key])],
         [.. MetricCatalogue.All.Select(metric => metric.Name)]);
 
@@ -73,7 +73,11 @@ internal sealed class Tonight(
             nights = new Nights(Path.Combine(folder.FolderOf(run.File), "nights"));
             foreach (OnRecord world in on.Others.Prepend(on)) Take(world.OfAsked);
             if (on.Scenario.Challenge.Count > 0)
-                turned.AddRange(SensitivityText.Turns(on.Scenario.Name, on.Judged.Challenged));
+            {
+                turned.AddRange(on.Judged.Challenged.SelectMany(answer => SensitivityText.Turns(on.Scenario.Name,
+                    [answer]).Select(line => (ReversalKey.Of(on.Scenario.Name, answer), line))));
+            }
+
             if (SavedSearch.Find(run.Out, file, on.Scenario) is { } search
                 && search.Runs.Any(one => folder.Records.Has(one.Id)))
             {
@@ -100,7 +104,8 @@ internal sealed class Tonight(
         IReadOnlyList<ComparedRun> runs =
             ComparedRun.Of(accepted, tonight, asked.Select(planned => planned.Key).ToHashSet(), IsMeant);
         // The same runs of the same file can only turn a verdict if FlowSim judges otherwise than it did.
-        ILookup<bool, string> turnedNow = turned.Except(accepted.Turned, StringComparer.Ordinal)
+        ILookup<bool, string> turnedNow = turned
+            .Where(one => !accepted.Turned.Contains(one.Key, StringComparer.Ordinal)).Select(one => one.Line)
             .ToLookup(line => string.Equals(accepted.Files, tonight.Files, StringComparison.Ordinal)
                 && runs.Where(one => IsOf(line, one.Key.Scenario)).All(one => one.IsUnchanged));
         RunLine[] parted = [.. runs.Where(one => one.HasParted).Select(one => one.Now!)];

@@ -3,6 +3,7 @@ using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Running;
+using FlowSim.Scenarios.Tuning;
 
 namespace FlowSim.Scenarios.Embedding;
 
@@ -24,7 +25,9 @@ public static class Simulate
         return new FileResult(name, Build.Name,
         [
             .. plan.Select(run => run.Scenario).Where(scenario => scenario.World is null).Distinct()
-                .Select(scenario => ResultText.WithAnswer(Evaluation.Of(RunsInMemory.Of(scenario, plan, cancel)))),
+                .Select(scenario => ResultText.WithAnswer(scenario.Tune is null
+                    ? Evaluation.Of(RunsInMemory.Of(scenario, plan, cancel))
+                    : SearchEvaluation.InMemory(file, scenario, cancel))),
         ]);
     }
 }

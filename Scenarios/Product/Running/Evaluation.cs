@@ -71,6 +71,13 @@ internal static class Evaluation
         };
     }
 
+    /// <summary>The same result for a command whose exit code ignores one kind of problem. It is still reported.
+    /// </summary>
+    public static ScenarioResult Tolerating(ScenarioResult result, ProblemKind kind) => result with
+    {
+        Problems = [.. result.Problems.Select(one => one.Kind == kind ? one with { Status = ResultStatus.Ok } : one)],
+    };
+
     /// <summary>What standard error gets: a line for each run that misses an expectation, and for each reversed
     /// verdict.</summary>
     public static IReadOnlyList<string> Complaints(OnRecord on, JudgedStudy judged) =>

@@ -157,7 +157,8 @@ public sealed record OnRecord(
         get
         {
             RunsThere there = new(Condition, Comparable);
-            return new JudgedThere(Condition, JudgedStudy.Of(there.Runs, Scenario.Criteria.Deciding))
+            return new JudgedThere(Condition,
+                JudgedStudy.Of(there.Runs, Scenario.Criteria.Deciding) with { Violated = Violated })
             {
                 Instead = string.Join(", ", WorldParts.Except(Condition.Split(','), StringComparer.Ordinal)),
                 Out = [.. Scenario.Sets.Select(set => set.Name).Where(set => Limits.Any(limit =>

@@ -100,7 +100,7 @@ public sealed class RunCommand(RunOptions options, TextWriter output, TextWriter
     }
 
     /// <summary>Several sets are judged as <c>compare</c> judges them, so that both say the same.</summary>
-    private static SummaryTable TableOf(JudgedStudy judged)
+    internal static SummaryTable TableOf(JudgedStudy judged)
     {
         if (judged.Study.Sets.Count == 1) return SummaryTable.Of(judged.Study);
         HashSet<MetricDefinition> listed =

@@ -1,8 +1,9 @@
 using System.Threading;
 using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Report.Page;
+using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Records;
@@ -44,18 +45,18 @@ public sealed class SensitivityCommand(RunOptions options, TextWriter output, Te
     {
         if (scenario is not { Map: null, Grid: null })
             throw new ScenarioException($"scenario {scenario.Name} is a {(scenario.Map is null ? "grid" : "map")}, "
-                + "which has no single answer; --scenario picks another");
+                + "which has no single answer; choose another with --scenario");
         if (scenario.Assumed.Count == 0)
-            throw new ScenarioException($"scenario {scenario.Name}: neither it nor its profile says what is assumed; "
-                + "write it under 'assumed'");
+            throw new ScenarioException($"scenario {scenario.Name}: neither it nor its profile lists model "
+                + "assumptions; add them under 'assumed'");
     }
 
     private int Vary(ScenarioFile file, Scenario scenario, CancellationToken cancel)
     {
         VariedWorlds worlds = new(file, scenario);
         if (!worlds.Names.Any())
-            throw new ScenarioException($"scenario {scenario.Name}: nothing is assumed that the scenario does not say "
-                + "itself; write what may be otherwise under 'assumed'");
+            throw new ScenarioException($"scenario {scenario.Name}: it sets all assumed values itself, so nothing "
+                + "varies; add other assumptions under 'assumed'");
         int code = Make(isContinued: false, (_, on, _) =>
         {
             worlds.AddExtremes(worlds.StudyOf(on));
@@ -70,6 +71,7 @@ public sealed class SensitivityCommand(RunOptions options, TextWriter output, Te
             Batch batch = new(file.With(scenario, worlds.Names), options, output, error, columns)
             {
                 IsContinued = isContinued,
+                PublishesFailures = isContinued,
                 Worlds = [.. worlds.Names],
             };
             PlannedRun[] runs = [.. batch.Plan.Where(run => run.Scenario.Name.Equals(scenario.Name, Ordinal))];
@@ -80,10 +82,12 @@ public sealed class SensitivityCommand(RunOptions options, TextWriter output, Te
     private IReadOnlyList<string> Report(Batch batch, OnRecord on, ResultsFolder folder, VariedWorlds worlds)
     {
         SensitivityStudy study = worlds.StudyOf(on);
-        SummaryTable table = SensitivityTable.Of(study, worlds.Notes);
-        SummaryTable whole = batch.Head(on)(table);
-        batch.Show(table);
-        output.Write($"\nall answers (sensitivity.md, sensitivity.csv): {folder.Write(options.File, study, whole)}\n");
+        JudgedStudy judged = on.Judged;
+        ScenarioResult result = VariantEvaluation.Sensitivity(on, judged, study, worlds);
+        string derived = folder.Write(options.File, study, batch.Publish(result, folder)(
+            SummaryTable.Of(judged.Study) with { Title = "All metrics under the assumed model" }));
+        batch.Page.Add(on, judged, result);
+        output.Write($"Results: {derived} (sensitivity.md, sensitivity.csv, result.json)\n");
         return [.. SensitivityText.Turns(study.Scenario, study.Answers)];
     }
 }
@@ -119,11 +123,11 @@ public sealed class RobustnessCommand(RunOptions options, TextWriter output, Tex
     {
         if (scenario is not { Map: null, Grid: null })
             throw new ScenarioException($"scenario {scenario.Name} is a {(scenario.Map is null ? "grid" : "map")}, "
-                + "which has no single answer; --scenario picks another");
-        MetricDefinition metric = MetricCatalogue.Named(scenario.Criteria.Deciding.Decides[0]);
-        if (metric.Criterion.IsHigherGood is null)
-            throw new ScenarioException($"scenario {scenario.Name}: more of {metric.Name} is neither good nor bad, so "
-                + "that no case is the worst; write another metric first under 'decides'");
+                + "which has no single answer; choose another with --scenario");
+        IReadOnlyList<string> metrics = scenario.Criteria.Deciding.Decides;
+        if (metrics.All(metric => MetricCatalogue.Named(metric).Criterion.IsHigherGood is null))
+            throw new ScenarioException($"scenario {scenario.Name}: {metrics[0]} has no preferred direction, so it has "
+                + "no worst case; add another metric under 'decides'");
     }
 
     private int Try(ScenarioFile file, Scenario scenario, CancellationToken cancel)
@@ -138,37 +142,33 @@ public sealed class RobustnessCommand(RunOptions options, TextWriter output, Tex
                select world,
         ];
         if (worlds.Length == 0)
-            throw new ScenarioException($"scenario {scenario.Name} has one world only; write others under 'conditions' "
-                + "or 'assumed'");
-        Batch batch = new(file.With(scenario, worlds), options, output, error, columns) { Worlds = worlds };
+            throw new ScenarioException($"scenario {scenario.Name} has nothing to vary; add entries under "
+                + "'conditions' or 'assumed'");
+        Batch batch = new(file.With(scenario, worlds), options, output, error, columns)
+        {
+            Worlds = worlds,
+            PublishesFailures = true,
+        };
         PlannedRun[] runs = [.. batch.Plan.Where(run => run.Scenario.Name.Equals(scenario.Name, Ordinal))];
         RecordStore known = RecordStore.In(options.Out, _ => { });
         PlannedRun[] missing = [.. runs.Concat(OtherWorlds.Of(runs, batch.Plan)).Where(run => !known.Has(run.Id))];
         if (missing.Length > 0)
             output.Write(FormattableString.Invariant($"{scenario.Name}: {missing.Length} runs in {worlds.Length + 1} ")
-                + $"worlds, {LikelyTime.Text(missing, options.Workers)}\n");
-        return batch.Make(runs, (on, folder) => Report(batch, on, folder, varied.Notes), cancel);
+                + $"cases, {LikelyTime.Text(missing, options.Workers)}\n");
+        return batch.Make(runs, (on, folder) => Report(batch, on, folder, varied), cancel);
     }
 
-    private IReadOnlyList<string> Report(
-        Batch batch, OnRecord on, ResultsFolder folder, IReadOnlyList<string> notes)
+    private IReadOnlyList<string> Report(Batch batch, OnRecord on, ResultsFolder folder, VariedWorlds varied)
     {
         JudgedStudy judged = on.Judged;
         RobustnessStudy study = on.Robustness;
-        var usual = Answer.Of(judged);
-        string? ahead = usual.Set ?? study.Worlds[0].Judged.Ahead?.Set.Set;
-        SummaryTable sets = RobustnessTable.OfSets(study);
-        sets = sets with { Notes = [.. sets.Notes, .. notes] };
-        Func<SummaryTable, SummaryTable> headed = batch.Head(on);
-        IReadOnlyList<string> answer = RobustnessText.Of(study, ahead);
-        foreach (string line in (usual with { Sentences = answer }).Lines) output.Write(line + "\n");
-        output.Write("\n");
-        batch.Show(sets);
-        string title = string.Concat(answer.Select(line => line + "\n"));
-        string reports = folder.Write(options.File, study, headed(sets with { Title = title.TrimEnd() }));
-        batch.Page.Add(on, judged, study, answer);
-        output.Write($"\nall worlds (robustness.md, robustness.csv): {reports}\n");
-        return RobustnessText.Turned(study, ahead) is { } turned ? [turned] : [];
+        ScenarioResult result = VariantEvaluation.Robustness(on, judged, study, varied);
+        string derived = folder.Write(options.File, study, batch.Publish(result, folder)(
+            SummaryTable.Of(judged.Study) with { Title = "All metrics in the base case, under the assumed model" }));
+        batch.Page.Add(on, judged, result, costs: Costs.Of(on.CostsOf([study.Metric]), judged.Shortlist, study));
+        output.Write($"Results: {derived} (robustness.md, robustness.csv, result.json)\n");
+        return [.. result.Problems.Where(problem => problem.Kind is ProblemKind.VerdictReversed)
+            .Select(problem => $"{result.Scenario}: {problem.Set} {problem.Detail}")];
     }
 }
 
@@ -176,7 +176,7 @@ public sealed class RobustnessCommand(RunOptions options, TextWriter output, Tex
 internal sealed class VariedWorlds
 {
     private readonly List<(string Name, string Assumption, string Instead)> worlds = [];
-    private readonly List<string> notes = [];
+    private readonly List<CombinedVariant> combined = [];
 
     /// <summary>Sets one assumption otherwise at a time.</summary>
     public VariedWorlds(ScenarioFile file, Scenario scenario)
@@ -191,18 +191,19 @@ internal sealed class VariedWorlds
             .ToLookup(run => run.Scenario.Name, run => run.Id, StringComparer.Ordinal);
         bool IsSame(string world) =>
             runs[OtherWorlds.NameIn(scenario.Name, world)].SequenceEqual(runs[scenario.Name], StringComparer.Ordinal);
-        string[] same = [.. worlds.Where(world => IsSame(world.Name)).Select(world => world.Assumption)
+        NotVaried = [.. worlds.Where(world => IsSame(world.Name)).Select(world => world.Assumption)
             .Distinct(StringComparer.Ordinal)];
         worlds.RemoveAll(world => IsSame(world.Name));
-        if (same.Length > 0)
-            notes.Add($"not varied, as the scenario itself says what holds: {string.Join(", ", same)}");
     }
 
     /// <summary>What the worlds are called.</summary>
     public IEnumerable<string> Names => worlds.Select(world => world.Name);
 
-    /// <summary>What a reader has to know of them.</summary>
-    public IReadOnlyList<string> Notes => notes;
+    /// <summary>Assumptions whose values the scenario sets itself.</summary>
+    public IReadOnlyList<string> NotVaried { get; }
+
+    /// <summary>The variants that change several assumptions at once.</summary>
+    public IReadOnlyList<CombinedVariant> Combined => combined;
 
     /// <summary>Adds the worlds in which all assumptions lower an answer, or raise it.</summary>
     public void AddExtremes(SensitivityStudy study)
@@ -215,7 +216,7 @@ internal sealed class VariedWorlds
                 string name = OtherWorlds.NameOf(otherwise.Select(world => (world.Assumption, world.Instead)));
                 if (Names.Contains(name, StringComparer.Ordinal)) continue;
                 worlds.Add((name, VariedAnswer.Together, end + of));
-                notes.Add($"{end}{of}: {name.Replace(",", ", ", StringComparison.Ordinal)}");
+                combined.Add(new CombinedVariant(end + of, name.Split(',')));
             }
         }
     }

@@ -31,6 +31,9 @@ public sealed record Trial(bool IsOut, IReadOnlyList<double> Aims)
 {
     /// <summary>The aims under each condition in turn, of which <see cref="Aims"/> are the means.</summary>
     internal IReadOnlyList<double> ByCondition { get; init; } = Aims;
+
+    /// <summary>Whether every aim is a measured value, and not the penalty of a halted run.</summary>
+    internal bool IsMeasured { get; init; } = true;
 }
 
 /// <summary>Finds the sets that are worth a closer look.</summary>

@@ -32,7 +32,7 @@ public sealed class TrialRuns
     /// <param name="cancel">Stops soon; finished runs stay.</param>
     public TrialRuns(
         TunedScenario tuned, RunOptions options, ulong firstSeed, Progress progress, CancellationToken cancel)
-        : this(tuned, CachedRuns.In(options, progress, cancel), options.IsWatched) => this.firstSeed = firstSeed;
+        : this(tuned, RunSources.Cached(options, progress, cancel), options.IsWatched) => this.firstSeed = firstSeed;
 
     /// <summary>Trials on the seeds after the scenario's own, which stay fresh for the confirmation.</summary>
     internal TrialRuns(TunedScenario tuned, RunSource source, bool isWatched)
@@ -95,7 +95,7 @@ public sealed class TrialRuns
     private void Simulate(ScenarioFile file, PlannedRun[] runs)
     {
         if (runs.Length == 0) return;
-        Func<PlannedRun, RunRecord?> find = source(file, runs);
+        Func<PlannedRun, RunRecord?> find = source(file, runs, out _);
         foreach (PlannedRun run in runs)
             made.Add(run.Id, find(run) is { } record ? (record.Digest, record.Compact().Measurement) : null);
     }
@@ -117,6 +117,7 @@ public sealed class TrialRuns
         return new Trial(isOut, [.. aims.Select((_, aim) => all.Chunk(aims.Length).Average(world => world[aim]))])
         {
             ByCondition = all,
+            IsMeasured = !all.Contains(Broken),
         };
     }
 

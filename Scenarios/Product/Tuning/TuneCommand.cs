@@ -3,12 +3,10 @@ using System.Threading;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
-using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Report.Page;
-using FlowSim.HotStuff;
+using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
-using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Tuning;
@@ -46,26 +44,27 @@ public sealed class TuneCommand(RunOptions options, TextWriter output, TextWrite
         }
         catch (OperationCanceledException)
         {
-            error.Write($"interrupted: finished runs are on record in {options.Out}; ");
-            error.Write("run the same command again to go on\n");
+            error.Write($"interrupted: finished runs are cached in {options.Out}; ");
+            error.Write("run the same command again to resume\n");
             return ExitCode.Interrupted;
         }
 
         string name = $"{scenario.Name}-proposals.yaml";
         string path = Path.Combine(folder.FolderOf(options.File), name);
         folder.Write(options.File, name, stream => stream.Write(Encoding.UTF8.GetBytes(
-            $"# What 'flowsim run {Path.GetFileName(options.File)}' found, for all commands.\n"
-            + "# Each run writes it anew: edit a copy.\n"
+            $"# The sets that 'flowsim run {Path.GetFileName(options.File)}' proposes, as a scenario file.\n"
+            + "# Each search overwrites this file; edit a copy.\n"
             + tuned.Proposing(found, options.File, path))));
         var proposals = ScenarioFile.Load(path);
         Batch batch = new(proposals, options with { File = path }, output, error, columns)
         {
             Progressed = Progressed,
             PageOf = options.File,
+            PublishesFailures = true,
         };
         int code = batch.Make([.. batch.Plan.Where(run => run.Scenario.World is null)],
-            (on, to) =>
-            Report(batch, on, to, new Closer(tuned, proposals, found, options, cancel)), cancel);
+            (on, to) => Report(batch, on, to, new SearchEvaluation(tuned, proposals, found,
+                RunSources.Cached(options, null, cancel), options.IsWatched)), cancel);
         PageFile = batch.PageFile;
         return code;
     }
@@ -76,7 +75,7 @@ public sealed class TuneCommand(RunOptions options, TextWriter output, TextWrite
         Scenario scenario = tuned.Scenario;
         using Progress progress =
             new(budget.Trials * budget.Worlds, output, columns is not null, options.Workers, Progressed);
-        TrialRuns runs = new(tuned, CachedRuns.In(options, progress, cancel), options.IsWatched);
+        TrialRuns runs = new(tuned, RunSources.Cached(options, progress, cancel), options.IsWatched);
         return new Proposer(tuned, runs) { Leading = Tell }.Find();
 
         void Tell(Point best, IReadOnlyList<double> margins)
@@ -98,46 +97,18 @@ public sealed class TuneCommand(RunOptions options, TextWriter output, TextWrite
         }
     }
 
-    private IReadOnlyList<string> Report(Batch batch, OnRecord on, ResultsFolder folder, Closer closer)
+    private IReadOnlyList<string> Report(Batch batch, OnRecord on, ResultsFolder folder, SearchEvaluation evaluation)
     {
         JudgedStudy judged = on.Judged;
-        TuneStudy study = closer.Look(TuneStudy.Of(judged), on);
-        Answer answer = TuneAnswer.Of(study);
-        Func<SummaryTable, SummaryTable> headed = batch.Head(on);
-        foreach (string line in answer.Lines) output.Write(line + "\n");
-        output.Write("\n");
-        batch.ReportCosts(on, judged.Shortlist, folder);
-        SummaryTable table = TuneAnswer.Table(study);
-        output.Write("\n");
-        batch.Show(table);
-        foreach (FoundSet set in study.Sets.Skip(1).Where(set => set.IsOpen))
-            output.Write($"\n{set.Set}: {PastedOf(set.Set)}\n");
-        if (study.ToTake != study.Home && closer.AtEnds(study.ToTake.Set) is { Count: > 0 } ends)
-            output.Write($"\nat an end of its range, beyond which may be better: {string.Join(", ", ends)}\n");
-        string derived = folder.Write(batch.File, judged, headed(table), on.Measured);
-        output.Write($"\nthe sets as a file, for all commands: {batch.File}\nall metrics and every run: {derived}\n");
-        batch.Page.Add(on, judged, answer,
-            Trades.Of(study, name => PastedOf(name).Replace("\n ", "", StringComparison.Ordinal)));
+        ScenarioResult result = evaluation.Of(on, judged);
+        string derived = folder.Write(batch.File, judged,
+            batch.Publish(result, folder)(on.WithLength(RunCommand.TableOf(judged))), on.Measured);
+        batch.Reporter.WriteCosts(on, judged, folder);
+        // Commands on the proposals overwrite their reports, so the search's own folder gets the result too.
+        folder.WriteStatement(options.File, result, "summary.md");
+        output.Write($"Results: {folder.Write(options.File, result)} (summary.md, result.json); all runs: {derived}\n");
+        output.Write($"Proposals as a scenario file: {batch.File}\n");
+        batch.Page.Add(on, judged, result, result.Tune is null ? null : Trades.Of(judged, result.Tune));
         return [.. Expected.Missed(on.Scenario, on.OfAsked.Measured)];
-
-        string PastedOf(string set) => Pasted(
-            on.Scenario.Sets.First(one => one.Name.Equals(set, StringComparison.Ordinal)), on.Scenario.Sets[0]);
-    }
-
-    /// <summary>What operators set in place of what they have, apart from what needs a release.</summary>
-    private static string Pasted(ParameterSet set, ParameterSet home)
-    {
-        string flags = Changed(ParameterFormat.FlagSettings, "--{0}={1}", " ");
-        string constants = Changed(ParameterFormat.ConstantSettings, "{0} {1} in place of {2}", ", ");
-        return (flags.Length == 0 ? "no flag changes" : flags)
-            + (constants.Length == 0 ? "" : $"\n  and what needs a release of flow-go: {constants}");
-
-        string Changed(IReadOnlyList<Setting<Parameters>> settings, string format, string between) =>
-            string.Join(between,
-                from setting in settings
-                let now = setting.TextIn(set.Parameters)
-                let before = setting.TextIn(home.Parameters)
-                where !string.Equals(now, before, StringComparison.Ordinal)
-                select string.Format(CultureInfo.InvariantCulture, format, setting.Field.Key, now, before));
     }
 }

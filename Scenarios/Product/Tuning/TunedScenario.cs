@@ -60,23 +60,38 @@ public sealed class TunedScenario
     ];
 
     /// <summary>Values of a set at an end of their range, beyond which there may be better ones.</summary>
-    public IReadOnlyList<string> AtEnds(Point set) =>
-    [
-        .. from at in Enumerable.Range(0, parameters.Count)
-           where Space.Levels[at] > 2 && set.Levels[at] != Space.Home.Levels[at]
-               && (set.Levels[at] == 0 || set.Levels[at] == Space.Levels[at] - 1)
-           select $"{NameOf(at)} {ValueOf(set, at)}",
-    ];
+    public IReadOnlyList<string> AtEnds(Point set) => [.. Ends(set).Select(at => $"{NameOf(at)} {ValueOf(set, at)}")];
+
+    /// <summary>The names of those parameters.</summary>
+    internal IReadOnlyList<string> NamesAtEnds(Point set) => [.. Ends(set).Select(NameOf)];
 
     /// <summary>Sets that are one step off in one parameter; in one flag if the set changes no constant.</summary>
     public IEnumerable<(string Change, Point Set)> Beside(Point set) =>
+        Steps(set).Select(step => ($"{step.Parameter} {step.Value}", step.Set));
+
+    /// <inheritdoc cref="Beside"/>
+    internal IEnumerable<(string Parameter, string Value, Point Set)> Steps(Point set) =>
         from at in NeedsRelease(set) ? Enumerable.Range(0, parameters.Count) : Flags
         from step in (int[])[-1, 1]
         let level = set.Levels[at] + step
         where level >= 0 && level < Space.Levels[at]
         let other = new Point([.. set.Levels.Select((one, i) => i == at ? level : one)])
         where IsAllowed(other, [at])
-        select ($"{NameOf(at)} {ValueOf(other, at)}", other);
+        select (NameOf(at), ValueOf(other, at), other);
+
+    /// <summary>The scenario with the proposals after its own sets.</summary>
+    internal ScenarioFile WithProposals(IReadOnlyList<(string Name, Point Set)> sets) => FileOf(Extended(sets));
+
+    /// <summary>Whether a set of the scenario differs from today's in its epoch, protocol or processing times.
+    /// </summary>
+    internal bool ChangesMoreThanParameters(string set)
+    {
+        int at = Scenario.Sets.Select(one => one.Name).ToList().IndexOf(set);
+        return at > 0 && !string.Equals(Rest(ScenarioFormat.Section.Read(written).Sets[at]), Rest(home),
+            StringComparison.Ordinal);
+
+        static string Rest(WrittenSet one) => LoneScenario.TextOf(BesideParameters(one, Yaml.Mapping()));
+    }
 
     /// <summary>The scenario with other sets after its own, under other seeds.</summary>
     public ScenarioFile With(IReadOnlyList<Point> sets, IReadOnlyList<ulong> seeds) => FileOf(OfReports.Aggregate(
@@ -113,6 +128,25 @@ public sealed class TunedScenario
     internal bool NeedsRelease(Point set) =>
         Enumerable.Range(0, parameters.Count).Except(Flags).Any(at => set.Levels[at] != Space.Home.Levels[at]);
 
+    private IEnumerable<int> Ends(Point set) =>
+        from at in Enumerable.Range(0, parameters.Count)
+        let inRange = parameters[at].Values.Where(parameters[at].Range.Holds).ToArray()
+        where inRange.Length > 2 && set.Levels[at] != Space.Home.Levels[at]
+            && ((string[])[inRange[0], inRange[^1]]).Contains(ValueOf(set, at), StringComparer.Ordinal)
+        select at;
+
+    /// <summary>Adds what a set says beside its name and parameters.</summary>
+    private static YamlMapping BesideParameters(WrittenSet set, YamlMapping made)
+    {
+        foreach ((string key, YamlNode? of) in ((string, YamlNode?)[])
+            [("epoch", set.Epoch), ("protocol", set.Protocol), ("processing", set.Processing)])
+        {
+            if (of is not null) made = made.With(key, of);
+        }
+
+        return made;
+    }
+
     private string NameOf(int parameter) => parameters[parameter].Range.Setting.Field.Key;
 
     private string ValueOf(Point set, int parameter) => parameters[parameter].Values[set.Levels[parameter]];
@@ -128,13 +162,7 @@ public sealed class TunedScenario
     /// <summary>The first set with other values.</summary>
     private YamlMapping SetOf(string name, Point set)
     {
-        YamlMapping made = Yaml.Mapping(("name", Yaml.Word(name)));
-        foreach ((string key, YamlNode? of) in ((string, YamlNode?)[])
-            [("epoch", home.Epoch), ("protocol", home.Protocol), ("processing", home.Processing)])
-        {
-            if (of is not null) made = made.With(key, of);
-        }
-
+        YamlMapping made = BesideParameters(home, Yaml.Mapping(("name", Yaml.Word(name))));
         foreach (YamlEntry entry in home.Parameters.Entries) made = made.With(entry.Key.Text, entry.Value);
         for (int at = 0; at < parameters.Count; at++)
         {

@@ -12,7 +12,7 @@ internal static class ParameterRules
     private static readonly SimDuration RoomToSlowDown = SimDuration.FromMilliseconds(110);
 
     /// <summary>What they leave between the longest view and the timeout, for proposals on their way.</summary>
-    private static readonly SimDuration RoomToArrive = SimDuration.FromMilliseconds(135);
+    internal static readonly SimDuration RoomToArrive = SimDuration.FromMilliseconds(135);
 
     /// <summary>A node would start with what images and governance set.</summary>
     public static void NoStart((Scenario World, ParameterSet Set) met)

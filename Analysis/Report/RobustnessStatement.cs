@@ -1,0 +1,136 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+using static FlowSim.Analysis.Report.DivergenceText;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The statement of <c>flowsim robustness</c>.</summary>
+internal static class RobustnessStatement
+{
+    public static Statement Of(ScenarioResult result, RobustnessResult robustness, bool isShort) =>
+        new(Answer(robustness, result.Decision, result.Seeds))
+        {
+            Size = Invariant($"{result.Nodes} nodes, {Count(result.Sets.Count, "set")} x ")
+                + $"{Count(robustness.Cases.Count, "case")} x {Count(result.Seeds, "seed")}",
+            Details =
+            [
+                .. result.Decision is { } decision
+                    ? [$"With the assumed model: {DecisionText.Answer(result, decision)}"]
+                    : (string[])[],
+                .. result.HasDefaultMetric
+                    ? [$"Ranked by {result.PrimaryMetrics[0]}, because the scenario has no 'decides'."]
+                    : (string[])[],
+                .. robustness.Robust.Count == 0 ? [] : robustness.Tested.Except(robustness.Robust,
+                    StringComparer.Ordinal).Select(set => $"{set} {Losses(robustness, set)}."),
+            ],
+            Tables = [.. Tables(robustness)],
+            Drawbacks = [.. DrawbackText.Lines(result, result.Drawbacks, isShort)],
+            Notes =
+            [
+                "A case is a condition with one model variant. A set loses a case if another beats it there, or it "
+                    + "breaks a limit or halts.",
+                .. SensitivityStatement.NotVaried(robustness.NotVaried),
+                ContrastText.Evidence(null, result.Seeds),
+            ],
+        };
+
+    /// <summary>The answer in at most 25 words.</summary>
+    public static string Answer(RobustnessResult robustness, Decision? decision, int seeds)
+    {
+        string cases = $"{robustness.Cases.Count.ToString(CultureInfo.InvariantCulture)} combinations of condition "
+            + "and model variant";
+        if (robustness.Robust.Count == 0)
+        {
+            string set = robustness.Tested.MinBy(one => robustness.LossesOf(one).Count())!;
+            (RobustnessCase first, SetLoss loss) = robustness.LossesOf(set).First();
+            string tally = Invariant($"Not robust: {set} loses in {robustness.LossesOf(set).Count()} of ")
+                + Count(robustness.Cases.Count, "case");
+            return Statement.Fitting($"{tally}. It {Loss(loss)} {Where(first)}.", $"{tally}.");
+        }
+
+        if (decision is null) return Worst(robustness);
+        if (seeds < decision.FewestSeeds)
+        {
+            return $"Inconclusive: {Count(seeds, "seed")} cannot show that one set beats another; use at least "
+                + Invariant($"{decision.FewestSeeds}.");
+        }
+
+        IReadOnlyList<string> sets = robustness.Robust;
+        string names = Joined(sets, "and"), many = Count(sets.Count, "set");
+        if (decision.Outcome is DecisionOutcome.Winner)
+        {
+            string rest = sets.Count == 1 ? "is best, and no set beats it" : "tie for best, and no set beats them";
+            return Statement.Fitting($"Robust: {names} {rest} in any of {cases}.", $"Robust: {many} {rest} anywhere.");
+        }
+
+        string unbeaten = $"{(sets.Count == 1 ? "is" : "are")} unbeaten in all {cases}.";
+        return Statement.Fitting($"No winner: {names} {unbeaten}", $"No winner: {many} {unbeaten}");
+    }
+
+    /// <summary>For instance <c>loses in 2 of 4 cases: it breaks a limit under offline</c>.</summary>
+    public static string Losses(RobustnessResult robustness, string set)
+    {
+        (RobustnessCase Case, SetLoss Loss)[] all = [.. robustness.LossesOf(set)];
+        return Invariant($"loses in {all.Length} of {Count(robustness.Cases.Count, "case")}: it ")
+            + $"{Loss(all[0].Loss)} {Where(all[0].Case)}" + (all[0].Loss.BeatenBy is not { } gain ? ""
+                : $" ({ContrastText.Called(gain)} {ContrastText.Values(gain.Reversed)})");
+    }
+
+    /// <summary>A table for each primary metric: every set in the base case and in its worst case.</summary>
+    public static IEnumerable<SummaryTable> Tables(RobustnessResult robustness) =>
+        from metric in robustness.WorstCases.GroupBy(worst => worst.Metric, StringComparer.Ordinal)
+        let amounts = new Amounts(metric.Key, metric.Select(worst => worst.Estimate?.Value))
+        select new SummaryTable($"{Amounts.Capitalized(amounts.Label)}: medians unless marked",
+            ["", "cases lost", "as assumed", "worst case", "where"],
+            [
+                .. metric.Select(worst => (string[])
+                [
+                    worst.Set, Invariant($"{robustness.LossesOf(worst.Set).Count()}/{robustness.Cases.Count}"),
+                    amounts.Cell(robustness.Cases[0].Estimates.First(one =>
+                        (one.Metric, one.Set) == (worst.Metric, worst.Set)).Estimate),
+                    worst.HaltedRuns > 0 ? Invariant($"halts in {worst.HaltedRuns}/{worst.Runs}")
+                        : amounts.Cell(worst.Estimate),
+                    Amounts.Heading(worst.Case),
+                ]),
+            ], []);
+
+    /// <summary>A row per case, a column per metric and set.</summary>
+    public static SummaryTable Cases(RobustnessResult robustness)
+    {
+        IReadOnlyList<MetricEstimate> columns = robustness.Cases[0].Estimates;
+        return new SummaryTable("All cases: medians unless marked",
+            ["condition", "model variant", .. columns.Select(one => $"{one.Set}: {one.Metric} [{one.Unit}]"), "losers"],
+            [
+                .. robustness.Cases.Select(one => (string[])
+                [
+                    Amounts.Heading(one.Condition), one.Variant ?? "as assumed",
+                    .. from column in columns
+                       let own = one.Estimates.FirstOrDefault(there =>
+                           (there.Metric, there.Set) == (column.Metric, column.Set))?.Estimate
+                       select new Amounts(column.Metric, [column.Estimate?.Value, own?.Value]).Cell(own),
+                    string.Join("; ", one.Losses.Select(loss => $"{loss.Set} {Loss(loss)}")),
+                ]),
+            ], []);
+    }
+
+    /// <summary>The worst case of a single set.</summary>
+    private static string Worst(RobustnessResult robustness)
+    {
+        if (robustness.WorstCases is not [var worst, ..]) return "No primary metric has a worst case.";
+        Amounts amounts = new(worst.Metric, [worst.Estimate?.Value]);
+        string start = Invariant($"In the worst of {Count(robustness.Cases.Count, "case")}, ")
+            + (worst.HaltedRuns > 0 ? Invariant($"the chain halts in {worst.HaltedRuns} of {worst.Runs} runs")
+                : $"{amounts.Called} is {(worst.Estimate is { } value ? amounts.Text(value) : "not measured")}");
+        return Statement.Fitting($"{start}, {Where(robustness.Cases.First(one =>
+            one.Name.Equals(worst.Case, StringComparison.Ordinal)))}.", $"{start}.");
+    }
+
+    private static string Loss(SetLoss loss) => loss.BeatenBy is { } gain ? $"is beaten by {gain.Set}"
+        : loss.Place is SetPlace.Halts ? "halts"
+        : "breaks a limit";
+
+    private static string Where(RobustnessCase one) => one.Condition is not JudgedThere.Calm ? $"under {one.Name}"
+        : one.Variant is null ? "in the base case"
+        : $"with {one.Variant}";
+}

@@ -1,0 +1,189 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static System.FormattableString;
+using static FlowSim.Analysis.Report.DivergenceText;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The statement of <c>flowsim sensitivity</c>.</summary>
+internal static class SensitivityStatement
+{
+    private const int MostNamed = 3;
+
+    public static Statement Of(ScenarioResult result, SensitivityResult sensitivity, bool isShort)
+    {
+        SensitivityAnswer[] answers = [.. sensitivity.Answers
+            .OrderByDescending(one => one.Variants.Any(variant => variant.Reverses))
+            .ThenByDescending(one => one.Variants.Any(variant => variant.MayReverse))];
+        bool isSeveral = answers.Length > 1;
+        return new Statement(Answer(answers[0], isSeveral))
+        {
+            Size = Invariant($"{result.Nodes} nodes, {Count(result.Sets.Count, "set")} x ")
+                + $"{Count(answers[0].Variants.Count + 1, "model variant")} x {Count(result.Seeds, "seed")}",
+            Details =
+            [
+                .. Details(answers[0]), .. answers.Skip(1).Select(one => Answer(one, isSeveral)),
+                .. Winners(result.Decision, sensitivity),
+            ],
+            Tables = [.. answers.Take(isShort ? 1 : answers.Length).Select(Table)],
+            Notes =
+            [
+                "Shift: the change from the assumed model, paired by seed. Only the base case is run; 'flowsim "
+                    + "robustness' adds the conditions.",
+                .. sensitivity.Combined.Take(isShort ? 2 : sensitivity.Combined.Count).Select(one =>
+                    $"{Amounts.Capitalized(VariedAnswer.Together)}, {one.Name}: {string.Join(", ", one.Variants)}."),
+                .. NotVaried(sensitivity.NotVaried),
+                .. isShort && isSeveral ? ["sensitivity.md has a table for each metric and set."] : (string[])[],
+                ContrastText.Evidence(null, result.Seeds),
+            ],
+        };
+    }
+
+    public static IEnumerable<string> NotVaried(IReadOnlyList<string> assumptions) => assumptions.Count == 0 ? []
+        : [$"Not varied, because the scenario sets the values itself: {string.Join(", ", assumptions)}."];
+
+    /// <summary>One answer in at most 25 words.</summary>
+    public static string Answer(SensitivityAnswer answer, bool isSeveral)
+    {
+        string metric = Called(answer);
+        if (answer.Assumed.Estimate is null) return $"No run measured {metric}; name another metric under 'decides'.";
+        string influence = answer.MostInfluential is { } most ? $"is most sensitive to {most}"
+            : "is not shown to shift beyond the margin with any assumption";
+        if (answer.Reference is null)
+        {
+            string start = $"{Amounts.Capitalized(metric)} {influence}";
+            return Statement.Fitting($"{start}: it ranges from {Range(answer, answer.MostInfluential)}.", $"{start}.");
+        }
+
+        string claim = $"{answer.Set} is {Relation(answer.Assumed)} {answer.Reference}";
+        string[] claims = [$"{claim} in {metric}", .. isSeveral ? [$"{claim} in {answer.Metric}"] : (string[])[], claim];
+        if (answer.Variants.FirstOrDefault(one => one.Reverses) is { } reversed)
+        {
+            return Statement.Fitting([.. claims.Select(text => $"The verdict depends on {Subject(reversed)}: {text} as "
+                + $"assumed, but {Verdict(reversed)} with {reversed.Name}."),
+                $"The verdict on {answer.Set} depends on {Subject(reversed)}."]);
+        }
+
+        if (answer.Variants.FirstOrDefault(one => one.MayReverse) is { } open)
+        {
+            return Statement.Fitting([.. claims.Select(text => $"The verdict may depend on {Subject(open)}: {text} as "
+                + $"assumed, but {open.Name} may reverse that."),
+                $"The verdict on {answer.Set} may depend on {Subject(open)}."]);
+        }
+
+        string[] starts = !answer.Assumed.IsDecided
+            ? [$"{answer.Set} vs {answer.Reference} is {Verdict(answer.Assumed)} in {metric}"]
+            : [.. claims.Select(text => answer.Variants.All(one => one.IsDecided) ? $"{text} under every model variant"
+                : $"{text}; no model variant is shown to reverse that")];
+        return Statement.Fitting([.. starts.SelectMany(start => (string[])
+            [$"{start}. The difference {influence}.", $"{start}."])]);
+    }
+
+    /// <summary>The variants that reverse a verdict or may; null for none.</summary>
+    public static string? Reversal(SensitivityAnswer answer)
+    {
+        VariantEffect[] reversed = [.. answer.Variants.Where(one => one.Reverses)];
+        VariantEffect[] open = [.. answer.Variants.Where(one => one.MayReverse)];
+        return reversed.Length + open.Length == 0 ? null
+            : $"{answer.Set} is {Relation(answer.Assumed)} {answer.Reference} in {Called(answer)} as assumed"
+                + (reversed.Length == 0 ? "" : $", but {Named(reversed, one => $"{Verdict(one)} with {one.Name}")}")
+                + (open.Length == 0 ? ""
+                    : $"; that may reverse with {Named(open, one => $"{one.Name} ({SoFar(answer, one)})")}");
+    }
+
+    /// <summary>A row per model variant, the most influential assumption first.</summary>
+    public static SummaryTable Table(SensitivityAnswer answer)
+    {
+        Amounts amounts = AmountsOf(answer);
+        VariantEffect[] rows = [answer.Assumed, .. answer.Variants];
+        bool isDifference = answer.Reference is not null;
+        string level = rows.Max(one => one.Shift?.Level) is { } known ? Invariant($" ({100 * known:0}% CI)") : "";
+        return new SummaryTable(
+            Amounts.Capitalized(amounts.Label) + (isDifference ? $", {answer.Set} minus {answer.Reference}" : "")
+                + (answer.Assumed.Estimate?.Statistic is Statistic.Mean ? ": means" : ": medians"),
+            ["", isDifference ? "difference" : "value", $"shift{level}", .. isDifference ? ["verdict"] : (string[])[]],
+            [
+                .. rows.Select(one => (string[])
+                [
+                    one.Name, amounts.Cell(one.Estimate, isDifference),
+                    one.Shift is null ? "" : amounts.CellWithInterval(one.Shift, isSigned: true),
+                    .. isDifference ? [Verdict(one)] : (string[])[],
+                ]),
+            ], [])
+        {
+            Tones = [.. rows.Select(one => one.Reverses || one.MayReverse ? Tone.Bad : Tone.Plain)],
+        };
+    }
+
+    private static IEnumerable<string> Details(SensitivityAnswer answer)
+    {
+        if (answer.Assumed.Estimate is not { } assumed) yield break;
+        Amounts amounts = AmountsOf(answer);
+        yield return $"The {(answer.Reference is null ? "value" : "difference")} is {amounts.Text(assumed)} as assumed"
+            + (amounts.Interval(assumed) is { } interval ? $" ({interval})" : "")
+            + $" and ranges from {Range(answer, null)} over all variants.";
+        if (answer.Reference is null) yield break;
+        // Those that differ from the assumed model in whether they have a verdict.
+        VariantEffect[] others = [.. answer.Variants.Where(one =>
+            one.IsDecided != answer.Assumed.IsDecided && !one.MayReverse)];
+        if (others.Length == 0) yield break;
+        yield return answer.Assumed.IsDecided ? $"It is inconclusive with {Named(others, one => one.Name)}."
+            : $"{answer.Set} is {Named(others, one => $"{Verdict(one)} with {one.Name}")}.";
+    }
+
+    private static IEnumerable<string> Winners(Decision? decision, SensitivityResult sensitivity)
+    {
+        VariantDecision[] others = [.. sensitivity.Decisions.Where(one => one.Winners.Count > 0
+            && !one.Winners.Intersect(decision?.Winners ?? [], StringComparer.Ordinal).Any())];
+        if (decision is not { Winners.Count: > 0 } || others.Length == 0) yield break;
+        yield return $"Best as assumed: {Joined(decision.Winners, "and")}. Best instead: "
+            + $"{Named(others, one => $"{Joined(one.Winners, "and")} with {one.Variant}")}.";
+    }
+
+    private static string Called(SensitivityAnswer answer) => MetricCatalogue.Named(answer.Metric).Called;
+
+    private static string Subject(VariantEffect variant) =>
+        variant.Assumption is VariedAnswer.Together ? "several assumptions together" : variant.Assumption;
+
+    private static Amounts AmountsOf(SensitivityAnswer answer) => new(answer.Metric,
+        answer.Variants.Append(answer.Assumed).Select(one => one.Estimate?.Value), answer.Margin);
+
+    /// <summary>The lowest and highest estimate with one assumption varied, or with any.</summary>
+    private static string Range(SensitivityAnswer answer, string? assumption)
+    {
+        IntervalEstimate[] values = [.. answer.Variants.Where(one =>
+                string.Equals(one.Assumption, assumption ?? one.Assumption, StringComparison.Ordinal))
+            .Append(answer.Assumed).Select(one => one.Estimate).OfType<IntervalEstimate>().OrderBy(one => one.Value)];
+        return $"{AmountsOf(answer).Text(values[0])} to {AmountsOf(answer).Text(values[^1])}";
+    }
+
+    private static string SoFar(SensitivityAnswer answer, VariantEffect variant)
+    {
+        if (variant is not { Estimate: { } typical, MeanDifference: { } mean }) return Verdict(variant);
+        Amounts amounts = AmountsOf(answer);
+        return typical.Value * mean < 0
+            ? $"median {amounts.Cell(typical, isSigned: true)} but mean {amounts.Number(mean, isSigned: true)}"
+            : $"{amounts.Cell(typical, isSigned: true)}, not significant";
+    }
+
+    private static string Relation(VariantEffect variant) => Verdict(variant)
+        + (variant.Verdict is Claim.Equivalent or Claim.Identical ? " to" : " than");
+
+    private static string Verdict(VariantEffect variant) => variant.Verdict switch
+    {
+        Claim.Better => "better",
+        Claim.Worse => "worse",
+        Claim.Differs => variant.Estimate?.Value > 0 ? "higher" : "lower",
+        Claim.Equivalent => "equivalent",
+        Claim.Identical => "identical",
+        Claim.Undecided => "inconclusive",
+        Claim.Incomplete => "censored",
+        Claim.NotMeasured or null => "not measured",
+        var other => throw new InvalidOperationException($"{other} has no text"),
+    };
+
+    private static string Named<T>(T[] all, Func<T, string> name) => string.Join(", ", all.Take(MostNamed).Select(name))
+        + (all.Length > MostNamed ? Invariant($" and {all.Length - MostNamed} more") : "");
+}

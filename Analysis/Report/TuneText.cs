@@ -1,0 +1,235 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static System.FormattableString;
+using static FlowSim.Analysis.Report.ContrastText;
+using static FlowSim.Analysis.Report.DivergenceText;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The statement of a parameter search: the values first.</summary>
+/// <param name="result">The result.</param>
+/// <param name="tune">Its search.</param>
+internal sealed class TuneText(ScenarioResult result, TuneResult tune)
+{
+    private const string Release = "needs a flow-go release";
+
+    public Statement Of(bool isShort) => new(Answer())
+    {
+        Details = [.. Details(isShort), .. SingleSetText.Tally(result)],
+        Tables = [.. Values(), .. result.Estimates.Count > 0 ? ResultTables.Of(result, isShort) : []],
+        Drawbacks =
+        [
+            .. DrawbackText.Lines(result, result.Drawbacks, isShort),
+            .. LimitText.RareBreaches(result, [.. tune.Chosen.Select(one => one.Set)]),
+            .. tune.Chosen.SelectMany(Fragility),
+        ],
+        Notes =
+        [
+            .. tune.Chosen.SelectMany(Checks),
+            "All values come from seeds that the search did not use. "
+                + Evidence(tune.Overall.VersusToday.FirstOrDefault(aim => aim.IsGain), result.Seeds),
+            .. result.Challenges.Count > 0 ? DecisionText.Model(result) : [],
+        ],
+    };
+
+    /// <summary>For instance <c>KI 0.06 (now 0.6; needs a flow-go release)</c>.</summary>
+    public static string Changes(ProposedSet set, bool hasToday = true) =>
+        set.Changes.Count == 0 || set.HasOtherChanges ? Named(set)
+        : !hasToday ? string.Join(", ", set.Changes.Select(one => $"{one.Name} {one.Value}"))
+            + (set.NeedsRelease ? $" ({Release})" : "")
+        : string.Join(", ", set.Changes.Select((one, i) => $"{one.Name} {one.Value} (now {one.Today}"
+            + (set.NeedsRelease && i == set.Changes.Count - 1 ? $"; {Release})" : ")")));
+
+    /// <summary>A row per changed parameter, a column per set; nothing without changes.</summary>
+    public IEnumerable<SummaryTable> Values()
+    {
+        ProposedSet[] sets = [.. tune.Chosen, .. tune.Proposals.Where(one => !tune.Chosen.Contains(one))];
+        string[][] rows =
+        [
+            .. from change in sets.SelectMany(set => set.Changes).DistinctBy(one => one.Name, StringComparer.Ordinal)
+               orderby change.NeedsRelease
+               select (string[])[change.Name, change.Today, .. sets.Select(set =>
+                   set.Changes.FirstOrDefault(one => Same(one.Name, change.Name))?.Value ?? "same")],
+        ];
+        if (rows.Length == 0) yield break;
+        yield return new SummaryTable("Parameter values", ["", $"{tune.Today} (today)", .. sets.Select(one => one.Set)],
+        [
+            .. rows,
+            ["takes", "", .. sets.Select(one =>
+                one.HasOtherChanges ? "other changes too" : one.NeedsRelease ? "a release" : "flags only")],
+        ], []);
+    }
+
+    private static string Named(ProposedSet set) => $"the set {set.Set}{(set.NeedsRelease ? $" ({Release})" : "")}";
+
+    private string Answer()
+    {
+        TuneChoice choice = tune.Overall;
+        if (choice.Set is null)
+        {
+            return choice.Advice is TuneAdvice.Keep ? $"Keep today's values. {Nothing(choice, "set")}"
+                : choice.Advice is TuneAdvice.NoneEligible
+                    ? "No recommendation: today's values and every set found break a limit or halt."
+                    : $"Inconclusive: {Unconfirmed(choice)}.";
+        }
+
+        ProposedSet set = tune.Find(choice.Set);
+        string[] names = [Changes(set), Changes(set, hasToday: false), Named(set)];
+        string warning = choice.Advice is TuneAdvice.Change ? OffSchedule(set) : "";
+        return Statement.Fitting(
+        [
+            .. from name in names
+               from detail in (int[])[2, 1, 0]
+               // An amount is worth more than today's values, which the table has too.
+               where detail > 0 || warning.Length > 0 || !Same(name, names[0])
+               select (choice.Advice is TuneAdvice.Change ? "Recommended: " : "")
+                   + Sentence(choice, name, detail) + warning,
+        ]);
+    }
+
+    /// <summary>The advice about a set, from a bare one (0) to one with amounts and conditions (2).</summary>
+    private string Sentence(TuneChoice choice, string name, int detail)
+    {
+        Contrast? gain = choice.VersusToday.FirstOrDefault(aim => aim.IsGain && !aim.IsMixed)
+            ?? choice.VersusToday.FirstOrDefault(TuneEvaluation.MayGain);
+        Contrast? cost = choice.VersusToday.FirstOrDefault(aim => aim.IsCost && !aim.IsMixed);
+        SetPlace today = choice.Decision.PlaceOf(tune.Today).Place;
+        string why = detail == 0 ? ""
+            : today is SetPlace.Halts ? " Today's values halt."
+            : today is SetPlace.BreaksLimit ? " Today's values break a limit."
+            : gain is null ? ""
+            : $" It {Effect(gain)}{Where(gain)}.";
+        return choice.Advice switch
+        {
+            TuneAdvice.Change => $"{name}.{why}",
+            TuneAdvice.NoSingleWinner => $"No single winner, but prefer {name} to today's values.{why}",
+            TuneAdvice.TradeOff when detail == 0 => $"Trade-off: {name} has both gains and costs vs today's values.",
+            TuneAdvice.TradeOff => $"Trade-off: {name} {Effect(gain!, hasAmount: false)}{Where(gain!)} but "
+                + (cost is null ? "not both typically and on average." : $"{Effect(cost, false)}{Where(cost)}."),
+            _ => $"Inconclusive: {name} {Doubt(choice, gain)}",
+        };
+
+        string Where(Contrast aim) => detail == 2 ? Amounts.Under(aim.Condition, result) : "";
+    }
+
+    private string Doubt(TuneChoice choice, Contrast? gain) => choice.Decision.PlaceOf(choice.Set!).Place switch
+    {
+        SetPlace.LimitUnconfirmed => $"is not shown to meet the limits; {LimitText.Advice(result)}.",
+        SetPlace.MissingRuns => "lacks runs; repeat the command.",
+        _ when gain is { IsGain: true } => "is better in one metric but may be worse in another; add seeds.",
+        _ when gain is { Verdict: Claim.Incomplete } => "is ahead, but runs ended too early; lengthen 'duration'.",
+        _ when gain is { Verdict: Claim.Differs } => "is ahead, but stalls for longer.",
+        _ => "is ahead of today's values, but not significantly; add seeds.",
+    };
+
+    /// <summary>Epochs that miss their schedule belong in the first sentence.</summary>
+    private string OffSchedule(ProposedSet set) => result.Drawbacks.FirstOrDefault(one =>
+        one.Kind is DrawbackKind.Worse && Same(one.Contrast.Set, set.Set)
+        && MetricCatalogue.Named(one.Contrast.Metric).Criterion.Good is Good.Zero) is { Contrast: var worse }
+        ? $" Drawback: {Called(worse)} {new Amounts(worse.Metric, [worse.SetValue]).Text(worse.SetValue ?? 0)}."
+        : "";
+
+    private string Nothing(TuneChoice choice, string what) => $"No {what} that the search tried is shown to beat them"
+        + (choice.Decision.Ranking.Any(set => set.Place is SetPlace.BreaksLimit or SetPlace.LimitUnconfirmed)
+            ? " within the limits." : ".");
+
+    private string Unconfirmed(TuneChoice choice) =>
+        choice.Decision.PlaceOf(tune.Today).Place is SetPlace.MissingRuns ? "runs are missing; repeat the command"
+            : $"today's values are not shown to meet the limits, and no set found is better; {LimitText.Advice(result)}";
+
+    private IEnumerable<string> Details(bool isShort)
+    {
+        ProposedSet? first = tune.Overall.Set is { } name ? tune.Find(name) : null;
+        foreach (string line in About(tune.Overall)) yield return line;
+        if (tune.Overall.Advice is TuneAdvice.Change && first!.Flags is not null)
+        {
+            if (tune.SearchedConstants) yield return "With a release: no change of a constant is shown to do better.";
+        }
+        else if (first is { Flags: null } || (tune.FlagsOnly is { } own && !Same(own.Set, tune.Overall.Set)))
+        {
+            yield return "Without a release: " + WithoutRelease(tune.FlagsOnly);
+            foreach (string line in tune.FlagsOnly is { } flags ? About(flags) : []) yield return line;
+        }
+
+        if (result.HasDefaultMetric)
+            yield return $"Ranked by {result.PrimaryMetrics[0]}, because the scenario has no 'decides'.";
+        foreach (string line in LimitText.Exclusions(result, tune.Overall.Decision, isShort)) yield return line;
+    }
+
+    private string WithoutRelease(TuneChoice? choice) => choice switch
+    {
+        null => "keep today's flags. The ranges include no flag.",
+        { Advice: TuneAdvice.Keep } => $"keep today's flags. {Nothing(choice, "combination")}",
+        { Advice: TuneAdvice.NoneEligible } => "today's flags and every combination found break a limit or halt.",
+        { Set: null } => $"{Unconfirmed(choice)}.",
+        _ => Sentence(choice, Changes(tune.Find(choice.Set)), 2),
+    };
+
+    /// <summary>Which set a choice is, how to apply it, and what to watch for.</summary>
+    private IEnumerable<string> About(TuneChoice choice)
+    {
+        if (choice.Set is null) yield break;
+        ProposedSet set = tune.Find(choice.Set);
+        Contrast? gain = choice.VersusToday.FirstOrDefault(TuneEvaluation.MayGain);
+        string[] ties = [.. choice.Decision.Winners.Where(one => !Same(one, set.Set))];
+        bool isTied = ties.Length > 0 && ties.Length < choice.Decision.Winners.Count;
+        yield return $"This is {set.Set}" + (isTied ? $", which ties with {Joined(ties, "and")}" : "")
+            + (gain is not { Difference: { } difference } ? "."
+                : $": {Called(gain)} {ContrastText.Values(gain)}{Amounts.Under(gain.Condition, result)} ("
+                    + new Amounts(gain).Cell(difference, isSigned: true)
+                    + (new Amounts(gain).Interval(difference) is { } interval ? $", {interval})." : ")."));
+        if (choice.Advice is TuneAdvice.NoSingleWinner)
+        {
+            yield return $"No eligible set beats {Joined(choice.Decision.At(SetPlace.Unbeaten), "or")}; "
+                + "the tables show how they differ.";
+        }
+
+        if (choice.Advice is TuneAdvice.Change && set.Flags is { } flags) yield return $"Flags: {flags}";
+        if (set.NeedsRelease && set.Changes.Any(one => !one.NeedsRelease))
+            yield return $"Do not set the flags of {set.Set} before the release: they were confirmed only with it.";
+        if (set.LowHeadroom is { } room)
+        {
+            yield return Invariant($"Warning: {set.Set} leaves {1000 * room.Seconds:0.#} ms between the longest view ")
+                + Invariant($"and the timeout. Broadcast and validation need about {1000 * room.AdvisedSeconds:0} ms, ")
+                + "so expect more local timeouts.";
+        }
+    }
+
+    private static IEnumerable<string> Fragility(ProposedSet set)
+    {
+        if (set.WorstStep is { } step && (step.IsRuledOut || !step.IsWithinMargin))
+        {
+            yield return $"Drawback of {set.Set}: one step away, at {step.Parameter} {step.Value}, "
+                + (step.IsRuledOut ? Invariant($"most of {step.Seeds} runs break a limit or halt.")
+                    : step.Loss is not { } loss ? "some runs halt or end too early."
+                    : $"{MetricCatalogue.Named(step.Metric).Called} is {new Amounts(step.Metric, [], loss).Step(loss)} "
+                        + Invariant($"worse (mean of {step.Seeds} seeds)."));
+        }
+
+        if (set.Variants is { Robust.Count: 0 } variants)
+            yield return $"Drawback of {set.Set}: it {RobustnessStatement.Losses(variants, set.Set)}.";
+    }
+
+    private IEnumerable<string> Checks(ProposedSet set)
+    {
+        List<string> passed = [];
+        if (set.WorstStep is { IsRuledOut: false, IsWithinMargin: true } step)
+            passed.Add(Invariant($"one step in any parameter stays within the margin ({step.Seeds} seeds)"));
+        if (set.Variants is { Robust.Count: > 0 } variants)
+        {
+            passed.Add($"in the base case, none of {Count(variants.Cases.Count - 1, "model variant")} rules it out "
+                + $"or favours {tune.Today}");
+        }
+
+        if (passed.Count > 0) yield return $"Robustness of {set.Set}: {string.Join("; ", passed)}.";
+        if (set.AtRangeEnd.Count > 0)
+        {
+            yield return $"{set.Set} is at the end of the range in {Joined(set.AtRangeEnd, "and")}; better values may "
+                + "lie beyond it.";
+        }
+    }
+
+    private static bool Same(string? name, string? other) => string.Equals(name, other, StringComparison.Ordinal);
+}

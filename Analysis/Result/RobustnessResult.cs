@@ -1,0 +1,117 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>Whether the best sets stay unbeaten when each case, a condition with a model variant, is decided alone.
+/// </summary>
+/// <param name="Tested">The sets whose robustness is the question: the winners, or without any the unbeaten sets.
+/// </param>
+/// <param name="Cases">The cases; the first is the base case with the assumed model.</param>
+/// <param name="WorstCases">The worst case of each set in each primary metric with a preferred direction.</param>
+public sealed record RobustnessResult(
+    IReadOnlyList<string> Tested, IReadOnlyList<RobustnessCase> Cases, IReadOnlyList<WorstCase> WorstCases)
+{
+    /// <summary>The tested sets that lose in no case.</summary>
+    public IReadOnlyList<string> Robust => [.. Tested.Where(set => !LossesOf(set).Any())];
+
+    /// <summary>Assumptions that were not varied, because the scenario sets their values itself.</summary>
+    public IReadOnlyList<string> NotVaried { get; init; } = [];
+
+    /// <summary>The cases that a set loses, those first that differ least from the base case.</summary>
+    public IEnumerable<(RobustnessCase Case, SetLoss Loss)> LossesOf(string set) =>
+        from one in Cases
+        from loss in one.Losses
+        where loss.Set.Equals(set, StringComparison.Ordinal)
+        orderby (one.Condition is JudgedThere.Calm ? 0 : 1) + (one.Variant is null ? 0 : 1)
+        select (one, loss);
+
+    /// <summary>Tests the best sets of a decision.</summary>
+    /// <param name="worlds">The sets in each case.</param>
+    /// <param name="decision">The decision under the assumed model; null for one set.</param>
+    public static RobustnessResult Of(IReadOnlyList<JudgedThere> worlds, Decision? decision) => Of(worlds,
+        decision is null ? worlds[0].Judged.Study.Sets
+        : decision.Winners.Count > 0 ? decision.Winners
+        : decision.At(SetPlace.Unbeaten) is { Count: > 0 } unbeaten ? unbeaten
+        : [decision.Ranking[0].Set], worlds[0].Judged.Study.Sets);
+
+    /// <summary>Tests some sets.</summary>
+    /// <param name="worlds">The sets in each case.</param>
+    /// <param name="tested">The sets to test.</param>
+    /// <param name="among">The sets that compete, the tested ones included.</param>
+    public static RobustnessResult Of(
+        IReadOnlyList<JudgedThere> worlds, IReadOnlyList<string> tested, IReadOnlyList<string> among) => new(tested,
+        [.. worlds.Select(world => RobustnessCase.Of(world, among))],
+        [
+            .. from metric in worlds[0].Judged.Metrics.Take(worlds[0].Judged.Decisive)
+               where metric.Criterion.IsHigherGood is not null
+               from set in RobustnessStudy.Of(metric.Metric, worlds).Sets
+               where among.Contains(set.Set, StringComparer.Ordinal)
+               select WorstCase.Of(set, metric.Metric),
+        ]);
+}
+
+/// <summary>The sets under one condition with one model variant.</summary>
+/// <param name="Name">What reports call the case.</param>
+/// <param name="Condition">The condition; <c>calm</c> is the base case.</param>
+/// <param name="Variant">The model variant; null for the assumed model.</param>
+/// <param name="Outcome">The decision in this case alone.</param>
+/// <param name="Winners">Its winners.</param>
+/// <param name="Losses">The sets that are beaten, break a limit or halt.</param>
+/// <param name="Estimates">The primary metrics of each set.</param>
+public sealed record RobustnessCase(string Name, string Condition, string? Variant, DecisionOutcome Outcome,
+    IReadOnlyList<string> Winners, IReadOnlyList<SetLoss> Losses, IReadOnlyList<MetricEstimate> Estimates)
+{
+    internal static RobustnessCase Of(JudgedThere world, IReadOnlyList<string> among)
+    {
+        JudgedStudy judged = world.Judged;
+        Decision decision = new DecisionRule([world], null, set => among.Contains(set, StringComparer.Ordinal)).Decide();
+        return new RobustnessCase(world.Name, world.Condition, world.Instead.Length == 0 ? null : world.Instead,
+            decision.Outcome, decision.Winners,
+            [
+                .. from set in decision.Ranking
+                   where set.Place is SetPlace.Beaten or SetPlace.BreaksLimit or SetPlace.Halts
+                   select new SetLoss(set.Set, set.Place, set.Place is SetPlace.Beaten ? Defeat(set.Set) : null),
+                // A set whose every run broke the protocol has no place in the decision.
+                .. from set in among
+                   where judged.IndexOf(set) < 0 && judged.Violated.Contains(set, StringComparer.Ordinal)
+                   select new SetLoss(set, SetPlace.Halts, null),
+            ],
+            [
+                .. from metric in judged.Metrics.Take(judged.Decisive)
+                   from set in among
+                   let figure = judged.FigureOf(metric, set)
+                   where figure is not null
+                   select MetricEstimate.Of(figure, metric.Metric, world.Condition),
+            ]);
+
+        Contrast Defeat(string set) => Contrast.Between([world],
+                decision.Ranking.First(other => decision.Beats(other.Set, set)).Set, set,
+                there => there.Metrics.Take(there.Decisive))
+            .Where(aim => aim.IsGain).MaxBy(aim => aim.Size)!;
+    }
+}
+
+/// <summary>Why a set loses in a case.</summary>
+/// <param name="Set">The set.</param>
+/// <param name="Place">Whether it is beaten, breaks a limit or halts.</param>
+/// <param name="BeatenBy">The largest gain of the best set that beats it; null if it is not beaten.</param>
+public sealed record SetLoss(string Set, SetPlace Place, Contrast? BeatenBy);
+
+/// <summary>The case in which a set does worst. A halt is worse than any value.</summary>
+/// <param name="Set">The set.</param>
+/// <param name="Metric">The primary metric.</param>
+/// <param name="Case">The name of the case.</param>
+/// <param name="Estimate">The value there; null if it was not measured.</param>
+/// <param name="HaltedRuns">Runs that halted or forked there.</param>
+/// <param name="Runs">All runs of the set there.</param>
+public sealed record WorstCase(
+    string Set, string Metric, string Case, IntervalEstimate? Estimate, int HaltedRuns, int Runs)
+{
+    internal static WorstCase Of(SetInWorlds set, MetricDefinition metric)
+    {
+        SetThere worst = set.Worst;
+        return new WorstCase(set.Set, metric.Name, worst.World.Name, IntervalEstimate.Of(worst.Figure.Estimate, metric),
+            worst.Broken.All, worst.Figure.Runs);
+    }
+}

@@ -1,0 +1,89 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>How the results of a scenario's base case depend on the model's assumptions.</summary>
+/// <param name="Answers">One for each primary metric and each set that is compared with the baseline.</param>
+public sealed record SensitivityResult(IReadOnlyList<SensitivityAnswer> Answers)
+{
+    /// <summary>The decision under each model variant; empty for one set.</summary>
+    public IReadOnlyList<VariantDecision> Decisions { get; init; } = [];
+
+    /// <summary>Assumptions that were not varied, because the scenario sets their values itself.</summary>
+    public IReadOnlyList<string> NotVaried { get; init; } = [];
+
+    /// <summary>What each "all together" variant combines.</summary>
+    public IReadOnlyList<CombinedVariant> Combined { get; init; } = [];
+
+    /// <summary>The answers of a study.</summary>
+    public static SensitivityResult Of(SensitivityStudy study) => new([.. study.Answers.Select(SensitivityAnswer.Of)]);
+}
+
+/// <summary>The decision between the sets under one model variant.</summary>
+public sealed record VariantDecision(string Variant, DecisionOutcome Outcome, IReadOnlyList<string> Winners);
+
+/// <summary>A variant that changes several assumptions at once.</summary>
+/// <param name="Name">What it is called, such as <c>lowest</c>.</param>
+/// <param name="Variants">The variants that it combines.</param>
+public sealed record CombinedVariant(string Name, IReadOnlyList<string> Variants);
+
+/// <summary>A difference between two sets, or the value of a single set, under each model variant.</summary>
+/// <param name="Metric">The metric's name.</param>
+/// <param name="Unit">Its unit.</param>
+/// <param name="Set">The set.</param>
+/// <param name="Reference">The baseline; null for a single set.</param>
+/// <param name="Margin">The equivalence margin.</param>
+/// <param name="Assumed">The result under the assumed model.</param>
+/// <param name="Variants">The results under the variants, the most influential assumption first.</param>
+public sealed record SensitivityAnswer(string Metric, string Unit, string Set, string? Reference, double Margin,
+    VariantEffect Assumed, IReadOnlyList<VariantEffect> Variants)
+{
+    /// <summary>The assumption that shifts the result most; null if none is shown to shift it beyond the margin.
+    /// </summary>
+    public string? MostInfluential { get; init; }
+
+    internal static SensitivityAnswer Of(VariedAnswer answer)
+    {
+        MetricDefinition metric = answer.Question.Metric;
+        return new SensitivityAnswer(metric.Name, metric.Unit, answer.Question.Set, answer.Question.Baseline,
+            answer.Margin, Effect(answer.Assumed), [.. answer.ByInfluence.SelectMany(worlds => worlds).Select(Effect)])
+        {
+            MostInfluential = answer.ByInfluence is [var first, ..] && answer.Matters(first) ? first.Key : null,
+        };
+
+        VariantEffect Effect(AnswerThere there) => new(there.Name, there.Assumption, there.Instead,
+            IntervalEstimate.Of(there.Figure, metric), answer.Question.Baseline is null ? null : there.Claim)
+        {
+            Shift = IntervalEstimate.Of(there.Moved, metric),
+            MeanDifference = IntervalEstimate.Finite(there.Mean?.Value),
+            Reverses = answer.Assumed.Contradicts(there),
+            MayReverse = there.MayContradict(answer.Assumed, answer.Margin),
+        };
+    }
+}
+
+/// <summary>A result under one model variant.</summary>
+/// <param name="Name">What reports call the variant.</param>
+/// <param name="Assumption">The assumption that it changes.</param>
+/// <param name="Alternative">What it assumes instead.</param>
+/// <param name="Estimate">Set minus baseline, or the value of a single set; null if it was not measured.</param>
+/// <param name="Verdict">The verdict on the difference; null for a single set.</param>
+public sealed record VariantEffect(
+    string Name, string Assumption, string Alternative, IntervalEstimate? Estimate, Claim? Verdict)
+{
+    /// <summary>The estimate minus that under the assumed model, paired by seed.</summary>
+    public IntervalEstimate? Shift { get; init; }
+
+    /// <summary>The mean difference, on which the verdict rests.</summary>
+    public double? MeanDifference { get; init; }
+
+    /// <summary>Whether its verdict contradicts that under the assumed model.</summary>
+    public bool Reverses { get; init; }
+
+    /// <summary>Whether it has no verdict, but points the other way by more than the margin or lacks values.</summary>
+    public bool MayReverse { get; init; }
+
+    internal bool IsDecided => Verdict is not (null or Claim.NotMeasured or Claim.Incomplete or Claim.Undecided);
+}

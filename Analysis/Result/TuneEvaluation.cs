@@ -1,0 +1,81 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>From the <see cref="Decision"/> between today's set and the proposals to the advice of a search.</summary>
+public static class TuneEvaluation
+{
+    /// <summary>Chooses among all proposals, and among those that change flags only.</summary>
+    /// <param name="judged">The sets, today's first, with at least one primary metric.</param>
+    /// <param name="proposals">All sets but today's.</param>
+    /// <param name="searchedFlags">Whether the ranges include a flag.</param>
+    public static TuneResult Of(JudgedStudy judged, IReadOnlyList<ProposedSet> proposals, bool searchedFlags)
+    {
+        TuneChoice overall = Choose(judged, proposals);
+        ProposedSet[] flags = [.. proposals.Where(one => one.Flags is not null)];
+        TuneChoice? flagsOnly = searchedFlags || flags.Length > 0 ? Choose(judged, flags) : null;
+        return new TuneResult(judged.Study.Sets[0], proposals, overall,
+            overall.Advice is TuneAdvice.Change && flags.Any(one => Same(one.Set, overall.Set))
+                ? flagsOnly! with { Advice = overall.Advice, Set = overall.Set, VersusToday = overall.VersusToday }
+                : flagsOnly);
+    }
+
+    /// <summary>Makes the result of a comparison that of a search, with the drawbacks of the chosen sets.</summary>
+    public static ScenarioResult With(ScenarioResult result, JudgedStudy judged, TuneResult tune) => result with
+    {
+        Kind = StudyKind.Tune,
+        Tune = tune,
+        Drawbacks = [.. tune.Chosen.SelectMany(one => Drawback.Of(judged.Worlds, one.Set, tune.Today))],
+    };
+
+    /// <summary>The same for sets whose parameters are not known.</summary>
+    internal static ScenarioResult OfNames(JudgedStudy judged)
+    {
+        judged = judged.WithDefaultMetric();
+        return With(SetEvaluation.Of(judged), judged,
+            Of(judged, [.. judged.Study.Sets.Skip(1).Select(set => new ProposedSet(set, []))], searchedFlags: false));
+    }
+
+    private static TuneChoice Choose(JudgedStudy judged, IReadOnlyList<ProposedSet> proposals)
+    {
+        string today = judged.Study.Sets[0];
+        Decision decision = new DecisionRule(judged.Worlds, judged.Shortlist,
+            set => Same(set, today) || proposals.Any(one => Same(one.Set, set))).Decide();
+        bool isOut = decision.PlaceOf(today).Place is SetPlace.BreaksLimit or SetPlace.Halts;
+        // Among equals: no run beyond a limit, no release, enough headroom, the fewest changes.
+        TuneChoice[] front = [.. ChoicesAt(SetPlace.Winner, SetPlace.Unbeaten)];
+        if (front.FirstOrDefault(one => isOut || decision.Beats(one.Set!, today)) is { } best)
+        {
+            return decision.Outcome is DecisionOutcome.Winner or DecisionOutcome.Equivalent
+                ? best with { Advice = TuneAdvice.Change }
+                : best with { Advice = TuneAdvice.NoSingleWinner };
+        }
+
+        if (decision.Outcome is DecisionOutcome.NoneEligible) return new(TuneAdvice.NoneEligible, null, decision);
+        if (front.FirstOrDefault(one => one.VersusToday.Any(aim => aim.IsGain)
+            && one.VersusToday.Any(aim => aim.IsCost)) is { } trade) return trade with { Advice = TuneAdvice.TradeOff };
+        bool isTodayIn = decision.PlaceOf(today).Place is SetPlace.Winner or SetPlace.Unbeaten;
+        return front.Concat(ChoicesAt(SetPlace.LimitUnconfirmed, SetPlace.MissingRuns))
+                .FirstOrDefault(one => isOut || (one.VersusToday.Any(MayGain) && !decision.Beats(today, one.Set!)))
+            ?? new TuneChoice(isTodayIn ? TuneAdvice.Keep : TuneAdvice.Inconclusive, null, decision);
+
+        IEnumerable<TuneChoice> ChoicesAt(params SetPlace[] places) =>
+            from placed in decision.Ranking
+            where places.Contains(placed.Place) && !Same(placed.Set, today)
+            let set = proposals.First(one => Same(one.Set, placed.Set))
+            orderby judged.Shortlist?.Sets.Any(one => Same(one.Set, set.Set) && one.Rare.Count > 0) is true,
+                set.Flags is null, set.LowHeadroom is not null, set.Changes.Count
+            select new TuneChoice(TuneAdvice.Inconclusive, set.Set, decision)
+            {
+                VersusToday = [.. Contrast.Between(judged.Worlds, set.Set, today,
+                    there => there.Metrics.Take(there.Decisive)).OrderByDescending(aim => aim.Size)],
+            };
+    }
+
+    /// <summary>Whether a set is better, or is so by more than the margin without a verdict.</summary>
+    internal static bool MayGain(Contrast aim) => aim.IsGain
+        || (aim.Verdict is not Claim.Worse && !aim.IsEqual && aim.MedianGain > (aim.Margin ?? 0));
+
+    private static bool Same(string name, string? other) => string.Equals(name, other, StringComparison.Ordinal);
+}

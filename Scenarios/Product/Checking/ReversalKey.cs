@@ -1,0 +1,37 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Report;
+
+namespace FlowSim.Scenarios.Checking;
+
+/// <summary>How a baseline file stores an accepted reversal of a verdict.</summary>
+/// <remarks>Released baselines hold these lines and are compared as text, so the form is fixed. People read
+/// <see cref="SensitivityText.Turns"/> instead.</remarks>
+internal static class ReversalKey
+{
+    private const int MostNamed = 3;
+
+    /// <summary>The line of an answer that a model variant reverses or may reverse.</summary>
+    public static string Of(string scenario, VariedAnswer answer)
+    {
+        List<string> turns = [];
+        if (answer.Turned.Count > 0)
+            turns.Add($"turns to {Named(answer.Turned, world => $"{CompareTable.Name(world)} with {world.Name}")}");
+        if (answer.MayTurn.Count > 0)
+            turns.Add($"may turn with {Named(answer.MayTurn, world => $"{world.Name} ({SoFar(answer, world)})")}");
+        return $"{scenario}: {answer.Question.Text}: {CompareTable.Name(answer.Assumed)} {string.Join("; it ", turns)}";
+    }
+
+    private static string SoFar(VariedAnswer answer, AnswerThere there)
+    {
+        if (there is not { Figure: { } figure, Mean: { } mean }) return CompareTable.Name(there);
+        string unit = answer.Question.Metric.Unit;
+        return figure.Value * mean.Value < 0
+            ? $"typically {SensitivityText.Number(answer, figure)} {unit} so far, in the mean "
+                + $"{SensitivityText.Number(answer, figure with { Value = mean.Value })} {unit}"
+            : $"{SensitivityText.Number(answer, figure)} {unit} so far";
+    }
+
+    private static string Named(IReadOnlyList<AnswerThere> worlds, Func<AnswerThere, string> name) =>
+        string.Join(", ", worlds.Take(MostNamed).Select(name))
+        + (worlds.Count > MostNamed ? FormattableString.Invariant($" and {worlds.Count - MostNamed} more") : "");
+}

@@ -1,0 +1,132 @@
+using System.Threading;
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
+using FlowSim.HotStuff;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Records;
+using FlowSim.Scenarios.Running;
+
+namespace FlowSim.Scenarios.Tuning;
+
+/// <summary>From the confirmation runs of a search to its result. It also tests the chosen sets one step away in each
+/// parameter, and under the model variants.</summary>
+/// <param name="tuned">The scenario.</param>
+/// <param name="proposals">The scenario with the proposals as sets.</param>
+/// <param name="found">The proposals.</param>
+/// <param name="source">Supplies the runs of the tests.</param>
+/// <param name="isWatched">Whether the oracles watch them.</param>
+internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposals,
+    IReadOnlyList<(string Name, Point Set)> found, RunSource source, bool isWatched)
+{
+    /// <summary>Searches, confirms and evaluates without reading or writing a file.</summary>
+    /// <exception cref="ScenarioException">The search cannot be run as written.</exception>
+    public static ScenarioResult InMemory(ScenarioFile file, Scenario scenario, CancellationToken cancel)
+    {
+        new TuneBudget(scenario).Refuse();
+        TunedScenario tuned = new(file, scenario);
+        RunSource source = RunSources.InMemory(cancel);
+        IReadOnlyList<(string Name, Point Set)> found =
+            new Proposer(tuned, new TrialRuns(tuned, source, isWatched: true)).Find();
+        ScenarioFile proposals = tuned.WithProposals(found);
+        OnRecord on = RunsInMemory.Of(proposals.Scenarios[0], Plan.Of(proposals), cancel);
+        return on.Runs.Count == 0 ? Evaluation.Frame(on, StudyKind.Tune)
+            : new SearchEvaluation(tuned, proposals, found, source, isWatched: true).Of(on, on.Judged);
+    }
+
+    /// <param name="on">The confirmation runs.</param>
+    /// <param name="judged">Their verdicts.</param>
+    public ScenarioResult Of(OnRecord on, JudgedStudy judged)
+    {
+        bool hasDefault = judged.Decisive == 0;
+        judged = judged.WithDefaultMetric();
+        ScenarioResult result = Evaluation.Of(on, judged);
+        ParameterSet today = on.Scenario.Sets[0];
+        // Without a run of today's set there is nothing to compare with; the problems say why.
+        if (!Same(judged.Study.Sets[0], today.Name)) return result with { Kind = StudyKind.Tune };
+        TuneResult tune = TuneEvaluation.Of(judged, [.. on.Scenario.Sets.Skip(1).Select(set => Describe(set, today))],
+            searchedFlags: tuned.Flags.Count > 0);
+        string[] chosen = [.. tune.Chosen.Select(one => one.Set)];
+        IReadOnlyList<JudgedThere> variants = chosen.Length == 0 ? [] : UnderVariants([today.Name, .. chosen]);
+        tune = tune with
+        {
+            SearchedConstants = tuned.Flags.Count < tuned.Space.Levels.Count,
+            Proposals = [.. tune.Proposals.Select(one => !chosen.Contains(one.Set, StringComparer.Ordinal) ? one
+                : one with
+                {
+                    WorstStep = PointOf(one.Set) is { } point ? WorstStep(point, judged) : null,
+                    Variants = variants.Count < 2 ? null
+                        : RobustnessResult.Of(variants, [one.Set], [today.Name, one.Set]),
+                })],
+        };
+        return TuneEvaluation.With(Evaluation.Tolerating(result, ProblemKind.VerdictReversed), judged, tune) with
+        {
+            HasDefaultMetric = hasDefault,
+        };
+    }
+
+    private ProposedSet Describe(ParameterSet set, ParameterSet today) => new(set.Name,
+    [
+        .. Changes(ParameterFormat.FlagSettings, set, today), .. Changes(ParameterFormat.ConstantSettings, set, today),
+    ])
+    {
+        HasOtherChanges = tuned.ChangesMoreThanParameters(set.Name),
+        LowHeadroom = set.Parameters is { CruiseControl: { Enabled: true } cruise, Pacemaker: var pacemaker }
+            && pacemaker.MinTimeout - cruise.MaxViewDuration is var room && room < ParameterRules.RoomToArrive
+                ? new TimeoutHeadroom(room.TotalSeconds, ParameterRules.RoomToArrive.TotalSeconds)
+                : null,
+        AtRangeEnd = PointOf(set.Name) is { } point ? tuned.NamesAtEnds(point) : [],
+    };
+
+    private static IEnumerable<ParameterChange> Changes(
+        IReadOnlyList<Setting<Parameters>> settings, ParameterSet set, ParameterSet today) =>
+        from setting in settings
+        let change = new ParameterChange(setting.Field.Key, setting.TextIn(set.Parameters),
+            setting.TextIn(today.Parameters), ParameterFormat.ConstantSettings.Contains(setting))
+        where !Same(change.Value, change.Today)
+        select change;
+
+    /// <summary>A set that the search found; null for one that the scenario lists.</summary>
+    private Point? PointOf(string set) => found.FirstOrDefault(one => Same(one.Name, set)).Set;
+
+    /// <summary>Some sets in the base case, as assumed and under each model variant.</summary>
+    private IReadOnlyList<JudgedThere> UnderVariants(string[] sets)
+    {
+        Scenario scenario = proposals.Scenarios[0];
+        string[] variants = [.. new VariedWorlds(proposals, scenario).Names];
+        if (variants.Length == 0) return [];
+        ScenarioFile file = proposals.With(scenario, variants);
+        PlannedRun[] runs = [.. Plan.Of(file, isWatched).Where(run =>
+            (run.Scenario.World is not { } world || variants.Contains(world, StringComparer.Ordinal))
+            && sets.Contains(run.Set.Name, StringComparer.Ordinal)
+            && scenario.Seeds.Take(TuneBudget.WorldSeeds).Contains(run.Spec.Seed))];
+        Func<PlannedRun, RunRecord?> find = source(file, runs, out IReadOnlyList<FinishedRun> broken);
+        Scenario[] worlds = [.. runs.Select(run => run.Scenario).Distinct()];
+        OnRecord on = OnRecord.Of(worlds[0], worlds[1..], runs, find, broken, asked: null);
+        return on.Runs.Count == 0 ? [] : on.Robustness.Worlds;
+    }
+
+    /// <summary>The step to a neighbouring value that harms most.</summary>
+    private ParameterStep? WorstStep(Point set, JudgedStudy judged)
+    {
+        (string Parameter, string Value, Point Set)[] steps = [.. tuned.Steps(set)];
+        if (steps.Length == 0) return null;
+        const int Seeds = TuneBudget.StepSeeds;
+        Trial[][] all = [.. new TrialRuns(tuned, source, isWatched).Make([.. steps.Select(one => one.Set).Prepend(set)
+            .SelectMany(one => Enumerable.Range(0, Seeds).Select(seed => (one, seed)))]).Chunk(Seeds)];
+        return (
+            from i in Enumerable.Range(0, steps.Length)
+            let there = all[i + 1]
+            let isOut = 2 * there.Count(trial => trial.IsOut) > Seeds && 2 * all[0].Count(trial => trial.IsOut) <= Seeds
+            from aim in tuned.Scenario.Criteria.Deciding.Decides.Index()
+            let margins = there.Zip(all[0], (one, other) => one.Aims[aim.Index] - other.Aims[aim.Index]).Average()
+            orderby isOut descending, margins descending
+            let margin = judged.Metrics.First(one => Same(one.Metric.Name, aim.Item)).Margin
+            let isMeasured = there.Concat(all[0]).All(trial => trial.IsMeasured)
+            select new ParameterStep(steps[i].Parameter, steps[i].Value, aim.Item,
+                isMeasured ? margins * (margin > 0 ? margin : 1) : null, Seeds, margins <= 1, isOut)).First();
+    }
+
+    private static bool Same(string name, string other) => string.Equals(name, other, StringComparison.Ordinal);
+}
