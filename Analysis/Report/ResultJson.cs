@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
@@ -13,7 +14,7 @@ public static partial class ResultJson
     {
         // It is never embedded in HTML, and people read it too.
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
-        Converters = { new Names() },
+        Converters = { new Names(), new OptionalClaim() },
     };
 
     /// <summary>The document, which ends with a line break.</summary>
@@ -32,6 +33,19 @@ public static partial class ResultJson
 
         public override void Write(Utf8JsonWriter writer, Enum value, JsonSerializerOptions options) =>
             writer.WriteStringValue(JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString()));
+    }
+
+    /// <summary>The generated converter of a nullable enumeration cannot wrap <see cref="Names"/>.</summary>
+    private sealed class OptionalClaim : JsonConverter<Claim?>
+    {
+        public override Claim? Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
+            throw new NotSupportedException("Results are only written.");
+
+        public override void Write(Utf8JsonWriter writer, Claim? value, JsonSerializerOptions options)
+        {
+            if (value is { } claim) new Names().Write(writer, claim, options);
+            else writer.WriteNullValue();
+        }
     }
 
     [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, WriteIndented = true, NewLine = "\n",

@@ -16,7 +16,8 @@ internal static class SensitivityStatement
     {
         SensitivityAnswer[] answers = [.. sensitivity.Answers
             .OrderByDescending(one => one.Variants.Any(variant => variant.Reverses))
-            .ThenByDescending(one => one.Variants.Any(variant => variant.MayReverse))];
+            .ThenByDescending(one => one.Variants.Any(variant => variant.MayReverse))
+            .ThenByDescending(one => one.Assumed.Verdict is Claim.Better or Claim.Worse or Claim.Differs)];
         bool isSeveral = answers.Length > 1;
         return new Statement(Answer(answers[0], isSeveral))
         {
@@ -58,7 +59,8 @@ internal static class SensitivityStatement
         }
 
         string claim = $"{answer.Set} is {Relation(answer.Assumed)} {answer.Reference}";
-        string[] claims = [$"{claim} in {metric}", .. isSeveral ? [$"{claim} in {answer.Metric}"] : (string[])[], claim];
+        string[] claims =
+            [$"{claim} in {metric}", .. isSeveral ? [$"{claim} in {answer.Metric}"] : (string[])[], claim];
         if (answer.Variants.FirstOrDefault(one => one.Reverses) is { } reversed)
         {
             return Statement.Fitting([.. claims.Select(text => $"The verdict depends on {Subject(reversed)}: {text} as "

@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
@@ -14,6 +13,7 @@ namespace FlowSim.Analysis.Report;
 internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 {
     private const string Release = "needs a flow-go release";
+    private const string EpochEnd = "epoch-end-error";
 
     public Statement Of(bool isShort) => new(Answer())
     {
@@ -57,7 +57,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         yield return new SummaryTable("Parameter values", ["", $"{tune.Today} (today)", .. sets.Select(one => one.Set)],
         [
             .. rows,
-            ["takes", "", .. sets.Select(one =>
+            ["needs", "", .. sets.Select(one =>
                 one.HasOtherChanges ? "other changes too" : one.NeedsRelease ? "a release" : "flags only")],
         ], []);
     }
@@ -127,8 +127,8 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     /// <summary>Epochs that miss their schedule belong in the first sentence.</summary>
     private string OffSchedule(ProposedSet set) => result.Drawbacks.FirstOrDefault(one =>
         one.Kind is DrawbackKind.Worse && Same(one.Contrast.Set, set.Set)
-        && MetricCatalogue.Named(one.Contrast.Metric).Criterion.Good is Good.Zero) is { Contrast: var worse }
-        ? $" Drawback: {Called(worse)} {new Amounts(worse.Metric, [worse.SetValue]).Text(worse.SetValue ?? 0)}."
+        && Same(one.Contrast.Metric, EpochEnd)) is { Contrast.SetValue: { } error }
+        ? $" Drawback: epochs end {new Amounts(EpochEnd, [error]).Step(error)} {(error < 0 ? "early" : "late")}."
         : "";
 
     private string Nothing(TuneChoice choice, string what) => $"No {what} that the search tried is shown to beat them"
@@ -137,7 +137,8 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 
     private string Unconfirmed(TuneChoice choice) =>
         choice.Decision.PlaceOf(tune.Today).Place is SetPlace.MissingRuns ? "runs are missing; repeat the command"
-            : $"today's values are not shown to meet the limits, and no set found is better; {LimitText.Advice(result)}";
+            : $"today's values are not shown to meet the limits, and no set found is better; "
+                + LimitText.Advice(result);
 
     private IEnumerable<string> Details(bool isShort)
     {

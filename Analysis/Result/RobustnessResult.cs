@@ -65,7 +65,8 @@ public sealed record RobustnessCase(string Name, string Condition, string? Varia
     internal static RobustnessCase Of(JudgedThere world, IReadOnlyList<string> among)
     {
         JudgedStudy judged = world.Judged;
-        Decision decision = new DecisionRule([world], null, set => among.Contains(set, StringComparer.Ordinal)).Decide();
+        Decision decision =
+            new DecisionRule([world], null, set => among.Contains(set, StringComparer.Ordinal)).Decide();
         return new RobustnessCase(world.Name, world.Condition, world.Instead.Length == 0 ? null : world.Instead,
             decision.Outcome, decision.Winners,
             [

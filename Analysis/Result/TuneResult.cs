@@ -60,12 +60,12 @@ public sealed record TuneChoice(TuneAdvice Advice, string? Set, Decision Decisio
 /// <param name="Value">The proposed value.</param>
 /// <param name="Today">Today's value.</param>
 /// <param name="NeedsRelease">Whether it is a constant in flow-go's code.</param>
-public sealed record ParameterChange(string Name, string Value, string Today, bool NeedsRelease);
+public sealed record ChangedParameter(string Name, string Value, string Today, bool NeedsRelease);
 
 /// <summary>A set that may replace today's.</summary>
 /// <param name="Set">Its name.</param>
 /// <param name="Changes">Its parameters that differ from today's.</param>
-public sealed record ProposedSet(string Set, IReadOnlyList<ParameterChange> Changes)
+public sealed record ProposedSet(string Set, IReadOnlyList<ChangedParameter> Changes)
 {
     /// <summary>Whether it also differs in its epoch, protocol or processing times, as a listed set may.</summary>
     public bool HasOtherChanges { get; init; }

@@ -79,10 +79,10 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         AtRangeEnd = PointOf(set.Name) is { } point ? tuned.NamesAtEnds(point) : [],
     };
 
-    private static IEnumerable<ParameterChange> Changes(
+    private static IEnumerable<ChangedParameter> Changes(
         IReadOnlyList<Setting<Parameters>> settings, ParameterSet set, ParameterSet today) =>
         from setting in settings
-        let change = new ParameterChange(setting.Field.Key, setting.TextIn(set.Parameters),
+        let change = new ChangedParameter(setting.Field.Key, setting.TextIn(set.Parameters),
             setting.TextIn(today.Parameters), ParameterFormat.ConstantSettings.Contains(setting))
         where !Same(change.Value, change.Today)
         select change;
@@ -107,10 +107,12 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         return on.Runs.Count == 0 ? [] : on.Robustness.Worlds;
     }
 
-    /// <summary>The step to a neighbouring value that harms most.</summary>
+    /// <summary>The step to a neighbouring value that harms most. A step back to today's set says nothing new.
+    /// </summary>
     private ParameterStep? WorstStep(Point set, JudgedStudy judged)
     {
-        (string Parameter, string Value, Point Set)[] steps = [.. tuned.Steps(set)];
+        (string Parameter, string Value, Point Set)[] steps =
+            [.. tuned.Steps(set).Where(step => !step.Set.Equals(tuned.Space.Home))];
         if (steps.Length == 0) return null;
         const int Seeds = TuneBudget.StepSeeds;
         Trial[][] all = [.. new TrialRuns(tuned, source, isWatched).Make([.. steps.Select(one => one.Set).Prepend(set)

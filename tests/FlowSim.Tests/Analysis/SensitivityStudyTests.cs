@@ -6,54 +6,55 @@ public sealed class SensitivityStudyTests
     private static readonly Criteria Decides = Criteria.Usual with { Decides = ["finality-p50"] };
 
     [Test]
-    public void What_moves_the_answer_most_comes_first() => Assert.That(
-        Sentence(World("near", "yes", 1.1), World("load", "high", 1.4), World("load", "low", 0.9)),
-        Is.EqualTo("The answer hangs most on load: between +0.900 and +1.400 s; no assumption turns it."));
-
-    [Test]
-    public void A_small_move_is_none() => Assert.That(Sentence(World("near", "yes", 1.01)), Is.EqualTo(
-        "The answer hangs on no single assumption: none is shown to move it by more than 0.02 s; "
-            + "no assumption turns it."));
-
-    [Test]
-    public void A_verdict_that_turns_or_gets_lost_is_told()
+    public void What_moves_the_answer_most_comes_first()
     {
-        Assert.That(Sentence(World("load", "high", -0.5)),
-            Does.EndWith("; mostly worse turns to mostly better with load=high."));
-        Assert.That(Sentence(World("load", "high", 0.5, noise: 2)),
-            Does.EndWith("; no assumption is shown to turn it, but it is not shown with load=high."));
-        Assert.That(Sentence(World("load", "low", 0.01)),
-            Does.EndWith("; no assumption is shown to turn it, but it is within the margin of 0.02 s with load=low."));
+        SensitivityAnswer answer = Of(World("near", "yes", 1.1), World("load", "high", 1.4), World("load", "low", 0.9));
+        Assert.That(answer.MostInfluential, Is.EqualTo("load"));
+        Assert.That(answer.Variants.Select(one => (one.Name, Math.Round(one.Shift!.Value, 3), one.Reverses)),
+            Is.EqualTo(new[] { ("load=high", 0.4, false), ("load=low", -0.1, false), ("near=yes", 0.1, false) }));
     }
 
     [Test]
-    public void A_world_where_it_looks_the_other_way_is_no_all_clear()
+    public void A_small_move_is_none() => Assert.That(Of(World("near", "yes", 1.01)).MostInfluential, Is.Null);
+
+    [TestCase(-0.5, 0, Claim.Better, true, false)]
+    [TestCase(0.5, 2, Claim.Undecided, false, false)]
+    [TestCase(0.01, 0, Claim.Undecided, false, false)]
+    [TestCase(-0.5, 2, Claim.Undecided, false, true)]
+    public void A_verdict_is_reversed_or_may_be(double slower, double noise, Claim verdict, bool reverses, bool may)
+    {
+        OtherRuns world = World("load", "high", slower, noise);
+        VariantEffect variant = Of(world).Variants.Single();
+        Assert.That((variant.Verdict, variant.Reverses, variant.MayReverse), Is.EqualTo((verdict, reverses, may)));
+        Assert.That(SensitivityText.Turns("s", Study(world).Answers).Count(), Is.EqualTo(reverses || may ? 1 : 0));
+    }
+
+    [Test]
+    public void A_variant_that_lacks_values_is_no_all_clear()
     {
         OtherRuns open = World("load", "high", -0.5, noise: 2);
         OtherRuns missing = World("load", "low", 1);
         missing = missing with { Runs = [.. missing.Runs.SkipLast(1), missing.Runs[^1] with { Values = [] }] };
-        const string Turn = "mostly worse may turn with load=high (-0.500 s so far), load=low (incomplete)";
-        Assert.That(Sentence(open, missing), Does.EndWith($"; {Turn}."));
-        Assert.That(SensitivityText.Turns("s", Study(open, missing).Answers),
-            Is.EqualTo(new[] { $"s: other − base: {Turn}" }));
-        Assert.That(SensitivityText.Turns("s", Study(World("load", "high", 0.5, noise: 2)).Answers), Is.Empty);
-        JudgedStudy judged = JudgedStudy.Of(World("", "", 1).Runs, Decides) with { Challenged = Study(open).Answers };
-        Assert.That(Answer.Of(judged).Against, Does.Contain("load=high"));
+        Assert.That(Of(open, missing).Variants.Select(one => one.MayReverse), Is.All.True);
+        Assert.That(ReversalKey.Of("s", Study(open, missing).Answers[0]), Is.EqualTo(
+                "s: other − base: mostly worse may turn with load=high (-0.500 s so far), load=low (incomplete)"),
+            "released baselines hold this line");
     }
 
     [Test]
-    public void A_rare_run_that_outweighs_the_others_may_turn_the_verdict()
+    public void A_rare_run_that_outweighs_the_others_may_reverse_the_verdict()
     {
         OtherRuns rare = World("load", "high", 0.5);
         rare = rare with { Runs = [.. rare.Runs.SkipLast(1), JudgementTests.Run("other", 9, -20, null)] };
-        Assert.That(Sentence(rare),
-            Does.EndWith("; mostly worse may turn with load=high (typically +0.500 s so far, in the mean -1.751 s)."));
+        VariantEffect variant = Of(rare).Variants.Single();
+        Assert.That((variant.MayReverse, Math.Round(variant.Estimate!.Value, 3),
+            Math.Round(variant.MeanDifference!.Value, 3)), Is.EqualTo((true, 0.5, -1.751)));
     }
 
     [Test]
-    public void All_together_reach_as_far_as_any_alone() => Assert.That(
-        Sentence(World("a", "up", 1.5), World("b", "down", 0.8), World(VariedAnswer.Together, "highest", 1.9)),
-        Does.Contain(" a: between +1.000 and +1.500 s, with all together between +0.800 and +1.900 s;"));
+    public void All_together_are_not_an_assumption() => Assert.That(
+        Of(World("a", "up", 1.5), World("b", "down", 0.8), World(VariedAnswer.Together, "highest", 1.9))
+            .MostInfluential, Is.EqualTo("a"));
 
     [Test]
     public void The_ends_of_all_together_are_what_moves_furthest_either_way()
@@ -70,11 +71,18 @@ public sealed class SensitivityStudyTests
     {
         Measurement[] alone = Set("one", 2, 0);
         var study = SensitivityStudy.Of(alone, [new OtherRuns("load", "high", Set("one", 3, 0))], Decides);
-        Assert.That(SensitivityText.Of(study), Is.EqualTo(
-            new[] { "The answer hangs most on load: between 2.005 and 3.005 s." }));
+        SensitivityAnswer answer = SensitivityResult.Of(study).Answers.Single();
+        Assert.That((answer.Reference, answer.MostInfluential), Is.EqualTo(((string?)null, "load")));
+        Assert.That(answer.Variants.Single().Estimate!.Value, Is.EqualTo(3.0045).Within(1e-9));
+        Assert.That(SensitivityText.Of(study).Single(), Does.Contain("load"));
     }
 
-    private static string Sentence(params OtherRuns[] worlds) => SensitivityText.Of(Study(worlds)).Single();
+    private static SensitivityAnswer Of(params OtherRuns[] worlds)
+    {
+        SensitivityStudy study = Study(worlds);
+        Assert.That(SensitivityText.Of(study).Single().Split(' '), Has.Length.AtMost(25));
+        return SensitivityResult.Of(study).Answers.Single();
+    }
 
     private static SensitivityStudy Study(params OtherRuns[] worlds) =>
         SensitivityStudy.Of(World("", "", 1).Runs, worlds, Decides);

@@ -1,48 +1,100 @@
 namespace FlowSim.Tests.Analysis;
 
-/// <summary>Which set a search says to take, and what it says against it.</summary>
+/// <summary>What a search advises, with flags alone and with a release.</summary>
 public sealed class TuneStudyTests
 {
     private const string Wait = "wait-to-finality-p50";
-    private const string GiveUp = "local-timeouts";
+    private const string Timeouts = "local-timeouts";
+    private const string EpochEnd = "epoch-end-error";
 
-    private static readonly SetLimit Limit = new(new Limit(MetricCatalogue.Named(GiveUp), null, 400), null, []);
+    private static readonly SetLimit Limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, 400), null, []);
+    private static readonly ChangedParameter Flag =
+        new("hotstuff-min-timeout", "900ms", "1045ms", NeedsRelease: false);
+    private static readonly ChangedParameter Constant = new("KI", "0.06", "0.6", NeedsRelease: true);
 
-    /// <summary>The fastest set breaks the limit in one run of ten, and the present one never does.</summary>
     [Test]
-    public void A_set_that_breaks_a_limit_in_some_runs_replaces_none_that_never_does()
+    public void Flags_that_need_the_release_are_not_offered_alone()
     {
-        TuneStudy two = Study(10, ("today", 3.0, 10), ("risky", 2.0, 10));
-        Answer kept = TuneAnswer.Of(two);
-        Assert.That(kept.Sentences[0],
-            Is.EqualTo("keep today: each set that is better in something breaks a limit in some runs"));
-        Assert.That(kept.Sentences[1], Does.EndWith("; |x| is broken in 1 of 10 runs, worst 900.00 per 1000"
-            .Replace("|x|", Limit.Text, StringComparison.Ordinal)));
-        Assert.That(Study(10, ("today", 3.0, 10), ("risky", 2.0, 10), ("steady", 2.2, 10)).ToTake.Set,
-            Is.EqualTo("steady"));
+        ScenarioResult result = Result(Study(10, ("today", 3, 75), ("flags", 2.8, 569), ("release", 2, 70)));
+        TuneResult tune = result.Tune!;
+        Assert.That((tune.Overall.Advice, tune.Overall.Set), Is.EqualTo((TuneAdvice.Change, "release")));
+        Assert.That((tune.FlagsOnly!.Advice, tune.FlagsOnly.Set), Is.EqualTo((TuneAdvice.Keep, (string?)null)));
+        Assert.That(tune.Find("release").Flags, Is.Null);
+        Assert.That(StatementWriter.Markdown(ResultText.Of(result)), Does.Not.Contain($"--{Flag.Name}"));
     }
 
     [Test]
-    public void What_else_gets_worse_stands_first_against_it()
+    public void Each_track_has_its_own_recommendation()
     {
-        Answer answer = TuneAnswer.Of(Study(10, ("today", 3.0, 50), ("fast", 2.0, 220), ("quiet", 2.5, 5)));
-        Assert.That(answer.Sentences[0], Does.StartWith("take fast in place of today: ").And
-            .EndsWith(", and nowhere worse in what decides"));
-        Assert.That(answer.Against,
-            Does.StartWith("fast is mostly worse than today in local timeouts: 220.01 in place of "));
+        TuneResult tune = Result(Study(10, ("today", 3, 75), ("flags", 2.6, 75), ("release", 2, 75))).Tune!;
+        Assert.That(tune.Chosen.Select(set => (set.Set, set.Flags)),
+            Is.EqualTo(new (string, string?)[] { ("release", null), ("flags", "--hotstuff-min-timeout=900ms") }));
+        Assert.That(tune.FlagsOnly!.Advice, Is.EqualTo(TuneAdvice.Change));
     }
 
     [Test]
-    public void Too_few_seeds_do_not_speak_for_the_present_set()
+    public void A_tie_names_the_winners_of_a_comparison_and_asks_for_no_release()
     {
-        Answer answer = TuneAnswer.Of(Study(3, ("today", 3.0, 10), ("fast", 2.0, 10)));
-        Assert.That(answer.Sentences[0], Does.StartWith("not decided: fast is ahead of today so far in "));
-        Assert.That(answer.Against, Is.EqualTo("more 'seeds' would tell"));
+        JudgedStudy judged = Study(10, ("today", 3, 75), ("flags", 2.01, 75), ("release", 2, 75));
+        TuneChoice choice = Result(judged).Tune!.Overall;
+        Assert.That(choice.Decision.Winners, Is.EqualTo(Decision.Of(judged).Winners).And.Exactly(2).Items);
+        Assert.That(choice.Set, Is.EqualTo("flags"));
     }
 
-    private static TuneStudy Study(int seeds, params (string Set, double Wait, double GiveUp)[] sets)
+    [TestCase(10, 3.0, 75, 3.4, 75, TuneAdvice.Keep)]
+    [TestCase(10, 3.0, 75, 3.01, 75, TuneAdvice.Keep)]
+    [TestCase(10, 3.0, 500, 3.4, 75, TuneAdvice.Change, Description = "today's set is ruled out")]
+    [TestCase(10, 3.0, 500, 2.0, 500, TuneAdvice.NoneEligible)]
+    [TestCase(3, 3.0, 75, 2.0, 75, TuneAdvice.Inconclusive)]
+    [TestCase(5, 3.0, 75, 2.0, 75, TuneAdvice.Inconclusive)]
+    public void A_change_needs_a_win_over_todays_set_unless_that_is_ruled_out(
+        int seeds, double today, double todayTimeouts, double wait, double timeouts, TuneAdvice advice)
     {
-        Criteria criteria = Criteria.Usual with { Decides = [Wait] };
+        JudgedStudy judged = Study(seeds, ("today", today, todayTimeouts), ("release", wait, timeouts));
+        Assert.That(Result(judged).Tune!.Overall.Advice, Is.EqualTo(advice));
+        Assert.That(TuneAnswer.Of(TuneStudy.Of(judged)).Set,
+            Is.EqualTo(advice is TuneAdvice.Change ? "release" : "today"));
+    }
+
+    [Test]
+    public void A_gain_that_costs_in_another_primary_metric_is_no_recommendation()
+    {
+        (string, double, double)[] sets = [("today", 3, 200), ("release", 2, 300)];
+        Assert.That(Result(Study(10, [Wait, Timeouts], sets)).Tune!.Overall.Advice, Is.EqualTo(TuneAdvice.TradeOff));
+        sets = [("today", 3, 200), ("flags", 2.5, 50), ("release", 2, 150)];
+        Assert.That(Result(Study(10, [Wait, Timeouts], sets)).Tune!.Overall.Advice,
+            Is.EqualTo(TuneAdvice.NoSingleWinner));
+    }
+
+    [Test]
+    public void Of_tied_winners_one_that_never_breaks_a_limit_is_taken() => Assert.That(
+        TuneStudy.Of(Study(10, ("today", 3, 10), ("risky", 2, 10), ("steady", 2.01, 10))).ToTake.Set,
+        Is.EqualTo("steady"));
+
+    [Test]
+    public void Epochs_that_end_early_are_a_drawback_in_the_first_sentence()
+    {
+        ScenarioResult result = Result(Study(10, ("today", 3, 75), ("early", 2, 75)));
+        Assert.That(result.Drawbacks.Select(one => (one.Contrast.Set, one.Contrast.Metric)),
+            Is.EqualTo(new[] { ("early", EpochEnd) }));
+        Assert.That(result.Answer, Does.Contain(Constant.Value).And.Contain("49.0 s early"));
+    }
+
+    private static ScenarioResult Result(JudgedStudy judged)
+    {
+        ScenarioResult result = ResultText.WithAnswer(TuneEvaluation.With(SetEvaluation.Of(judged), judged,
+            TuneEvaluation.Of(judged, [.. judged.Study.Sets.Skip(1).Select(set =>
+                new ProposedSet(set, set is "flags" ? [Flag] : [Flag, Constant]))], searchedFlags: true)));
+        Assert.That(result.Answer.Split(' '), Has.Length.AtMost(25), result.Answer);
+        return result;
+    }
+
+    private static JudgedStudy Study(int seeds, params (string Set, double Wait, double Timeouts)[] sets) =>
+        Study(seeds, [Wait], sets);
+
+    private static JudgedStudy Study(int seeds, string[] decides, (string Set, double Wait, double Timeouts)[] sets)
+    {
+        Criteria criteria = Criteria.Usual with { Decides = decides };
         Measurement[] runs =
         [
             .. from set in sets
@@ -51,12 +103,13 @@ public sealed class TuneStudyTests
                select StudyTests.Run(set.Set, (ulong)seed, null) with
                {
                    Values = [new MetricValue(Wait, set.Wait + 0.001 * seed),
-                       new MetricValue(GiveUp, isBroken ? 900 : set.GiveUp + 0.002 * seed)],
+                       new MetricValue(Timeouts, isBroken ? 900 : set.Timeouts + 0.002 * seed),
+                       new MetricValue(EpochEnd, set.Set is "early" ? -49 - 0.01 * seed : 0.3)],
                },
         ];
-        return TuneStudy.Of(JudgedStudy.Of(runs, criteria) with
+        return JudgedStudy.Of(runs, criteria) with
         {
             Shortlist = Shortlist.Of([Limit], [new RunsThere(JudgedThere.Calm, runs)], criteria),
-        });
+        };
     }
 }

@@ -79,13 +79,28 @@ public sealed partial class FormatAgreementTests
 
         foreach (JsonElement arm in result.Part("divergenceRates")?.All("arms") ?? [])
             yield return Ratio(arm.GetProperty("runsWithDivergence"));
-        if (result.Text("kind") is not ("single" or "comparison")) yield break;
+        foreach (JsonElement set in result.Part("tune")?.All("proposals") ?? [])
+        {
+            foreach (JsonElement change in set.All("changes")) yield return Regex.Escape(change.Text("value")!);
+        }
+
+        foreach (JsonElement variant in result.Part("sensitivity")?.All("answers")[0].All("variants") ?? [])
+            yield return Regex.Escape(variant.Text("name")!);
+        JsonElement[] cases = result.Part("robustness")?.All("cases") ?? [];
+        foreach (string set in cases.Length > 0 ? result.Texts("sets") : [])
+        {
+            int lost = cases.Count(one => one.All("losses").Any(loss =>
+                set.Equals(loss.Text("set"), StringComparison.Ordinal)));
+            yield return FormattableString.Invariant($@"\b{set}\W+{lost}/{cases.Length}\b");
+        }
+
+        if (result.Text("kind") is not ("single" or "comparison" or "tune")) yield break;
         foreach (JsonElement one in result.All("estimates").Where(one =>
             result.Texts("primaryMetrics").Contains(one.Text("metric"), StringComparer.Ordinal)))
         {
             if (one.Part("estimate")?.GetProperty("value").GetDouble() is not { } value) continue;
             // Format 1 keeps the columns of the first release, which lack some metrics.
-            if (study is { Verb: "run", Format: 2 } && one.Text("condition") is "calm"
+            if (study is { Verb: "run", Format: 2, Kind: not "tune" } && one.Text("condition") is "calm"
                 && result.All("problems").Length == 0)
                 Assert.That(value, Is.EqualTo(MedianInCsv(tiny, one)).Within(1e-4).Percent);
             IEnumerable<string> roundings = ((string[])["F0", "F1", "F2", "F3", "F4"]).Skip(value is 0 or >= 10 ? 0 : 1)

@@ -6,7 +6,8 @@ namespace FlowSim.Tests.Answers;
 /// kind and trouble occurs; the rest is drawn.</summary>
 internal sealed class RandomStudy
 {
-    public static readonly string[] Kinds = ["sets", "conditions", "sweep", "map", "divergence"];
+    public static readonly string[] Kinds =
+        ["sets", "conditions", "sweep", "map", "divergence", "tune", "sensitivity", "robustness"];
 
     /// <summary>None; a halt; a run that ends in a stall; a missed expectation or an unreached fault.</summary>
     public const int Troubles = 4;
@@ -21,7 +22,7 @@ internal sealed class RandomStudy
         int trouble = number / Kinds.Length % Troubles;
         int sets = 1 + (number + number / Kinds.Length) % 5;
         Format = Kind is "divergence" ? 2 : 1 + (number + number / (Kinds.Length * Troubles)) % 2;
-        Seeds = Kind is "divergence" ? Pick(1, 2, 3) : Pick(1, 2, 4, 5, 8, 12, 39, 45);
+        Seeds = Kind is "divergence" ? Pick(1, 2, 3) : IsVaried ? Pick(1, 5, 10) : Pick(1, 2, 4, 5, 8, 12, 39, 45);
         Text = Invariant($"format: {Format}\nscenarios:\n  - name: tiny\n    question: What about <this> & *that*?\n")
             + Invariant($"    seeds: 1..{Seeds}\n")
             + string.Concat((Kind is "divergence" ? Upgrade(trouble) : Consensus(sets, trouble))
@@ -39,6 +40,8 @@ internal sealed class RandomStudy
     /// <summary>The command that answers it.</summary>
     public string Verb { get; private set; } = "run";
 
+    private bool IsVaried => Kind is "tune" or "sensitivity" or "robustness";
+
     private T Pick<T>(params T[] all) => all[(int)(luck.Draw(draws++) % (ulong)all.Length)];
 
     private static string[] Upgrade(int trouble) =>
@@ -51,7 +54,7 @@ internal sealed class RandomStudy
 
     private IEnumerable<string> Consensus(int sets, int trouble)
     {
-        yield return "profile: mainnet-2024";
+        yield return IsVaried ? "profile: testnet-2024" : "profile: mainnet-2024";
         yield return "nodes: { consensus: 4, collection: 0, execution: 0, verification: 0, access: 0 }";
         yield return "epoch: { views: 40, target-view-time: 800ms }";
         yield return "warmup-views: 3";
@@ -63,7 +66,8 @@ internal sealed class RandomStudy
             2 => "{ crash: { role: consensus, count: 2 }, during: 8s..60s }",
             _ => "{ crash: { role: consensus, count: 1 }, during: 27s.. }",
         };
-        yield return Kind is "conditions" ? $"conditions: [ {{ name: trouble, faults: [ {fault} ] }} ]"
+        yield return Kind is "conditions" or "robustness"
+            ? $"conditions: [ {{ name: trouble, faults: [ {fault} ] }} ]"
             : $"faults: [ {fault} ]";
         if (trouble == 3) yield return "expect: [ { metric: block-rate, min: 1.3 } ]";
         int[] times = [.. ((int[])[800, 500, 650, 825, 350]).Take(sets)];
@@ -83,8 +87,18 @@ internal sealed class RandomStudy
         }
 
         if (Kind is "sweep") yield return "limits: [ { metric: local-timeouts, max: 150 } ]";
-        if (Pick("wait-to-finality-p50", "wait-to-finality-p99, local-timeouts", "block-rate, mean-view-time", "")
-            is { Length: > 0 } decides) yield return $"decides: [{decides}]";
-        if (sets > 1) Verb = Pick("run", "run", "compare");
+        if (Pick("wait-to-finality-p50", "wait-to-finality-p99, local-timeouts",
+            Kind is "tune" ? "block-rate" : "block-rate, mean-view-time", "") is { Length: > 0 } decides)
+            yield return $"decides: [{decides}]";
+        if (IsVaried)
+        {
+            yield return "assumed: [ { name: disk, because: unknown, instead: [ { name: slow, processing: "
+                + "{ persist: 150ms } } ] } ]";
+        }
+
+        if (Kind is "tune")
+            yield return "tune: { runs: 400, ranges: { hotstuff-min-timeout: [1s, 2s], KI: [0.1, 1] } }";
+        else if (IsVaried) Verb = Kind;
+        else if (sets > 1) Verb = Pick("run", "run", "compare");
     }
 }

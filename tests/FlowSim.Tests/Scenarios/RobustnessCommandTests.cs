@@ -1,3 +1,5 @@
+using System.Text.Json;
+
 namespace FlowSim.Tests.Scenarios;
 
 /// <summary>The verb <c>robustness</c> as its user meets it.</summary>
@@ -24,6 +26,7 @@ public sealed class RobustnessCommandTests
         """;
 
     [Test]
+    [Category(Wording.Category)]
     public void Every_set_meets_every_condition_with_every_assumption()
     {
         using Tiny tiny = new(Text);
@@ -32,8 +35,9 @@ public sealed class RobustnessCommandTests
         using (Assert.EnterMultipleScope())
         {
             Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
-            Assert.That(output, Does.Match(@"\nslow stands: in none of 4 worlds is another set shown to be better\n"
-                + @"worst case, local timeouts: base [0-9.]+ per 1000 \((calm|disk=slow)\); "));
+            Assert.That(tiny.Result().GetProperty("robustness").Texts("robust"), Is.EqualTo(new[] { "slow" }));
+            Wording.Matches("robustness.txt",
+                Wording.Of(output[output.IndexOf("tiny: Does", StringComparison.Ordinal)..]));
             Assert.That(lines.Skip(1).Select(line => string.Join(' ', line.Split(',')[3..7])), Is.EqualTo(new[]
             {
                 "base calm  8", "base calm disk=slow 8", "base fast  8", "base fast disk=slow 8",
@@ -53,15 +57,37 @@ public sealed class RobustnessCommandTests
             .Replace("    sets:", "    limits: [ { metric: lost-views, max: 100 } ]\n    sets:",
                 StringComparison.Ordinal));
         (int code, _, string error) = tiny.Call("robustness", "--workers", "1");
-        Assert.That(error, Does.Match("^tiny: .* stands in 2 of 4 worlds; to turn that it takes away: "));
-        Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
+        JsonElement robustness = tiny.Result().GetProperty("robustness");
+        Assert.That(robustness.Texts("robust"), Is.Empty);
+        Assert.That(robustness.All("cases").Where(one => one.All("losses").Count(loss =>
+                loss.Text("place") is "breaks-limit") == 2).Select(one => one.Text("name")),
+            Is.EqualTo(new[] { "away", "away with disk=slow" }));
+        Assert.That((code, error.Split(": ")[0]), Is.EqualTo((ExitCode.ExpectationMissed, "tiny")));
+    }
+
+    /// <summary>The sets are identical in finality latency, and differ in local timeouts.</summary>
+    [Test]
+    public void Every_primary_metric_counts_in_any_order()
+    {
+        foreach (string decides in (string[])
+            ["wait-to-finality-p50, local-timeouts", "local-timeouts, wait-to-finality-p50"])
+        {
+            using Tiny tiny = new(Text.Replace("[local-timeouts]", $"[{decides}]", StringComparison.Ordinal));
+            Assert.That(tiny.Call("robustness", "--workers", "1").Code, Is.EqualTo(ExitCode.Ok));
+            JsonElement robustness = tiny.Result().GetProperty("robustness");
+            Assert.That(robustness.Texts("robust"), Is.EqualTo(new[] { "slow" }));
+            Assert.That(robustness.All("cases")[0].All("losses").Single().GetProperty("beatenBy").Text("metric"),
+                Is.EqualTo("local-timeouts"));
+            Assert.That(File.ReadLines(Path.Combine(tiny.Derived, "robustness.csv")).Skip(1)
+                .Select(line => line.Split(',')[1]), Is.All.EqualTo(decides.Split(',')[0]));
+        }
     }
 
     [Test]
     public void A_metric_without_a_good_direction_has_no_worst_case()
     {
         using Tiny tiny = new(Text.Replace("[local-timeouts]", "[view-time-p50]", StringComparison.Ordinal));
-        Assert.That(tiny.Call("robustness"), Is.EqualTo((ExitCode.BadInput, "", "scenario tiny: more of view-time-p50 "
-            + "is neither good nor bad, so that no case is the worst; write another metric first under 'decides'\n")));
+        Assert.That(tiny.Call("robustness"), Is.EqualTo((ExitCode.BadInput, "", "scenario tiny: view-time-p50 has no "
+            + "preferred direction, so it has no worst case; add another metric under 'decides'\n")));
     }
 }

@@ -1,3 +1,5 @@
+using System.Text.Json;
+
 namespace FlowSim.Tests.Scenarios;
 
 /// <summary>The verb <c>sensitivity</c>, and worlds that challenge a verdict, as their user meets them.</summary>
@@ -31,20 +33,25 @@ public sealed class SensitivityCommandTests
         """;
 
     [Test]
-    public void It_says_what_the_answer_hangs_on_and_what_turns_it()
+    [Category(Wording.Category)]
+    public void It_says_what_the_answer_depends_on_and_what_reverses_it()
     {
         using Tiny tiny = new(Text);
-        (int code, string output, string error) = tiny.Call("sensitivity");
+        (int code, string output, string error) = tiny.Call("sensitivity", "--workers", "1");
+        JsonElement answer = tiny.Result().GetProperty("sensitivity").All("answers").Single();
         using (Assert.EnterMultipleScope())
         {
-            Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed), "an assumption turns the verdict");
-            Assert.That(error, Is.EqualTo("tiny: slow − base: mostly better turns to identical with pace=200ms\n"));
-            Assert.That(output, Does.Match("\nThe answer hangs most on pace: between -[0-9.]+ and 0.00 per 1000; "
-                + "mostly better turns to identical with pace=200ms.\n"));
-            Assert.That(output, Does.Match(@"\n\| distance +\| far +\| -[0-9.]+ \| -[^|]+\| mostly better +\|\n"));
-            Assert.That(output.Split('\n').Where(line => line.StartsWith('|')), Has.All.Length.LessThanOrEqualTo(100));
-            Assert.That(tiny.DerivedFiles().Keys, Is.EqualTo(new[] { "sensitivity.csv", "sensitivity.md" }));
+            Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed), "an assumption reverses the verdict");
+            Assert.That(error, Is.EqualTo(tiny.Result().All("problems").Single().Text("detail") + "\n"));
+            Assert.That(answer.Text("mostInfluential"), Is.EqualTo("pace"));
+            Assert.That(answer.All("variants").Select(one => (one.Text("name"), one.Text("verdict"),
+                    one.GetProperty("reverses").GetBoolean())),
+                Is.EqualTo(new[] { ("pace=200ms", "identical", true), ("distance=far", "better", false) }));
+            Assert.That(tiny.DerivedFiles().Keys,
+                Is.EqualTo(new[] { "result.json", "sensitivity.csv", "sensitivity.md" }));
             Assert.That(File.ReadLines(Path.Combine(tiny.Derived, "sensitivity.csv")).Count(), Is.EqualTo(4));
+            Wording.Matches("sensitivity.txt",
+                Wording.Of(output[output.IndexOf("tiny: ", StringComparison.Ordinal)..]));
         }
 
         string[] files = [.. tiny.DerivedFiles().Values];
@@ -56,15 +63,12 @@ public sealed class SensitivityCommandTests
     public void A_verdict_that_turns_in_a_challenging_world_says_so()
     {
         using Tiny tiny = new(Text + "\n    challenge: [pace=200ms, distance=far]\n");
-        (int code, string output, string error) = tiny.Call("compare");
-        Assert.That(output, Does.Match(@"\nslow against base is better in most runs; .*, n=8\); "
-            + @"turns to identical with pace=200ms; mostly better too with distance=far\n"
-            + @"against it: the verdict turns with pace=200ms \(0.00 per 1000\)\n"));
-        Assert.That((code, error), Is.EqualTo(
-            (ExitCode.ExpectationMissed, "tiny: slow − base: mostly better turns to identical with pace=200ms\n")));
-        (code, output, string same) = tiny.Run();
-        Assert.That(output, Does.Contain("; turns to identical with pace=200ms; "), "run says the same");
-        Assert.That((code, same), Is.EqualTo((ExitCode.ExpectationMissed, error)));
+        (int code, _, string error) = tiny.Call("compare", "--workers", "1");
+        JsonElement problem = tiny.Result().All("problems").Single();
+        Assert.That((code, problem.Text("kind")), Is.EqualTo((ExitCode.ExpectationMissed, "verdict-reversed")));
+        Assert.That(error, Is.EqualTo(problem.Text("detail") + "\n").And.Contain("pace=200ms"));
+        (code, _, string same) = tiny.Run();
+        Assert.That((code, same), Is.EqualTo((ExitCode.ExpectationMissed, error)), "run says the same");
     }
 
     [Test]
@@ -74,6 +78,6 @@ public sealed class SensitivityCommandTests
         int to = Text.IndexOf("    sets:", StringComparison.Ordinal);
         using Tiny none = new(Text[..from] + Text[to..]);
         Assert.That(none.Call("sensitivity"), Is.EqualTo((ExitCode.BadInput, "",
-            "scenario tiny: neither it nor its profile says what is assumed; write it under 'assumed'\n")));
+            "scenario tiny: neither it nor its profile lists model assumptions; add them under 'assumed'\n")));
     }
 }

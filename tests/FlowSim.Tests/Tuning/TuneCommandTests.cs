@@ -1,3 +1,4 @@
+using System.Text.Json;
 using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Tuning;
@@ -24,6 +25,7 @@ public sealed class TuneCommandTests
         """;
 
     [Test]
+    [Category(Wording.Category)]
     public void Proposes_what_is_better_and_writes_it_as_a_file()
     {
         using Tiny tiny = new(Text);
@@ -32,9 +34,8 @@ public sealed class TuneCommandTests
         using (Assert.EnterMultipleScope())
         {
             Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
-            Assert.That(output, Does.Match("\ntake tuned-[1-4] in place of base: mostly better in local "
-                + @"timeouts \(calm\), and nowhere worse in what decides\n"));
-            Assert.That(output, Does.Match("\ntuned-[1-4]: --hotstuff-min-timeout=[0-9]+ms\n"));
+            Assert.That(Recommended(tiny).Text("flags"), Does.Match("^--hotstuff-min-timeout=[0-9]+ms$"));
+            Wording.Matches("tune.txt", Answer(output));
             Assert.That(File.ReadAllText(proposals), Does.Contain("name: tuned-1").And.Not.Contain("tune:"));
         }
 
@@ -42,6 +43,41 @@ public sealed class TuneCommandTests
         (_, string again, _) = tiny.Run("--workers", "2");
         Assert.That(again, Does.Contain("\n0 runs simulated"));
         Assert.That(Answer(again), Is.EqualTo(Answer(output)));
+        string[] winners = tiny.Result().GetProperty("decision").Texts("winners");
+        foreach (string verb in (string[])["compare", "robustness"])
+        {
+            using StringWriter json = new();
+            CommandLine.Run([verb, proposals, "--out", tiny.Results, "--workers", "1", "--json"], json,
+                TextWriter.Null);
+            Assert.That(JsonDocument.Parse(json.ToString()).RootElement.All("scenarios")[0].GetProperty("decision")
+                .Texts("winners"), Is.EqualTo(winners).And.Not.Empty, verb);
+        }
+    }
+
+    /// <summary>KD has next to no effect in this range, and the timeout does all the work.</summary>
+    [Test]
+    public void It_asks_for_no_release_for_nothing_and_keeps_within_its_budget()
+    {
+        string text = Text.Replace("900ms..3s", "900ms..3s, KD: 2.99..3.01", StringComparison.Ordinal);
+        using Tiny tiny = new(text);
+        string printed = tiny.Run("--json").Output;
+        FileResult result = Simulate.Yaml(text, "s.yaml");
+        TuneResult tune = result.Scenarios[0].Tune!;
+        Assert.That((tune.Overall.Advice, tune.SearchedConstants), Is.EqualTo((TuneAdvice.Change, true)));
+        Assert.That(tune.Proposals.Select(set => set.NeedsRelease), Is.All.False);
+        Assert.That(tiny.Records(), Has.Count.InRange(200, 400));
+        Assert.That(ResultJson.Of(result), Is.EqualTo(printed), "the library call searches too");
+    }
+
+    [Test]
+    public void A_timeout_close_to_the_longest_view_is_flagged()
+    {
+        TuneResult tune = Simulate.Yaml(Text.Replace("900ms..3s", "[920ms, 2s]", StringComparison.Ordinal)
+            .Replace("{ name: base }", "{ name: base }, { name: tight, hotstuff-min-timeout: 920ms }, "
+                + "{ name: fast, hotstuff-min-timeout: 2s, epoch: { target-view-time: 700ms } }",
+                StringComparison.Ordinal)).Scenarios[0].Tune!;
+        Assert.That(tune.Proposals.Take(2).Select(set => (set.LowHeadroom, set.HasOtherChanges, set.Flags is null)),
+            Is.EqualTo(new (TimeoutHeadroom?, bool, bool)[] { (new(0.010, 0.135), false, false), (null, true, true) }));
     }
 
     /// <summary>A timeout that follows the longest view, as people set it.</summary>
@@ -51,9 +87,9 @@ public sealed class TuneCommandTests
         using Tiny tiny = new(Text.Replace("900ms..3s",
             "cruise-ctl-max-view-duration + 50ms..2s, cruise-ctl-max-view-duration: 880ms..950ms",
             StringComparison.Ordinal));
-        (int code, string output, string error) = tiny.Run();
+        (int code, _, string error) = tiny.Run();
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
-        Assert.That(output, Does.Match("\ntuned-[1-4]: --hotstuff-min-timeout=[0-9]+ms"));
+        Assert.That(Recommended(tiny).Text("flags"), Does.Match("--hotstuff-min-timeout=[0-9]+ms"));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Results, "s", "tiny-proposals.yaml")),
             Does.Match(@"hotstuff-min-timeout: cruise-ctl-max-view-duration \+ [0-9]+ms"));
     }
@@ -64,17 +100,16 @@ public sealed class TuneCommandTests
     {
         using Tiny tiny = new(Text.Replace("hotstuff-min-timeout: 900ms..3s",
             "cruise-ctl-fallback-proposal-duration: 100ms..500ms", StringComparison.Ordinal));
-        (int code, string output, string error) = tiny.Run();
-        Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
-        Assert.That(output, Does.Contain("\nkeep base: no set that was found is better in anything that decides\n"));
+        (int code, _, string error) = tiny.Run();
+        Assert.That((code, error, Overall(tiny).Text("advice")), Is.EqualTo((ExitCode.Ok, "", "keep")));
     }
 
     [Test]
     public void It_says_that_nothing_keeps_to_the_limits()
     {
         using Tiny tiny = new(Text + "\n    limits: [ { metric: block-rate, min: 100 } ]\n");
-        Assert.That(tiny.Run().Output, Does.Contain(
-            "\nkeep base: no set that was found keeps to the limits either\n"));
+        tiny.Run();
+        Assert.That(Overall(tiny).Text("advice"), Is.EqualTo("none-eligible"));
     }
 
     [Test]
@@ -113,11 +148,10 @@ public sealed class TuneCommandTests
         using Tiny tiny = new(Text.Replace("name: base", "name: tuned-1", StringComparison.Ordinal)
             .Replace("900ms..3s", "900ms..3s, cruise-ctl-fallback-proposal-duration: 100ms..500ms",
                 StringComparison.Ordinal));
-        (int code, string output, string error) = tiny.Run();
+        (int code, _, string error) = tiny.Run();
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
-        Assert.That(output, Does.Match("\ntake tuned-[2-5] in place of tuned-1: "));
-        Assert.That(output[output.IndexOf("\ntake ", StringComparison.Ordinal)..],
-            Does.Not.Contain("cruise-ctl-fallback-proposal-duration"));
+        Assert.That(Recommended(tiny).Text("set"), Does.Match("^tuned-[2-5]$"));
+        Assert.That(Recommended(tiny).All("changes").Single().Text("name"), Is.EqualTo("hotstuff-min-timeout"));
     }
 
     /// <summary>The present timeout of 1045 ms is no round number; outside the range no proposal may have it.</summary>
@@ -143,10 +177,19 @@ public sealed class TuneCommandTests
         Assert.That(string.Join(' ', scenario.Tune!.Ranges[0].Values), Is.EqualTo(values));
     }
 
+    private static JsonElement Overall(Tiny tiny) => tiny.Result().GetProperty("tune").GetProperty("overall");
+
+    private static JsonElement Recommended(Tiny tiny)
+    {
+        Assert.That(Overall(tiny).Text("advice"), Is.EqualTo("change"));
+        return tiny.Result().GetProperty("tune").All("proposals")
+            .Single(set => string.Equals(set.Text("set"), Overall(tiny).Text("set"), StringComparison.Ordinal));
+    }
+
     /// <summary>What is said of the sets, without what depends on the moment.</summary>
     private static string Answer(string output)
     {
-        string from = output[output.IndexOf("\ntiny: Which timeout?", StringComparison.Ordinal)..];
-        return from[..from.IndexOf("\nthe page: ", StringComparison.Ordinal)];
+        string from = output[output.IndexOf("tiny: Which timeout?", StringComparison.Ordinal)..];
+        return from[..from.IndexOf("\nResults: ", StringComparison.Ordinal)];
     }
 }
