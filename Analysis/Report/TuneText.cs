@@ -13,7 +13,6 @@ namespace FlowSim.Analysis.Report;
 internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 {
     private const string Release = "needs a flow-go release";
-    private const string EpochEnd = "epoch-end-error";
 
     public Statement Of(bool isShort) => new(Answer())
     {
@@ -77,7 +76,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 
         ProposedSet set = tune.Find(choice.Set);
         string[] names = [Changes(set), Changes(set, hasToday: false), Named(set)];
-        string warning = choice.Advice is TuneAdvice.Change ? OffSchedule(set) : "";
+        string warning = choice.Advice is TuneAdvice.Change or TuneAdvice.NoSingleWinner ? Warning(set) : "";
         return Statement.Fitting(
         [
             .. from name in names
@@ -92,9 +91,9 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     /// <summary>The advice about a set, from a bare one (0) to one with amounts and conditions (2).</summary>
     private string Sentence(TuneChoice choice, string name, int detail)
     {
-        Contrast? gain = choice.VersusToday.FirstOrDefault(aim => aim.IsGain && !aim.IsMixed)
-            ?? choice.VersusToday.FirstOrDefault(TuneEvaluation.MayGain);
-        Contrast? cost = choice.VersusToday.FirstOrDefault(aim => aim.IsCost && !aim.IsMixed);
+        Contrast? gain = Gain(choice);
+        Contrast? cost = choice.VersusToday.FirstOrDefault(aim => aim.IsCost && !aim.IsMixed)
+            ?? Harm(choice.Set!)?.Contrast;
         SetPlace today = choice.Decision.PlaceOf(tune.Today).Place;
         string why = detail == 0 ? ""
             : today is SetPlace.Halts ? " Today's values halt."
@@ -105,8 +104,9 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         {
             TuneAdvice.Change => $"{name}.{why}",
             TuneAdvice.NoSingleWinner => $"No single winner, but prefer {name} to today's values.{why}",
-            TuneAdvice.TradeOff when detail == 0 => $"Trade-off: {name} has both gains and costs vs today's values.",
-            TuneAdvice.TradeOff => $"Trade-off: {name} {Effect(gain!, hasAmount: false)}{Where(gain!)} but "
+            TuneAdvice.TradeOff when detail == 0 || gain is null =>
+                $"Trade-off: {name} has both gains and costs vs today's values.",
+            TuneAdvice.TradeOff => $"Trade-off: {name} {Effect(gain, hasAmount: false)}{Where(gain)} but "
                 + (cost is null ? "not both typically and on average." : $"{Effect(cost, false)}{Where(cost)}."),
             _ => $"Inconclusive: {name} {Doubt(choice, gain)}",
         };
@@ -124,12 +124,21 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         _ => "is ahead of today's values, but not significantly; add seeds.",
     };
 
-    /// <summary>Epochs that miss their schedule belong in the first sentence.</summary>
-    private string OffSchedule(ProposedSet set) => result.Drawbacks.FirstOrDefault(one =>
-        one.Kind is DrawbackKind.Worse && Same(one.Contrast.Set, set.Set)
-        && Same(one.Contrast.Metric, EpochEnd)) is { Contrast.SetValue: { } error }
-        ? $" Drawback: epochs end {new Amounts(EpochEnd, [error]).Step(error)} {(error < 0 ? "early" : "late")}."
-        : "";
+    private static Contrast? Gain(TuneChoice choice) =>
+        choice.VersusToday.FirstOrDefault(aim => aim.IsGain && !aim.IsMixed)
+        ?? choice.VersusToday.FirstOrDefault(TuneEvaluation.MayGain);
+
+    private Drawback? Harm(string set) => result.Drawbacks.Where(one => one.IsHarm && Same(one.Contrast.Set, set))
+        .OrderByDescending(one => one.IsOffSchedule).FirstOrDefault();
+
+    /// <summary>More failures, and epochs that miss their schedule, belong in the first sentence.</summary>
+    private string Warning(ProposedSet set) => Harm(set.Set) switch
+    {
+        { IsOffSchedule: true, Contrast: { SetValue: { } error } worse } =>
+            $" Drawback: epochs end {new Amounts(worse.Metric, [error]).Step(error)} {(error < 0 ? "early" : "late")}.",
+        { Contrast: var worse } => $" Drawback: it {Effect(worse, hasAmount: false)}.",
+        null => "",
+    };
 
     private string Nothing(TuneChoice choice, string what) => $"No {what} that the search tried is shown to beat them"
         + (choice.Decision.Ranking.Any(set => set.Place is SetPlace.BreaksLimit or SetPlace.LimitUnconfirmed)
@@ -165,7 +174,9 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         { Advice: TuneAdvice.Keep } => $"keep today's flags. {Nothing(choice, "combination")}",
         { Advice: TuneAdvice.NoneEligible } => "today's flags and every combination found break a limit or halt.",
         { Set: null } => $"{Unconfirmed(choice)}.",
-        _ => Sentence(choice, Changes(tune.Find(choice.Set)), 2),
+        _ => (choice.Advice is TuneAdvice.TradeOff or TuneAdvice.Inconclusive
+            && choice.Decision.PlaceOf(tune.Today).Place < SetPlace.BreaksLimit ? "keep today's flags. " : "")
+            + Sentence(choice, Changes(tune.Find(choice.Set)), 2),
     };
 
     /// <summary>Which set a choice is, how to apply it, and what to watch for.</summary>
@@ -173,7 +184,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     {
         if (choice.Set is null) yield break;
         ProposedSet set = tune.Find(choice.Set);
-        Contrast? gain = choice.VersusToday.FirstOrDefault(TuneEvaluation.MayGain);
+        Contrast? gain = Gain(choice);
         string[] ties = [.. choice.Decision.Winners.Where(one => !Same(one, set.Set))];
         bool isTied = ties.Length > 0 && ties.Length < choice.Decision.Winners.Count;
         yield return $"This is {set.Set}" + (isTied ? $", which ties with {Joined(ties, "and")}" : "")

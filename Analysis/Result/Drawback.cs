@@ -46,6 +46,13 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
             .DistinctBy(one => one.Contrast.Metric, StringComparer.Ordinal),
     ];
 
+    /// <summary>Whether timeouts or failures are significantly more frequent, or epochs miss their schedule.</summary>
+    internal bool IsHarm => Kind is DrawbackKind.Worse
+        && (IsOffSchedule || Contrast.Metric is "local-timeouts" or "views-left-by-tc" or "lost-views"
+            || MetricCatalogue.Named(Contrast.Metric).IsTrouble);
+
+    internal bool IsOffSchedule => Contrast.Metric is "epoch-end-error";
+
     /// <summary>Failures and a missed schedule come before slower responses, whatever their size in margins.</summary>
     private static bool IsGrave(MetricDefinition metric) => metric.IsTrouble || metric.Criterion.Good is Good.Zero;
 

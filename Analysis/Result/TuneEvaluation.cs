@@ -15,6 +15,15 @@ public static class TuneEvaluation
         TuneChoice overall = Choose(judged, proposals);
         ProposedSet[] flags = [.. proposals.Where(one => one.Flags is not null)];
         TuneChoice? flagsOnly = searchedFlags || flags.Length > 0 ? Choose(judged, flags) : null;
+        // A stopgap until the release must do no harm, in the primary metrics or elsewhere.
+        if (flagsOnly is { Advice: TuneAdvice.Change or TuneAdvice.NoSingleWinner } && Harms(judged, flagsOnly.Set!)
+            && !flags.Any(one => Same(one.Set, overall.Set)))
+        {
+            TuneChoice harmless = Choose(judged, [.. flags.Where(one => !Harms(judged, one.Set))]);
+            flagsOnly = harmless.Advice is TuneAdvice.Change ? harmless
+                : flagsOnly with { Advice = TuneAdvice.TradeOff };
+        }
+
         return new TuneResult(judged.Study.Sets[0], proposals, overall,
             overall.Advice is TuneAdvice.Change && flags.Any(one => Same(one.Set, overall.Set))
                 ? flagsOnly! with { Advice = overall.Advice, Set = overall.Set, VersusToday = overall.VersusToday }
@@ -36,6 +45,9 @@ public static class TuneEvaluation
         return With(SetEvaluation.Of(judged), judged,
             Of(judged, [.. judged.Study.Sets.Skip(1).Select(set => new ProposedSet(set, []))], searchedFlags: false));
     }
+
+    private static bool Harms(JudgedStudy judged, string set) =>
+        Drawback.Of(judged.Worlds, set, judged.Study.Sets[0]).Any(one => one.IsHarm);
 
     private static TuneChoice Choose(JudgedStudy judged, IReadOnlyList<ProposedSet> proposals)
     {

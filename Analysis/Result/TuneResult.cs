@@ -34,7 +34,8 @@ public enum TuneAdvice
     /// <summary>The set is preferable to today's, but it does not win against the other proposals.</summary>
     NoSingleWinner,
 
-    /// <summary>The set is better than today's in one primary metric or condition, and worse in another.</summary>
+    /// <summary>The set is better than today's in one primary metric or condition, and worse in another. For
+    /// flags until a release, more failures or a missed schedule count as worse too.</summary>
     TradeOff,
 
     /// <summary>More seeds or longer runs are needed.</summary>

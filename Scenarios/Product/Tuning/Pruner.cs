@@ -19,7 +19,7 @@ internal sealed class Pruner(Point home, IReadOnlyList<int> order, Predicate<Poi
     public int Changes(Point set) => order.Count(at => set.Levels[at] != home.Levels[at]);
 
     /// <summary>The set without the changes that it does not need; today's set if it needs none.</summary>
-    /// <remarks>Each step is compared with the original set, so small losses cannot add up.</remarks>
+    /// <remarks>Each step is compared with the original set too, so small losses cannot add up.</remarks>
     /// <param name="set">The candidate.</param>
     /// <param name="canAfford">Whether the budget allows one more set to be tried.</param>
     public Point Pruned(Point set, Func<bool> canAfford)
@@ -33,7 +33,8 @@ internal sealed class Pruner(Point home, IReadOnlyList<int> order, Predicate<Poi
             {
                 Point without = new([.. kept.Levels.Select((level, i) => i == at ? home.Levels[at] : level)]);
                 if (!without.Equals(kept) && !without.Equals(home) && starts(without) && canAfford()
-                    && !Gains(set, without, allowsForNoise: true)) kept = without;
+                    && !Gains(kept, without, allowsForNoise: true) && !Gains(set, without, allowsForNoise: true))
+                    kept = without;
             }
         }
 

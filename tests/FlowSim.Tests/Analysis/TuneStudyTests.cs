@@ -33,6 +33,14 @@ public sealed class TuneStudyTests
     }
 
     [Test]
+    public void Flags_that_multiply_timeouts_are_no_stopgap_until_the_release()
+    {
+        ScenarioResult result = Result(Study(10, ("today", 3, 75), ("flags", 2.6, 390), ("release", 2, 75)));
+        Assert.That(result.Tune!.FlagsOnly!.Advice, Is.EqualTo(TuneAdvice.TradeOff));
+        Assert.That(StatementWriter.Markdown(ResultText.Of(result)), Does.Not.Contain($"--{Flag.Name}"));
+    }
+
+    [Test]
     public void A_tie_names_the_winners_of_a_comparison_and_asks_for_no_release()
     {
         JudgedStudy judged = Study(10, ("today", 3, 75), ("flags", 2.01, 75), ("release", 2, 75));
@@ -62,7 +70,7 @@ public sealed class TuneStudyTests
         (string, double, double)[] sets = [("today", 3, 200), ("release", 2, 300)];
         Assert.That(Result(Study(10, [Wait, Timeouts], sets)).Tune!.Overall.Advice, Is.EqualTo(TuneAdvice.TradeOff));
         sets = [("today", 3, 200), ("flags", 2.5, 50), ("release", 2, 150)];
-        Assert.That(Result(Study(10, [Wait, Timeouts], sets)).Tune!.Overall.Advice,
+        Assert.That(Result(Study(20, [Wait, Timeouts], sets)).Tune!.Overall.Advice,
             Is.EqualTo(TuneAdvice.NoSingleWinner));
     }
 

@@ -74,7 +74,7 @@ public sealed class TuneCommandTests
     {
         TuneResult tune = Simulate.Yaml(Text.Replace("900ms..3s", "[920ms, 2s]", StringComparison.Ordinal)
             .Replace("{ name: base }", "{ name: base }, { name: tight, hotstuff-min-timeout: 920ms }, "
-                + "{ name: fast, hotstuff-min-timeout: 2s, epoch: { target-view-time: 700ms } }",
+                + "{ name: fast, hotstuff-min-timeout: 2s, epoch: { target-view-time: 600ms } }",
                 StringComparison.Ordinal)).Scenarios[0].Tune!;
         Assert.That(tune.Proposals.Take(2).Select(set => (set.LowHeadroom, set.HasOtherChanges, set.Flags is null)),
             Is.EqualTo(new (TimeoutHeadroom?, bool, bool)[] { (new(0.010, 0.135), false, false), (null, true, true) }));
