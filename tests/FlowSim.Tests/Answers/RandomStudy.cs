@@ -21,7 +21,7 @@ internal sealed class RandomStudy
         Kind = Kinds[number % Kinds.Length];
         int trouble = number / Kinds.Length % Troubles;
         int sets = 1 + (number + number / Kinds.Length) % 5;
-        Format = Kind is "divergence" ? 2 : 1 + (number + number / (Kinds.Length * Troubles)) % 2;
+        Format = Kind is "divergence" ? 2 : 1 + (number + number / Kinds.Length) % 2;
         Seeds = Kind is "divergence" ? Pick(1, 2, 3) : IsVaried ? Pick(1, 5, 10) : Pick(1, 2, 4, 5, 8, 12, 39, 45);
         Text = Invariant($"format: {Format}\nscenarios:\n  - name: tiny\n    question: What about <this> & *that*?\n")
             + Invariant($"    seeds: 1..{Seeds}\n")
