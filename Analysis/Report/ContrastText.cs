@@ -39,7 +39,7 @@ internal static class ContrastText
 
     /// <summary>For instance <c>1.83 s vs 0.59 s</c>.</summary>
     public static string Values(Contrast contrast) => contrast is { SetValue: { } set, ReferenceValue: { } reference }
-        ? $"{new Amounts(contrast).Text(set)} vs {new Amounts(contrast).Text(reference)}"
+        ? $"{new Digits(contrast).Text(set)} vs {new Digits(contrast).Text(reference)}"
         : "not measured";
 
     /// <summary>How many pairs contradict a verdict and what that allows, or what so few seeds can miss.</summary>
@@ -52,10 +52,10 @@ internal static class ContrastText
             : "";
         int contrary = contrast is null ? 0 : IsHigher(contrast) ? contrast.Lower : contrast.Higher;
         if (contrary == 0 || contrary == contrast!.Pairs)
-            return $"{Amounts.Capitalized(Missed.Text(seeds))}.{means}";
+            return $"{Digits.Capitalized(Missed.Text(seeds))}.{means}";
         double bound = Beta.InvCDF(contrary + 1, contrast.Pairs - contrary, Estimate.Confidence);
         return Invariant($"{contrary} of {contrast.Pairs} pairs went the other way ")
-            + $"(95% upper bound: {Amounts.Percent(bound)} of runs).{means}";
+            + $"(95% upper bound: {Digits.Percent(bound)} of runs).{means}";
     }
 
     /// <summary>The typical difference, or the mean where most pairs are equal.</summary>
@@ -72,12 +72,12 @@ internal static class ContrastText
         double value = ValueOf(contrast);
         MetricDefinition metric = MetricCatalogue.Named(contrast.Metric);
         Bound censoring = contrast.Difference?.Censoring ?? Bound.None;
-        string step = new Amounts(contrast.Metric, [contrast.SetValue, contrast.ReferenceValue], value).Step(value);
+        string step = new Digits(contrast.Metric, [contrast.SetValue, contrast.ReferenceValue], value).Step(value);
         if (censoring is Bound.AtLeast or Bound.AtMost)
             return $"{(censoring is Bound.AtLeast == value > 0 ? "at least" : "at most")} {step}";
         bool hasShare = metric is { Criterion.Good: not Good.Zero, Unit: not "share", CountsCases: false }
             && contrast.ReferenceValue > Math.Abs(value) / 10;
-        return hasShare ? $"{step} ({Amounts.Percent(Math.Abs(value) / contrast.ReferenceValue!.Value)})" : step;
+        return hasShare ? $"{step} ({Digits.Percent(Math.Abs(value) / contrast.ReferenceValue!.Value)})" : step;
     }
 
     private static string Verdict(Claim claim, double? typical, double mean, int higher, int lower, int pairs)
@@ -129,15 +129,15 @@ internal static class DrawbackText
     private static string Line(ScenarioResult result, Drawback drawback)
     {
         Contrast contrast = drawback.Contrast;
-        Amounts amounts = new(contrast);
+        Digits amounts = new(contrast);
         string start =
             $"{(drawback.Kind is DrawbackKind.LargeChange ? "Side effect" : "Drawback")} of {contrast.Set}: ";
-        string where = Amounts.Under(contrast.Condition, result);
+        string where = Digits.Under(contrast.Condition, result);
         if (drawback.Kind is DrawbackKind.RareHarm)
         {
             double mean = contrast.MeanDifference!.Value;
             return $"{start}rare runs make {amounts.Called} "
-                + $"{new Amounts(contrast.Metric, [], mean).Step(mean)} {(mean > 0 ? "higher" : "lower")} on average "
+                + $"{new Digits(contrast.Metric, [], mean).Step(mean)} {(mean > 0 ? "higher" : "lower")} on average "
                 + $"than with {contrast.Reference}{where}" + (contrast.IsMixed ? "." : " (not significant).");
         }
 

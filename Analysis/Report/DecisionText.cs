@@ -73,7 +73,7 @@ internal static class DecisionText
             return Statement.Fitting($"{only}{value}.", $"{only}.");
         }
 
-        string where = Amounts.Under(gain.Condition, result);
+        string where = Digits.Under(gain.Condition, result);
         // Of two sets the sentence describes the change from the baseline, as the table does.
         bool isKept = result.Sets is [var baseline, _] && baseline.Equals(winner, StringComparison.Ordinal);
         if (isKept) gain = gain.Reversed;
@@ -87,7 +87,7 @@ internal static class DecisionText
     /// <summary>For instance <c> (median finality latency 1.97 s)</c>.</summary>
     private static string ValueOf(ScenarioResult result, string set) =>
         result.PrimaryMetrics is [var metric] && result.Find(metric, set)?.Estimate is { } estimate
-            && new Amounts(metric, [estimate.Value]) is var amounts
+            && new Digits(metric, [estimate.Value]) is var amounts
             ? $" ({amounts.Called} {amounts.Text(estimate)})"
             : "";
 
@@ -95,7 +95,7 @@ internal static class DecisionText
     {
         string head = $"{Joined(decision.Winners, "and")} tie for best";
         string effect = decision.Gains is [var gain, ..]
-            ? $"; {gain.Set} {Effect(gain)} vs {gain.Reference}{Amounts.Under(gain.Condition, result)}"
+            ? $"; {gain.Set} {Effect(gain)} vs {gain.Reference}{Digits.Under(gain.Condition, result)}"
             : "";
         return Statement.Fitting($"{head}{effect}.", $"{head}.",
             Invariant($"{decision.Winners.Count} sets tie for best."));
@@ -110,7 +110,7 @@ internal static class DecisionText
         {
             double mean = mixed.MeanDifference!.Value;
             string average = $"{(mean > 0 ? "raises" : "lowers")} its mean by "
-                + new Amounts(mixed.Metric, [], mean).Step(mean);
+                + new Digits(mixed.Metric, [], mean).Step(mean);
             string start = $"{head} {Effect(mixed, hasAmount: false)}";
             return Statement.Fitting($"{start} {InPairs(mixed)}{Under(mixed)}, but {average}.",
                 $"{start} in most runs, but {average}.");
@@ -120,7 +120,7 @@ internal static class DecisionText
             $"{head} {Effect(gain, false)}{Under(gain)} but {Effect(cost, false)}{Under(cost)}.",
             $"{head} {Effect(gain, false)} but {Effect(cost, false)}.");
 
-        string Under(Contrast contrast) => Amounts.Under(contrast.Condition, result);
+        string Under(Contrast contrast) => Digits.Under(contrast.Condition, result);
     }
 
     private static string Equivalent(ScenarioResult result, Decision decision)
@@ -141,7 +141,7 @@ internal static class DecisionText
         Contrast change = decision.Open.FirstOrDefault(one => one.IsSignificant, decision.Open[0]);
         string start = $"{change.Set} {Effect(change)} vs {change.Reference}";
         return Statement.Fitting(
-            $"{start}{Amounts.Under(change.Condition, result)}; this metric has no preferred direction.", $"{start}.");
+            $"{start}{Digits.Under(change.Condition, result)}; this metric has no preferred direction.", $"{start}.");
     }
 
     private static string WhyInconclusive(ScenarioResult result, Decision decision)
@@ -162,7 +162,7 @@ internal static class DecisionText
         }
 
         if (decision.Open.FirstOrDefault(one => one.Verdict is Claim.Incomplete) is { } censored)
-            return $"{new Amounts(censored).Subject} censored, because runs halted or ended before it was measured";
+            return $"{new Digits(censored).Subject} censored, because runs halted or ended before it was measured";
         if (result.Seeds < decision.FewestSeeds)
         {
             return $"{Count(result.Seeds, "seed")} cannot show a difference; use at least "
@@ -203,7 +203,7 @@ internal static class DecisionText
                 ((string, IReadOnlyList<Contrast>)[])[("gains", decision.Gains), ("pays", decision.Costs)])
             {
                 string[] changes = [.. all.Where(one => !one.IsMixed).Select(one =>
-                    $"{Called(one)} {Change(one)}{Amounts.Under(one.Condition, result)}")];
+                    $"{Called(one)} {Change(one)}{Digits.Under(one.Condition, result)}")];
                 if (changes.Length > 0) yield return $"{decision.Leader} {what}: {string.Join("; ", changes)}.";
             }
         }

@@ -32,9 +32,9 @@ internal static class LimitText
         from set in sets
         from limit in Of(result, set).Where(one => one.State is LimitState.Met)
             .OrderByDescending(one => (double)one.Runs / one.OfRuns).Take(1)
-        select $"Drawback of {set}: its median meets {limit.Limit}{Amounts.Under(limit.Condition, result)}, but "
+        select $"Drawback of {set}: its median meets {limit.Limit}{Digits.Under(limit.Condition, result)}, but "
             + Invariant($"{limit.Runs} of {limit.OfRuns} runs {(limit.Runs == 1 ? "does" : "do")} not (worst: ")
-            + $"{new Amounts(limit.Metric, [limit.Worst]).Text(limit.Worst!.Value)}).";
+            + $"{new Digits(limit.Metric, [limit.Worst]).Text(limit.Worst!.Value)}).";
 
     /// <summary>What would confirm the limits.</summary>
     public static string Advice(ScenarioResult result) => result.Limits.Any(limit =>
@@ -50,9 +50,9 @@ internal static class LimitText
     /// </summary>
     public static string Sentence(ScenarioResult result, LimitResult limit)
     {
-        Amounts amounts = new(limit.Metric, [limit.Estimate?.Value]);
+        Digits amounts = new(limit.Metric, [limit.Estimate?.Value]);
         return $"{limit.Set} {(limit.State is LimitState.Broken ? "breaks" : "may break")} {limit.Limit}"
-            + $"{Amounts.Under(limit.Condition, result)}: " + (limit.Estimate is not { } value ? "not measured"
+            + $"{Digits.Under(limit.Condition, result)}: " + (limit.Estimate is not { } value ? "not measured"
                 : amounts.Text(value) + (amounts.Interval(value) is { } interval ? $" ({interval})"
                     : value.Censoring is Bound.None ? "" : " (censored)")) + ".";
     }
@@ -71,7 +71,7 @@ internal static class LimitText
         }
 
         string[] told = [.. limits.Where(one => one.State == first.State).Select(one =>
-            $"{one.Metric} {new Amounts(one.Metric, [one.Estimate?.Value]).Cell(one.Estimate)}{Where(one)}")];
+            $"{one.Metric} {new Digits(one.Metric, [one.Estimate?.Value]).Cell(one.Estimate)}{Where(one)}")];
         return (first.State is LimitState.Broken ? "broken: " : "not confirmed: ")
             + (isShort && told.Length > 1 ? Invariant($"{told[0]}, and {told.Length - 1} more")
                 : string.Join(", ", told));

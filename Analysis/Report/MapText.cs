@@ -19,7 +19,7 @@ internal static class MapText
             .GroupBy(cell => map.IsXSets ? cell.X : cell.Y, StringComparer.Ordinal)];
         string outcome = Outcome(map);
         return new Statement(lines.Length == 0 ? "No run can be counted: each forked or ended before its fault."
-            : lines.SelectMany(line => line).All(IsHeld) ? $"{Amounts.Capitalized(outcome)} in {Everywhere(map)}."
+            : lines.SelectMany(line => line).All(IsHeld) ? $"{Digits.Capitalized(outcome)} in {Everywhere(map)}."
             : Statement.Fitting($"With {NameOf(map, lines[0])}, {outcome} {Boundary(map, lines[0])}.",
                 $"With {NameOf(map, lines[0])}, the outcome holds {Boundary(map, lines[0])}.",
                 $"The outcome holds {Boundary(map, lines[0])}."))
@@ -35,7 +35,7 @@ internal static class MapText
 
     private static string Everywhere(MapResult map) => map.Cells.All(cell => cell.Met.Events == cell.Met.Total)
         ? "every counted run"
-        : $"at least {Amounts.Percent(Holds)} of the runs of every cell";
+        : $"at least {Digits.Percent(Holds)} of the runs of every cell";
 
     private static string NameOf(MapResult map, IGrouping<string, MapCellResult> line) =>
         map.IsXSets || map.IsYSets ? line.Key : $"{Tight(line.Key)} {map.YName}";
@@ -62,7 +62,7 @@ internal static class MapText
     {
         Limit limit = new(MetricCatalogue.Named(map.Metric), map.Min, map.Max);
         string unit = limit.Metric.Unit is "share" ? "" : $" {limit.Metric.Unit}";
-        return $"{Amounts.SubjectOf(limit.Metric)} " + (map.Min, map.Max) switch
+        return $"{Digits.SubjectOf(limit.Metric)} " + (map.Min, map.Max) switch
         {
             (_, { } max) when limit.IsDistance => Invariant($"within {max}{unit}"),
             ({ } min, { } max) => Invariant($"{min} to {max}{unit}"),

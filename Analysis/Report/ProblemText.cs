@@ -87,7 +87,7 @@ public static class ProblemText
         Limit limit = new(MetricCatalogue.Named(problem.Metric!), problem.Min, problem.Max);
         string worst = problem.Value is not { } value ? "not measured"
             : limit.IsMet(value) ? "censored, as the run halted or ended first"
-            : "worst: " + new Amounts(problem.Metric!, [value], value - (value > limit.Max ? limit.Max : limit.Min))
+            : "worst: " + new Digits(problem.Metric!, [value], value - (value > limit.Max ? limit.Max : limit.Min))
                 .Text(value);
         return $"expected {limit.Text}; missed {runs} ({worst})";
     }

@@ -48,12 +48,12 @@ internal static class ResultTables
         string[] Row(MetricEstimate one)
         {
             MetricEstimate? baseline = result.Find(one.Metric, result.Sets[0], one.Condition);
-            Amounts amounts = new(one.Metric, [one.Estimate?.Value, baseline?.Estimate?.Value],
+            Digits amounts = new(one.Metric, [one.Estimate?.Value, baseline?.Estimate?.Value],
                 one.VersusBaseline?.Difference?.Value);
-            Amounts change = new(one.Metric, [one.Estimate?.Value], one.VersusBaseCase?.Value);
+            Digits change = new(one.Metric, [one.Estimate?.Value], one.VersusBaseCase?.Value);
             string label = !hasConditions ? amounts.Label
-                : IsPrimary(one) ? amounts.Label + PlainTable.GroupMark + Amounts.Heading(one.Condition)
-                : Amounts.Heading(one.Condition) + PlainTable.GroupMark + amounts.Label;
+                : IsPrimary(one) ? amounts.Label + PlainTable.GroupMark + Digits.Heading(one.Condition)
+                : Digits.Heading(one.Condition) + PlainTable.GroupMark + amounts.Label;
             if (isSingle)
             {
                 return [label, Cell(result, amounts, one, hasInterval: true), .. !hasConditions ? (string[])[]
@@ -76,15 +76,15 @@ internal static class ResultTables
         string[] sets = [.. ranked.Where((set, i) => !isShort || i < MostRows - 1 || Same(set, result.Sets[0]))];
         MetricEstimate[] all = [.. result.Estimates.Where(one => Same(one.Metric, metric)
             && sets.Contains(one.Set, StringComparer.Ordinal))];
-        Amounts amounts = new(metric, all.Select(one => one.Estimate?.Value), all
+        Digits amounts = new(metric, all.Select(one => one.Estimate?.Value), all
             .Where(one => one.VersusBaseline is { IsSignificant: true })
             .Min(one => (double?)Math.Abs(one.VersusBaseline!.Difference!.Value)));
         bool hasConditions = result.Conditions.Count > 1;
-        string[] header = hasConditions ? [.. result.Conditions.Select(Amounts.Heading)]
+        string[] header = hasConditions ? [.. result.Conditions.Select(Digits.Heading)]
             : ["value", $"vs {result.Sets[0]}{Interval(result)}", "verdict"];
         string[] place = result.Decision is null ? [] : ["overall"];
         return new SummaryTable(
-            Title($"{Amounts.Capitalized(amounts.Label)}: medians", result, all)
+            Title($"{Digits.Capitalized(amounts.Label)}: medians", result, all)
                 + (hasConditions ? $", with verdicts vs {result.Sets[0]}" : ""),
             ["", .. header, .. place],
             [.. sets.Select(set => (string[])[set, .. Cells(set), .. place.Select(_ => PlaceText(result, set))])],
@@ -136,7 +136,7 @@ internal static class ResultTables
         var place => throw new InvalidOperationException($"{place} has no text"),
     };
 
-    private static string Cell(ScenarioResult result, Amounts amounts, MetricEstimate? one, bool hasInterval)
+    private static string Cell(ScenarioResult result, Digits amounts, MetricEstimate? one, bool hasInterval)
     {
         if (one?.Estimate is not { } estimate) return "-";
         string text = hasInterval ? amounts.CellWithInterval(estimate) : amounts.Cell(estimate);
@@ -169,7 +169,7 @@ internal static class ResultTables
             is not null).Select(one => MetricCatalogue.Named(one.Metric)).Distinct())
         {
             if (metric.Criterion.Good is Good.Zero)
-                yield return $"{Amounts.Capitalized(metric.Called)} is compared by absolute value.";
+                yield return $"{Digits.Capitalized(metric.Called)} is compared by absolute value.";
         }
 
         foreach (MetricEstimate one in shown)

@@ -80,8 +80,8 @@ internal static class RobustnessStatement
     /// <summary>A table for each primary metric: every set in the base case and in its worst case.</summary>
     public static IEnumerable<SummaryTable> Tables(RobustnessResult robustness) =>
         from metric in robustness.WorstCases.GroupBy(worst => worst.Metric, StringComparer.Ordinal)
-        let amounts = new Amounts(metric.Key, metric.Select(worst => worst.Estimate?.Value))
-        select new SummaryTable($"{Amounts.Capitalized(amounts.Label)}: medians unless marked",
+        let amounts = new Digits(metric.Key, metric.Select(worst => worst.Estimate?.Value))
+        select new SummaryTable($"{Digits.Capitalized(amounts.Label)}: medians unless marked",
             ["", "cases lost", "as assumed", "worst case", "where"],
             [
                 .. metric.Select(worst => (string[])
@@ -91,7 +91,7 @@ internal static class RobustnessStatement
                         (one.Metric, one.Set) == (worst.Metric, worst.Set)).Estimate),
                     worst.HaltedRuns > 0 ? Invariant($"halts in {worst.HaltedRuns}/{worst.Runs}")
                         : amounts.Cell(worst.Estimate),
-                    Amounts.Heading(worst.Case),
+                    Digits.Heading(worst.Case),
                 ]),
             ], []);
 
@@ -104,11 +104,11 @@ internal static class RobustnessStatement
             [
                 .. robustness.Cases.Select(one => (string[])
                 [
-                    Amounts.Heading(one.Condition), one.Variant ?? "as assumed",
+                    Digits.Heading(one.Condition), one.Variant ?? "as assumed",
                     .. from column in columns
                        let own = one.Estimates.FirstOrDefault(there =>
                            (there.Metric, there.Set) == (column.Metric, column.Set))?.Estimate
-                       select new Amounts(column.Metric, [column.Estimate?.Value, own?.Value]).Cell(own),
+                       select new Digits(column.Metric, [column.Estimate?.Value, own?.Value]).Cell(own),
                     string.Join("; ", one.Losses.Select(loss => $"{loss.Set} {Loss(loss)}")),
                 ]),
             ], []);
@@ -118,7 +118,7 @@ internal static class RobustnessStatement
     private static string Worst(RobustnessResult robustness)
     {
         if (robustness.WorstCases is not [var worst, ..]) return "No primary metric has a worst case.";
-        Amounts amounts = new(worst.Metric, [worst.Estimate?.Value]);
+        Digits amounts = new(worst.Metric, [worst.Estimate?.Value]);
         string start = Invariant($"In the worst of {Count(robustness.Cases.Count, "case")}, ")
             + (worst.HaltedRuns > 0 ? Invariant($"the chain halts in {worst.HaltedRuns} of {worst.Runs} runs")
                 : $"{amounts.Called} is {(worst.Estimate is { } value ? amounts.Text(value) : "not measured")}");

@@ -34,7 +34,7 @@ internal static class SensitivityStatement
                 "Shift: the change from the assumed model, paired by seed. Only the base case is run; 'flowsim "
                     + "robustness' adds the conditions.",
                 .. sensitivity.Combined.Take(isShort ? 2 : sensitivity.Combined.Count).Select(one =>
-                    $"{Amounts.Capitalized(VariedAnswer.Together)}, {one.Name}: {string.Join(", ", one.Variants)}."),
+                    $"{Digits.Capitalized(VariedAnswer.Together)}, {one.Name}: {string.Join(", ", one.Variants)}."),
                 .. NotVaried(sensitivity.NotVaried),
                 .. isShort && isSeveral ? ["sensitivity.md has a table for each metric and set."] : (string[])[],
                 ContrastText.Evidence(null, result.Seeds),
@@ -54,7 +54,7 @@ internal static class SensitivityStatement
             : "is not shown to shift beyond the margin with any assumption";
         if (answer.Reference is null)
         {
-            string start = $"{Amounts.Capitalized(metric)} {influence}";
+            string start = $"{Digits.Capitalized(metric)} {influence}";
             return Statement.Fitting($"{start}: it ranges from {Range(answer, answer.MostInfluential)}.", $"{start}.");
         }
 
@@ -98,12 +98,12 @@ internal static class SensitivityStatement
     /// <summary>A row per model variant, the most influential assumption first.</summary>
     public static SummaryTable Table(SensitivityAnswer answer)
     {
-        Amounts amounts = AmountsOf(answer);
+        Digits amounts = AmountsOf(answer);
         VariantEffect[] rows = [answer.Assumed, .. answer.Variants];
         bool isDifference = answer.Reference is not null;
         string level = rows.Max(one => one.Shift?.Level) is { } known ? Invariant($" ({100 * known:0}% CI)") : "";
         return new SummaryTable(
-            Amounts.Capitalized(amounts.Label) + (isDifference ? $", {answer.Set} minus {answer.Reference}" : "")
+            Digits.Capitalized(amounts.Label) + (isDifference ? $", {answer.Set} minus {answer.Reference}" : "")
                 + (answer.Assumed.Estimate?.Statistic is Statistic.Mean ? ": means" : ": medians"),
             ["", isDifference ? "difference" : "value", $"shift{level}", .. isDifference ? ["verdict"] : (string[])[]],
             [
@@ -122,7 +122,7 @@ internal static class SensitivityStatement
     private static IEnumerable<string> Details(SensitivityAnswer answer)
     {
         if (answer.Assumed.Estimate is not { } assumed) yield break;
-        Amounts amounts = AmountsOf(answer);
+        Digits amounts = AmountsOf(answer);
         yield return $"The {(answer.Reference is null ? "value" : "difference")} is {amounts.Text(assumed)} as assumed"
             + (amounts.Interval(assumed) is { } interval ? $" ({interval})" : "")
             + $" and ranges from {Range(answer, null)} over all variants.";
@@ -149,7 +149,7 @@ internal static class SensitivityStatement
     private static string Subject(VariantEffect variant) =>
         variant.Assumption is VariedAnswer.Together ? "several assumptions together" : variant.Assumption;
 
-    private static Amounts AmountsOf(SensitivityAnswer answer) => new(answer.Metric,
+    private static Digits AmountsOf(SensitivityAnswer answer) => new(answer.Metric,
         answer.Variants.Append(answer.Assumed).Select(one => one.Estimate?.Value), answer.Margin);
 
     /// <summary>The lowest and highest estimate with one assumption varied, or with any.</summary>
@@ -164,7 +164,7 @@ internal static class SensitivityStatement
     private static string SoFar(SensitivityAnswer answer, VariantEffect variant)
     {
         if (variant is not { Estimate: { } typical, MeanDifference: { } mean }) return Verdict(variant);
-        Amounts amounts = AmountsOf(answer);
+        Digits amounts = AmountsOf(answer);
         return typical.Value * mean < 0
             ? $"median {amounts.Cell(typical, isSigned: true)} but mean {amounts.Number(mean, isSigned: true)}"
             : $"{amounts.Cell(typical, isSigned: true)}, not significant";

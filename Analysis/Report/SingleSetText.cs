@@ -54,7 +54,7 @@ internal static class SingleSetText
         };
         string start = Invariant($"{what} in {halts[0].Runs} of {Count(halts[0].OfRuns, "run")}");
         if (MainOf(result) is not { Estimate: { } estimate } main) return $"{start}.";
-        Amounts amounts = new(main.Metric, [estimate.Value]);
+        Digits amounts = new(main.Metric, [estimate.Value]);
         return estimate.Censoring is Bound.None && halts[0].Kind is not ProblemKind.Fork
             ? $"{start}; in the median run, {amounts.Subject} {amounts.Text(estimate)}."
             : $"{start}, so {amounts.Called} cannot be estimated.";
@@ -67,13 +67,13 @@ internal static class SingleSetText
             && one.Metric.Equals(main.Metric, StringComparison.Ordinal))];
         if (main.Estimate is not { } estimate)
         {
-            return others is [{ Estimate: { } only } there, ..] && new Amounts(main.Metric, [only.Value]) is var alone
-                ? $"{Amounts.Capitalized(alone.Subject)} {alone.Text(only)} under {there.Condition}."
+            return others is [{ Estimate: { } only } there, ..] && new Digits(main.Metric, [only.Value]) is var alone
+                ? $"{Digits.Capitalized(alone.Subject)} {alone.Text(only)} under {there.Condition}."
                 : $"No run measured {main.Metric}; name another metric under 'decides'.";
         }
 
-        Amounts amounts = new(main.Metric, [estimate.Value]);
-        string start = $"{Amounts.Capitalized(amounts.Subject)} {amounts.Text(estimate)}";
+        Digits amounts = new(main.Metric, [estimate.Value]);
+        string start = $"{Digits.Capitalized(amounts.Subject)} {amounts.Text(estimate)}";
         string remark = main.RunsWithAny is { } any ? Invariant($" (any in {any.Events} of {Count(any.Total, "run")})")
             : estimate.Censoring is not Bound.None ? " (censored)"
             : main.SkewedMean is { } mean ? $" in the median run, but {amounts.Text(mean)} on average"

@@ -111,7 +111,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
             _ => $"Inconclusive: {name} {Doubt(choice, gain)}",
         };
 
-        string Where(Contrast aim) => detail == 2 ? Amounts.Under(aim.Condition, result) : "";
+        string Where(Contrast aim) => detail == 2 ? Digits.Under(aim.Condition, result) : "";
     }
 
     private string Doubt(TuneChoice choice, Contrast? gain) => choice.Decision.PlaceOf(choice.Set!).Place switch
@@ -135,7 +135,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     private string Warning(ProposedSet set) => Harm(set.Set) switch
     {
         { IsOffSchedule: true, Contrast: { SetValue: { } error } worse } =>
-            $" Drawback: epochs end {new Amounts(worse.Metric, [error]).Step(error)} {(error < 0 ? "early" : "late")}.",
+            $" Drawback: epochs end {new Digits(worse.Metric, [error]).Step(error)} {(error < 0 ? "early" : "late")}.",
         { Contrast: var worse } => $" Drawback: it {Effect(worse, hasAmount: false)}.",
         null => "",
     };
@@ -189,9 +189,9 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         bool isTied = ties.Length > 0 && ties.Length < choice.Decision.Winners.Count;
         yield return $"This is {set.Set}" + (isTied ? $", which ties with {Joined(ties, "and")}" : "")
             + (gain is not { Difference: { } difference } ? "."
-                : $": {Called(gain)} {ContrastText.Values(gain)}{Amounts.Under(gain.Condition, result)} ("
-                    + new Amounts(gain).Cell(difference, isSigned: true)
-                    + (new Amounts(gain).Interval(difference) is { } interval ? $", {interval})." : ")."));
+                : $": {Called(gain)} {ContrastText.Values(gain)}{Digits.Under(gain.Condition, result)} ("
+                    + new Digits(gain).Cell(difference, isSigned: true)
+                    + (new Digits(gain).Interval(difference) is { } interval ? $", {interval})." : ")."));
         if (choice.Advice is TuneAdvice.NoSingleWinner)
         {
             yield return $"No eligible set beats {Joined(choice.Decision.At(SetPlace.Unbeaten), "or")}; "
@@ -216,7 +216,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
             yield return $"Drawback of {set.Set}: one step away, at {step.Parameter} {step.Value}, "
                 + (step.IsRuledOut ? Invariant($"most of {step.Seeds} runs break a limit or halt.")
                     : step.Loss is not { } loss ? "some runs halt or end too early."
-                    : $"{MetricCatalogue.Named(step.Metric).Called} is {new Amounts(step.Metric, [], loss).Step(loss)} "
+                    : $"{MetricCatalogue.Named(step.Metric).Called} is {new Digits(step.Metric, [], loss).Step(loss)} "
                         + Invariant($"worse (mean of {step.Seeds} seeds)."));
         }
 

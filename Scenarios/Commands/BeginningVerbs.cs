@@ -6,7 +6,6 @@ using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
-using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Commands;
 

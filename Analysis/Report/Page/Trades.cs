@@ -33,7 +33,7 @@ public sealed record Trades(IReadOnlyList<string> Metrics, IReadOnlyList<double?
         return metrics.Length < 2 ? null : new Trades(
             [.. metrics.Select(metric => $"{metric.Metric.Called}, {metric.Metric.Unit}")],
             [.. metrics.Select(metric => metric.Margin)],
-            [.. judged.Worlds.Select(world => Amounts.Heading(world.Condition))],
+            [.. judged.Worlds.Select(world => Digits.Heading(world.Condition))],
             [
                 .. judged.Study.Sets.Select(set => new TradePoint(set, told(set),
                     set.Equals(taken, StringComparison.Ordinal),

@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report;
 
 /// <summary>Values of one metric as text, with the same number of decimals: three significant digits of the values,
 /// or two of their difference.</summary>
-internal sealed class Amounts
+internal sealed class Digits
 {
     private static readonly HashSet<string> Prepositions =
         new(["of", "with", "without", "per", "in", "at", "by", "to", "for", "from", "after"], StringComparer.Ordinal);
@@ -17,7 +17,7 @@ internal sealed class Amounts
     private readonly MetricDefinition metric;
     private readonly int decimals;
 
-    public Amounts(string metric, IEnumerable<double?> values, double? difference = null)
+    public Digits(string metric, IEnumerable<double?> values, double? difference = null)
     {
         this.metric = MetricCatalogue.Named(metric);
         int most = Math.Max(0, this.metric.Decimals - (IsShare ? 2 : 0));
@@ -29,7 +29,7 @@ internal sealed class Amounts
             size == 0 ? 0 : Math.Max(0, digits - 1 - (int)Math.Floor(Math.Log10(size * Scale)));
     }
 
-    public Amounts(Contrast contrast)
+    public Digits(Contrast contrast)
         : this(contrast.Metric, [contrast.SetValue, contrast.ReferenceValue], contrast.Difference?.Value)
     {
     }
