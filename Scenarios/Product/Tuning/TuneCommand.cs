@@ -3,6 +3,7 @@ using System.Threading;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Report.Page;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
@@ -52,7 +53,8 @@ public sealed class TuneCommand(RunOptions options, TextWriter output, TextWrite
         string name = $"{scenario.Name}-proposals.yaml";
         string path = Path.Combine(folder.FolderOf(options.File), name);
         folder.Write(options.File, name, stream => stream.Write(Encoding.UTF8.GetBytes(
-            $"# The sets that 'flowsim run {Path.GetFileName(options.File)}' proposes, as a scenario file.\n"
+            "# The proposed sets, as a scenario file. Written by: "
+            + $"flowsim run {ScenarioException.OneLine(Quote.Shell(Path.GetFileName(options.File)))}\n"
             + "# Each search overwrites this file; edit a copy.\n"
             + tuned.Proposing(found, options.File, path))));
         var proposals = ScenarioFile.Load(path);

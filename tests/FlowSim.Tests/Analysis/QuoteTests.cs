@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Text;
-using FlowSim.Analysis.Report;
 
 namespace FlowSim.Tests.Analysis;
 

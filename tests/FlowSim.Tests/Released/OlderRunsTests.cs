@@ -1,5 +1,4 @@
 using System.Reflection;
-using FlowSim.Scenarios.Evidence.Validation;
 using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Released;

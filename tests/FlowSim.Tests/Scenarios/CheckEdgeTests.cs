@@ -27,7 +27,7 @@ public sealed class CheckEdgeTests : AcceptedNight
         using DeletesRecords output = new(Path.Combine(Night.Results, "records"));
         int code = CommandLine.Run(
             ["check", Night.Scenario, "--out", Night.Results, "--workers", "1"], output, error, columns: 200);
-        Assert.That(error.ToString(), Does.Contain("records are gone since their runs were made")
+        Assert.That(error.ToString(), Does.Contain("cached runs were deleted or damaged")
             .And.Contain("check incomplete"));
         Assert.That(code, Is.EqualTo(ExitCode.InputOutputFailure));
     }

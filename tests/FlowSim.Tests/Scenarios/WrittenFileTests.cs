@@ -1,5 +1,4 @@
 using System.Threading;
-using FlowSim.Scenarios.Exporting;
 
 namespace FlowSim.Tests.Scenarios;
 

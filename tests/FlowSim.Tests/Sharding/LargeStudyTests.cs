@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Runtime.Versioning;
-using FlowSim.Scenarios.Workers;
 using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Sharding;
