@@ -75,8 +75,8 @@ internal sealed class Proposer(TunedScenario tuned, TrialRuns runs)
                 pruned.Add(pruner.Pruned(set, () => Left >= sample.Count));
         }
 
-        return pruner.Merged(pruned.Distinct().OrderBy(tuned.NeedsRelease).ThenBy(pruner.Changes))
-            .OrderBy(pruned.IndexOf).GroupBy(tuned.NeedsRelease).OrderBy(track => track.Key)
-            .SelectMany(track => track.Take(TuneBudget.Found / tracks.Count));
+        // Whether a release is worth it is left to the confirmation, which has more seeds.
+        return pruned.Distinct().GroupBy(tuned.NeedsRelease).OrderBy(track => track.Key).SelectMany(track =>
+            pruner.Merged(track.OrderBy(pruner.Changes)).OrderBy(pruned.IndexOf).Take(TuneBudget.Found / tracks.Count));
     }
 }

@@ -24,7 +24,9 @@ internal sealed class Pruner(Point home, IReadOnlyList<int> order, Predicate<Poi
     /// <param name="canAfford">Whether the budget allows one more set to be tried.</param>
     public Point Pruned(Point set, Func<bool> canAfford)
     {
-        if (!Gains(set, home, allowsForNoise: false)) return home;
+        if (!Gains(set, home)) return home;
+        // Noise must not excuse the loss of the very gain for which the candidate was found.
+        double noise = Math.Clamp(Differences(set, home).Max(gain => gain.Mean) / 2, 1, LargeLoss);
         Point kept = set;
         for (Point? before = null; !kept.Equals(before);)
         {
@@ -33,8 +35,7 @@ internal sealed class Pruner(Point home, IReadOnlyList<int> order, Predicate<Poi
             {
                 Point without = new([.. kept.Levels.Select((level, i) => i == at ? home.Levels[at] : level)]);
                 if (!without.Equals(kept) && !without.Equals(home) && starts(without) && canAfford()
-                    && !Gains(kept, without, allowsForNoise: true) && !Gains(set, without, allowsForNoise: true))
-                    kept = without;
+                    && !Gains(kept, without, noise) && !Gains(set, without, noise)) kept = without;
             }
         }
 
@@ -48,7 +49,7 @@ internal sealed class Pruner(Point home, IReadOnlyList<int> order, Predicate<Poi
         List<Point> kept = [];
         foreach (Point set in simplestFirst)
         {
-            if (!set.Equals(home) && kept.TrueForAll(other => Gains(set, other, allowsForNoise: false))) kept.Add(set);
+            if (!set.Equals(home) && kept.TrueForAll(other => Gains(set, other))) kept.Add(set);
         }
 
         return kept;
@@ -56,19 +57,27 @@ internal sealed class Pruner(Point home, IReadOnlyList<int> order, Predicate<Poi
 
     /// <summary>Whether a set meets the limits more often than another, or is better by more than the margin in some
     /// metric under some condition.</summary>
-    private bool Gains(Point set, Point other, bool allowsForNoise)
+    /// <param name="set">The set.</param>
+    /// <param name="other">The other set.</param>
+    /// <param name="noise">Up to so many margins, a gain within two standard errors does not count.</param>
+    private bool Gains(Point set, Point other, double noise = 1)
+    {
+        int ownOut = TrialsOf(set).Count(trial => trial.IsOut), otherOut = TrialsOf(other).Count(trial => trial.IsOut);
+        return otherOut > 2 * ownOut || (2 * otherOut > sample.Count && 2 * ownOut <= sample.Count)
+            || Differences(set, other).Any(gain => gain.Mean > Math.Clamp(2 * gain.Error, 1, noise));
+    }
+
+    /// <summary>By how many margins a set is better than another, in each metric under each condition.</summary>
+    private IEnumerable<(double Mean, double Error)> Differences(Point set, Point other)
     {
         (IReadOnlyList<Trial> own, IReadOnlyList<Trial> others) = (TrialsOf(set), TrialsOf(other));
-        (int ownOut, int otherOut) = (own.Count(trial => trial.IsOut), others.Count(trial => trial.IsOut));
-        if (otherOut > 2 * ownOut || (2 * otherOut > sample.Count && 2 * ownOut <= sample.Count)) return true;
-        return Enumerable.Range(0, own[0].ByCondition.Count).Any(aim =>
+        return Enumerable.Range(0, own[0].ByCondition.Count).Select(aim =>
         {
             (double Gain, double Weight)[] pairs = [.. sample.Select((seed, i) =>
                 (others[i].ByCondition[aim] - own[i].ByCondition[aim], seed.Weight))];
             double mean = pairs.Sum(pair => pair.Weight * pair.Gain);
-            double error = Math.Sqrt(pairs.Select(pair => pair.Weight * (pair.Gain - mean)).Sum(off => off * off)
-                * pairs.Length / (pairs.Length - 1));
-            return mean > (allowsForNoise ? Math.Clamp(2 * error, 1, LargeLoss) : 1);
+            return (mean, Math.Sqrt(pairs.Select(pair => pair.Weight * (pair.Gain - mean)).Sum(off => off * off)
+                * pairs.Length / (pairs.Length - 1)));
         });
     }
 

@@ -32,6 +32,13 @@ public sealed class PrunerTests
     }
 
     [Test]
+    public void A_noisy_change_that_gives_the_whole_gain_is_kept()
+    {
+        Pruner pruner = Of((set, seed) => new Trial(false, [-set[0] * (seed % 2 == 0 ? 8 : -3)]));
+        Assert.That(pruner.Pruned(All, () => true).ToString(), Is.EqualTo("1,0,0"));
+    }
+
+    [Test]
     public void Equivalent_candidates_are_merged_and_a_trade_off_is_not()
     {
         Pruner pruner = Of((set, _) => new Trial(false, [-5 * set[0] - 0.5 * set[1] + 2 * set[2], -3 * set[2]]));
