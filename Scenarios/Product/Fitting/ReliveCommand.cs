@@ -4,6 +4,7 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Report.Page;
+using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
@@ -69,8 +70,13 @@ public sealed class ReliveCommand(IReadOnlyList<string> files, (string Name, Inp
             text.Write(output, runs);
             batch.Head(on);
             JudgedStudy judged = on.Judged;
-            if (flags is not null) batch.ShowAnswer(on, judged, folder);
-            if (flags is not null) difference = [.. Answer.Of(judged).Lines];
+            if (flags is not null)
+            {
+                batch.ShowAnswer(on, judged, folder);
+                Statement said = ResultText.Of(SetEvaluation.Of(judged, on.ExpectedMetrics));
+                difference = [said.Answer, .. said.Details, .. said.Drawbacks];
+            }
+
             batch.Page.Add(on, judged);
             return [];
         }, cancel);

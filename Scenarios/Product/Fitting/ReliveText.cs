@@ -82,7 +82,7 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
             .. difference.Count == 0 ? (SheetPart[])[] :
             [
                 new SheetPart("What would the other flags have changed?",
-                    string.Join(". ", Misfits(runs).Count == 0 ? difference : [Unfounded, .. difference]))
+                    string.Join(" ", Misfits(runs).Count == 0 ? difference : [$"{Unfounded}.", .. difference]))
                 {
                     IsSimulated = true,
                 },
