@@ -71,7 +71,7 @@ public sealed class FigureTests
             Assert.That(first.X, Is.EqualTo(0.5));
             Assert.That(first.Y, Is.EqualTo(1.505).Within(1e-12));
             Assert.That(first.High, Is.GreaterThan(first.Y));
-            Assert.That(figure.Subtitle, Does.Contain("2 views a point").And.Contain("2 seeds"));
+            Assert.That(figure.Subtitle, Does.Contain("2 views per point").And.Contain("2 seeds"));
         }
     }
 
@@ -82,7 +82,7 @@ public sealed class FigureTests
         Measurement[] runs = Runs();
         runs[2] = runs[2] with { Halted = new Halt(SimTime.FromSeconds(40), null) };
         Assert.That(draw(runs).Curves.Select(curve => curve.Set),
-            Is.EqualTo(new[] { "one", "two (stopped after 40 s in 1 of 2 runs)" }));
+            Is.EqualTo(new[] { "one", "two (halted after 40 s in 1 of 2 runs)" }));
     }
 
     private static string Svg(CurvePlot figure)

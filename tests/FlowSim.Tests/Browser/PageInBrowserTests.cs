@@ -109,13 +109,13 @@ public sealed class PageInBrowserTests
         decimal top = await page.EvaluateExpressionAsync<decimal>(
             "document.querySelector('#picture svg').getBoundingClientRect().top");
         string said = "";
-        for (int x = 100; x < 600 && !said.Contains("Lost", StringComparison.Ordinal); x += 20)
+        for (int x = 100; x < 600 && !said.Contains("Failed", StringComparison.Ordinal); x += 20)
         {
             await page.Mouse.ClickAsync(x, top + 70);
             said = await Until(page, TextOf("#story"), Is.Not.Empty);
         }
 
-        Assert.That(said, Does.Contain("Lost: its leader consensus-001 published no block."));
+        Assert.That(said, Does.Contain("Failed: the leader consensus-001 published no block."));
     }
 
     [Test]
@@ -124,15 +124,15 @@ public sealed class PageInBrowserTests
         await using IPage page = await Open("all");
         await Show(page, SomePage.All.ToList().FindIndex(scenario => scenario.Name is "fleet"));
         string said = await GoTo(page, seconds: 80);
-        while (!said.Contains("Wrong", StringComparison.Ordinal))
+        while (!said.Contains("Incorrect", StringComparison.Ordinal))
         {
             await page.Keyboard.PressAsync("ArrowDown");
             said = await Until(page, TextOf("#story"), Is.Not.EqualTo(said));
         }
 
         Assert.That(said, Does.StartWith("Execution-1 at 80 s: runs " + SomePage.Hostile + " since 31.0 s")
-            .And.EndWith("Wrong blocks 60 to 80 from 45.0 s on. Found at 50.0 s by Verification-3, which checked a "
-                + "chunk. "));
+            .And.EndWith("Incorrect results for blocks 60 to 80 from 45.0 s. Detected at 50.0 s by Verification-3 "
+                + "(chunk fault). "));
         await Until(page, TextOf("#command"),
             Is.EqualTo("flowsim replay some.yaml --scenario fleet --set hcu --seed 1 --node Execution-1"));
         await page.SelectAsync("#picture select", "rolling");
