@@ -48,7 +48,7 @@ internal static class ContrastText
     public static string Evidence(Contrast? contrast, int seeds)
     {
         string means = contrast is { IsOfMostRuns: true }
-            ? Invariant($" The verdict is about most runs; {SequentialTest.FewestForMean} seeds also compare means.")
+            ? Invariant($" Use {SequentialTest.FewestForMean} seeds to compare means.")
             : "";
         int contrary = contrast is null ? 0 : IsHigher(contrast) ? contrast.Lower : contrast.Higher;
         if (contrary == 0 || contrary == contrast!.Pairs)
@@ -117,11 +117,13 @@ internal static class DrawbackText
                     && result.PrimaryMetrics.Contains(one.Contrast.Metric, StringComparer.Ordinal)))];
             foreach (Drawback drawback in told) yield return Line(result, drawback);
             foreach ((DrawbackKind kind, string what) in ((DrawbackKind, string)[])
-                [(DrawbackKind.Worse, "is also worse in"), (DrawbackKind.LargeChange, "causes large changes in")])
+                [(DrawbackKind.Worse, "is also worse in"), (DrawbackKind.LargeChange, "differs by 25% or more in")])
             {
                 string[] more = [.. set.Except(told).Where(one => one.Kind == kind)
                     .Select(one => ContrastText.Called(one.Contrast))];
-                if (more.Length > 0) yield return $"{set.Key} {what} {DivergenceText.Joined(more, "and")}.";
+                if (more.Length == 0) continue;
+                yield return $"Vs {set.First().Contrast.Reference}, {set.Key} {what} "
+                    + $"{DivergenceText.Joined(more, "and")}.";
             }
         }
     }
@@ -144,6 +146,8 @@ internal static class DrawbackText
         return $"{start}{amounts.Subject} {ContrastText.Values(contrast)} with {contrast.Reference}{where} ("
             + amounts.Cell(contrast.Difference, isSigned: true)
             + (amounts.Interval(contrast.Difference!) is { } interval ? $", {interval}" : "")
-            + (drawback.Kind is DrawbackKind.NotSignificant ? "; not significant)." : ").");
+            + (drawback.Kind is not DrawbackKind.NotSignificant ? ")."
+                : contrast.Verdict is Claim.Incomplete ? "; censored)."
+                : "; inconclusive after adjustment).");
     }
 }

@@ -35,11 +35,28 @@ internal static class DecisionText
         DecisionOutcome.Equivalent => Equivalent(result, decision),
         DecisionOutcome.Inconclusive => $"Inconclusive: {WhyInconclusive(result, decision)}.",
         DecisionOutcome.NoneEligible => decision.At(SetPlace.Halts).Count == 0 ? "No set meets the limits."
-            : decision.At(SetPlace.BreaksLimit).Count == 0 ? "Every set halts under some condition."
+            : decision.At(SetPlace.BreaksLimit).Count == 0 ? AllHalt(result)
             : "No set meets the limits without a halt.",
         DecisionOutcome.Unranked => Unranked(result, decision),
         var outcome => throw new InvalidOperationException($"{outcome} has no text"),
     };
+
+    public static string NotMeasured(string metric) =>
+        $"no run measured {metric}; lengthen the runs, or remove it from 'decides'";
+
+    private static string AllHalt(ScenarioResult result)
+    {
+        ResultProblem[] halts = [.. result.Problems.Where(problem => problem.IsHalt)];
+        string start = "No winner: every set " + (halts.Length > 0 && halts.All(one => one.Kind is ProblemKind.Fork)
+            ? "forks"
+            : "halts") + " in some runs";
+        if (halts.Select(one => one.Condition).Distinct(StringComparer.Ordinal).ToArray() is not [var condition])
+            return $"{start}.";
+        start += Digits.Under(condition, result);
+        string counts = string.Join(", ", halts.DistinctBy(one => one.Set, StringComparer.Ordinal)
+            .Select(one => Invariant($"{one.Set} in {one.Runs} of {one.OfRuns}")));
+        return halts.Length == result.Sets.Count ? Statement.Fitting($"{start} ({counts}).", $"{start}.") : $"{start}.";
+    }
 
     private static string Undecided(ScenarioResult result)
     {
@@ -58,9 +75,9 @@ internal static class DecisionText
         string[] rivals = [.. decision.At(SetPlace.LimitUnconfirmed).Where(set => decision.Beats(set, winner))];
         if (rivals.Length > 0)
         {
-            string start = $"{winner} is the best set shown to meet the limits";
-            return Statement.Fitting($"{start}{value}; {Joined(rivals, "and")} scores better but is not confirmed.",
-                $"{start}; {Count(rivals.Length, "unconfirmed set")} may be better.");
+            string start = $"{winner} is the best set that meets the limits";
+            return Statement.Fitting($"{start}{value}; {Joined(rivals, "and")} is better but may break one.",
+                $"{start}; {Count(rivals.Length, "better set")} may break one.");
         }
 
         bool anyHalts = decision.At(SetPlace.Halts).Count > 0;
@@ -148,6 +165,7 @@ internal static class DecisionText
     {
         if (decision.At(SetPlace.MissingRuns) is [var partial, ..])
             return $"{partial} lacks some of the runs that other sets have";
+        if (decision.Unmeasured is [var unmeasured, ..]) return NotMeasured(unmeasured);
         if (decision.Leader is null) return $"no set is shown to meet the limits; {LimitText.Advice(result)}";
         if (decision.Open is not [var largest, ..])
         {
@@ -224,7 +242,7 @@ internal static class DecisionText
 
     private static IEnumerable<string> Unrated(ScenarioResult result) => result.Estimates
         .Any(one => one.VersusBaseline is { Verdict: Claim.Differs, IsHigherBetter: not null, IsMixed: false })
-        ? ["Per-view and per-block metrics are not rated better for the set with more latencies over 10 s."]
+        ? ["A set that stalls more (latencies over 10 s) gets no 'better' in per-view or per-block metrics."]
         : [];
 
     /// <summary>Whether the model's assumptions were tested.</summary>

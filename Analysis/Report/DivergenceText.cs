@@ -59,7 +59,7 @@ public static class DivergenceText
             if (only.Cases.Where(one => one.DivergedInWindow).Select(one => one.Case.Node)
                 .Distinct(StringComparer.Ordinal).ToArray() is [var node])
             {
-                return Invariant($"Only {node} diverged{Cause(role)}, in {only.RunsWithDivergence.Events} of ")
+                return Invariant($"{node} diverged{Cause(role)}, in {only.RunsWithDivergence.Events} of ")
                     + Count(only.Runs, "run") + (role.MedianTimeToDetection is { Bound: Bound.None } time
                         ? Invariant($"; the median time to detection is {time.Value:0} s.")
                         : "; this was mostly not detected by the end of the run.");
@@ -71,7 +71,8 @@ public static class DivergenceText
                     : ".");
         }
 
-        string first = clean.Length > 0 ? $"{none} under {Joined(clean.Select(arm => arm.Name), "or")}. " : "";
+        string first = clean.Length == 0 ? "" : $"{none} under " + Joined(
+            clean.Select(arm => arm.Name + (arm.Drawback is null ? "" : " (not in flow-go)")), "or") + ". ";
         DivergenceArm worst = diverged.MaxBy(arm =>
             (Leading(result, arm).Role == result.MainRole, Leading(result, arm).Nodes.Rate!.Value))!;
         return ((string[])

@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static System.FormattableString;
@@ -35,6 +36,20 @@ internal static class LimitText
         select $"Drawback of {set}: its median meets {limit.Limit}{Digits.Under(limit.Condition, result)}, but "
             + Invariant($"{limit.Runs} of {limit.OfRuns} runs {(limit.Runs == 1 ? "does" : "do")} not (worst: ")
             + $"{new Digits(limit.Metric, [limit.Worst]).Text(limit.Worst!.Value)}).";
+
+    /// <summary>For instance <c>epoch end error is within 1 s</c>.</summary>
+    public static string Outcome(string metric, double? least, double? most)
+    {
+        Limit limit = new(MetricCatalogue.Named(metric), least, most);
+        string unit = limit.Metric.Unit is "share" ? "" : $" {limit.Metric.Unit}";
+        return $"{Digits.SubjectOf(limit.Metric)} " + (least, most) switch
+        {
+            (_, { } max) when limit.IsDistance => Invariant($"within {max}{unit}"),
+            ({ } min, { } max) => Invariant($"{min} to {max}{unit}"),
+            ({ } min, null) => Invariant($"at least {min}{unit}"),
+            _ => Invariant($"at most {most}{unit}"),
+        };
+    }
 
     /// <summary>What would confirm the limits.</summary>
     public static string Advice(ScenarioResult result) => result.Limits.Any(limit =>

@@ -1,5 +1,3 @@
-using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
 
@@ -49,7 +47,7 @@ internal static class MapText
         string factor = map.IsXSets ? map.YName : map.XName;
         int fails = Array.FindIndex(cells, cell => !IsHeld(cell));
         return fails < 0 ? $"in {Runs(cells[^1])} runs even at {Level(cells[^1])} {factor}"
-            : fails == 0 ? $"in only {Runs(cells[0])} runs at {Level(cells[0])} {factor}"
+            : fails == 0 ? $"in {Runs(cells[0])} runs even at {Level(cells[0])} {factor}"
             : $"in {Runs(cells[fails - 1])} runs at {Level(cells[fails - 1])} {factor}, but only "
                 + $"{Runs(cells[fails])} at {Level(cells[fails])}";
 
@@ -58,18 +56,7 @@ internal static class MapText
 
     private static string Runs(MapCellResult cell) => Invariant($"{cell.Met.Events}/{cell.Met.Total}");
 
-    private static string Outcome(MapResult map)
-    {
-        Limit limit = new(MetricCatalogue.Named(map.Metric), map.Min, map.Max);
-        string unit = limit.Metric.Unit is "share" ? "" : $" {limit.Metric.Unit}";
-        return $"{Digits.SubjectOf(limit.Metric)} " + (map.Min, map.Max) switch
-        {
-            (_, { } max) when limit.IsDistance => Invariant($"within {max}{unit}"),
-            ({ } min, { } max) => Invariant($"{min} to {max}{unit}"),
-            ({ } min, null) => Invariant($"at least {min}{unit}"),
-            _ => Invariant($"at most {map.Max}{unit}"),
-        };
-    }
+    private static string Outcome(MapResult map) => LimitText.Outcome(map.Metric, map.Min, map.Max);
 
     private static SummaryTable Table(MapResult map) => new(
         $"Runs in which {Outcome(map)}, rate (95% CI in %)",

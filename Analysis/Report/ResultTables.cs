@@ -27,7 +27,8 @@ internal static class ResultTables
     private static SummaryTable ByMetric(ScenarioResult result)
     {
         MetricEstimate[] all = [.. result.Estimates.Where(one => Same(one.Set, result.Sets[^1])
-            && (IsPrimary(one) || Same(one.Condition, result.Conditions[0])))];
+            && (IsPrimary(one) || Same(one.Condition, result.Conditions[0])))
+            .OrderByDescending(IsPrimary)];
         MetricEstimate[] shown = [.. all.Take(
             Math.Max(result.Divergence is null ? MostRows : FewRows, all.Count(IsPrimary) + 3))];
         bool hasConditions = result.Conditions.Count > 1;
@@ -43,7 +44,10 @@ internal static class ResultTables
             Tones = [.. shown.Select(one => ContrastText.ToneOf(one.VersusBaseline?.Verdict ?? Claim.Undecided))],
         };
 
-        bool IsPrimary(MetricEstimate one) => result.PrimaryMetrics.Contains(one.Metric, StringComparer.Ordinal);
+        // Without a primary metric, the default one shows what the conditions change.
+        bool IsPrimary(MetricEstimate one) => result is { PrimaryMetrics.Count: 0, Conditions.Count: > 1 }
+            ? Same(one.Metric, ArrivalObserver.FinalP50.Name)
+            : result.PrimaryMetrics.Contains(one.Metric, StringComparer.Ordinal);
 
         string[] Row(MetricEstimate one)
         {

@@ -50,6 +50,8 @@ internal static class RobustnessStatement
         }
 
         if (decision is null) return Worst(robustness);
+        if (decision.Leader is null) return "Inconclusive: no set is shown to meet the limits with the assumed model.";
+        if (decision.Unmeasured is [var metric, ..]) return $"Inconclusive: {DecisionText.NotMeasured(metric)}.";
         if (seeds < decision.FewestSeeds)
         {
             return $"Inconclusive: {Count(seeds, "seed")} cannot show that one set beats another; use at least "

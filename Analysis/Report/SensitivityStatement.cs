@@ -19,20 +19,22 @@ internal static class SensitivityStatement
             .ThenByDescending(one => one.Variants.Any(variant => variant.MayReverse))
             .ThenByDescending(one => one.Assumed.Verdict is Claim.Better or Claim.Worse or Claim.Differs)];
         bool isSeveral = answers.Length > 1;
-        return new Statement(Answer(answers[0], isSeveral))
+        string? halted = Halted(result);
+        return new Statement(halted ?? Answer(answers[0], isSeveral))
         {
             Size = Invariant($"{result.Nodes} nodes, {Count(result.Sets.Count, "set")} x ")
                 + $"{Count(answers[0].Variants.Count + 1, "model variant")} x {Count(result.Seeds, "seed")}",
             Details =
             [
+                .. halted is null ? (string[])[] : [$"Apart from that: {Answer(answers[0], isSeveral)}"],
                 .. Details(answers[0]), .. answers.Skip(1).Select(one => Answer(one, isSeveral)),
                 .. Winners(result.Decision, sensitivity),
             ],
             Tables = [.. answers.Take(isShort ? 1 : answers.Length).Select(Table)],
             Notes =
             [
-                "Shift: the change from the assumed model, paired by seed. Only the base case is run; 'flowsim "
-                    + "robustness' adds the conditions.",
+                "Shift: the median of the per-seed changes from the assumed model, which need not equal the change of "
+                    + "the medians. Only the base case is run; 'flowsim robustness' adds the conditions.",
                 .. sensitivity.Combined.Take(isShort ? 2 : sensitivity.Combined.Count).Select(one =>
                     $"{Digits.Capitalized(VariedAnswer.Together)}, {one.Name}: {string.Join(", ", one.Variants)}."),
                 .. NotVaried(sensitivity.NotVaried),
@@ -40,6 +42,17 @@ internal static class SensitivityStatement
                 ContrastText.Evidence(null, result.Seeds),
             ],
         };
+    }
+
+    /// <summary>A halt is a larger effect than any shift, and has none to show.</summary>
+    private static string? Halted(ScenarioResult result)
+    {
+        if (result.Problems.Where(problem => problem.IsHalt).MinBy(problem => problem.Condition is null ? 0 : 1)
+            is not { } halt) return null;
+        string start = $"The chain {(halt.Kind is ProblemKind.Fork ? "forks" : "halts")} "
+            + Invariant($"in {halt.Runs} of {Count(halt.OfRuns, "run")}")
+            + (result.Sets.Count > 1 ? $" of {halt.Set}" : "");
+        return halt.Condition is null ? $"{start} even with the assumed model." : $"{start} with {halt.Condition}.";
     }
 
     public static IEnumerable<string> NotVaried(IReadOnlyList<string> assumptions) => assumptions.Count == 0 ? []

@@ -11,14 +11,17 @@ internal static class SingleSetText
 {
     public static Statement Of(ScenarioResult result)
     {
-        bool isAboutExpectations = result is { PrimaryMetrics.Count: 0, Expectations: > 0 };
+        bool isAboutExpectations = result is { PrimaryMetrics.Count: 0, Expectations.Count: > 0 };
         LimitResult? limit = result.Limits.FirstOrDefault(one => one.State is not LimitState.Met);
-        return new Statement(Halted(result) ?? (isAboutExpectations ? Tally(result).Single() : Value(result)))
+        string? failure = Halted(result) ?? (limit is { State: LimitState.Broken }
+            ? $"{limit.Set} breaks the limit {limit.Limit}{Digits.Under(limit.Condition, result)}."
+            : null);
+        return new Statement(failure ?? (isAboutExpectations ? Tally(result).Single() : Value(result)))
         {
             Details =
             [
                 .. limit is null ? (string[])[] : [$"Limits: {LimitText.Sentence(result, limit)}"],
-                .. isAboutExpectations && Halted(result) is null ? [] : Tally(result),
+                .. isAboutExpectations && failure is null ? [] : Tally(result),
             ],
             Tables = ResultTables.Of(result, isShort: true),
             Drawbacks = [.. LimitText.RareBreaches(result, result.Sets)],
@@ -29,14 +32,15 @@ internal static class SingleSetText
     /// <summary>Whether the expectations hold; nothing without any.</summary>
     public static IEnumerable<string> Tally(ScenarioResult result)
     {
-        if (result.Expectations == 0) yield break;
-        ResultProblem[] missed = [.. result.Problems.Where(problem => problem.Kind is ProblemKind.ExpectationMissed)
-            .DistinctBy(problem => problem.Detail, StringComparer.Ordinal)];
-        yield return missed.Length > 0
-            ? Invariant($"Expectations missed: {missed.Length} of {result.Expectations}.")
-            : (result.Expectations == 1 ? "The expectation holds"
-                : Invariant($"All {result.Expectations} expectations hold"))
-                + " in every run.";
+        IReadOnlyList<ExpectationResult> all = result.Expectations;
+        if (all.Count == 0) yield break;
+        int missed = all.Count(one => one.Missed > 0), runs = all.Max(one => one.Runs);
+        string where = (runs == 1 ? "the one run" : Invariant($"all {runs} runs")) + " checked"
+            + (result.Conditions.Count > 1 ? " (base case only)" : "");
+        yield return missed > 0 ? Invariant($"Expectations missed: {missed} of {all.Count}.")
+            : runs == 0 ? "No expectation applies to the runs that were asked for."
+            : all is [var only] ? $"As expected, {LimitText.Outcome(only.Metric, only.Min, only.Max)} in {where}."
+            : Invariant($"{all.Count(one => one.Runs > 0)} of {all.Count} expectations hold in {where}.");
     }
 
     /// <summary>A halt in the base case is the answer: the estimates describe only the time before it.</summary>

@@ -76,6 +76,12 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 
         ProposedSet set = tune.Find(choice.Set);
         string[] names = [Changes(set), Changes(set, hasToday: false), Named(set)];
+        if (choice.Advice is TuneAdvice.Change or TuneAdvice.NoSingleWinner && Missed(set) is { } missed)
+        {
+            return $"Not recommended yet: the best set, {set.Set}, misses the expectation on {missed.Metric} "
+                + Invariant($"in {missed.Runs} of {Count(missed.OfRuns, "run")}.");
+        }
+
         string warning = choice.Advice is TuneAdvice.Change or TuneAdvice.NoSingleWinner ? Warning(set) : "";
         return Statement.Fitting(
         [
@@ -114,6 +120,9 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         string Where(Contrast aim) => detail == 2 ? Digits.Under(aim.Condition, result) : "";
     }
 
+    private ResultProblem? Missed(ProposedSet set) => result.Problems.FirstOrDefault(problem =>
+        problem.Kind is ProblemKind.ExpectationMissed && Same(problem.Set, set.Set));
+
     private string Doubt(TuneChoice choice, Contrast? gain) => choice.Decision.PlaceOf(choice.Set!).Place switch
     {
         SetPlace.LimitUnconfirmed => $"is not shown to meet the limits; {LimitText.Advice(result)}.",
@@ -145,7 +154,8 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
             ? " within the limits." : ".");
 
     private string Unconfirmed(TuneChoice choice) =>
-        choice.Decision.PlaceOf(tune.Today).Place is SetPlace.MissingRuns ? "runs are missing; repeat the command"
+        choice.Decision.Unmeasured is [var metric, ..] ? DecisionText.NotMeasured(metric)
+        : choice.Decision.PlaceOf(tune.Today).Place is SetPlace.MissingRuns ? "runs are missing; repeat the command"
             : $"today's values are not shown to meet the limits, and no set found is better; "
                 + LimitText.Advice(result);
 
@@ -198,7 +208,8 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
                 + "the tables show how they differ.";
         }
 
-        if (choice.Advice is TuneAdvice.Change && set.Flags is { } flags) yield return $"Flags: {flags}";
+        if (choice.Advice is TuneAdvice.Change && Missed(set) is null && set.Flags is { } flags)
+            yield return $"Flags: {flags}";
         if (set.NeedsRelease && set.Changes.Any(one => !one.NeedsRelease))
             yield return $"Do not set the flags of {set.Set} before the release: they were confirmed only with it.";
         if (set.LowHeadroom is { } room)

@@ -42,7 +42,7 @@ public enum SetPlace
 
     BreaksLimit,
 
-    /// <summary>Its chain halted or forked under a condition in which another set's never did.</summary>
+    /// <summary>Its chain halted or forked in some run.</summary>
     Halts,
 }
 
@@ -78,6 +78,9 @@ public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> 
 
     /// <summary>Those in which the two are neither better, worse nor equivalent.</summary>
     public IReadOnlyList<Contrast> Open { get; init; } = [];
+
+    /// <summary>Primary metrics that no run measured. With any there is no winner.</summary>
+    public IReadOnlyList<string> Unmeasured { get; init; } = [];
 
     /// <summary>With fewer seeds no difference can be significant.</summary>
     public int FewestSeeds { get; init; }

@@ -68,6 +68,7 @@ internal sealed class DecisionRule
             Gains = [.. aims.Where(aim => aim.IsGain)],
             Costs = [.. aims.Where(aim => aim.IsCost)],
             Open = [.. aims.Where(aim => aim is { IsGain: false, IsCost: false, IsEqual: false })],
+            Unmeasured = [.. Unmeasured()],
             FewestSeeds = worlds[0].Judged.FewestSeeds,
         };
 
@@ -86,6 +87,7 @@ internal sealed class DecisionRule
                 : DecisionOutcome.NoneEligible;
         }
 
+        if (Unmeasured().Any()) return DecisionOutcome.Inconclusive;
         if (front.Length == 1) return DecisionOutcome.Winner;
         if (pairs.Any(IsTradeOff)) return DecisionOutcome.TradeOff;
         if (pairs.Any(IsOneSided)) return DecisionOutcome.Inconclusive;
@@ -96,6 +98,12 @@ internal sealed class DecisionRule
             ? DecisionOutcome.Unranked
             : DecisionOutcome.Inconclusive;
     }
+
+    private IEnumerable<string> Unmeasured() =>
+        from metric in worlds.SelectMany(there => there.Judged.Metrics.Take(there.Judged.Decisive))
+        group metric by metric.Metric into same
+        where same.All(one => one.Baseline.Estimate is null && one.Others.All(other => other.Figure.Estimate is null))
+        select same.Key.Name;
 
     private static bool IsTradeOff(Contrast[] aims) => aims.Any(aim => aim.IsGain) && aims.Any(aim => aim.IsCost);
 
@@ -126,21 +134,20 @@ internal sealed class DecisionRule
     private SetPlace? Exclusion(string set)
     {
         SetStanding? standing = limits?.Sets.FirstOrDefault(one => Same(one.Set, set));
-        if (worlds.Any(there => Halts(there, set) is true && sets.Any(other => Halts(there, other) is false)))
-            return SetPlace.Halts;
+        // Also if all sets halt: their metrics describe the time before it, and say nothing about the halts.
+        if (worlds.Any(there => Halts(there, set))) return SetPlace.Halts;
         if (standing is { IsOut: true } || worlds.Any(there => there.Out.Contains(set, StringComparer.Ordinal)))
             return SetPlace.BreaksLimit;
-        if (worlds.Any(there => Halts(there, set) is not true
-            && (there.Judged.FigureOf(there.Judged.Metrics[0], set)?.Runs ?? 0) < there.Judged.Study.Seeds))
+        if (worlds.Any(there =>
+            (there.Judged.FigureOf(there.Judged.Metrics[0], set)?.Runs ?? 0) < there.Judged.Study.Seeds))
             return SetPlace.MissingRuns;
         return standing is { IsIn: false } ? SetPlace.LimitUnconfirmed : null;
     }
 
-    /// <summary>Whether any run of a set halted, forked or broke there; null if it has no runs.</summary>
-    private static bool? Halts(JudgedThere there, string set) =>
-        there.Judged.Violated.Contains(set, StringComparer.Ordinal) ? true
-        : there.Judged.IndexOf(set) is >= 0 and var at ? there.Judged.Broken[at].All > 0
-        : null;
+    /// <summary>Whether any run of a set halted, forked or broke there.</summary>
+    private static bool Halts(JudgedThere there, string set) =>
+        there.Judged.Violated.Contains(set, StringComparer.Ordinal)
+        || (there.Judged.IndexOf(set) is >= 0 and var at && there.Judged.Broken[at].All > 0);
 
     /// <summary>A set's point estimates in margins, summed over primary metrics and conditions; lower is better.
     /// </summary>

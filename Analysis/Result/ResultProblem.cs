@@ -85,3 +85,13 @@ public sealed record ResultProblem(ProblemKind Kind, int Runs, int OfRuns)
     /// <summary>Whether the chain did not stay live.</summary>
     internal bool IsHalt => Kind is >= ProblemKind.ProtocolViolation and <= ProblemKind.ResumedHalt;
 }
+
+/// <summary>An entry under <c>expect</c>. It is checked in the base case, in the runs that the command asked for.
+/// </summary>
+/// <param name="Metric">The metric's name.</param>
+/// <param name="Set">The set that it applies to; null for all.</param>
+/// <param name="Min">The lower limit.</param>
+/// <param name="Max">The upper limit.</param>
+/// <param name="Runs">The runs in which it was checked.</param>
+/// <param name="Missed">Those that miss it.</param>
+public sealed record ExpectationResult(string Metric, string? Set, double? Min, double? Max, int Runs, int Missed);

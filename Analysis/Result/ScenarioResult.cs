@@ -114,8 +114,8 @@ public sealed record ScenarioResult
     /// </summary>
     public IReadOnlyList<ResultProblem> Problems { get; init; } = [];
 
-    /// <summary>The number of entries under <c>expect</c>.</summary>
-    public int Expectations { get; init; }
+    /// <summary>The entries under <c>expect</c>.</summary>
+    public IReadOnlyList<ExpectationResult> Expectations { get; init; } = [];
 
     /// <summary>The metrics that decide.</summary>
     public IReadOnlyList<string> PrimaryMetrics { get; init; } = [];

@@ -57,6 +57,7 @@ public static class TuneEvaluation
         bool isOut = decision.PlaceOf(today).Place is SetPlace.BreaksLimit or SetPlace.Halts;
         // Among equals: no run beyond a limit, no release, enough headroom, the fewest changes.
         TuneChoice[] front = [.. ChoicesAt(SetPlace.Winner, SetPlace.Unbeaten)];
+        if (decision.Unmeasured.Count > 0) return new TuneChoice(TuneAdvice.Inconclusive, null, decision);
         if (front.FirstOrDefault(one => isOut || decision.Beats(one.Set!, today)) is { } best)
         {
             return decision.Outcome is DecisionOutcome.Winner or DecisionOutcome.Equivalent

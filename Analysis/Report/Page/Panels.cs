@@ -115,7 +115,9 @@ public sealed record MarginRow(
                     (of.CountsCases && other.Difference is not null ? "mean " : "")
                         + FigureText.OfDifference(other.Difference, of), PlaceOf(metric, other))
                 {
-                    Label = ContrastText.Verdict(other),
+                    Label = (IntervalEstimate.Of(other.Difference, of) is { } difference
+                        && new Digits(of.Name, [], difference.Value).Interval(difference) is { } interval
+                        && other.Claim is not Claim.Identical ? $"({interval}) " : "") + ContrastText.Verdict(other),
                     Claim = DivergenceText.NameOf(other.Claim),
                     IsOfMostRuns = other.IsOfMost,
                 })]);

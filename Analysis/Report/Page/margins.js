@@ -34,7 +34,7 @@ kinds.margins = (panel, scenario) => {
     const rows = all ? panel.rows : panel.rows.slice(0, panel.shown);
     const heads = panel.sets.map(set => element('th', { scope: 'col', class: colourOf(scenario, set) }, set));
     host.replaceChildren(element('table', { class: isLone ? 'lone' : 'few' },
-      ...(isLone ? [] : [element('caption', {}, 'Difference vs ' + panel.baseline + where + ' (90% CI)')]),
+      ...(isLone ? [] : [element('caption', {}, 'Difference vs ' + panel.baseline + where)]),
       element('thead', {}, element('tr', {}, ...(isLone ? [element('th', { scope: 'col' }, 'metric')] : []), ...heads)),
       ...rows.map(row => element('tbody', {}, ...lines(row)))));
     const more = button(() => { all = !all; draw(host); }, {}, all ? 'Headline metrics only' : 'All ' + panel.rows.length + ' metrics');
@@ -59,7 +59,7 @@ kinds.margins = (panel, scenario) => {
     choice.selectedIndex = metric;
     choice.addEventListener('change', () => { metric = choice.selectedIndex; draw(host); host.querySelector('select').focus(); });
     host.replaceChildren(choice, element('table', { class: 'many' },
-      element('caption', {}, 'Difference vs ' + panel.baseline + where + ' (90% CI). Click a set to plot it.'),
+      element('caption', {}, 'Difference vs ' + panel.baseline + where + '. Click a set to plot it.'),
       element('tbody', {}, ...order.sort((a, b) => valueOf(a) - valueOf(b)).map(i => element('tr', {},
         element('th', { scope: 'row' }, button(() => toggle(panel.sets[i]),
           { class: 'cell ' + colourOf(scenario, panel.sets[i]), 'aria-pressed': scenario.shown.includes(panel.sets[i]) }, panel.sets[i])),

@@ -8,7 +8,7 @@ kinds.tables = panel => {
     choice.hidden = panel.all.length < 2;
     choice.selectedIndex = chosen;
     choice.addEventListener('change', () => { chosen = choice.selectedIndex; draw(host); host.querySelector('select').focus(); });
-    host.replaceChildren(choice, element('table', { class: 'plain' }, element('caption', {}, table.title),
+    host.replaceChildren(choice, element('table', { class: 'plain' }, ...(choice.hidden ? [element('caption', {}, table.title)] : []),
       element('thead', {}, element('tr', {}, ...table.header.map(text => element('th', { scope: 'col' }, text)))),
       element('tbody', {}, ...table.rows.map(row => element('tr', {}, ...row.map((text, column) =>
         column === 0 ? element('th', { scope: 'row' }, text) : element('td', {}, text)))))),

@@ -119,7 +119,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     ];
 
     private SheetPart Halt() => new(MayHalt,
-        order.IsShort ? new FirstAnswer(Planned, order.Playbook is BySpork, checks.Fatal).Text
+        order.IsShort ? new FirstAnswer(Planned, order.Playbook is BySpork, checks.Fatal).Text + checks.SealingRisk
             : new LongAnswer(order, Planned, checks).Text)
     {
         IsSimulated = order.IsShort || order.Playbook is BySpork || Planned.Stuck > 0,

@@ -143,6 +143,15 @@ public sealed class Preparations(BriefOrder order, int clusters)
         }
     }
 
+    /// <summary>What the simulated answer assumes about the release, if sealing depends on it; otherwise empty.
+    /// </summary>
+    internal string SealingRisk => order.Playbook is not ByHeight || Unverified == 0 ? ""
+        : " This assumes that the release changes 1 chunk in "
+            + FormattableString.Invariant($"{1 / ByHeight.Sensitivity:N0}")
+            + $". At 1 in 100, sealing halts with a probability of {Chance(UnverifiedChunks, 0.01)}.";
+
+    private double UnverifiedChunks => chunksPerSecond * order.Window.TotalSeconds * Unverified;
+
     /// <summary>On either side of the height some verifiers have the other version.</summary>
     /// <remarks>Before it they are those that have changed, and those that are about to come back. After it they are
     /// those that have not.</remarks>
@@ -150,8 +159,7 @@ public sealed class Preparations(BriefOrder order, int clusters)
     {
         if (order.Playbook is not ByHeight || Unverified is var nobody && nobody == 0) yield break;
         int all = inventory.Of(Role.Verification).Count();
-        double chunks = chunksPerSecond * order.Window.TotalSeconds * nobody;
-        string rare = Chance(chunks, ByHeight.Sensitivity), common = Chance(chunks, 0.01);
+        string rare = Chance(UnverifiedChunks, ByHeight.Sensitivity), common = Chance(UnverifiedChunks, 0.01);
         yield return ("Verifier coverage", FormattableString.Invariant(
             $"Each chunk is assigned to {PerChunk} of {all} verification nodes. During the window, 1 chunk in ")
             + FormattableString.Invariant($"{1 / nobody:0} has no verifier online with the right version. ")

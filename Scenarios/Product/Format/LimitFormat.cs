@@ -30,7 +30,13 @@ public sealed record WrittenLimit(Limit Limit, Place At, YamlScalar? Than, IRead
         foreach (YamlScalar name in named)
         {
             if (!all.Contains(name.Text, StringComparer.Ordinal))
-                throw name.At.Error($"there is no {what} '{name.Text}'; {Nearest.Allowed(name.Text, all)}");
+            {
+                throw name.At.Error($"there is no {what} '{name.Text}'; "
+                    + (all.Contains(JudgedThere.Calm, StringComparer.Ordinal)
+                        && name.Text.StartsWith("base", StringComparison.OrdinalIgnoreCase)
+                        ? $"write '{JudgedThere.Calm}' for the base case"
+                        : Nearest.Allowed(name.Text, all)));
+            }
         }
     }
 }
@@ -154,7 +160,10 @@ public static class AmountFormat
     {
         "latency" or "delay" or "speed" or "wait" => Advice(ArrivalObserver.FinalP50),
         "throughput" or "tps" => Advice(BlockRate.Rate),
-        _ => null,
+        // What reports call a metric, as in "finality-latency".
+        var text => MetricCatalogue.All.FirstOrDefault(metric => metric.IsHeadline
+            && $" {metric.Called}".EndsWith($" {text.Replace('-', ' ')}", StringComparison.OrdinalIgnoreCase)
+            && text.AsSpan().ContainsAny('-', ' ')) is { } called ? Advice(called) : null,
     };
 
     private static string Advice(MetricDefinition metric) =>

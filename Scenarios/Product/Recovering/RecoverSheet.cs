@@ -82,10 +82,11 @@ internal sealed class RecoverSheet(RecoverOrder order, Outlook outlook)
             + (snapshot.BeaconHolders.Count > 0 ? ", and enough members hold a random beacon key." : ".");
 
     private string ArgumentsOf(RecoveryEpoch epoch) =>
-        (order.Counter is null ? "" : $"recoveryEpochCounter {RecoveryCounter}, ")
+        $"recoveryEpochCounter {(order.Counter is null ? "unknown (give --counter)" : $"{RecoveryCounter}")}, "
         + FormattableString.Invariant($"startView {epoch.FirstView}, stakingEndView {epoch.StakingEndView}, ")
         + FormattableString.Invariant($"endView {epoch.FinalView}, targetDuration {epoch.Seconds}")
-        + (order.KnowsTargetEnd ? FormattableString.Invariant($", targetEndTime {epoch.TargetEnd}.") : ".");
+        + (order.KnowsTargetEnd ? FormattableString.Invariant($", targetEndTime {epoch.TargetEnd}.")
+            : ", targetEndTime unknown (give --target-end or --snapshot).");
 
     private string FlagsOf(RecoveryEpoch epoch) => (order.Counter is null ? "" : $"--epoch-counter {RecoveryCounter} ")
         + FormattableString.Invariant($"--epoch-length {epoch.Views} --epoch-staking-phase-length ")

@@ -126,6 +126,9 @@ public sealed class CompareCommand(
 
         if (compare.Sets is not null)
         {
+            foreach (string than in on.Scenario.Limits.Select(limit => limit.AsSetLimit.Than).OfType<string>()
+                .Except(sets, StringComparer.Ordinal))
+                error.Write($"note: a limit compares with set {than} and cannot be checked; add it to --sets\n");
             error.Write("note: verdicts are adjusted for these sets only. Choosing sets after seeing the results "
                 + "raises the false-positive rate\n");
         }

@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
@@ -66,7 +67,7 @@ internal static class Evaluation
             Sets = [.. scenario.Sets.Select(set => set.Name)],
             Conditions = [scenario.Condition, .. worlds.Skip(1).Select(there => there.Scenario.World!)],
             Problems = ProblemSearch.Of(on),
-            Expectations = scenario.Expectations.Count,
+            Expectations = [.. scenario.Expectations.Select(one => Checked(scenario, one, on.OfAsked.Measured))],
             Divergence = on.Divergence,
         };
     }
@@ -85,6 +86,11 @@ internal static class Evaluation
         .. Expected.Missed(on.Scenario, on.OfAsked.Measured),
         .. SensitivityText.Turns(on.Scenario.Name, judged.Challenged),
     ];
+
+    private static ExpectationResult Checked(Scenario scenario, Expectation expectation, Measurement[] runs) => new(
+        expectation.Metric, expectation.Set, expectation.Min, expectation.Max,
+        runs.Count(run => string.Equals(expectation.Set ?? run.Key.Set, run.Key.Set, StringComparison.Ordinal)),
+        runs.Count(run => !Expected.IsMet(scenario, expectation, run)));
 
     private static StudyKind KindOf(OnRecord on) => on.Scenario switch
     {

@@ -47,7 +47,7 @@ internal sealed class Reporter(Batch batch, RunOptions options, TextWriter outpu
     {
         ScenarioResult frame = Evaluation.Frame(on, StudyKind.Single);
         frame = frame with { Problems = [.. frame.Problems.Where(one => one.Kind != ProblemKind.ExpectationMissed)] };
-        Statement statement = ResultText.Of(frame with { Expectations = 0 });
+        Statement statement = ResultText.Of(frame with { Expectations = [] });
         Print(frame, statement);
         return Headed(statement);
     }

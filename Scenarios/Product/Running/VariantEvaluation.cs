@@ -43,6 +43,9 @@ internal static class VariantEvaluation
                 // A single set has no verdict to reverse.
                 .. from set in robustness.Tested
                    where robustness.Robust.Count == 0 && result.Decision is not null
+                   // Nor does a halt of all sets reverse one; whether it fails the run is up to the scenario.
+                   where !robustness.Tested.Any(one => robustness.LossesOf(one).All(lost =>
+                       lost.Case.Losses.Count(loss => loss.Place is SetPlace.Halts) == result.Sets.Count))
                    select new ResultProblem(ProblemKind.VerdictReversed, 0, 0)
                    {
                        Set = set,

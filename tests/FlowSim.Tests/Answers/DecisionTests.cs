@@ -104,6 +104,27 @@ public sealed class DecisionTests
     }
 
     [Test]
+    public void A_set_that_halts_more_often_does_not_win_because_the_other_halts_too()
+    {
+        JudgedStudy judged = Judged([P50], Set("safe", (P50, 2)), Set("fast", (P50, 1))) with
+        {
+            Conditions = [new("outage", Judged([P50], Halting("safe", 1), Halting("fast", 6)))],
+        };
+        Assert.That(Decision.Of(judged).Outcome, Is.EqualTo(DecisionOutcome.NoneEligible));
+
+        static Measurement[] Halting(string set, int runs) => [.. Set(set, (P50, 3))
+            .Select((run, i) => i < runs ? run with { Halted = new Halt(SimTime.FromSeconds(9), null) } : run)];
+    }
+
+    [Test]
+    public void A_primary_metric_that_no_run_measured_is_not_dropped()
+    {
+        Decision decision = Decision.Of(Judged([P50, EndError], Set("today", (P50, 2)), Set("other", (P50, 1))));
+        Assert.That((decision.Outcome, decision.Unmeasured.Single()),
+            Is.EqualTo((DecisionOutcome.Inconclusive, EndError)));
+    }
+
+    [Test]
     public void A_set_that_lacks_runs_neither_wins_nor_makes_another_win() => Assert.That(
         Decision.Of(Judged([P50], Set("today", (P50, 2)), Set("partial", (P50, 1))[..8])),
         Has.Property(nameof(Decision.Outcome)).EqualTo(DecisionOutcome.Inconclusive));

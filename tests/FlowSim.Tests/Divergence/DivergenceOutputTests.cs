@@ -65,7 +65,7 @@ public sealed class DivergenceOutputTests
     public void The_halt_comes_before_the_answer_in_every_format()
     {
         const string halt = "HALT  rolling: finalization stopped in 3 of 3 runs";
-        const string answer = "No node diverged under protocol-version.";
+        const string answer = "No node diverged under protocol-version (not in flow-go).";
         Assert.That(code, Is.Zero);
         foreach (string text in (string[])[output, Text("divergence.md"), Text("grid.md")])
         {
@@ -115,7 +115,7 @@ public sealed class DivergenceOutputTests
         using Tiny two = new(UpgradeTexts.Restored + "\n" + Tiny.Text.But(("format: 2\nscenarios:\n", ""))
             .But(("name: tiny", "name: timeouts\n    decides: [finality-p50]"), ("min: 0.5", "min: 1.4")));
         Assert.That(two.Run().Output.TrimEnd().Split('\n')[^2..], Has.ItemAt(0)
-            .StartsWith("tiny      Only execution-003 diverged")
+            .StartsWith("tiny      execution-003 diverged")
             .And.ItemAt(1).StartsWith("timeouts  MISSED; "));
     }
 

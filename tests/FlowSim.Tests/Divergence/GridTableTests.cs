@@ -77,8 +77,8 @@ public sealed class GridTableTests
         GridStudy grid = new("g", ["a", "b"], [First], [1], null, 3, [calm, slow], []);
         Assert.That(GridAnswer.Of(grid), Is.EqualTo(new[]
         {
-            "time per run until everything was back to normal, best first: b 2.5 s; a 40.0 s",
-            "cases in which a start comes to a wrong result: 0 of 1 with every strategy",
+            "network recovery time per run, best first: b 2.5 s; a 40.0 s",
+            "cases in which a start diverges: 0 of 1 with every strategy",
         }));
 
         static GridLoss Lost(double seconds) =>

@@ -42,7 +42,8 @@ public sealed class RunCommandTests
                 Is.EqualTo(!metric.IsOccasional), metric.Name);
         }
 
-        Assert.That((tiny.Result().GetProperty("expectations").GetInt32(), tiny.Problems().Length), Is.EqualTo((1, 0)));
+        Assert.That(tiny.Result().All("expectations").Select(one =>
+            (one.GetProperty("runs").GetInt32(), one.GetProperty("missed").GetInt32())), Is.EqualTo(new[] { (2, 0) }));
         Assert.That(output.Split('\n'), Has.Length.LessThanOrEqualTo(35), "no more than a screen");
     }
 
