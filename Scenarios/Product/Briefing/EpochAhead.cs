@@ -78,8 +78,8 @@ public sealed record EpochAhead(DateTime KeysFrom, DateTime KeysUntil, DateTime 
         if (members.Length > 0 && !members.Equals(listed, StringComparison.Ordinal))
             notes.Add($"{path}: its members ({members}) differ from the node list ({listed}); the list is simulated");
         if (snapshot is { Phase: SnapshotPhase.Committed, IsFallbackTriggered: true })
-            notes.Add($"{path}: epoch fallback mode (EFM) is triggered; after the committed next epoch no DKG takes "
-                + "place until the network is recovered");
+            notes.Add($"{path}: epoch fallback mode (EFM) is triggered; the committed next epoch begins, but no DKG "
+                + "takes place until the network is recovered");
         double age = (time - DateTime.UnixEpoch).TotalSeconds - snapshot.Seconds;
         if (age < 0 || age > snapshot.Epoch.Timing.TargetDurationSeconds)
             notes.Add($"{path}: its newest block is from {Words.Time(Math.Abs(age))} {(age < 0 ? "after" : "before")} "
@@ -96,8 +96,15 @@ public sealed record EpochAhead(DateTime KeysFrom, DateTime KeysUntil, DateTime 
         ViewSchedule schedule = new(saved.Seconds, saved.View, final, saved.Timing.TargetEnd, target,
             Math.Min(target, limits.MinViewDuration.TotalSeconds),
             Math.Max(target, limits.MaxViewDuration.TotalSeconds));
-        if (saved.IsFallback)
+        if (saved.IsFallback || saved.IsFallbackTriggered)
         {
+            // A committed epoch still begins, without a DKG, and is the one that is extended.
+            if (saved.Next is { Timing: var committed })
+            {
+                final = committed.FinalView.Value;
+                schedule = schedule with { FinalView = final, TargetEnd = committed.TargetEnd };
+            }
+
             // Each extension comes a threshold before the final view.
             ulong view = final + 1 - ulong.Min(final, lengths.SafetyThreshold);
             double fewest = (time - TimeOf(view)).TotalSeconds / schedule.Slowest / lengths.ExtensionViews;

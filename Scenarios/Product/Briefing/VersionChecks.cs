@@ -22,10 +22,11 @@ internal static class VersionChecks
             yield return ("Version boundary", $"Set it to {boundary}, not {inventory.To}. flow-go reads a build "
                 + $"suffix as a pre-release, so a node on {boundary} would count as too old and stop again.");
         NodeSpec[] verifiers = [.. inventory.Of(Role.Verification).Except(inventory.Older)];
+        double share = Preparations.AllAmong(verifiers.Length, inventory.Of(Role.Verification).Count());
         if (order.Playbook is ByHeight && verifiers.Length >= Preparations.PerChunk)
             yield return ("Verification nodes upgraded early", $"{Run(verifiers)} {inventory.To} or newer. Until the "
-                + "height, 1 chunk in " + FormattableString.Invariant(
-                    $"{1 / Preparations.AllAmong(verifiers.Length, inventory.Of(Role.Verification).Count()):N0} is ")
+                + "height, " + (share > 0.5 && share < 1 ? $"{Preparations.Percent(share)} of chunks are "
+                    : share >= 1 ? "every chunk is " : FormattableString.Invariant($"1 chunk in {1 / share:N0} is "))
                 + "assigned to them alone. If the new rules change such a chunk, sealing halts.");
         if (plan.IsDowngrade)
             yield return ("Downgrade", $"Confirm that {inventory.To} can open a database written by {plan.Previous}, "

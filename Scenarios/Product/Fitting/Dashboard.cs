@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Scenarios.Planning;
 
@@ -18,6 +19,13 @@ internal sealed class Dashboard
 
     private const string RangeQuery = "save the result of Prometheus' query_range for ten minutes or more";
 
+    /// <summary>Seconds per view below which a node that is far behind is catching up, not on another chain.</summary>
+    private const double CatchingUp = 0.1;
+
+    private static readonly Regex RoleName = new(
+        @"\A(flow[-_])?(?<role>collection|consensus|execution|verification|access)",
+        RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture);
+
     private readonly DataUse use;
     private readonly ILookup<string, MetricSeries> series;
     private readonly Dictionary<string, ProgressGauge> nodes = new(StringComparer.Ordinal);
@@ -34,13 +42,16 @@ internal sealed class Dashboard
         series = OfOneNetwork([.. metrics.Series.Where(IsOfMainChain).Where(HasTimes)], chain)
             .ToLookup(one => one.Name, StringComparer.Ordinal);
         Speed = SpeedOf(MetricSamples.View);
-        if (Speed is null) Speed = SpeedOf(MetricSamples.Height);
-        else if (series[MetricSamples.Height].Any())
+        if (Speed is null && Change is null) Speed = SpeedOf(MetricSamples.Height);
+        else if (Speed is not null && series[MetricSamples.Height].Any())
             use.Ignore(IgnoredAs.NotNeeded, MetricSamples.Height, $"{MetricSamples.Height}: views give the rate");
     }
 
     /// <summary>The view rate that most nodes agree on; null if no series gives one.</summary>
     public ChainSpeed? Speed { get; }
+
+    /// <summary>The two rates, if the rate changed on all nodes; <see cref="Speed"/> is then null.</summary>
+    public RateChange? Change { get; private set; }
 
     /// <summary>The gauges that simulated runs can be compared with.</summary>
     /// <param name="viewSeconds">Mean time of a view.</param>
@@ -51,7 +62,9 @@ internal sealed class Dashboard
         List<IWitness> figures = [];
         foreach (string name in ((string[])[MetricSamples.Target, MetricSamples.Delay]).Where(series.Contains))
         {
-            if (isDisturbed)
+            if (Change is not null)
+                use.Ignore(IgnoredAs.Disturbed, name, $"{name}: the view rate changed, so its mean is a mixture");
+            else if (isDisturbed)
                 use.Ignore(IgnoredAs.Disturbed, name, $"{name}: over 1 % of views timed out, which shifts its mean");
             else if (MeanOf(name) is var (mean, error))
                 figures.Add(name is MetricSamples.Delay ? new DashboardFigure(PublicationDelays.Mean, mean, error)
@@ -66,10 +79,14 @@ internal sealed class Dashboard
     {
         bool isCluster = one["chain"].StartsWith("cluster", StringComparison.OrdinalIgnoreCase)
             || (one["chain"].Length == 0 && one.Name is not MetricSamples.Height
-                && one["role"].Equals("collection", StringComparison.OrdinalIgnoreCase));
+                && RoleOf(one).Equals("collection", StringComparison.OrdinalIgnoreCase));
         if (isCluster) use.Ignore(IgnoredAs.OtherChain, one.Name, $"{one}: a collection cluster, not the main chain");
         return !isCluster;
     }
+
+    /// <summary>The role that the first of the usual labels begins with; empty if none names one.</summary>
+    private static string RoleOf(MetricSeries one) => ((string[])["role", "instance", "pod", "job"])
+        .Select(label => RoleName.Match(one[label]).Groups["role"].Value).FirstOrDefault(role => role.Length > 0, "");
 
     private bool HasTimes(MetricSeries one)
     {
@@ -122,6 +139,8 @@ internal sealed class Dashboard
         }
 
         if (moving.Count == 0) return null;
+        DropFarBehind(name, moving);
+        if (HasChanged(name, moving)) return null;
         static bool Agree(ProgressGauge one, ProgressGauge other) =>
             Math.Abs(other.Speed!.PerView / one.Speed!.PerView - 1) <= SameRate;
         (ProgressGauge Node, double Support)[] supported = [.. moving.Select(node =>
@@ -148,6 +167,44 @@ internal sealed class Dashboard
         ChainSpeed longest = agreeing.MaxBy(one => one.Views)!;
         use.Use($"{name}: {agreeing.Length} series over {Words.Time(longest.Seconds)}, one step per {pace:0.000} s");
         return longest with { Seconds = pace * longest.Views };
+    }
+
+    /// <summary>Keeps series of another chain, and nodes that are far behind, out of the vote on the rate.</summary>
+    /// <exception cref="ScenarioException">The labels do not tell which chain is the main chain.</exception>
+    private void DropFarBehind(string name, List<ProgressGauge> moving)
+    {
+        ProgressGauge top = moving.MaxBy(node => node.Level)!;
+        // Only views are also reported for clusters, so for heights the network identifies the chain.
+        string[] labels = name is MetricSamples.View ? ["chain"] : ["chain", "network"];
+        foreach (ProgressGauge node in moving.FindAll(node => node.IsFarBehind(top)))
+        {
+            bool isSameChain = labels.Any(label => node.Series[label].Length > 0 && top.Series[label].Length > 0);
+            if (!isSameChain && node.Speed!.PerView >= CatchingUp)
+                throw new ScenarioException($"the metrics seem to be from several chains: {Last(top)}, but "
+                    + $"{Last(node)}; select the consensus nodes of one network in the query, as in "
+                    + $"{name}{{job=\"...\"}} or {{instance=~\"...\"}}");
+            moving.Remove(node);
+            outliers.Add(node.Series.Node);
+            use.Ignore(IgnoredAs.Outlier, name, $"{Last(node)}, far behind the other nodes; it is catching up");
+        }
+
+        static string Last(ProgressGauge node) => FormattableString.Invariant(
+            $"{node.Series} is at {node.Series.Samples.Max(sample => sample.Value):N0}");
+    }
+
+    /// <summary>Whether the rate changed on all nodes that cover the period: then there is no single view time.
+    /// </summary>
+    private bool HasChanged(string name, List<ProgressGauge> moving)
+    {
+        ProgressGauge longest = moving.MaxBy(node => node.Seconds)!;
+        List<ProgressGauge> covering = moving.FindAll(node => node.Seconds >= 0.9 * longest.Seconds);
+        if (longest.Change is not { } change || covering.Exists(node => node.Change is null)) return false;
+        Change = change;
+        use.Ignore(IgnoredAs.Disturbed, name, $"{name}: the rate changed "
+            + (covering.Count > 1 ? "on all nodes" : "on the only node that covers the period")
+            + FormattableString.Invariant($", from {change.Before:0.000} s to {change.After:0.000} s per step, so ")
+            + "there is no single view time; query a period with one rate");
+        return true;
     }
 
     /// <summary>The samples from when the node took part in consensus, as far as its view shows that.</summary>

@@ -45,6 +45,8 @@ internal static class FitText
             $"The fitted profile does not reproduce the data: it is off by {Math.Sqrt(check.Distance!.Value
                 / check.Statistics):F1} standard errors per statistic. ") + (result.Fit!.Misfit <= 1
                 ? "A mix of the open alternatives would; more data, --flags and --gains narrow them down."
+                : check.SimulatedSeconds is null
+                ? "Likely causes: a route change during the pings, or several paths in one series."
                 : "Likely causes: slow or offline nodes, clock skew, another number of nodes, or other flags."),
         { SimulatedSeconds: null } => "The fitted profile reproduces the ping times; pings test only jitter.",
         _ => "The fitted profile reproduces the data within sampling and model error"

@@ -32,6 +32,7 @@ internal sealed class ProgressGauge
         double usual = paces[paces.Length / 2];
         double step = points.Zip(points.Skip(1), (from, to) => to.Seconds - from.Seconds).Order()
             .ElementAt((isRegular.Length - 1) / 2);
+        Change = RateChange.In(points, step);
         (double views, double seconds) = (0, 0);
         for (int i = 0; i < isRegular.Length; i++)
         {
@@ -58,6 +59,12 @@ internal sealed class ProgressGauge
     /// <summary>The node's rate; null if it made no progress.</summary>
     public ChainSpeed? Speed { get; }
 
+    /// <summary>The two rates of a node that did not keep one; null if it did.</summary>
+    public RateChange? Change { get; }
+
+    /// <summary>The time from its first to its last progress.</summary>
+    public double Seconds => points[^1].Seconds - points[0].Seconds;
+
     /// <summary>Samples taken between a restart and the first update.</summary>
     public int Zeros { get; }
 
@@ -66,6 +73,18 @@ internal sealed class ProgressGauge
 
     /// <summary>The sum of the first and last value: less for a node that is behind.</summary>
     public double Level => points[0].Value + points[^1].Value;
+
+    /// <summary>Whether it is much further behind another advancing node than a live node of that chain can be.
+    /// </summary>
+    public bool IsFarBehind(ProgressGauge other)
+    {
+        const double Far = 100_000, FarOnYoungChain = 1_000;
+        (MetricSample own, MetricSample theirs) = (points[^1], other.points[^1]);
+        // The series may end at different times, and the rate in between is known only roughly.
+        double between = (own.Seconds - theirs.Seconds) / other.Speed!.PerView;
+        double gap = theirs.Value + between - own.Value - Math.Abs(between);
+        return gap > Math.Clamp(own.Value, FarOnYoungChain, Far);
+    }
 
     /// <summary>Whether the node is known to have been stuck, offline or catching up at some time.</summary>
     public bool WasIdle(double seconds)

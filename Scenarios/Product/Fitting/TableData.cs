@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Fitting;
@@ -18,7 +19,11 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
     private static readonly string[] RoundTrip = ["rtt", "rtt ms", "ping", "ping ms", "ms"];
 
     private static readonly string[][] PathEnds =
-        [["source", "src", "from"], ["host", "hostname", "target", "destination", "dst", "to", "address", "ip"]];
+    [
+        ["source", "src", "from"], ["node", "node id", "instance"],
+        ["host", "hostname", "target", "destination", "dest", "dst", "to", "address", "addr", "ip"],
+        ["peer", "peer id", "remote", "server", "endpoint", "path", "route", "link"],
+    ];
 
     private static readonly Regex Unit = new(@" ?ms\z");
 
@@ -198,7 +203,13 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
     {
         int column = Column(names, RoundTrip);
         int[] ends = [.. PathEnds.Select(end => Column(names, end)).Where(end => end >= 0)];
-        return column < 0 ? null : row =>
+        if (column < 0) return null;
+        string[] unused = [.. names.Where((name, i) => i != column && !ends.Contains(i) && name.Text.Length > 0)
+            .Select(name => $"'{DataUse.Excerpt(name.Text)}'")];
+        if (unused.Length > 0)
+            use.Ignore(IgnoredAs.NotNeeded, file.Name, $"{file.Name}: {(unused.Length == 1 ? "column" : "columns")} "
+                + $"{Words.List(unused)}; a column that tells paths apart must be named source, host or peer");
+        return row =>
         {
             if (Cell(row, column) is not { Text.Length: > 0 } cell) return;
             if (double.TryParse(Unit.Replace(cell.Text, "").Replace(',', '.'), NumberStyles.Float,

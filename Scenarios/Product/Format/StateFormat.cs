@@ -149,6 +149,9 @@ public sealed record SavedState(ulong View, long Seconds, ulong Counter, ulong S
     /// <summary>Whether the next epoch is committed.</summary>
     internal bool IsCommitted { get; init; }
 
+    /// <summary>Whether EFM is triggered; a committed next epoch then still begins, but runs no DKG.</summary>
+    internal bool IsFallbackTriggered { get; init; }
+
     /// <summary>The committed next epoch.</summary>
     internal SnapshotEpoch? Next { get; init; }
 
@@ -173,6 +176,7 @@ public sealed record SavedState(ulong View, long Seconds, ulong Counter, ulong S
         ExtensionViews = snapshot.ExtensionViews,
         SafetyThreshold = snapshot.SafetyThreshold,
         IsCommitted = snapshot.Phase == SnapshotPhase.Committed,
+        IsFallbackTriggered = snapshot.IsFallbackTriggered,
         Next = snapshot.Next,
     };
 }

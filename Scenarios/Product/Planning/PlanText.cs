@@ -119,8 +119,9 @@ public static class PlanText
     private static void WriteProtocol(TextWriter to, WrittenProtocol protocol, string indent)
     {
         ProtocolSpec spec = protocol.Spec;
+        string staking = spec.StakingViews == 1 ? "1 view" : FormattableString.Invariant($"{spec.StakingViews} views");
         to.Write(Line(
-            $"{indent}protocol: staking phase {spec.StakingViews} views, DKG phases {spec.DkgPhaseViews} views each"));
+            $"{indent}protocol: staking phase {staking}, DKG phases {spec.DkgPhaseViews} views each"));
         to.Write(Line(
             $"{indent}EFM: safety threshold {spec.SafetyThreshold} views, extensions of {spec.ExtensionViews} views"));
         foreach (WrittenMembership members in protocol.Members)

@@ -62,8 +62,11 @@ internal sealed class SnapshotLayer
     /// <summary>Where the network was when a snapshot was saved.</summary>
     public static string Position(ProtocolSnapshot saved) => FormattableString.Invariant(
         $"{(saved.ChainId is { } chain ? chain + ", " : "")}epoch {saved.Epoch.Counter} in the {saved.PhaseName} ")
+        + (saved is { IsFallbackTriggered: true, Phase: not SnapshotPhase.Fallback }
+            ? "phase with epoch fallback mode (EFM) triggered, "
+            : "phase, ")
         + FormattableString.Invariant(
-            $"phase, view {saved.View:N0} at {DateTime.UnixEpoch.AddSeconds(saved.Seconds):yyyy-MM-dd HH:mm:ss} UTC, ")
+            $"view {saved.View:N0} at {DateTime.UnixEpoch.AddSeconds(saved.Seconds):yyyy-MM-dd HH:mm:ss} UTC, ")
         + FormattableString.Invariant($"final view {saved.Timing.FinalView.Value:N0}, {Lag(saved.SecondsBehind)}");
 
     /// <summary>For instance <c>6 h behind schedule</c>.</summary>

@@ -13,6 +13,7 @@ internal static class StoredPlanText
         (@"^(pipeline: \S+) call", "$1 request"),
         (@"^protocol: views (\d+) of staking, (\d+) per phase of keys$",
             "protocol: staking phase $1 views, DKG phases $2 views each"),
+        (@"^protocol: staking phase 1 views", "protocol: staking phase 1 view"),
         (@"^fallback: (\d+) views before the end, by ", "EFM: safety threshold $1 views, extensions of "),
         (@"; how long operators take is an assumption$", "; operator response times are assumptions"),
         (@"^operators: assumptions throughout; .*",

@@ -119,8 +119,13 @@ public sealed record InputFile(string Name, byte[] Bytes, string Text)
         return bytes.ToArray();
     }
 
-    private static bool BeginsSnapshot(ReadOnlySpan<byte> start) => start.IndexOf("\"SealingSegment\""u8) >= 0
-        || start.IndexOf("\"serializedSnapshot\""u8) >= 0 || start.IndexOf("\"PayloadHash\""u8) >= 0;
+    private static bool BeginsSnapshot(ReadOnlySpan<byte> start)
+    {
+        Encoding encoding = EncodingOf(start).Encoding;
+        return start.IndexOf(encoding.GetBytes("\"SealingSegment\"")) >= 0
+            || start.IndexOf(encoding.GetBytes("\"serializedSnapshot\"")) >= 0
+            || start.IndexOf(encoding.GetBytes("\"PayloadHash\"")) >= 0;
+    }
 
     /// <summary>The encoding, and the length of the mark that tells it.</summary>
     private static (Encoding Encoding, int Mark) EncodingOf(ReadOnlySpan<byte> bytes) => bytes switch

@@ -66,6 +66,9 @@ internal sealed class Outlook
     /// <summary>With the schedule moved, and the shortest view lowered step by step.</summary>
     public Forecast? Held { get; }
 
+    /// <summary>Views per second that the first step allows, whatever the schedule; null without steps.</summary>
+    public double? RateLimit => Held is null ? null : Math.Max(Held.Fastest, 1 / SecondsOf(Steps[0]));
+
     /// <summary>How long the network takes to make up for an hour; null if it never does.</summary>
     public double? SecondsPerHourLate(double viewSeconds) =>
         viewSeconds < planned ? 3600 * viewSeconds / (planned - viewSeconds) : null;

@@ -90,6 +90,7 @@ public sealed record RecoverInput
 
     private FallbackState StateOf(ProtocolSnapshot? saved, EpochLengths lengths, string profile)
     {
+        if (saved is not null) RequireOneReading(saved);
         ulong view = View ?? saved?.View ?? throw Missing("--view");
         ulong final = FinalView ?? saved?.Timing.FinalView.Value ?? throw Missing("--final-view");
         long? clock = At ?? saved?.Seconds;
@@ -125,6 +126,21 @@ public sealed record RecoverInput
         return at with { TargetEnd = end, Setup = isOverridden ? null : saved?.Epoch.Timing };
 
         static ScenarioException Missing(string name) => new($"{name} is missing; give it, or a --snapshot");
+    }
+
+    /// <summary>Deadlines count from a view and its time, so both must come from the same reading.</summary>
+    private void RequireOneReading(ProtocolSnapshot saved)
+    {
+        const string Metric = "consensus_hotstuff_cur_view";
+        string own = FormattableString.Invariant(
+            $"the snapshot's view {saved.View} at {DateTime.UnixEpoch.AddSeconds(saved.Seconds):yyyy-MM-dd HH:mm:ss}");
+        // The snapshot's own time, cut to the minute, is the same reading.
+        if (View is null && At is { } at && saved.Seconds - at is < 0 or >= 60)
+            throw new ScenarioException($"--at requires --view: add the view at that time ({Metric}), or omit --at "
+                + $"to count from {own} UTC");
+        if (At is null && View is { } view && view != saved.View)
+            throw new ScenarioException("with a snapshot, --view requires --at: add the time when you read the view, "
+                + $"as in --at \"2026-11-25 20:00\", or omit --view to count from {own} UTC");
     }
 
     private RecoverSources SourcesOf(ProtocolSnapshot? saved, SnapshotLayer? layer, EpochLengths lengths)

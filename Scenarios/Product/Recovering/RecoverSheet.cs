@@ -107,7 +107,10 @@ internal sealed class RecoverSheet(RecoverOrder order, Outlook outlook)
         {
             points.Add(("Limit the block rate", "Set cruise-ctl-min-view-duration to "
                 + $"{GoDuration.FormatFlag(outlook.Steps[0])} on all consensus nodes; no restart is needed. The "
-                + FormattableString.Invariant($"rate is then at most {held.Fastest:0.0} blocks/s.")
+                + FormattableString.Invariant($"rate is then at most {outlook.RateLimit:0.0} blocks/s")
+                + (recovery.AheadOfSchedule(at) != 0 && outlook.RateLimit - held.Fastest >= 0.1
+                    ? FormattableString.Invariant($", and about {held.Fastest:0.0} with the timing config updated.")
+                    : ".")
                 + (outlook.WithOneAway is { } away && away.Shortest < outlook.Steps[0]
                     ? $" While a consensus node is offline, use {GoDuration.FormatFlag(away.Shortest)}, or the network "
                         + "falls behind schedule."

@@ -28,6 +28,10 @@ public sealed class MetricTests
             [IgnoredAs.OtherChain]),
         ("collection role", Matrix(Series(View, "c", time => 9 + 5 * time, "\"role\":\"collection\","), Healthy),
             [IgnoredAs.OtherChain]),
+        ("collection job", Matrix(Series(View, "c", time => 9 + 5 * time, "\"job\":\"collection\","),
+            Series(View, "collection-2:8080", time => 9 + 5 * time), Healthy), [IgnoredAs.OtherChain]),
+        ("most nodes syncing", Matrix(Series(View, "b", time => 9 + 40 * time),
+            Series(View, "c", time => 9 + 40 * time), Healthy), [IgnoredAs.Outlier]),
         ("restart", Matrix(Series(View, "a", time => time == 300 ? 0 : Live(time))), [IgnoredAs.Restart]),
         ("stuck node first", Matrix(Series(View, "b", _ => 77), Healthy), [IgnoredAs.StuckNode]),
         ("stale samples at the end", Matrix(Series(View, "a", time => Live(Math.Min(time, 300)))),
@@ -77,6 +81,28 @@ public sealed class MetricTests
         () => FitRun.Read(Matrix(Series(View, "a", Live, "\"network\":\"mainnet\","),
             Series(View, "b", Live, "\"network\":\"testnet\","))).Dashboard,
         Throws.TypeOf<ScenarioException>().With.Message.Contains("network is mainnet and testnet"));
+
+    [TestCase(View)]
+    [TestCase("consensus_compliance_finalized_height")]
+    public void Unlabelled_series_that_are_far_apart_are_refused(string name) => Assert.That(
+        () => FitRun.Read(Matrix(Series(name, "b", time => 1_000 + 3 * time),
+            Series(name, "c", time => 1_000 + 3 * time), Series(name, "a", Live))).Dashboard,
+        Throws.TypeOf<ScenarioException>().With.Message.Contains("several chains"));
+
+    [TestCase(195, 600)]
+    [TestCase(360, 600)]
+    [TestCase(180, 360)]
+    public void A_rate_change_on_all_nodes_gives_both_rates_and_no_view_time(int from, int until)
+    {
+        double Surging(int time) => Live(time) + 3 * (Math.Clamp(time, from, until) - from);
+        MeasuredData data = FitRun.Read(Matrix(Series(View, "a", Surging), Series(View, "b", Surging)));
+        Assert.That(data.Dashboard.Speed, Is.Null);
+        Assert.That(data.Dashboard.Change?.Before, Is.EqualTo(0.5).Within(0.01));
+        Assert.That(data.Dashboard.Change?.After, Is.EqualTo(0.2).Within(0.01));
+        Assert.That(FitRun.Ignored(data), Is.EqualTo([IgnoredAs.Disturbed]));
+        data = FitRun.Read(Matrix(Series(View, "b", time => Surging(time) - 3 * (until - from)), Healthy));
+        Assert.That(data.Dashboard.Change, Is.Null, "one node caught up");
+    }
 
     /// <summary>The target is at its limit in three of four samples, and stale once the node is stuck.</summary>
     [Test]

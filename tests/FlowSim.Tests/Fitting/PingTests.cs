@@ -48,6 +48,15 @@ public sealed class PingTests
         Assert.That(data.Paths.Select(path => (path.Host, path.Times.Count)), Is.EqualTo([("a", 50), ("b", 50)]));
     }
 
+    [TestCase("peer", 2, 0)]
+    [TestCase("site", 1, 1)]
+    public void A_column_names_the_path_or_is_listed_as_ignored(string column, int paths, int ignored)
+    {
+        MeasuredData data = FitRun.Read($"{column},rtt\n" + string.Concat(Steady(20, 50).Select(time =>
+            Invariant($"a,{time}\nb,{3 * time:0.00}\n"))));
+        Assert.That((data.Paths.Count, data.Use.Ignored.Count), Is.EqualTo((paths, ignored)));
+    }
+
     [TestCase("Reply from 192.0.2.1: bytes=32 time<1ms TTL=55\n", nameof(IgnoredAs.TooCoarse))]
     [TestCase("Respuesta desde 192.0.2.1: bytes=32 tiempo<1m TTL=55\n", nameof(IgnoredAs.TooCoarse))]
     [TestCase("Reply from 192.0.2.1: time=2ms\nReply from 192.0.2.1: time=3ms\n", nameof(IgnoredAs.TooCoarse))]

@@ -31,6 +31,21 @@ public sealed class RecoverRunbookTests
             Is.EqualTo(conflicts));
     }
 
+    [Test]
+    public void A_view_and_its_time_must_come_from_the_same_reading()
+    {
+        SomeSnapshot saved = SomeSnapshot.Testnet;
+        using Written files = new Written().With("snapshot.json", saved.Json);
+        RecoverInput input = new() { Snapshot = files.PathOf("snapshot.json") };
+        Assert.That(() => (input with { At = saved.Now + 600 }).ToOrder(),
+            Throws.TypeOf<ScenarioException>().With.Message.Contains("--at requires --view"));
+        Assert.That(() => (input with { View = saved.View + 1_200 }).ToOrder(),
+            Throws.TypeOf<ScenarioException>().With.Message.Contains("--view requires --at"));
+        Assert.That((input with { At = saved.Now + 600, View = saved.View + 1_200 }).ToOrder().Asked,
+            Is.EqualTo(saved.Now + 600));
+        Assert.That((input with { At = saved.Now }).ToOrder().Asked, Is.EqualTo(saved.Now));
+    }
+
     /// <summary>The extensions so far had 300 views; governance has since set 600.</summary>
     [Test]
     public void A_small_network_has_its_own_threshold_and_extension_length()

@@ -26,7 +26,7 @@ public sealed class RecoverTests
         Assert.That(double.Parse(away.Groups[1].Value, CultureInfo.InvariantCulture), Is.EqualTo(6.9).Within(0.15));
         Assert.That(output, Does.Contain("later epochs get target end times 13 h 53 min too early"));
         Assert.That(output, Does.Contain("Set cruise-ctl-min-view-duration to 400ms")
-            .And.Contain("at most 2.0 blocks/s"));
+            .And.Contain("at most 2.4 blocks/s, and about 2.0 with the timing config updated"));
         string page = File.ReadAllText(files.PathOf("results/recover/recover.html"));
         Assert.That(page, Does.Contain("Does the block rate surge afterwards?")
             .And.Not.Match("<script|<img|<link|https?:"));

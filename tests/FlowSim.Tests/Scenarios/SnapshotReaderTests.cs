@@ -116,6 +116,9 @@ public sealed class SnapshotReaderTests
         using Written files = new Written().With("large.json", SomeSnapshot.Testnet.Json[..^1] + padding)
             .With("other.json", "{\"a\":1" + padding);
         Assert.That(SnapshotReader.Read(files.PathOf("large.json")).View, Is.EqualTo(SomeSnapshot.Testnet.View));
+        files.With("wide.json", System.Text.Encoding.Unicode.GetBytes(
+            $"\uFEFF{SomeSnapshot.Testnet.Json[..^1]},\"Padding\":\"{new string('a', 9 << 20)}\"}}"));
+        Assert.That(SnapshotReader.Read(files.PathOf("wide.json")).View, Is.EqualTo(SomeSnapshot.Testnet.View));
         Assert.That(() => SnapshotReader.Read(files.PathOf("other.json")),
             Throws.TypeOf<ScenarioException>().With.Message.Contains("16 MiB"));
     }

@@ -130,6 +130,21 @@ public sealed class SnapshotStateTests
     }
 
     [Test]
+    public void No_DKG_is_predicted_once_EFM_is_triggered_in_the_committed_phase([Values(0, 1, 30)] int days)
+    {
+        SomeSnapshot saved = SomeSnapshot.Testnet.Healthy with { IsCommitted = true, IsFallback = true };
+        using Written files = Files(saved);
+        string path = files.PathOf("snapshot.json");
+        DateTime at = DateTime.UnixEpoch.AddSeconds(saved.Now).AddDays(days);
+        EpochAhead epoch = EpochAhead.Read(at, path, "testnet-2026", []);
+        Assert.That(epoch.IsFallback);
+        Assert.That(epoch.Notes, Has.One.Contains("committed phase with epoch fallback mode (EFM) triggered"));
+        // The first extension comes a safety threshold, 500 s, before the committed epoch's end.
+        DateTime first = DateTime.UnixEpoch.AddSeconds(SnapshotReader.Read(path).Next!.Timing.TargetEnd - 500);
+        Assert.That(epoch.Ends, days == 0 ? Is.EqualTo(first).Within(TimeSpan.FromSeconds(5)) : Is.GreaterThan(at));
+    }
+
+    [Test]
     public void An_upgrade_runbook_keeps_a_late_network_in_its_current_epoch()
     {
         SomeSnapshot late = SomeSnapshot.Testnet.Healthy with { ViewsLeft = 15_999, SecondsBehind = 21_600 };
