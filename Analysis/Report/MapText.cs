@@ -40,16 +40,23 @@ internal static class MapText
 
     private static string Tight(string level) => level.Replace(" %", "%", StringComparison.Ordinal);
 
-    /// <summary>The last level that holds and the first that does not.</summary>
+    /// <summary>The first two neighbouring levels of which one holds and the other does not.</summary>
     private static string Boundary(MapResult map, IEnumerable<MapCellResult> line)
     {
         MapCellResult[] cells = [.. line];
         string factor = map.IsXSets ? map.YName : map.XName;
-        int fails = Array.FindIndex(cells, cell => !IsHeld(cell));
-        return fails < 0 ? $"in {Runs(cells[^1])} runs even at {Level(cells[^1])} {factor}"
-            : fails == 0 ? $"in {Runs(cells[0])} runs even at {Level(cells[0])} {factor}"
-            : $"in {Runs(cells[fails - 1])} runs at {Level(cells[fails - 1])} {factor}, but only "
-                + $"{Runs(cells[fails])} at {Level(cells[fails])}";
+        int change = Array.FindIndex(cells, cell => IsHeld(cell) != IsHeld(cells[0]));
+        if (change > 0)
+        {
+            return $"in {Runs(cells[change - 1])} runs at {Level(cells[change - 1])} {factor}, but "
+                + $"{(IsHeld(cells[0]) ? "only " : "")}{Runs(cells[change])} at {Level(cells[change])}";
+        }
+
+        return IsHeld(cells[0])
+            ? $"in {Runs(cells.MinBy(Share)!)} runs or more at every level of {factor}"
+            : $"in at most {Runs(cells.MaxBy(Share)!)} runs at any level of {factor}";
+
+        static double Share(MapCellResult cell) => cell.Met.Share!.Value;
 
         string Level(MapCellResult cell) => Tight(map.IsXSets ? cell.Y : cell.X);
     }

@@ -71,8 +71,9 @@ public sealed class ConditionTests
         using Tiny tiny = new(Text);
         foreach (string verb in (string[])["run", "compare"])
         {
-            Assert.That(tiny.Call(verb).Output, Does.Match(@"\nwait-to-finality-p50 \[s\] in calm, and what each "
-                + @"condition costs \(2 seeds\)\n\n\| set \| calm +\| one-away +\| behind +\|\n"));
+            Assert.That(tiny.Call(verb).Output, Does.Match(@"\n  base case .*\n  one-away .*\n  behind "));
+            Assert.That(tiny.Result().All("estimates").Where(one => one.Part("versusBaseCase") is not null)
+                .Select(one => one.Text("condition")), Does.Contain("one-away").And.Contain("behind"));
         }
 
         string[] lines = File.ReadAllLines(Path.Combine(tiny.Derived, "conditions.csv"));
@@ -95,15 +96,18 @@ public sealed class ConditionTests
 
     /// <summary>A condition that is asked for by name is not called calm, and has the limits that hold for it.
     /// </summary>
-    [TestCase("one-away", "calm", "", TestName = "A limit in calm does not hold under a condition")]
-    [TestCase("one-away", "one-away", @"\| set \| one-away \| limits ", TestName = "A limit under it does")]
-    [TestCase(null, "calm", @"\| set \| calm +\| one-away +\| behind +\| limits ", TestName = "In calm it does")]
-    public void A_condition_speaks_for_itself(string? condition, string limited, string head)
+    [TestCase("one-away", "calm", null, TestName = "A limit in calm does not hold under a condition")]
+    [TestCase("one-away", "one-away", "one-away", TestName = "A limit under it does")]
+    [TestCase(null, "calm", "calm", TestName = "In calm it does")]
+    public void A_condition_speaks_for_itself(string? condition, string limited, string? applied)
     {
         using Tiny tiny = new(Text.Replace("    sets:", "    limits: [ { metric: mean-view-time, max: 0.1, in: "
             + $"[{limited}] }} ]\n    sets:", StringComparison.Ordinal));
-        string output = tiny.Call("run", "--scenario", condition is null ? "tiny" : $"tiny@{condition}").Output;
-        Assert.That(output, head.Length == 0 ? Does.Not.Contain("limit").And.Not.Contain("calm") : Does.Match(head));
+        string scenario = condition is null ? "tiny" : $"tiny@{condition}";
+        tiny.Call("run", "--scenario", scenario);
+        Assert.That(tiny.Result(scenario).Texts("conditions")[0], Is.EqualTo(condition ?? "calm"));
+        Assert.That(tiny.Result(scenario).All("limits").Select(one => one.Text("condition")),
+            applied is null ? Is.Empty : Is.EqualTo(new[] { applied, applied }));
     }
 
     [TestCase("behind-schedule: 5s", "behind: 5s", "s.yaml:11:34: unknown key 'behind' in epoch; ")]

@@ -53,7 +53,7 @@ public sealed class EmergencySealingTests
         using Tiny tiny = new(Text.Replace("WHO", who, StringComparison.Ordinal));
         using StringWriter plan = new();
         CommandLine.Run(["plan", tiny.Scenario], plan, TextWriter.Null);
-        Assert.That(plan.ToString().Contains("nothing is sealed", StringComparison.Ordinal), Is.EqualTo(isTold));
+        Assert.That(plan.ToString().Contains("sealing halts", StringComparison.Ordinal), Is.EqualTo(isTold));
     }
 
     [Test]

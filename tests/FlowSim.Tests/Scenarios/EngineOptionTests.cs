@@ -69,7 +69,7 @@ public sealed class EngineOptionTests
         using Tiny tiny = new();
         (int code, _, string error) = tiny.Run("--engine", word);
         Assert.That(code, Is.EqualTo(ExitCode.BadInput));
-        Assert.That(error, Does.StartWith($"--engine {word} is no engine; ").And.Contain("simsharp"));
+        Assert.That(error, Does.StartWith($"--engine: unknown event queue '{word}'; ").And.Contain("simsharp"));
         Assert.That(error.TrimEnd(), Does.Not.Contain('\n'));
     }
 }

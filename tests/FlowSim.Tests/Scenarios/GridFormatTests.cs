@@ -93,7 +93,7 @@ public sealed class GridFormatTests
             Assert.That(tiny.DerivedFiles().Keys, Is.EqualTo(new[]
             {
                 "divergence-cases.csv", "divergence-rates.csv", "divergence.csv", "divergence.md", "grid.csv",
-                "grid.md", "runs.csv", "scoreboard.csv",
+                "grid.md", "result.json", "runs.csv", "scoreboard.csv",
             }));
             string tables = File.ReadAllText(Path.Combine(tiny.Derived, "grid.md"));
             Assert.That(tables, Does.Match(
@@ -101,7 +101,7 @@ public sealed class GridFormatTests
             Assert.That(tables, Does.Match(@"\| away +\| restarted-unchanged at execution-003 +"
                 + @"\| 0 of 4 \(0%; 95% CI 0 to 84%\) +\| 0 of 2 \(0%; 95% CI 0 to 84%\) +\|"));
             Assert.That(output, Does.Contain("Nodes diverged under 4 of 12 sets"));
-            Assert.That(output, Does.Match(@"\| held +\| +\| not met \(0 of 2\) \| not met \(0 of 2\) \|"));
+            Assert.That(output, Does.Match(@"\nheld +0/2 not met +0/2 not met\n"));
             Assert.That(File.ReadLines(Path.Combine(tiny.Derived, "grid.csv")).Count(), Is.EqualTo(13));
         }
     }

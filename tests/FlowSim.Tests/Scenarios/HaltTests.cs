@@ -75,7 +75,7 @@ public sealed class HaltTests
         using Tiny tiny = Of("crash: { role: consensus, count: 3 }, during: 0s..60s", time, Alike);
         (int code, string output, _) = tiny.Run();
         Assert.That(code, Is.EqualTo(expected));
-        Assert.That(output.Contains("no block ever became final, in 2 of 2 runs", StringComparison.Ordinal),
+        Assert.That(output.Contains("in 2 of 2 runs, from the start", StringComparison.Ordinal),
             Is.EqualTo(expected != ExitCode.Ok));
     }
 
@@ -176,9 +176,8 @@ public sealed class HaltTests
     public void Run_and_compare_judge_alike()
     {
         using Tiny tiny = new();
-        string[] Verdicts(string verb) => [.. tiny.Call(verb, "--workers", "1").Output.Split('\n')
-            .Where(line => line.StartsWith('|'))];
-        Assert.That(Verdicts("run"), Is.EqualTo(Verdicts("compare")).And.Some.Contains("| finality-p50 "));
+        string Result(string verb) => tiny.Call(verb, "--workers", "1", "--json").Output;
+        Assert.That(Result("run"), Is.EqualTo(Result("compare")).And.Contain("\"verdict\""));
     }
 
     [Test]

@@ -85,10 +85,12 @@ public sealed class MapTests
         {
             Assert.That(code, Is.EqualTo(ExitCode.Ok));
             Assert.That(tiny.DerivedFiles().Keys,
-                Is.EqualTo(new[] { "map.csv", "map.md", "map.png", "map.svg", "runs.csv" }));
-            Assert.That(output, Does.Match(@"\| base +\| 0 % +\| 2 of 2 \| 100 % \[16–100 %\] +\| 0 +\| 0 +\|"));
+                Is.EqualTo(new[] { "map.csv", "map.md", "map.png", "map.svg", "result.json", "runs.csv" }));
+            Assert.That(output, Does.Match(@"\nbase +2/2 100% \(16-100\) .* 0/2 0% \(0-84\)\*\n"));
+            string table = File.ReadAllText(Path.Combine(tiny.Derived, "map.md"));
+            Assert.That(table, Does.Match(@"\| base +\| 0 % +\| 2 of 2 \| 100 % \[16–100 %\] +\| 0 +\| 0 +\|"));
             // Two thirds are needed; nothing ends without them.
-            Assert.That(output, Does.Match(@"\| slow +\| 35 % +\| 0 of 2 \| 0 % \[0–84 %\] +\| 0 +\| 0 +\| ≥ "));
+            Assert.That(table, Does.Match(@"\| slow +\| 35 % +\| 0 of 2 \| 0 % \[0–84 %\] +\| 0 +\| 0 +\| ≥ "));
             Assert.That(File.ReadLines(Path.Combine(tiny.Derived, "map.csv")).Count(), Is.EqualTo(7));
             Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "map.svg")), Does.Contain("\t100 %\n")
                 .And.Contain("offline (share of the nodes)"));

@@ -82,7 +82,7 @@ public sealed class ProcessTests
         using Tiny tiny = new(Long);
         (int code, _, string error) = Start("", "check s.yaml --out results --workers 2 --accept anything", tiny,
             process => Signal(Family.AwaitChild(process), "KILL"));
-        Assert.That(error, Does.Contain("not all runs were made, so this night is not judged"));
+        Assert.That(error, Does.Contain("check incomplete"));
         Assert.That(code, Is.EqualTo(ExitCode.InputOutputFailure));
         Assert.That(tiny.PathOf("s.baseline"), Does.Not.Exist);
     }
@@ -109,9 +109,10 @@ public sealed class ProcessTests
         (int code, string output, string error) = Start(
             "export DOTNET_EnableWriteXorExecute=0; trap '' XFSZ; ulimit -f 24;",
             "run s.yaml --out results --workers 1 --figures", tiny);
-        Assert.That(error, Does.Match(@"^results/s/tiny: not written: .*\.png.* \(.+\)\n"
+        Assert.That(error, Does.Match(@"^results/s/tiny: not written: result\.json \(.+\)\n"
+            + @"results/s/tiny: not written: .*\.png.* \(.+\)\n"
             + @"results/s\.html: not written \(.+\)\n$"));
-        Assert.That(output, Does.Contain("| mean-view-time ").And.Contain("\n4 runs simulated, "));
+        Assert.That(output, Does.Contain("\nmean view time ").And.Contain("\n4 runs simulated, "));
         Assert.That(code, Is.EqualTo(ExitCode.InputOutputFailure));
         Assert.That(tiny.Leftovers(), Is.Empty);
     }
@@ -163,7 +164,7 @@ public sealed class ProcessTests
         (int code, _, string error) = Start(
             $"export DOTNET_EnableWriteXorExecute=0; trap '' XFSZ; ulimit -f {kibibytes};",
             "run s.yaml --out results --workers 1", tiny);
-        Assert.That(error, Does.Match(@"^results: results could not be written \(.+\); what is on record stays\n$"));
+        Assert.That(error, Does.Match(@"^results: results could not be written \(.+\); cached runs are kept\n$"));
         Assert.That(code, Is.EqualTo(ExitCode.InputOutputFailure));
         Assert.That(tiny.Leftovers(), Is.Empty);
         Assert.That(tiny.Run().Code, Is.EqualTo(ExitCode.Ok), "the same call goes on when there is room");
@@ -202,7 +203,7 @@ public sealed class ProcessTests
         (int code, _, string error) = Start(
             "export DOTNET_EnableWriteXorExecute=0; trap '' XFSZ; ulimit -f 1;",
             "check s.yaml --out results --workers 1", tiny);
-        Assert.That(error, Does.Contain("results could not be written").And.Contain("this night is not judged"));
+        Assert.That(error, Does.Contain("results could not be written").And.Contain("check incomplete"));
         Assert.That(code, Is.EqualTo(ExitCode.InputOutputFailure));
     }
 

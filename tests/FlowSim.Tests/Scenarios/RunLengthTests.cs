@@ -34,9 +34,8 @@ public sealed class RunLengthTests
     public void A_chain_that_is_slow_gets_there(string fault, string set)
     {
         using Tiny tiny = new(With(fault, set));
-        (int code, string output, _) = tiny.Run();
-        Assert.That($"\n{output}", Does.Contain("\n\ntiny: Does it get there?\n"));
-        Assert.That(code, Is.EqualTo(ExitCode.Ok));
+        Assert.That(tiny.Run().Code, Is.EqualTo(ExitCode.Ok));
+        Assert.That(tiny.Problems(), Is.Empty);
         Assert.That(HighestViews(tiny), Is.EqualTo(new[] { 31, 31 }));
     }
 

@@ -119,7 +119,8 @@ public sealed class StandstillTests
                   outcome: {"{"} metric: longest-finality-gap, min: 60 {"}"}
 
             """);
-        Assert.That(tiny.Call("compare").Output, Does.Match(@"\n\| a +\| 50 % +\| 2 of 2 "));
+        tiny.Call("compare");
+        Assert.That(tiny.Result().Text("answer"), Does.Match("0/2 runs at 0% offline, but 2/2 at 50%"));
     }
 
     /// <summary>With the steep back-off the longest gap is three times as long, and fewer views are lost.</summary>
@@ -128,7 +129,7 @@ public sealed class StandstillTests
     {
         using Tiny tiny = new(Text);
         string output = tiny.Call("compare", "--metrics", "wait-over-10s,wait-to-finality-p50").Output;
-        Assert.That(output, Does.Match(@"\| wait-over-10s .*\n.*\n\|   steep .*\| mostly worse "));
+        Assert.That(output, Does.Match(@"\| wait-over-10s .*\n.*\n\|   steep .*\| worse in "));
         Assert.That(output, Does.Match(@"\| wait-to-finality-p50 ").And.Not.Match(@"\| better "));
     }
 }

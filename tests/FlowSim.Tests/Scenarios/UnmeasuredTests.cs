@@ -154,7 +154,9 @@ public sealed class UnmeasuredTests
     {
         using Tiny tiny = new(MapTests.Edited("worst-epoch-end-error, within: 30s", "recovery-time, max: 9")
             .Replace("during: 0s..", "during: 5s..6s", StringComparison.Ordinal));
-        Assert.That(tiny.Run().Output, Does.Match(@"\| base +\| 0 % +\| 0 of 0 \| - +\| 0 +\| 2 +\| - ")
-            .And.Match(@"\| base +\| 5 % +\| \d of 2 "));
+        tiny.Run();
+        Assert.That(tiny.Result().GetProperty("map").All("cells").Take(2).Select(cell =>
+                (cell.GetProperty("met").GetProperty("total").GetInt32(), cell.GetProperty("leftOut").GetInt32())),
+            Is.EqualTo(new[] { (0, 2), (2, 0) }));
     }
 }

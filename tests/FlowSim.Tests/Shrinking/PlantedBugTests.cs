@@ -16,9 +16,9 @@ public sealed class PlantedBugTests
     });
 
     [TestCase(1, """
-        # 'flowsim run small.yaml' reproduces: invariant violated: views-have-evidence at 6.856075765 s:
-        # consensus-001, view 8: proposes with the QC of view 6, but it has neither the QC nor the TC of the
-        # previous view
+        # To reproduce: flowsim run small.yaml
+        # invariant violated: views-have-evidence at 6.856075765 s: consensus-001, view 8: proposes with the
+        # QC of view 6, but it has neither the QC nor the TC of the previous view
         format: 2
         scenarios:
           - name: world-1
@@ -32,9 +32,9 @@ public sealed class PlantedBugTests
 
         """)]
     [TestCase(3, """
-        # 'flowsim run small.yaml' reproduces: invariant violated: views-have-evidence at 7.355820922 s:
-        # consensus-004, view 9: proposes with the QC of view 5, but it has neither the QC nor the TC of the
-        # previous view
+        # To reproduce: flowsim run small.yaml
+        # invariant violated: views-have-evidence at 7.355820922 s: consensus-004, view 9: proposes with the
+        # QC of view 5, but it has neither the QC nor the TC of the previous view
         format: 2
         scenarios:
           - name: world-3

@@ -35,8 +35,8 @@ public sealed class ShrinkTests
         """;
 
     [TestCase("crash: { role: consensus, count: 3 }, during: 20s..", 1000, """
-        # 'flowsim run small.yaml' reproduces: busy: the chain stopped with set other: no block became final
-        # after 1 s, in 1 of 1 runs
+        # To reproduce: flowsim run small.yaml
+        # HALT  finalization stopped in 1 of 1 run, at 1 s.
         format: 2
         scenarios:
           - name: busy
@@ -51,8 +51,8 @@ public sealed class ShrinkTests
 
         """, TestName = "A chain that stops")]
     [TestCase("crash: { role: consensus, count: 2 }, during: 0s..", 10, """
-        # 'flowsim run small.yaml' reproduces: expectation missed: lost-views of set other, seed 2 is 520.00;
-        # expected at most 10
+        # To reproduce: flowsim run small.yaml
+        # expectation missed: lost-views of set other, seed 2 is 520.00; expected at most 10
         format: 2
         scenarios:
           - name: busy
