@@ -149,7 +149,8 @@ public sealed record SavedState(ulong View, long Seconds, ulong Counter, ulong S
     /// <summary>Whether the next epoch is committed.</summary>
     internal bool IsCommitted { get; init; }
 
-    /// <summary>Whether EFM is triggered; a committed next epoch then still begins, but runs no DKG.</summary>
+    /// <summary>Whether EFM is triggered but has not begun: a committed next epoch still begins, without a DKG.
+    /// </summary>
     internal bool IsFallbackTriggered { get; init; }
 
     /// <summary>The committed next epoch.</summary>
@@ -176,7 +177,7 @@ public sealed record SavedState(ulong View, long Seconds, ulong Counter, ulong S
         ExtensionViews = snapshot.ExtensionViews,
         SafetyThreshold = snapshot.SafetyThreshold,
         IsCommitted = snapshot.Phase == SnapshotPhase.Committed,
-        IsFallbackTriggered = snapshot.IsFallbackTriggered,
+        IsFallbackTriggered = snapshot is { IsFallbackTriggered: true, Phase: not SnapshotPhase.Fallback },
         Next = snapshot.Next,
     };
 }
