@@ -11,7 +11,8 @@ public abstract class AcceptedNight
     public void AcceptTheFirstNight()
     {
         Night = new Tiny();
-        Assert.That(Check().Code, Is.EqualTo(ExitCode.ExpectationMissed), "nothing is accepted yet");
+        Assert.That(Check("--night", "2026-12-23").Code, Is.EqualTo(ExitCode.ExpectationMissed),
+            "nothing is accepted yet");
         Assert.That(Check("--accept", "first night", "--night", "2026-12-23").Code, Is.EqualTo(ExitCode.Ok));
     }
 
