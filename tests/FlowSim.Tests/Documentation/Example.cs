@@ -6,8 +6,8 @@ namespace FlowSim.Tests.Documentation;
 /// <summary>A fenced block of a page.</summary>
 /// <param name="Page">The page, as a path below the root.</param>
 /// <param name="Line">The line of its fence.</param>
-/// <param name="Kind">The word after the fence: yaml, csv, console.</param>
-/// <param name="File">The file that the text before the block says to save it as.</param>
+/// <param name="Kind">The word after the fence: yaml, csv, console, diff.</param>
+/// <param name="File">The file that the text before the block says to save it as, or to change.</param>
 /// <param name="Text">What stands in it.</param>
 public sealed partial record Example(string Page, int Line, string Kind, string? File, string Text)
 {
@@ -18,7 +18,14 @@ public sealed partial record Example(string Page, int Line, string Kind, string?
         [.. Repository.Files(".md").Where(IsDocumentation).SelectMany(Of)];
 
     /// <summary>Command lines of FlowSim in it, without the program's name.</summary>
-    public IEnumerable<string> Commands => Command().Matches(Text).Select(match => match.Groups[1].Value.Trim());
+    public IEnumerable<string> Commands => CommandsIn(Text);
+
+    public static IEnumerable<string> CommandsIn(string text) =>
+        Command().Matches(text).Select(match => match.Groups[1].Value.Trim());
+
+    /// <summary>A command line split as a shell splits it.</summary>
+    public static string[] Words(string command) =>
+        [.. Regex.Matches(command, "\"([^\"]*)\"|(\\S+)").Select(word => word.Groups[1].Value + word.Groups[2].Value)];
 
     private static bool IsDocumentation(string page) =>
         page is "README.md" or "ARCHITECTURE.md" || page.StartsWith("docs/", StringComparison.Ordinal);

@@ -1,16 +1,15 @@
-using System.Diagnostics;
 using System.Text.RegularExpressions;
-using System.Threading.Tasks;
 using FlowSim.Tests.Scenarios;
 using FlowSim.Tests.Tidy;
 
 namespace FlowSim.Tests.Documentation;
 
 /// <summary>Every example of the documentation works, and every quoted output comes from a run.</summary>
+/// <remarks><c>FLOWSIM_UPDATE_SNAPSHOTS=1 dotnet test --filter Quoted_output</c> rewrites the quoted output.</remarks>
 public sealed class ExampleTests
 {
-    private const string Omitted = "…";
-    private static readonly string Program = typeof(CommandLine).Assembly.Location;
+    private const string UpdateVariable = "FLOWSIM_UPDATE_SNAPSHOTS";
+    private const string RunCache = "results/records";
 
     /// <summary>A scenario that lacks nothing, for examples that are some keys of one.</summary>
     private static readonly (string Key, string Text)[] Usual =
@@ -22,6 +21,9 @@ public sealed class ExampleTests
         ("duration", "duration: { time: 1100s }"), ("sets", "sets: [ { name: base } ]"),
     ];
 
+    /// <summary>The runs of earlier pages, because several pages start from the same template.</summary>
+    private readonly Written earlier = new();
+
     private static Example[] Commands => [.. Example.All.Where(example => example.Commands.Any())];
 
     private static Example[] Scenarios => [.. Example.All.Where(example => example.Kind is "yaml")];
@@ -31,6 +33,9 @@ public sealed class ExampleTests
         [.. Example.All.Where(example => example.Kind is "console").Select(example => example.Page)
             .Distinct(StringComparer.Ordinal)];
 
+    [OneTimeTearDown]
+    public void DeleteEarlierRuns() => earlier.Dispose();
+
     [TestCaseSource(nameof(Commands))]
     public void Commands_are_of_this_program(Example example)
     {
@@ -39,7 +44,7 @@ public sealed class ExampleTests
             [.. PageOf(example).Select(one => one.File), .. NewVerb.Kinds.Select(kind => $"{kind}.yaml")];
         foreach (string command in example.Commands)
         {
-            string[] words = Words(command);
+            string[] words = Example.Words(command);
             Assert.That(CommandLine.Verbs.Parse(words).Errors, Is.Empty, command);
             foreach (string file in words.Where(word => word.EndsWith(".yaml", StringComparison.Ordinal)))
                 Assert.That(written.Contains(file) || Path.Exists(Path.Combine(Repository.Root, file)), command);
@@ -50,7 +55,8 @@ public sealed class ExampleTests
     public void Scenarios_can_be_planned(Example example)
     {
         using Written folder = new();
-        foreach (Example file in PageOf(example).Where(one => one.File is not null)) folder.With(file.File!, file.Text);
+        foreach (Example file in PageOf(example).Where(one => one is { File: not null, Kind: not "diff" }))
+            folder.With(file.File!, file.Text);
         folder.With("example.yaml", Whole(example.Text));
         Assert.That(Plan.Of(ScenarioFile.Load(folder.PathOf("example.yaml"))), Is.Not.Empty);
     }
@@ -58,12 +64,31 @@ public sealed class ExampleTests
     [TestCaseSource(nameof(Sessions))]
     public void Quoted_output_comes_from_runs(string page)
     {
-        using Written folder = new();
-        foreach (Example example in Example.All.Where(one => one.Page.Equals(page, StringComparison.Ordinal)))
+        using ReaderSession reader = new();
+        Copy(earlier.Root, reader.PathOf(RunCache));
+        (Example Block, string Text)[] followed =
+        [
+            .. Example.All.Where(one => one.Page.Equals(page, StringComparison.Ordinal))
+                .Select(one => (one, reader.Follow(one))),
+        ];
+        Copy(reader.PathOf(RunCache), earlier.Root);
+
+        List<string> lines = [.. Repository.Text(page).Split('\n')];
+        foreach ((Example block, string text) in followed.Reverse())
         {
-            if (example.File is not null) folder.With(example.File, example.Text);
-            if (example.Kind is "console") Compare(example, folder);
+            lines.RemoveRange(block.Line, block.Text.Count(c => c == '\n'));
+            lines.InsertRange(block.Line, text.Split('\n')[..^1]);
         }
+
+        if (Environment.GetEnvironmentVariable(UpdateVariable) is "1")
+        {
+            File.WriteAllText(Path.Combine(Repository.Root, page), string.Join('\n', lines));
+            return;
+        }
+
+        Assert.That(followed.Where(one => !one.Text.Equals(one.Block.Text, StringComparison.Ordinal))
+            .Select(one => $"{one.Block} is now:\n{one.Text}"), Is.Empty,
+            $"if that is intended, run this test with {UpdateVariable}=1");
     }
 
     [Test]
@@ -82,41 +107,16 @@ public sealed class ExampleTests
     private static IEnumerable<Example> PageOf(Example example) =>
         Example.All.Where(one => one.Page.Equals(example.Page, StringComparison.Ordinal));
 
-    /// <summary>Runs each command after a $ and looks for the lines below it, in their order.</summary>
-    private static void Compare(Example example, Written folder)
+    private static void Copy(string from, string to)
     {
-        string[] sessions = example.Text.Split("$ flowsim ", StringSplitOptions.RemoveEmptyEntries);
-        foreach (string session in sessions)
+        if (!Directory.Exists(from)) return;
+        foreach (string file in Directory.EnumerateFiles(from, "*", SearchOption.AllDirectories))
         {
-            string[] lines = session.Split('\n', StringSplitOptions.RemoveEmptyEntries);
-            string[] output = Output(lines[0], folder.Root);
-            int at = 0;
-            foreach (string line in lines[1..].Where(line => line is not Omitted))
-            {
-                int found = Array.FindIndex(output, at, one => one.Equals(line, StringComparison.Ordinal));
-                Assert.That(found, Is.Not.Negative, $"{example}: '{line}' is not in:\n{string.Join('\n', output)}");
-                at = found + 1;
-            }
+            string copy = Path.Combine(to, Path.GetRelativePath(from, file));
+            Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
+            File.Copy(file, copy, overwrite: true);
         }
     }
-
-    private static string[] Output(string command, string folder)
-    {
-        ProcessStartInfo start = new("dotnet", [Program, .. Words(command)])
-        {
-            WorkingDirectory = folder,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
-        using Process process = Process.Start(start)!;
-        Task<string> error = process.StandardError.ReadToEndAsync();
-        string output = process.StandardOutput.ReadToEnd() + error.Result;
-        process.WaitForExit();
-        return [.. output.Split('\n').Select(line => line.TrimEnd())];
-    }
-
-    private static string[] Words(string command) =>
-        [.. Regex.Matches(command, "\"([^\"]*)\"|(\\S+)").Select(word => word.Groups[1].Value + word.Groups[2].Value)];
 
     /// <summary>The example as a file: as it is, or as keys laid into a scenario.</summary>
     private static string Whole(string text)
