@@ -24,15 +24,13 @@ internal sealed class Accidents(
     {
         foreach (CrashRate rate in crashes)
         {
-            var crash = new Kind(Quantiles.Exponential(rate.MeanBetween.Nanoseconds), null,
-                luck.For("accident of a process"), at => isSpared(rate.Role, at));
+            var crash = new Kind(EventTimes.OfCrashes(rate.MeanBetween), null, at => isSpared(rate.Role, at));
             for (int node = 0; node < nodes.Count; node++)
                 if (nodes[node].Role == rate.Role) Await(crash, SimTime.Zero, node, 0);
         }
 
         if (outages is null) return;
-        var outage = new Kind(Quantiles.Exponential(outages.Every.Nanoseconds), outages.Lasting,
-            luck.For("outage of a node"));
+        var outage = new Kind(EventTimes.OfOutages(outages.Every), outages.Lasting);
         foreach (int node in outages.Nodes.Members) Await(outage, SimTime.Zero, node, 0);
     }
 
@@ -42,7 +40,7 @@ internal sealed class Accidents(
     /// <param name="count">How many it had before.</param>
     private void Await(Kind kind, SimTime last, int node, ulong count)
     {
-        SimTime at = last + new SimDuration(long.Max(1, kind.Until.Value(kind.Draws.About(keys[node]).Draw(count))));
+        SimTime at = kind.Times.Next(luck, keys[node], last, count);
         SimTime end = at + (kind.Lasting ?? SimDuration.Zero);
         if (operations is null)
         {
@@ -60,10 +58,8 @@ internal sealed class Accidents(
     }
 
     /// <summary>What happens to nodes by accident.</summary>
-    /// <param name="Until">How long a node is up before.</param>
+    /// <param name="Times">When it happens.</param>
     /// <param name="Lasting">How long it is down; null for as long as a restart takes.</param>
-    /// <param name="Draws">The draws.</param>
     /// <param name="IsLeftOut">Whether one that is due at a time does not happen.</param>
-    private sealed record Kind(
-        Quantiles Until, SimDuration? Lasting, Luck.Purpose Draws, Predicate<SimTime>? IsLeftOut = null);
+    private sealed record Kind(EventTimes Times, SimDuration? Lasting, Predicate<SimTime>? IsLeftOut = null);
 }

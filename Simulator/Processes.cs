@@ -230,7 +230,7 @@ internal sealed class Processes
     }
 
     private bool IsSpared(Role role, SimTime at) =>
-        spec.Upgrade is { Operators.QuietDkg: true } && DkgPeriods.DependsOn(role) && DkgPeriods.Contain(spec, at);
+        DkgPeriods.Pauses(spec, role, at).Any(pause => pause.Contains(at));
 
     /// <summary>Puts an order on the agenda; a fault that holds the node down is stronger than a start.
     /// </summary>

@@ -19,7 +19,8 @@ public static class ProblemText
     {
         string where = string.Join(" ", ((string?[])[namesSet ? problem.Set : null,
             problem.Condition is null ? null : $"under {problem.Condition}"]).OfType<string>());
-        return $"{Label(problem.Kind)}  {(where.Length > 0 ? $"{where}: " : "")}{What(problem)}.";
+        string stratum = problem.Stratum is { } of ? $"[{NameOf(of)}] " : "";
+        return $"{Label(problem.Kind)}  {stratum}{(where.Length > 0 ? $"{where}: " : "")}{What(problem)}.";
     }
 
     internal static IEnumerable<string> Lines(ScenarioResult result, Func<ResultProblem, bool> isWanted, bool isShort)
@@ -38,10 +39,12 @@ public static class ProblemText
 
     /// <summary>The kinds of problem in a word each.</summary>
     internal static IEnumerable<string> Labels(ScenarioResult result) =>
-        Own(result).Select(problem => Label(problem.Kind)).Distinct(StringComparer.Ordinal);
+        Own(result).Select(problem => Label(problem.Kind))
+            .Concat(result.RareCause is null ? [] : RareCauseText.Labels(result.RareCause))
+            .Distinct(StringComparer.Ordinal);
 
     private static IEnumerable<ResultProblem> Own(ScenarioResult result) =>
-        result.Problems.Where(problem => !problem.IsInDivergence || result.Divergence is null);
+        result.Problems.Where(problem => !problem.IsInDivergence || result is { Divergence: null, RareCause: null });
 
     private static string Label(ProblemKind kind) => kind switch
     {

@@ -14,7 +14,7 @@ public static partial class ResultJson
     {
         // It is never embedded in HTML, and people read it too.
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
-        Converters = { new Names(), new OptionalClaim() },
+        Converters = { new Names(), new Optional<Claim>(), new Optional<Stratum>() },
     };
 
     /// <summary>The document, which ends with a line break.</summary>
@@ -36,14 +36,15 @@ public static partial class ResultJson
     }
 
     /// <summary>The generated converter of a nullable enumeration cannot wrap <see cref="Names"/>.</summary>
-    private sealed class OptionalClaim : JsonConverter<Claim?>
+    private sealed class Optional<T> : JsonConverter<T?>
+        where T : struct, Enum
     {
-        public override Claim? Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
+        public override T? Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
             throw new NotSupportedException("Results are only written.");
 
-        public override void Write(Utf8JsonWriter writer, Claim? value, JsonSerializerOptions options)
+        public override void Write(Utf8JsonWriter writer, T? value, JsonSerializerOptions options)
         {
-            if (value is { } claim) new Names().Write(writer, claim, options);
+            if (value is { } known) new Names().Write(writer, known, options);
             else writer.WriteNullValue();
         }
     }

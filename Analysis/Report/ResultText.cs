@@ -47,6 +47,7 @@ public static class ResultText
         if (result.Runs == 0) return new Statement("No run has a result.");
         Statement own = result switch
         {
+            { RareCause: { } risks } => RareCauseText.Of(risks, isShort),
             { Map: { } map } => MapText.Of(map),
             { Tune: { } tune } => new TuneText(result, tune).Of(isShort),
             { Sensitivity: { } sensitivity } => SensitivityStatement.Of(result, sensitivity, isShort),

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace FlowSim.Analysis.Result;
 
 /// <summary>What went wrong, in order of gravity.</summary>
@@ -54,6 +56,10 @@ public sealed record ResultProblem(ProblemKind Kind, int Runs, int OfRuns)
     /// <summary>The condition or model variant; null for the base case.</summary>
     public string? Condition { get; init; }
 
+    /// <summary>The stratum that its runs are from; null if seeds are not screened for a rare cause.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Stratum? Stratum { get; init; }
+
     /// <summary>Its effect on the exit code. A halt that the scenario allows has none.</summary>
     public ResultStatus Status { get; init; }
 
@@ -79,7 +85,7 @@ public sealed record ResultProblem(ProblemKind Kind, int Runs, int OfRuns)
     public string? Detail { get; init; }
 
     /// <summary>Whether the divergence result holds the same halt, so that reports print it once.</summary>
-    [System.Text.Json.Serialization.JsonIgnore]
+    [JsonIgnore]
     public bool IsInDivergence { get; init; }
 
     /// <summary>Whether the chain did not stay live.</summary>

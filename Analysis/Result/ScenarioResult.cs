@@ -162,6 +162,10 @@ public sealed record ScenarioResult
     /// <summary>The same without the single cases.</summary>
     public DivergenceRates? DivergenceRates => Divergence is null ? null : DivergenceRates.Of(Divergence);
 
+    /// <summary>The risks of a study with a rare cause, which has no <see cref="Divergence"/>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RareCauseResult? RareCause { get; init; }
+
     /// <summary>An estimate; null if the result lacks it.</summary>
     /// <param name="metric">The metric's name.</param>
     /// <param name="set">The parameter set.</param>

@@ -287,6 +287,9 @@ internal static class FilesPage
         Write("divergence-cases.csv", "One row per [case](../divergence.md#cases) of a scenario with an upgrade.",
             DivergenceCasesCsv.Columns);
         Write("divergence-rates.csv", "One row per divergence rate.", DivergenceRatesCsv.Columns);
+        Write(RareCauseCsv.RisksFile, "One row per strategy, stratum and outcome of a study with a "
+            + "[rare cause](../rare-causes.md).", RareCauseCsv.RiskColumns);
+        Write(RareCauseCsv.RunsFile, "One row per run of such a study.", RareCauseCsv.RunColumns);
         Write("divergence.csv", "One row per process start. First starts are omitted unless the node executed a block "
             + "with the wrong rules or diverged. Classes: [Upgrade metrics](metrics.md#upgrades).",
             DivergenceCsv.Columns);

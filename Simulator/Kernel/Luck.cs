@@ -11,7 +11,10 @@ namespace FlowSim.Kernel;
 public readonly record struct Luck(ulong Seed)
 {
     /// <summary>All draws for one purpose. Resolve it once; the name is hashed.</summary>
-    public Purpose For(string purpose) => new(Mix64.Then(Mix64.Of(unchecked(Seed + 1)), Mix64.OfText(purpose)));
+    public Purpose For(string purpose) => For(Mix64.OfText(purpose));
+
+    /// <summary>The same for a name that is hashed already.</summary>
+    internal Purpose For(ulong purpose) => new(Mix64.Then(Mix64.Of(unchecked(Seed + 1)), purpose));
 
     /// <summary>A family of 64-bit draws, each named by up to three words.</summary>
     public readonly record struct Purpose(ulong Key)

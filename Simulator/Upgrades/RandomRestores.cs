@@ -29,8 +29,8 @@ internal sealed class RandomRestores
     private readonly Action<SimTime, int, Order> give;
     private readonly Func<Role, SimTime, bool> isSpared;
     private readonly ulong[] keys;
-    private readonly Quantiles gap;
-    private readonly Luck.Purpose gaps;
+    private readonly Luck luck;
+    private readonly EventTimes times;
     private readonly Luck.Purpose ages;
     private readonly Luck.Purpose downtimes;
 
@@ -44,8 +44,7 @@ internal sealed class RandomRestores
         (this.rate, this.nodes, this.operations, this.give) = (rate, nodes, operations, give);
         (operators, firstBackup) = (spec.Operators, spec.Acts.Count);
         keys = NodeSpec.Keys(nodes);
-        gap = Quantiles.Exponential(rate.MeanBetween.Nanoseconds);
-        gaps = luck.For("time between restores");
+        (this.luck, times) = (luck, EventTimes.OfRestores(rate.MeanBetween));
         ages = luck.For("age of a backup");
         downtimes = luck.For("downtime of a restore");
     }
@@ -58,7 +57,7 @@ internal sealed class RandomRestores
 
     private void Await(int node, SimTime last, int count)
     {
-        SimTime at = last + new SimDuration(long.Max(1, gap.Value(gaps.Draw(keys[node], (ulong)count))));
+        SimTime at = times.Next(luck, keys[node], last, (ulong)count);
         if (at >= rate.During.Until) return;
         give(Before(at, rate.OldestBackup), node, new Order.Attend(_ =>
         {

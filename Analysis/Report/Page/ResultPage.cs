@@ -112,7 +112,7 @@ public sealed record PageScenario(string Name, string Question, IReadOnlyList<st
             Answer = [statement.Answer, .. statement.Details],
             Against = statement.Drawbacks.Count == 0 ? null : string.Join(' ', statement.Drawbacks.Take(2)),
             Pictures = tables.All.Count == 0 ? Pictures
-                : result.Divergence is null ? [.. Pictures, tables]
+                : result is { Divergence: null, RareCause: null } ? [.. Pictures, tables]
                 : [tables, .. Pictures],
         };
     }

@@ -32,6 +32,9 @@ public sealed record Check(string File, DateOnly Night, Baseline Baseline, IRead
     /// <summary>A line for each scenario with a search, which a check does not repeat.</summary>
     internal IReadOnlyList<string> Searches { get; init; } = [];
 
+    /// <summary>Whether runs of a study with a rare cause changed. <see cref="Moved"/> leaves those out.</summary>
+    internal bool HasScreenedChanges { get; init; }
+
     /// <summary>The options that a printed command needs to act on the same runs.</summary>
     internal string Options { get; init; } = "";
 

@@ -41,6 +41,8 @@ public static class CheckText
         int lost = changed.SelectMany(run => run.Recounted.Where(metric => !run.Now!.Figures.ContainsKey(metric)))
             .Distinct(StringComparer.Ordinal).Count();
         if (lost > 0) return Invariant($"; no longer measured: {lost} {(lost == 1 ? "metric" : "metrics")}");
+        if (check is { Moved.Count: 0, HasScreenedChanges: true })
+            return "; metrics of screened seeds are not compared, the report has the current risks";
         if (check.Moved.Count == 0) return "; no metric changed by more than its margin";
         const int Shown = 3;
         foreach (Claim claim in (Claim[])[Claim.Worse, Claim.Better, Claim.Differs])

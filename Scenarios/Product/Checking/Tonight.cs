@@ -109,14 +109,18 @@ internal sealed class Tonight(
             .ToLookup(line => string.Equals(accepted.Files, tonight.Files, StringComparison.Ordinal)
                 && runs.Where(one => IsOf(line, one.Key.Scenario)).All(one => one.IsUnchanged));
         RunLine[] parted = [.. runs.Where(one => one.HasParted).Select(one => one.Now!)];
+        HashSet<string> screened = new(
+            file.Scenarios.Where(one => one.Strata is not null).Select(one => one.Name), StringComparer.Ordinal);
         var check = new Check(run.File, night, accepted, runs,
-            MovedFigure.Of(runs, asked.Select(planned => planned.Scenario).Distinct()
+            MovedFigure.Of([.. runs.Where(one => !screened.Contains(one.Key.Scenario))],
+                asked.Select(planned => planned.Scenario).Distinct()
                 .ToDictionary(scenario => scenario.Name, scenario => scenario.Criteria, StringComparer.Ordinal)),
             [.. runs.Where(one => one.NewlyWrong.Any()).SelectMany(one => missed.GetValueOrDefault(one.Key, [])
                 .Select(line => new RunNote(one.Key, line)))])
         {
             Since = nights?.Since(parted, night) ?? new Dictionary<RunKey, DateOnly>(),
             Searches = searches,
+            HasScreenedChanges = runs.Any(one => !one.IsUnchanged && screened.Contains(one.Key.Scenario)),
             Options = CommandHint.Options(run.Selection, run.Out),
             Turned = [.. turnedNow[false]],
             Rejudged = [.. turnedNow[true]],

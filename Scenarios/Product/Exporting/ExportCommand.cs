@@ -66,6 +66,8 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
             (Path.Combine(to, "dictionary.csv"), WriteDictionary));
         output.Write(FormattableString.Invariant($"{to}: runs.parquet with {rows:N0} of {runs.Count:N0} runs, ")
             + FormattableString.Invariant($"views.parquet with {views:N0} views, and dictionary.csv\n"));
+        foreach (Scenario screened in known.Select(run => run.Scenario).Distinct().Where(one => one.Strata is not null))
+            output.Write($"{screened.Name}: seeds are screened; weight its runs by {RareCauseCsv.RunsFile}\n");
         if (known.Length < runs.Count)
             output.Write($"not cached: {Lacking([.. runs.Except(known)])}. To simulate them: {simulate}\n");
         foreach ((Scenario scenario, SavedSearch? search) in Searches.Where(_ => options.Selection.Set is null))

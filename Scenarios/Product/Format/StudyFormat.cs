@@ -15,7 +15,11 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="Operators">The low-level <c>operators</c> section with the downtime and the swap delay.</param>
 internal sealed record WrittenStudy(
     Place At, IReadOnlyList<StrategySetup> Strategies, StudyChange Change, StudyRollout Rollout,
-    SimDuration? RestartsEvery, YamlMapping? Restores, StudyJoiners? Joiners, YamlMapping Operators);
+    SimDuration? RestartsEvery, YamlMapping? Restores, StudyJoiners? Joiners, YamlMapping Operators)
+{
+    /// <summary>The cause on which seeds are stratified; null for plain seeds.</summary>
+    public WrittenRareCause? RareCause { get; init; }
+}
 
 /// <param name="ChunksAffected">The share of chunks whose result the new rules change.</param>
 /// <param name="Bug">The bug in the release; null for none.</param>
@@ -167,7 +171,7 @@ internal static class StudyFormat
         "Operator response times.");
 
     public static readonly Field<WrittenStudy> Key = new("upgrade-study", new Section<WrittenStudy>("an upgrade study",
-        [Strategies, Change, Rollout, Restarts, Restores, Joiners, Operators], Build)
+        [Strategies, Change, Rollout, Restarts, Restores, Joiners, Operators, RareCauseFormat.Key], Build)
     {
         Advice = KeyHints.Empty,
         KeyAdvice = KeyHints.InStudy,
@@ -183,7 +187,10 @@ internal static class StudyFormat
         return new WrittenStudy(at.At,
             at.Or(Strategies, [StrategySetup.Hcu, StrategySetup.ProtocolVersion, StrategySetup.Rolling]),
             at.Or(Change, Change.Read(nothing)), at.Or(Rollout, Rollout.Read(nothing)),
-            at.Or(Restarts, null), at.Or(Restores, null), at.Or(Joiners, null), operators);
+            at.Or(Restarts, null), at.Or(Restores, null), at.Or(Joiners, null), operators)
+        {
+            RareCause = at.Or(RareCauseFormat.Key, null!),
+        };
     }
 
     /// <summary>A section, or the word <c>none</c> for null.</summary>

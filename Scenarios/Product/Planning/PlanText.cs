@@ -74,7 +74,8 @@ public static class PlanText
         foreach (PlannedRun run in runs) count += run.Scenario == scenario ? run.Weight : 0;
         to.Write(Line($"{scenario.Name}: {scenario.Question}"));
         to.Write(Line($"  {NodesOf(scenario)}; {Runs(count)}"));
-        foreach (string sentence in scenario.StudyAssumptions) to.Write(Line($"  {sentence}"));
+        foreach (string sentence in scenario.StudyAssumptions.Concat(SeedScreening.Lines(scenario)))
+            to.Write(Line($"  {sentence}"));
         foreach (string written in scenario.Written) to.Write(Line($"  {written}"));
         WriteWorld(to, scenario);
         foreach (string note in PlanNotes.Of(runs.Where(run => run.Scenario == scenario)))
@@ -174,6 +175,8 @@ public static class PlanText
     private static string SeedsOf(ParameterSet set, Scenario scenario, IReadOnlyList<PlannedRun> runs)
     {
         PlannedRun[] own = [.. runs.Where(run => run.Set == set && run.Scenario == scenario)];
+        if (own.Length > 1 && scenario.Strata is not null)
+            return FormattableString.Invariant($"{own.Sum(run => run.Weight)} screened seeds");
         return FormattableString.Invariant(own.Length > 1
             ? $"{own.Sum(run => run.Weight)} seeds, {own[0].Spec.Seed} to {own[^1].Spec.Seed}"
             : (FormattableString)$"seed {own[0].Spec.Seed}");

@@ -43,6 +43,10 @@ internal static class PlannedWindow
     public static SimDuration RestoreTail(RestoreRate rate) =>
         SimDuration.Min(rate.OldestBackup, SimDuration.FromSeconds(600));
 
+    /// <summary>When the last change of the rules is planned.</summary>
+    public static SimTime ActivationOf(PlannedRun run) =>
+        PlannedLength.TimeOf(Activations(run).DefaultIfEmpty().Max(), run.Set);
+
     /// <summary>Each planned step, from its beginning until the nodes that it restarts process blocks again.</summary>
     private static IEnumerable<Window> StepsOf(PlannedRun run)
     {

@@ -90,7 +90,8 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             string?[] wanted = [null, .. text.Conditions.Select(world => world.Name.Text),
                 .. text.Challenge.Select(world => world.Text), .. worlds[text.NameAt.Text]];
             foreach (string? world in wanted.Distinct(StringComparer.Ordinal))
-                scenarios.Add(Resolved(extended, format, files, world));
+                scenarios.Add(SeedScreening.Of(Resolved(extended, format, files, world), text.Study?.RareCause,
+                    Extended(text.Seeds, leastSeeds), moreSeeds ?? []));
         }
 
         return new ScenarioFile(files.Root.Name, files, scenarios, leastSeeds, others ?? [], moreSeeds ?? []);

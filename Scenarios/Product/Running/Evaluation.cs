@@ -55,7 +55,7 @@ internal static class Evaluation
     {
         Scenario scenario = on.Scenario;
         OnRecord[] worlds = [on, .. on.In(scenario.Conditions)];
-        return new ScenarioResult
+        return RareCauseEvaluation.Over(on, new ScenarioResult
         {
             Scenario = scenario.Name,
             Question = scenario.Question,
@@ -69,7 +69,7 @@ internal static class Evaluation
             Problems = ProblemSearch.Of(on),
             Expectations = [.. scenario.Expectations.Select(one => Checked(scenario, one, on.OfAsked.Measured))],
             Divergence = on.Divergence,
-        };
+        });
     }
 
     /// <summary>The same result for a command whose exit code ignores one kind of problem. It is still reported.

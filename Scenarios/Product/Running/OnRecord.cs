@@ -60,11 +60,25 @@ public sealed record OnRecord(
         if (runs.Any(run => run.Item2.IsPacked)) runs = [.. runs.Select(run => (run.Item1, run.Item2.Compact()))];
         return new OnRecord(scenario, planned.Length, runs)
         {
-            Divergence = DivergenceEvaluation.Of(planned, runs),
+            Divergence = scenario.Strata is null ? DivergenceEvaluation.Of(planned, runs) : null,
         };
     }
 
-    /// <summary>How often nodes diverged in all of the scenario's cached runs; null without an upgrade.</summary>
+    /// <summary>The runs of a study under some seeds, with their own divergence result.</summary>
+    internal OnRecord OfSeeds(Func<ulong, bool> isWanted)
+    {
+        (PlannedRun Run, RunRecord Record)[] runs = [.. Runs.Where(run => isWanted(run.Run.Spec.Seed))];
+        return this with
+        {
+            Runs = runs,
+            Planned = Scenario.Sets.Count * Scenario.Seeds.Count(isWanted),
+            Failures = [.. Failures.Where(done => isWanted(done.Run.Spec.Seed))],
+            Divergence = DivergenceEvaluation.Of([.. runs.Select(run => run.Run)], runs),
+        };
+    }
+
+    /// <summary>How often nodes diverged in all of the scenario's cached runs; null without an upgrade, and if its
+    /// seeds are screened for a rare cause.</summary>
     public DivergenceResult? Divergence { get; private init; }
 
     /// <summary>The same with the runs under its conditions and challenges in its divergence result.</summary>

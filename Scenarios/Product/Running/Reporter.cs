@@ -64,6 +64,18 @@ internal sealed class Reporter(Batch batch, RunOptions options, TextWriter outpu
     public void Grid(OnRecord on, ScenarioGrid grid, ResultsFolder folder)
     {
         var study = GridReport.Of(on, grid);
+        if (on.Scenario.Strata is not null)
+        {
+            ScenarioResult risks = Evaluation.Of(on, study);
+            Publish(risks, folder);
+            batch.Page.Add(on, study);
+            output.Write($"Results: {folder.Write(options.File, risks, on.Measured)} (divergence.md, result.json, CSV "
+                + "files)\n");
+            RunKey? example = risks.RareCause!.ExampleRun();
+            batch.WriteReplay(batch.Plan.FirstOrDefault(run => run.Key == example, on.Runs[0].Run));
+            return;
+        }
+
         Func<SummaryTable, SummaryTable> headed = Publish(Evaluation.Of(on, study), folder);
         SummaryTable[] tables = [.. GridTables.Of(study).Select(on.WithLength)];
         string derived = folder.Write(options.File, study, [headed(tables[0]), .. tables.Skip(1)], on.Measured);

@@ -113,6 +113,15 @@ public sealed class ResultsFolder
         Write(scenarioFile, result.Scenario, reports => reports.Bytes("result.json", Encoding.UTF8.GetBytes(
             ResultJson.Of(new FileResult(Path.GetFileName(scenarioFile), Build.Name, [result])))));
 
+    /// <summary>Writes the reports of a study with a rare cause.</summary>
+    /// <returns>The scenario's folder.</returns>
+    internal string Write(string scenarioFile, ScenarioResult risks, IReadOnlyList<Measurement> runs) =>
+        Write(scenarioFile, risks.Scenario, reports =>
+        {
+            WriteRuns(reports, FilesOf(risks.Scenario), runs);
+            RareCauseEvaluation.Write(reports, risks);
+        });
+
     /// <summary>Replaces a Markdown report by the statement of a result that has no runs.</summary>
     internal void WriteStatement(string scenarioFile, ScenarioResult result, string name) =>
         Write(scenarioFile, result.Scenario, reports =>

@@ -11,6 +11,7 @@ namespace FlowSim.Scenarios.Upkeep;
 /// long as that build described a run as this one does.</remarks>
 internal sealed class OlderNames
 {
+    private readonly string results;
     private readonly string build;
     private readonly ScenarioFile[] files;
     private readonly ILookup<string, RunKey> byDigest;
@@ -20,7 +21,7 @@ internal sealed class OlderNames
     /// <param name="build">The fingerprint of the build.</param>
     public OlderNames(string results, string build)
     {
-        this.build = build;
+        (this.results, this.build) = (results, build);
         string[] paths = [.. ScenarioPaths(results).Distinct(StringComparer.Ordinal)];
         files = [.. paths.Select(path => OrNothing(() => ScenarioFile.Load(path))).OfType<ScenarioFile>()];
         IEnumerable<string> baselines = Directory.EnumerateFiles(results, "*.baseline", SearchOption.AllDirectories)
@@ -54,6 +55,11 @@ internal sealed class OlderNames
 
     /// <summary>The primary metrics and margins of a scenario; null if its file was not found.</summary>
     public Criteria? CriteriaOf(string scenario) => ScenarioOf(scenario)?.Criteria;
+
+    /// <summary>Whether a scenario has a rare cause, by its file or by the reports that it left.</summary>
+    public bool IsScreened(string scenario) => ScenarioOf(scenario)?.Strata is not null
+        || Directory.EnumerateDirectories(results)
+            .Any(folder => File.Exists(Path.Combine(folder, scenario, Analysis.Report.RareCauseCsv.RunsFile)));
 
     private Format.Scenario? ScenarioOf(string name) => files.SelectMany(file => file.Scenarios)
         .FirstOrDefault(one => one.Name.Equals(OtherWorlds.Parts(name).Scenario, StringComparison.Ordinal));

@@ -33,7 +33,11 @@ public sealed class OlderRuns(string results, TextWriter output, TextWriter erro
         foreach (IGrouping<string, Measurement> scenario in runs
             .GroupBy(run => run.Key.Scenario, StringComparer.Ordinal)
             .OrderBy(scenario => scenario.Key, StringComparer.Ordinal))
-            Show(Reports(folder, scenario.Key, program), [.. scenario], names.CriteriaOf(scenario.Key));
+        {
+            ReportFolder reports = Reports(folder, scenario.Key, program);
+            if (names.IsScreened(scenario.Key)) ListScreened(reports, [.. scenario]);
+            else Show(reports, [.. scenario], names.CriteriaOf(scenario.Key));
+        }
 
         Measurement[] unnamed = [.. records.Where(record => !names.Of(record).Any())
             .OrderBy(record => record.Id, StringComparer.Ordinal).Select(record => record.Measurement)];
@@ -80,6 +84,15 @@ public sealed class OlderRuns(string results, TextWriter output, TextWriter erro
         if (isComparison) reports.Text("compare.csv", text => CsvFiles.Today.Compare(text, judged, runs));
         if (RatesTable.Of(runs) is not null)
             reports.Text("divergence.csv", text => CsvFiles.Today.Divergence(text, runs));
+        foreach (string warning in reports.Warnings) error.Write(warning + "\n");
+    }
+
+    /// <summary>Medians and verdicts over screened seeds would be taken for those of all upgrades.</summary>
+    private void ListScreened(ReportFolder reports, Measurement[] runs)
+    {
+        reports.Text("runs.csv", text => CsvFiles.Today.Runs(text, runs));
+        output.Write($"\n{runs[0].Key.Scenario}: {Count(runs.Length, "run")} not compared, as their seeds were "
+            + $"screened for a rare cause. Metrics by run: {reports.PathOf("runs.csv")}\n");
         foreach (string warning in reports.Warnings) error.Write(warning + "\n");
     }
 

@@ -13,6 +13,8 @@ public static class ExpandedFile
     public static string TextOf(ScenarioFile file, IEnumerable<Scenario> scenarios)
     {
         Scenario[] wanted = [.. scenarios.DistinctBy(scenario => scenario.NameInFile, StringComparer.Ordinal)];
+        if (Array.Find(wanted, scenario => scenario.Strata is not null) is { Strata.Cause.At: var cause })
+            throw cause.Error("--expand: an ordinary scenario cannot weight screened seeds; remove 'rare-cause' first");
         StringBuilder text = new();
         foreach (Scenario study in wanted.Where(scenario => scenario.Expansion is not null))
         {

@@ -1,0 +1,70 @@
+using System.IO;
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.DivergenceText;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The CSV files of a study with a rare cause.</summary>
+public static class RareCauseCsv
+{
+    public const string RisksFile = "rare-cause.csv";
+    public const string RunsFile = "rare-cause-runs.csv";
+
+    public static readonly IReadOnlyList<Column<(RareCauseResult Result, StratumRisk Risk)>> RiskColumns =
+    [
+        new("scenario", "The scenario.", row => row.Result.Samples[0].Result.Scenario),
+        new("set", "The strategy's set in commands and other files.", row => row.Risk.Set),
+        new("label", "The strategy.", row => row.Risk.Strategy),
+        new("event", "The cause: `restore` or `restart`.", row => NameOf(row.Result.Event)),
+        new("role", "Its role.", row => NameOf(row.Result.Role)),
+        new("stratum", "`with-cause` or `without-cause`.", row => NameOf(row.Risk.Stratum)),
+        new("outcome", "`divergence`, `attributed-divergence`, `incorrect-seal` or `halt`.",
+            row => NameOf(row.Risk.Outcome)),
+        new("events", "Runs of the stratum with the outcome.", row => row.Risk.Events),
+        new("runs", "Runs of the stratum.", row => row.Risk.Runs),
+        new("weight", "The probability of the stratum.", row => Exact(row.Risk.Weight)),
+        new("risk", "The probability that an upgrade is in the stratum and has the outcome.",
+            row => Exact(row.Risk.Risk.Value)),
+        new("low95", "The lower end of its 95% confidence interval.", row => Exact(row.Risk.Risk.Low)),
+        new("high95", "The upper end.", row => Exact(row.Risk.Risk.High)),
+    ];
+
+    public static readonly IReadOnlyList<Column<WeightedRun>> RunColumns =
+    [
+        .. Column<WeightedRun>.OfRun(row => row.Run),
+        new("stratum", "`with-cause` or `without-cause`; empty for a seed that was not screened.",
+            row => row.Stratum is { } stratum ? NameOf(stratum) : null),
+        new("weight", "The probability of the stratum over the set's runs in it. Use it for any mean over `runs.csv`.",
+            row => Exact(row.Weight)),
+        new("diverged", "1 if any node diverged in the window.", row => row.HasDiverged),
+        new("attributed", "1 if such a divergence belongs to a case of the cause's kind and role.",
+            row => row.IsAttributed),
+    ];
+
+    public static void WriteRisks(TextWriter text, RareCauseResult result) =>
+        CsvFormat.Write(text, RiskColumns, result.Risks.Select(risk => (result, risk)));
+
+    public static void WriteRuns(TextWriter text, RareCauseResult result) => CsvFormat.Write(text, RunColumns,
+        from sample in result.Samples
+        let diverged = CasesOf(sample).Where(one => one.DivergedInWindow).ToLookup(one => one.Run)
+        from set in sample.Runs.GroupBy(run => run.Set, StringComparer.Ordinal)
+        let weight = sample.Stratum is { } stratum ? result.WeightOf(stratum) / set.Count() : 0
+        from run in set
+        select new WeightedRun(
+            run, sample.Stratum, weight, diverged.Contains(run), diverged[run].Any(result.IsAttributed)));
+
+    /// <summary>Writes <c>divergence-cases.csv</c> with the cases of all strata.</summary>
+    public static void WriteCases(TextWriter text, RareCauseResult result) =>
+        CsvFormat.Write(text, DivergenceCasesCsv.Columns, result.Samples.SelectMany(CasesOf));
+
+    private static IEnumerable<WindowedCase> CasesOf(StratumSample sample) =>
+        sample.Result.Arms.SelectMany(arm => arm.Cases);
+
+    /// <summary>Fixed decimals would round a small risk away.</summary>
+    private static string? Exact(double? value) => value?.ToString("G10", CultureInfo.InvariantCulture);
+
+    /// <summary>A run with its share of all upgrades.</summary>
+    public sealed record WeightedRun(RunKey Run, Stratum? Stratum, double Weight, bool HasDiverged, bool IsAttributed);
+}

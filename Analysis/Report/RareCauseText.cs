@@ -1,0 +1,163 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+using static FlowSim.Analysis.Report.DivergenceText;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>A rare cause's result as a statement. Every count in it names its stratum.</summary>
+public static class RareCauseText
+{
+    /// <summary>For instance <c>an execution node is restored during 1 in 6,700 upgrades</c>.</summary>
+    public static string Occurrence(CaseKind kind, Role role, double probability) =>
+        $"{Happens(kind, role)} during {Chance(probability)}{(probability >= 0.01 ? " of" : "")} upgrades";
+
+    /// <summary>A probability with two digits: <c>35%</c>, or <c>1 in 6,700</c> below 1%.</summary>
+    public static string Chance(double probability) => probability switch
+    {
+        > 0.995 => "nearly 100%",
+        >= 0.01 => $"{TwoDigits(100 * probability, Math.Round)}%",
+        _ => $"1 in {TwoDigits(1 / Math.Max(probability, 1e-18), Math.Round)}",
+    };
+
+    internal static Statement Of(RareCauseResult result, bool isShort)
+    {
+        DivergenceResult first = result.Samples[0].Result;
+        string[] strategies = [.. result.Risks.Select(risk => risk.Strategy).Distinct(StringComparer.Ordinal)];
+        return new Statement(Answer(result, strategies))
+        {
+            Size = Invariant($"{first.Nodes} nodes, ")
+                + (strategies.Length > 1 ? Invariant($"{strategies.Length} strategies, ") : "")
+                + Joined(result.Samples.Select(sample =>
+                    $"{Count(sample.Runs.DistinctBy(run => run.Seed).Count(), "seed")} "
+                    + Where(result, sample.Stratum)), "and"),
+            Failures =
+            [
+                .. from sample in result.Samples
+                   from line in Failures(sample.Result, isShort)
+                   let parts = line.Split("  ", 2)
+                   select $"{parts[0]}  [{Where(result, sample.Stratum)}] {parts[1]}",
+            ],
+            Details = [.. Details(result, strategies)],
+            Tables = [.. Enum.GetValues<Stratum>().Where(stratum => result.Risks.Any(risk => risk.Stratum == stratum))
+                .Select(stratum => Table(result, stratum, strategies))],
+            Drawbacks = [.. Drawbacks(first)],
+            Notes = [.. Notes(result), .. first.Assumptions],
+        };
+    }
+
+    /// <summary>The kinds of failure in any stratum, in a word each.</summary>
+    internal static IEnumerable<string> Labels(RareCauseResult result) => result.Samples
+        .SelectMany(sample => Failures(sample.Result, isShort: true)).Select(line => line.Split("  ")[0])
+        .Distinct(StringComparer.Ordinal);
+
+    internal static string Where(RareCauseResult result, Stratum? stratum) => stratum is null ? "not screened"
+        : $"{(stratum == Stratum.WithCause ? "with" : "without")} the {NameOf(result.Event)}";
+
+    private static string Happens(CaseKind kind, Role role) =>
+        $"{(role is Role.Execution or Role.Access ? "an" : "a")} {NameOf(role)} node "
+        + (kind == CaseKind.Restore ? "is restored" : "restarts");
+
+    /// <remarks>Where nodes diverge without the cause too, a small joint risk must not pass for a safe strategy.
+    /// </remarks>
+    private static string Answer(RareCauseResult result, string[] strategies)
+    {
+        StratumRisk[] risks = [.. result.Risks.Where(risk =>
+            risk is { Stratum: Stratum.WithCause, Outcome: RiskOutcome.Divergence })];
+        if (risks.Length == 0) return $"No screened run {Where(result, Stratum.WithCause)} has a result.";
+        string[] anyway = [.. strategies.Where(strategy => Anyway(result, strategy) is not null)];
+        risks = [.. risks.Where(risk => !anyway.Contains(risk.Strategy, StringComparer.Ordinal))];
+        if (risks.Length == 0)
+            return $"Nodes diverge even {Where(result, Stratum.WithoutCause)}, under {Joined(anyway, "and")}.";
+        string what = $"Risk per upgrade that {Happens(result.Event, result.Role)} and a node diverges: ";
+        string each = string.Join("; ", risks.Select(risk => $"{risk.Strategy} {Size(risk)}"));
+        string others = anyway.Length == 0 ? ""
+            : $"; {Joined(anyway, "and")} diverge{(anyway.Length == 1 ? "s" : "")} anyway";
+        StratumRisk worst = risks.MaxBy(risk => (risk.Risk.Value, risk.Risk.High))!;
+        return Statement.Fitting($"{what}{each}{others}.",
+            $"Risk per upgrade of {NameOf(result.Role)} node {NameOf(result.Event)} and divergence: {each}{others}.",
+            $"{what}{(risks.Length > 1 ? "up to " : "")}{Size(worst)} ({worst.Strategy})"
+                + (anyway.Length == 0 ? "." : "; others diverge anyway."));
+
+        string Size(StratumRisk risk) =>
+            risk.Events > 0 ? (result.IsTruncated ? "at least " : "") + Chance(risk.Risk.Value)
+            : result.IsTruncated ? "none seen"
+            : $"below {Chance(risk.Risk.High!.Value)}";
+    }
+
+    private static StratumRisk? Anyway(RareCauseResult result, string strategy) =>
+        result.Find(strategy, Stratum.WithoutCause, RiskOutcome.Divergence) is { Events: > 0 } risk ? risk : null;
+
+    private static IEnumerable<string> Details(RareCauseResult result, string[] strategies)
+    {
+        string without = Where(result, Stratum.WithoutCause);
+        foreach (StratumRisk risk in strategies.Select(strategy => Anyway(result, strategy)).OfType<StratumRisk>())
+        {
+            yield return Invariant($"Under {risk.Strategy}, nodes diverged in {risk.Events} of ")
+                + $"{Count(risk.Runs, "run")} {without}: the {NameOf(result.Event)} is not its only risk.";
+        }
+
+        StratumRisk[] clean = [.. result.Risks.Where(risk =>
+            risk is { Stratum: Stratum.WithoutCause, Outcome: RiskOutcome.Divergence, Events: 0 })];
+        if (clean.MaxBy(risk => risk.Risk.High) is { } widest)
+        {
+            yield return $"Under {Joined(clean.Select(risk => risk.Strategy), "and")}, no node diverged in "
+                + $"{Count(widest.Runs, "run")} {without}. The risk from other causes may still be up to "
+                + $"{TwoDigits(100 * widest.Risk.High!.Value, Math.Ceiling)}% (95% CI).";
+        }
+        else if (result.Risks.All(risk => risk.Stratum == Stratum.WithCause))
+        {
+            yield return $"No run {without} has a result, so nodes may also diverge anyway.";
+        }
+    }
+
+    private static SummaryTable Table(RareCauseResult result, Stratum stratum, string[] strategies)
+    {
+        bool isWith = stratum == Stratum.WithCause;
+        double per = 100;
+        while (per * result.WeightOf(stratum) < 10 && isWith) per *= 10;
+        (RiskOutcome Outcome, string Label)[] rows =
+        [
+            (RiskOutcome.Divergence, "any divergence"),
+            .. isWith ? [(RiskOutcome.AttributedDivergence, $"from the {NameOf(result.Event)}")]
+                : ((RiskOutcome, string)[])[],
+            (RiskOutcome.IncorrectSeal, "incorrect seal"), (RiskOutcome.Halt, "halted"),
+        ];
+        return new SummaryTable(
+            Invariant($"Runs {Where(result, stratum)}, and risk per {per:N0} upgrades (95% CI)"), ["", .. strategies],
+            [
+                .. rows.Select(row => (string[])
+                    [row.Label, .. strategies.Select(one => Cell(result.Find(one, stratum, row.Outcome)))]),
+            ], []);
+
+        string Cell(StratumRisk? risk) => risk is not { Risk: { Low: { } low, High: { } high } } ? "-"
+            : Invariant($"{risk.Events}/{risk.Runs}: {TwoDigits(per * risk.Risk.Value, Math.Round)} ")
+                + $"({TwoDigits(per * low, Math.Floor)}-{TwoDigits(per * high, Math.Ceiling)})";
+    }
+
+    private static IEnumerable<string> Notes(RareCauseResult result)
+    {
+        string name = NameOf(result.Event);
+        yield return $"Seeds are screened: {Occurrence(result.Event, result.Role, result.Probability)}, between "
+            + Invariant($"{result.FromSeconds:0} and {result.UntilSeconds:0} s of a run. A risk is the share of runs ")
+            + $"times the probability of having, or not having, that {name}.";
+        yield return $"\"Any divergence\" includes nodes that would have diverged anyway; \"from the {name}\" counts "
+            + $"only divergences that belong to a {name} in that role.";
+        if (result.IsTruncated)
+        {
+            yield return $"Backups from before activation outlast the window, so later {name}s would diverge too, and "
+                + "the risks are lower bounds. Write a longer divergence-window to count them.";
+        }
+
+        if (result.Samples.Any(sample => sample.Stratum is null))
+            yield return "Seeds that were not screened count in no risk.";
+    }
+
+    private static string TwoDigits(double value, Func<double, double> round)
+    {
+        if (value <= 0) return "0";
+        double step = Math.Pow(10, Math.Floor(Math.Log10(value)) - 1);
+        return (round(Math.Round(value / step, 6)) * step).ToString("#,0.##########", CultureInfo.InvariantCulture);
+    }
+}

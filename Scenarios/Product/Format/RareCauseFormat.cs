@@ -1,0 +1,58 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>The <c>rare-cause</c> of a study as written.</summary>
+/// <param name="At">Where it is written.</param>
+/// <param name="Event">A restore or a restart.</param>
+/// <param name="Role">The role of the node that has it.</param>
+/// <param name="SeedsWithout">The number of seeds without the event; null for the default.</param>
+internal sealed record WrittenRareCause(Place At, CaseKind Event, Role Role, int? SeedsWithout);
+
+/// <summary>The seeds of a study with a rare cause.</summary>
+/// <param name="Cause">The cause.</param>
+/// <param name="Probability">The probability that it is due under a seed.</param>
+/// <param name="BySeed">The stratum of each screened seed.</param>
+internal sealed record SeedStrata(
+    WrittenRareCause Cause, double Probability, IReadOnlyDictionary<ulong, Stratum> BySeed)
+{
+    /// <summary>A seed's stratum; null for one that was added on the command line.</summary>
+    public Stratum? Of(ulong seed) => BySeed.TryGetValue(seed, out Stratum stratum) ? stratum : null;
+}
+
+/// <summary>The <c>rare-cause</c> key of an <c>upgrade-study</c>.</summary>
+internal static class RareCauseFormat
+{
+    private static readonly Field<string> Event = new("event",
+        Scalars.OneOf("an event that seeds can be screened for", ["restore", "restart", "crash"]),
+        "One of the study's random 'restores', or of its 'restarts'. crash is another word for restart.", true)
+    {
+        Synonyms = ["cause", "kind"],
+        Example = "restore",
+    };
+
+    private static readonly Field<string> RoleName = new("role",
+        Scalars.OneOf("a role", [.. NodesFormat.Roles.Select(role => role.Name)]),
+        "The role of the node that has the event. Default execution.");
+
+    private static readonly Field<long> SeedsWithout = new("seeds-without", Scalars.Whole(1, 1_000_000),
+        "The number of additional seeds without the event, which show what diverges anyway. Default 25% of 'seeds'.");
+
+    public static readonly Field<WrittenRareCause> Key = new("rare-cause",
+        new Section<WrittenRareCause>("a rare cause", [Event, RoleName, SeedsWithout], Build),
+        "Estimates the risk per upgrade from one rare event: each of 'seeds' is replaced by a seed under which the "
+            + "event occurs, and the result is weighted by its probability. Default none.");
+
+    private static WrittenRareCause Build(Values at)
+    {
+        string name = at.Or(RoleName, NodesFormat.NameOf(Role.Execution));
+        Role role = NodesFormat.Roles.First(one => one.Name.Equals(name, StringComparison.Ordinal)).Role;
+        CaseKind kind = at.Get(Event) is "restore" ? CaseKind.Restore : CaseKind.Restart;
+        return (kind, role) is (CaseKind.Restore, Role.Consensus or Role.Collection)
+            ? throw at.Error($"{name} nodes are never restored, as they would contradict their own votes; write "
+                + "execution, verification or access, or 'event: restart'", RoleName)
+            : new WrittenRareCause(at.At, kind, role, at.Has(SeedsWithout) ? (int)at.Get(SeedsWithout) : null);
+    }
+}

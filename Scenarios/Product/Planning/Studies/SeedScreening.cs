@@ -1,0 +1,122 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Result;
+using FlowSim.Faults;
+using FlowSim.Scenarios.Format;
+using FlowSim.Specs;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Replaces the seeds of a study by seeds with its rare cause, and adds some without it.</summary>
+/// <remarks>A written seed s has the candidates s, s + <see cref="Stride"/>, s + 2 <see cref="Stride"/> and so on, and
+/// takes the first in its stratum. So different written seeds give independent samples, and adding seeds changes none
+/// of the others.</remarks>
+internal static class SeedScreening
+{
+    public const ulong Stride = 100_000_000;
+
+    /// <summary>A few seconds. Every process that reads the file screens again.</summary>
+    private const double MostDraws = 2e8;
+
+    /// <summary>Keeps the chosen seeds below 2^53, so that readers of JSON and CSV get them exactly.</summary>
+    private const double LeastProbability = 2.5e-7;
+
+    /// <summary>From here on, plain seeds meet the cause often enough.</summary>
+    private const double Common = 0.2;
+
+    private const double MostProbability = 0.99;
+
+    /// <summary>The scenario with screened seeds; the same scenario without a cause.</summary>
+    /// <param name="scenario">An expanded study.</param>
+    /// <param name="cause">Its rare cause; null for none.</param>
+    /// <param name="written">The seeds in its file.</param>
+    /// <param name="more">Seeds from the command line, which run as they are and count in no risk.</param>
+    /// <exception cref="ScenarioException">The cause never occurs, nearly always does, or is too rare.</exception>
+    public static Scenario Of(
+        Scenario scenario, WrittenRareCause? cause, IReadOnlyList<ulong> written, IReadOnlyList<ulong> more)
+    {
+        if (cause is null) return scenario;
+        EventScreen screen = ScreenOf(scenario, cause);
+        double probability = 1 - DeterministicMath.Exp(-Math.Min(screen.ExpectedEvents, 100));
+        int without = cause.SeedsWithout ?? (written.Count + 3) / 4;
+        Refuse(cause, screen, probability, written, without);
+        List<(ulong Seed, Stratum Stratum)> seeds = [];
+        foreach ((int i, ulong seed) in written.Index())
+        {
+            seeds.Add((First(screen, seed, isDue: true), Stratum.WithCause));
+            // Alternating, so that the first few seeds have both strata.
+            if (i < without) seeds.Add((First(screen, seed, isDue: false), Stratum.WithoutCause));
+        }
+
+        string occurs = RareCauseText.Occurrence(cause.Event, cause.Role, probability);
+        return scenario with
+        {
+            Seeds = [.. seeds.Select(one => one.Seed).Union(more)],
+            HasBareSeed = false,
+            Strata = new SeedStrata(cause, probability, seeds.ToDictionary(one => one.Seed, one => one.Stratum)),
+            Notes = probability < Common ? scenario.Notes :
+            [
+                .. scenario.Notes,
+                $"{occurs}, which is not rare; without 'rare-cause' the study also reports rates by case and role",
+            ],
+        };
+    }
+
+    /// <summary>What <c>plan</c> says of the screening; nothing without one.</summary>
+    public static IEnumerable<string> Lines(Scenario scenario)
+    {
+        if (scenario.Strata is not { Cause: var cause } strata) yield break;
+        int with = strata.BySeed.Values.Count(stratum => stratum == Stratum.WithCause);
+        yield return $"Rare cause: {RareCauseText.Occurrence(cause.Event, cause.Role, strata.Probability)}. "
+            + Invariant($"Screened seeds: {with} with it, {strata.BySeed.Count - with} without.");
+    }
+
+    /// <summary>All strategies of a study have the same random events, so the first stands for all.</summary>
+    private static EventScreen ScreenOf(Scenario scenario, WrittenRareCause cause)
+    {
+        RunSpec spec = Plan.BySeed(scenario, scenario.Sets[0], isWatched: false)(scenario.Seeds[0]).Spec;
+        Window period = new(scenario.DivergenceWindow!.From, scenario.DivergenceWindow.LastEntry);
+        return (cause.Event == CaseKind.Restore
+                ? EventScreen.OfRestores(spec, cause.Role, period)
+                : EventScreen.OfCrashes(spec, cause.Role, period))
+            ?? throw cause.At.Error($"this study has no {KeyOf(cause)}; add for instance "
+                + $"'{KeyOf(cause)}: {{ every: 90d }}' beside 'rare-cause'");
+    }
+
+    private static void Refuse(
+        WrittenRareCause cause, EventScreen screen, double probability, IReadOnlyList<ulong> written, int without)
+    {
+        if (screen.Nodes == 0)
+            throw cause.At.Error($"the network has no {NodesFormat.NameOf(cause.Role)} nodes; write another 'role'");
+        if (screen.ExpectedEvents == 0)
+            throw cause.At.Error($"no {KeyOf(cause)} can occur in 'divergence-window' before its last 60 s; write a "
+                + "longer window");
+        if (written.Max() >= Stride)
+            throw cause.At.Error(Invariant($"with 'rare-cause', 'seeds' must be below {Stride:N0}; to repeat one ")
+                + "screened run, pass its seed to --seed");
+        if (without > written.Count)
+            throw cause.At.Error(Invariant($"'seeds-without' can be at most the number of 'seeds', {written.Count}"));
+        string occurs = RareCauseText.Occurrence(cause.Event, cause.Role, probability);
+        if (probability > MostProbability)
+            throw cause.At.Error($"{occurs}, which is not rare; remove 'rare-cause', or write a longer 'every' under "
+                + $"'{KeyOf(cause)}'");
+        string scale = $"write a shorter 'every' under '{KeyOf(cause)}' and scale the result: a small risk is "
+            + "proportional to the rate";
+        if (probability < LeastProbability)
+            throw cause.At.Error($"{occurs}, and the limit of screening is "
+                + $"{RareCauseText.Chance(LeastProbability)}; {scale}");
+        long most = (long)(MostDraws * probability / screen.Nodes);
+        if (written.Count > most)
+            throw cause.At.Error(Invariant($"{occurs}, so screening for {written.Count:N0} seeds would take too long; ")
+                + (most > 0 ? Invariant($"use at most {most:N0} seeds, or ") : "") + scale);
+    }
+
+    private static ulong First(EventScreen screen, ulong seed, bool isDue)
+    {
+        while (screen.IsDueUnder(seed) != isDue) seed += Stride;
+        return seed;
+    }
+
+    private static string KeyOf(WrittenRareCause cause) => cause.Event == CaseKind.Restore ? "restores" : "restarts";
+}

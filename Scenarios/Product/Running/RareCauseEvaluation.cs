@@ -1,0 +1,61 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>From screened runs to risks and problems. Strata are evaluated apart and never pooled.</summary>
+internal static class RareCauseEvaluation
+{
+    /// <summary>Reports of plain seeds, which must not stay beside those of screened seeds.</summary>
+    private static readonly string[] Unweighted =
+    [
+        "grid.md", "grid.csv", "scoreboard.csv", "divergence.csv", "divergence-rates.csv", "divergence.png",
+        "divergence.svg",
+    ];
+
+    /// <summary>The result with the risks and problems by stratum; the same result without a rare cause.</summary>
+    public static ScenarioResult Over(OnRecord on, ScenarioResult frame)
+    {
+        if (on.Scenario.Strata is not { Cause: var cause } strata) return frame;
+        (Stratum? Stratum, OnRecord Runs)[] parts =
+        [
+            .. ((Stratum?[])[Stratum.WithCause, Stratum.WithoutCause, null])
+                .Select(stratum => (stratum, on.OfSeeds(seed => strata.Of(seed) == stratum))),
+        ];
+        StratumSample[] samples = [.. parts.Where(part => part.Runs.Divergence is not null).Select(part =>
+            new StratumSample(part.Stratum, part.Runs.Divergence!, [.. part.Runs.Runs.Select(run => run.Run.Key)]))];
+        return frame with
+        {
+            Problems = [.. parts.SelectMany(part => ProblemSearch.Of(part.Runs)
+                .Select(problem => problem with { Stratum = part.Stratum })).OrderBy(problem => problem.Kind)],
+            RareCause = samples.Length == 0 ? null
+                : RareCauseResult.Of(cause.Event, cause.Role, strata.Probability, samples) with
+                {
+                    IsTruncated = cause.Event == CaseKind.Restore && OutlastsWindow(on.Runs[0].Run),
+                },
+        };
+    }
+
+    /// <summary>Writes the reports besides runs.csv and result.json.</summary>
+    public static void Write(ReportFolder reports, ScenarioResult result)
+    {
+        RareCauseResult risks = result.RareCause!;
+        reports.Text("divergence.md", text =>
+        {
+            text.Write(StatementWriter.Markdown(ResultText.Of(result, isShort: false)).TrimEnd() + "\n");
+            text.Sign(result.Scenario);
+        });
+        reports.Text(RareCauseCsv.RisksFile, text => RareCauseCsv.WriteRisks(text, risks));
+        reports.Text(RareCauseCsv.RunsFile, text => RareCauseCsv.WriteRuns(text, risks));
+        reports.Text("divergence-cases.csv", text => RareCauseCsv.WriteCases(text, risks));
+        foreach (string name in Unweighted) File.Delete(reports.PathOf(name));
+    }
+
+    /// <summary>Whether a backup from before activation can be restored after the period.</summary>
+    private static bool OutlastsWindow(PlannedRun run) =>
+        PlannedWindow.ActivationOf(run) + run.Spec.Upgrade!.Operators.Restores!.OldestBackup
+        > run.Scenario.DivergenceWindow!.LastEntry;
+}

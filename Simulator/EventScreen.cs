@@ -1,0 +1,69 @@
+using FlowSim.Faults;
+using FlowSim.Specs;
+using FlowSim.Upgrades;
+
+namespace FlowSim;
+
+/// <summary>Says without simulating whether a random crash or restore is due in a role under a seed.</summary>
+/// <remarks>An event that is due does not take place if its node is offline then, or has not joined.</remarks>
+public sealed class EventScreen
+{
+    private readonly EventTimes times;
+    private readonly ulong[] keys;
+    private readonly Window period;
+    private readonly Window[] pauses;
+
+    private EventScreen(RunSpec spec, Role role, Predicate<int> isDrawn, EventTimes times, SimDuration mean,
+        Window period)
+    {
+        (this.times, this.period) = (times, period);
+        ulong[] all = NodeSpec.Keys(spec.Nodes);
+        keys = [.. Enumerable.Range(0, all.Length)
+            .Where(node => spec.Nodes[node].Role == role && spec.Nodes[node].TwinOf is null && isDrawn(node))
+            .Select(node => all[node])];
+        pauses = [.. DkgPeriods.Pauses(spec, role, period.Until)];
+        SimDuration exposure = pauses.Aggregate(Overlap(period), (left, pause) => left - Overlap(pause));
+        ExpectedEvents = keys.Length * ((double)exposure.Nanoseconds / mean.Nanoseconds);
+    }
+
+    /// <summary>The number of nodes that can have the event.</summary>
+    public int Nodes => keys.Length;
+
+    /// <summary>The mean number of events that are due in the period, which is Poisson distributed.</summary>
+    public double ExpectedEvents { get; }
+
+    /// <summary>The screen for crashes in a period; null if the role has none. The spec's seed does not matter.
+    /// </summary>
+    public static EventScreen? OfCrashes(RunSpec spec, Role role, Window period) =>
+        spec.Upgrade?.Operators.Crashes.FirstOrDefault(rate => rate.Role == role) is { MeanBetween: var mean }
+            ? new EventScreen(spec, role, _ => true, EventTimes.OfCrashes(mean), mean, period)
+            : null;
+
+    /// <summary>The same for restores; null if there are none.</summary>
+    public static EventScreen? OfRestores(RunSpec spec, Role role, Window period) =>
+        spec.Upgrade?.Operators.Restores is { MeanBetween: var mean, During: var during } rate
+            ? new EventScreen(spec, role, rate.Nodes.Contains, EventTimes.OfRestores(mean), mean,
+                new Window(SimTime.Max(period.From, during.From), SimTime.Min(period.Until, during.Until)))
+            : null;
+
+    /// <summary>Whether at least one event is due in the period.</summary>
+    public bool IsDueUnder(ulong seed)
+    {
+        Luck luck = new(seed);
+        foreach (ulong node in keys)
+        {
+            SimTime at = SimTime.Zero;
+            for (ulong count = 0; (at = times.Next(luck, node, at, count)) < period.Until; count++)
+            {
+                if (at >= period.From && !IsPaused(at)) return true;
+            }
+        }
+
+        return false;
+    }
+
+    private bool IsPaused(SimTime at) => Array.Exists(pauses, pause => pause.Contains(at));
+
+    private SimDuration Overlap(Window other) => SimDuration.Max(SimDuration.Zero,
+        SimTime.Min(period.Until, other.Until) - SimTime.Max(period.From, other.From));
+}

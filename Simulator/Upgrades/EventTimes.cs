@@ -1,0 +1,26 @@
+namespace FlowSim.Upgrades;
+
+/// <summary>When random crashes, outages or restores are due: a Poisson process per node.</summary>
+/// <remarks>Each gap is drawn by seed, node and count, so nothing that happens in a run moves an event.</remarks>
+internal sealed class EventTimes
+{
+    private readonly ulong purpose;
+    private readonly Quantiles gap;
+
+    private EventTimes(string purpose, SimDuration mean) =>
+        (this.purpose, gap) = (Mix64.OfText(purpose), Quantiles.Exponential(mean.Nanoseconds));
+
+    public static EventTimes OfCrashes(SimDuration mean) => new("accident of a process", mean);
+
+    public static EventTimes OfOutages(SimDuration mean) => new("outage of a node", mean);
+
+    public static EventTimes OfRestores(SimDuration mean) => new("time between restores", mean);
+
+    /// <summary>When a node's next event is due.</summary>
+    /// <param name="luck">The draws of the run.</param>
+    /// <param name="node">The node's key.</param>
+    /// <param name="last">When its last event was over, or the start of the run.</param>
+    /// <param name="count">How many it had before.</param>
+    public SimTime Next(Luck luck, ulong node, SimTime last, ulong count) =>
+        last + new SimDuration(long.Max(1, gap.Value(luck.For(purpose).Draw(node, count))));
+}
