@@ -153,7 +153,8 @@ internal sealed class Boot
             ? factory.Disguised(node, seams.Participant(new ReplicaStart(identity, disk, epochs,
                 spec.ParametersOf(Installations?.Running(node) ?? 0), SafetyConstants.FlowGo, sync, engine,
                 engine as IPayloads, engine as IStandings, engine as IBeaconKeys,
-                spec.AgreedParameters.Count > 0 ? engine as IAgreedParameters : null)))
+                spec.AgreedParameters.Count > 0 ? engine as IAgreedParameters : null)
+            { SetsTimestamps = spec.HasTimestamps }))
             : new Follower(disk, epochs, sync, engine);
     }
 

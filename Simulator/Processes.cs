@@ -18,6 +18,7 @@ internal sealed class Processes
     private readonly Installations? installations;
     private readonly Operations? operations;
     private readonly Migrations? migrations;
+    private readonly StartUps? startUps;
 
     /// <summary>Backups of nodes that have no state yet.</summary>
     private readonly List<(int Node, int Backup)> waitingBackups = [];
@@ -39,8 +40,9 @@ internal sealed class Processes
         installations = boot.Installations;
         if (spec.Upgrade is { } upgrade)
         {
+            startUps = new StartUps(spec.Nodes, new Luck(spec.Seed));
             operations = new Operations(upgrade, spec.Nodes, installations!, fleet.ChainOf,
-                node => fleet.DiskOf(node).Faults, CanStart, new Luck(spec.Seed), Take, Report);
+                node => fleet.DiskOf(node).Faults, CanStart, new Luck(spec.Seed), Take, Report, IsStartingUp);
             migrations = new Migrations(upgrade.Operators, spec.Nodes, new Luck(spec.Seed));
         }
     }
@@ -78,6 +80,7 @@ internal sealed class Processes
                 if (!fleet.IsUp(node)) Start(now, node, start.Lost);
                 break;
             case Order.Stop stop:
+                startUps?.End(node);
                 if (fleet.IsUp(node)) Stop(now, node, stop.Cause);
                 break;
             case Order.Freeze freeze:
@@ -153,13 +156,33 @@ internal sealed class Processes
 
     private bool IsSchemaTooNew(int node) => installations?.NextOf(node).Schema < fleet.DiskOf(node).Schema;
 
+    private bool IsStartingUp(int node, SimTime at) => startUps?.IsOver(node, installations!.NextOf(node), at) == false;
+
+    /// <summary>Launches a process that takes time to come up. A stop in between kills it.</summary>
+    private void Launch(SimTime now, int node, DiskLoss lost)
+    {
+        if (startUps!.Begin(node, installations!.NextOf(node), now) is not { } launch) return;
+        Report(now, node, new Notice.StartsUp(installations.OnDisk(node), launch.Ready - now));
+        Take(launch.Ready, node, new Order.Attend(at =>
+        {
+            if (startUps.IsCurrent(node, launch)) Take(at, node, new Order.Start(lost));
+        }));
+    }
+
     private void Start(SimTime now, int node, DiskLoss lost)
     {
+        if (IsStartingUp(node, now))
+        {
+            Launch(now, node, lost);
+            return;
+        }
+
         bool isRestart = fleet.DiskOf(node).Written is not null;
         if (lost == DiskLoss.Everything) fleet.Wipe(node);
         if (IsSchemaTooNew(node))
         {
             Report(now, node, new Notice.RefusedToStart(installations!.OnDisk(node)));
+            startUps!.End(node);
             operations!.RefusedToStart(now, node);
             return;
         }
@@ -171,6 +194,7 @@ internal sealed class Processes
             return;
         }
 
+        startUps?.End(node);
         fleet.Start(node, agenda.Pushed, lost);
         forget(node);
         Report(now, node, new Notice.Started(isRestart));

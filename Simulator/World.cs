@@ -52,7 +52,7 @@ internal sealed class World
         transport = new Transport(agenda, links,
             new OutboundQueues(spec.Nodes.Count), new Weather(spec.LinkFaults, keys, luck), audiences,
             new BroadcastOrder(keys, luck), fleet.IsPast, seams.Schedule, passages);
-        processing = new Processing(spec.Processing, spec.NodeFaults, spec.Nodes, keys, luck);
+        processing = new Processing(spec.AllProcessing, spec.NodeFaults, spec.Nodes, keys, luck);
         work = new WorkScheduler(agenda, processing, IsIgnored);
         alarms = new Alarms(agenda, spec.Nodes.Count);
         arrivals = new Arrivals(agenda, spec.Pipeline?.Workload, spec.Nodes, luck, spec.Protocol?.Governance);
@@ -186,6 +186,7 @@ internal sealed class World
     {
         alarms.Clear(node);
         processing.Forget(node);
+        processing.Runs(node, installations?.Running(node) ?? 0);
     }
 
     private void OnArrival(in Event due)

@@ -114,6 +114,10 @@ public sealed record DivergenceArm
     /// <summary>Planned operator actions that were not carried out, over all runs.</summary>
     public required int SkippedActions { get; init; }
 
+    /// <summary>What the release cost; null unless an image has costs of its own and the window outlasts its rollout.
+    /// </summary>
+    public RolloutImpact? Impact { get; init; }
+
     /// <summary>Nodes that diverged only before or after the window, over all runs.</summary>
     public int NodesOutsideWindow => Cases.Where(one => one.Case.Divergence is not null)
         .GroupBy(one => (one.Run, one.Case.Node)).Count(node => !node.Any(one => one.DivergedInWindow));

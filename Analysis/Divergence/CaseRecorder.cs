@@ -81,7 +81,7 @@ internal sealed class CaseRecorder
                 break;
             case Notice.ScriptExecuted { Answer: { } answer, At.Result: var result } script:
                 Process(node, result,
-                    scene.BehaviourOf(node, result).Key != scene.Specification.Of(result.Height, result.State).Key,
+                    scene.BehaviourOf(node, result).Key != scene.Specification.Of(result).Key,
                     answer != scene.Lineage.Answer(result, script.Content), at);
                 break;
             case Notice.StateChanged { Before: KeyValueSnapshot before, After: KeyValueSnapshot after }:
@@ -101,7 +101,7 @@ internal sealed class CaseRecorder
             Specification specified = scene.Specification;
             foreach (SpecifiedChange change in specified.Changes)
             {
-                if (!activated.Contains(change) && change.Image == specified.ImageFor(result.Height, result.State))
+                if (!activated.Contains(change) && change.Image == specified.ImageFor(result))
                     OpenIfOld(node, change, at);
             }
         }

@@ -24,6 +24,7 @@ public sealed class DivergenceObserver : IMeter
     private readonly CaseRecorder cases;
     private readonly VersionAnswers answers;
     private readonly LaterProcessing later;
+    private readonly PerformanceRecorder? performance;
     private readonly IOutcome[] outcomes;
     private readonly IReadOnlyList<OutcomeKind> kinds;
     private readonly Dictionary<BlockId, BlockFacts> blocks = [];
@@ -43,6 +44,7 @@ public sealed class DivergenceObserver : IMeter
         cases = new CaseRecorder(scene, starts, one => Diverged?.Invoke(one));
         answers = new VersionAnswers(run, scene.Beacons);
         later = new LaterProcessing(run, scene);
+        performance = PerformanceRecorder.Of(run);
         upSince = new SimTime?[run.Nodes.Count];
         outcomes = new IOutcome[this.kinds.Count];
         for (int i = 0; i < outcomes.Length; i++) outcomes[i] = this.kinds[i].Make();
@@ -52,7 +54,7 @@ public sealed class DivergenceObserver : IMeter
     public IReadOnlyList<ProcessStart> Starts => starts.Closed();
 
     /// <summary>Every case and its divergence, if it has one.</summary>
-    public DivergenceLog Log => cases.Log();
+    public DivergenceLog Log => cases.Log() with { Performance = performance?.Bins };
 
     /// <summary>Told of each case at the moment at which its node diverges.</summary>
     public Action<DivergenceCase>? Diverged { get; init; }
@@ -95,6 +97,7 @@ public sealed class DivergenceObserver : IMeter
     {
         int node = entry.Node.Index;
         Take(node, entry.Notice, entry.At);
+        performance?.On(in entry);
         foreach (IOutcome outcome in outcomes) outcome.On(scene, in entry);
     }
 
@@ -286,7 +289,7 @@ public sealed class LaterProcessing(RunSpec run, Scene scene)
     /// <summary>A block is sealed with a result.</summary>
     public void Sealed(ExecutionResult result)
     {
-        isBeyondAll |= scene.Specification.IsBeyondAll(result.Height, result.State);
+        isBeyondAll |= scene.Specification.IsBeyondAll(result.Height, result.State, result.Timestamp);
         (UInt128 wrong, UInt128 unseen) = (0, 0);
         for (int image = 0; image < images.Count; image++)
         {
@@ -296,7 +299,7 @@ public sealed class LaterProcessing(RunSpec run, Scene scene)
         }
 
         blocks.Add(new SealedBlock(
-            result.Height, scene.Specification.ImageFor(result.Height, result.State), wrong, unseen));
+            result.Height, scene.Specification.ImageFor(result), wrong, unseen));
     }
 
     /// <summary>What comes of it in the end; null when no block was sealed that is beyond every change of the rules.
@@ -315,8 +318,8 @@ public sealed class LaterProcessing(RunSpec run, Scene scene)
 
     private (bool IsWrong, bool IsSeen) Compare(ExecutionResult result, int image)
     {
-        Behaviour specified = scene.Specification.Of(result.Height, result.State);
-        Behaviour own = scene.Specification.BehaviourOf(image, result.Height, result.State);
+        Behaviour specified = scene.Specification.Of(result);
+        Behaviour own = scene.Specification.BehaviourOf(image, result);
         (bool isWrong, bool isSeen) = (false, false);
         foreach (Chunk chunk in result.Chunks)
         {

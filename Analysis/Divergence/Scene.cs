@@ -65,7 +65,7 @@ public sealed class Scene
 
     /// <summary>The behaviour by which a node executes or checks the block of a result.</summary>
     public Behaviour BehaviourOf(int node, ExecutionResult result) =>
-        specification.BehaviourOf(images[node], result.Height, result.State, Beacons.Of(node));
+        specification.BehaviourOf(images[node], result, Beacons.Of(node));
 
     /// <summary>The changes as the network stands to them; one that is refused has no height and never passes.
     /// </summary>

@@ -64,19 +64,27 @@ public sealed class Specification
     /// <summary>Whether the contract or the protocol state has refused a change for good.</summary>
     public bool IsRefused(SpecifiedChange change) => !standing.Contains(change) || granted?.HasLapsed(change) == true;
 
-    /// <summary>The behaviour by which every node should execute a block.</summary>
+    /// <summary>The behaviour by which every node should execute a block without a timestamp.</summary>
     /// <param name="height">The block's height.</param>
     /// <param name="state">The protocol state that it commits to; null in worlds without one.</param>
     public Behaviour Of(Height height, CommittedState? state) =>
         BehaviourOf(ImageFor(height, state), height, state);
 
-    /// <summary>The number of the image that executes a block as everybody should.</summary>
-    public int ImageFor(Height height, CommittedState? state)
+    /// <summary>The behaviour by which every node should execute the block of a result.</summary>
+    public Behaviour Of(ExecutionResult result) => BehaviourOf(ImageFor(result), result);
+
+    /// <summary>The number of the image that executes a block without a timestamp as everybody should.</summary>
+    public int ImageFor(Height height, CommittedState? state) => ImageFor(height, state, SimTime.Zero);
+
+    /// <summary>The same for the block of a result.</summary>
+    public int ImageFor(ExecutionResult result) => ImageFor(result.Height, result.State, result.Timestamp);
+
+    private int ImageFor(Height height, CommittedState? state, SimTime timestamp)
     {
         int image = 0;
         foreach (SpecifiedChange change in standing)
         {
-            if (!change.Applies(height, state, sporked)) continue;
+            if (!change.Applies(height, state, sporked, timestamp)) continue;
             // A boundary is a minimum: it does not take back the newer image of a protocol version.
             if (image == 0 || change is not SpecifiedChange.FromHeight || !IsNewer(image, change)) image = change.Image;
         }
@@ -85,12 +93,15 @@ public sealed class Specification
     }
 
     /// <summary>Whether a block is beyond every change that is granted; never if all are refused.</summary>
-    public bool IsBeyondAll(Height height, CommittedState? state)
+    public bool IsBeyondAll(Height height, CommittedState? state) => IsBeyondAll(height, state, SimTime.Zero);
+
+    /// <summary>The same for a block with a timestamp.</summary>
+    public bool IsBeyondAll(Height height, CommittedState? state, SimTime timestamp)
     {
         bool isBeyondOne = Changes.Count == 0;
         foreach (SpecifiedChange change in standing)
         {
-            if (change.Applies(height, state, sporked)) isBeyondOne = true;
+            if (change.Applies(height, state, sporked, timestamp)) isBeyondOne = true;
             else if (!IsRefused(change)) return false;
         }
 
@@ -108,6 +119,13 @@ public sealed class Specification
     /// <param name="known">The beacons that the node knows.</param>
     public Behaviour BehaviourOf(int image, Height height, CommittedState? state, SealedBeacons known) =>
         strategy.BehavioursOf(images[image], known).Of(height, state);
+
+    /// <summary>The behaviour by which an image executes the block of a result.</summary>
+    /// <param name="image">The number of the image.</param>
+    /// <param name="result">Any result of the block.</param>
+    /// <param name="known">The beacons that the node knows; null for all.</param>
+    public Behaviour BehaviourOf(int image, ExecutionResult result, SealedBeacons? known = null) =>
+        strategy.BehavioursOf(images[image], known ?? atOnce).Of(result.Height, result.State, result.Timestamp);
 
     /// <summary>Whether an image is meant for what comes after a change: the change's own, one that meets its
     /// boundary, or one that is at least as new and handles its version.</summary>
@@ -133,7 +151,7 @@ public sealed class Specification
 
     /// <summary>Whether a block is beyond a change.</summary>
     public bool Applies(SpecifiedChange change, Block block) =>
-        standing.Contains(change) && change.Applies(block.Height, block.State, sporked);
+        standing.Contains(change) && change.Applies(block.Height, block.State, sporked, block.Timestamp);
 
     /// <summary>The first height beyond a change; null as long as only blocks can tell, and if it is refused.
     /// </summary>
@@ -254,7 +272,7 @@ public sealed class Lineage(Specification specification, Luck.Purpose sensitivit
         specified.TryGetValue(block, out Commitment end) ? end : null;
 
     /// <summary>What a script comes to at the end of a block when all is executed as specified.</summary>
-    public Commitment Answer(ExecutionResult at, ulong content) => specification.Of(at.Height, at.State)
+    public Commitment Answer(ExecutionResult at, ulong content) => specification.Of(at)
         .Execute(sensitivity, EndOf(at.BlockId) ?? at.End, content);
 
     /// <summary>A block is to be executed again, perhaps by another behaviour.</summary>
@@ -264,7 +282,7 @@ public sealed class Lineage(Specification specification, Luck.Purpose sensitivit
     public ResultFacts Hold(ExecutionResult result)
     {
         specification.Executed(result);
-        Behaviour behaviour = specification.Of(result.Height, result.State);
+        Behaviour behaviour = specification.Of(result);
         (Commitment end, bool isHeir) = known.TryGetValue(result.PreviousId, out (BlockId Block, bool IsWrong) previous)
             ? (specified[previous.Block], previous.IsWrong)
             : (result.Start, false);

@@ -76,6 +76,9 @@ public sealed record DivergenceLog(
     /// <summary>When the first seal of an incorrect result was finalized; null if none was.</summary>
     public SimTime? WrongSealAt { get; init; }
 
+    /// <summary>Finalization time and sealing lag over the run; null unless an image has costs of its own.</summary>
+    public IReadOnlyList<PerformanceBin>? Performance { get; init; }
+
     /// <summary>Distinct nodes that diverged at any time.</summary>
     public int DivergedNodes => Cases.Where(one => one.Divergence is not null).Select(one => one.Node)
         .Distinct(StringComparer.Ordinal).Count();

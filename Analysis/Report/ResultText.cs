@@ -57,7 +57,7 @@ public static class ResultText
             _ => DecisionText.Of(result, isShort),
         };
         if (result.Divergence is not { } divergence) return own;
-        Statement rates = DivergenceAnswer.Of(divergence, isShort);
+        Statement rates = DivergenceAnswer.Of(divergence, isShort).WithImpact(divergence);
         if (result.Map is not null || result.PrimaryMetrics.Count > 0 || result.Kind > StudyKind.Divergence)
             return own.Then(rates);
         // Without a primary metric, divergence is the question.

@@ -46,6 +46,8 @@ public sealed record IntervalEstimate(double Value, Statistic Statistic, int Run
     public static IntervalEstimate? OfShare(Estimate? share) =>
         share is null ? null : Of(share, Statistic.Share, Estimate.Confidence);
 
+    internal static IntervalEstimate OfMedian(Estimate median) => Of(median, Statistic.Median, Median.Confidence);
+
     private static IntervalEstimate Of(Estimate estimate, Statistic statistic, double? level)
     {
         double? low = level is null ? null : Finite(estimate.Low), high = level is null ? null : Finite(estimate.High);

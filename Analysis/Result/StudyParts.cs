@@ -67,6 +67,7 @@ public sealed record DivergenceRates(double FromSeconds, double UntilSeconds, IR
                 RunsNotActivated = arm.RunsNotActivated,
                 SkippedActions = arm.SkippedActions,
                 Drawback = arm.Drawback,
+                Impact = ImpactResult.Of(arm.Impact),
             }),
         ]);
 }
@@ -96,6 +97,10 @@ public sealed record ArmRates(string Name, string Set, RateResult RunsWithDiverg
 
     /// <summary>Planned operator actions that were not carried out.</summary>
     public int SkippedActions { get; init; }
+
+    /// <summary>What the release cost; null unless an image has processing costs or a start-up time of its own.
+    /// </summary>
+    public ImpactResult? Impact { get; init; }
 
     /// <summary>What speaks against it whatever its runs show, for people.</summary>
     public string? Drawback { get; init; }

@@ -153,6 +153,8 @@ public static class ProposalText
         yield return Leader(facts, start);
         if (facts.HasTwoBlocks) yield return "The leader equivocates: the view has two blocks.";
         if (facts.Published is null) yield break;
+        if (facts.Built is { } built && new ActivationText(facts.Directory.Spec).Of(built.Block) is { } rules)
+            yield return rules;
         IReadOnlyList<(int Node, SimTime At)> knew = facts.InOrder(node => node.Incorporated);
         yield return FormattableString.Invariant(
             $"{knew.Count} of {facts.Committee.Size} nodes incorporate the block")

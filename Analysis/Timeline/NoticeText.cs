@@ -41,7 +41,8 @@ public static class NoticeText
         Notice.EnteredView entered => $"enters the view {Certificate(entered)}",
         Notice.Built built => FormattableString.Invariant(
             $"builds a block on the QC of view {built.Block.Qc.View}; target publication time ")
-            + TimeText.Absolute(built.Target),
+            + TimeText.Absolute(built.Target)
+            + (built.Block.Timestamp > SimTime.Zero ? $"; timestamp {TimeText.Absolute(built.Block.Timestamp)}" : ""),
         Notice.Published published =>
             $"publishes its block, {TimeText.Length(entry.At - published.Ready)} after it was ready",
         Notice.Incorporated => "incorporates the block",
@@ -167,6 +168,8 @@ internal static class ProcessNotices
         Notice.IncidentNoticed noticed => FormattableString.Invariant(
             $"alerts operators to incident {noticed.Number + 1}; the diagnosis starts"),
         Notice.Mended mended => Of(mended.What),
+        Notice.StartsUp launch => FormattableString.Invariant(
+            $"starts up image {ImageOf(launch.Image, directory)}, which takes {launch.Time.TotalSeconds:0.#} s"),
         Notice.Migrates migrates => FormattableString.Invariant(
             $"migrates its database for image {ImageOf(migrates.Image, directory)}, which takes ")
             + FormattableString.Invariant($"{migrates.Time.TotalSeconds:0.#} s"),

@@ -11,6 +11,7 @@ public sealed class RunTimeline(TextWriter text, NodeDirectory directory, ViewRa
 {
     private readonly Milestones milestones = new(directory);
     private readonly ContractRefusals refusals = new(directory.Spec.Protocol);
+    private readonly ActivationText activations = new(directory.Spec);
     private readonly HashSet<(Type Kind, ulong Subject, ulong Detail)> told = [];
 
     /// <summary>The newest view any member entered.</summary>
@@ -26,6 +27,12 @@ public sealed class RunTimeline(TextWriter text, NodeDirectory directory, ViewRa
         foreach (string refusal in refusals.In(entry.Notice))
         {
             if (range.Contains(view)) Write(text, entry.At, view, refusal);
+        }
+
+        if (entry.Notice is not Notice.Finalized { Block: var block }) return;
+        foreach (string activation in activations.Finalized(block))
+        {
+            if (range.Contains(view)) Write(text, entry.At, view, activation);
         }
     }
 

@@ -290,6 +290,8 @@ internal static class FilesPage
         Write(RareCauseCsv.RisksFile, "One row per strategy, stratum and outcome of a study with a "
             + "[rare cause](../rare-causes.md).", RareCauseCsv.RiskColumns);
         Write(RareCauseCsv.RunsFile, "One row per run of such a study.", RareCauseCsv.RunColumns);
+        Write("rollout-impact.csv", "Finalization time and sealing lag before and after the rollout of an image with "
+            + "its own `processing` or `start-up`.", ImpactCsv.Columns);
         Write("divergence.csv", "One row per process start. First starts are omitted unless the node executed a block "
             + "with the wrong rules or diverged. Classes: [Upgrade metrics](metrics.md#upgrades).",
             DivergenceCsv.Columns);

@@ -178,7 +178,7 @@ public sealed class AccessEngine : IEngine
         ExecutionResult at = lastSeal.Result;
         ulong content = Mix64.Then(lastSeal.BlockId.Value, script);
         Commitment? answer = control.Covers(lastSeal.Height)
-            ? machine.Execute(at.Height, at.State, at.End, content)
+            ? machine.Execute(at.Height, at.State, at.Timestamp, at.End, content)
             : null;
         if (answer is null && spec.Scripts == ScriptExecution.Failover)
             scripts.Ask(now, script, lastSeal, Executors(), into);

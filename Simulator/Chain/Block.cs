@@ -15,7 +15,18 @@ public sealed record Block(
     BlockId Id, View View, Height Height, QuorumCertificate Qc, NodeId Proposer, Payload? Payload = null,
     bool HasBeaconShare = true)
 {
+    /// <summary>The least time from a parent's timestamp to its child's (cmd/consensus/main.go, min-interval).
+    /// </summary>
+    public static readonly SimDuration MinInterval = SimDuration.FromMilliseconds(1);
+
+    /// <summary>The most (max-interval). After a longer stall, timestamps lag behind the clocks for some blocks.
+    /// </summary>
+    public static readonly SimDuration MaxInterval = SimDuration.FromSeconds(90);
+
     public BlockId ParentId => Qc.BlockId;
+
+    /// <summary>Set by the proposer. Zero in a root block, and in runs in which no rule reads timestamps.</summary>
+    public SimTime Timestamp { get; init; }
 
     /// <summary>The protocol state that it commits to; null in worlds without one.</summary>
     public CommittedState? State => (Payload as Payload.Main)?.State;
@@ -35,7 +46,16 @@ public sealed record Block(
 
     /// <summary>Another block of the same view, parent and proposer: what an equivocating leader makes.</summary>
     public Block Version(ulong salt) =>
-        this with { Id = IdOf(View, Qc, Proposer, salt, Payload, HasBeaconShare) };
+        this with { Id = WithTimestamp(IdOf(View, Qc, Proposer, salt, Payload, HasBeaconShare), Timestamp) };
+
+    /// <summary>This block with the proposer's clock as its timestamp, clamped to the interval that the parent allows
+    /// (state/protocol/blocktimer). The timestamp becomes part of its identity.</summary>
+    internal Block Stamped(SimTime clock, Block parent)
+    {
+        var whole = new SimTime(clock.Nanoseconds - clock.Nanoseconds % SimDuration.NanosecondsPerMillisecond);
+        SimTime at = SimTime.Min(SimTime.Max(whole, parent.Timestamp + MinInterval), parent.Timestamp + MaxInterval);
+        return this with { Id = WithTimestamp(Id, at), Timestamp = at };
+    }
 
     /// <summary>The first block of a chain: trusted, finalized, with no parent.</summary>
     public static Block Root(View view)
@@ -67,6 +87,9 @@ public sealed record Block(
         var id = new BlockId(Mix64.Then(42, (ulong)cluster.Index));
         return new Block(id, default, default, QuorumCertificate.Trusted(default, default), new NodeId(-1));
     }
+
+    private static BlockId WithTimestamp(BlockId id, SimTime timestamp) =>
+        timestamp == SimTime.Zero ? id : new BlockId(Mix64.Then(id.Value, (ulong)timestamp.Nanoseconds));
 
     private static BlockId IdOf(View view, QuorumCertificate qc, NodeId proposer, ulong salt, Payload? payload,
         bool hasBeaconShare)

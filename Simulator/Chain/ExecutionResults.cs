@@ -28,6 +28,9 @@ public sealed record ExecutionResult(
     ResultId Id, BlockId BlockId, Height Height, ResultId PreviousId, IReadOnlyList<Chunk> Chunks,
     IReadOnlyList<ServiceEvent> ServiceEvents, ContractState? Contracts, CommittedState? State)
 {
+    /// <summary>The executed block's <see cref="Block.Timestamp"/>.</summary>
+    public SimTime Timestamp { get; init; }
+
     public Commitment Start => Chunks[0].Start;
 
     public Commitment End => Chunks[^1].End;
@@ -40,7 +43,8 @@ public sealed record ExecutionResult(
         foreach (Chunk chunk in chunks) key = Mix64.Then(key, chunk.End.Value);
         foreach (ServiceEvent emitted in events ?? []) key = Mix64.Then(key, emitted.Key);
         return new ExecutionResult(new ResultId(key), block.Id, block.Height, previous, chunks, events ?? [],
-            contracts, (block.Payload as Payload.Main)?.State);
+            contracts, (block.Payload as Payload.Main)?.State)
+        { Timestamp = block.Timestamp };
     }
 
     /// <summary>The result that everybody trusts from the start.</summary>
@@ -133,4 +137,8 @@ public interface IBehaviours
     /// <param name="height">The block's height.</param>
     /// <param name="state">The protocol state that it commits to; null in worlds without one.</param>
     Behaviour Of(Height height, CommittedState? state);
+
+    /// <summary>The same for rules that may also depend on the block's timestamp. Nodes and recorders call this one.
+    /// </summary>
+    Behaviour Of(Height height, CommittedState? state, SimTime timestamp) => Of(height, state);
 }

@@ -126,6 +126,14 @@ public abstract partial record Notice
         public override void Into(TraceDigest digest) => digest.Add(75, (ulong)Image, (ulong)Time.Nanoseconds, 0);
     }
 
+    /// <summary>A process is launched, and is offline until its image has started up.</summary>
+    /// <param name="Image">The number of the image in the run.</param>
+    /// <param name="Time">How long it takes.</param>
+    public sealed record StartsUp(int Image, SimDuration Time) : Notice
+    {
+        public override void Into(TraceDigest digest) => digest.Add(131, (ulong)Image, (ulong)Time.Nanoseconds, 0);
+    }
+
     /// <summary>The process ends at the boundary that a version beacon announced: its software is too old for what
     /// comes.</summary>
     /// <param name="Boundary">The first height that it leaves to others.</param>

@@ -232,7 +232,8 @@ internal static class BlockExecution
         {
             CollectionId collection = i < planned.Guarantees.Count ? planned.Guarantees[i].CollectionId : default;
             ulong content = Chunk.ContentOf(planned.Block.Id, i, collection);
-            if (machine.Execute(planned.Block.Height, planned.Block.State, state, content) is not { } end) return null;
+            if (machine.Execute(planned.Block.Height, planned.Block.State, planned.Block.Timestamp, state, content)
+                is not { } end) return null;
             chunks[i] = new Chunk(i, content, state, end);
             state = end;
         }

@@ -259,6 +259,7 @@ public sealed class Replica : ICore
         Payload? payload = payloads?.Build(view, parent, into);
         if (payload is null && payloads is not null) return;
         Block block = Block.On(view, parent, qc, self, 0, payload, start.Keys?.Holds(view) != false);
+        if (start.SetsTimestamps) block = block.Stamped(now, parent);
         var proposal = new Message.Proposal(block, EvidenceTc);
         if (!safety.SignOwnProposal(proposal, ContextAt(view)).Granted) return;
         SimTime target = cruise.TargetPublicationTime(view, now, parent);

@@ -15,7 +15,11 @@ namespace FlowSim.HotStuff;
 public sealed record ReplicaStart(
     NodeId Self, Disk Disk, KnownEpochs Epochs, Parameters Parameters, SafetyConstants Constants,
     SyncStart? Sync = null, IChainListener? Listener = null, IPayloads? Payloads = null,
-    IStandings? Standings = null, IBeaconKeys? Keys = null, IAgreedParameters? Agreed = null);
+    IStandings? Standings = null, IBeaconKeys? Keys = null, IAgreedParameters? Agreed = null)
+{
+    /// <summary>Whether its blocks get a <see cref="Block.Timestamp"/>.</summary>
+    public bool SetsTimestamps { get; init; }
+}
 
 /// <summary>What a node has after its process died: every write is synchronous, so this is all it ever wrote.</summary>
 /// <remarks>

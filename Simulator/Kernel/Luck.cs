@@ -108,6 +108,13 @@ public sealed class Quantiles : IEquatable<Quantiles>
     public static Quantiles Lognormal(long median, double sigma) => Of(p =>
         p <= 0 ? 0 : median * DeterministicMath.Exp(sigma * DeterministicMath.NormalQuantile(p)));
 
+    /// <summary>The same distribution times a factor in millionths, cut at a largest value.</summary>
+    public Quantiles Times(long perMillion, long most)
+    {
+        long Scaled(long value) => (long)Int128.Min((Int128)value * perMillion / 1_000_000, most);
+        return new Quantiles(Array.ConvertAll(body, Scaled), Array.ConvertAll(tail, Scaled));
+    }
+
     /// <summary>Any distribution by its quantile function, which must not decrease.</summary>
     /// <param name="quantile">The value at a probability in [0, 1 − 1/Bins²].</param>
     /// <exception cref="ArgumentException">It decreases somewhere.</exception>

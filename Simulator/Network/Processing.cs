@@ -25,7 +25,9 @@ public sealed class Processing
     private const int VoteWorkers = 8;
     private const int TimeoutWorkersAtMost = 4;
 
-    private readonly ProcessingSpec spec;
+    private readonly int cores;
+    private readonly Costs[] ofImage;
+    private readonly Costs[] ofNode;
     private readonly ulong[] keys;
     private readonly Workers compliance;
     private readonly Workers votes;
@@ -36,32 +38,44 @@ public sealed class Processing
     private readonly Luck.Purpose[] work;
     private readonly Workers clusterCompliance;
 
-    private readonly SimDuration shortestTimeoutCheck;
-    private readonly bool isTimeoutCheckConstant;
     private readonly int[] proposalQueue;
     private readonly (NodeFault Fault, long CostPerMillion)[] slow;
 
     public Processing(
         ProcessingSpec spec, IReadOnlyList<NodeFault> faults, IReadOnlyList<NodeSpec> nodes, ulong[] keys, Luck luck)
+        : this([spec], faults, nodes, keys, luck)
     {
-        this.spec = spec;
+    }
+
+    /// <summary>With costs for each image, by its number, or one entry for all. Cores are the machine's, and the same
+    /// in all entries.</summary>
+    internal Processing(IReadOnlyList<ProcessingSpec> specs, IReadOnlyList<NodeFault> faults,
+        IReadOnlyList<NodeSpec> nodes, ulong[] keys, Luck luck)
+    {
+        cores = specs[0].Cores;
+        ofImage = [.. specs.Select(spec => new Costs(spec))];
+        ofNode = [.. keys.Select(_ => ofImage[0])];
         slow = [.. faults.Select(fault => (fault, fault.Effect.CostPerMillion))
             .Where(fault => fault.CostPerMillion != Impairment.UsualCost)];
         this.keys = keys;
         proposalQueue = [.. nodes.Select(n => n.Role == Role.Consensus ? ParticipantQueue : FollowerQueue)];
         compliance = new Workers(keys.Length, 1);
-        votes = new Workers(keys.Length, Math.Min(VoteWorkers, spec.Cores));
+        votes = new Workers(keys.Length, Math.Min(VoteWorkers, cores));
         timeouts = new Workers(keys.Length, TimeoutWorkers);
         check = PerNode(luck.For("check a message"));
         build = PerNode(luck.For("build a proposal"));
         persist = PerNode(luck.For("persist safety data"));
         work = PerNode(luck.For("do a job"));
         clusterCompliance = new Workers(keys.Length, 1);
-        isTimeoutCheckConstant = spec.VerifyTimeout.IsConstant && spec.CheckSignature.IsConstant;
-        shortestTimeoutCheck =
-            new(spec.VerifyTimeout.Least + Message.Timeout.SignaturesInEach * spec.CheckSignature.Least);
-        if (slow.All(fault => fault.CostPerMillion >= Million)) ShortestTimeoutCheck = shortestTimeoutCheck;
+        if (slow.All(fault => fault.CostPerMillion >= Million))
+            ShortestTimeoutCheck = ofImage.Min(costs => costs.LeastTimeoutCheck);
+        LongestTimeoutCheck = slow.Length == 0 && ofImage.All(costs => costs.IsTimeoutCheckConstant)
+            ? ofImage.Max(costs => costs.LeastTimeoutCheck)
+            : new SimDuration(long.MaxValue / 2);
     }
+
+    /// <summary>A node's new process runs an image, whose costs it has from now on.</summary>
+    internal void Runs(int node, int image) => ofNode[node] = ofImage[ofImage.Length == 1 ? 0 : image];
 
     /// <summary>A message comes to be checked.</summary>
     /// <param name="now">When.</param>
@@ -96,41 +110,41 @@ public sealed class Processing
 
     /// <summary>When a proposal begun now is built, signed and persisted.</summary>
     public SimTime Built(SimTime now, int node, Message.Proposal proposal) =>
-        Persisted(End(now, node, Drawn(spec.BuildProposal, build[node], proposal.Occasion)), node, proposal);
+        Persisted(End(now, node, Drawn(SpecOf(node).BuildProposal, build[node], proposal.Occasion)), node, proposal);
 
     /// <summary>When safety data written now for a message is on disk, so that the message may leave.</summary>
     /// <remarks>Only what a node signs in consensus changes its safety data.</remarks>
     public SimTime Persisted(SimTime now, int node, Message message) =>
         ((message as Message.OfCluster)?.Inner ?? message) is Message.Proposal or Message.Vote or Message.Timeout
-            ? End(now, node, Drawn(spec.Persist, persist[node], message.Occasion))
+            ? End(now, node, Drawn(SpecOf(node).Persist, persist[node], message.Occasion))
             : now;
 
     /// <summary>When a job begun now is done.</summary>
     public SimTime Done(SimTime now, int node, Job job) => job switch
     {
-        Job.Execute execute => End(now, node, Drawn(spec.ExecuteBlock, work[node], job.Occasion)
-            + Drawn(spec.ExecuteTransaction, work[node], ~job.Occasion).Times(execute.Transactions)),
-        Job.LoadState => End(now, node, Drawn(spec.LoadState, work[node], Mix64.Then(job.Occasion,
+        Job.Execute execute => End(now, node, Drawn(SpecOf(node).ExecuteBlock, work[node], job.Occasion)
+            + Drawn(SpecOf(node).ExecuteTransaction, work[node], ~job.Occasion).Times(execute.Transactions)),
+        Job.LoadState => End(now, node, Drawn(SpecOf(node).LoadState, work[node], Mix64.Then(job.Occasion,
             (ulong)now.Nanoseconds))),
-        Job.ReachLedger => End(now, node, Drawn(spec.ReachLedger, work[node], Mix64.Then(job.Occasion,
+        Job.ReachLedger => End(now, node, Drawn(SpecOf(node).ReachLedger, work[node], Mix64.Then(job.Occasion,
             (ulong)now.Nanoseconds))),
-        Job.Verify => End(now, node, Drawn(spec.VerifyChunk, work[node], job.Occasion)),
-        Job.PublishInCluster publish => Persisted(
-            End(now, node, Drawn(spec.BuildCollection, work[node], job.Occasion)), node, publish.Proposal.Inner),
-        Job.Serve => End(now, node, Drawn(spec.ServeCall, work[node], job.Occasion)),
+        Job.Verify => End(now, node, Drawn(SpecOf(node).VerifyChunk, work[node], job.Occasion)),
+        Job.PublishInCluster publish => Persisted(End(now, node,
+            Drawn(SpecOf(node).BuildCollection, work[node], job.Occasion)), node, publish.Proposal.Inner),
+        Job.Serve => End(now, node, Drawn(SpecOf(node).ServeCall, work[node], job.Occasion)),
         _ => throw new UnreachableException(),
     };
 
     /// <summary>How many workers of a node check timeout objects.</summary>
-    public int TimeoutWorkers => Math.Min(TimeoutWorkersAtMost, spec.Cores);
+    public int TimeoutWorkers => Math.Min(TimeoutWorkersAtMost, cores);
 
-    /// <summary>What it takes a worker at least to check a timeout object; zero if a fault makes nodes faster.
-    /// </summary>
+    /// <summary>What it takes a worker at least to check a timeout object, under any image; zero if a fault makes
+    /// nodes faster.</summary>
     public SimDuration ShortestTimeoutCheck { get; }
 
-    /// <summary>What it takes a worker at most; the longest time if it is drawn or a fault changes it.</summary>
-    public SimDuration LongestTimeoutCheck =>
-        isTimeoutCheckConstant && slow.Length == 0 ? shortestTimeoutCheck : new SimDuration(long.MaxValue / 2);
+    /// <summary>What it takes a worker at most, under any image; the longest time if it is drawn or a fault changes
+    /// it.</summary>
+    public SimDuration LongestTimeoutCheck { get; }
 
     /// <summary>How many timeout objects wait for a worker of a node.</summary>
     public int TimeoutsWaiting(int node) => timeouts.Waiting(node);
@@ -167,7 +181,9 @@ public sealed class Processing
     /// <summary>What it takes a healthy node to check a message.</summary>
     private SimDuration CostOf(int node, int from, Message message)
     {
-        if (isTimeoutCheckConstant && message is Message.Timeout) return shortestTimeoutCheck;
+        Costs own = ofNode[node];
+        if (own.IsTimeoutCheckConstant && message is Message.Timeout) return own.LeastTimeoutCheck;
+        ProcessingSpec spec = own.Spec;
         Message inner = (message as Message.OfCluster)?.Inner ?? message;
         Quantiles? cost = inner switch
         {
@@ -211,6 +227,19 @@ public sealed class Processing
     }
 
     private Luck.Purpose[] PerNode(Luck.Purpose purpose) => System.Array.ConvertAll(keys, purpose.About);
+
+    private ProcessingSpec SpecOf(int node) => ofNode[node].Spec;
+
+    /// <summary>The costs of one image.</summary>
+    private sealed class Costs(ProcessingSpec spec)
+    {
+        public ProcessingSpec Spec => spec;
+
+        public bool IsTimeoutCheckConstant { get; } = spec.VerifyTimeout.IsConstant && spec.CheckSignature.IsConstant;
+
+        public SimDuration LeastTimeoutCheck { get; } =
+            new(spec.VerifyTimeout.Least + Message.Timeout.SignaturesInEach * spec.CheckSignature.Least);
+    }
 }
 
 /// <summary>A pool of equal workers at every node that check messages in order of arrival.</summary>

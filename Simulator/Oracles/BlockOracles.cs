@@ -125,7 +125,7 @@ internal sealed class OneContentPerBlock(Cast cast, KnownBlocks blocks) : Oracle
 
     private static bool IsSame(Block block, Block known) => block.View == known.View && block.Height == known.Height
         && block.Proposer == known.Proposer && block.Qc.View == known.Qc.View && block.Qc.Key == known.Qc.Key
-        && block.State?.Id == known.State?.Id;
+        && block.State?.Id == known.State?.Id && block.Timestamp == known.Timestamp;
 }
 
 /// <remarks>Owed by nodes with the same software.</remarks>

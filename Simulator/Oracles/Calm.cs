@@ -203,6 +203,8 @@ public sealed class Calm
         bool isForever = fault.During.Until == SimTime.Never;
         bool isLate = effect.IsFrozen || effect.CostPerMillion != Impairment.UsualCost;
         From = SimTime.Max(From, effect.IsDown && isForever ? fault.During.From : fault.During.Until);
+        if (effect.IsDown && !isForever && cast.Spec.Upgrade is { } upgrade)
+            From = SimTime.Max(From, fault.During.Until + upgrade.StartUpAt(ulong.MaxValue));
         foreach (int node in fault.Nodes.Members)
         {
             if (effect.IsDown) Note(node, isForever ? Attendance.Lost : Attendance.Away);
@@ -242,11 +244,11 @@ public sealed class Calm
 
         long stretch = Million + network.JitterPerMillion.Tail[^1]
             + (network.SpikeChancePerMillion > 0 ? network.SpikeExtraPerMillion : 0);
-        ProcessingSpec work = spec.Processing;
-        Int128 signatures = (Int128)4 * work.CheckSignature.Tail[^1];
+        long Most(Func<ProcessingSpec, Quantiles> cost) => spec.AllProcessing.Max(work => cost(work).Tail[^1]);
+        Int128 signatures = (Int128)4 * Most(work => work.CheckSignature);
         Int128 queue = spec.Nodes.Count
-            * (signatures + long.Max(work.VerifyVote.Tail[^1], work.VerifyTimeout.Tail[^1]))
-            + signatures + work.ValidateProposal.Tail[^1] + work.BuildProposal.Tail[^1] + work.Persist.Tail[^1];
+            * (signatures + long.Max(Most(work => work.VerifyVote), Most(work => work.VerifyTimeout))) + signatures
+            + Most(work => work.ValidateProposal) + Most(work => work.BuildProposal) + Most(work => work.Persist);
         Int128 delay = (Int128)path * stretch / Million + queue + 2 * (Int128)Broadcast(spec).Nanoseconds;
         return new SimDuration((long)Int128.Min(delay, long.MaxValue / 16));
     }

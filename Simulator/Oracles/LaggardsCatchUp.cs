@@ -147,7 +147,7 @@ internal sealed record CatchUp(SimDuration Fixed, SimDuration PerHeight, ulong M
     {
         if (spec.Sync is not { } sync) return null;
         Int128 shortest = ShortestView(spec.Parameters.CruiseControl);
-        Int128 perBlock = PerBlock(sync, spec.Processing);
+        Int128 perBlock = spec.AllProcessing.Max(work => PerBlock(sync, work));
         if (perBlock >= shortest || 2 * Answers(spec, sync) > sync.ScanInterval.Nanoseconds) return null;
 
         Int128 trouble = (calmFrom - FirstFault(spec, calmFrom)).Nanoseconds;

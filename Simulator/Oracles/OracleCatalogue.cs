@@ -55,6 +55,7 @@ public static class OracleCatalogue
         watch => new NoConflictingSeals(watch.Cast),
         watch => new ClusterChains(watch.Cast),
         watch => new ReferencesAreFresh(watch.Cast),
+        watch => new TimestampsRise(watch.Cast, watch.Blocks),
     ];
 
     /// <summary>The probes to pass beside a run's other observers.</summary>

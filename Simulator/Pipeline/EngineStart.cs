@@ -91,9 +91,13 @@ public sealed class VirtualMachine(IBehaviours rules, Luck.Purpose chance)
     /// <param name="state">The protocol state that the block commits to; null in worlds without one.</param>
     /// <param name="start">The state before.</param>
     /// <param name="content">What the chunk executes.</param>
-    public Commitment? Execute(Height height, CommittedState? state, Commitment start, ulong content)
+    public Commitment? Execute(Height height, CommittedState? state, Commitment start, ulong content) =>
+        Execute(height, state, SimTime.Zero, start, content);
+
+    /// <summary>The same for a block with a timestamp.</summary>
+    public Commitment? Execute(Height height, CommittedState? state, SimTime timestamp, Commitment start, ulong content)
     {
-        Commitment? end = rules.Of(height, state).Execute(chance, start, content);
+        Commitment? end = rules.Of(height, state, timestamp).Execute(chance, start, content);
         for (int i = 0; i < Bugs.Count && end is { } right; i++)
         {
             if (Bugs[i].Strikes(chance, height, state, content)) end = Bugs[i].EndOf(right, Process);

@@ -73,6 +73,20 @@ public sealed record RunSpec
     /// <summary>Who departs from the protocol; a node may be in several.</summary>
     public IReadOnlyList<Liar> Liars { get; init; } = [];
 
+    /// <summary>The processing costs of each image, by its number; null when all have <see cref="Processing"/>.
+    /// </summary>
+    public IReadOnlyList<ProcessingSpec>? ImageProcessing { get; init; }
+
+    /// <summary>All processing costs that a node may have in this run.</summary>
+    public IReadOnlyList<ProcessingSpec> AllProcessing => ImageProcessing ?? [Processing];
+
+    /// <summary>Whether an image has processing costs or a start-up time of its own.</summary>
+    public bool HasImageCosts =>
+        ImageProcessing is not null || Upgrade?.Images.Any(image => image.StartUp is not null) == true;
+
+    /// <summary>Whether blocks have timestamps: only if a rule reads them.</summary>
+    public bool HasTimestamps => Upgrade?.Strategy is CompiledTimeUpgrade;
+
     /// <summary>What a consensus node with an image is set to by its flags.</summary>
     public Parameters ParametersOf(int image) =>
         ImageParameters.Count > 0 ? ImageParameters[image] : Parameters;

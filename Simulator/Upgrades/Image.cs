@@ -26,6 +26,10 @@ public sealed record Image(string Name, SemanticVersion? Version, VersionSupport
     /// (version_control.go, defaultCompatibilityOverrides).</summary>
     public IReadOnlyList<SemanticVersion> PassesOver { get; init; } = [];
 
+    /// <summary>How long a process with it takes to come up, in nanoseconds, after the operator's downtime; null for
+    /// no time.</summary>
+    public Quantiles? StartUp { get; init; }
+
     /// <summary>How it executes where no version is asked: by its first behaviour, every block alike.</summary>
     public Behaviour ForEveryBlock => Behaviours.Count == 0 ? Behaviour.Specified : Behaviours[0].Behaviour;
 
@@ -79,6 +83,9 @@ public sealed record ImageBehaviour(ulong? ProtocolVersion, Behaviour Behaviour)
     /// <summary>For blocks from this height on, which is compiled in; null for all.</summary>
     public Height? FromHeight { get; init; }
 
+    /// <summary>For blocks with this timestamp or a later one, which is compiled in; null for all.</summary>
+    public SimTime? FromTime { get; init; }
+
     /// <summary>For blocks for which beacons require this version of the software or a newer one; null for all.
     /// </summary>
     public SemanticVersion? FromVersion { get; init; }
@@ -88,6 +95,7 @@ public sealed record ImageBehaviour(ulong? ProtocolVersion, Behaviour Behaviour)
         (ProtocolVersion is null || ProtocolVersion == other.ProtocolVersion)
         && (ExecutionVersion is null || ExecutionVersion == other.ExecutionVersion)
         && (FromHeight is null || other.FromHeight >= FromHeight)
+        && (FromTime is null || other.FromTime >= FromTime)
         && (FromVersion is null || other.FromVersion?.CompareTo(FromVersion) >= 0);
 }
 

@@ -180,7 +180,7 @@ internal sealed class Incidents
 internal sealed class Reactions
 {
     private const long Million = 1_000_000;
-    private const ulong NineInTen = ulong.MaxValue / 10 * 9;
+    public const ulong NineInTen = ulong.MaxValue / 10 * 9;
 
     private readonly OperatorSpec spec;
     private readonly IReadOnlyList<NodeSpec> nodes;
@@ -210,7 +210,11 @@ internal sealed class Reactions
         .Value(downtime.About(keys[node]).Draw(restarts[node]++)));
 
     /// <summary>What nine in ten operators need to act and to restart a node.</summary>
-    public SimDuration Usual => new(spec.SwapDelay.Value(NineInTen) + spec.Downtime.Value(NineInTen));
+    public SimDuration Usual =>
+        new SimDuration(spec.SwapDelay.Value(NineInTen) + spec.Downtime.Value(NineInTen)) + StartUp;
+
+    /// <summary>What operators allow for the start-up of an image.</summary>
+    public SimDuration StartUp { get; init; }
 
     /// <summary>From an incident's alarm until those who must act know what to do.</summary>
     public SimDuration Diagnosis(Quantiles time, int incident) => new(time.Value(diagnoses.Draw((ulong)incident)));

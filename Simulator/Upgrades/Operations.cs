@@ -29,13 +29,16 @@ internal sealed class Operations
     /// <param name="luck">The draws of the run.</param>
     /// <param name="give">Takes an order for a node, and when it is due.</param>
     /// <param name="report">Takes what observers may know.</param>
+    /// <param name="isStartingUp">Whether a node that is started at a time has its image's start-up ahead of it.
+    /// </param>
     public Operations(UpgradeSpec spec, IReadOnlyList<NodeSpec> nodes, Installations installations,
         Func<int, Ledger?> chainOf, Func<int, int> faultsOf, Func<int, SimTime, bool> canStart, Luck luck,
-        Action<SimTime, int, Order> give, Action<SimTime, int, Notice> report)
+        Action<SimTime, int, Order> give, Action<SimTime, int, Notice> report,
+        Func<int, SimTime, bool>? isStartingUp = null)
     {
         (this.spec, this.give) = (spec, give);
-        reactions = new Reactions(spec.Operators, nodes, luck);
-        restarts = new Restarts(nodes.Count, reactions, canStart, give);
+        reactions = new Reactions(spec.Operators, nodes, luck) { StartUp = spec.StartUpAt(Reactions.NineInTen) };
+        restarts = new Restarts(nodes.Count, reactions, canStart, give) { IsStartingUp = isStartingUp };
         context = new OperatorContext(
             spec, nodes, installations, new ChainView(chainOf, nodes.Count), reactions, restarts, give, report);
         rollouts = [.. spec.Rollouts.Select((_, index) => new RolloutRun(context, index, faultsOf, luck))];

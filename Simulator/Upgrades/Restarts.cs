@@ -31,6 +31,10 @@ internal sealed class Restarts
         startsThen = new int[nodes];
     }
 
+    /// <summary>Whether a node that is started at a time has its image's start-up ahead of it; null for never.
+    /// </summary>
+    public Func<int, SimTime, bool>? IsStartingUp { get; init; }
+
     public bool IsUp(int node) => isUp[node];
 
     /// <summary>When a node's newest start is due.</summary>
@@ -49,7 +53,8 @@ internal sealed class Restarts
 
     /// <summary>Whether a node that was restarted at a time has come up since, or does so in this instant.</summary>
     public bool HasReturned(int node, SimTime since, SimTime now) =>
-        lastStart[node] > since || (due[node] <= now && (isUp[node] || canStart(node, now)));
+        lastStart[node] > since
+        || (due[node] <= now && (isUp[node] || (canStart(node, now) && IsStartingUp?.Invoke(node, now) != true)));
 
     /// <summary>Whether a node is down, and nobody is going to start it.</summary>
     public bool IsAbandoned(int node) => !isUp[node] && due[node] == SimTime.Never;

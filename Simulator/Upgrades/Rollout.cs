@@ -151,8 +151,11 @@ public abstract record Pace
 public readonly record struct RolloutStep(
     int Node, int Image, SimDuration After, SimDuration Downtime, SimDuration Migration)
 {
+    /// <summary>How long the image takes to start up.</summary>
+    public SimDuration StartUp { get; init; }
+
     /// <summary>When the node is back, since the wave began.</summary>
-    public SimDuration Back => After + Downtime + Migration;
+    public SimDuration Back => After + Downtime + StartUp + Migration;
 }
 
 /// <summary>Who changes when in a rollout: a pure function of the population and the seed.</summary>
@@ -169,6 +172,7 @@ public sealed class RolloutPlan
     private readonly IReadOnlyList<NodeSpec> nodes;
     private readonly UpgradeSpec upgrade;
     private readonly Migrations migrations;
+    private readonly StartUps startUps;
     private readonly ulong[] keys;
     private readonly Luck.Purpose luck;
     private readonly RolloutStep[][] waves;
@@ -183,6 +187,7 @@ public sealed class RolloutPlan
         (this.rollout, this.nodes, this.upgrade) = (rollout, nodes, upgrade);
         luck = seed.For("rollout").About(Mix64.OfText(upgrade.Images[rollout.Image].Name));
         migrations = new Migrations(upgrade.Operators, nodes, seed);
+        startUps = new StartUps(nodes, seed);
         keys = NodeSpec.Keys(nodes);
         ulong[] deciders = rollout.IsByOperator ? Operators(nodes) : keys;
         int[][] members = RolloutWaves.Of(rollout, nodes, deciders, luck.About(1));
@@ -220,7 +225,10 @@ public sealed class RolloutPlan
             ulong decider = deciders[node];
             if (HasLot(2, decider, rollout.NeverPerMillion) || After(decider) is not { } after) continue;
             int image = HasLot(3, decider, rollout.WrongPerMillion) ? rollout.WrongImage : rollout.Image;
-            steps.Add(new RolloutStep(node, image, after, Downtime(node), Migration(node, image)));
+            steps.Add(new RolloutStep(node, image, after, Downtime(node), Migration(node, image))
+            {
+                StartUp = rollout.Restarts ? startUps.TimeOf(node, upgrade.Images[image]) : SimDuration.Zero,
+            });
         }
 
         steps.Sort((a, b) => a.After != b.After ? a.After.CompareTo(b.After) : keys[a.Node].CompareTo(keys[b.Node]));

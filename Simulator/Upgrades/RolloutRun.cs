@@ -105,7 +105,7 @@ internal sealed class RolloutRun
             changed.Add((step.Node, now, context.Restarts.IsStuck(step.Node, now)));
             context.Restarts.Rework(now, step.Node, [new Order.Install(step.Image)], step.Downtime);
             gate.Changed(step.Node, context.Chain.Final);
-            waveEnd = SimTime.Max(waveEnd, now + step.Downtime + step.Migration);
+            waveEnd = SimTime.Max(waveEnd, now + step.Downtime + step.StartUp + step.Migration);
         }
         else
         {

@@ -204,7 +204,7 @@ public sealed record CompiledHeightUpgrade : Strategy
     }
 
     /// <summary>The first image that has it too: those who run it are not late.</summary>
-    private static int FirstWith(ImageBehaviour meant, IReadOnlyList<Image> images)
+    internal static int FirstWith(ImageBehaviour meant, IReadOnlyList<Image> images)
     {
         int first = 0;
         while (!images[first].Behaviours.Contains(meant)) first++;

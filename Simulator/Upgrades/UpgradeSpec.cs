@@ -18,6 +18,9 @@ public sealed record UpgradeSpec
     /// <summary>The image with which a node begins.</summary>
     public Image FirstOf(int node) => Images[node < Initial.Count ? Initial[node] : 0];
 
+    /// <summary>The longest start-up time of any image at a quantile, which is given as a draw.</summary>
+    public SimDuration StartUpAt(ulong draw) => new(Images.Max(image => image.StartUp?.Value(draw) ?? 0));
+
     /// <summary>When images come out, in time order: an operator whose node says that it is too old takes the newest.
     /// </summary>
     /// <remarks>The newest as of the node's end, whatever boundary ended it: stop control asks for a minimum
@@ -54,6 +57,10 @@ public abstract record SpecifiedChange(int Image)
     /// <param name="state">The protocol state that it commits to; null in worlds without one.</param>
     /// <param name="sporked">The lowest height that was executed after a spork; null before any.</param>
     public abstract bool Applies(Height height, CommittedState? state, Height? sporked);
+
+    /// <summary>The same for a block with a timestamp. Recorders call this one.</summary>
+    public virtual bool Applies(Height height, CommittedState? state, Height? sporked, SimTime timestamp) =>
+        Applies(height, state, sporked);
 
     /// <summary>The first height beyond the change; null when only blocks can tell.</summary>
     /// <param name="sporked">The lowest height that was executed after a spork; null before any.</param>
@@ -162,6 +169,17 @@ public abstract record SpecifiedChange(int Image)
 
             return false;
         }
+    }
+
+    /// <summary>For blocks with a timestamp or a later one: a height that only the blocks tell.</summary>
+    /// <param name="Time">The first timestamp.</param>
+    public sealed record FromTime(SimTime Time, int Image) : SpecifiedChange(Image)
+    {
+        public override bool Applies(Height height, CommittedState? state, Height? sporked) =>
+            Applies(height, state, sporked, SimTime.Zero);
+
+        public override bool Applies(Height height, CommittedState? state, Height? sporked, SimTime timestamp) =>
+            timestamp >= Time;
     }
 
     /// <summary>For what is executed after a spork: a height that only the spork tells.</summary>

@@ -135,7 +135,7 @@ public sealed class VerificationEngine : IEngine
         if (job is not Job.Verify verify || queue.Find(verify.Result.Id, verify.Chunk) is not { } done) return;
         ExecutionResult result = verify.Result;
         Chunk chunk = result.Chunks[verify.Chunk];
-        if (machine.Execute(result.Height, result.State, chunk.Start, chunk.Content) is not { } end)
+        if (machine.Execute(result.Height, result.State, result.Timestamp, chunk.Start, chunk.Content) is not { } end)
         {
             // The chunk stays in the queue on disk, so the next process takes it up again.
             into.Report(new Notice.ChunkCrashed(result.BlockId, result.Height));

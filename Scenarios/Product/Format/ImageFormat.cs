@@ -16,6 +16,12 @@ public sealed record WrittenImage(
 {
     /// <summary>What consensus nodes with it are set to; null for what the set says.</summary>
     public WrittenParameter? Parameters { get; init; }
+
+    /// <summary>Its own processing costs; null for those of the set.</summary>
+    internal ImageCosts? Costs { get; init; }
+
+    /// <summary>Its start-up time as written; null for none.</summary>
+    internal YamlNode? StartUp { get; init; }
 }
 
 /// <summary>Parameters as written, to be laid over those of a set.</summary>
@@ -72,12 +78,20 @@ public static class ImageFormat
     internal static readonly Field<long> FromHeight = new("from-height", Scalars.Whole(1, 1_000_000_000_000),
         "Applies from this compiled-in height on. Default all blocks.");
 
+    internal static readonly Field<SimDuration> FromTime = new("from-time",
+        Scalars.Duration(SimDuration.FromSeconds(1), SimDuration.FromSeconds(366 * 86_400)),
+        "Applies to blocks with this compiled-in timestamp or a later one, counted from the start of the run. Default "
+        + "all blocks.")
+    {
+        Synonyms = ["from-timestamp", "timestamp"],
+    };
+
     internal static readonly Field<SemanticVersion> FromVersion = new("from-version", SoftwareVersion,
         "Applies to blocks for which the version beacon requires this software version or a newer one. Default all "
         + "blocks.");
 
     /// <summary>The keys that say for which blocks a behaviour is; a strategy reads one of them at most.</summary>
-    private static readonly Field[] Conditions = [ForVersion, ForExecution, FromHeight, FromVersion];
+    private static readonly Field[] Conditions = [ForVersion, ForExecution, FromHeight, FromTime, FromVersion];
 
     private static readonly Field<IReadOnlyList<WrittenImageBehaviour>> Behaviours = new("behaviours",
         new ListShape<WrittenImageBehaviour>("a list of behaviours", new Section<WrittenImageBehaviour>(
@@ -104,8 +118,20 @@ public static class ImageFormat
         "Versions whose boundaries access nodes with this image ignore when they execute scripts. flow-go has such a "
         + "compatibility list built in; v0.48.0, v0.50.0 and v0.51.0 were released with their own version on it.");
 
+    internal static readonly Field<ImageCosts> Costs = new("processing", ImageCosts.Section,
+        "Processing times of nodes that run this image: a factor such as 1.5x multiplies the scenario's time, and a "
+        + "duration replaces it. Default the scenario's times.");
+
+    internal static readonly Field<Quantiles> StartUp = new("start-up", Distributions.OfLongDurations,
+        "Time that a node with this image stays offline at every restart, in addition to the operator's downtime. "
+        + "Drawn once per node. Default 0s.")
+    {
+        Synonyms = ["startup", "start-up-time", "startup-time"],
+    };
+
     public static readonly Section<WrittenImage> Section = new("an image",
-        [Name, Version, Protocol, Execution, Behaviours, Bugs, Messages, Schema, Flags, PassesOver], Build);
+        [Name, Version, Protocol, Execution, Behaviours, Bugs, Messages, Schema, Flags, PassesOver, Costs, StartUp],
+        Build);
 
     private static WrittenImage Build(Values at)
     {
@@ -121,9 +147,12 @@ public static class ImageFormat
             Bugs = [.. bugs.Select(bug => bug.Value)],
             Messages = at.Or(Messages, []),
             PassesOver = at.Or(PassesOver, []),
+            StartUp = at.Or(StartUp, null!),
         }, at.Placed(Name), behaviours, bugs)
         {
             Parameters = at.Has(Flags) ? new WrittenParameter(at.Node(Flags)!.At, at.Get(Flags)) : null,
+            Costs = at.Or(Costs, null!) is { Written.Entries.Count: > 0 } costs ? costs : null,
+            StartUp = at.Node(StartUp),
         };
     }
 
@@ -169,6 +198,7 @@ public static class ImageFormat
         {
             ExecutionVersion = at.Has(ForExecution) ? (ulong)at.Get(ForExecution) : null,
             FromHeight = at.Has(FromHeight) ? new Height((ulong)at.Get(FromHeight)) : null,
+            FromTime = at.Has(FromTime) ? SimTime.Zero + at.Get(FromTime) : null,
             FromVersion = at.Or(FromVersion, null!),
         };
         return new WrittenImageBehaviour(behaviour, at.Placed(BehaviourName), condition,

@@ -21,7 +21,7 @@ public static class ProcessingFormat
         "Number of votes, or timeout objects, that a node verifies in parallel; flow-go has 8 workers for votes and 4 "
         + "for timeout objects.", spec => spec.Cores, (spec, cores) => spec with { Cores = (int)cores });
 
-    private static readonly IReadOnlyList<Setting<ProcessingSpec>> Costs =
+    internal static readonly IReadOnlyList<Setting<ProcessingSpec, Quantiles>> Costs =
     [
         Needed("build", "Time for the leader to build a payload and sign the proposal.",
             spec => spec.BuildProposal, (spec, cost) => spec with { BuildProposal = cost }),
@@ -62,11 +62,11 @@ public static class ProcessingFormat
 
     public static readonly Section<ProcessingSpec> Section = Settings.Section("processing", [Cores, .. Costs]);
 
-    private static Setting<ProcessingSpec> Cost(string key, string description,
+    private static Setting<ProcessingSpec, Quantiles> Cost(string key, string description,
         Func<ProcessingSpec, Quantiles> get, Func<ProcessingSpec, Quantiles, ProcessingSpec> set) =>
         Settings.Of(key, Distributions.OfDurations, description, get, set);
 
-    private static Setting<ProcessingSpec> Needed(string key, string description,
+    private static Setting<ProcessingSpec, Quantiles> Needed(string key, string description,
         Func<ProcessingSpec, Quantiles> get, Func<ProcessingSpec, Quantiles, ProcessingSpec> set) =>
         Settings.Needed(key, Distributions.OfDurations, description, get, set);
 }

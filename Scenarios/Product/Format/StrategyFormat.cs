@@ -121,6 +121,11 @@ public static class StrategyFormat
         {
             Condition = ImageFormat.FromHeight, Ahead = "where only access nodes have compiled-in heights",
         },
+        new("compiled-time", "the activation time is compiled into the image and compared with each block's "
+            + "timestamp, as for EVM forks", new CompiledTimeUpgrade())
+        {
+            Condition = ImageFormat.FromTime,
+        },
         Rolling,
         new("spork", "all nodes stop at a set time, and restart from a new root snapshot with one image",
             SporkFormat.Build)

@@ -30,7 +30,7 @@ internal sealed record StrategySetup(string Name)
 
     public static readonly StrategySetup Rolling = new("rolling") { NeedsSpecified = true };
 
-    /// <summary>The strategies whose new rules apply from a chosen height or view.</summary>
+    /// <summary>The strategies whose new rules apply from a chosen height, view or time.</summary>
     public static readonly IReadOnlyList<StrategySetup> All =
     [
         Hcu, ProtocolVersion, Rolling,
@@ -48,6 +48,7 @@ internal sealed record StrategySetup(string Name)
             Condition = change => $", from-version: {change.Version}",
         },
         new("compiled-height") { Condition = change => Invariant($", from-height: {change.Activation}") },
+        new("compiled-time") { Condition = change => $", from-time: {Reading.GoDuration.Format(change.Time)}" },
     ];
 
     /// <summary>The entries of <c>governance</c>; empty if nothing is announced, so that no node ever stops as too
@@ -86,4 +87,8 @@ internal sealed record StrategySetup(string Name)
 /// <param name="Version">The version of the new image.</param>
 /// <param name="Activation">The first height or view under the new rules.</param>
 /// <param name="ChunksAffected">The share of chunks whose result changes.</param>
-internal sealed record PlannedChange(string Version, long Activation, double ChunksAffected);
+internal sealed record PlannedChange(string Version, long Activation, double ChunksAffected)
+{
+    /// <summary>When that height or view is planned: the first block timestamp under the new rules.</summary>
+    public SimDuration Time { get; init; }
+}

@@ -23,7 +23,11 @@ internal sealed record WrittenStudy(
 
 /// <param name="ChunksAffected">The share of chunks whose result the new rules change.</param>
 /// <param name="Bug">The bug in the release; null for none.</param>
-internal sealed record StudyChange(long ChunksAffected, StudyBug? Bug);
+internal sealed record StudyChange(long ChunksAffected, StudyBug? Bug)
+{
+    /// <summary>The new image's processing costs and start-up time.</summary>
+    public ReleaseCosts Costs { get; init; } = ReleaseCosts.None;
+}
 
 /// <param name="ChunksAffected">The share of chunks that trigger it.</param>
 /// <param name="Effect">Its effect, as the <c>bugs</c> of an image name it.</param>
@@ -97,7 +101,8 @@ internal static class StudyFormat
         "A bug in the new image. Default none.");
 
     private static readonly Field<StudyChange> Change = new("change", new Section<StudyChange>("the change",
-        [Changed, Bug], at => new StudyChange(at.Or(Changed, Percent), at.Or(Bug, null!)))
+        [Changed, Bug, .. ReleaseCosts.Keys],
+        at => new StudyChange(at.Or(Changed, Percent), at.Or(Bug, null!)) { Costs = ReleaseCosts.Of(at) })
     { Advice = KeyHints.Empty },
         "What the release changes.");
 

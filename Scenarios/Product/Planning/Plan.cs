@@ -156,6 +156,7 @@ public static class Plan
         LeadersInTurn = Turns.Of(set.Epoch.Leaders, resolved.Nodes, seed),
         Parameters = set.Parameters,
         ImageParameters = SettingParameters.OfImages(scenario.Upgrade, set.Parameters),
+        ImageProcessing = ImageCosts.OfImages(scenario.Upgrade, scenario.Processing),
         AgreedParameters = SettingParameters.OfGovernance(scenario.Protocol, set.Parameters),
         Stop = set.Timeline.Stop,
         LinkFaults = resolved.LinkFaults,

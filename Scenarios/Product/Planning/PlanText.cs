@@ -143,7 +143,11 @@ public static class PlanText
         foreach (WrittenImage text in upgrade.ImageTexts)
         {
             string more = (text.Image.Schema > 0 ? FormattableString.Invariant($", schema {text.Image.Schema}") : "")
-                + (text.Parameters is null ? "" : ", with parameters of its own");
+                + (text.Parameters is null ? "" : ", with parameters of its own")
+                + string.Concat(text.Image.Behaviours.Select(entry => entry.FromTime).OfType<SimTime>().Order()
+                    .Select(time => $", new rules from block timestamp {PlannedLength.Format(time)}"))
+                + (text.StartUp is null ? "" : $", start-up {ImageCosts.TextOf(text.StartUp)}")
+                + (text.Costs is null ? "" : $", processing: {text.Costs.Text}");
             to.Write(Line($"  image: {text.Image.Name}, version {text.Image.Version}{more}"));
         }
 

@@ -25,6 +25,9 @@ internal static class PlannedWindow
     /// <summary>Heights fall behind their target times while nodes restart. An allowance, in percent.</summary>
     private const int Lateness = 15;
 
+    /// <summary>The draw that gives a distribution's 99th percentile.</summary>
+    private const ulong NinetyNinth = ulong.MaxValue / 100 * 99;
+
     /// <summary>The window of a scenario with an upgrade.</summary>
     /// <param name="runs">Its planned runs, at least one of each set.</param>
     public static DivergenceWindow Of(IReadOnlyList<PlannedRun> runs)
@@ -34,9 +37,29 @@ internal static class PlannedWindow
             .Where(run => run.Spec.Upgrade is not null).SelectMany(StepsOf)
             .DefaultIfEmpty(new Window(SimTime.Zero, SimTime.Zero + Lead))];
         long from = SimTime.Max(SimTime.Zero, steps.Min(step => step.From) - Lead).Nanoseconds / Step.Nanoseconds;
-        long last = steps.Max(step => step.Until).Nanoseconds / Step.Nanoseconds + 1;
+        SimDuration settling = runs.Any(run => run.Spec.HasImageCosts) ? ImpactPeriods.Settling : SimDuration.Zero;
+        long last = (steps.Max(step => step.Until) + settling).Nanoseconds / Step.Nanoseconds + 1;
         return new DivergenceWindow(
             SimTime.Zero + Step.Times(from), SimTime.Zero + Step.Times(last) + DivergenceWindow.FollowUp);
+    }
+
+    /// <summary>From the first planned change of an image until the last; null if the plan has none.</summary>
+    /// <param name="runs">Planned runs of a scenario, at least one of each set.</param>
+    public static Window? ImageChanges(IReadOnlyList<PlannedRun> runs)
+    {
+        Window[] changes = [.. runs.DistinctBy(run => (run.Key.Scenario, run.Key.Set))
+            .Where(run => run.Spec.Upgrade is not null).SelectMany(run => Of(run, run.Spec.Upgrade!))];
+        return changes.Length == 0 ? null : new Window(changes.Min(one => one.From), changes.Max(one => one.Until));
+
+        static IEnumerable<Window> Of(PlannedRun run, UpgradeSpec upgrade) =>
+        [
+            .. upgrade.Rollouts.Select(one => new Window(one.From, one.From + LengthOf(one, run.Spec))),
+            .. upgrade.Acts.Where(act => act is OperatorAct.Swap or OperatorAct.Stage).Select(act => act.At)
+                .Concat(upgrade.Strategy.Spork is { } spork ? [spork.At] : [])
+                .Concat(Activations(run).Where(_ => upgrade.Releases.Count > 0)
+                    .Select(view => PlannedLength.TimeOf(view, run.Set)))
+                .Select(at => new Window(at, at)),
+        ];
     }
 
     /// <summary>How long after activation the window waits for restores of backups from before it.</summary>
@@ -54,10 +77,11 @@ internal static class PlannedWindow
         UpgradeSpec upgrade = spec.Upgrade!;
         OperatorSpec operators = upgrade.Operators;
         SimDuration load = spec.Pipeline is not { } pipeline ? SimDuration.Zero
-            : Slow(pipeline.Execution.Ledger == LedgerPlace.InProcess
-                ? spec.Processing.LoadState
-                : spec.Processing.ReachLedger);
-        SimDuration migration = operators.Migrations.Select(role => Slow(role.Time)).DefaultIfEmpty().Max();
+            : spec.AllProcessing.Max(work =>
+                Slow(pipeline.Execution.Ledger == LedgerPlace.InProcess ? work.LoadState : work.ReachLedger));
+        SimDuration startUp = upgrade.StartUpAt(NinetyNinth);
+        SimDuration migration =
+            startUp + operators.Migrations.Select(role => Slow(role.Time)).DefaultIfEmpty().Max();
         SimDuration swap = Slow(operators.SwapDelay) + migration + load;
         if (upgrade.Initial.Any(image => image != 0) || upgrade.Images[0].Bugs.Count > 0)
             yield return new Window(SimTime.Zero, SimTime.Zero + load);
@@ -77,13 +101,13 @@ internal static class PlannedWindow
         foreach (NodeFault fault in spec.NodeFaults)
         {
             if (fault is { Effect.IsDown: true, During.Until: var back } && back != SimTime.Never)
-                yield return new Window(back, back + Load(fault.Nodes));
+                yield return new Window(back, back + startUp + Load(fault.Nodes));
         }
 
         if (upgrade.Strategy.Spork is { } spork) yield return new Window(spork.At, spork.At + spork.Preparation + swap);
         ulong stops = (upgrade.Strategy as HeightCoordinatedUpgrade)?.Others?.Farthest ?? 0;
         SimDuration restores = operators.Restores is not { } rate ? SimDuration.Zero
-            : RestoreTail(rate) + Slow(operators.DowntimeOf(Role.Execution)) + load;
+            : RestoreTail(rate) + Slow(operators.DowntimeOf(Role.Execution)) + startUp + load;
         foreach (ulong activation in Activations(run))
         {
             yield return new Window(PlannedLength.TimeOf(activation, run.Set),
@@ -91,6 +115,8 @@ internal static class PlannedWindow
                     + SimDuration.Max(restores, upgrade.Releases.Count > 0 ? swap : SimDuration.Zero));
         }
 
+        foreach (SpecifiedChange.FromTime change in Specification.Of(spec).Changes.OfType<SpecifiedChange.FromTime>())
+            yield return new Window(change.Time, change.Time + restores);
         foreach (Bug bug in upgrade.Images.SelectMany(image => image.Bugs).Where(bug => bug.From.Value > 0))
             yield return new Window(PlannedLength.TimeOf(bug.From.Value, run.Set), LateTimeOf(bug.From.Value, run));
         foreach (int epoch in spec.Nodes.Select(node => node.FirstEpoch).Where(epoch => epoch > 0).Distinct())
@@ -139,5 +165,5 @@ internal static class PlannedWindow
         SimTime.Zero + (PlannedLength.TimeOf(view, run.Set) - SimTime.Zero).Times(100 + Lateness, 100);
 
     /// <summary>The 99th percentile.</summary>
-    private static SimDuration Slow(Quantiles time) => new(time.Value(ulong.MaxValue / 100 * 99));
+    private static SimDuration Slow(Quantiles time) => new(time.Value(NinetyNinth));
 }

@@ -58,6 +58,15 @@ public static class CanonicalForm
     /// <summary>All runs of a scenario share their distributions, and hashing those is most of the work.</summary>
     private static readonly ConditionalWeakTable<Quantiles, string> Hashes = [];
 
+    /// <summary>Properties that a release lacked. They are left out while they are null, so that a run which does not
+    /// use them is still the one that the release's baselines and records name.</summary>
+    private static readonly HashSet<(Type, string)> AddedLater =
+    [
+        (typeof(RunSpec), nameof(RunSpec.ImageProcessing)),
+        (typeof(Upgrades.Image), nameof(Upgrades.Image.StartUp)),
+        (typeof(Upgrades.ImageBehaviour), nameof(Upgrades.ImageBehaviour.FromTime)),
+    ];
+
     /// <summary>UTF-8 JSON without white space.</summary>
     public static byte[] Json(object value)
     {
@@ -103,8 +112,10 @@ public static class CanonicalForm
         json.WriteString("type", type.Name);
         foreach (Stored stored in StoredBy.GetOrAdd(type, StoredIn))
         {
+            object? inner = stored.Field.GetValue(value);
+            if (inner is null && AddedLater.Contains((type, stored.Name))) continue;
             json.WritePropertyName(stored.Name);
-            Write(json, stored.Field.GetValue(value));
+            Write(json, inner);
         }
 
         json.WriteEndObject();

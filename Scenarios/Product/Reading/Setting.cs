@@ -27,6 +27,10 @@ public sealed class Setting<TSpec, T>(Field<T> field, Func<TSpec, T> get, Func<T
     public override TSpec Read(Values at, TSpec spec) => at.Has(field) ? set(spec, at.Get(field)) : spec;
 
     public override TSpec Copy(TSpec from, TSpec to) => set(to, get(from));
+
+    internal T In(TSpec spec) => get(spec);
+
+    internal TSpec With(TSpec spec, T value) => set(spec, value);
 }
 
 /// <summary>Makes the settings of a kind of specification.</summary>

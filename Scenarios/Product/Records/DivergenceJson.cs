@@ -10,23 +10,38 @@ internal static class DivergenceJson
     private const string Switchovers = "switchovers_ns";
     private const string Fallback = "fallbackAt_ns";
     private const string WrongSeal = "wrongSealAt_ns";
+    private const string Performance = "performance";
 
     /// <summary>Cells of a case that was neither exposed nor diverged.</summary>
     private const int Plain = 8;
 
-    public static JsonObject? Of(DivergenceLog? log) => log is null ? null : new JsonObject
+    public static JsonObject? Of(DivergenceLog? log) => log is null ? null : WithBins(log.Performance, new JsonObject
     {
         [Cases] = new JsonArray([.. log.Cases.Select(Row)]),
         [Switchovers] = new JsonArray([.. log.Switchovers.Select(at => (JsonNode)at.Nanoseconds)]),
         [Fallback] = log.FallbackAt?.Nanoseconds,
         [WrongSeal] = log.WrongSealAt?.Nanoseconds,
-    };
+    });
 
     public static DivergenceLog? Log(JsonElement? stored) => stored is not { } log ? null : new DivergenceLog(
         [.. log.GetProperty(Cases).EnumerateArray().Select(row => Case([.. row.EnumerateArray()]))],
         [.. log.GetProperty(Switchovers).EnumerateArray().Select(at => new SimTime(at.GetInt64()))],
         Time(log.GetProperty(Fallback)))
-    { WrongSealAt = Time(log.GetProperty(WrongSeal)) };
+    {
+        WrongSealAt = Time(log.GetProperty(WrongSeal)),
+        Performance = log.TryGetProperty(Performance, out JsonElement bins)
+            ? [.. bins.EnumerateArray().Chunk(4).Select(bin =>
+                new PerformanceBin(bin[0].GetInt32(), bin[1].GetInt64(), bin[2].GetInt32(), bin[3].GetInt64()))]
+            : null,
+    };
+
+    private static JsonObject WithBins(IReadOnlyList<PerformanceBin>? bins, JsonObject log)
+    {
+        if (bins is not null)
+            log[Performance] = new JsonArray([.. bins.SelectMany(bin =>
+                (JsonNode[])[bin.Timed, bin.FinalityMicroseconds, bin.Finalized, bin.SealingLag])]);
+        return log;
+    }
 
     private static JsonArray Row(DivergenceCase one)
     {

@@ -33,13 +33,14 @@ internal static class DivergenceEvaluation
                 [.. set.Select(run => run.Record.Measurement)], scenario.Seeds.Count, DrawbackOf(set.First().Run))
             { Nodes = set.First().Run.Scenario.Nodes }),
         ];
-        return DivergenceResult.Of(scenario.Name, PlannedWindow.Of(planned), scenario.Nodes, arms) with
+        var result = DivergenceResult.Of(scenario.Name, PlannedWindow.Of(planned), scenario.Nodes, arms) with
         {
             MainRole = scenario.Grid?.Text.Role ?? Role.Execution,
             ComparesStrategies = parts is [0],
             Assumptions = scenario.StudyAssumptions.Count > 0 ? scenario.StudyAssumptions
                 : AssumptionsOf([.. sets.SelectMany(set => set.First().Run.Spec.Upgrade!.Images)]),
         };
+        return result.WithImpact(planned, arms);
     }
 
     private static string VariantOf(PlannedRun run, Scenario scenario) =>

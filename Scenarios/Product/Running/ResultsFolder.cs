@@ -279,6 +279,7 @@ public sealed class ResultsFolder
             };
             reports.Text("divergence-cases.csv", text => DivergenceCasesCsv.Write(text, result));
             reports.Text("divergence-rates.csv", text => DivergenceRatesCsv.Write(text, result));
+            if (ImpactCsv.HasRows(result)) reports.Text("rollout-impact.csv", text => ImpactCsv.Write(text, result));
             reports.Figure("divergence", () => new DivergencePlot(result));
         }
 

@@ -26,6 +26,7 @@ public sealed class StrategyTests
         ["beacon-flag"] = ($"{Later("from-version: 0.42.0")}, rollouts: [ {{ image: new, from: 10s }} ]",
             "{ at: 1s, freeze-period: 5 }, { at: 2s, version-boundary: { height: 60, version: 0.42.0 } }"),
         ["compiled-height"] = ($"{Later("from-height: 40")}, rollouts: [ {{ image: new, from: 10s }} ]", ""),
+        ["compiled-time"] = ($"{Later("from-time: 32s")}, rollouts: [ {{ image: new, from: 10s }} ]", ""),
         ["component-versions"] = (ByVersion.Replace("protocol-versions: [0, 3]", "execution-versions: [0, 1]",
             StringComparison.Ordinal).Replace("protocol-version: 3", "execution-version: 1", StringComparison.Ordinal),
             "{ at: 1s, execution-version: { version: 1, view: 60 } }"),
@@ -49,7 +50,7 @@ public sealed class StrategyTests
             Assert.That((right.Exposed, right.Wrong), Is.EqualTo((0, 0)), "everybody follows the strategy");
             Assert.That(right.InOwnWay > 0, Is.EqualTo(strategy is not "rolling"), "the new rules came into force");
             Assert.That(early.Exposed > 0, Is.EqualTo(
-                strategy is not ("beacon-flag" or "compiled-height" or "by-own-height")),
+                strategy is not ("beacon-flag" or "compiled-height" or "compiled-time" or "by-own-height")),
                 "one node has the new image before the others, which matters unless the image itself waits");
             Assert.That(early.Wrong, Is.EqualTo(early.Exposed), "every chunk is sensitive");
         });

@@ -71,7 +71,7 @@ public sealed class CasesTests
         new Notice.DkgEnded(1, 1, true), new Notice.BeaconKeyMissing(1), new Notice.Bootstrapped(Block),
         new Notice.Runs(1, Block.Height), new Notice.Installed(1), new Notice.Ending(StopCause.Crash),
         new Notice.Restored(Block.Height, Block.Height), new Notice.RefusedToStart(1),
-        new Notice.Migrates(1, SimDuration.Zero), new Notice.BackedUp(0),
+        new Notice.Migrates(1, SimDuration.Zero), new Notice.BackedUp(0), new Notice.StartsUp(1, SimDuration.Zero),
         new Notice.Skipped(new OperatorAction(ActionKind.Start), SkipReason.HeldDown),
         new Notice.Cloned(new NodeId(1)), new Notice.Unreadable(new NodeId(1), MessageKind.Vote),
         new Notice.IncidentNoticed(0), new Notice.Mended(Remedy.RollBack),

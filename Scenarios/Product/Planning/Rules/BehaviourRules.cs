@@ -134,7 +134,7 @@ internal static class BehaviourRules
 
     /// <summary>How an image executes the first blocks of the run.</summary>
     private static Behaviour AtFirst(Image image, PlannedRun run) => image.FirstOf(entry =>
-        entry is { ExecutionVersion: null or 0, FromHeight: null, FromVersion: null }
+        entry is { ExecutionVersion: null or 0, FromHeight: null, FromTime: null, FromVersion: null }
         && (entry.ProtocolVersion is null || entry.ProtocolVersion == run.Spec.Protocol?.Version));
 
     private static ulong[] VersionsAsked<T>(PlannedRun run)
@@ -159,6 +159,8 @@ internal static class BehaviourRules
         if (key is "from-version") return ($"'{key}: {BoundariesAsked(run).FirstOrDefault()}'", "");
         if (ChangesOf(run).OfType<SpecifiedChange.FromHeight>().FirstOrDefault() is { } change && key is "from-height")
             return (Invariant($"'{key}: {change.Height.Value}'"), "");
+        if (ChangesOf(run).OfType<SpecifiedChange.FromTime>().FirstOrDefault() is { } timed)
+            return ($"'{key}: {PlannedLength.Format(timed.Time)}'", "");
         (ulong version, VersionSupport support) = key is "execution-version"
             ? (VersionsAsked<ServiceEvent.ExecutionVersionUpgrade>(run).FirstOrDefault(1UL), image.Execution)
             : (VersionsAsked<ServiceEvent.ProtocolStateVersionUpgrade>(run)

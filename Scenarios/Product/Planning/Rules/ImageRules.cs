@@ -200,6 +200,13 @@ internal static class ImageRules
                 + "has no effect; add 'behaviours: [ { name: new, sensitivity: 1 } ]' to the new image");
     }
 
+    /// <summary>A factor changes nothing where the scenario has no cost.</summary>
+    public static IEnumerable<Note> FactorsOfZero(PlannedRun run) =>
+        from image in run.Met.Upgrade?.ImageTexts ?? []
+        from key in image.Costs?.FactorsOfZero(run.Spec.Processing) ?? []
+        select new Note($"factor {image.Name.Text} {key}", $"'{key}' takes no time in this scenario, so the factor of "
+            + $"image '{image.Name.Text}' has no effect; write a duration such as '{key}: 5ms' instead");
+
     /// <summary>A database that was migrated keeps older images from starting.</summary>
     public static IEnumerable<Note> NoWayBack(PlannedRun run)
     {

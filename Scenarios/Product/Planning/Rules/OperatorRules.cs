@@ -213,10 +213,9 @@ internal static class OperatorRules
     public static IEnumerable<Note> LateReturn(PlannedRun run)
     {
         if (run.Spec is not { Upgrade: { } upgrade, Pipeline: { } pipeline }) return [];
-        Quantiles load = pipeline.Execution.Ledger == LedgerPlace.InProcess
-            ? run.Spec.Processing.LoadState
-            : run.Spec.Processing.ReachLedger;
-        SimDuration down = Typical(upgrade.Operators.DowntimeOf(Role.Execution));
+        Quantiles load = run.Spec.AllProcessing.Select(work =>
+            pipeline.Execution.Ledger == LedgerPlace.InProcess ? work.LoadState : work.ReachLedger).MaxBy(Typical)!;
+        SimDuration down = Typical(upgrade.Operators.DowntimeOf(Role.Execution)) + upgrade.StartUpAt(1UL << 63);
         if (RoleDowntime.Of(Role.Execution, upgrade.Operators.Migrations) is { } migration) down += Typical(migration);
         SimTime first = FirstRestart(run.Spec, upgrade);
         if (first == SimTime.Never || first + down + Typical(load) < run.End) return [];

@@ -37,6 +37,7 @@ internal static class PlanRules
         // An upgrade with all nodes that may be meant, before any seed is known.
         new Refused<UpgradeOfAnySeed>(ImageRules.Behaviours),
         new Refused<UpgradeOfAnySeed>(StrategyRules.HeightInImage),
+        new Refused<UpgradeOfAnySeed>(StrategyRules.TimeInImage),
         new Refused<UpgradeOfAnySeed>(ImageRules.Bugs),
         new Refused<UpgradeOfAnySeed>(StrategyRules.Spork),
         new Refused<UpgradeOfAnySeed>(StrategyRules.Awaited),
@@ -81,6 +82,7 @@ internal static class PlanRules
         new Noted<PlannedRun>(OperatorRules.LateRecovery),
         new Noted<PlannedRun>(StrategyRules.LateSpork),
         new Noted<PlannedRun>(ImageRules.NoWayBack),
+        new Noted<PlannedRun>(ImageRules.FactorsOfZero),
         new Noted<PlannedRun>(BehaviourRules.EarlyRollout),
         new Noted<PlannedRun>(BehaviourRules.Untied),
         new Noted<PlannedRun>(BehaviourRules.Unspecified),

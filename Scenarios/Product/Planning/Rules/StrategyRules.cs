@@ -19,6 +19,17 @@ internal static class StrategyRules
         plan.PlannedLength.Refuse(plan.Text.WrittenStrategy.At, "height in the newest image", height);
     }
 
+    /// <summary>The times that the newest image has are those that are meant.</summary>
+    public static void TimeInImage(PlannedUpgrade plan)
+    {
+        if (plan.Spec.Strategy is not CompiledTimeUpgrade) return;
+        if (plan.Spec.Strategy.Changes(plan.Spec.Images, []) is not [SpecifiedChange.FromTime first, ..])
+            throw plan.Text.WrittenStrategy.At.Error("the newest image has no behaviour with 'from-time', so there is "
+                + "no activation time; add one, or use the strategy 'rolling'");
+        plan.PlannedLength.Refuse(plan.Text.ImageTexts[first.Image].Behaviours
+            .First(entry => entry.Value.FromTime == first.Time).ConditionAt, first.Time);
+    }
+
     /// <summary>A spork that no run comes to, or beside which governance changes the software too.</summary>
     public static void Spork(PlannedUpgrade plan)
     {

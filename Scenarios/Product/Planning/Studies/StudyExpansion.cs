@@ -140,7 +140,10 @@ internal sealed class StudyExpansion
 
     private string Strategy(StrategySetup setup)
     {
-        PlannedChange change = new(NewVersion, schedule.Activation, study.Change.ChunksAffected / 1e6);
+        PlannedChange change = new(NewVersion, schedule.Activation, study.Change.ChunksAffected / 1e6)
+        {
+            Time = StudySchedule.Seconds(schedule.ActivationTime),
+        };
         string bugs = study.Change.Bug is { } bug
             ? FormattableString.Invariant(
                 $", bugs: [ {{ name: bug, chance: {bug.ChunksAffected / 1e6:0.######}, effect: {bug.Effect} }} ]")
@@ -152,7 +155,7 @@ internal sealed class StudyExpansion
             + (governance.Length > 0 ? $"protocol: {{ governance: [ {governance} ] }}, " : "")
             + $"upgrade: {{ strategy: {{ name: {setup.Name}{setup.Options} }}, "
             + $"images: [ {{ name: old, version: {OldVersion}{setup.OldSupport} }}, "
-            + $"{{ name: new, version: {NewVersion}{setup.NewImage(change)}{bugs} }} ], "
+            + $"{{ name: new, version: {NewVersion}{setup.NewImage(change)}{bugs}{study.Change.Costs.OfImage} }} ], "
             + (governance.Length > 0 ? "releases: [ { image: new, at: 0s } ], " : "")
             + (setup.NeedsSpecified
                 ? FormattableString.Invariant($"specified: [ {{ image: new, from-height: {change.Activation} }} ], ")

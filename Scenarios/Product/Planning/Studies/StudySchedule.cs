@@ -57,7 +57,7 @@ internal sealed class StudySchedule
         SimDuration swap = world.SwapDelay + world.LoadState;
         SimDuration activated = ActivationTime + HeightLag(study, world);
         SimDuration settled = activated + swap.Times(5, 4) + seal + world.SwapDelay + seal;
-        SimDuration last = settled;
+        SimDuration last = study.Change.Costs == ReleaseCosts.None ? settled : settled + ImpactPeriods.Settling;
         if (study.Restores is { } restores)
             last = SimDuration.Max(last, activated + world.Downtime + world.LoadState
                 + PlannedWindow.RestoreTail(RestoreFormat.Section.Read(restores).Rate));

@@ -31,6 +31,7 @@ internal static class StudyText
             + (study.Change.Bug is { } bug
                 ? $"; its bug ({bug.Effect}) affects {Share(bug.ChunksAffected)} of chunks."
                 : " and has no bug.");
+        foreach (string cost in study.Change.Costs.Assumptions) yield return cost;
         List<string> perNode = [];
         if (study.RestartsEvery is { } every) perNode.Add($"restarts every {Interval(every)}");
         RestoreRate? restores = study.Restores is { } written ? RestoreFormat.Section.Read(written).Rate : null;
@@ -52,7 +53,8 @@ internal static class StudyText
         yield return FormattableString.Invariant($"Activation: height or view {schedule.Activation}, planned for ")
             + $"{Seconds(StudySchedule.Seconds(schedule.ActivationTime))}.";
         string TimeOf(string key, SimDuration constant) =>
-            study.Operators.Find(key) is YamlMapping distribution ? FlowText.Of(distribution) : Seconds(constant);
+            study.Operators.Find(key) is YamlMapping distribution ? FlowText.Of(distribution)
+            : Seconds(constant - world.StartUp);
         yield return $"Downtime {TimeOf("downtime", world.Downtime)}, "
             + $"swap delay {TimeOf("swap-delay", world.SwapDelay)}.";
         if (study.Strategies.Contains(StrategySetup.Hcu))

@@ -40,11 +40,11 @@ internal sealed class StudyWorld
                 profile.World.Find(WorldFormat.Processing.Key), .. profile.Calibrations.Select(one => one.Layer),
                 text.World.Find(WorldFormat.Processing.Key), text.Sets[0].Processing,
             ]);
-        LoadState = Long(PipelineSpec.Execution.Ledger == LedgerPlace.InProcess
-            ? processing.LoadState
-            : processing.ReachLedger);
+        LoadState = ((ProcessingSpec[])[processing, study.Change.Costs.Processing?.Over(processing) ?? processing]).Max(
+            one => Long(PipelineSpec.Execution.Ledger == LedgerPlace.InProcess ? one.LoadState : one.ReachLedger));
+        StartUp = study.Change.Costs.StartUp is { } startUp ? Long(startUp) : SimDuration.Zero;
         OperatorSpec operators = OperatorFormat.Section.Read(study.Operators).Spec;
-        (Downtime, SwapDelay) = (Long(operators.Downtime), Long(operators.SwapDelay));
+        (Downtime, SwapDelay) = (Long(operators.Downtime) + StartUp, Long(operators.SwapDelay) + StartUp);
     }
 
     public IReadOnlyList<NodeSpec> Nodes { get; }
@@ -58,6 +58,9 @@ internal sealed class StudyWorld
     public YamlNode Pipeline { get; }
 
     public PipelineSpec PipelineSpec { get; }
+
+    /// <summary>The new image's start-up time, which the downtime and the swap delay below include.</summary>
+    public SimDuration StartUp { get; }
 
     /// <summary>The downtime that the plan allows for.</summary>
     public SimDuration Downtime { get; }

@@ -34,6 +34,10 @@ public sealed class PlanRuleTests
             "this key has no effect"),
         ["StrategyRules.HeightInImage"] = (World($"upgrade: {{ strategy: {{ name: compiled-height }}, {Images} }}"),
             "no activation height"),
+        ["StrategyRules.TimeInImage"] = (World($"upgrade: {{ strategy: {{ name: compiled-time }}, {Images} }}"),
+            "no activation time"),
+        ["ImageRules.FactorsOfZero"] = (World("upgrade: { images: [ { name: a, version: 0.41.0, processing: { "
+            + "serve-call: 2x } } ] }", "processing: { serve-call: 0s }"), "has no effect"),
         ["ImageRules.Bugs"] = (Newer("bugs: [ { name: slip, chance: 0.1 }, { name: slip, chance: 0.2 } ]"),
             "bugs with the same name"),
         ["StrategyRules.Spork"] = (Spork("20s", Boundary), "a spork already changes the software"),

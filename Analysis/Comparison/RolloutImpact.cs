@@ -1,0 +1,126 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>The two periods of a run that show what a release costs. They follow from the plan and the divergence
+/// window, not from the run's duration, and are whole slices of <see cref="PerformanceBin.Width"/>.</summary>
+public sealed record ImpactPeriods(SimTime BeforeFrom, SimTime BeforeUntil, SimTime AfterFrom, SimTime AfterUntil)
+{
+    /// <summary>What a default window adds for a slower release to work off the backlog of its restarts.</summary>
+    public static readonly SimDuration Settling = SimDuration.FromSeconds(120);
+
+    private static readonly SimDuration LongestBefore = SimDuration.FromSeconds(300);
+
+    /// <summary>The last minutes before the first planned change of an image, and the last minute of the window.
+    /// </summary>
+    public static ImpactPeriods Of(SimTime firstChange, DivergenceWindow window)
+    {
+        (SimTime before, SimTime after) = (Floor(firstChange), Floor(window.Until));
+        return new ImpactPeriods(SimTime.Max(SimTime.Zero, before - LongestBefore), before,
+            SimTime.Max(SimTime.Zero, after - DivergenceWindow.FollowUp), after);
+    }
+
+    private static SimTime Floor(SimTime at) => new(at.Nanoseconds - at.Nanoseconds % PerformanceBin.Width.Nanoseconds);
+}
+
+/// <summary>One measure before and after a rollout: medians over runs of each run's mean in the period.</summary>
+/// <param name="Name"><see cref="RolloutImpact.Finality"/> or <see cref="RolloutImpact.SealingLag"/>.</param>
+/// <param name="Before">Before the rollout.</param>
+/// <param name="After">After it.</param>
+/// <param name="Change">After minus before, paired by run.</param>
+public sealed record MeasureImpact(string Name, Estimate Before, Estimate After, Estimate Change);
+
+/// <summary>How a release with its own costs changed finalization time and sealing lag, in the runs of one arm.
+/// </summary>
+/// <param name="Periods">What is compared.</param>
+/// <param name="Measures">Empty if no run can be compared. Without a pipeline there is no sealing lag.</param>
+public sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureImpact> Measures)
+{
+    public const string Finality = "finalization-time";
+
+    public const string SealingLag = "sealing-lag";
+
+    /// <summary>A smaller trend of the lag, in blocks per minute, is noise between two half minutes.</summary>
+    private const double LeastTrend = 3;
+
+    /// <summary>Runs that are left out because they finalized no block in half of the period after the rollout.
+    /// </summary>
+    public int HaltedRuns { get; init; }
+
+    /// <summary>Runs that are left out because they ended too early, or recorded nothing before the rollout.</summary>
+    public int ShortRuns { get; init; }
+
+    /// <summary>Compared runs in which a node diverged, which can delay sealing too.</summary>
+    public int DivergedRuns { get; init; }
+
+    /// <summary>Blocks per minute by which the sealing lag was still changing after the rollout; null if it was steady.
+    /// Its value is then censored: a lower bound while it grows, an upper bound while it shrinks.</summary>
+    public double? LagTrend { get; init; }
+
+    /// <summary>Compares the periods; null if the runs have no images with costs of their own.</summary>
+    public static RolloutImpact? Of(IReadOnlyList<Measurement> runs, ImpactPeriods periods)
+    {
+        Measurement[] all = [.. runs.Where(run => run is { ForkedSince: null, Divergence.Performance: not null })];
+        if (all.Length == 0) return null;
+        SimTime middle = periods.AfterFrom + (periods.AfterUntil - periods.AfterFrom).Times(1, 2);
+        Func<Measurement, Sums> Between(SimTime from, SimTime until) => run => Sums.Of(run, from, until);
+        Func<Measurement, Sums> before = Between(periods.BeforeFrom, periods.BeforeUntil),
+            after = Between(periods.AfterFrom, periods.AfterUntil),
+            early = Between(periods.AfterFrom, middle), late = Between(middle, periods.AfterUntil);
+
+        Measurement[] whole = [.. all.Where(run =>
+            (run.Halted is not null || run.Upgrade!.End >= periods.AfterUntil) && before(run).Timed > 0)];
+        Measurement[] live = [.. whole.Where(run => early(run).Timed > 0 && late(run).Timed > 0)];
+        Measurement[] sealing = [.. live.Where(run =>
+            before(run).Finalized > 0 && early(run).Finalized > 0 && late(run).Finalized > 0)];
+        double? trend = TrendOf([.. sealing.Select(run =>
+            (late(run).Lag - early(run).Lag) * 60 / (middle - periods.AfterFrom).TotalSeconds)]);
+        MeasureImpact?[] measures =
+        [
+            Compared(Finality, "s", [.. live.Select(run => (before(run).Seconds, after(run).Seconds))], Bound.None),
+            Compared(SealingLag, "blocks", [.. sealing.Select(run => (before(run).Lag, after(run).Lag))],
+                trend is null ? Bound.None : trend > 0 ? Bound.AtLeast : Bound.AtMost),
+        ];
+        return new RolloutImpact(periods, [.. measures.OfType<MeasureImpact>()])
+        {
+            HaltedRuns = whole.Length - live.Length,
+            ShortRuns = all.Length - whole.Length,
+            DivergedRuns = live.Count(run => run.Divergence!.Cases.Any(one => one.Divergence?.At < periods.AfterUntil)),
+            LagTrend = trend,
+        };
+    }
+
+    /// <summary>A measure; null if no run has it.</summary>
+    public MeasureImpact? Of(string name) =>
+        Measures.FirstOrDefault(one => string.Equals(one.Name, name, StringComparison.Ordinal));
+
+    private static MeasureImpact? Compared(
+        string name, string unit, (double Before, double After)[] runs, Bound bound) =>
+        runs.Length == 0 ? null : new MeasureImpact(name, Median.Of([.. runs.Select(run => run.Before)], unit)!,
+            Median.Of([.. runs.Select(run => new Bounded(run.After, bound))], unit)!,
+            Median.Of([.. runs.Select(run => new Bounded(run.After - run.Before, bound))], unit)!);
+
+    /// <summary>The median, if it is large and its interval, or else every run, is on one side of zero.</summary>
+    private static double? TrendOf(double[] runs)
+    {
+        if (Median.Of(runs, "") is not { } median || Math.Abs(median.Value) < LeastTrend) return null;
+        (double low, double high) = median.HasInterval ? (median.Low, median.High) : (runs.Min(), runs.Max());
+        return low > 0 || high < 0 ? median.Value : null;
+    }
+
+    /// <summary>The slices of a period, added up.</summary>
+    private readonly record struct Sums(long Timed, long Microseconds, long Finalized, long Heights)
+    {
+        public double Seconds => Microseconds / 1e6 / Timed;
+
+        public double Lag => (double)Heights / Finalized;
+
+        public static Sums Of(Measurement run, SimTime from, SimTime until) => run.Divergence!.Performance!
+            .Take(IndexOf(from)..IndexOf(until)).Aggregate(default(Sums), (sum, bin) => new Sums(sum.Timed + bin.Timed,
+                sum.Microseconds + bin.FinalityMicroseconds, sum.Finalized + bin.Finalized,
+                sum.Heights + bin.SealingLag));
+
+        private static int IndexOf(SimTime at) => (int)(at.Nanoseconds / PerformanceBin.Width.Nanoseconds);
+    }
+}

@@ -1,0 +1,12 @@
+namespace FlowSim.Analysis.Measures;
+
+/// <summary>Finalization time and sealing lag in one slice of a run. Sums, so that slices add up to periods.</summary>
+/// <param name="Timed">Blocks that more than half of the consensus weight had first finalized in it.</param>
+/// <param name="FinalityMicroseconds">Their times from publication until then.</param>
+/// <param name="Finalized">Blocks that were first finalized in it; 0 without a pipeline.</param>
+/// <param name="SealingLag">The finalized height minus the sealed height, summed over those blocks.</param>
+public readonly record struct PerformanceBin(int Timed, long FinalityMicroseconds, int Finalized, long SealingLag)
+{
+    /// <summary>The length of a slice; the first begins with the run.</summary>
+    public static readonly SimDuration Width = SimDuration.FromSeconds(5);
+}

@@ -1,0 +1,143 @@
+using System.IO;
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Statistics;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>What a release cost, in sentences and a table shared by the terminal, Markdown and HTML.</summary>
+internal static class ImpactText
+{
+    /// <summary>A divergence statement with the impact of the rollout, if the result has one.</summary>
+    public static Statement WithImpact(this Statement statement, DivergenceResult result)
+    {
+        DivergenceArm[] arms = [.. result.Arms.Where(arm => arm.Impact is not null)];
+        DivergenceArm[] measured = [.. arms.Where(arm => arm.Impact!.Measures.Count > 0)];
+        bool isNamed = result.Arms.Count > 1;
+        return statement with
+        {
+            Details = [.. statement.Details, .. Summary(measured, isNamed)],
+            Tables = measured.Length == 0 ? statement.Tables : [.. statement.Tables, Table(measured, isNamed)],
+            Notes = [.. LeftOut(arms, isNamed), .. statement.Notes],
+        };
+    }
+
+    /// <summary>The first of the arms with the least divergence, as that disturbs the measures.</summary>
+    private static IEnumerable<string> Summary(DivergenceArm[] arms, bool isNamed)
+    {
+        if (arms.MinBy(arm => (double)arm.Impact!.DivergedRuns / arm.Impact.Measures[0].Before.N) is not { } shown)
+            yield break;
+        yield return $"After the rollout{Under(shown, isNamed)}, " + string.Join(", and ", shown.Impact!.Measures
+            .Select(one => $"{Label(one)} is {one.After.ToValueText(Decimals(one))} {one.After.Unit} vs "
+                + $"{one.Before.ToValueText(Decimals(one))} before")) + ".";
+        foreach (var same in arms.Where(arm => arm.Impact!.LagTrend is not null)
+            .GroupBy(arm => arm.Impact!.LagTrend > 0))
+        {
+            string rates = DivergenceText.Joined(same.Select(arm =>
+                Invariant($"{Math.Abs(arm.Impact!.LagTrend!.Value):0} blocks a minute{Under(arm, isNamed)}")), "and");
+            yield return same.Key
+                ? $"Sealing does not keep up: its lag still grows by {rates}."
+                : $"Sealing is still catching up: its lag shrinks by {rates}. Extend divergence-window to see it "
+                    + "settle.";
+        }
+    }
+
+    private static SummaryTable Table(DivergenceArm[] arms, bool isNamed)
+    {
+        Estimate[] all = [.. arms.SelectMany(arm => arm.Impact!.Measures).Select(one => one.Before)];
+        ImpactPeriods periods = arms[0].Impact!.Periods;
+        List<string> notes =
+        [
+            $"Before is {DivergenceText.Seconds(periods.BeforeFrom)} to {DivergenceText.Seconds(periods.BeforeUntil)} "
+                + $"s of simulated time, after is {DivergenceText.Seconds(periods.AfterFrom)} to "
+                + $"{DivergenceText.Seconds(periods.AfterUntil)} s.",
+        ];
+        if (all.Any(one => !one.HasInterval))
+            notes.Add(Invariant($"A confidence interval takes {Median.Fewest} runs."));
+        string[] diverged = [.. arms.Where(arm => arm.Impact!.DivergedRuns > 0)
+            .Select(arm => DivergenceText.Count(arm.Impact!.DivergedRuns, "run") + Under(arm, isNamed))];
+        if (diverged.Length > 0)
+            notes.Add($"Divergence can delay sealing too, and occurred in {DivergenceText.Joined(diverged, "and")}.");
+        return new SummaryTable(
+            Invariant($"Impact of the release, median over runs [{Median.Confidence * 100:0}% CI]"),
+            ["", "before", "after", "change"],
+            [
+                .. from name in (string[])[RolloutImpact.Finality, RolloutImpact.SealingLag]
+                   from arm in arms
+                   let one = arm.Impact!.Of(name)
+                   where one is not null
+                   select (string[])
+                   [
+                       $"{Label(one)} [{one.Before.Unit}]" + (isNamed ? PlainTable.GroupMark + arm.Name : ""),
+                       Cell(one.Before, one), Cell(one.After, one), Cell(one.Change, one, isDifference: true),
+                   ],
+            ], notes);
+    }
+
+    private static IEnumerable<string> LeftOut(DivergenceArm[] arms, bool isNamed)
+    {
+        if (Runs(impact => impact.HaltedRuns) is { } halted)
+            yield return $"The impact of the release leaves out {halted}, where the chain was halted afterwards.";
+        if (Runs(impact => impact.ShortRuns) is { } brief)
+        {
+            ImpactPeriods periods = arms[0].Impact!.Periods;
+            yield return $"The impact of the release leaves out {brief}: it needs sealed blocks before the rollout "
+                + $"begins at {DivergenceText.Seconds(periods.BeforeUntil)} s, and a run of "
+                + $"{DivergenceText.Seconds(periods.AfterUntil)} s.";
+        }
+
+        string? Runs(Func<RolloutImpact, int> count) => arms.Where(arm => count(arm.Impact!) > 0)
+            .Select(arm => DivergenceText.Count(count(arm.Impact!), "run") + Under(arm, isNamed))
+            .ToArray() is [_, ..] some
+            ? DivergenceText.Joined(some, "and")
+            : null;
+    }
+
+    private static string Cell(Estimate estimate, MeasureImpact of, bool isDifference = false) =>
+        estimate.ToValueText(Decimals(of), isDifference)
+        + (estimate.HasInterval ? $" {estimate.RangeText(Decimals(of))}" : "");
+
+    private static string Under(DivergenceArm arm, bool isNamed) => isNamed ? $" under {arm.Name}" : "";
+
+    private static string Label(MeasureImpact one) =>
+        one.Name is RolloutImpact.Finality ? "block finalization time" : "sealing lag";
+
+    private static int Decimals(MeasureImpact one) => one.Name is RolloutImpact.Finality ? 3 : 1;
+}
+
+/// <summary><c>rollout-impact.csv</c>: finalization time and sealing lag before and after a rollout.</summary>
+public static class ImpactCsv
+{
+    public static readonly IReadOnlyList<Column<ImpactRow>> Columns =
+    [
+        new("scenario", "The scenario.", row => row.Arm.Scenario),
+        new("set", "The parameter set; in a map or a grid the cell.", row => row.Arm.Set),
+        new("label", "Its heading in the table, such as the strategy.", row => row.Arm.Name),
+        new("measure", "`finalization-time` or `sealing-lag`.", row => row.Measure),
+        new("unit", "Its unit.", row => row.Estimate.Unit),
+        new("period", "`before` or `after` the rollout, or the `change`, paired by run.", row => row.Period),
+        new("median", "The median over runs. A lag that was still changing is written as `>=12` or `<=12`.",
+            row => new Bounded(row.Estimate.Value, row.Estimate.Bound)),
+        new("low90", "The lower end of its 90% confidence interval; empty if there is none.",
+            row => Finite(row.Estimate.Low)),
+        new("high90", "The upper end.", row => Finite(row.Estimate.High)),
+        new("runs", "The runs that are compared.", row => row.Estimate.N),
+        new("runs-left-out", "Runs that were halted, or lack one of the periods.",
+            row => row.Arm.Impact!.HaltedRuns + row.Arm.Impact.ShortRuns),
+    ];
+
+    /// <summary>Whether a result has any rows.</summary>
+    public static bool HasRows(DivergenceResult result) => result.Arms.Any(arm => arm.Impact?.Measures.Count > 0);
+
+    public static void Write(TextWriter text, DivergenceResult result) => CsvFormat.Write(text, Columns,
+        result.Arms.SelectMany(arm => (arm.Impact?.Measures ?? []).SelectMany(one => (ImpactRow[])
+        [
+            new(arm, one.Name, "before", one.Before), new(arm, one.Name, "after", one.After),
+            new(arm, one.Name, "change", one.Change),
+        ])));
+
+    private static double? Finite(double value) => double.IsFinite(value) ? value : null;
+
+    /// <summary>One estimate of one arm.</summary>
+    public sealed record ImpactRow(DivergenceArm Arm, string Measure, string Period, Estimate Estimate);
+}

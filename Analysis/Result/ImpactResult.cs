@@ -1,0 +1,33 @@
+using FlowSim.Analysis.Comparison;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>A <see cref="RolloutImpact"/> as a part of the typed result.</summary>
+/// <param name="BeforeSeconds">Start and end of the period before the rollout, in simulated time.</param>
+/// <param name="AfterSeconds">The same for the period after it.</param>
+/// <param name="Measures">Finalization time and sealing lag, as far as runs have them.</param>
+/// <param name="HaltedRuns">Runs that are left out because the chain was halted after the rollout.</param>
+/// <param name="ShortRuns">Runs that are left out because they lack one of the periods.</param>
+/// <param name="DivergedRuns">Compared runs in which a node diverged.</param>
+/// <param name="LagTrend">Blocks per minute by which the sealing lag was still changing; null if it was steady.</param>
+public sealed record ImpactResult(IReadOnlyList<double> BeforeSeconds, IReadOnlyList<double> AfterSeconds,
+    IReadOnlyList<ImpactEstimate> Measures, int HaltedRuns, int ShortRuns, int DivergedRuns, double? LagTrend)
+{
+    internal static ImpactResult? Of(RolloutImpact? impact) => impact is not { Periods: var periods } ? null : new(
+        [periods.BeforeFrom.TotalSeconds, periods.BeforeUntil.TotalSeconds],
+        [periods.AfterFrom.TotalSeconds, periods.AfterUntil.TotalSeconds],
+        [
+            .. impact.Measures.Select(one => new ImpactEstimate(one.Name, one.Before.Unit,
+                IntervalEstimate.OfMedian(one.Before), IntervalEstimate.OfMedian(one.After),
+                IntervalEstimate.OfMedian(one.Change))),
+        ], impact.HaltedRuns, impact.ShortRuns, impact.DivergedRuns, impact.LagTrend);
+}
+
+/// <summary>One measure before and after a rollout.</summary>
+/// <param name="Name"><c>finalization-time</c> or <c>sealing-lag</c>.</param>
+/// <param name="Unit">Its unit.</param>
+/// <param name="Before">Before the rollout.</param>
+/// <param name="After">After it.</param>
+/// <param name="Change">After minus before, paired by run.</param>
+public sealed record ImpactEstimate(
+    string Name, string Unit, IntervalEstimate Before, IntervalEstimate After, IntervalEstimate Change);

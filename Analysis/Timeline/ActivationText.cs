@@ -1,0 +1,34 @@
+using FlowSim.Specs;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Analysis.Timeline;
+
+/// <summary>Which rules a block's timestamp selects, in runs whose rules activate at a timestamp.</summary>
+internal sealed class ActivationText(RunSpec spec)
+{
+    private readonly SpecifiedChange.FromTime[] changes = spec.Upgrade is { } upgrade && spec.HasTimestamps
+        ? [.. upgrade.Strategy.Changes(upgrade.Images, []).OfType<SpecifiedChange.FromTime>()]
+        : [];
+
+    private int passed;
+
+    /// <summary>A sentence about a block; null if no rule depends on its timestamp.</summary>
+    public string? Of(Block block) => changes.Length == 0 ? null
+        : $"The block's timestamp is {TimeText.Absolute(block.Timestamp)}, so it is executed "
+            + (changes.LastOrDefault(change => block.Timestamp >= change.Time) is { } active
+                ? $"by {Rules(active)}, which apply from {TimeText.Absolute(active.Time)}."
+                : $"by the old rules; {Rules(changes[0])} apply from {TimeText.Absolute(changes[0].Time)}.");
+
+    /// <summary>The lines of a timeline for a finalized block, if it is the first under new rules.</summary>
+    public IEnumerable<string> Finalized(Block block)
+    {
+        for (; passed < changes.Length && block.Timestamp >= changes[passed].Time; passed++)
+        {
+            yield return $"ACTIVATED {Rules(changes[passed])}: "
+                + FormattableString.Invariant($"height {block.Height.Value} is the first finalized block with a ")
+                + $"timestamp of {TimeText.Absolute(changes[passed].Time)} or later";
+        }
+    }
+
+    private string Rules(SpecifiedChange change) => $"the rules of image {spec.Upgrade!.Images[change.Image].Name}";
+}

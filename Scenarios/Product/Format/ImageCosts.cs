@@ -1,0 +1,112 @@
+using System.Runtime.CompilerServices;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using FlowSim.Network;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>The <c>processing</c> of an image: costs that replace or multiply those of the scenario.</summary>
+internal sealed class ImageCosts
+{
+    private const long LargestFactor = 1_000;
+
+    /// <summary>The top of the widest distribution that a scenario can write.</summary>
+    private const long Longest = 1_200_000_000_000_000_000;
+
+    private const string Expected =
+        "a factor such as 1.5x, a duration such as 5ms, or one of {uniform}, {exponential}, {lognormal}";
+
+    private static readonly Shape<Func<Quantiles, Quantiles>> Replacement =
+        new MappedShape<Quantiles, Func<Quantiles, Quantiles>>(Distributions.OfDurations, (own, _) => _ => own);
+
+    private static readonly Shape<Func<Quantiles, Quantiles>> Cost = new EitherShape<Func<Quantiles, Quantiles>>(
+        Expected, new MappedShape<string, Func<Quantiles, Quantiles>>(
+            new ScalarShape<string>("a factor such as 1.5x, or a duration such as 5ms", text => text, ScalarSchema),
+            FromScalar), null, Replacement)
+    { Advice = node => node is YamlList ? Distributions.OfDurations.Advice?.Invoke(node) : null };
+
+    private static readonly Field<Func<Quantiles, Quantiles>>[] Fields =
+    [
+        .. ProcessingFormat.Costs.Select(cost => new Field<Func<Quantiles, Quantiles>>(cost.Field.Key, Cost,
+            $"Replaces or multiplies the scenario's '{cost.Field.Key}'.")),
+    ];
+
+    public static readonly Section<ImageCosts> Section = new("the processing of an image", Fields,
+        at => new ImageCosts(at))
+    {
+        KeyAdvice = entry => entry.Key.Text is "cores"
+            ? "cores belong to the machine, not to the image; write them under the scenario's 'processing'"
+            : null,
+    };
+
+    /// <summary>All runs of a set share one result, as hashing a distribution is slow.</summary>
+    private readonly ConditionalWeakTable<ProcessingSpec, ProcessingSpec> made = [];
+
+    private readonly (Setting<ProcessingSpec, Quantiles> Cost, Func<Quantiles, Quantiles> Change)[] changes;
+
+    private ImageCosts(Values at)
+    {
+        changes = [.. ProcessingFormat.Costs.Zip(Fields).Where(one => at.Has(one.Second))
+            .Select(one => (one.First, at.Get(one.Second)))];
+        Written = at.Only(Fields);
+    }
+
+    /// <summary>The keys and their values.</summary>
+    public YamlMapping Written { get; }
+
+    /// <summary>For instance <c>validate 2x, execute-block 300ms</c>.</summary>
+    public string Text =>
+        string.Join(", ", Written.Entries.Select(entry => $"{entry.Key.Text} {TextOf(entry.Value)}"));
+
+    /// <summary>A value as YAML on one line.</summary>
+    public static string TextOf(YamlNode value) => value switch
+    {
+        YamlMapping mapping =>
+            $"{{ {string.Join(", ", mapping.Entries.Select(entry => $"{entry.Key.Text}: {TextOf(entry.Value)}"))} }}",
+        YamlList list => $"[{string.Join(", ", list.Items.Select(TextOf))}]",
+        _ => FlowText.Of(value) is var text && text.Contains(',', StringComparison.Ordinal) ? $"'{text}'" : text,
+    };
+
+    /// <summary>The costs of each image; null if none has its own.</summary>
+    public static IReadOnlyList<ProcessingSpec>? OfImages(WrittenUpgrade? upgrade, ProcessingSpec ofSet) =>
+        upgrade?.ImageTexts.Any(image => image.Costs is not null) == true
+            ? [.. upgrade.ImageTexts.Select(image => image.Costs?.Over(ofSet) ?? ofSet)]
+            : null;
+
+    /// <summary>The costs of a node with the image.</summary>
+    public ProcessingSpec Over(ProcessingSpec usual) => made.GetValue(usual, _ =>
+        changes.Aggregate(usual, (spec, one) => one.Cost.With(spec, one.Change(one.Cost.In(spec)))));
+
+    /// <summary>The keys whose factor multiplies a cost of zero.</summary>
+    public IEnumerable<string> FactorsOfZero(ProcessingSpec usual) => changes
+        .Where(one => one.Cost.In(usual).Tail[^1] == 0
+            && Written.Find(one.Cost.Field.Key) is YamlScalar scalar && FactorIn(scalar.Text) is not null)
+        .Select(one => one.Cost.Field.Key);
+
+    private static Func<Quantiles, Quantiles> FromScalar(string text, YamlNode node)
+    {
+        if (FactorIn(text) is { } number)
+        {
+            long factor = Scalars.Millionths(LargestFactor).Read((YamlScalar)node with { Text = number });
+            return usual => usual.Times(factor, Longest);
+        }
+
+        if (Regex.IsMatch(text, @"^[+-]?[0-9.,]+ *%?\z") && !Replacement.Takes(node))
+            throw node.At.Error($"'{text}' is neither a factor nor a duration; write for instance 1.5x for 50% more "
+                + "time than the scenario's 'processing' has, or 5ms");
+        return Replacement.Read(node);
+    }
+
+    /// <summary>The number in <c>1.5x</c> or <c>x1.5</c>; null if the text is no factor.</summary>
+    private static string? FactorIn(string text) =>
+        Regex.Match(text, @"^(?:(?<n>-?[0-9.,]+) *[xX×]|[xX×] *(?<n>[0-9.,]+))\z") is { Success: true } factor
+            ? factor.Groups["n"].Value
+            : null;
+
+    private static JsonObject ScalarSchema() => new()
+    {
+        ["anyOf"] = new JsonArray(new JsonObject { ["type"] = "string", ["pattern"] = @"^[0-9]+(\.[0-9]+)?x$" },
+            Scalars.Duration(SimDuration.Zero, SimDuration.Zero).Schema(isPartial: false)),
+    };
+}

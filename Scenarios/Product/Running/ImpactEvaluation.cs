@@ -1,0 +1,36 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Scenarios.Planning;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>Adds to a divergence result what a release with its own costs did to finality and sealing.</summary>
+internal static class ImpactEvaluation
+{
+    /// <param name="result">The result.</param>
+    /// <param name="planned">The planned runs of its scenario.</param>
+    /// <param name="arms">The runs of its arms, in their order.</param>
+    public static DivergenceResult WithImpact(
+        this DivergenceResult result, IReadOnlyList<PlannedRun> planned, IReadOnlyList<ArmRuns> arms)
+    {
+        if (arms.All(arm => arm.Runs.All(run => run.Divergence!.Performance is null))
+            || PlannedWindow.ImageChanges(planned) is not { } changes) return result;
+        ImpactPeriods periods = ImpactPeriods.Of(changes.From, result.Window);
+        if (periods.AfterFrom < changes.Until)
+        {
+            return result with
+            {
+                Assumptions =
+                [
+                    "The impact of the release is not shown: divergence-window must end at least a minute after the "
+                        + FormattableString.Invariant($"rollout, which lasts until {changes.Until.TotalSeconds:0} s."),
+                    .. result.Assumptions,
+                ],
+            };
+        }
+
+        return result with
+        {
+            Arms = [.. result.Arms.Zip(arms, (arm, of) => arm with { Impact = RolloutImpact.Of(of.Runs, periods) })],
+        };
+    }
+}
