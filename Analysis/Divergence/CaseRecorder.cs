@@ -18,6 +18,7 @@ internal sealed class CaseRecorder
     private readonly Dictionary<string, Height> mismatches = new(StringComparer.Ordinal);
     private readonly List<SimTime> switchovers = [];
     private readonly List<SpecifiedChange> activated = [];
+    private readonly ScheduleRecorder schedule;
     private Height final;
     private ulong epoch;
     private SimTime? fallbackAt;
@@ -31,6 +32,7 @@ internal sealed class CaseRecorder
         (this.scene, this.starts) = (scene, starts);
         nodes = [.. scene.Run.Nodes.Select(node => new NodeCases(node, all, diverged))];
         down = new Downtime[nodes.Length];
+        schedule = new ScheduleRecorder(scene.Run.Upgrade!.Rollouts);
     }
 
     /// <summary>All cases so far.</summary>
@@ -42,12 +44,13 @@ internal sealed class CaseRecorder
         return new DivergenceLog([.. all.Select(one => one.Divergence is { } divergence
             ? one with { Divergence = Detected(one.Node, divergence, detections[one.Node]) }
             : one)], switchovers, fallbackAt)
-        { WrongSealAt = wrongSealAt };
+        { WrongSealAt = wrongSealAt, Phases = schedule.Phases, Waves = schedule.Waves };
     }
 
     /// <summary>A node states something; the scene has the image of its previous process still.</summary>
     public void On(int node, Notice notice, SimTime at)
     {
+        schedule.On(notice, at);
         switch (notice)
         {
             case Notice.Finalized { Block: var block }:

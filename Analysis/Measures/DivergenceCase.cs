@@ -1,3 +1,5 @@
+using FlowSim.ProtocolState;
+
 namespace FlowSim.Analysis.Measures;
 
 /// <summary>What happened to a node at the beginning of a case.</summary>
@@ -79,7 +81,23 @@ public sealed record DivergenceLog(
     /// <summary>Finalization time and sealing lag over the run; null unless an image has costs of its own.</summary>
     public IReadOnlyList<PerformanceBin>? Performance { get; init; }
 
+    /// <summary>The epoch phases in order; empty if the phase never changed.</summary>
+    public IReadOnlyList<PhaseStart> Phases { get; init; } = [];
+
+    /// <summary>The waves of all rollouts, as far as each got.</summary>
+    public IReadOnlyList<WavePeriod> Waves { get; init; } = [];
+
     /// <summary>Distinct nodes that diverged at any time.</summary>
     public int DivergedNodes => Cases.Where(one => one.Divergence is not null).Select(one => one.Node)
         .Distinct(StringComparer.Ordinal).Count();
 }
+
+/// <summary>When the first node saw an epoch enter a phase.</summary>
+public sealed record PhaseStart(ulong Epoch, EpochPhase Phase, SimTime At);
+
+/// <summary>A wave of a rollout, with its soak time.</summary>
+/// <param name="Rollout">The index of the rollout.</param>
+/// <param name="Wave">The index of the wave.</param>
+/// <param name="From">When it began.</param>
+/// <param name="Until">When it ended; null if the run ended first.</param>
+public sealed record WavePeriod(int Rollout, int Wave, SimTime From, SimTime? Until);

@@ -46,6 +46,14 @@ public sealed record Measurement(
     /// </summary>
     public DivergenceLog? Divergence { get; init; }
 
+    /// <summary>The finality latency of transactions in milliseconds at each of <see cref="LatencyShares"/>, up to the
+    /// first quantile that is censored. Empty in records of earlier releases.</summary>
+    public IReadOnlyList<int> LatencyQuantiles { get; init; } = [];
+
+    /// <summary>The shares of transactions for which a run keeps the latency.</summary>
+    internal static IReadOnlyList<double> LatencyShares { get; } =
+        [0.001, 0.02, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.85, 0.9, 0.93, 0.95, 0.97, 0.98, 0.99];
+
     /// <summary>A figure by name, or null if it was not measured; a bound reads like a figure here.</summary>
     public double? this[string name] => Find(name)?.Value;
 

@@ -127,6 +127,28 @@ public sealed class WaitingTimes
         return null;
     }
 
+    /// <summary>Several quantiles in one pass, in milliseconds, up to the first that is censored.</summary>
+    /// <param name="shares">In ascending order.</param>
+    internal IReadOnlyList<int> Milliseconds(IReadOnlyList<double> shares)
+    {
+        List<int> found = [];
+        (long below, long from, int ranges) = (0, 0, 0);
+        foreach ((long at, int change) in changes)
+        {
+            long here = ranges * (at - from);
+            while (here > 0 && found.Count < shares.Count && below + here >= shares[found.Count] * total)
+            {
+                double wait = from + (shares[found.Count] * total - below) / ranges;
+                if (wait > Math.Min(shortestOpen, int.MaxValue)) return found;
+                found.Add((int)Math.Round(wait));
+            }
+
+            (below, from, ranges) = (below + here, at, ranges + change);
+        }
+
+        return found;
+    }
+
     /// <summary>The share who wait longer; null if nobody arrived.</summary>
     /// <remarks>It is exact if those who still wait have waited so long already.</remarks>
     public Bounded? ShareBeyond(SimDuration wait)

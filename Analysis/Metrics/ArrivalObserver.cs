@@ -84,6 +84,9 @@ public sealed class ArrivalObserver : IMeter
         hasPipeline = spec.Pipeline is not null;
     }
 
+    /// <summary>The distribution of the finality latency, once the metrics are reported.</summary>
+    internal IReadOnlyList<int> LatencyQuantiles { get; private set; } = [];
+
     public void On(in TraceEvent entry)
     {
         switch (entry.Notice)
@@ -105,6 +108,7 @@ public sealed class ArrivalObserver : IMeter
     public void Report(MetricSheet sheet, SimTime end, RunResult? result)
     {
         WaitingTimes waits = Put(sheet, untilFinal, end, FinalP50, FinalP99);
+        LatencyQuantiles = waits.Milliseconds(Measurement.LatencyShares);
         sheet.Put(LongWaits, waits.ShareBeyond(SimDuration.FromSeconds(10)));
         if (!hasPipeline) return;
         Put(sheet, untilExecuted, end, ExecutedP50, ExecutedP99);

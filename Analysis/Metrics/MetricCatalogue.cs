@@ -92,6 +92,7 @@ public sealed class RunObserver : IProbe
             Starts = divergence?.Starts ?? [],
             Upgrade = divergence?.Course(end),
             Divergence = divergence?.Log,
+            LatencyQuantiles = meters.OfType<ArrivalObserver>().SingleOrDefault()?.LatencyQuantiles ?? [],
         };
     }
 }

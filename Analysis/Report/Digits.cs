@@ -43,11 +43,14 @@ internal sealed class Digits
     /// <summary>What a row calls it: with the unit, unless cells have that.</summary>
     public string Label => CellUnit.Length > 0 || IsInName ? Called : $"{Called} [{metric.Unit}]";
 
+    /// <summary>What an axis calls it: always with the unit.</summary>
+    public string Axis => IsInName ? Called : $"{Called} ({(IsShare ? "%" : metric.Unit)})";
+
     private bool IsShare => metric.Unit is "share";
 
     private bool IsInName => Called.Split(' ').Contains(metric.Unit, StringComparer.Ordinal);
 
-    private double Scale => IsShare ? 100 : 1;
+    public double Scale => IsShare ? 100 : 1;
 
     private string CellUnit => IsShare ? "%" : metric.Unit is "s" ? " s" : "";
 

@@ -123,7 +123,7 @@ public static class DivergenceTable
     internal static string Counts(Frequency frequency) => Invariant($"{frequency.Events}/{frequency.Total}");
 
     /// <summary>Whole percent, with decimals where that would round to none or to all.</summary>
-    private static string Percent(double share)
+    internal static string Percent(double share)
     {
         double percent = 100 * share;
         double gap = Math.Min(percent, 100 - percent);
@@ -131,7 +131,7 @@ public static class DivergenceTable
             CultureInfo.InvariantCulture);
     }
 
-    private static string Detection(RoleDivergence role) => role.MedianTimeToDetection switch
+    internal static string Detection(RoleDivergence role) => role.MedianTimeToDetection switch
     {
         null => None,
         { Bound: Bound.None, Value: var median } => $"median {Time(median)} s",

@@ -186,7 +186,7 @@ public static class DivergenceText
     }
 
     /// <summary>The main role if any of its nodes diverged, otherwise the role with the most.</summary>
-    private static RoleDivergence Leading(DivergenceResult result, DivergenceArm arm) =>
+    internal static RoleDivergence Leading(DivergenceResult result, DivergenceArm arm) =>
         arm.Of(result.MainRole) is { Nodes.Events: > 0 } main ? main : arm.Roles.MaxBy(role => role.Nodes.Events)!;
 
     private static string Arms(DivergenceResult result, int? count = null) =>

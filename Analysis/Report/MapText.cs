@@ -7,14 +7,13 @@ namespace FlowSim.Analysis.Report;
 internal static class MapText
 {
     /// <summary>A cell holds if at least this share of its runs meets the outcome.</summary>
-    private const double Holds = 0.9;
+    public const double Holds = 0.9;
 
     private const int MostDetails = 3;
 
     public static Statement Of(MapResult map)
     {
-        IGrouping<string, MapCellResult>[] lines = [.. map.Cells.Where(cell => cell.Met.Total > 0)
-            .GroupBy(cell => map.IsXSets ? cell.X : cell.Y, StringComparer.Ordinal)];
+        IGrouping<string, MapCellResult>[] lines = Lines(map);
         string outcome = Outcome(map);
         return new Statement(lines.Length == 0 ? "No run can be counted: each forked or ended before its fault."
             : lines.SelectMany(line => line).All(IsHeld) ? $"{Digits.Capitalized(outcome)} in {Everywhere(map)}."
@@ -29,16 +28,20 @@ internal static class MapText
         };
     }
 
-    private static bool IsHeld(MapCellResult cell) => cell.Met.Events >= Holds * cell.Met.Total;
+    /// <summary>The cells with a counted run, in lines along the factor that has an order.</summary>
+    public static IGrouping<string, MapCellResult>[] Lines(MapResult map) => [.. map.Cells
+        .Where(cell => cell.Met.Total > 0).GroupBy(cell => map.IsXSets ? cell.X : cell.Y, StringComparer.Ordinal)];
+
+    public static bool IsHeld(MapCellResult cell) => cell.Met.Events >= Holds * cell.Met.Total;
 
     private static string Everywhere(MapResult map) => map.Cells.All(cell => cell.Met.Events == cell.Met.Total)
         ? "every counted run"
         : $"at least {Digits.Percent(Holds)} of the runs of every cell";
 
-    private static string NameOf(MapResult map, IGrouping<string, MapCellResult> line) =>
+    public static string NameOf(MapResult map, IGrouping<string, MapCellResult> line) =>
         map.IsXSets || map.IsYSets ? line.Key : $"{Tight(line.Key)} {map.YName}";
 
-    private static string Tight(string level) => level.Replace(" %", "%", StringComparison.Ordinal);
+    public static string Tight(string level) => level.Replace(" %", "%", StringComparison.Ordinal);
 
     /// <summary>The first two neighbouring levels of which one holds and the other does not.</summary>
     private static string Boundary(MapResult map, IEnumerable<MapCellResult> line)
@@ -63,7 +66,7 @@ internal static class MapText
 
     private static string Runs(MapCellResult cell) => Invariant($"{cell.Met.Events}/{cell.Met.Total}");
 
-    private static string Outcome(MapResult map) => LimitText.Outcome(map.Metric, map.Min, map.Max);
+    public static string Outcome(MapResult map) => LimitText.Outcome(map.Metric, map.Min, map.Max);
 
     private static SummaryTable Table(MapResult map) => new(
         $"Runs in which {Outcome(map)}, rate (95% CI in %)",

@@ -128,7 +128,7 @@ internal static class ResultTables
         }
     }
 
-    private static string PlaceText(ScenarioResult result, string set) => result.Decision!.PlaceOf(set).Place switch
+    public static string PlaceText(ScenarioResult result, string set) => result.Decision!.PlaceOf(set).Place switch
     {
         SetPlace.Winner => "best",
         SetPlace.Unbeaten => "unbeaten",

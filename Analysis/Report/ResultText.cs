@@ -42,6 +42,10 @@ public static class ResultText
             : string.Concat((result.Divergence is null ? [] : DivergenceFailures.Labels(result.Divergence))
                 .Select(label => $"{label}; ")) + Of(result).Answer);
 
+    /// <summary>Without a primary metric, divergence is the question of a scenario with an upgrade.</summary>
+    internal static bool AsksForDivergence(ScenarioResult result) =>
+        result is { Divergence: not null, Map: null, PrimaryMetrics.Count: 0, Kind: <= StudyKind.Divergence };
+
     private static Statement Body(ScenarioResult result, bool isShort)
     {
         if (result.Runs == 0) return new Statement("No run has a result.");
@@ -58,9 +62,7 @@ public static class ResultText
         };
         if (result.Divergence is not { } divergence) return own;
         Statement rates = DivergenceAnswer.Of(divergence, isShort).WithImpact(divergence);
-        if (result.Map is not null || result.PrimaryMetrics.Count > 0 || result.Kind > StudyKind.Divergence)
-            return own.Then(rates);
-        // Without a primary metric, divergence is the question.
+        if (!AsksForDivergence(result)) return own.Then(rates);
         return rates.Then(own with { Answer = "", Details = [.. SingleSetText.Tally(result)], Notes = [] });
     }
 

@@ -14,10 +14,7 @@ internal static class SensitivityStatement
 
     public static Statement Of(ScenarioResult result, SensitivityResult sensitivity, bool isShort)
     {
-        SensitivityAnswer[] answers = [.. sensitivity.Answers
-            .OrderByDescending(one => one.Variants.Any(variant => variant.Reverses))
-            .ThenByDescending(one => one.Variants.Any(variant => variant.MayReverse))
-            .ThenByDescending(one => one.Assumed.Verdict is Claim.Better or Claim.Worse or Claim.Differs)];
+        SensitivityAnswer[] answers = InOrder(sensitivity);
         bool isSeveral = answers.Length > 1;
         string? halted = Halted(result);
         return new Statement(halted ?? Answer(answers[0], isSeveral))
@@ -43,6 +40,12 @@ internal static class SensitivityStatement
             ],
         };
     }
+
+    /// <summary>The answers, the one that reports lead with first.</summary>
+    public static SensitivityAnswer[] InOrder(SensitivityResult sensitivity) => [.. sensitivity.Answers
+        .OrderByDescending(one => one.Variants.Any(variant => variant.Reverses))
+        .ThenByDescending(one => one.Variants.Any(variant => variant.MayReverse))
+        .ThenByDescending(one => one.Assumed.Verdict is Claim.Better or Claim.Worse or Claim.Differs)];
 
     /// <summary>A halt is a larger effect than any shift, and has none to show.</summary>
     private static string? Halted(ScenarioResult result)
@@ -162,11 +165,11 @@ internal static class SensitivityStatement
     private static string Subject(VariantEffect variant) =>
         variant.Assumption is VariedAnswer.Together ? "several assumptions together" : variant.Assumption;
 
-    private static Digits AmountsOf(SensitivityAnswer answer) => new(answer.Metric,
+    public static Digits AmountsOf(SensitivityAnswer answer) => new(answer.Metric,
         answer.Variants.Append(answer.Assumed).Select(one => one.Estimate?.Value), answer.Margin);
 
     /// <summary>The lowest and highest estimate with one assumption varied, or with any.</summary>
-    private static string Range(SensitivityAnswer answer, string? assumption)
+    public static string Range(SensitivityAnswer answer, string? assumption)
     {
         IntervalEstimate[] values = [.. answer.Variants.Where(one =>
                 string.Equals(one.Assumption, assumption ?? one.Assumption, StringComparison.Ordinal))
@@ -186,7 +189,7 @@ internal static class SensitivityStatement
     private static string Relation(VariantEffect variant) => Verdict(variant)
         + (variant.Verdict is Claim.Equivalent or Claim.Identical ? " to" : " than");
 
-    private static string Verdict(VariantEffect variant) => variant.Verdict switch
+    public static string Verdict(VariantEffect variant) => variant.Verdict switch
     {
         Claim.Better => "better",
         Claim.Worse => "worse",

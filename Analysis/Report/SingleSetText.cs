@@ -93,7 +93,7 @@ internal static class SingleSetText
     }
 
     /// <summary>The first primary metric, or else the latency that users of the network notice.</summary>
-    private static MetricEstimate? MainOf(ScenarioResult result) => result.PrimaryMetrics is [var first, ..]
+    public static MetricEstimate? MainOf(ScenarioResult result) => result.PrimaryMetrics is [var first, ..]
         ? result.Find(first, result.Sets[0])
         : result.Find(ArrivalObserver.FinalP50.Name, result.Sets[0]) ?? result.Estimates.FirstOrDefault();
 }

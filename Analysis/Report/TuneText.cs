@@ -33,6 +33,14 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         ],
     };
 
+    /// <summary>The set to run, which may be today's; null if the answer recommends none.</summary>
+    public string? Recommended => tune.Overall switch
+    {
+        { Advice: TuneAdvice.Keep } => tune.Today,
+        { Advice: TuneAdvice.Change, Set: { } set } when Missed(tune.Find(set)) is null => set,
+        _ => null,
+    };
+
     /// <summary>For instance <c>KI 0.06 (now 0.6; needs a flow-go release)</c>.</summary>
     public static string Changes(ProposedSet set, bool hasToday = true) =>
         set.Changes.Count == 0 || set.HasOtherChanges ? Named(set)
@@ -133,7 +141,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         _ => "is ahead of today's values, but not significantly; add seeds.",
     };
 
-    private static Contrast? Gain(TuneChoice choice) =>
+    public static Contrast? Gain(TuneChoice choice) =>
         choice.VersusToday.FirstOrDefault(aim => aim.IsGain && !aim.IsMixed)
         ?? choice.VersusToday.FirstOrDefault(TuneEvaluation.MayGain);
 

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 
@@ -18,7 +19,7 @@ public sealed record Lanes(IReadOnlyList<Course> Quantities, double Seconds, IRe
     private static readonly (Course Name, Func<ViewRow, double> Value)[] All =
     [
         (new Course("View time", "s"), row => row.DurationSeconds),
-        (new Course("Finality", "s"), row => row.FinalitySeconds),
+        (new Course("Block finality", "s"), row => row.FinalitySeconds),
         (new Course("Controller error", "s"), row => row.ErrorSeconds),
     ];
 
@@ -30,6 +31,8 @@ public sealed record Lanes(IReadOnlyList<Course> Quantities, double Seconds, IRe
         if (views.All(set => set.Length == 0)) return null;
         Func<ViewRow, double>[] values = [.. All.Select(one => one.Value)];
         double seconds = views.SelectMany(set => set).Max(view => view.Row.EnteredSeconds + view.Length);
+        // A halted chain has no more views, so the axis gets room in which the halt shows.
+        seconds = Math.Max(seconds, 1.2 * (runs.Max(run => LaneHalt.SinceOf(run)?.Seconds) ?? 0));
         int most = views.Max(set => set.Length);
         int coarsest = Math.Clamp(most / ViewsInColumn, 20, 160);
         int finest = Math.Max(coarsest, Math.Min(most / FewestInColumn, MostColumns / sets.Length));
@@ -41,7 +44,8 @@ public sealed record Lanes(IReadOnlyList<Course> Quantities, double Seconds, IRe
             [
                 .. Enumerable.Range(0, levels)
                     .Select(level => Columns.Of(views[i], values, seconds, coarsest << level)),
-            ])),
+            ])
+            { Halt = LaneHalt.Of(set) }),
         ]);
     }
 
@@ -64,7 +68,33 @@ public sealed record Course(string Name, string Unit);
 /// <param name="Spreads">By quantity: between which two values nine of ten views lie; empty without any.</param>
 /// <param name="Levels">The same run in more and more columns, to zoom into.</param>
 public sealed record Lane(
-    string Set, double Lost, IReadOnlyList<double[]> Spreads, IReadOnlyList<Columns> Levels);
+    string Set, double Lost, IReadOnlyList<double[]> Spreads, IReadOnlyList<Columns> Levels)
+{
+    /// <summary>The runs that ended halted; null for none.</summary>
+    [JsonInclude]
+    internal LaneHalt? Halt { get; init; }
+}
+
+/// <summary>The runs of a set that ended halted, forked or without seals.</summary>
+/// <param name="From">When that began in the first of them, in seconds.</param>
+/// <param name="Text">What happened in how many runs.</param>
+internal sealed record LaneHalt(double From, string Text)
+{
+    public static LaneHalt? Of(SetOfRuns set)
+    {
+        (double Seconds, string What)[] halts = [.. set.Runs.Select(SinceOf).OfType<(double, string)>()];
+        return halts.Length == 0 ? null : new LaneHalt(halts.Min(halt => halt.Seconds),
+            string.Join(", ", halts.CountBy(halt => halt.What, StringComparer.Ordinal).Select(kind =>
+                FormattableString.Invariant($"{kind.Key} in {kind.Value} of ")
+                + DivergenceText.Count(set.Runs.Count, "run"))));
+    }
+
+    public static (double Seconds, string What)? SinceOf(Measurement run) =>
+        run.ForkedSince is { } fork ? (fork.TotalSeconds, "forked")
+        : run.Halted is { } halt ? (halt.Since.TotalSeconds, halt.Timeout is null ? "halted" : "stalled")
+        : run.UnsealedSince is { } unsealed ? (unsealed.TotalSeconds, "sealing stalled")
+        : null;
+}
 
 /// <summary>The views of a set in columns of equal time.</summary>
 /// <param name="Bands">By quantity: per column the 5th, 50th and 95th percentile in thousandths, one after another;

@@ -9,10 +9,14 @@ namespace FlowSim.Analysis.Report.Page;
 
 /// <summary>A kind of picture on the page, as the data of one. The script of the same name draws it.</summary>
 [JsonDerivedType(typeof(Costs))]
+[JsonDerivedType(typeof(Distribution))]
+[JsonDerivedType(typeof(Heatmap))]
+[JsonDerivedType(typeof(Intervals))]
 [JsonDerivedType(typeof(Journey))]
 [JsonDerivedType(typeof(Lanes))]
 [JsonDerivedType(typeof(Map))]
 [JsonDerivedType(typeof(Margins))]
+[JsonDerivedType(typeof(Settings))]
 [JsonDerivedType(typeof(Software))]
 [JsonDerivedType(typeof(Tables))]
 [JsonDerivedType(typeof(Trades))]
@@ -41,12 +45,18 @@ public sealed record Tables(IReadOnlyList<SummaryTable> All) : Panel
 public sealed record Map(string Outcome, string Measured, string XName, string YName, IReadOnlyList<string> Xs,
     IReadOnlyList<string> Ys, IReadOnlyList<MapPlace> Cells) : Panel
 {
+    /// <summary>The outcome in words.</summary>
+    public string Title { get; init; } = Outcome;
+
     /// <summary>The map of a study.</summary>
     /// <param name="map">The study.</param>
     /// <param name="sets">What its cells are called in commands.</param>
     public static Map Of(MapStudy map, IReadOnlyList<string> sets) => new(
         map.Outcome.Text, map.Outcome.MeasuredText, map.XName, map.YName, map.Xs, map.Ys,
-        [.. map.Cells.Select((cell, i) => MapPlace.Of(map, cell, sets[i]))]);
+        [.. map.Cells.Select((cell, i) => MapPlace.Of(map, cell, sets[i]))])
+    {
+        Title = LimitText.Outcome(map.Outcome.Metric.Name, map.Outcome.Min, map.Outcome.Max),
+    };
 }
 
 /// <summary>A cell of a map.</summary>
@@ -57,6 +67,9 @@ public sealed record Map(string Outcome, string Measured, string XName, string Y
 /// <param name="Median">The median of the metric.</param>
 public sealed record MapPlace(string Set, double? Share, string Met, string Range, string Median)
 {
+    /// <summary>Runs of the cell whose chain halted.</summary>
+    public int Halted { get; init; }
+
     /// <summary>A cell of a study.</summary>
     public static MapPlace Of(MapStudy map, MapCell cell, string set)
     {
@@ -65,7 +78,8 @@ public sealed record MapPlace(string Set, double? Share, string Met, string Rang
             cell.Probability is { } share ? MapTable.RangeText(share) : "",
             cell.Median is { } median
                 ? FigureText.Of(median, metric)
-                : "not measured");
+                : "not measured")
+        { Halted = cell.Stopped };
     }
 }
 
@@ -103,6 +117,9 @@ public sealed record Margins(
 public sealed record MarginRow(
     string Name, string Called, string Meaning, string Equal, IReadOnlyList<MarginCell> Cells)
 {
+    /// <summary>The baseline's value.</summary>
+    public string Baseline { get; init; } = "";
+
     /// <summary>The metric as its verdicts have it.</summary>
     public static MarginRow Of(JudgedMetric metric)
     {
@@ -120,7 +137,9 @@ public sealed record MarginRow(
                         && other.Claim is not Claim.Identical ? $"({interval}) " : "") + ContrastText.Verdict(other),
                     Claim = DivergenceText.NameOf(other.Claim),
                     IsOfMostRuns = other.IsOfMost,
-                })]);
+                    Value = LoneText(other.Figure, of),
+                })])
+        { Baseline = LoneText(metric.Baseline, of) };
     }
 
     private static string LoneText(SetFigure figure, MetricDefinition of) => figure.Any is { } any
@@ -147,6 +166,9 @@ public sealed record MarginRow(
 /// it has none.</param>
 public sealed record MarginCell(string Verdict, string Text, double?[]? Place)
 {
+    /// <summary>The set's own value.</summary>
+    public string Value { get; init; } = Text;
+
     /// <summary>The verdict as the report words it.</summary>
     public string Label { get; init; } = Verdict;
 

@@ -5,11 +5,8 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
 using System.Text.RegularExpressions;
-using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Result;
-using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report.Page;
 
@@ -26,7 +23,14 @@ public static class ResultPage
         .OrderBy(name => name is "Page/page.js" ? 0 : 1).ThenBy(name => name, StringComparer.Ordinal)
         .Select(name => Template.Resource(name["Page/".Length..])));
 
-    private static readonly string Style = Template.Resource("page.css");
+    /// <summary>The colours, fonts and controls that all pages share, as CSS.</summary>
+    public static string Theme { get; } = Template.Resource("theme.css");
+
+    private static readonly string Style = Theme + Template.Resource("page.css");
+
+    /// <summary>The scenarios as the JSON that <c>FlowSim.show</c> draws in a page that is already open.</summary>
+    public static string Data(IEnumerable<PageBlock> blocks) =>
+        JsonSerializer.Serialize([.. blocks], PageJson.Default.PageBlockArray);
 
     /// <summary>Writes the page.</summary>
     /// <param name="stream">Gets it.</param>
@@ -76,68 +80,6 @@ internal static partial class Template
     private static partial Regex Place();
 }
 
-/// <summary>A scenario as the page shows it.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="Question">What it asks.</param>
-/// <param name="Answer">What its runs say, the main sentence first.</param>
-/// <param name="Against">What speaks against that; null for nothing.</param>
-/// <param name="Sets">What is compared, the baseline first; none for a map or a grid.</param>
-/// <param name="Repeat">What commands that repeat a run have in common.</param>
-/// <param name="Pictures">What there is to choose from.</param>
-/// <param name="Beside">What stands beside each of them; null for nothing.</param>
-public sealed record PageScenario(string Name, string Question, IReadOnlyList<string> Answer,
-    string? Against, IReadOnlyList<string> Sets, PageCommand Repeat, IReadOnlyList<Panel> Pictures,
-    Panel? Beside)
-{
-    /// <summary>Halts and other failures, shown above the answer.</summary>
-    public IReadOnlyList<string> Failures { get; init; } = [];
-
-    /// <summary>The same scenario with the failures, answer, drawbacks and tables of its result.</summary>
-    public PageScenario With(ScenarioResult result)
-    {
-        Statement statement = ResultText.Of(result);
-        string[] notes = [.. statement.Details, .. statement.Drawbacks, .. statement.Notes];
-        Tables tables = new([
-            .. statement.Tables.Select(table => table with
-            {
-                Title = $"{table.Title}; {statement.Size}",
-                Notes = [.. table.Notes, .. notes],
-            }),
-            .. result.Divergence is null ? [] : DivergenceTable.Details(result.Divergence),
-        ])
-        { Title = result.Divergence is null ? "Summary" : "Divergence" };
-        return this with
-        {
-            Failures = statement.Failures,
-            Answer = [statement.Answer, .. statement.Details],
-            Against = statement.Drawbacks.Count == 0 ? null : string.Join(' ', statement.Drawbacks.Take(2)),
-            Pictures = tables.All.Count == 0 ? Pictures
-                : result is { Divergence: null, RareCause: null } ? [.. Pictures, tables]
-                : [tables, .. Pictures],
-        };
-    }
-
-    /// <summary>A scenario whose sets are compared, or that has one only.</summary>
-    /// <param name="question">What it asks.</param>
-    /// <param name="judged">Its verdicts.</param>
-    /// <param name="runs">Its runs, the baseline's first.</param>
-    /// <param name="costs">What it comes to under its conditions; null without any.</param>
-    /// <param name="named">Metrics that the scenario names beside those that decide.</param>
-    /// <param name="repeat">How to repeat a run.</param>
-    public static PageScenario Of(string question, JudgedStudy judged, IReadOnlyList<Measurement> runs,
-        Costs? costs, IReadOnlySet<string> named, PageCommand repeat)
-    {
-        var answer = Report.Answer.Of(judged);
-        return new PageScenario(judged.Study.Scenario, question,
-            answer.Sentences, answer.Against, judged.Study.Sets, repeat,
-            [
-                .. ((Panel?[])[Software.Of(runs, ["set"], set => [set]), costs, Lanes.Of(runs),
-                    Journey.Of(judged.Study)]).OfType<Panel>(),
-            ],
-            Margins.Of(judged, named));
-    }
-}
-
 /// <summary>What commands that repeat a run have in common, as a shell takes it.</summary>
 /// <param name="File">The scenario file.</param>
 /// <param name="Options">What stands behind the choice of the run, with a blank before it; mostly nothing.</param>
@@ -155,13 +97,8 @@ public sealed partial record PageBlock(string Scenario, string Key, string Data)
         $"<script type=\"text/plain\" data-scenario=\"{Scenario}\" data-key=\"{Key}\">{Data}</script>";
 
     /// <summary>Packs a scenario.</summary>
-    public static PageBlock Of(PageScenario scenario, string key)
-    {
-        using MemoryStream packed = new();
-        using (ZLibStream pack = new(packed, CompressionLevel.Optimal, leaveOpen: true))
-            JsonSerializer.Serialize(pack, scenario, PageJson.Default.PageScenario);
-        return new PageBlock(scenario.Name, key, Convert.ToBase64String(packed.ToArray()));
-    }
+    public static PageBlock Of(PageScenario scenario, string key) =>
+        new(scenario.Name, key, PageJson.Packed(scenario, PageJson.Default.PageScenario));
 
     /// <summary>The blocks of a page.</summary>
     public static IEnumerable<PageBlock> In(string page) => Block().Matches(page)
@@ -169,74 +106,21 @@ public sealed partial record PageBlock(string Scenario, string Key, string Data)
 
     [GeneratedRegex("""<script type="text/plain" data-scenario="([^"]+)" data-key="(\w+)">([^<]+)</script>""")]
     private static partial Regex Block();
-
-    [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
-    [JsonSerializable(typeof(PageScenario))]
-    private sealed partial class PageJson : JsonSerializerContext;
 }
 
-/// <summary>What a check says of a scenario file, above all scenarios.</summary>
-/// <param name="Answer">The answer.</param>
-/// <param name="IsBad">Whether somebody has to look at it.</param>
-public sealed record PageNews(string Answer, bool IsBad)
+/// <summary>The data of a page as its script reads it.</summary>
+[JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
+[JsonSerializable(typeof(PageScenario))]
+[JsonSerializable(typeof(PageBlock[]))]
+[JsonSerializable(typeof(Overview))]
+internal sealed partial class PageJson : JsonSerializerContext
 {
-    /// <summary>What changed, the main thing first.</summary>
-    public IReadOnlyList<string> Changes { get; init; } = [];
-
-    /// <summary>The figures that moved most, before and after.</summary>
-    public IReadOnlyList<TwoNights> Pictures { get; init; } = [];
-
-    /// <summary>The scenario that the page opens on; null for the first.</summary>
-    public string? Opens { get; init; }
-
-    internal string Markup => $"<p id=\"news\"{(IsBad ? " class=\"worse\"" : "")}>{Plain(Answer)}</p>"
-        + (Changes.Count == 0 ? "" : $"\n  <ul id=\"changes\" data-opens=\"{Plain(Opens ?? "")}\">"
-            + $"{string.Concat(Changes.Select(line => $"<li>{Plain(line)}</li>"))}</ul>")
-        + (Pictures.Count == 0 ? ""
-            : $"\n  <div id=\"nights\">{string.Concat(Pictures.Select(one => one.Markup))}</div>");
-
-    /// <summary>A figure of two nights, in a line.</summary>
-    public static string Moved(MetricDefinition metric, Estimate before, Estimate tonight) =>
-        $"{NameOf(metric)}: {FigureText.Of(before, metric)} before, {FigureText.Of(tonight, metric)} now";
-
-    /// <summary>A metric in plain words.</summary>
-    public static string NameOf(MetricDefinition metric) => FigureText.NameOf(metric);
-
-    private static string Plain(string text) => WebUtility.HtmlEncode(text);
-}
-
-/// <summary>A figure before and tonight as a picture: a dot per run, and a bar at the median.</summary>
-/// <param name="Caption">What it is a figure of.</param>
-/// <param name="Metric">The figure.</param>
-/// <param name="Before">That of each run before.</param>
-/// <param name="Tonight">That of each run tonight.</param>
-public sealed record TwoNights(
-    string Caption, MetricDefinition Metric, IReadOnlyList<double> Before, IReadOnlyList<double> Tonight)
-{
-    private const int Left = 75, Right = 480, Width = 600, Row = 26;
-
-    internal string Markup => $"<figure><figcaption>{WebUtility.HtmlEncode(Caption)}</figcaption>"
-        + Invariant($"<svg viewBox=\"0 0 {Width} {2 * Row}\" role=\"img\" ")
-        + $"aria-label=\"{WebUtility.HtmlEncode(Caption)}, before and now\">"
-        + Of("before", Before, Row / 2, "set-0") + Of("now", Tonight, Row + Row / 2, "set-1") + "</svg></figure>";
-
-    private string Of(string night, IReadOnlyList<double> runs, int y, string colour)
+    /// <summary>A value as JSON, deflated, in Base64.</summary>
+    public static string Packed<T>(T value, JsonTypeInfo<T> type)
     {
-        Estimate median = Median.Of([.. runs], Metric.Unit)!;
-        return $"<g class=\"{colour}\">" + Invariant($"<text class=\"say\" y=\"{y + 6}\">{night}</text>")
-            + string.Concat(runs.Select(run =>
-                Invariant($"<circle cx=\"{X(run)}\" cy=\"{y}\" r=\"5\" class=\"band\"/>")))
-            + Invariant($"<path d=\"M{X(median.Value)} {y - 10}v20\" class=\"half\"/>")
-            + Invariant($"<text class=\"name\" x=\"{Right + 14}\" y=\"{y + 6}\">")
-            + $"{FigureText.Of(median, Metric)}</text></g>";
+        using MemoryStream packed = new();
+        using (ZLibStream pack = new(packed, CompressionLevel.Optimal, leaveOpen: true))
+            JsonSerializer.Serialize(pack, value, type);
+        return Convert.ToBase64String(packed.ToArray());
     }
-
-    private double X(double value)
-    {
-        double least = Math.Min(Before.Min(), Tonight.Min()), most = Math.Max(Before.Max(), Tonight.Max());
-        double place = most > least ? (value - least) / (most - least) : 0;
-        return Math.Round(Left + 8 + place * (Right - Left - 8), 1);
-    }
-
-    private static string Invariant(FormattableString text) => FormattableString.Invariant(text);
 }

@@ -38,7 +38,7 @@ public sealed record SheetPart(string Question, string Answer)
 /// <summary>A sheet as one HTML file that needs nothing else and has no script.</summary>
 public static class SheetHtml
 {
-    private static readonly string Style = Template.Resource("sheet.css");
+    private static readonly string Style = ResultPage.Theme + Template.Resource("sheet.css");
 
     /// <summary>Writes the file.</summary>
     public static void Write(Stream stream, Sheet sheet) =>

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 
@@ -9,7 +10,7 @@ namespace FlowSim.Analysis.Report.Page;
 public sealed record Software(IReadOnlyList<Choice> Choices, IReadOnlyList<SoftwareOfRun> Runs) : Panel
 {
     /// <summary>Of all runs together: who has many sets sees fewer seeds, and still has a small page.</summary>
-    private const int MostProcesses = 20_000;
+    private const int MostProcesses = 60_000;
 
     /// <summary>The nodes in some runs; null if none of them has an upgrade.</summary>
     /// <param name="runs">The runs.</param>
@@ -65,6 +66,10 @@ public sealed record SoftwareOfRun(IReadOnlyList<int> Place, string Set, ulong S
     IReadOnlyList<string> Images, IReadOnlyList<DrawnChange> Changes, IReadOnlyList<DrawnLayer> Layers,
     IReadOnlyList<NodeHistory> All)
 {
+    /// <summary>Epoch phases, switchovers, waves and divergences.</summary>
+    [JsonInclude]
+    internal RunEvents? Events { get; init; }
+
     public static SoftwareOfRun Of(Measurement run, IReadOnlyList<int> place)
     {
         UpgradeCourse course = run.Upgrade!;
@@ -75,7 +80,8 @@ public sealed record SoftwareOfRun(IReadOnlyList<int> Place, string Set, ulong S
                 .. run.Starts.GroupBy(start => start.Node, StringComparer.Ordinal).Select(node => new NodeHistory(
                     node.Key, node.First().Role.ToString().ToLowerInvariant(),
                     [.. node.Select(start => DrawnProcess.Of(start, Array.IndexOf(images, start.Image)))])),
-            ]);
+            ])
+        { Events = run.Divergence is { } log ? RunEvents.Of(log, course.End) : null };
     }
 
     /// <summary>Seconds as exactly as a picture shows them; null for what is not a number.</summary>
@@ -98,7 +104,9 @@ public sealed record DrawnChange(string Image, ulong? Height, double? Announced,
 /// <param name="Out">When it was out of normal.</param>
 public sealed record DrawnLayer(string Name, IReadOnlyList<double?[]> Still, IReadOnlyList<double?[]> Out)
 {
-    public static DrawnLayer Of(LayerCourse layer) => new(layer.Name, Times(layer.Standstills), Times(layer.Outages));
+    /// <remarks>Stalls that touch are one, as in the tables of divergence.</remarks>
+    public static DrawnLayer Of(LayerCourse layer) =>
+        new(layer.Name, Times(Outage.Union(layer.Standstills)), Times(layer.Outages));
 
     private static double?[][] Times(IReadOnlyList<Outage> outages) =>
         [.. outages.Select(one => (double?[])[SoftwareOfRun.Short(one.From), SoftwareOfRun.Short(one.Until)])];

@@ -1,9 +1,11 @@
 // The course of the runs: a lane per set on one scale, with the median and the band of nine in ten views. The bars below
 // a lane say how many views were lost: a full one is all of them.
 kinds.lanes = (panel, scenario) => {
-  const left = 52, right = 12, bottom = 28, head = 30, hasLost = panel.sets.some(lane => lane.lost > 0), foot = hasLost ? 30 : 9;
+  const left = 66, right = 12, bottom = 38, head = 24, hasLost = panel.sets.some(lane => lane.lost > 0), foot = hasLost ? 26 : 9;
   const [unit, length] = panel.seconds > 3 * 86400 ? ['d', 86400] : panel.seconds > 2 * 3600 ? ['h', 3600] : ['s', 1];
-  let from = 0, until = panel.seconds, cursor = 0, current = 0;
+  const state = scenario.state.lanes ??= { quantity: 0, zoom: null, cursor: 0, current: 0 };
+  let [from, until] = state.zoom?.[1] <= panel.seconds ? state.zoom : [0, panel.seconds];
+  let cursor = state.cursor, current = Math.min(state.current, scenario.shown.length - 1);
 
   const clock = time => (time / length).toLocaleString('en', { maximumFractionDigits: length === 1 ? 0 : 1 }) + ' ' + unit;
 
@@ -18,7 +20,7 @@ kinds.lanes = (panel, scenario) => {
     const [low, high] = lane.spreads[quantity];
     return (low === undefined ? 'not measured'
       : 'p5 to p95: ' + number(low) + ' to ' + number(high) + ' ' + panel.quantities[quantity].unit)
-      + (lane.lost > 0 ? ', ' + number(lane.lost * 100) + ' % failed' : '');
+      + (lane.lost > 0 ? '; ' + (lane.lost * 100).toFixed(1) + '% of views failed (no finalized block)' : '');
   };
 
   const pointsOf = (lane, quantity) => {
@@ -33,6 +35,7 @@ kinds.lanes = (panel, scenario) => {
 
   /** Why the longest view of a lane at a time took so long. */
   const explain = (lane, time) => {
+    Object.assign(state, { cursor, current });
     const columns = columnsOf(lane);
     const column = Math.min(columns.views.length - 1, Math.floor(time / panel.seconds * columns.views.length));
     const view = columns.views[column], seed = columns.seeds[column], story = columns.stories[column];
@@ -52,29 +55,35 @@ kinds.lanes = (panel, scenario) => {
   };
 
   const draw = (host, quantity) => {
-    host.replaceChildren();
-    const width = host.clientWidth || 760, height = host.clientHeight || 420;
+    const whole = button(() => zoom(0, panel.seconds), { id: 'whole' }, 'Whole run');
+    whole.hidden = from === 0 && until === panel.seconds;
+    host.parentElement.querySelector('h2').after(
+      selector('Quantity', panel.quantities.map(one => one.name), quantity, at => { state.quantity = at; }));
+    const room = roomIn(host, ...setToggles(scenario)), width = room.width;
+    const height = Math.max(room.height, bottom + 105 * scenario.shown.length);
     const lanes = panel.sets.filter(lane => scenario.shown.includes(lane.set)), drawn = lanes.map(lane => pointsOf(lane, quantity));
     const values = drawn.flat(), each = (height - bottom) / lanes.length;
     const [least, most] = scale(values.map(point => point.low), values.map(point => point.high));
     const x = time => left + (width - left - right) * (time - from) / (until - from);
     const title = panel.quantities[quantity].name;
-    const chart = shape('svg', { viewBox: '0 0 ' + width + ' ' + height, tabindex: 0, role: 'application',
+    const chart = shape('svg', { class: 'chart', width, height, viewBox: '0 0 ' + width + ' ' + height, tabindex: 0, role: 'application',
       'aria-label': title + ' over time, one chart per parameter set. ' + lanes.map(lane => lane.set + ', ' + spread(lane, quantity)).join('; ')
         + '. Arrow keys move, Enter explains, plus and minus zoom.' });
     for (const tick of ticks(from / length, until / length, Math.min(7, width / 100)))
-      chart.append(shape('text', { x: x(tick * length), y: height - 5, 'text-anchor': x(tick * length) > width - 40 ? 'end' : 'middle' },
-        clock(tick * length)));
+      chart.append(shape('text', { x: x(tick * length), y: height - 22, 'text-anchor': x(tick * length) > width - 20 ? 'end' : 'middle' },
+        tickText(tick)));
+    chart.append(shape('text', { x: (left + width) / 2, y: height - 5, 'text-anchor': 'middle', class: 'axis-label' }, 'simulated time (' + unit + ')'),
+      yLabel(head, height - bottom, title.toLowerCase() + ' (' + panel.quantities[quantity].unit + ')'));
     const says = lanes.map((lane, i) => {
       const top = i * each + head, tall = each - head - foot, y = value => top + tall * (most - Math.max(least, Math.min(most, value))) / (most - least);
       for (const value of ticks(least, most, Math.min(6, tall / 24)))
         chart.append(shape('line', { x1: left, x2: width - right, y1: y(value), y2: y(value), class: 'grid' }),
-          shape('text', { x: left - 7, y: y(value) + 6, 'text-anchor': 'end' }, value));
-      const say = shape('tspan', { dx: 12, class: 'say' }, spread(lane, quantity)), points = drawn[i];
+          shape('text', { x: left - 7, y: y(value) + 4, 'text-anchor': 'end' }, tickText(value)));
+      const say = shape('tspan', { dx: 12, class: 'say' }, width < 600 ? '' : spread(lane, quantity)), points = drawn[i];
       const wide = points.length < 2 ? 2 : x(points[1].time) - x(points[0].time);
       const line = (key, all) => all.map(point => x(point.time).toFixed(1) + ' ' + y(point[key]).toFixed(1)).join('L');
       const group = shape('g', { class: colourOf(scenario, lane.set) },
-        shape('text', { x: left, y: i * each + 22, class: 'name' }, lane.set + (lane === panel.sets[0] && panel.sets.length > 1 ? ' (baseline)' : ''), say));
+        shape('text', { x: left, y: i * each + 16, class: 'name' }, lane.set + (lane === panel.sets[0] && panel.sets.length > 1 ? ' (baseline)' : ''), say));
       if (points.length > 0)
         group.append(shape('path', { d: 'M' + line('high', points) + 'L' + line('low', points.toReversed()) + 'Z', class: 'band' }),
           shape('path', { d: 'M' + line('middle', points), class: 'curve' }),
@@ -82,6 +91,12 @@ kinds.lanes = (panel, scenario) => {
           shape('path', { d: points.filter(point => point.lost > 0).map(point => 'M' + x(point.time).toFixed(1) + ' ' + (top + tall + foot - 4)
             + 'v' + -Math.max(3, point.lost * (foot - 8)).toFixed(1)).join(''), class: 'lost', 'stroke-width': Math.max(2, 0.8 * wide).toFixed(1) }),
           shape('text', { x: left - 7, y: top + tall + foot - 6, 'text-anchor': 'end', class: 'small' }, 'failed')]));
+      if (lane.halt && lane.halt.from < until) {
+        const at = x(Math.max(from, lane.halt.from)), text = lane.halt.text + ', first at ' + clock(lane.halt.from);
+        group.append(shape('rect', { x: at, y: top, width: width - right - at, height: tall, class: 'halt' }),
+          shape('path', { d: 'M' + at + ' ' + top + 'v' + tall, class: 'halt-line' }),
+          shape('text', { x: Math.max(left, Math.min(at + 8, width - right - widthOf(text, 13, true) - 6)), y: top + 34, class: 'bad halo' }, text));
+      }
       const peak = points.reduce((one, other) => other.high > one.high ? other : one, { high: most });
       if (peak.high > most)
         group.append(shape('text', { x: x(peak.time) + (x(peak.time) > width - 90 ? -8 : 8), y: top + 14, class: 'say',
@@ -91,7 +106,7 @@ kinds.lanes = (panel, scenario) => {
     });
     const mark = shape('line', { y1: head, y2: height - bottom, x1: -9, x2: -9, class: 'cursor' });
     chart.append(mark);
-    host.append(chart);
+    host.append(chart, whole);
 
     /** Moves the cursor, and says beside each name what holds there. */
     const point = time => {
@@ -105,10 +120,9 @@ kinds.lanes = (panel, scenario) => {
     };
     const zoom = (start, end) => {
       [from, until] = [Math.max(0, start), Math.min(panel.seconds, end)];
-      byId('whole').hidden = from === 0 && until === panel.seconds;
+      Object.assign(state, { zoom: from === 0 && until === panel.seconds ? null : [from, until], cursor });
       redraw();
     };
-    byId('whole').onclick = () => zoom(0, panel.seconds);
 
     let begun = null;
     const timeAt = event => {
@@ -140,7 +154,8 @@ kinds.lanes = (panel, scenario) => {
     });
   };
 
-  return panel.quantities.map((quantity, i) => ({
-    title: quantity.name, hint: 'Line: median. Band: p5 to p95. Drag to zoom; click to explain the longest view.', draw: host => draw(host, i),
-  }));
+  return [{
+    title: 'Timeline', heading: 'Views over time in the base case: median, and p5 to p95',
+    hint: 'Drag to zoom; click to explain the longest view. Red bars: the share of views that failed.', draw: host => draw(host, state.quantity),
+  }];
 };

@@ -1,21 +1,69 @@
-// Two factors against the share of runs that meet the outcome: the darker, the fewer.
-kinds.map = (panel, scenario) => {
-  const cell = place => {
-    const made = button(() => tell(place.set + ': ' + place.met + ' runs meet the outcome (95% CI ' + place.range + ').',
-      commandOf(scenario, place.set)), { class: 'cell' },
-      element('b', {}, place.share === null ? 'no run' : Math.round(place.share * 100) + ' %'), element('span', {}, place.median));
-    const light = place.share === null ? 100 : 25 + 75 * place.share;
-    made.style.background = 'hsl(0 0% ' + light + '%)';
-    made.style.color = light < 55 ? '#fff' : '#111';
-    return element('td', {}, made);
+// Shares of runs over two factors. The darker a cell, the fewer of its runs meet the outcome.
+
+/**
+ * @typedef {{ share: number | null, text: string, note: string, story: string, set?: string }} HeatCell
+ * @typedef {{ name: string, title: string, xName: string, yName: string, xs: string[], ys: string[],
+ *   cells: HeatCell[] }} Heatmap
+ */
+
+/**
+ * @param {Heatmap} panel
+ * @param {Scenario} scenario
+ */
+kinds.heatmap = (panel, scenario) => {
+  /**
+   * @param {HeatCell} cell
+   * @param {{ x: number, y: number, width: number, height: number }} box
+   */
+  const cellOf = (cell, box) => {
+    const x = box.x + box.width / 2, y = box.y + box.height / 2, { share } = cell;
+    const isLarge = box.height >= 48 && box.width >= 80, hasNote = box.height >= 36;
+    const command = cell.set === undefined ? '' : commandOf(scenario, cell.set);
+    return pressable('', cell.story, () => tell(cell.story, command),
+      shape('rect', { ...box, rx: 4, ...(share === null ? { class: 'none' } : share === 1 ? { class: 'met' }
+        : { class: 'missed', opacity: 0.08 + 0.42 * (1 - share) }) }),
+      shape('text', { x, y: hasNote ? y - 1 : y + 5, 'text-anchor': 'middle', class: isLarge ? 'huge' : 'strong' },
+        cell.text),
+      ...(hasNote ? [clipped({ x, y: y + 16, 'text-anchor': 'middle', class: 'label' }, cell.note, box.width - 4)]
+        : []),
+      shape('rect', { ...box, class: 'field' }));
   };
 
-  const draw = host => host.replaceChildren(element('table', { class: 'map' },
-    element('caption', {}, 'Share of runs with ' + panel.outcome + ', and the median of ' + panel.measured),
-    element('thead', {}, element('tr', {}, element('th', { scope: 'col' }, panel.yName + ' ↓ ' + panel.xName + ' →'),
-      ...panel.xs.map(level => element('th', { scope: 'col' }, level)))),
-    element('tbody', {}, ...panel.ys.map((level, y) => element('tr', {}, element('th', { scope: 'row' }, level),
-      ...panel.cells.slice(y * panel.xs.length, (y + 1) * panel.xs.length).map(cell))))));
+  /** @param {HTMLElement} host */
+  const draw = host => {
+    const room = roomIn(host), { xs, ys } = panel;
+    const left = 34 + Math.min(room.width * 0.3, Math.max(...ys.map(level => widthOf(level))));
+    const tall = Math.max(24, Math.min(110, (room.height - axisHeight - 4) / ys.length)), bottom = tall * ys.length;
+    const whole = room.width - (bottom + axisHeight + 3 > room.height ? 16 : 0);
+    const wide = Math.max(52, (whole - left) / xs.length), width = Math.floor(left + wide * xs.length);
+    const chart = chartOf(width, bottom + axisHeight + 3, panel.title);
+    chart.append(yLabel(0, bottom, panel.yName),
+      ...ys.map((level, i) =>
+        clipped({ x: left - 8, y: (i + 0.5) * tall + 5, 'text-anchor': 'end', class: 'label' }, level, left - 32)),
+      ...xs.map((level, i) =>
+        clipped({ x: left + (i + 0.5) * wide, y: bottom + 15, 'text-anchor': 'middle', class: 'label' }, level, wide)),
+      shape('text', { x: (left + width) / 2, y: bottom + 33, 'text-anchor': 'middle', class: 'axis-label' },
+        panel.xName),
+      ...panel.cells.map((cell, i) => cellOf(cell, { x: left + i % xs.length * wide + 2,
+        y: Math.floor(i / xs.length) * tall + 2, width: wide - 4, height: tall - 4 })));
+    host.append(chart);
+  };
 
-  return [{ title: 'Map', hint: 'Click a cell for the command that repeats it.', draw }];
+  return [{ title: panel.name, heading: panel.title, hint: 'The darker a cell, the fewer runs. Click one for more.',
+    draw }];
 };
+
+/**
+ * @param {{ title: string, measured: string, xName: string, yName: string, xs: string[], ys: string[],
+ *   cells: { set: string, share: number | null, met: string, range: string, median: string, halted: number }[] }} panel
+ * @param {Scenario} scenario
+ */
+kinds.map = (panel, scenario) => kinds.heatmap({
+  ...panel, name: 'Map', title: `Runs in which ${panel.title}, and the median`,
+  cells: panel.cells.map(({ set, share, met, range, median, halted }) => ({
+    set, share, text: share === null ? 'no run' : met.replace(' of ', '/'),
+    note: halted > 0 ? `${halted} halted` : share === null ? '' : median,
+    story: share === null ? `${set}: no run is counted.`
+      : `${set}: ${met} runs meet the outcome (95% CI ${range}). Median of ${panel.measured}: ${median}.`,
+  })),
+}, scenario);

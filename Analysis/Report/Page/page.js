@@ -1,146 +1,270 @@
 'use strict';
-// The frame: question, answer, tabs, and the command that repeats what was clicked. Each kind of picture is a script of
-// its own, which puts a function under its name into `kinds`. It gets a panel and its scenario, and returns tabs: each a
-// title, a hint, and a function that draws into an element. Text of scenarios goes through `textContent` only.
+// The frame: question, failures, answer, tabs, and the command that repeats what was clicked. Each kind of panel has a
+// function in `kinds`, which returns its tabs. All verdicts and sentences come with the data, and are written as text.
+
+/**
+ * @typedef {{ kind: string }} Panel
+ * @typedef {'' | 'good' | 'bad'} ToneClass
+ * @typedef {{ title: string, header: string[], rows: string[][], notes: string[] }} Table
+ * @typedef {{ scenario: string, data: string }} Block A scenario as deflated JSON in Base64.
+ *
+ * @typedef {object} Scenario `PageScenario` in C#, and what the reader has chosen in it.
+ * @property {string} name
+ * @property {string} question
+ * @property {string[]} answer The answer, then its details.
+ * @property {string | null} against
+ * @property {string[]} failures
+ * @property {string[]} sets
+ * @property {{ file: string, options: string }} repeat
+ * @property {Panel[]} pictures
+ * @property {Panel | null} beside
+ * @property {Overview | null} [overview]
+ * @property {Details | null} [details]
+ * @property {DivergenceList | null} [divergences]
+ * @property {{ set: string, text: string, tone: number }[]} [places]
+ * @property {string[]} shown The sets that charts over time draw.
+ * @property {Record<string, any>} state Choices by panel, which outlast new data.
+ *
+ * @typedef {object} Tab
+ * @property {string} title
+ * @property {string} hint
+ * @property {(host: HTMLElement) => void} draw
+ * @property {string} [heading] The title of its card.
+ * @property {boolean} [isBare] Whether it makes its own cards.
+ */
+
+/** @type {Record<string, (panel: any, scenario: Scenario) => Tab[]>} */
 const kinds = {};
 const mostLanes = 4;
-const mostSentences = 3;
-const byId = id => document.getElementById(id);
 
-const fill = (made, attributes, inside) => {
-  for (const key in attributes) made.setAttribute(key, attributes[key]);
-  made.append(...inside);
-  return made;
-};
-const element = (name, attributes = {}, ...inside) => fill(document.createElement(name), attributes, inside);
-const shape = (name, attributes = {}, ...inside) =>
-  fill(document.createElementNS('http://www.w3.org/2000/svg', name), attributes, inside);
-
-const button = (act, attributes, ...inside) => {
-  const made = element('button', { type: 'button', ...attributes }, ...inside);
-  made.addEventListener('click', act);
-  return made;
+const page = {
+  /** @type {Block[]} */ blocks: [],
+  /** @type {Tab[]} */ tabs: [],
+  /** The scenario on the screen; '' for the overview of the file, and null before the first data. */
+  name: /** @type {string | null} */ (null),
+  tab: '',
+  /** Counts the calls of `showScenario`, so that a slow one does not overwrite a later one. */
+  turn: 0,
+  /** @type {Map<string, Record<string, any>>} */ states: new Map(),
 };
 
-/** Lets a shape be pressed like a button. */
-const onPress = (made, act) => {
-  made.addEventListener('click', act);
-  made.addEventListener('keydown', event => {
-    if (event.key !== 'Enter' && event.key !== ' ') return;
-    event.preventDefault();
-    act();
-  });
-};
+/** @param {string} id */
+const byId = id => /** @type {HTMLElement} */ (document.getElementById(id));
 
-const number = value => {
-  const size = Math.abs(value);
-  return value.toFixed(size < 10 ? 2 : size < 100 ? 1 : 0).replace('-', '−');
-};
-
-/** Round places for ticks between two values. */
-const ticks = (low, high, about) => {
-  const step = (high - low) / about, power = 10 ** Math.floor(Math.log10(step));
-  const round = [1, 2, 5, 10].find(one => one * power >= step) * power, all = [];
-  for (let at = Math.ceil(low / round); at * round <= high; at++) all.push(+(at * round).toPrecision(12));
-  return all;
-};
-
-/** Says what was clicked, and with which command to repeat it. */
+/**
+ * Says what was clicked, and which command repeats it.
+ * @param {string} story
+ * @param {string} command
+ */
 const tell = (story, command) => {
+  const footer = byId('story').parentElement, height = footer?.offsetHeight;
   byId('story').textContent = story;
   byId('command').textContent = command;
   byId('copy').hidden = command === '';
-  byId('program').hidden = command !== '';
+  byId('program').hidden = story !== '';
+  if (story !== '' && footer?.offsetHeight !== height) requestAnimationFrame(redraw);
 };
 
-/** A word as a shell takes it. */
-const quoted = word => /^[\w./,+=:@-]+$/.test(word) ? word : "'" + word.replaceAll("'", "'\\''") + "'";
+/** @param {string} word */
+const quoted = word => /^[\w./,+=:@-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 
-/** The command that repeats the runs of a set, explains a view of one, or looks through a node. */
-const commandOf = (scenario, set, verb = 'run', seed = null, view = null, node = null) => ['flowsim', verb, scenario.repeat.file,
-  ...(view === null ? [] : [view]), '--scenario', scenario.name, '--set', quoted(set),
-  ...(seed === null ? [] : ['--seed', seed]), ...(node === null ? [] : ['--node', node])].join(' ') + scenario.repeat.options;
+/**
+ * The command that repeats the runs of a set, explains a view of one, or replays a node.
+ * @param {Pick<Scenario, 'name' | 'repeat'>} scenario
+ * @param {string} set
+ * @param {number | null} seed
+ * @param {number | null} view
+ * @param {string | null} node
+ */
+const commandOf = (scenario, set, verb = 'run', seed = null, view = null, node = null) => [
+  'flowsim', verb, scenario.repeat.file, ...(view === null ? [] : [view]), '--scenario', quoted(scenario.name),
+  '--set', quoted(set), ...(seed === null ? [] : ['--seed', seed]), ...(node === null ? [] : ['--node', quoted(node)]),
+].join(' ') + scenario.repeat.options;
 
-/** The class that gives a set its colour: the same in every picture. */
-const colourOf = (scenario, set) => 'set-' + scenario.shown.indexOf(set);
-
-const unpack = async block => {
-  const bytes = Uint8Array.from(atob(block.textContent), letter => letter.charCodeAt(0));
+/** @param {string} data */
+const unpack = data => {
+  const bytes = Uint8Array.from(atob(data), letter => letter.charCodeAt(0));
   return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate'))).json();
 };
 
-let tabs = [], chosen = 0, beside = null;
-
-/** Draws the chosen tab again, if there is any; who was in the picture stays there. */
-const redraw = () => {
-  if (tabs.length === 0) return;
-  const picture = byId('picture'), held = picture.contains(document.activeElement) ? document.activeElement : null;
-  const focusVisible = held?.matches(':focus-visible');
-  byId('story').dataset.hint = tabs[chosen].hint;
-  tabs[chosen].draw(picture);
-  // Who has no mouse scrolls a long table once the focus is on it.
-  picture.tabIndex = picture.querySelector('[tabindex], button') ? -1 : 0;
-  if (held) picture.querySelector('[tabindex], button')?.focus({ preventScroll: true, focusVisible });
+/** @param {Block} block */
+const scenarioOf = async block => {
+  /** @type {Scenario} */
+  const scenario = await unpack(block.data);
+  scenario.state = page.states.get(block.scenario) ?? {};
+  page.states.set(block.scenario, scenario.state);
+  /** @type {string[]} */
+  const kept = (scenario.state.shown ?? []).filter((/** @type {string} */ set) => scenario.sets.includes(set));
+  const ranked = [...scenario.sets.slice(0, 1), ...(scenario.places ?? []).map(place => place.set), ...scenario.sets];
+  scenario.shown = kept.length > 0 ? kept : [...new Set(ranked)].slice(0, mostLanes);
+  return scenario;
 };
 
-const choose = next => {
-  chosen = next;
-  tabs.forEach((tab, i) => fill(tab.button, { 'aria-selected': i === chosen, tabindex: i === chosen ? 0 : -1 }, []));
-  byId('picture').setAttribute('aria-labelledby', tabs[chosen].button.id);
-  byId('whole').hidden = true;
+/** Draws the chosen tab again. Focus and scroll positions stay. */
+const redraw = () => {
+  const picture = byId('picture'), tab = page.tabs.find(one => one.title === page.tab);
+  /** @param {string} selector */
+  const all = selector => [.../** @type {NodeListOf<HTMLElement>} */ (picture.querySelectorAll(selector))];
+  const stops = '[tabindex], button, select', scrollers = '.plot, #cases';
+  const held = all(stops).findIndex(one => one === document.activeElement);
+  const places = all(scrollers).map(one => [one.scrollLeft, one.scrollTop]), [x, y] = [scrollX, scrollY];
+  byId('story').dataset.hint = tab?.hint ?? '';
+  picture.replaceChildren();
+  if (tab?.isBare) tab.draw(picture);
+  else if (tab) drawCards(picture, [tab]);
+  all(scrollers).forEach((one, i) => one.scrollTo(places[i]?.[0] ?? 0, places[i]?.[1] ?? 0));
+  all(stops)[held]?.focus({ preventScroll: true });
+  scrollTo(x, y);
+};
+
+/** @param {string} title */
+const chooseTab = title => {
+  if (title !== page.tab) {
+    tell('', '');
+    byId('picture').replaceChildren();
+  }
+  page.tab = title;
+  for (const one of byId('tabs').children)
+    fill(one, { 'aria-selected': one.textContent === title, tabindex: one.textContent === title ? 0 : -1 }, []);
+  byId('picture').setAttribute('aria-label', title || 'Results');
   redraw();
 };
 
-const showTabs = () => {
-  tabs.forEach((tab, i) => {
-    tab.button = button(() => choose(i), { role: 'tab', id: 'tab-' + i, 'aria-controls': 'picture' }, tab.title);
-    tab.button.addEventListener('keydown', event => {
-      const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
-      if (!step) return;
-      choose((i + step + tabs.length) % tabs.length);
-      tabs[chosen].button.focus();
-    });
-  });
-  byId('tabs').replaceChildren(...tabs.map(tab => tab.button));
-  byId('bar').hidden = tabs.length < 2;
-  byId('pictures').hidden = tabs.length === 0;
-  if (tabs.length > 0) choose(0);
+/** @param {Tab[]} tabs */
+const showTabs = tabs => {
+  const bar = byId('tabs'), titles = tabs.map(tab => tab.title);
+  if (titles.join() !== page.tabs.map(tab => tab.title).join()) {
+    bar.replaceChildren(...titles.map((title, i) => {
+      const made = button(() => chooseTab(title), { role: 'tab', 'aria-controls': 'picture' }, title);
+      made.addEventListener('keydown', event => {
+        const next = { ArrowRight: i + 1, ArrowLeft: i - 1, Home: 0, End: -1 }[event.key];
+        if (next === undefined) return;
+        event.preventDefault();
+        const at = (next + titles.length) % titles.length;
+        chooseTab(titles[at]);
+        /** @type {HTMLElement} */ (bar.children[at]).focus();
+      });
+      return made;
+    }));
+  }
+  page.tabs = tabs;
+  bar.hidden = tabs.length < 2;
+  chooseTab(titles.includes(page.tab) ? page.tab : titles[0] ?? '');
 };
 
-const show = async block => {
-  const scenario = await unpack(block), [first, ...more] = scenario.answer.length > 0 ? scenario.answer : [scenario.question];
-  scenario.shown = scenario.sets.slice(0, mostLanes);
-  byId('question').textContent = scenario.question;
-  byId('question').hidden = first === scenario.question;
-  byId('failures').replaceChildren(...scenario.failures.map(line => element('li', {}, line)));
-  byId('answer').textContent = first;
-  byId('more-answers').replaceChildren(...more.slice(0, mostSentences - 1).map(sentence => element('li', {}, sentence)));
-  byId('against').hidden = scenario.against === null;
-  byId('against').lastElementChild.textContent = scenario.against;
-  byId('beside').hidden = !scenario.beside;
-  beside = scenario.beside && kinds[scenario.beside.kind](scenario.beside, scenario)[0];
-  tell('', '');
-  beside?.draw(byId('beside'));
-  tabs = scenario.pictures.flatMap(panel => kinds[panel.kind](panel, scenario));
-  showTabs();
-  document.documentElement.dataset.ready = Math.round(performance.now());
+/** A failure begins with its label and two blanks. @param {string} line */
+const labelOf = line => line.split('  ', 1)[0];
+
+/** @param {string} line */
+const failureOf = line => element('li', {},
+  element('span', { class: 'tag' }, labelOf(line)), line.slice(labelOf(line).length));
+
+/**
+ * @param {string} question
+ * @param {string} size
+ * @param {string[]} failures
+ * @param {string[]} sentences The answer, then its details.
+ */
+const showHeader = (question, size, failures, [answer, ...more], hasDetails = false) => {
+  byId('question').textContent = question;
+  byId('size').textContent = size;
+  // One line of each kind first, so that many halts do not hide an incorrect seal.
+  const firsts = failures.filter((line, i) => failures.findIndex(other => labelOf(other) === labelOf(line)) === i);
+  const most = hasDetails ? 3 : Infinity, told = [...new Set([...firsts, ...failures])].slice(0, most);
+  const rest = failures.filter(line => !told.includes(line));
+  byId('failures').replaceChildren(...failures.filter(line => told.includes(line)).map(failureOf));
+  if (rest.length > 0) {
+    byId('failures').lastElementChild?.append(' ',
+      detailsLink(`${rest.length} more: ${[...new Set(rest.map(labelOf))].join(', ')}`));
+  }
+  byId('answer').replaceChildren(...unbroken(answer));
+  byId('answer').className = answer.length > 90 ? 'long' : '';
+  const short = hasDetails ? fitting(more, 300) : more;
+  byId('more-answers').replaceChildren(...unbroken(short.join(' ')),
+    ...(short.length < more.length ? [' ', detailsLink(`${more.length - short.length} more`)] : []));
 };
+
+/**
+ * The first sentences, as far as they have at most so many letters; at least one.
+ * @param {string[]} sentences
+ * @param {number} letters
+ */
+const fitting = (sentences, letters) =>
+  sentences.filter((_, i) => i === 0 || sentences.slice(0, i + 1).join(' ').length <= letters);
+
+/** @param {string} text */
+const detailsLink = text => button(() => chooseTab('Details'), { class: 'link' }, text);
+
+/**
+ * Shows a scenario, or for '' the overview of the file.
+ * @param {string} name
+ */
+const showScenario = async name => {
+  const turn = ++page.turn, block = page.blocks.find(one => one.scenario === name);
+  if (name !== page.name) {
+    page.tab = '';
+    tell('', '');
+  }
+  page.name = name;
+  const check = document.getElementById('check');
+  const [news, ...scenarios] = await Promise.all([check && !block ? unpack(check.textContent ?? '') : null,
+    ...(block ? [block] : page.blocks).map(scenarioOf)]);
+  if (turn !== page.turn) return;
+  /** @type {HTMLSelectElement} */ (byId('choice')).value = name;
+  byId('of-check').hidden = Boolean(block);
+  if (block) {
+    const [scenario] = scenarios, hasAnswer = Boolean(scenario.answer[0]);
+    showHeader(hasAnswer ? scenario.question : '', scenario.details?.size ?? '', scenario.failures,
+      hasAnswer ? scenario.answer : [scenario.question || name], Boolean(scenario.details));
+    showTabs(tabsOf(scenario));
+  } else {
+    showFile(scenarios, news);
+  }
+  document.documentElement.dataset.ready = String(Math.round(performance.now()));
+};
+
+/** Goes to a scenario as a link does, so that the browser's Back returns. @param {string} name */
+const goTo = name => { location.hash = encodeURIComponent(name); };
+
+/** The scenario that the address names, or else the one that the page opens on. */
+const addressed = () => page.blocks.find(block => `#${encodeURIComponent(block.scenario)}` === location.hash)?.scenario
+  ?? (hasFileOverview() ? '' : page.blocks[0].scenario);
+
+const hasFileOverview = () => page.blocks.length > 1 || document.getElementById('news') !== null;
+
+/**
+ * Draws new data. Scenario, tab, choices, focus and scroll positions stay as far as the data has them.
+ * @param {Block[]} blocks As `ResultPage.Data` writes them.
+ */
+const show = async blocks => {
+  if (blocks.length === 0) return;
+  const names = blocks.map(block => block.scenario), choice = byId('choice');
+  const isSame = names.join() === page.blocks.map(block => block.scenario).join();
+  page.blocks = blocks;
+  if (!isSame) {
+    choice.replaceChildren(element('option', { value: '' }, 'All scenarios'),
+      ...names.map(name => element('option', { value: name }, name)));
+  }
+  choice.hidden = !hasFileOverview();
+  await showScenario(page.name && names.includes(page.name) ? page.name : addressed());
+};
+
+Object.assign(window, { FlowSim: { show } });
 
 addEventListener('DOMContentLoaded', () => {
-  const blocks = [...document.querySelectorAll('script[data-scenario]')], choice = byId('choice');
-  choice.append(...blocks.map(block => element('option', {}, block.dataset.scenario)));
-  choice.hidden = blocks.length < 2;
-  const placeOf = name => blocks.findIndex(block => block.dataset.scenario === name);
-  choice.selectedIndex = Math.max(0, [location.hash.slice(1), byId('changes')?.dataset.opens].map(placeOf).find(at => at >= 0) ?? 0);
-  choice.addEventListener('change', () => {
-    history.replaceState(null, '', '#' + choice.value);
-    show(blocks[choice.selectedIndex]);
-  });
+  byId('choice').addEventListener('change', () => goTo(/** @type {HTMLSelectElement} */ (byId('choice')).value));
   byId('copy').addEventListener('click', () => {
-    getSelection().selectAllChildren(byId('command'));
-    navigator.clipboard?.writeText(byId('command').textContent);
+    getSelection()?.selectAllChildren(byId('command'));
+    // Where the clipboard is not allowed, the command is selected.
+    navigator.clipboard?.writeText(byId('command').textContent ?? '').catch(() => {});
   });
-  addEventListener('resize', () => beside?.draw(byId('beside')));
-  new ResizeObserver(redraw).observe(byId('picture'));
-  show(blocks[choice.selectedIndex]);
+  addEventListener('hashchange', () => page.blocks.length > 0 && showScenario(addressed()));
+  addEventListener('resize', redraw);
+  matchMedia('print').addEventListener('change', redraw);
+  show([...document.querySelectorAll('script[data-scenario]')].map(block =>
+    ({ scenario: block.getAttribute('data-scenario') ?? '', data: block.textContent ?? '' })))
+    .catch(error => {
+      byId('answer').textContent = 'This report cannot be shown. Run flowsim again, or use a newer browser.';
+      throw error;
+    });
 });

@@ -1,19 +1,28 @@
-// Tables as the reports have them, for what has no picture of its own: one at a time.
-kinds.tables = panel => {
-  let chosen = 0;
+// Tables as the other reports have them.
 
-  const draw = host => {
-    const table = panel.all[chosen];
-    const choice = element('select', { 'aria-label': 'Table' }, ...panel.all.map(one => element('option', {}, one.title)));
-    choice.hidden = panel.all.length < 2;
-    choice.selectedIndex = chosen;
-    choice.addEventListener('change', () => { chosen = choice.selectedIndex; draw(host); host.querySelector('select').focus(); });
-    host.replaceChildren(choice, element('table', { class: 'plain' }, ...(choice.hidden ? [element('caption', {}, table.title)] : []),
-      element('thead', {}, element('tr', {}, ...table.header.map(text => element('th', { scope: 'col' }, text)))),
-      element('tbody', {}, ...table.rows.map(row => element('tr', {}, ...row.map((text, column) =>
-        column === 0 ? element('th', { scope: 'row' }, text) : element('td', {}, text)))))),
-      element('ul', {}, ...table.notes.map(note => element('li', {}, note))));
-  };
+/** @param {{ title: string, all: Table[] }} panel */
+kinds.tables = panel => [{
+  title: panel.title, hint: '',
+  draw: host => host.append(element('div', { class: 'prose' }, ...panel.all.flatMap(tableOf))),
+}];
 
-  return [{ title: panel.title, hint: '', draw }];
+/**
+ * The values that a search proposes, beside today's.
+ * @param {{ table: Table, recommended: number | null, flags: string | null }} panel
+ */
+kinds.settings = ({ table, recommended, flags }) => {
+  /** The sets that the answer is about come first; the tab of details has all. @param {string[]} row */
+  const shown = row => row.slice(0, 4);
+  /** @param {number} column */
+  const classOf = column => column === recommended ? 'taken' : '';
+  return [{
+    title: 'Parameters', heading: table.title, hint: '',
+    draw: host => host.append(element('table', { class: 'settings' },
+      element('thead', {}, element('tr', {}, ...shown(table.header).map((text, i) =>
+        element('th', { scope: 'col', class: classOf(i) }, text || 'parameter',
+          ...(i === recommended ? [element('div', { class: 'good' }, '★ recommended')] : []))))),
+      element('tbody', {}, ...table.rows.map(row => element('tr', {}, ...shown(row).map((text, i) =>
+        i === 0 ? element('th', { scope: 'row' }, text) : element('td', { class: classOf(i) }, text)))))),
+    ...(flags ? [element('p', {}, element('code', {}, flags))] : [])),
+  }];
 };

@@ -1,71 +1,77 @@
-// What is traded for what: each point is a set, its cross the intervals. The nearer to the corner, the better.
-kinds.trades = (panel, scenario) => {
-  let across = 0, up = 1;
+// The trade-off of a search: each set is a point by two primary metrics, with its confidence intervals.
 
-  // It begins where the sets differ the most.
+/**
+ * @typedef {{ set: string, told: string, isTaken: boolean, isBeaten: boolean,
+ *   there: (number[] | null)[][] }} TradePoint
+ * `there` holds, by condition and metric, the value and the ends of its interval.
+ */
+
+/**
+ * @param {{ metrics: string[], margins: (number | null)[], conditions: string[], points: TradePoint[] }} panel
+ * @param {Scenario} scenario
+ */
+kinds.trades = (panel, scenario) => {
+  /** How much the sets differ under a condition. @param {number} there */
   const spread = there => {
-    const values = panel.points.map(point => point.there[there][up]?.[0]).filter(value => value !== undefined);
+    const values = panel.points.flatMap(point => point.there[there][1]?.slice(0, 1) ?? []);
     return (Math.max(...values) - Math.min(...values)) / Math.abs(values[0] || 1);
   };
-  let there = panel.conditions.reduce((best, _, i) => spread(i) > spread(best) ? i : best, 0);
+  const widest = panel.conditions.reduce((best, _, i) => spread(i) > spread(best) ? i : best, 0);
+  /** @type {{ across: number, up: number, there: number }} */
+  const chosen = scenario.state[`trades ${panel.metrics} ${panel.conditions}`] ??= { across: 0, up: 1, there: widest };
 
-  const choice = (host, name, texts, at, set) => {
-    const made = element('select', { 'aria-label': name }, ...texts.map(text => element('option', {}, text)));
-    made.selectedIndex = at;
-    made.addEventListener('change', () => { set(made.selectedIndex); draw(host); host.querySelector('[aria-label="' + name + '"]').focus(); });
-    return made;
+  /**
+   * Sets within a margin of each other do not stand at opposite ends.
+   * @param {number[]} values
+   * @param {number} metric
+   */
+  const widened = (values, metric) => {
+    const middle = (Math.min(...values) + Math.max(...values)) / 2, margin = panel.margins[metric] ?? 0;
+    return values.length === 0 ? [] : [...values, middle - margin, middle + margin];
   };
 
-  const points = (width, height) => {
-    const shown = panel.points.filter(point => point.there[there][across] && point.there[there][up]);
-    const left = 64, right = 170, top = 14, bottom = 40;
-    const scale = (metric, from, to) => {
-      const ends = shown.flatMap(point => point.there[there][metric]);
-      // Sets that count as equal do not stand at two ends.
-      const wide = Math.max(0, 2 * (panel.margins[metric] ?? 0) - Math.max(...ends) + Math.min(...ends)) / 2;
-      const low = Math.min(...ends) - wide, high = Math.max(...ends) + wide, room = (high - low || Math.abs(high) || 1) * 0.06;
-      return { low: low - room, high: high + room, of: value => from + (to - from) * (value - low + room) / (high - low + 2 * room) };
-    };
-    const x = scale(across, left, width - right), y = scale(up, height - bottom, top);
-    const chart = shape('svg', { viewBox: '0 0 ' + width + ' ' + height, role: 'group', 'aria-label': panel.metrics[across] + ' vs ' + panel.metrics[up] });
-    // Neighbours never read the same.
-    const told = (at, all) => at.toFixed(Math.max(0, Math.ceil(-Math.log10(all[1] - all[0]) - 1e-9))).replace('-', '−');
-    for (const at of ticks(x.low, x.high, 5)) chart.append(shape('path', { d: 'M' + x.of(at) + ' ' + top + 'V' + (height - bottom), class: 'grid' }),
-      shape('text', { x: x.of(at), y: height - bottom + 20, 'text-anchor': 'middle' }, told(at, ticks(x.low, x.high, 5))));
-    for (const at of ticks(y.low, y.high, 5)) chart.append(shape('path', { d: 'M' + left + ' ' + y.of(at) + 'H' + (width - right), class: 'grid' }),
-      shape('text', { x: left - 8, y: y.of(at) + 6, 'text-anchor': 'end' }, told(at, ticks(y.low, y.high, 5))));
-    // Names go down until they are clear of each other, and up near the edge.
-    const names = [];
-    let taken = null;
-    for (const point of shown.toSorted((one, other) => y.of(one.there[there][up][0]) - y.of(other.there[there][up][0]))) {
-      const [[value, low, high], [level, least, most]] = [point.there[there][across], point.there[there][up]];
-      const at = x.of(value), on = y.of(level);
-      const isFree = line => names.every(name => Math.abs(name.at - at) >= 150 || Math.abs(name.line - line) >= 21);
-      let line = on + 6;
-      while (!isFree(line)) line += 3;
-      if (line > height - bottom) for (line = on + 6; !isFree(line);) line -= 3;
-      names.push({ at, line });
-      const group = shape('g', { class: 'cell ' + (point.isTaken ? 'taken' : 'other'), role: 'button', tabindex: 0 },
-        shape('path', { d: 'M' + x.of(low) + ' ' + on + 'H' + x.of(high) + 'M' + at + ' ' + y.of(least) + 'V' + y.of(most), class: 'lost' }),
-        ...(point.isTaken ? [shape('circle', { cx: at, cy: on, r: 14, class: 'ring' })] : []),
-        shape('circle', { cx: at, cy: on, r: point.isTaken ? 9 : 7, class: point.isBeaten ? 'none' : 'dot' }),
-        ...(Math.abs(line - on) > 12 ? [shape('path', { d: 'M' + at + ' ' + on + 'L' + (at + 19) + ' ' + (line - 6), class: 'grid' })] : []),
-        shape('text', { x: at + 20, y: line, class: 'large halo' }, point.set + (point.isTaken ? ' ✓ best' : '')));
-      onPress(group, () => tell(point.set + ': ' + point.told, commandOf(scenario, point.set)));
-      if (point.isTaken) taken = group; else chart.append(group);
-    }
-    // Last, so that no other point covers it.
-    if (taken) chart.append(taken);
-    return chart;
-  };
-
+  /** @param {HTMLElement} host */
   const draw = host => {
-    const head = element('p', { class: 'caption keys' }, choice(host, 'Up', panel.metrics, up, at => { up = at; }), ' vs ',
-      choice(host, 'Across', panel.metrics, across, at => { across = at; }), ' in ',
-      choice(host, 'Condition', panel.conditions, there, at => { there = at; }));
-    host.replaceChildren(head);
-    host.append(points(host.clientWidth || 760, (host.clientHeight || 420) - head.offsetHeight - 4));
+    const { width, height } = roomIn(host,
+      selector('Condition', panel.conditions, chosen.there, at => { chosen.there = at; }),
+      ...(panel.metrics.length <= 2 ? []
+        : [selector('Vertical axis', panel.metrics, chosen.up, at => { chosen.up = at; }),
+        selector('Horizontal axis', panel.metrics, chosen.across, at => { chosen.across = at; })]));
+    const shown = panel.points.flatMap(point => {
+      const [across, up] = [point.there[chosen.there][chosen.across], point.there[chosen.there][chosen.up]];
+      return across && up ? [{ point, across, up }] : [];
+    });
+    const left = 58, bottom = height - axisHeight, chart = chartOf(width, height, 'Trade-off between the sets');
+    const x = scaleOf(widened(shown.flatMap(one => one.across), chosen.across), left, width - 14, 0.12);
+    const y = scaleOf(widened(shown.flatMap(one => one.up), chosen.up), bottom, 8, 0.12);
+    chart.dataset.subject = panel.conditions[chosen.there];
+    chart.append(xAxis(x, y.to, bottom, panel.metrics[chosen.across], width),
+      yAxis(y, left, x.to, panel.metrics[chosen.up]));
+    const taken = shown.map(({ across, up }) =>
+      ({ from: x.at(across[0]) - 6, to: x.at(across[0]) + 6, y: y.at(up[0]) }));
+    // The best set chooses the place of its name first, and is drawn last.
+    for (const { point, across, up } of shown.toSorted((a, b) => Number(b.point.isTaken) - Number(a.point.isTaken))) {
+      const cx = x.at(across[0]), cy = y.at(up[0]), name = point.set + (point.isTaken ? ' ★ best' : '');
+      const wide = widthOf(name, 14, true), story = `${point.set}: ${point.told}`;
+      const places = [-14, 14, -30, 30, -46, 46].flatMap(dy => [cx + 12, cx - 12 - wide]
+        .map(from => ({ from, to: from + wide, y: cy + dy })))
+        .filter(one => one.from >= left && one.to <= width && one.y > 6 && one.y < bottom - 6);
+      const place = places.find(one =>
+        taken.every(other => one.to < other.from || one.from > other.to || Math.abs(one.y - other.y) >= 14))
+          ?? places[0];
+      if (place) taken.push(place);
+      chart.insertBefore(pressable(point.isTaken ? 'good' : colourOf(scenario, point.set), story,
+        () => tell(story, commandOf(scenario, point.set)),
+        shape('path', { class: 'ring',
+          d: `M${x.at(across[1])} ${cy}H${x.at(across[2])}M${cx} ${y.at(up[1])}V${y.at(up[2])}` }),
+        ...(point.isTaken ? [shape('circle', { cx, cy, r: 11, class: 'ring' })] : []),
+        marker(1, cx, cy, point.isBeaten, 6),
+        ...(place ? [shape('text', { x: place.from, y: place.y + 5, class: 'name halo' }, name)] : [])),
+      chart.querySelector('.mark'));
+    }
+    host.append(chart);
   };
 
-  return [{ title: 'Trade-offs', hint: 'Each point is a set; bars are 90% confidence intervals. Green ring: recommended. Hollow: beaten or ruled out. Click a point for its values.', draw }];
+  return [{ title: 'Trade-off', heading: 'Trade-off: median, 90% CI; hollow: beaten or ruled out',
+    hint: 'Click a point for its parameter values.', draw }];
 };

@@ -8,7 +8,6 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Report.Page;
 using FlowSim.Analysis.Statistics;
-using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Checking;
@@ -275,95 +274,4 @@ public static class CheckMarkdown
     private static IEnumerable<string> List(string title, IEnumerable<string> lines) =>
         lines.Select((line, i) => (i > 0 ? "" : title.Length > 0 ? $"\n{title}\n\n" : "\n")
             + $"- {Quote.Markdown(line)}");
-}
-
-/// <summary>A check at the top of the page: the answer, and what changed most.</summary>
-internal static class CheckNews
-{
-    /// <summary>More would leave no room for the pictures.</summary>
-    private const int MostLines = 4;
-
-    private const int MostSentences = 3;
-
-    private const int MostSets = 3;
-
-    private const int MostPictures = 2;
-
-    /// <summary>What the page says of a check.</summary>
-    public static PageNews Of(Check check)
-    {
-        (string Scenario, string Text)[] wrong = [.. Wrong(check).Take(MostSentences)];
-        (string Scenario, string Text)[] others = [.. check.Baseline.Runs.Count == 0 ? [] : Otherwise(check)];
-        MovedFigure[] moved = [.. check.Moved.Where(one => one.Difference.Bound is not Bound.InPart)
-            .DistinctBy(one => one.Metric.Name, StringComparer.Ordinal)];
-        string why = check.Unjudged is { } unjudged ? $"{Incomplete.Text(unjudged)}; " : "";
-        return new PageNews($"Check of {check.Night:yyyy-MM-dd}: {why}{CheckText.Answer(check)}", !check.IsUnchanged)
-        {
-            Changes = [.. wrong.Select(change => change.Text).Concat(InFile(check).Take(MostSentences))
-                .Concat(others.Take(MostSentences - wrong.Length).Select(change => change.Text))
-                .Concat(moved.Skip(MostPictures).Select(Line)).Take(MostLines), .. check.Searches],
-            Pictures = [.. moved.Take(MostPictures).Select(one => Picture(check, one))],
-            Opens = wrong.Concat(others).FirstOrDefault() is { Scenario: { } first }
-                ? OtherWorlds.Parts(first).Scenario
-                : null,
-        };
-    }
-
-    /// <summary>What is wrong and was not accepted, a stopped chain before a missed expectation.</summary>
-    private static IEnumerable<(string Scenario, string Text)> Wrong(Check check) => check.Changed
-        .SelectMany(run => run.NewlyWrong, (run, word) => (Run: run, Word: word))
-        .GroupBy(one => (one.Run.Key.Scenario, one.Word), one => one.Run)
-        .OrderBy(runs => WrongRun.IsMissed(runs.Key.Word))
-        .Select(runs => (runs.Key.Scenario, $"{NameOf([.. runs])}: "
-            + CheckText.Wrong(runs.Key.Word, runs.Count())))
-        .Concat(check.Found.Select(note => (note.Run.Scenario, note.Line)));
-
-    /// <summary>What else happened to the runs of each scenario, and where that begins.</summary>
-    private static IEnumerable<(string Scenario, string Text)> Otherwise(Check check) => check.Changed
-        .Where(run => run.HasParted || !run.NewlyWrong.Any())
-        .GroupBy(run => run.Key.Scenario, StringComparer.Ordinal).Select(changed =>
-        {
-            HashSet<RunKey> sets = [.. changed.Select(run => run.Key with { Seed = 0 })];
-            ComparedRun[] all = [.. check.Runs.Where(run => sets.Contains(run.Key with { Seed = 0 }))];
-            return (changed.Key, $"{NameOf([.. changed])}: {CheckText.Changes(check, all).First()}");
-        })
-        .Concat(check.Beginning.Take(1).Select(line => (check.Asked!.Key.Scenario, line)));
-
-    /// <summary>What somebody changed in the file: its lines, or else what its plan says.</summary>
-    private static IEnumerable<string> InFile(Check check) => !check.HasChanged ? []
-        : check.Edits.Count > 0 ? check.Edits
-        : check.Changed.Where(run => run is { IsAskedOtherwise: true, Before: not null, Now: not null })
-            .Select(run => CheckText.PlanChange(run.Before!.Plan, run.Now!.Plan)).Distinct(StringComparer.Ordinal);
-
-    /// <summary>A figure that moved, with what that says of other seeds.</summary>
-    private static string Line(MovedFigure moved) => $"{CompareTable.Name(moved.Claim)}: "
-        + PageNews.Moved(moved.Metric, moved.Before, moved.Now) + $" ({moved.Scenario}, set {moved.Set})";
-
-    /// <summary>The same with a dot for each run.</summary>
-    private static TwoNights Picture(Check check, MovedFigure moved)
-    {
-        ComparedRun[] runs = [.. check.Runs.Where(run => run is { Before: not null, Now: not null }
-            && run.Key.Scenario.Equals(moved.Scenario, StringComparison.Ordinal)
-            && run.Key.Set.Equals(moved.Set, StringComparison.Ordinal))];
-        string scenario = check.Runs.All(run => run.Key.Scenario.Equals(moved.Scenario, StringComparison.Ordinal))
-            ? ""
-            : $"{moved.Scenario}, ";
-        return new TwoNights($"{CompareTable.Name(moved.Claim)}: {PageNews.NameOf(moved.Metric)} "
-            + $"({scenario}set {moved.Set})", moved.Metric, Of(run => run.Before!), Of(run => run.Now!));
-
-        double[] Of(Func<ComparedRun, RunLine> night) =>
-        [
-            .. from run in runs
-               where night(run).Figures.ContainsKey(moved.Metric.Name)
-               select night(run).Figures[moved.Metric.Name].Value,
-        ];
-    }
-
-    private static string NameOf(IReadOnlyList<ComparedRun> runs)
-    {
-        string[] sets = [.. runs.Select(run => run.Key.Set).Distinct(StringComparer.Ordinal)];
-        return $"{runs[0].Key.Scenario}, " + (sets.Length == 1 ? $"set {sets[0]}"
-            : sets.Length <= MostSets ? $"sets {string.Join(", ", sets)}"
-            : FormattableString.Invariant($"{sets.Length} sets"));
-    }
 }

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using FlowSim.Analysis.Measures;
+using FlowSim.ProtocolState;
 
 namespace FlowSim.Scenarios.Records;
 
@@ -11,6 +12,8 @@ internal static class DivergenceJson
     private const string Fallback = "fallbackAt_ns";
     private const string WrongSeal = "wrongSealAt_ns";
     private const string Performance = "performance";
+    private const string Phases = "phases";
+    private const string Waves = "waves";
 
     /// <summary>Cells of a case that was neither exposed nor diverged.</summary>
     private const int Plain = 8;
@@ -21,6 +24,10 @@ internal static class DivergenceJson
         [Switchovers] = new JsonArray([.. log.Switchovers.Select(at => (JsonNode)at.Nanoseconds)]),
         [Fallback] = log.FallbackAt?.Nanoseconds,
         [WrongSeal] = log.WrongSealAt?.Nanoseconds,
+        [Phases] = new JsonArray([.. log.Phases.Select(one =>
+            new JsonArray(one.Epoch, (int)one.Phase, one.At.Nanoseconds))]),
+        [Waves] = new JsonArray([.. log.Waves.Select(one =>
+            new JsonArray(one.Rollout, one.Wave, one.From.Nanoseconds, one.Until?.Nanoseconds))]),
     });
 
     public static DivergenceLog? Log(JsonElement? stored) => stored is not { } log ? null : new DivergenceLog(
@@ -33,7 +40,14 @@ internal static class DivergenceJson
             ? [.. bins.EnumerateArray().Chunk(4).Select(bin =>
                 new PerformanceBin(bin[0].GetInt32(), bin[1].GetInt64(), bin[2].GetInt32(), bin[3].GetInt64()))]
             : null,
+        Phases = [.. Rows(log, Phases).Select(row =>
+            new PhaseStart(row[0].GetUInt64(), (EpochPhase)row[1].GetByte(), Time(row[2])!.Value))],
+        Waves = [.. Rows(log, Waves).Select(row =>
+            new WavePeriod(row[0].GetInt32(), row[1].GetInt32(), Time(row[2])!.Value, Time(row[3])))],
     };
+
+    private static JsonElement[] Rows(JsonElement log, string name) =>
+        log.TryGetProperty(name, out JsonElement rows) ? [.. rows.EnumerateArray()] : [];
 
     private static JsonObject WithBins(IReadOnlyList<PerformanceBin>? bins, JsonObject log)
     {

@@ -18,6 +18,7 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
     private const string Figures = "metrics";
     private const string Starts = "starts";
     private const string Upgrade = "upgrade";
+    private const string Latency = "latency_ms";
     private const string Divergence = "divergence";
 
     /// <summary>The bytes of a run.</summary>
@@ -52,6 +53,9 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
             Starts = UpgradeJson.Starts(root.TryGetProperty(Starts, out JsonElement starts) ? starts : null),
             Upgrade = UpgradeJson.Course(root.TryGetProperty(Upgrade, out JsonElement upgrade) ? upgrade : null, ended),
             Divergence = DivergenceJson.Log(root.TryGetProperty(Divergence, out JsonElement log) ? log : null),
+            LatencyQuantiles = root.TryGetProperty(Latency, out JsonElement latency)
+                ? [.. latency.EnumerateArray().Select(quantile => quantile.GetInt32())]
+                : [],
         };
         Checkpoint[] checkpoints = [.. root.GetProperty(Marks).EnumerateArray().Chunk(2)
             .Select(mark => new Checkpoint(new View(mark[0].GetUInt64()), mark[1].GetString()!))];
@@ -79,6 +83,8 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
         if (UpgradeJson.Of(run.Starts) is { } starts) text[Starts] = starts;
         if (UpgradeJson.Of(run.Upgrade) is { } upgrade) text[Upgrade] = upgrade;
         if (DivergenceJson.Of(run.Divergence) is { } log) text[Divergence] = log;
+        if (run.LatencyQuantiles.Count > 0)
+            text[Latency] = new JsonArray([.. run.LatencyQuantiles.Select(quantile => (JsonNode)quantile)]);
         return JsonSerializer.SerializeToUtf8Bytes(text, RecordJson.Default.JsonNode);
     }
 

@@ -30,6 +30,7 @@ internal sealed class RunJson
     public JsonElement? Starts { get; init; }
     public JsonElement? Upgrade { get; init; }
     public JsonElement? Divergence { get; init; }
+    public IReadOnlyList<int>? Latency_ms { get; init; }
 
     public static RunJson Of(string format, RunRecord record)
     {
@@ -56,6 +57,7 @@ internal sealed class RunJson
             Starts = Element(UpgradeJson.Of(run.Starts)),
             Upgrade = Element(UpgradeJson.Of(run.Upgrade)),
             Divergence = Element(DivergenceJson.Of(run.Divergence)),
+            Latency_ms = run.LatencyQuantiles.Count == 0 ? null : run.LatencyQuantiles,
         };
     }
 
@@ -72,6 +74,7 @@ internal sealed class RunJson
             Starts = UpgradeJson.Starts(Starts),
             Upgrade = UpgradeJson.Course(Upgrade, new SimTime(EndedAt_ns)),
             Divergence = DivergenceJson.Log(Divergence),
+            LatencyQuantiles = Latency_ms ?? [],
         });
 
     /// <remarks>JSON has no word for what is not a number; null stands for it.</remarks>

@@ -63,7 +63,7 @@ public sealed class PageReport(IReadOnlyList<PlannedRun> plan, PageCommand repea
         judged.Add((study, on.Measured));
         PageScenario page = PageScenario.Of(on.Scenario.Question, study, on.Measured,
             costs ?? Costs.Of(on.Costs, study.Shortlist), on.ExpectedMetrics, repeat);
-        Add(on, (first is null ? page : page with { Pictures = [first, .. page.Pictures] }).With(result));
+        Add(on, (first is null ? page : page with { Pictures = [first, .. page.Pictures] }).With(result, study));
     }
 
     /// <summary>Adds a scenario without any finished run.</summary>

@@ -1,0 +1,43 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.ProtocolState;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Analysis.Divergence;
+
+/// <summary>Records when epoch phases and the waves of rollouts began, for the node timeline.</summary>
+internal sealed class ScheduleRecorder(IReadOnlyList<Rollout> rollouts)
+{
+    private readonly List<PhaseStart> phases = [];
+    private readonly HashSet<(ulong Epoch, EpochPhase Before, EpochPhase After)> seen = [];
+    private readonly List<WavePeriod> waves = [.. rollouts.Select((one, i) => new WavePeriod(i, 0, one.From, null))];
+
+    public IReadOnlyList<PhaseStart> Phases => [.. phases];
+
+    /// <summary>The waves so far. The first wave of each rollout is listed even if it has not begun.</summary>
+    public IReadOnlyList<WavePeriod> Waves => [.. waves];
+
+    public void On(Notice notice, SimTime at)
+    {
+        if (notice is Notice.WaveReviewed review) Reviewed(review, at);
+        else if (notice is Notice.StateChanged { Before: KeyValueSnapshot before, After: KeyValueSnapshot after })
+            Changed(before.Epochs, after.Epochs, at);
+    }
+
+    private void Reviewed(Notice.WaveReviewed review, SimTime at)
+    {
+        int open = waves.FindLastIndex(wave => wave.Rollout == review.Rollout);
+        waves[open] = waves[open] with { Until = at };
+        if (review.GoesOn && review.Wave + 1 < rollouts[review.Rollout].Waves.Count)
+            waves.Add(new WavePeriod(review.Rollout, review.Wave + 1, at, null));
+    }
+
+    /// <remarks>Every node reports each change, and a restored node reports old ones again.</remarks>
+    private void Changed(EpochState before, EpochState after, SimTime at)
+    {
+        ulong epoch = after.Current.Counter;
+        if ((before.Current.Counter, before.Phase) == (epoch, after.Phase)) return;
+        if (!seen.Add((epoch, before.Phase, after.Phase))) return;
+        if (phases.Count == 0) phases.Add(new PhaseStart(before.Current.Counter, before.Phase, SimTime.Zero));
+        phases.Add(new PhaseStart(epoch, after.Phase, at));
+    }
+}

@@ -1,0 +1,99 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.ProtocolState;
+using static FlowSim.Analysis.Report.Page.SoftwareOfRun;
+
+namespace FlowSim.Analysis.Report.Page;
+
+/// <summary>The divergences behind a rate.</summary>
+/// <param name="Arm">The index of the arm.</param>
+/// <param name="Role">The role; null for all.</param>
+/// <param name="Kind">The kind of case, of which only counted cases are listed; null for all.</param>
+internal sealed record CaseFilter(int Arm, string? Role, string? Kind);
+
+/// <summary>The divergences in the window, by arm: the way from a rate to a run, a node and a block.</summary>
+/// <param name="From">The start of the window in seconds.</param>
+/// <param name="Until">Its end.</param>
+/// <param name="Arms">The arms, in the order of the result.</param>
+internal sealed record DivergenceList(double From, double Until, IReadOnlyList<ListedArm> Arms)
+{
+    /// <summary>For each arm, role and kind of case. divergence-cases.csv has all.</summary>
+    private const int MostOfKind = 200;
+
+    public static DivergenceList Of(DivergenceResult result) => new(
+        result.Window.From.TotalSeconds, result.Window.Until.TotalSeconds,
+        [
+            .. from arm in result.Arms
+               let kinds = arm.Cases.Where(one => one.DivergedInWindow)
+                   .GroupBy(one => (one.Case.Role, one.Case.Kind)).ToArray()
+               select new ListedArm(arm.Name, arm.Scenario, arm.Set, kinds.Any(kind => kind.Count() > MostOfKind),
+               [
+                   .. kinds.SelectMany(kind => kind.Take(MostOfKind))
+                       .OrderBy(one => (one.Run.Seed, one.Case.Divergence!.At))
+                       .Select(one => new ListedCase(one.Run.Seed, one.IsCounted, DrawnDivergence.Of(one.Case))),
+               ]),
+        ]);
+}
+
+/// <summary>The divergences of an arm; with <c>IsCut</c> only those of the first seeds.</summary>
+internal sealed record ListedArm(string Name, string Scenario, string Set, bool IsCut, IReadOnlyList<ListedCase> Cases);
+
+/// <summary>A divergence, and whether the rate of its kind counts it.</summary>
+internal sealed record ListedCase(ulong Seed, bool IsCounted, DrawnDivergence Divergence);
+
+/// <summary>A node's first wrong block. Times are in seconds, and null for what did not happen.</summary>
+internal sealed record DrawnDivergence(string Node, string Role, string Kind, double Began, double At, ulong Height,
+    double? Detected, string? By, double? Repaired)
+{
+    public static DrawnDivergence Of(DivergenceCase one)
+    {
+        NodeDivergence divergence = one.Divergence!;
+        return new DrawnDivergence(one.Node, DivergenceText.NameOf(one.Role), DivergenceTable.Label(one.Kind),
+            Short(one.BeganAt)!.Value, Short(divergence.At)!.Value, divergence.Height, Short(divergence.DetectedAt),
+            divergence.DetectedAt is null ? null : DivergenceCsv.NameOf(divergence.DetectedBy),
+            Short(divergence.RepairedAt));
+    }
+}
+
+/// <summary>A labelled period on the node timeline, in seconds.</summary>
+internal sealed record Period(string Label, string Story, double From, double Until)
+{
+    /// <summary>Whether it is a failure.</summary>
+    public bool IsBad { get; init; }
+}
+
+/// <summary>What the node timeline shows of a run besides its processes.</summary>
+/// <param name="Phases">The epoch phases.</param>
+/// <param name="Switchovers">When new epochs began.</param>
+/// <param name="Rollouts">The waves of each rollout. Rollouts that begin together, one for each role, are one.</param>
+/// <param name="Divergences">All divergences, in the window or not.</param>
+internal sealed record RunEvents(IReadOnlyList<Period> Phases, IReadOnlyList<double> Switchovers,
+    IReadOnlyList<IReadOnlyList<Period>> Rollouts, IReadOnlyList<DrawnDivergence> Divergences)
+{
+    public static RunEvents Of(DivergenceLog log, SimTime end) => new(
+        [.. log.Phases.Select((one, i) => PhaseOf(one, i + 1 < log.Phases.Count ? log.Phases[i + 1].At : end))],
+        [.. log.Switchovers.Select(at => Short(at)!.Value)],
+        [
+            .. log.Waves.Where(wave => wave.From < end).GroupBy(wave => wave.Rollout)
+                .GroupBy(rollout => rollout.First().From).OrderBy(together => together.Key)
+                .Select(together => (IReadOnlyList<Period>)[.. together.SelectMany(rollout => rollout)
+                    .GroupBy(wave => wave.Wave).OrderBy(waves => waves.Key).Select(waves => WaveOf(waves, end))]),
+        ],
+        [.. log.Cases.Where(one => one.Divergence is not null).Select(DrawnDivergence.Of)]);
+
+    private static Period PhaseOf(PhaseStart start, SimTime until)
+    {
+        bool isFallback = start.Phase is EpochPhase.Fallback;
+        string name = DivergenceText.NameOf(start.Phase);
+        return new Period(isFallback ? "EFM" : name, FormattableString.Invariant($"Epoch {start.Epoch}, ")
+            + (isFallback ? "epoch fallback mode" : $"{name} phase"), Short(start.At)!.Value, Short(until)!.Value)
+        { IsBad = isFallback };
+    }
+
+    private static Period WaveOf(IGrouping<int, WavePeriod> waves, SimTime end)
+    {
+        string name = FormattableString.Invariant($"wave {waves.Key + 1}");
+        return new Period(name, $"Rollout, {name}", Short(waves.Min(wave => wave.From))!.Value,
+            Short(waves.Max(wave => wave.Until ?? end))!.Value);
+    }
+}

@@ -1,0 +1,155 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using static System.FormattableString;
+using static FlowSim.Analysis.Report.DivergenceText;
+
+namespace FlowSim.Analysis.Report.Page;
+
+/// <summary>The key numbers and the chart of divergence rates.</summary>
+internal sealed class DivergenceOverview(DivergenceResult result)
+{
+    /// <summary>With more arms than these, each has a row instead of a column.</summary>
+    private const int MostColumns = 4;
+
+    private bool HasRates => DivergenceTable.HasRates(result);
+
+    /// <summary>Diverged nodes by arm, or of many arms the best and the worst; then what else is known.</summary>
+    public IEnumerable<KeyNumber> Numbers()
+    {
+        DivergenceArm[] ranked = [.. result.Arms.Where(arm => arm.Runs > 0)
+            .OrderBy(arm => (arm.RunsWithDivergence.Events > 0, RoleOf(arm).Nodes.Rate?.Value, arm.Halts.Count))];
+        if (ranked.Length == 0) yield break;
+        bool isFew = ranked.Length <= Overview.MostNumbers;
+        foreach (DivergenceArm arm in isFew ? result.Arms.Where(arm => arm.Runs > 0) : [ranked[0], ranked[^1]])
+        {
+            RoleDivergence role = RoleOf(arm);
+            string which = result.Arms.Count == 1 ? ""
+                : $"{(isFew ? "" : ReferenceEquals(arm, ranked[0]) ? "Fewest, " : "Most, ")}{arm.Name}: ";
+            string what = $"{NodesOf(role.Role)} that diverged";
+            int unharmed = DivergenceFailures.Unharmed(arm);
+            yield return new KeyNumber(which.Length == 0 ? Digits.Capitalized(what) : which + what, Counts(role.Nodes),
+                string.Join(" · ", ((string?[])
+                [
+                    arm.Halts.Count > 0 ? Invariant($"halted in {arm.Halts.Count} of {Count(arm.Runs, "run")}") : null,
+                    unharmed > 0 ? $"{Count(unharmed, "node")} ran the wrong rules" : null,
+                    Interval(role.Nodes) ?? $"in {Count(arm.Runs, "run")}",
+                ]).OfType<string>()))
+            {
+                Change = HasRates && role.Nodes.Rate is { } rate ? $"{DivergenceTable.Percent(rate.Value)}%" : "",
+                Tone = role.Nodes.Events > 0 ? Tone.Bad
+                    : arm.Halts.Count + unharmed + arm.NodesOutsideWindow + arm.RunsNotActivated > 0 ? Tone.Plain
+                    : Tone.Good,
+            };
+        }
+
+        if (ranked is [var only] && RoleOf(only) is { MedianTimeToDetection: not null } leading)
+        {
+            yield return new KeyNumber("Time to detection", DivergenceTable.Detection(leading),
+                $"of {Count(leading.TimesToDetection.Count, "divergence")}");
+        }
+
+        int runs = ranked.Sum(arm => arm.Runs), halted = ranked.Sum(arm => arm.Halts.Count);
+        string all = ranked.Length == 1 ? "" : "over all " + (result.ComparesStrategies ? "strategies" : "sets");
+        yield return new KeyNumber("Runs that halted", Invariant($"{halted} of {runs}"), all)
+        {
+            Tone = halted > 0 ? Tone.Bad : Tone.Plain,
+        };
+        yield return new KeyNumber("Runs with a divergence",
+            Invariant($"{ranked.Sum(arm => arm.RunsWithDivergence.Events)} of {runs}"), all);
+    }
+
+    /// <summary>The rates by arm and cause.</summary>
+    public Intervals Chart()
+    {
+        bool isByArm = result.Arms.Count > MostColumns;
+        string nodes = Digits.Capitalized(NodesOf(result.MainRole));
+        string level = HasRates ? " (95% CI)" : "";
+        Facet[] facets = !isByArm ? [.. result.Arms.Select((arm, i) => new Facet(
+            result.Arms.Count > 1 ? arm.Name : "", "rate (%)", [.. Rows(arm, i)]))]
+            :
+            [
+                ByArm($"{nodes} that diverged", (arm, i) =>
+                    Row(i, arm.Name, arm.Of(result.MainRole)?.Nodes, NodesOf(result.MainRole), result.MainRole)),
+                ByArm("Runs with a divergence", (arm, i) => Row(i, arm.Name, arm.RunsWithDivergence, "runs")),
+                ByArm("Runs that halted", (arm, i) => Halts(arm, i, arm.Name)),
+            ];
+        bool isCensored = facets.Any(facet => facet.Rows.Any(row => row.Marks.Any(mark => mark.IsCensored)));
+        return new Intervals("Divergence",
+            (isByArm ? $"Divergence by set{level}" : $"{nodes} that diverged, by cause{level}")
+                + (isCensored ? "; ≥ marks censored cases" : ""),
+            [.. result.Arms.Select((arm, i) => new Series(arm.Name, isByArm ? 1 : i + 1))], facets)
+        { IsRates = true };
+
+        Facet ByArm(string title, Func<DivergenceArm, int, ChartRow> row) =>
+            new(title, "rate (%)", [.. result.Arms.Select(row)]);
+    }
+
+    private IEnumerable<ChartRow> Rows(DivergenceArm arm, int index)
+    {
+        foreach ((Role role, CaseKind[] kinds) in DivergenceTable.Shown(result, result.Arms, isWhole: false))
+        {
+            bool isMain = role == result.MainRole;
+            foreach (CaseKind kind in isMain ? kinds : [])
+            {
+                KindRate? rate = arm.Of(role)!.Of(kind);
+                string label = DivergenceTable.Label(kind);
+                yield return Row(index, label, rate?.Diverged, $"{label} cases of {NodesOf(role)}", role, kind,
+                    rate?.Censored > 0);
+            }
+
+            yield return Row(index, $"all {NodesOf(role)}", arm.Of(role)!.Nodes, NodesOf(role), role) with
+            {
+                IsTotal = isMain,
+            };
+        }
+
+        if (result.Arms.Any(one => one.RunsHalted.Events > 0)) yield return Halts(arm, index, "runs that halted");
+    }
+
+    private ChartRow Halts(DivergenceArm arm, int index, string label)
+    {
+        ChartRow row = Row(index, label, arm.RunsHalted, "runs");
+        return row with
+        {
+            Marks = [.. row.Marks.Select(mark => mark with
+            {
+                Story = $"{arm.Name}: {Counts(arm.RunsHalted)} runs were halted when the window closed.",
+                Opens = null,
+            })],
+        };
+    }
+
+    private ChartRow Row(int index, string label, Frequency? frequency, string what, Role? role = null,
+        CaseKind? kind = null, bool isCensored = false)
+    {
+        if (frequency?.Rate is not { } rate) return new ChartRow(label, "", []) { Badge = "no cases" };
+        DivergenceArm arm = result.Arms[index];
+        string least = isCensored ? "≥ " : "";
+        Mark mark = new(index, 100 * rate.Value, $"{arm.Name}: {Counts(frequency)} {what} diverged"
+            + (Interval(frequency) is { } interval ? $" ({interval})" : "")
+            + (isCensored ? "; a lower bound, because a halt or the end of the window censored some cases." : "."))
+        {
+            Low = HasRates ? 100 * rate.Low : null,
+            High = HasRates ? 100 * rate.High : null,
+            IsCensored = isCensored,
+            Set = arm.Set,
+            Scenario = arm.Scenario,
+            Opens = frequency.Events == 0 ? null : new CaseFilter(index, role is { } one ? NameOf(one) : null,
+                kind is { } cause ? DivergenceTable.Label(cause) : null),
+        };
+        return HasRates
+            ? new ChartRow(label, $"{least}{DivergenceTable.Percent(rate.Value)}%", [mark])
+            { Badge = DivergenceTable.Counts(frequency) }
+            : new ChartRow(label, least + DivergenceTable.Counts(frequency), [mark]);
+    }
+
+    /// <summary>The role that the answer names for an arm.</summary>
+    private RoleDivergence RoleOf(DivergenceArm arm) =>
+        arm.RunsWithDivergence.Events == 0 && arm.Of(result.MainRole) is { } main ? main : Leading(result, arm);
+
+    private string? Interval(Frequency frequency) => HasRates && frequency.Rate is { } rate
+        ? $"95% CI {DivergenceTable.Percent(rate.Low)} to {DivergenceTable.Percent(rate.High)}%"
+        : null;
+
+    private static string Counts(Frequency frequency) => Invariant($"{frequency.Events} of {frequency.Total}");
+}

@@ -1,0 +1,136 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report.Page;
+
+/// <summary>A large number on the first screen of a report.</summary>
+/// <param name="Label">What it measures.</param>
+/// <param name="Value">The number with its unit.</param>
+/// <param name="Note">Its confidence interval, or what it is compared with.</param>
+public sealed record KeyNumber(string Label, string Value, string Note)
+{
+    /// <summary>The difference or verdict beside it; empty for none.</summary>
+    public string Change { get; init; } = "";
+
+    /// <summary>The colour of the change, or of the value if there is no change.</summary>
+    public Tone Tone { get; init; }
+}
+
+/// <summary>Where a set stands in the decision.</summary>
+internal sealed record SetBadge(string Set, string Text, Tone Tone)
+{
+    public static IEnumerable<SetBadge> All(ScenarioResult result) =>
+        result.Decision?.Ranking.Select(one => Of(result, one.Set)) ?? [];
+
+    public static SetBadge Of(ScenarioResult result, string set) =>
+        result.Decision?.Ranking.FirstOrDefault(one => one.Set.Equals(set, StringComparison.Ordinal))?.Place switch
+        {
+            null => new SetBadge(set, "", Tone.Plain),
+            SetPlace.Winner => new SetBadge(set, $"★ {ResultTables.PlaceText(result, set)}", Tone.Good),
+            SetPlace.BreaksLimit or SetPlace.Halts => new SetBadge(set, ResultTables.PlaceText(result, set), Tone.Bad),
+            _ => new SetBadge(set, ResultTables.PlaceText(result, set), Tone.Plain),
+        };
+}
+
+/// <summary>The key numbers and charts that go with an answer. It selects from the result and decides nothing.
+/// </summary>
+/// <param name="Numbers">At most three.</param>
+/// <param name="Charts">At most two, which prove the answer.</param>
+internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<Panel> Charts)
+{
+    public const int MostNumbers = 3;
+
+    private const int MostCharts = 2;
+
+    /// <summary>Charts that get a tab instead.</summary>
+    public IReadOnlyList<Panel> More { get; init; } = [];
+
+    /// <summary>The overview of any kind of result.</summary>
+    /// <param name="result">The result.</param>
+    /// <param name="judged">Its runs; null if it has no parameter sets to compare.</param>
+    /// <param name="pictures">The charts that the page has already.</param>
+    public static Overview Of(ScenarioResult result, JudgedStudy? judged, IReadOnlyList<Panel> pictures)
+    {
+        if (result.Runs == 0) return new Overview([], []);
+        SetOverview sets = new(result, judged);
+        DivergenceOverview? rates = result.Divergence is null ? null : new DivergenceOverview(result.Divergence);
+        Overview own = result switch
+        {
+            { Map: { } map } => From(MapNumbers(map), pictures.OfType<Map>().FirstOrDefault()),
+            { Tune: { } tune } => Search(result, tune, sets, pictures.OfType<Trades>().FirstOrDefault()),
+            { Sensitivity: { } sensitivity } => VariantOverview.Of(sensitivity),
+            { Robustness: { } robustness } => VariantOverview.Of(result, robustness),
+            _ when ResultText.AsksForDivergence(result) => From(rates!.Numbers(), Scores(result), rates.Chart()),
+            { Estimates.Count: 0 } => From(ScoreNumbers(result), Scores(result)),
+            _ => sets.Whole(),
+        };
+        return rates is null || ResultText.AsksForDivergence(result) ? own
+            : own with { More = [.. own.More, rates.Chart()] };
+    }
+
+    /// <summary>The first numbers and charts of some; null charts are skipped.</summary>
+    public static Overview From(IEnumerable<KeyNumber> numbers, params IReadOnlyList<Panel?> charts) =>
+        new([.. numbers.Take(MostNumbers)], [.. charts.OfType<Panel>().Take(MostCharts)])
+        {
+            More = [.. charts.OfType<Panel>().Skip(MostCharts)],
+        };
+
+    private static Overview Search(ScenarioResult result, TuneResult tune, SetOverview sets, Trades? trades)
+    {
+        TuneText text = new(result, tune);
+        string? taken = text.Recommended;
+        int? column = taken is null ? null : taken.Equals(tune.Today, StringComparison.Ordinal) ? 1 : 2;
+        Settings? settings = text.Values().FirstOrDefault() is { } table
+            ? new Settings(table, column, column is 2 ? tune.Find(taken!).Flags : null)
+            : null;
+        Contrast[] basis = TuneText.Gain(tune.Overall) is { } gain ? [gain, .. tune.Overall.VersusToday] : [];
+        return From(sets.Numbers(tune.Overall.Set ?? tune.Today, basis), settings, trades, sets.Values(),
+            sets.Differences(), sets.Latency());
+    }
+
+    /// <summary>How far the outcome holds along the first lines of a map, then the totals.</summary>
+    private static IEnumerable<KeyNumber> MapNumbers(MapResult map)
+    {
+        IGrouping<string, MapCellResult>[] lines = MapText.Lines(map);
+        string factor = map.IsXSets ? map.YName : map.XName, most = Digits.Percent(MapText.Holds);
+        foreach (IGrouping<string, MapCellResult> line in lines.Length <= MostNumbers ? lines : [lines[0], lines[^1]])
+        {
+            MapCellResult[] cells = [.. line];
+            int change = Array.FindIndex(cells, cell => MapText.IsHeld(cell) != MapText.IsHeld(cells[0]));
+            bool isHeld = MapText.IsHeld(cells[0]);
+            MapCellResult edge = change < 0 ? cells[isHeld ? ^1 : 0] : cells[isHeld ? change - 1 : change];
+            string level = MapText.Tight(map.IsXSets ? edge.Y : edge.X);
+            string reach = change < 0 ? (isHeld ? "at every level" : "at no level")
+                : isHeld ? $"through {level}" : $"first at {level}";
+            yield return new KeyNumber($"With {MapText.NameOf(map, line)}: holds in at least {most} of runs", reach,
+                Invariant($"{edge.Met.Events} of {edge.Met.Total} runs at {level} {factor}"));
+        }
+
+        int runs = map.Cells.Sum(cell => cell.Met.Total), halted = map.Cells.Sum(cell => cell.Halted);
+        yield return new KeyNumber("Runs that halted", Invariant($"{halted} of {runs}"), "over all cells")
+        {
+            Tone = halted > 0 ? Tone.Bad : Tone.Plain,
+        };
+        yield return new KeyNumber("Runs that meet the outcome",
+            Invariant($"{map.Cells.Sum(cell => cell.Met.Events)} of {runs}"), MapText.Outcome(map));
+    }
+
+    private static IEnumerable<KeyNumber> ScoreNumbers(ScenarioResult result) =>
+        result.Scoreboard.GroupBy(score => score.Strategy, StringComparer.Ordinal).Select(strategy => new KeyNumber(
+            $"{strategy.Key}: criteria met",
+            Invariant($"{strategy.Count(score => score.Seeds > 0 && score.Met == score.Seeds)} of {strategy.Count()}"),
+            "with every seed that has a result"));
+
+    private static Heatmap? Scores(ScenarioResult result) => result.Scoreboard.Count == 0 ? null : new Heatmap(
+        "Criteria", "Seeds that meet each criterion", "strategy", "criterion",
+        [.. result.Scoreboard.Select(score => score.Strategy).Distinct(StringComparer.Ordinal)],
+        [.. result.Scoreboard.Select(score => score.Criterion).Distinct(StringComparer.Ordinal)],
+        [
+            .. from score in result.Scoreboard
+               let met = Invariant($"{score.Met}/{score.Seeds}")
+               let isOpen = score.Seeds == 0 || score.Verdict is "no such start"
+               select new HeatCell(isOpen ? null : (double)score.Met / score.Seeds, met, score.Verdict,
+                   $"{score.Criterion} under {score.Strategy}: {score.Verdict} ({met} seeds)."),
+        ]);
+}

@@ -1,0 +1,88 @@
+using System.Net;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Report.Page;
+
+/// <summary>What a check says of a scenario file, above all scenarios.</summary>
+/// <param name="Answer">The answer.</param>
+/// <param name="IsBad">Whether somebody has to look at it.</param>
+public sealed record PageNews(string Answer, bool IsBad)
+{
+    /// <summary>What changed, the main thing first.</summary>
+    public IReadOnlyList<string> Changes { get; init; } = [];
+
+    /// <summary>The figures that moved most, before and after.</summary>
+    public IReadOnlyList<TwoNights> Pictures { get; init; } = [];
+
+    /// <summary>The scenario that changed most, which the page lists first; null for none.</summary>
+    public string? Opens { get; init; }
+
+    /// <summary>The key numbers of the check.</summary>
+    public IReadOnlyList<KeyNumber> Numbers { get; init; } = [];
+
+    /// <summary>For each scenario and set, how many of its runs differ from the baseline.</summary>
+    public IReadOnlyList<(string Name, int Changed, int Runs)> Sets { get; init; } = [];
+
+    internal string Markup => $"<p id=\"news\"{(IsBad ? " class=\"worse\"" : "")}>{Plain(Answer)}</p>"
+        + (Changes.Count == 0 ? "" : $"\n  <ul id=\"changes\" data-opens=\"{Plain(Opens ?? "")}\">"
+            + $"{string.Concat(Changes.Select(line => $"<li>{Plain(line)}</li>"))}</ul>")
+        + "\n  <script type=\"text/plain\" id=\"check\">"
+        + $"{PageJson.Packed(Overview, PageJson.Default.Overview)}</script>";
+
+    internal Overview Overview => new(Numbers,
+    [
+        .. Pictures.Count == 0 ? (Panel[])[] :
+        [
+            new Intervals("Changes", "Metrics that changed most: each run, and the median",
+                [new Series("before", 0), new Series("now", 1)], [.. Pictures.Select(one => one.Facet)]),
+        ],
+        .. Sets.Count == 0 ? (Panel[])[] : [ChangedRuns],
+    ]);
+
+    private Intervals ChangedRuns => new("Runs", "Runs that differ from the baseline", [new Series("runs", 2)],
+    [
+        new Facet("", "share of runs (%)",
+        [
+            .. Sets.OrderByDescending(set => set.Changed > 0).Select(set => new ChartRow(set.Name,
+                FormattableString.Invariant($"{set.Changed} of {set.Runs}"),
+                [new Mark(0, 100.0 * set.Changed / set.Runs, set.Name)])),
+        ]),
+    ])
+    { IsRates = true };
+
+    /// <summary>A figure of two nights, in a line.</summary>
+    public static string Moved(MetricDefinition metric, Estimate before, Estimate tonight) =>
+        $"{NameOf(metric)}: {FigureText.Of(before, metric)} before, {FigureText.Of(tonight, metric)} now";
+
+    /// <summary>A metric in plain words.</summary>
+    public static string NameOf(MetricDefinition metric) => FigureText.NameOf(metric);
+
+    private static string Plain(string text) => WebUtility.HtmlEncode(text);
+}
+
+/// <summary>A figure before and tonight as a picture: a dot per run, and the median.</summary>
+/// <param name="Caption">What it is a figure of.</param>
+/// <param name="Metric">The figure.</param>
+/// <param name="Before">That of each run before.</param>
+/// <param name="Tonight">That of each run tonight.</param>
+public sealed record TwoNights(
+    string Caption, MetricDefinition Metric, IReadOnlyList<double> Before, IReadOnlyList<double> Tonight)
+{
+    internal Facet Facet => new(Caption, Amounts.Axis, [Row("before", 0, Before), Row("now", 1, Tonight)]);
+
+    private Digits Amounts => new(Metric.Name, [.. Before, .. Tonight]);
+
+    private ChartRow Row(string label, int series, IReadOnlyList<double> runs)
+    {
+        Estimate median = Median.Of([.. runs], Metric.Unit)!;
+        string text = Amounts.Text(median.Value);
+        return new ChartRow(label, text,
+        [
+            new Mark(series, median.Value * Amounts.Scale, $"{Caption}, {label}: median {text}")
+            {
+                Runs = [.. runs.Select(run => run * Amounts.Scale)],
+            },
+        ]);
+    }
+}

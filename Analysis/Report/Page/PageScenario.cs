@@ -1,0 +1,88 @@
+using System.Text.Json.Serialization;
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report.Page;
+
+/// <summary>A scenario as the page shows it.</summary>
+/// <param name="Name">Its name.</param>
+/// <param name="Question">What it asks.</param>
+/// <param name="Answer">What its runs say, the main sentence first.</param>
+/// <param name="Against">What speaks against that; null for nothing.</param>
+/// <param name="Sets">What is compared, the baseline first; none for a map or a grid.</param>
+/// <param name="Repeat">What commands that repeat a run have in common.</param>
+/// <param name="Pictures">What there is to choose from.</param>
+/// <param name="Beside">The tab of all metrics; null for none.</param>
+public sealed record PageScenario(string Name, string Question, IReadOnlyList<string> Answer,
+    string? Against, IReadOnlyList<string> Sets, PageCommand Repeat, IReadOnlyList<Panel> Pictures,
+    Panel? Beside)
+{
+    /// <summary>Halts and other failures, shown above the answer.</summary>
+    public IReadOnlyList<string> Failures { get; init; } = [];
+
+    /// <summary>The rest of the result's statement.</summary>
+    [JsonInclude]
+    internal PageDetails? Details { get; init; }
+
+    /// <summary>The key numbers and the charts of the first screen.</summary>
+    [JsonInclude]
+    internal Overview? Overview { get; init; }
+
+    /// <summary>The divergences behind the rates; null without an upgrade.</summary>
+    [JsonInclude]
+    internal DivergenceList? Divergences { get; init; }
+
+    /// <summary>Where each set stands in the decision, the best first.</summary>
+    [JsonInclude]
+    internal IReadOnlyList<SetBadge> Places { get; init; } = [];
+
+    /// <summary>The same scenario with the failures, answer, key numbers, charts and tables of its result.</summary>
+    public PageScenario With(ScenarioResult result) => With(result, null);
+
+    /// <summary>The same, with single runs and latency distributions in the charts.</summary>
+    /// <param name="result">The result.</param>
+    /// <param name="judged">The runs that it is about; null for a map or a grid.</param>
+    public PageScenario With(ScenarioResult result, JudgedStudy? judged)
+    {
+        Statement statement = ResultText.Of(result), whole = ResultText.Of(result, isShort: false);
+        Overview overview = Overview.Of(result, judged, Pictures);
+        return this with
+        {
+            Failures = statement.Failures,
+            Answer = [statement.Answer, .. statement.Details],
+            Against = statement.Drawbacks.Count == 0 ? null : string.Join(' ', statement.Drawbacks.Take(2)),
+            Details = new PageDetails(statement.Size, whole.Failures, whole.Details, whole.Drawbacks,
+                [.. statement.Notes.Union(whole.Notes, StringComparer.Ordinal)],
+                [.. whole.Tables, .. result.Divergence is null ? [] : DivergenceTable.Details(result.Divergence)]),
+            Overview = overview with { More = [] },
+            Pictures = [.. Pictures.Except(overview.Charts), .. overview.More],
+            Divergences = result.Divergence is null ? null : DivergenceList.Of(result.Divergence),
+            Places = [.. SetBadge.All(result)],
+        };
+    }
+
+    /// <summary>A scenario whose sets are compared, or that has one only.</summary>
+    /// <param name="question">What it asks.</param>
+    /// <param name="judged">Its verdicts.</param>
+    /// <param name="runs">Its runs, the baseline's first.</param>
+    /// <param name="costs">What it comes to under its conditions; null without any.</param>
+    /// <param name="named">Metrics that the scenario names beside those that decide.</param>
+    /// <param name="repeat">How to repeat a run.</param>
+    public static PageScenario Of(string question, JudgedStudy judged, IReadOnlyList<Measurement> runs,
+        Costs? costs, IReadOnlySet<string> named, PageCommand repeat)
+    {
+        var answer = Report.Answer.Of(judged);
+        return new PageScenario(judged.Study.Scenario, question,
+            answer.Sentences, answer.Against, judged.Study.Sets, repeat,
+            [
+                .. ((Panel?[])[Software.Of(runs, ["set"], set => [set]), costs, Lanes.Of(runs),
+                    Journey.Of(judged.Study)]).OfType<Panel>(),
+            ],
+            Margins.Of(judged, named));
+    }
+}
+
+/// <summary>A statement in full, without its answer.</summary>
+internal sealed record PageDetails(string Size, IReadOnlyList<string> Failures, IReadOnlyList<string> Sentences,
+    IReadOnlyList<string> Drawbacks, IReadOnlyList<string> Notes, IReadOnlyList<SummaryTable> Tables);

@@ -1,0 +1,274 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report.Page;
+
+/// <summary>The key numbers and charts of one or more parameter sets.</summary>
+/// <param name="result">The result.</param>
+/// <param name="judged">Its runs and limits; null if only the result is known.</param>
+internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
+{
+    /// <summary>Further metrics join a chart while it has no more rows than these.</summary>
+    private const int MostRows = 6;
+
+    private const int MostCurves = 4;
+
+    /// <summary>More runs than these would hide the estimate.</summary>
+    private const int MostDots = 200;
+
+    private string Baseline => result.Sets[0];
+
+    private string BaseCase => result.Conditions[0];
+
+    /// <summary>The contrasts that the answer rests on, the largest effect first.</summary>
+    private Contrast[] Basis => result.Decision is not { } decision ? [] :
+    [
+        .. decision.Gains.Concat(decision.Costs).Concat(decision.Open)
+            .Select(one => result.Sets.Count == 2 && Same(one.Set, Baseline) ? one.Reversed : one),
+    ];
+
+    /// <summary>The metrics in the order of the result; first the one that the answer names.</summary>
+    private string[] Metrics =>
+    [
+        .. ((string?[])
+        [
+            result.Sets.Count > 1 ? Basis.FirstOrDefault()?.Metric
+                : result is { PrimaryMetrics.Count: 0, Expectations: [var expected, ..] } ? expected.Metric
+                : SingleSetText.MainOf(result)?.Metric,
+        ]).OfType<string>().Concat(result.Estimates.Select(one => one.Metric)).Distinct(StringComparer.Ordinal)
+            .Where(metric => result.Estimates.Any(one => Same(one.Metric, metric) && one.Estimate is not null)),
+    ];
+
+    private IEnumerable<string> Ranked => result.Decision?.Ranking.Select(one => one.Set) ?? result.Sets;
+
+    public Overview Whole()
+    {
+        // Of two sets the answer describes the change from the baseline.
+        string subject = result.Sets.Count <= 2 ? result.Sets[^1] : result.Decision?.Leader ?? Ranked.First();
+        IEnumerable<KeyNumber> numbers = Numbers(subject, Basis);
+        bool isAboutFinality = Metrics is [var first, ..]
+            && (Same(first, ArrivalObserver.FinalP50.Name) || Same(first, ArrivalObserver.FinalP99.Name));
+        Distribution? latency = Latency();
+        if (result.Sets.Count == 1) return Overview.From(numbers, Values(), Stages() ?? (Panel?)latency);
+        return Limited() is { } limited ? Overview.From(numbers, Values(), limited, Differences(), latency)
+            : result.Sets.Count <= MostCurves && isAboutFinality && latency is not null
+                ? Overview.From(numbers, latency, Differences(), Values())
+            : Overview.From(numbers, Values(), Differences(), latency);
+    }
+
+    /// <summary>A number for each metric.</summary>
+    /// <param name="set">The set that they describe.</param>
+    /// <param name="basis">Contrasts to show rather than those of the base case.</param>
+    public IEnumerable<KeyNumber> Numbers(string set, IReadOnlyList<Contrast> basis)
+    {
+        foreach (string metric in basis.Take(1).Select(one => one.Metric).Union(Metrics, StringComparer.Ordinal))
+        {
+            Contrast? contrast = basis.FirstOrDefault(one => Same(one.Metric, metric) && Same(one.Set, set));
+            string condition = contrast?.Condition ?? BaseCase;
+            MetricEstimate? own = result.Find(metric, set, condition);
+            contrast ??= own?.VersusBaseline ?? (Same(set, Baseline) && result.Decision?.Reference is { } other
+                ? result.Find(metric, other)?.VersusBaseline?.Reversed
+                : null);
+            if (own?.Estimate is not { } estimate) continue;
+            IntervalEstimate? reference =
+                contrast is null ? null : result.Find(metric, contrast.Reference, condition)?.Estimate;
+            Digits amounts = new(metric, [estimate.Value, reference?.Value], contrast?.Difference?.Value);
+            string label = Digits.Capitalized(amounts.Label) + Digits.Under(condition, result)
+                + (result.Sets.Count > 1 ? $": {set}" : "");
+            yield return contrast is null ? new KeyNumber(label, amounts.Cell(estimate), Uncertainty(own, amounts))
+                : new KeyNumber(label, amounts.Cell(estimate),
+                    $"{contrast.Reference}: {amounts.Cell(reference)} · {set} is {ContrastText.Verdict(contrast)}")
+                {
+                    Change = contrast.Verdict is Claim.Identical || contrast.Difference is null ? "="
+                        : amounts.Cell(contrast.Difference, isSigned: true),
+                    Tone = ContrastText.ToneOf(contrast.Verdict),
+                };
+        }
+    }
+
+    /// <summary>The estimates of the first metrics.</summary>
+    public Intervals? Values() => Values("Values", Fitting(result.Sets.Count > 1 ? result.Sets.Count
+        : result.Conditions.Count), $"{(result.Sets.Count > 1 ? "Each set" : "Results")}: median{Level}");
+
+    /// <summary>The paired differences from the baseline, by condition.</summary>
+    public Intervals? Differences()
+    {
+        string[] sets = [.. Ranked.Where(set => !Same(set, Baseline))];
+        if (sets.Length == 0 || Metrics.Length == 0) return null;
+        bool isByCondition = sets.Length == 1;
+        Series[] series = isByCondition ? [SeriesOf(sets[0])] : SeriesOfRows(sets);
+        return new Intervals("Differences",
+            $"{(isByCondition ? sets[0] : "Each set")} minus {Baseline}: median of paired runs{Level}", series,
+            [.. Fitting(isByCondition ? result.Conditions.Count : sets.Length).Select(FacetOf)]);
+
+        Facet FacetOf(string metric)
+        {
+            Contrast[] all = [.. result.Estimates.Where(one => Same(one.Metric, metric))
+                .Select(one => one.VersusBaseline).OfType<Contrast>()];
+            Digits amounts = new(metric, all.SelectMany(one => (double?[])[one.SetValue, one.ReferenceValue]),
+                all.Max(one => (double?)Math.Abs(one.Difference?.Value ?? 0)));
+            double? margin = all.Select(one => one.Margin).Distinct().ToArray() is [var only] ? only : null;
+            string axis = MetricCatalogue.Named(metric).Criterion.Good is Good.Zero ? "absolute " : "";
+            return new Facet("", $"difference in {axis}{amounts.Axis}", isByCondition
+                ? [.. result.Conditions.Select(one => Row(Digits.Heading(one), all.Where(Under(one))))]
+                : [.. sets.Select(set => Row(set, all.Where(one => Same(one.Set, set))))])
+            {
+                IsDifference = true,
+                Band = margin is > 0 ? new Band("equivalence margin", -margin * amounts.Scale, margin * amounts.Scale)
+                    : null,
+            };
+
+            ChartRow Row(string label, IEnumerable<Contrast> some)
+            {
+                Contrast[] contrasts = [.. some];
+                Mark[] marks = [.. contrasts.Where(one => one.Difference is { Censoring: not Bound.InPart })
+                    .Select(MarkOf)];
+                return contrasts is [var one] && (isByCondition || result.Conditions.Count == 1)
+                    ? new ChartRow(label, amounts.Cell(one.Difference, isSigned: true), marks)
+                    { Badge = ContrastText.Verdict(one), Tone = ContrastText.ToneOf(one.Verdict) }
+                    : Badged(new ChartRow(label, "", marks), label);
+            }
+
+            Mark MarkOf(Contrast one) => Repeating(one.Set, one.Condition, Mark.Of(
+                isByCondition ? 0 : IndexOf(sets, one.Set, one.Condition), one.Difference!, amounts.Scale,
+                $"{one.Set} minus {one.Reference}{Digits.Under(one.Condition, result)}, {amounts.Label}: "
+                + $"{WithInterval(amounts, one.Difference!, isSigned: true)}; {ContrastText.Verdict(one)}."));
+        }
+
+        static Func<Contrast, bool> Under(string condition) => one => Same(one.Condition, condition);
+    }
+
+    /// <summary>The latency by set under the condition that the answer names, or of one set by condition.</summary>
+    public Distribution? Latency()
+    {
+        string condition = Basis.FirstOrDefault()?.Condition ?? BaseCase;
+        Curve[] curves = result.Sets.Count == 1
+            ? [.. result.Conditions.Select((one, i) =>
+                CurveOf(new Series(Digits.Heading(one), i + 1), RunsOf(Baseline, one)))]
+            : [.. Ranked.Prepend(Baseline).Distinct(StringComparer.Ordinal).Take(MostCurves)
+                .Select(set => CurveOf(SeriesOf(set), RunsOf(set, condition)))];
+        return curves.All(curve => curve.Seconds.Count < 2) ? null : new Distribution(
+            $"Finality latency{(result.Sets.Count > 1 ? Digits.Under(condition, result) : "")}: distribution "
+            + "(median of runs)", Measurement.LatencyShares, curves);
+    }
+
+    private static Curve CurveOf(Series series, SetOfRuns? set)
+    {
+        // A run without values is not comparable, and no estimate counts it.
+        IReadOnlyList<int>[] runs = [.. (set?.Runs ?? []).Where(run => run[ArrivalObserver.FinalP50.Name] is not null)
+            .Select(run => run.LatencyQuantiles)];
+        return new Curve(series, runs.Length == 0 ? []
+            : [.. Measurement.LatencyShares.Select((_, at) => MedianAt(at)).TakeWhile(double.IsFinite)]);
+
+        double MedianAt(int at)
+        {
+            double[] sorted = [.. runs.Select(run => at < run.Count ? run[at] / 1e3 : double.PositiveInfinity).Order()];
+            return (sorted[(sorted.Length - 1) / 2] + sorted[sorted.Length / 2]) / 2;
+        }
+    }
+
+    /// <summary>The way of transactions, where the primary metric is a part of it.</summary>
+    private Journey? Stages() => judged is not null && Metrics is [var first, ..]
+        && first.StartsWith("tx-", StringComparison.Ordinal) ? Journey.Of(judged.Study) : null;
+
+    /// <summary>The limited metrics; null unless a limit affects the decision.</summary>
+    private Intervals? Limited() => Values("Limits",
+        [.. result.Limits.Where(one => one.State is not LimitState.Met).Select(one => one.Metric)
+            .Distinct(StringComparer.Ordinal).Take(2)], $"Limits: median{Level}");
+
+    private Intervals? Values(string name, IReadOnlyList<string> metrics, string title)
+    {
+        if (metrics.Count == 0) return null;
+        bool isSingle = result.Sets.Count == 1;
+        string[] sets = [.. Ranked];
+        return new Intervals(name, title, isSingle
+            ? [.. result.Conditions.Select((one, i) => new Series(Digits.Heading(one), i + 1))]
+            : SeriesOfRows(sets), [.. metrics.Select(FacetOf)]);
+
+        Facet FacetOf(string metric)
+        {
+            MetricEstimate[] all = [.. result.Estimates.Where(one => Same(one.Metric, metric))];
+            Digits amounts = new(metric, all.Select(one => one.Estimate?.Value));
+            return new Facet("", amounts.Axis, isSingle
+                ? [.. all.Select(one => Row(Digits.Heading(one.Condition), [one]))]
+                : [.. sets.Select(set => Badged(Row(set, [.. all.Where(one => Same(one.Set, set))]), set))])
+            { Band = BandOf(metric, amounts.Scale) };
+
+            ChartRow Row(string label, MetricEstimate[] some) => new(label,
+                some is [var only] ? amounts.Cell(only.Estimate) : "",
+            [
+                .. from one in some
+                   where one.Estimate is not null
+                   let runs = some.Length == 1 ? RunsOf(one.Set, one.Condition)?.Values(metric) : null
+                   select Repeating(one.Set, one.Condition, Mark.Of(
+                       isSingle ? IndexIn(result.Conditions, one.Condition) : IndexOf(sets, one.Set, one.Condition),
+                       one.Estimate!, amounts.Scale, $"{one.Set}{Digits.Under(one.Condition, result)}, "
+                       + $"{amounts.Label}: {WithInterval(amounts, one.Estimate!, isSigned: false)}.")) with
+                   {
+                       Runs = runs is { Count: > 1 and <= MostDots }
+                           ? [.. runs.Select(run => run.Value * amounts.Scale)]
+                           : [],
+                   },
+            ]);
+        }
+    }
+
+    /// <summary>The one limit or expectation on a metric; null if there are none or several.</summary>
+    private Band? BandOf(string metric, double scale) => ((Band[])
+    [
+        .. from limit in judged?.Shortlist?.Limits ?? []
+           where limit.Than is null && Same(limit.Limit.Metric.Name, metric)
+           let only = limit.In.Count == 0 ? "" : $" ({string.Join(", ", limit.In.Select(Digits.Heading))})"
+           select new Band($"within the limit{only}", limit.Limit.Min * scale, limit.Limit.Max * scale),
+        .. from one in result.Expectations
+           where Same(one.Metric, metric) && (one.Set is null || result.Sets.Count == 1)
+           select new Band(result.Conditions.Count > 1 ? "expected (base case)" : "expected",
+               one.Min * scale, one.Max * scale),
+    ]) is [var band] ? band : null;
+
+    /// <summary>The metrics that fit a chart with so many rows for each; all primary ones do.</summary>
+    private string[] Fitting(int rows) => [.. Metrics.Take(Math.Max(
+        Math.Clamp(result.PrimaryMetrics.Count, 1, Overview.MostNumbers),
+        Math.Min(Overview.MostNumbers, MostRows / rows - (rows > 1 ? 1 : 0))))];
+
+    private string Level => result.Seeds < Median.Fewest ? "" : Invariant($", {100 * Median.Confidence:0}% CI");
+
+    private ChartRow Badged(ChartRow row, string set) =>
+        SetBadge.Of(result, set) is var badge ? row with { Badge = badge.Text, Tone = badge.Tone } : row;
+
+    /// <summary>With conditions a set's row has a mark for each; otherwise its mark has the colour of the set.
+    /// </summary>
+    private Series[] SeriesOfRows(string[] sets) => result.Conditions.Count > 1
+        ? [.. result.Conditions.Select((one, i) => new Series(Digits.Heading(one), i + 1))]
+        : [.. sets.Select(SeriesOf)];
+
+    private int IndexOf(string[] sets, string set, string condition) =>
+        result.Conditions.Count > 1 ? IndexIn(result.Conditions, condition) : IndexIn(sets, set);
+
+    private Series SeriesOf(string set) => new(set, IndexIn(result.Sets, set));
+
+    private Mark Repeating(string set, string condition, Mark mark) =>
+        mark with { Set = set, Scenario = Same(condition, BaseCase) ? null : $"{result.Scenario}@{condition}" };
+
+    private SetOfRuns? RunsOf(string set, string condition) => judged?.Worlds
+        .FirstOrDefault(world => Same(world.Name, condition))?.Judged.Groups.FirstOrDefault(one => Same(one.Name, set));
+
+    private static string Uncertainty(MetricEstimate one, Digits amounts) =>
+        one.RunsWithAny is { } any ? Invariant($"any in {any.Events} of {DivergenceText.Count(any.Total, "run")}")
+        : one.Estimate!.Censoring is not Bound.None ? "censored: runs halted or ended first"
+        : $"median of {DivergenceText.Count(one.Estimate.Runs, "run")}"
+            + (amounts.Interval(one.Estimate) is { } interval ? $" · {interval}" : "")
+            + (one.SkewedMean is { } mean ? $" · mean {amounts.Text(mean)}" : "");
+
+    internal static string WithInterval(Digits amounts, IntervalEstimate estimate, bool isSigned) =>
+        amounts.Cell(estimate, isSigned) + (amounts.Interval(estimate) is { } interval ? $" ({interval})" : "");
+
+    internal static int IndexIn(IEnumerable<string> names, string name) =>
+        names.TakeWhile(one => !Same(one, name)).Count();
+
+    private static bool Same(string name, string other) => string.Equals(name, other, StringComparison.Ordinal);
+}

@@ -1,0 +1,116 @@
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report.Page;
+
+/// <summary>The key numbers and charts of <c>sensitivity</c> and <c>robustness</c>.</summary>
+internal static class VariantOverview
+{
+    public static Overview Of(SensitivityResult sensitivity)
+    {
+        if (SensitivityStatement.InOrder(sensitivity) is not [var answer, ..]) return new Overview([], []);
+        Digits amounts = SensitivityStatement.AmountsOf(answer);
+        bool isDifference = answer.Reference is not null;
+        string what = isDifference ? $"{answer.Set} minus {answer.Reference}" : answer.Set;
+        VariantEffect[] variants = [.. answer.Variants.OrderByDescending(one => (one.Reverses, one.MayReverse))];
+        return Overview.From(Numbers(), new Intervals("Variants", $"{what} under each model variant: median, 90% CI",
+            [new Series("assumed model", 0), new Series("model variant", 1)],
+            [
+                new Facet("", (isDifference ? "difference in " : "") + amounts.Axis,
+                    [Row(answer.Assumed, 0) with { Label = "assumed model" }, .. variants.Select(one => Row(one, 1))])
+                {
+                    IsDifference = isDifference,
+                    Band = !isDifference ? null
+                        : new Band("equivalence margin", -answer.Margin * amounts.Scale, answer.Margin * amounts.Scale),
+                },
+            ]));
+
+        ChartRow Row(VariantEffect one, int series) => new(one.Name, amounts.Cell(one.Estimate, isDifference),
+            one.Estimate is not { } estimate || (isDifference && estimate.Censoring is Bound.InPart) ? [] :
+            [
+                Mark.Of(series, estimate, amounts.Scale,
+                    $"{what}, {one.Name}: {SetOverview.WithInterval(amounts, estimate, isDifference)}."),
+            ])
+        {
+            Badge = one.Reverses ? "reverses the verdict" : one.MayReverse ? "may reverse it"
+                : isDifference ? SensitivityStatement.Verdict(one) : "",
+            Tone = one.Reverses || one.MayReverse ? Tone.Bad : Tone.Plain,
+        };
+
+        IEnumerable<KeyNumber> Numbers()
+        {
+            IntervalEstimate? assumed = answer.Assumed.Estimate;
+            yield return new KeyNumber($"{Digits.Capitalized(amounts.Label)}: {what}",
+                amounts.Cell(assumed, isDifference),
+                "assumed model" + (assumed is not null && amounts.Interval(assumed) is { } ci ? $" · {ci}" : ""));
+            if (answer.Variants.Where(one => one.Shift is { Censoring: not Bound.InPart })
+                .MaxBy(one => Math.Abs(one.Shift!.Value)) is { } most)
+            {
+                yield return new KeyNumber("Largest shift by a model variant",
+                    amounts.Cell(most.Shift, isSigned: true), most.Name);
+            }
+
+            int reversed = answer.Variants.Count(one => one.Reverses);
+            yield return !isDifference
+                ? new KeyNumber("Most influential assumption", answer.MostInfluential ?? "none",
+                    "shifts the result beyond the margin")
+                : new KeyNumber("Variants that reverse the verdict",
+                    Invariant($"{reversed} of {answer.Variants.Count}"),
+                    Invariant($"{answer.Variants.Count(one => one.MayReverse)} more may reverse it"))
+                { Tone = reversed > 0 ? Tone.Bad : Tone.Plain };
+        }
+    }
+
+    public static Overview Of(ScenarioResult result, RobustnessResult robustness)
+    {
+        if (robustness.Cases is not [{ Estimates: [var first, ..] }, ..]) return new Overview([], []);
+        Digits amounts = new(first.Metric, robustness.Cases.SelectMany(Shown).Select(one => one.Estimate?.Value));
+        return Overview.From(Numbers(), new Intervals("Cases",
+            "Each condition and model variant: median, 90% CI (lost cases first)",
+            [.. result.Sets.Select((set, i) => new Series(set, i))],
+            [new Facet("", amounts.Axis, [.. robustness.Cases.OrderByDescending(one => Lost(one).Any()).Select(Row)])]));
+
+        IEnumerable<MetricEstimate> Shown(RobustnessCase one) =>
+            one.Estimates.Where(estimate => estimate.Metric.Equals(first.Metric, StringComparison.Ordinal));
+
+        IEnumerable<string> Lost(RobustnessCase one) =>
+            one.Losses.Select(loss => loss.Set).Intersect(robustness.Tested, StringComparer.Ordinal);
+
+        ChartRow Row(RobustnessCase one) => new(Digits.Heading(one.Name), "",
+        [
+            .. from estimate in Shown(one)
+               where estimate.Estimate is not null
+               select Mark.Of(SetOverview.IndexIn(result.Sets, estimate.Set), estimate.Estimate!, amounts.Scale,
+                   $"{estimate.Set}, {Digits.Heading(one.Name)}: "
+                   + $"{SetOverview.WithInterval(amounts, estimate.Estimate!, isSigned: false)}."),
+        ])
+        {
+            Badge = Lost(one).Any() ? $"lost by {string.Join(", ", Lost(one))}"
+                : one.Winners.Count > 0 ? $"★ {string.Join(", ", one.Winners)}"
+                : "",
+            Tone = Lost(one).Any() ? Tone.Bad : Tone.Good,
+        };
+
+        IEnumerable<KeyNumber> Numbers()
+        {
+            foreach (string set in robustness.Tested.OrderBy(one => robustness.LossesOf(one).Count()).Take(1))
+            {
+                int lost = robustness.LossesOf(set).Count();
+                yield return new KeyNumber($"Cases that {set} loses", Invariant($"{lost} of {robustness.Cases.Count}"),
+                    "it is beaten, breaks a limit or halts")
+                { Tone = lost > 0 ? Tone.Bad : Tone.Plain };
+            }
+
+            foreach (WorstCase worst in robustness.WorstCases
+                .OrderByDescending(one => robustness.Tested.Contains(one.Set, StringComparer.Ordinal)))
+            {
+                Digits own = new(worst.Metric, [worst.Estimate?.Value]);
+                yield return new KeyNumber($"Worst {own.Label}: {worst.Set}",
+                    worst.HaltedRuns > 0 ? Invariant($"{worst.HaltedRuns} of {worst.Runs} halt")
+                        : own.Cell(worst.Estimate), Digits.Heading(worst.Case))
+                { Tone = worst.HaltedRuns > 0 ? Tone.Bad : Tone.Plain };
+            }
+        }
+    }
+}

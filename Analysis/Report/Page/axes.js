@@ -1,0 +1,181 @@
+// What all charts share: sizes, ticks, axes, markers and legends.
+
+/** @typedef {{ name: string, colour: number }} Series */
+
+/** @param {number} value */
+const number = value => {
+  const size = Math.abs(value);
+  return value.toFixed(size < 10 ? 2 : size < 100 ? 1 : 0).replace('-', '−');
+};
+
+/**
+ * Round places for ticks between two values.
+ * @param {number} low
+ * @param {number} high
+ * @param {number} about At most about so many.
+ */
+const ticks = (low, high, about) => {
+  const step = (high - low) / Math.max(1, about), power = 10 ** Math.floor(Math.log10(step));
+  if (!(step > 0 && Number.isFinite(step))) return [low];
+  const round = ([1, 2, 5].find(one => one * power >= step) ?? 10) * power, first = Math.ceil(low / round - 1e-9);
+  const count = Math.floor(high / round + 1e-9) - first + 1;
+  return Array.from({ length: count }, (_, i) => Number(((first + i) * round).toPrecision(12)));
+};
+
+/** @param {number} value */
+const tickText = value => value.toLocaleString('en', { maximumFractionDigits: 10 }).replace('-', '−');
+
+const ruler = /** @type {CanvasRenderingContext2D} */ (document.createElement('canvas').getContext('2d'));
+
+/** The width of a text in pixels. @param {string} text */
+const widthOf = (text, size = 14, isBold = false) => {
+  ruler.font = `${isBold ? 700 : 400} ${size}px ${getComputedStyle(document.documentElement).fontFamily}`;
+  return Math.ceil(ruler.measureText(text).width);
+};
+
+/**
+ * A text that is cut to a width if need be, and then has the whole as its tooltip.
+ * @param {Attributes} attributes
+ * @param {string} text
+ * @param {number} width
+ */
+const clipped = (attributes, text, width, size = 14, isBold = false) => {
+  const whole = widthOf(text, size, isBold);
+  if (whole <= width) return shape('text', attributes, text);
+  const kept = text.slice(0, Math.max(1, Math.floor(text.length * width / whole) - 2));
+  return shape('text', attributes, `${kept}…`, shape('title', {}, text));
+};
+
+/**
+ * The room that a chart has in its card, which is emptied. Anything passed stands above the chart.
+ * @param {HTMLElement} host
+ * @param {Content[]} controls
+ */
+const roomIn = (host, ...controls) => {
+  host.replaceChildren();
+  const [width, height] = [host.clientWidth || 760, host.clientHeight || 420];
+  if (controls.every(one => one instanceof HTMLElement && one.hidden)) return { width, height: height - 1 };
+  const bar = element('div', { class: 'keys' }, ...controls);
+  host.append(bar);
+  return { width, height: Math.max(180, height - bar.offsetHeight - 1) };
+};
+
+/**
+ * @param {number} width
+ * @param {number} height
+ * @param {string} label
+ */
+const chartOf = (width, height, label) =>
+  shape('svg', { class: 'chart', width, height, viewBox: `0 0 ${width} ${height}`, role: 'group',
+    'aria-label': label });
+
+/**
+ * A linear scale with room around some values.
+ * @param {number[]} values
+ * @param {number} from The pixel of the lowest.
+ * @param {number} to That of the highest.
+ */
+const scaleOf = (values, from, to, room = 0.06) => {
+  const least = values.reduce((a, b) => Math.min(a, b), values[0] ?? 0);
+  const most = values.reduce((a, b) => Math.max(a, b), values[0] ?? 0);
+  const gap = most > least ? (most - least) * room : Math.abs(most) * 0.1 || 1;
+  const low = least >= 0 && most > 0 ? Math.max(0, least - gap) : least - gap, high = most + gap;
+  /** @param {number} value */
+  const at = value => from + (to - from) * (Math.max(low, Math.min(high, value)) - low) / (high - low);
+  return { low, high, from, to, at };
+};
+
+/** @typedef {ReturnType<typeof scaleOf>} Scale */
+
+/** The height of a horizontal axis with its label. */
+const axisHeight = 36;
+
+/**
+ * Grid lines, ticks and the label of a horizontal axis.
+ * @param {Scale} x
+ * @param {number} top
+ * @param {number} bottom
+ * @param {string} label
+ * @param {number} width That of the chart, within which the label stays.
+ */
+const xAxis = (x, top, bottom, label, width) => {
+  const half = Math.min(widthOf(label, 13), width) / 2;
+  const middle = Math.max(half, Math.min(width - half, (x.from + x.to) / 2));
+  return shape('g', { class: 'axis' }, ...ticks(x.low, x.high, Math.max(3, (x.to - x.from) / 55)).flatMap(tick => [
+    shape('path', { d: `M${x.at(tick)} ${top}V${bottom}`, class: 'grid' }),
+    shape('text', { x: x.at(tick), y: bottom + 14, 'text-anchor': 'middle' }, tickText(tick))]),
+  clipped({ x: middle, y: bottom + 30, 'text-anchor': 'middle', class: 'axis-label' }, label, width, 13));
+};
+
+/**
+ * The label of a vertical axis, at the left edge.
+ * @param {number} top
+ * @param {number} bottom
+ * @param {string} label
+ */
+const yLabel = (top, bottom, label) => clipped({ transform: `translate(12 ${(top + bottom) / 2}) rotate(-90)`,
+  'text-anchor': 'middle', class: 'axis-label' }, label, bottom - top + 30, 13);
+
+/**
+ * Grid lines, ticks and the label of a vertical axis.
+ * @param {Scale} y
+ * @param {number} left
+ * @param {number} right
+ * @param {string} label
+ */
+const yAxis = (y, left, right, label) => shape('g', { class: 'axis' },
+  ...ticks(y.low, y.high, Math.max(3, (y.from - y.to) / 32)).flatMap(tick => [
+    shape('path', { d: `M${left} ${y.at(tick)}H${right}`, class: 'grid' }),
+    shape('text', { x: left - 6, y: y.at(tick) + 4, 'text-anchor': 'end' }, tickText(tick))]),
+  yLabel(y.to, y.from, label));
+
+/**
+ * The marker of a series: its shape tells it apart without colour.
+ * @param {number} colour
+ * @param {number} x
+ * @param {number} y
+ */
+const marker = (colour, x, y, isHollow = false, r = 5) => shape('path', {
+  class: isHollow ? 'dot hollow' : 'dot',
+  d: `M${x} ${y}` + [
+    `m${-0.9 * r} ${-0.9 * r}h${1.8 * r}v${1.8 * r}h${-1.8 * r}z`,
+    `m${-r} 0a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`,
+    `m0 ${-1.3 * r}l${1.3 * r} ${1.3 * r}l${-1.3 * r} ${1.3 * r}l${-1.3 * r} ${-1.3 * r}z`,
+    `m0 ${-1.2 * r}l${1.2 * r} ${2.1 * r}h${-2.4 * r}z`,
+    `m0 ${1.2 * r}l${1.2 * r} ${-2.1 * r}h${-2.4 * r}z`,
+  ][colour % 5],
+});
+
+/** @typedef {{ text: string, symbol: (x: number, y: number) => SVGElement }} Key */
+
+/**
+ * A legend in as many lines as it needs.
+ * @param {Key[]} keys
+ * @param {number} width
+ */
+const legendOf = (keys, width, symbolWidth = 18) => {
+  const group = shape('g', { class: 'legend' }), line = 19;
+  let x = 0, y = 0;
+  for (const key of keys) {
+    const wide = symbolWidth + 4 + widthOf(key.text, 13) + 14;
+    if (x > 0 && x + wide - 14 > width) [x, y] = [0, y + line];
+    group.append(key.symbol(x + symbolWidth / 2, y + 9),
+      clipped({ x: x + symbolWidth + 4, y: y + 13.5 }, key.text, width - symbolWidth - 4, 13));
+    x += wide;
+  }
+  return { group, height: keys.length === 0 ? 0 : y + line + 3 };
+};
+
+/**
+ * A shape that is pressed like a button, and says what it is.
+ * @param {string} classes
+ * @param {string} story
+ * @param {() => void} act
+ * @param {SVGElement[]} shapes
+ */
+const pressable = (classes, story, act, ...shapes) => {
+  const group = shape('g', { class: `mark ${classes}`, role: 'button', tabindex: 0, 'aria-label': story },
+    shape('title', {}, story), ...shapes);
+  onPress(group, act);
+  return group;
+};

@@ -1,0 +1,39 @@
+// Cumulative distributions of the finality latency. The further left a curve, the better.
+
+/** @param {{ title: string, shares: number[], curves: { series: Series, seconds: number[] }[] }} panel */
+kinds.distribution = panel => {
+  const left = 50, right = 12;
+
+  /** @param {number} colour */
+  const dash = colour => ['6 4', 'none', '2 3', '10 3 2 3', '12 5'][colour % 5];
+
+  /** @param {HTMLElement} host */
+  const draw = host => {
+    const { width, height } = roomIn(host), bottom = height - axisHeight;
+    const legend = legendOf(panel.curves.map(({ series, seconds }) => ({
+      text: series.name + (seconds.length < panel.shares.length ? ' (censored)' : ''),
+      symbol: (x, y) => shape('path', { d: `M${x - 14} ${y}h28`, class: `curve ${colourClass(series.colour)}`,
+        'stroke-dasharray': dash(series.colour) }),
+    })), width, 28);
+    const x = scaleOf(panel.curves.flatMap(curve => curve.seconds), left, width - right, 0.04);
+    const y = scaleOf([0, 100], bottom, legend.height + 6, 0), chart = chartOf(width, height, panel.title);
+    chart.append(legend.group, yAxis(y, left, width - right, 'transactions finalized (%)'),
+      xAxis(x, y.to, bottom, 'finality latency (s)', width));
+    for (const { series, seconds } of panel.curves.filter(curve => curve.seconds.length > 0)) {
+      const points = seconds.map((value, i) => ({ value, percent: Math.round(1000 * panel.shares[i]) / 10 }));
+      chart.append(shape('path',
+        { class: `curve ${colourClass(series.colour)}`, 'stroke-dasharray': dash(series.colour),
+        d: `M${points.map(point => `${x.at(point.value)} ${y.at(point.percent)}`).join('L')}` }));
+      for (const { value, percent } of points.filter(point => [50, 90, 99].includes(point.percent))) {
+        const story = `${series.name}: ${percent}% of transactions are finalized within ${number(value)} s.`;
+        chart.append(pressable(colourClass(series.colour), story, () => tell(story, ''),
+          shape('circle', { cx: x.at(value), cy: y.at(percent), r: 10, class: 'field' }),
+          marker(series.colour, x.at(value), y.at(percent), false, 4)));
+      }
+    }
+    host.append(chart);
+  };
+
+  return [{ title: 'Latency', heading: panel.title, hint: 'Markers: p50, p90 and p99. Click one for its value.',
+    draw }];
+};

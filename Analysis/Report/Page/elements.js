@@ -1,0 +1,180 @@
+// HTML and SVG elements, cards and controls. Text only ever becomes a text node.
+
+/**
+ * @typedef {Record<string, string | number | boolean>} Attributes
+ * @typedef {Node | string} Content
+ */
+
+/**
+ * @template {Element} T
+ * @param {T} made
+ * @param {Attributes} attributes
+ * @param {Content[]} inside
+ */
+const fill = (made, attributes, inside) => {
+  for (const [key, value] of Object.entries(attributes)) made.setAttribute(key, String(value));
+  made.append(...inside);
+  return made;
+};
+
+/**
+ * @template {keyof HTMLElementTagNameMap} K
+ * @param {K} name
+ * @param {Attributes} attributes
+ * @param {Content[]} inside
+ */
+const element = (name, attributes = {}, ...inside) => fill(document.createElement(name), attributes, inside);
+
+/**
+ * @template {keyof SVGElementTagNameMap} K
+ * @param {K} name
+ * @param {Attributes} attributes
+ * @param {Content[]} inside
+ */
+const shape = (name, attributes = {}, ...inside) =>
+  fill(document.createElementNS('http://www.w3.org/2000/svg', name), attributes, inside);
+
+/**
+ * @param {() => void} act
+ * @param {Attributes} attributes
+ * @param {Content[]} inside
+ */
+const button = (act, attributes, ...inside) => {
+  const made = element('button', { type: 'button', ...attributes }, ...inside);
+  made.addEventListener('click', act);
+  return made;
+};
+
+/**
+ * Lets a shape be pressed like a button.
+ * @param {SVGElement} made
+ * @param {() => void} act
+ */
+const onPress = (made, act) => {
+  made.addEventListener('click', act);
+  made.addEventListener('keydown', event => {
+    if (event.key !== 'Enter' && event.key !== ' ') return;
+    event.preventDefault();
+    act();
+  });
+};
+
+/**
+ * A list to choose from, which redraws the tab. It is hidden if there is no choice.
+ * @param {string} label
+ * @param {string[]} texts
+ * @param {number} at
+ * @param {(at: number) => void} choose
+ */
+const selector = (label, texts, at, choose) => {
+  const made = element('select', { 'aria-label': label }, ...texts.map(text => element('option', {}, text)));
+  made.selectedIndex = at;
+  made.hidden = texts.length < 2;
+  made.addEventListener('change', () => {
+    choose(made.selectedIndex);
+    redraw();
+  });
+  return made;
+};
+
+/**
+ * A sentence in which no line breaks between a number and its unit, or within a short name.
+ * @param {string} text
+ * @returns {Content[]}
+ */
+const unbroken = text => text.split(/(\d+ of \d+|[-+]?\d[\d.,]* (?:s|ms|pp|h|min|runs?|seeds?)\b|\b\w+(?:-\w+)+)/)
+  .map((part, i) => i % 2 === 1 && part.length < 28 ? element('span', { class: 'whole' }, part) : part);
+
+/** The class of a `Tone`. @param {number} tone @returns {ToneClass} */
+const toneOf = tone => tone === 1 ? 'good' : tone === 2 ? 'bad' : '';
+
+/** @param {number} colour */
+const colourClass = colour => `set-${colour === 0 ? 0 : 1 + (colour - 1) % 7}`;
+
+/**
+ * The class that gives a set the same colour in every chart.
+ * @param {Scenario} scenario
+ * @param {string} set
+ */
+const colourOf = (scenario, set) => colourClass(Math.max(0, scenario.sets.indexOf(set)));
+
+/** @param {string} condition */
+const conditionName = condition => condition === 'calm' ? 'base case' : condition;
+
+/**
+ * Buttons that choose the sets which a chart draws; none if it draws all.
+ * @param {Scenario} scenario
+ */
+const setToggles = scenario => scenario.sets.length <= mostLanes ? [] : scenario.sets.map(set => button(() => {
+  const others = scenario.shown.filter(one => one !== set);
+  scenario.shown = others.length === scenario.shown.length ? [...others.slice(0, mostLanes - 1), set]
+    : others.length > 0 ? others : scenario.shown;
+  scenario.state.shown = scenario.shown;
+  redraw();
+}, { class: colourOf(scenario, set), 'aria-pressed': scenario.shown.includes(set) }, set));
+
+/**
+ * Draws tabs as cards side by side. A card with a chart gets a button that downloads it.
+ * @param {HTMLElement} host
+ * @param {Tab[]} tabs
+ */
+const drawCards = (host, tabs) => {
+  const cards = tabs.map(tab => {
+    const heading = tab.heading ?? tab.title, plot = element('div', { class: 'plot' });
+    const save = button(() => download(plot, heading),
+      { class: 'download', 'aria-label': `Download SVG: ${heading}` }, '↓ SVG');
+    host.append(element('section', { class: 'panel card' },
+      element('div', { class: 'panel-head' }, element('h2', {}, heading), save), plot));
+    return { tab, plot, save, heading };
+  });
+  // Charts take the size of their card, so all cards must be in place first.
+  for (const { tab, plot, save, heading } of cards) {
+    tab.draw(plot);
+    save.hidden = !plot.querySelector('svg.chart');
+    const isLong = plot.scrollHeight > plot.clientHeight + 1;
+    plot.classList.toggle('long-print', isLong);
+    if (isLong || plot.scrollWidth > plot.clientWidth + 1)
+      fill(plot, { tabindex: 0, role: 'group', 'aria-label': heading }, []);
+  }
+};
+
+/**
+ * The chart of a card as a file of its own, with its title and the colours that it has on the screen.
+ * @param {HTMLElement} plot
+ * @param {string} title
+ */
+const download = (plot, title) => {
+  const chart = /** @type {SVGSVGElement} */ (plot.querySelector('svg.chart'));
+  const copy = /** @type {SVGSVGElement} */ (chart.cloneNode(true)), copies = copy.querySelectorAll('*');
+  const names = ['fill', 'fill-opacity', 'stroke', 'stroke-width', 'stroke-dasharray', 'stroke-linejoin', 'opacity'];
+  const ofText = ['font-size', 'font-weight', 'paint-order'];
+  chart.querySelectorAll('*').forEach((original, i) => {
+    const style = getComputedStyle(original);
+    for (const name of [...names, ...(original instanceof SVGTextContentElement ? ofText : [])])
+      copies[i].setAttribute(name, style.getPropertyValue(name).replace('rgba(0, 0, 0, 0)', 'none'));
+    for (const name of ['class', 'style', 'tabindex', 'role']) copies[i].removeAttribute(name);
+  });
+  const card = getComputedStyle(/** @type {Element} */ (plot.parentElement)), edge = 16, top = 42;
+  const heading = [title, chart.dataset.subject].filter(Boolean).join(': ');
+  const width = Math.max(chart.viewBox.baseVal.width, widthOf(heading, 15, true)) + 2 * edge;
+  const height = chart.viewBox.baseVal.height + top + edge;
+  const file = shape('svg', { width, height, viewBox: `0 0 ${width} ${height}`, 'font-family': card.fontFamily },
+    shape('title', {}, heading), shape('rect', { width, height, fill: card.backgroundColor }),
+    shape('text', { x: edge, y: 28, 'font-size': 15, 'font-weight': 700, fill: card.color }, heading),
+    shape('g', { transform: `translate(${edge} ${top})` }, ...copy.childNodes));
+  const href = URL.createObjectURL(new Blob([new XMLSerializer().serializeToString(file)], { type: 'image/svg+xml' }));
+  const name = `${page.name || 'check'} ${title}`.toLowerCase().replace(/[^a-z0-9]+/g, '-').slice(0, 60);
+  element('a', { href, download: `${name.replace(/-$/, '')}.svg` }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60_000);
+};
+
+/** @param {Table} table */
+const tableOf = table => [
+  element('table', {}, element('caption', {}, table.title),
+    element('thead', {}, element('tr', {}, ...table.header.map(text =>
+      text === '' ? element('td') : element('th', { scope: 'col' }, text)))),
+    element('tbody', {}, ...table.rows.map(row => element('tr', {}, ...row.map((text, column) =>
+      column === 0 ? element('th', { scope: 'row' }, text) : element('td', {}, text)))))),
+  ...(table.notes.length === 0 ? []
+    : [element('ul', { class: 'soft' }, ...table.notes.map(note => element('li', {}, note)))]),
+];

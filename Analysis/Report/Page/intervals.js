@@ -1,0 +1,161 @@
+// Estimates with their confidence intervals, a row each: dots for values and differences, bars for rates.
+
+/**
+ * @typedef {{ series: number, value: number, story: string, low: number | null, high: number | null,
+ *   isCensored: boolean, runs: number[], set: string | null, scenario: string | null, opens: CaseFilter | null }} Mark
+ * @typedef {{ label: string, text: string, badge: string, tone: number, isTotal: boolean, marks: Mark[] }} ChartRow
+ * @typedef {{ label: string, low: number | null, high: number | null }} Band
+ * @typedef {{ title: string, axis: string, rows: ChartRow[], isDifference: boolean, band: Band | null }} Facet
+ * @typedef {{ name: string, title: string, series: Series[], facets: Facet[], isRates: boolean }} Intervals
+ */
+
+/**
+ * @param {Intervals} panel
+ * @param {Scenario} scenario
+ */
+kinds.intervals = (panel, scenario) => {
+  const rows = panel.facets.flatMap(facet => facet.rows), marks = rows.flatMap(row => row.marks);
+  const mostMarks = Math.max(1, ...rows.map(row => row.marks.length)), titleHeight = 21;
+
+  /** @param {Mark} mark */
+  const press = mark => {
+    if (mark.opens) return openCases(scenario, mark.opens);
+    const of = { name: mark.scenario ?? scenario.name, repeat: scenario.repeat };
+    return tell(mark.story, mark.set === null ? '' : commandOf(of, mark.set));
+  };
+
+  /** @returns {Key[]} */
+  const keys = () => [
+    ...(mostMarks === 1 ? [] : panel.series).map(({ name, colour }) => ({ text: name,
+      symbol: (/** @type {number} */ x, /** @type {number} */ y) =>
+        shape('g', { class: colourClass(colour) }, marker(colour, x, y)) })),
+    ...[...new Map(panel.facets.flatMap(facet => facet.band ? [[facet.band.label, facet.isDifference]] : []))]
+      .map(([text, isMargin]) => ({ text, symbol: (/** @type {number} */ x, /** @type {number} */ y) =>
+        shape('rect', { x: x - 8, y: y - 7, width: 16, height: 14, class: isMargin ? 'zone' : 'zone allowed' }) })),
+    ...(marks.some(mark => mark.runs.length > 0) ? [{ text: 'one run',
+      symbol: (/** @type {number} */ cx, /** @type {number} */ cy) => shape('circle', { cx, cy, r: 3, class: 'run' }),
+    }] : []),
+    ...(!panel.isRates && marks.some(mark => mark.isCensored) ? [{ text: 'censored',
+      symbol: (/** @type {number} */ x, /** @type {number} */ y) => marker(1, x, y, true) }] : []),
+  ];
+
+  /**
+   * @param {Facet} facet
+   * @param {number} from
+   * @param {number} to
+   */
+  const scaleFor = (facet, from, to) => {
+    const among = panel.isRates ? marks : facet.rows.flatMap(row => row.marks);
+    const values = among.flatMap(mark => [mark.value, mark.low ?? mark.value, mark.high ?? mark.value, ...mark.runs]);
+    if (panel.isRates) return scaleOf([0, [1, 2, 5, 10, 20, 50].find(top => values.every(one => one <= top)
+      && values.some(one => one > 0)) ?? 100], from, to, 0);
+    const ends = [facet.band?.low, facet.band?.high, facet.isDifference ? 0 : null];
+    return scaleOf([...values, ...ends.filter(end => typeof end === 'number')], from + 6, to - 6);
+  };
+
+  /**
+   * @param {Mark} mark
+   * @param {Scale} x
+   * @param {number} y
+   * @param {number} tall
+   * @returns {SVGElement[]}
+   */
+  const shapesOf = (mark, x, y, tall) => {
+    const hasInterval = mark.low !== null || mark.high !== null;
+    const [low, high] = [x.at(mark.low ?? -Infinity), x.at(mark.high ?? Infinity)];
+    if (panel.isRates) {
+      const height = Math.min(22, tall * 0.66);
+      return [shape('rect', { x: x.from, y: y - height / 2, width: x.at(mark.value) - x.from, height, class: 'bar' }),
+        ...(hasInterval ? [shape('path', { d: `M${low} ${y - 3}v6m0 -3H${high}m0 -3v6`, class: 'whisker thin' })]
+          : [])];
+    }
+    // Runs spread over the height of the row, so that equal ones can be counted.
+    const spread = Math.min(tall - 8, 26);
+    return [...mark.runs.map((run, i) =>
+      shape('circle', { cx: x.at(run), cy: y + spread * ((i * 0.618) % 1 - 0.5), r: 2.6, class: 'run' })),
+    ...(hasInterval ? [shape('path', { d: `M${low} ${y}H${high}`, class: 'whisker' })] : []),
+    marker(panel.series[mark.series].colour, x.at(mark.value), y, mark.isCensored, tall < 12 ? 3.6 : 5)];
+  };
+
+  /**
+   * A facet within a box. If its labels have no column, they stand above their rows.
+   * @param {Facet} facet
+   * @param {{ left: number, right: number, top: number, each: number, labels: number, texts: number, width: number,
+   *   isAbove: boolean }} box
+   */
+  const drawFacet = (facet, { left, right, top, each, labels, texts, width, isAbove }) => {
+    const x = scaleFor(facet, left + labels + (isAbove ? 6 : 0), right - (isAbove ? 14 : texts));
+    const first = top + (facet.title ? titleHeight : 0), bottom = first + each * facet.rows.length;
+    const group = shape('g', {}, xAxis(x, first, bottom, facet.axis, width));
+    if (facet.title) {
+      const series = panel.series.find(one => one.name === facet.title), from = panel.isRates ? x.from : left;
+      group.append(clipped({ x: from, y: top + 14, class: series ? `name ${colourClass(series.colour)}` : 'strong' },
+        facet.title, right - from, 14, true));
+    }
+    if (facet.band) {
+      const [from, to] = [x.at(facet.band.low ?? -Infinity), x.at(facet.band.high ?? Infinity)];
+      group.append(shape('rect', { x: from, y: first, width: Math.max(1, to - from), height: bottom - first,
+        class: facet.isDifference ? 'zone' : 'zone allowed' }));
+    }
+    if (facet.isDifference || panel.isRates)
+      group.append(shape('path', { d: `M${x.at(0)} ${first}V${bottom}`, class: 'zero' }));
+    facet.rows.forEach((row, i) => {
+      const y = first + i * each, line = isAbove ? y + 14 : y + each / 2 + 5, head = isAbove ? 17 : 0;
+      const tall = (each - head - (mostMarks > 1 ? 6 : 0)) / Math.max(1, row.marks.length);
+      if (i > 0 && (row.isTotal || mostMarks > 1))
+        group.append(shape('path', { d: `M${left} ${y}H${right}`, class: row.isTotal ? 'zero' : 'grid' }));
+      if (labels > 0 || isAbove) {
+        const room = isAbove ? right - left - textWidth(row) : labels - 10;
+        group.append(clipped({ x: isAbove ? left : left + labels - 10, y: line,
+          'text-anchor': isAbove ? 'start' : 'end',
+          class: `${row.isTotal ? 'strong' : 'label'} halo` }, row.label, room, 14, row.isTotal));
+      }
+      const said = shape('text', isAbove ? { x: right, y: line, 'text-anchor': 'end', class: 'halo' }
+        : { x: right - texts + 10, y: line }, shape('tspan', { class: 'strong' }, row.text), row.text ? ' ' : '',
+      shape('tspan', { class: toneOf(row.tone) }, row.badge));
+      group.append(said, ...row.marks.map((mark, k) => {
+        const from = y + head + (mostMarks > 1 ? 3 : 0) + k * tall;
+        const made = pressable(colourClass(panel.series[mark.series].colour), mark.story, () => press(mark),
+          shape('rect', { x: x.from, y: from, width: right - x.from, height: tall, class: 'field' }),
+          ...shapesOf(mark, x, from + tall / 2, tall));
+        made.classList.toggle('opens', mark.opens !== null);
+        return made;
+      }));
+    });
+    return { group, bottom: bottom + axisHeight };
+  };
+
+  /** @param {ChartRow} row */
+  const textWidth = row => widthOf(row.text, 14, true) + widthOf(` ${row.badge}`, 13, row.tone > 0) + 12;
+
+  /** @param {HTMLElement} host */
+  const draw = host => {
+    const { width: whole, height } = roomIn(host), count = panel.facets.length;
+    const labels = Math.min(whole * 0.4, 12 + Math.max(0, ...rows.map(row => widthOf(row.label, 14, row.isTotal))));
+    const texts = Math.min(whole * 0.45, Math.max(14, ...rows.map(textWidth)));
+    const isAcross = panel.isRates && (whole - labels) / count - texts >= 110;
+    const isAbove = !isAcross && whole - labels - texts < 150;
+    const legend = legendOf(keys(), whole), stacked = isAcross ? panel.facets.slice(0, 1) : panel.facets;
+    const fixed = stacked.reduce((sum, facet) => sum + axisHeight + (facet.title ? titleHeight : 0), legend.height);
+    const lines = stacked.reduce((sum, facet) => sum + facet.rows.length, 0);
+    const least = Math.max(18, mostMarks * 7 + 6) + (isAbove ? 18 : 0);
+    const each = Math.max(least, Math.min(64, (height - fixed) / lines)), total = fixed + each * lines;
+    // A scroll bar takes room.
+    const width = total > height + 1 ? whole - 16 : whole, chart = chartOf(width, total, panel.title);
+    chart.append(legend.group);
+    let top = legend.height;
+    panel.facets.forEach((facet, i) => {
+      const column = (width - labels) / count, left = isAcross && i > 0 ? labels + i * column : 0;
+      const right = isAcross ? labels + (i + 1) * column - (i + 1 < count ? 18 : 0) : width;
+      const drawn = drawFacet(facet,
+        { left, right, top, each, texts, width, isAbove, labels: left > 0 || isAbove ? 0 : labels });
+      chart.append(drawn.group);
+      if (!isAcross) top = drawn.bottom;
+    });
+    host.append(chart);
+  };
+
+  const hint = marks.some(mark => mark.opens) ? 'Click a rate for its runs, nodes and first wrong blocks.'
+    : marks.some(mark => mark.set !== null) ? 'Click a mark for its value and the command that repeats it.' : '';
+  return [{ title: panel.name, heading: panel.title, hint, draw }];
+};

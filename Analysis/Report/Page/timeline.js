@@ -1,0 +1,258 @@
+// The rows of the node timeline: which there are, how they are drawn, and what they say of a time.
+
+/**
+ * @typedef {[number, number | null]} Span An open end lasts until the end of the run.
+ * @typedef {{ label: string, story: string, from: number, until: number, isBad: boolean }} Period
+ * @typedef {{ name: string, still: Span[], out: Span[] }} Layer
+ * @typedef {{ image: number, from: number, until: number | null, came: string, ended: string, works: number | null,
+ *   wrong: number[][], found: { by: string, node: string, at: number }[] }} Process
+ * @typedef {{ name: string, role: string, processes: Process[] }} NodeHistory
+ * @typedef {{ phases: Period[], switchovers: number[], rollouts: Period[][], divergences: Divergence[] }} RunEvents
+ * @typedef {{ place: number[], set: string, seed: number, seconds: number, images: string[], layers: Layer[],
+ *   changes: { height: number | null, announced: number | null, passed: number | null }[], all: NodeHistory[],
+ *   events: RunEvents | null }} Run
+ *
+ * @typedef {object} TimelineRow
+ * @property {string} key
+ * @property {string} label
+ * @property {[number, number]} heights Its least and its largest height.
+ * @property {(x: Scale, y: number, tall: number) => SVGElement[]} draw
+ * @property {(at: number) => string} say
+ * @property {string} [node]
+ * @property {boolean} [isFirst] Whether a gap stands above it.
+ * @property {boolean} [isNamed] Whether it is a node that diverged or was chosen.
+ */
+
+/** @type {Record<string, string>} */
+const stopCauses = {
+  fault: 'stopped by an injected fault', plan: 'stopped by its operator', crash: 'crashed',
+  failure: 'exited on an error', outdated: 'exited because its software does not support the required version',
+};
+
+/**
+ * @param {NodeHistory} node
+ * @param {number} at
+ */
+const processAt = (node, at) => node.processes.findLast(one => one.from <= at && (one.until ?? Infinity) > at);
+
+/**
+ * A shape in the shade of an image, from the oldest to the newest.
+ * @param {Run} run
+ * @param {number} image
+ * @param {SVGElement} made
+ */
+const shaded = (run, image, made) => {
+  const share = Math.round(100 * image / Math.max(1, run.images.length - 1));
+  made.style.fill = `color-mix(in srgb, var(--new) ${share}%, var(--old))`;
+  return made;
+};
+
+/**
+ * @param {number} x
+ * @param {number} y
+ */
+const firstWrongSign = (x, y, r = 6) =>
+  shape('path', { d: `M${x} ${y - r}l${r} ${r}l${-r} ${r}l${-r} ${-r}z`, class: 'first' });
+
+/**
+ * The sign of a process that was stopped by its version or crashed; none for other ends.
+ * @param {string} ended
+ * @param {number} x
+ * @param {number} y
+ */
+const endSign = (ended, x, y, r = 4) => ended === 'outdated'
+  ? [shape('path', { d: `M${x - r} ${y - r}h${2 * r}l${-r} ${2 * r}z`, class: 'sign' })]
+  : ['crash', 'failure'].includes(ended)
+    ? [shape('path', { d: `M${x - r} ${y - r}l${2 * r} ${2 * r}m0 ${-2 * r}l${-2 * r} ${2 * r}`, class: 'sign' })] : [];
+
+/**
+ * Stripes, which mark incorrect results without colour.
+ * @param {number} x
+ * @param {number} y
+ * @param {number} width
+ * @param {number} height
+ */
+const stripes = (x, y, width, height) => shape('g', {}, shape('rect', { x, y, width, height, class: 'blank' }),
+  shape('path', { class: 'wrong',
+    d: Array.from({ length: Math.ceil(width / 4) }, (_, i) =>
+      `M${(x + 1 + 4 * i).toFixed(1)} ${y}v${height}`).join('') }));
+
+/**
+ * Epoch phases, or the waves of a rollout.
+ * @param {string} label
+ * @param {Period[]} periods
+ * @returns {TimelineRow}
+ */
+const periodRow = (label, periods) => ({
+  key: label, label, heights: [18, 22],
+  draw: (x, y, tall) => periods.flatMap((period, i) => {
+    const from = x.at(period.from), width = Math.max(1, x.at(period.until) - from - 1);
+    const text = [period.label, period.label.replace('wave ', '')].find(one => widthOf(one, 12) + 4 <= width) ?? '';
+    return [shape('rect', { x: from, y: y + 1, width, height: tall - 2, rx: 2,
+      class: `period ${period.isBad ? 'failed' : i % 2 === 1 ? 'other' : ''}` }, shape('title', {}, period.story)),
+    shape('text', { x: from + width / 2, y: y + tall / 2 + 4, 'text-anchor': 'middle', class: 'label small' }, text)];
+  }),
+  say: at => periods.filter(period => period.from <= at && at <= period.until).map(period =>
+    `${period.story}: ${secondsText(period.from)} to ${secondsText(period.until)}.`).join(' ')
+    || `No wave is under way at ${secondsText(at)}.`,
+});
+
+/**
+ * Finalization, execution or sealing. Like the tables, it gives the longest stall.
+ * @param {Run} run
+ * @param {Layer} layer
+ * @returns {TimelineRow}
+ */
+const layerRow = (run, layer) => {
+  /** @param {Span[]} spans */
+  const lengths = spans => spans.map(([from, until]) => (until ?? run.seconds) - from);
+  /** @param {Span[]} spans */
+  const total = spans => secondsText(lengths(spans).reduce((sum, one) => sum + one, 0));
+  const label = layer.name === 'finality' ? 'finalization' : layer.name, stalls = layer.still.length;
+  const isOpen = layer.still.at(-1)?.[1] === null, longest = secondsText(Math.max(...lengths(layer.still)));
+  const short = layer.out.length === 0 ? 'normal' : isOpen ? 'stalled to the end'
+    : stalls === 0 ? `slow for ${total(layer.out)}` : stalls === 1 ? `${longest} stall` : `longest stall ${longest}`;
+  const long = short
+    + (isOpen || stalls === 0 ? '' : (stalls > 1 ? ` (${stalls} stalls, ${total(layer.still)} in all)` : '')
+    + (layer.out.at(-1)?.[1] === null ? '; not recovered' : `; ${total(layer.out)} with recovery`));
+  return {
+    key: layer.name, label, heights: [18, 24], say: () => `${label}: ${long}.`,
+    draw: (x, y, tall) => {
+      /**
+       * @param {Span[]} spans
+       * @param {string} name
+       */
+      const bars = (spans, name) => spans.map(([from, until]) => shape('rect', { x: x.at(from), y: y + 2,
+        width: Math.max(1, x.at(until ?? run.seconds) - x.at(from)), height: tall - 4, class: name }));
+      // The words stand in the widest gap between outages.
+      const gap = [...layer.out, [run.seconds]].map(([until], i) =>
+        ({ from: x.at(i === 0 ? 0 : layer.out[i - 1][1] ?? run.seconds), to: x.at(until), isFirst: i === 0 }))
+        .reduce((a, b) => b.to - b.from > a.to - a.from ? b : a);
+      const text = widthOf(long, 13) + 12 < gap.to - gap.from ? long : short;
+      const isBefore = gap.isFirst && layer.out.length > 0 && widthOf(text, 13) + 12 < gap.to - gap.from;
+      return [shape('path', { d: `M${x.from} ${y + tall / 2}H${x.to}`, class: 'grid' }),
+        ...bars(layer.out, 'out'), ...bars(layer.still, 'still'),
+        shape('text', { x: isBefore ? gap.to - 6 : Math.min(gap.from + 6, x.to - widthOf(text, 13)),
+          y: y + tall / 2 + 4,
+          class: 'halo', 'text-anchor': isBefore ? 'end' : 'start' }, text)];
+    },
+  };
+};
+
+/**
+ * @param {Run} run
+ * @param {NodeHistory} node
+ * @param {number} at
+ */
+const sayNode = (run, node, at) => {
+  const one = processAt(node, at), last = node.processes.findLast(process => process.from <= at);
+  const own = (run.events?.divergences ?? []).filter(divergence => divergence.node === node.name);
+  const divergence = own.findLast(each => each.at <= at) ?? own[0];
+  const wrong = (one?.wrong ?? []).map(([first, end, from]) =>
+    `Incorrect results for ${first === end ? `block ${first}` : `blocks ${first} to ${end}`} `
+    + `from ${secondsText(from)}.`);
+  const found = (one?.found ?? []).map(finding => `Detected at ${secondsText(finding.at)} by `
+    + `${finding.node === node.name ? 'itself' : finding.node} (${detectors[finding.by]}).`);
+  return [`${node.name} at ${secondsText(at)}:`, !last ? 'not started yet.'
+    : !one ? `offline since ${secondsText(last.until ?? 0)}: ${stopCauses[last.ended]}.`
+      : `runs ${run.images[one.image]} since ${secondsText(one.from)}${one.came ? ` (${one.came})` : ''}.`,
+  ...(wrong.length > 0 ? [...wrong.slice(0, 2), ...(wrong.length > 2 ? ['…'] : []),
+    ...(found.length > 0 ? found.slice(0, 2) : ['Not detected while this process ran.'])]
+    : divergence ? [divergenceText(divergence)] : [])].join(' ');
+};
+
+/**
+ * @param {Run} run
+ * @param {NodeHistory} node
+ * @param {boolean} isNamed
+ * @returns {TimelineRow}
+ */
+const nodeRow = (run, node, isNamed) => ({
+  key: node.name, node: node.name, label: isNamed ? node.name : '', isNamed, heights: isNamed ? [15, 20] : [3, 14],
+  say: at => sayNode(run, node, at),
+  draw: (x, y, tall) => {
+    const middle = y + tall / 2, height = tall - (tall > 6 ? 2 : 1), r = Math.max(2, Math.min(4, tall / 2));
+    /**
+     * @param {Process} one
+     * @param {number} from
+     * @param {number} until
+     * @param {number} thick
+     */
+    const bar = (one, from, until, thick) => until <= from ? [] : [shaded(run, one.image,
+      shape('rect', { x: x.at(from), y: middle - thick / 2, width: x.at(until) - x.at(from), height: thick }))];
+    return [...node.processes.flatMap(one => {
+      const end = one.until ?? run.seconds;
+      const works = node.role === 'execution' ? Math.min(one.works ?? end, end) : one.from;
+      return [...bar(one, one.from, works, height / 3), ...bar(one, works, end, height),
+        ...one.wrong.map(([, , from, until]) =>
+          stripes(x.at(from), middle - height / 2, Math.max(3, x.at(until) - x.at(from)), height))];
+    }), ...node.processes.flatMap(one => [...endSign(one.ended, x.at(one.until ?? run.seconds), middle, r),
+      ...one.found.map(finding => shape('circle', { cx: x.at(finding.at), cy: middle, r, class: 'found' }))]),
+    ...(run.events?.divergences ?? []).filter(one => one.node === node.name)
+      .map(one => firstWrongSign(x.at(one.at), middle, r + 3))];
+  },
+});
+
+/**
+ * Many nodes of a role, stacked by what they run: the newest software at the bottom, offline nodes blank.
+ * @param {Run} run
+ * @param {NodeHistory[]} nodes
+ * @param {string} label
+ * @returns {TimelineRow}
+ */
+const bandRow = (run, nodes, label) => {
+  const names = new Set(nodes.map(node => node.name));
+  const divergences = (run.events?.divergences ?? []).filter(one => names.has(one.node));
+  return {
+    key: `${nodes[0].role} nodes`, label, heights: [22, 64],
+    say: at => {
+      const up = nodes.flatMap(node => processAt(node, at) ?? []);
+      const counts = [...run.images.map((image, i) => [up.filter(one => one.image === i).length, `running ${image}`]),
+        [nodes.length - up.length, 'offline'],
+        [divergences.filter(one => one.at <= at && (one.repaired ?? Infinity) > at).length, 'diverged']];
+      const told = counts.filter(([count]) => count).map(one => one.join(' '));
+      return `${label} at ${secondsText(at)}: ${told.join(', ')}.`;
+    },
+    draw: (x, y, tall) => {
+      const columns = Math.ceil((x.to - x.from) / 2), each = run.seconds / columns, floor = y + tall - 1;
+      const up = Array.from({ length: columns }, (_, i) =>
+        nodes.map(node => processAt(node, (i + 0.5) * each)?.image ?? -1));
+      return [...run.images.map((_, image) => shaded(run, image, shape('path', { d: `M${x.from} ${floor}`
+        + up.map((images, i) =>
+          `V${(floor - (tall - 2) * images.filter(one => one >= image).length / nodes.length).toFixed(1)}`
+          + `H${x.at((i + 1) * each).toFixed(1)}`).join('') + `V${floor}z` }))),
+      ...divergences.map(one => firstWrongSign(x.at(one.at), y + tall / 2, 5))];
+    },
+  };
+};
+
+/**
+ * All rows of a run. Their number does not grow with the network: a role with many nodes shares a band, and only the
+ * chosen node and the first to diverge have named rows.
+ * @param {Run} run
+ * @param {string | undefined} chosen A node.
+ * @param {number} mostNamed
+ * @returns {TimelineRow[]}
+ */
+const timelineRows = (run, chosen, mostNamed) => {
+  const { phases = [], rollouts = [], divergences = [] } = run.events ?? {}, mostLines = 12;
+  const wrong = [...new Set([...divergences.toSorted((a, b) => a.at - b.at).map(one => one.node),
+    ...run.all.filter(node => node.processes.some(one => one.wrong.length > 0)).map(node => node.name)])];
+  const named = new Set([...(chosen && wrong.includes(chosen) && wrong.indexOf(chosen) >= mostNamed ? [chosen] : []),
+    ...wrong].slice(0, mostNamed));
+  return [
+    ...(phases.length > 0 ? [periodRow('epoch phase', phases)] : []),
+    ...rollouts.map((waves, i) => periodRow(rollouts.length > 1 ? `rollout ${i + 1}` : 'rollout', waves)),
+    ...run.layers.map((layer, i) => ({ ...layerRow(run, layer), isFirst: i === 0 })),
+    ...['consensus', 'collection', 'execution', 'verification', 'access'].flatMap(role => {
+      const nodes = run.all.filter(node => node.role === role), rest = nodes.filter(node => !named.has(node.name));
+      const label = `${rest.length} ${rest.length < nodes.length ? 'other ' : ''}${role}`;
+      return [...(rest.length > mostLines ? [bandRow(run, rest, label)] : rest.map((node, i) => {
+        const row = nodeRow(run, node, false), least = Math.max(row.heights[0], 15 / rest.length);
+        return { ...row, label: i === 0 ? label : '',
+          heights: /** @type {[number, number]} */ ([least, Math.max(least, 14)]) };
+      })), ...nodes.filter(node => named.has(node.name)).map(node => nodeRow(run, node, true))]
+        .map((row, i) => ({ ...row, isFirst: i === 0 }));
+    }),
+  ];
+};
