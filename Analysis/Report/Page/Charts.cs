@@ -30,11 +30,11 @@ internal sealed record Facet(string Title, string Axis, IReadOnlyList<ChartRow> 
     public bool IsDifference { get; init; }
 
     /// <summary>A shaded range; null for none.</summary>
-    public Band? Band { get; init; }
+    public Zone? Band { get; init; }
 }
 
 /// <summary>An equivalence margin, a limit or an expectation. A null end is open.</summary>
-internal sealed record Band(string Label, double? Low, double? High);
+internal sealed record Zone(string Label, double? Low, double? High);
 
 /// <summary>A row of a chart.</summary>
 /// <param name="Label">Stands to its left.</param>
@@ -91,10 +91,11 @@ internal sealed record Mark(int Series, double Value, string Story)
 /// <param name="Title">What it shows.</param>
 /// <param name="Shares">The shares of transactions that the curves have points for.</param>
 /// <param name="Curves">The curves.</param>
-internal sealed record Distribution(string Title, IReadOnlyList<double> Shares, IReadOnlyList<Curve> Curves) : Panel;
+internal sealed record Distribution(string Title, IReadOnlyList<double> Shares, IReadOnlyList<LatencyCurve> Curves)
+    : Panel;
 
 /// <summary>For each share, the median over runs of that quantile. It ends where that is censored.</summary>
-internal sealed record Curve(Series Series, IReadOnlyList<double> Seconds);
+internal sealed record LatencyCurve(Series Series, IReadOnlyList<double> Seconds);
 
 /// <summary>Shares of runs in rows and columns.</summary>
 /// <param name="Name">The name of its tab.</param>

@@ -118,7 +118,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
                 : [.. sets.Select(set => Row(set, all.Where(one => Same(one.Set, set))))])
             {
                 IsDifference = true,
-                Band = margin is > 0 ? new Band("equivalence margin", -margin * amounts.Scale, margin * amounts.Scale)
+                Band = margin is > 0 ? new Zone("equivalence margin", -margin * amounts.Scale, margin * amounts.Scale)
                     : null,
             };
 
@@ -146,7 +146,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     public Distribution? Latency()
     {
         string condition = Basis.FirstOrDefault()?.Condition ?? BaseCase;
-        Curve[] curves = result.Sets.Count == 1
+        LatencyCurve[] curves = result.Sets.Count == 1
             ? [.. result.Conditions.Select((one, i) =>
                 CurveOf(new Series(Digits.Heading(one), i + 1), RunsOf(Baseline, one)))]
             : [.. Ranked.Prepend(Baseline).Distinct(StringComparer.Ordinal).Take(MostCurves)
@@ -156,12 +156,12 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
             + "(median of runs)", Measurement.LatencyShares, curves);
     }
 
-    private static Curve CurveOf(Series series, SetOfRuns? set)
+    private static LatencyCurve CurveOf(Series series, SetOfRuns? set)
     {
         // A run without values is not comparable, and no estimate counts it.
         IReadOnlyList<int>[] runs = [.. (set?.Runs ?? []).Where(run => run[ArrivalObserver.FinalP50.Name] is not null)
             .Select(run => run.LatencyQuantiles)];
-        return new Curve(series, runs.Length == 0 ? []
+        return new LatencyCurve(series, runs.Length == 0 ? []
             : [.. Measurement.LatencyShares.Select((_, at) => MedianAt(at)).TakeWhile(double.IsFinite)]);
 
         double MedianAt(int at)
@@ -218,15 +218,15 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     }
 
     /// <summary>The one limit or expectation on a metric; null if there are none or several.</summary>
-    private Band? BandOf(string metric, double scale) => ((Band[])
+    private Zone? BandOf(string metric, double scale) => ((Zone[])
     [
         .. from limit in judged?.Shortlist?.Limits ?? []
            where limit.Than is null && Same(limit.Limit.Metric.Name, metric)
            let only = limit.In.Count == 0 ? "" : $" ({string.Join(", ", limit.In.Select(Digits.Heading))})"
-           select new Band($"within the limit{only}", limit.Limit.Min * scale, limit.Limit.Max * scale),
+           select new Zone($"within the limit{only}", limit.Limit.Min * scale, limit.Limit.Max * scale),
         .. from one in result.Expectations
            where Same(one.Metric, metric) && (one.Set is null || result.Sets.Count == 1)
-           select new Band(result.Conditions.Count > 1 ? "expected (base case)" : "expected",
+           select new Zone(result.Conditions.Count > 1 ? "expected (base case)" : "expected",
                one.Min * scale, one.Max * scale),
     ]) is [var band] ? band : null;
 

@@ -22,7 +22,7 @@ internal static class VariantOverview
                 {
                     IsDifference = isDifference,
                     Band = !isDifference ? null
-                        : new Band("equivalence margin", -answer.Margin * amounts.Scale, answer.Margin * amounts.Scale),
+                        : new Zone("equivalence margin", -answer.Margin * amounts.Scale, answer.Margin * amounts.Scale),
                 },
             ]));
 
@@ -66,10 +66,11 @@ internal static class VariantOverview
     {
         if (robustness.Cases is not [{ Estimates: [var first, ..] }, ..]) return new Overview([], []);
         Digits amounts = new(first.Metric, robustness.Cases.SelectMany(Shown).Select(one => one.Estimate?.Value));
+        ChartRow[] rows = [.. robustness.Cases.OrderByDescending(one => Lost(one).Any()).Select(Row)];
         return Overview.From(Numbers(), new Intervals("Cases",
             "Each condition and model variant: median, 90% CI (lost cases first)",
             [.. result.Sets.Select((set, i) => new Series(set, i))],
-            [new Facet("", amounts.Axis, [.. robustness.Cases.OrderByDescending(one => Lost(one).Any()).Select(Row)])]));
+            [new Facet("", amounts.Axis, rows)]));
 
         IEnumerable<MetricEstimate> Shown(RobustnessCase one) =>
             one.Estimates.Where(estimate => estimate.Metric.Equals(first.Metric, StringComparison.Ordinal));

@@ -3,7 +3,8 @@ using PuppeteerSharp;
 
 namespace FlowSim.Tests.Browser;
 
-/// <summary>A browser of the machine, without a window. Tests that need one are skipped where there is none.</summary>
+/// <summary>A browser of the machine, without a window. Tests that need one are skipped where there is none,
+/// except under .ci/run.</summary>
 internal static class Chromium
 {
     private const string Setting = "FLOWSIM_CHROMIUM";
@@ -15,7 +16,9 @@ internal static class Chromium
     {
         if (Find() is not { } program)
         {
-            Assert.Ignore($"There is no Chromium on the PATH or in {Setting}: the page was not opened in a browser.");
+            const string missing = $"There is no Chromium on the PATH or in {Setting}: no page was opened.";
+            if (Environment.GetEnvironmentVariable("FLOWSIM_NEEDS_CHROMIUM") is "1") Assert.Fail(missing);
+            Assert.Ignore(missing);
             throw new InvalidOperationException("NUnit goes on after a test is ignored.");
         }
 
