@@ -32,7 +32,10 @@ internal sealed class Boot
         (this.spec, this.seams, this.keys) = (spec, seams, keys);
         planned = KnownEpochs.Planned(spec.Nodes, spec.Epochs, luck, spec.LeadersInTurn);
         identities = NodeSpec.Identities(spec.Nodes);
-        factory = new LiarFactory(spec.Nodes, identities, spec.Liars, spec.Parameters.Pacemaker.MinTimeout);
+        factory = new LiarFactory(spec.Nodes, identities, spec.Liars, spec.Parameters.Pacemaker.MinTimeout)
+        {
+            HasGossip = spec.Network.Gossip is not null,
+        };
         elapsed = luck.For("age of the synchronisation timer");
         peers = new SyncPeers(luck, keys);
         root = Block.Root(spec.Epochs[0].FirstView);

@@ -64,8 +64,10 @@ internal sealed class Broadcasts(int nodes, SimDuration longest)
     {
         int turn = TurnOf(broadcast, node);
         int number = turn < TurnOf(broadcast, broadcast.From) ? turn + 1 : turn;
-        return new Copy(broadcast.Sending.Arrival(broadcast.Begin, number, node), broadcast.Sequence + turn,
-            broadcast.Message);
+        SimTime arrival = broadcast.Routes is { } routes
+            ? new Published(routes, broadcast.Begin).Arrival(broadcast.Sending, node)
+            : broadcast.Sending.Arrival(broadcast.Begin, number, node);
+        return new Copy(arrival, broadcast.Sequence + turn, broadcast.Message);
     }
 
     /// <summary>Forgets the oldest, all of whose copies have arrived, and makes room.</summary>
@@ -112,8 +114,9 @@ internal sealed class Broadcasts(int nodes, SimDuration longest)
         return turn < 0 ? turn + broadcast.Audience.Length : turn;
     }
 
-    private bool HasArrived(in Broadcast broadcast, SimTime now) =>
-        broadcast.Sending.Left(broadcast.Begin, broadcast.Audience.Length) + longest < now;
+    private bool HasArrived(in Broadcast broadcast, SimTime now) => now > (broadcast.Routes is { } routes
+        ? new Published(routes, broadcast.Begin).Latest(broadcast.Sending)
+        : broadcast.Sending.Left(broadcast.Begin, broadcast.Audience.Length) + longest);
 
     private long CountOpen(int at)
     {

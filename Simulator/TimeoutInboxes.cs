@@ -75,7 +75,7 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         int past = 0;
         foreach (int to in broadcast.Audience)
         {
-            if (to == broadcast.From) continue;
+            if (to == broadcast.From || !broadcast.Reaches(to)) continue;
             ref Vigil vigil = ref vigils[to];
             if (vigil.View == view)
             {

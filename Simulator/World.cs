@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Threading;
 using FlowSim.HotStuff;
+using FlowSim.Liars;
 using FlowSim.Network;
 using FlowSim.Specs;
 using FlowSim.Upgrades;
@@ -17,6 +18,7 @@ internal sealed class World
     private readonly RunSpec spec;
     private readonly Agenda agenda;
     private readonly Transport transport;
+    private readonly Gossip? gossip;
     private readonly Processing processing;
     private readonly WorkScheduler work;
     private readonly Alarms alarms;
@@ -49,9 +51,12 @@ internal sealed class World
         audiences = new Audiences(spec.Nodes, boot.Clusters);
         fleet = new Fleet(boot.Core, spec.Nodes.Count);
         var links = new Links(spec.Network, spec.Nodes, keys, luck);
-        transport = new Transport(agenda, links,
-            new OutboundQueues(spec.Nodes.Count), new Weather(spec.LinkFaults, keys, luck), audiences,
-            new BroadcastOrder(keys, luck), fleet.IsPast, seams.Schedule, passages);
+        var weather = new Weather(spec.LinkFaults, keys, luck);
+        if (spec.Network.Gossip is { } pubsub)
+            gossip = new Gossip(pubsub, spec.Nodes, spec.NodeFaults,
+                Liar.SelectiveSender.FirstHops(spec.Liars, spec.Nodes.Count), audiences, links, weather, keys, luck);
+        transport = new Transport(agenda, links, new OutboundQueues(spec.Nodes.Count), weather, audiences,
+            new BroadcastOrder(keys, luck), fleet.IsPast, seams.Schedule, passages, gossip);
         processing = new Processing(spec.AllProcessing, spec.NodeFaults, spec.Nodes, keys, luck);
         work = new WorkScheduler(agenda, processing, IsIgnored);
         alarms = new Alarms(agenda, spec.Nodes.Count);
@@ -129,6 +134,7 @@ internal sealed class World
         if (due.Class == EventClass.Order)
         {
             processes.CarryOut(now, due.Node, (Order)due.Payload!);
+            UpdatePresence(due.Node);
             return;
         }
 
@@ -254,8 +260,14 @@ internal sealed class World
 
         Notice? why = exit == StopCause.Outdated ? WhyOutdated() : null;
         effects.Clear();
-        if (exit is { } cause) processes.Stop(now, due.Node, cause, why);
+        if (exit is not { } cause) return;
+        processes.Stop(now, due.Node, cause, why);
+        UpdatePresence(due.Node);
     }
+
+    /// <summary>A node takes part in gossip while its process runs and has a root snapshot.</summary>
+    private void UpdatePresence(int node) =>
+        gossip?.SetOnline(now, node, fleet.IsUp(node) && fleet.ChainOf(node) is not null);
 
     /// <summary>The reason that a process states among the effects of the step with which it stops as outdated.
     /// </summary>
@@ -302,7 +314,9 @@ internal sealed class World
         if (effect.Kind == EffectKind.Report)
         {
             observation.Report(new TraceEvent(now, new NodeId(node), (Notice)effect.Payload!));
-            if (effect.Payload is Notice.Bootstrapped) processes.Bootstrapped(now, node);
+            if (effect.Payload is not Notice.Bootstrapped) return;
+            processes.Bootstrapped(now, node);
+            UpdatePresence(node);
             return;
         }
 
@@ -346,8 +360,7 @@ internal sealed class World
         SimTime at = work.Persisted(now, node, message);
         bool isSent = effect.Kind == EffectKind.Send
             ? transport.TrySend(at, node, effect.To, message)
-            : transport.TryBroadcast(at, node, effect.Kind == EffectKind.BroadcastToAll
-                ? audiences.Everyone : audiences.Consensus, message);
+            : transport.TryBroadcast(at, node, message, includesFollowers: effect.Kind == EffectKind.BroadcastToAll);
         if (!isSent) observation.Report(new TraceEvent(now, new NodeId(node), new Notice.Dropped(message)));
     }
 

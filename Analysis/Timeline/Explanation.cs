@@ -163,6 +163,7 @@ public static class ProposalText
             .GroupBy(node => Reason(facts[node].Proposal), StringComparer.Ordinal))
             yield return $"Block missing at {facts.Directory.Names([.. group])}: {group.Key}.";
         if (Slowest(facts) is { Length: > 0 } slow) yield return $"Slowest proposal deliveries: {slow}.";
+        foreach (string sentence in HopText.Of(facts)) yield return sentence;
     }
 
     /// <summary>The links of most latency among some ways, as text; empty if nothing arrived.</summary>

@@ -148,6 +148,9 @@ public sealed class Milestones(NodeDirectory directory)
 /// <summary>Writes a run as one node lives it: all it states, and every message from and to it.</summary>
 public sealed class NodeTimeline(TextWriter text, NodeDirectory directory, ViewRange range, int node) : INetworkProbe
 {
+    /// <summary>The gossip paths of the messages that are in flight to the node, by sender and key.</summary>
+    private readonly Dictionary<(int From, ulong Key), GossipPath> paths = [];
+
     /// <summary>The newest view any member entered.</summary>
     public View Highest { get; private set; }
 
@@ -161,13 +164,15 @@ public sealed class NodeTimeline(TextWriter text, NodeDirectory directory, ViewR
 
     public void On(in Passage passage)
     {
+        GossipPath? path = PathOf(passage);
         View view = ViewOf(passage.Message);
         if (!range.Contains(view)) return;
         string what = MessageText.Of(passage.Message.Kind);
         string? line = passage.Stage switch
         {
             PassageStage.Taken when passage.To == node && passage.From != node =>
-                $"receives {what} from {directory.Name(passage.From)}",
+                $"receives {what} from {directory.Name(passage.From)}"
+                + (path is null ? "" : $" {HopText.Of(path, directory)}"),
             PassageStage.Ignored when passage.To == node =>
                 $"ignores {what} from {directory.Name(passage.From)}: outdated or duplicate",
             PassageStage.Dropped when passage.To == node =>
@@ -179,6 +184,14 @@ public sealed class NodeTimeline(TextWriter text, NodeDirectory directory, ViewR
             _ => null,
         };
         if (line is not null) RunTimeline.Write(text, passage.At, view, line);
+    }
+
+    private GossipPath? PathOf(in Passage passage)
+    {
+        if (passage.To != node || passage.Stage == PassageStage.Arrived) return null;
+        (int, ulong) key = (passage.From, passage.Message.Key);
+        if (passage.Path is { } sent) return paths[key] = sent;
+        return paths.Remove(key, out GossipPath? path) ? path : null;
     }
 
     /// <summary>A message's view; synchronisation belongs to whatever view the run has reached.</summary>

@@ -211,6 +211,9 @@ public sealed class Way
 
     public bool IsLost { get; set; }
 
+    /// <summary>Its path through the gossip mesh; null if it was sent directly.</summary>
+    public Network.GossipPath? Path { get; set; }
+
     /// <summary>Time on the way; null if it never got there.</summary>
     public SimDuration? Latency => IsLost ? null : Arrival - Sent;
 }

@@ -140,6 +140,7 @@ public sealed class ViewObserver(NodeDirectory directory, View view) : INetworkP
             case PassageStage.Sent:
                 way.Sent ??= passage.At;
                 way.Arrival ??= passage.Arrival;
+                way.Path ??= passage.Path;
                 break;
             case PassageStage.Lost or PassageStage.Dropped:
                 way.IsLost = true;

@@ -15,6 +15,9 @@ public abstract record LinkFault(Window During, NodeSet Senders, NodeSet Receive
     /// <summary>Names the draws of all faults of this kind.</summary>
     public virtual string Draws => GetType().Name;
 
+    /// <summary>Whether the arrival of a message's first copy depends on a draw.</summary>
+    internal bool DelaysAtRandom => !LosesAll && this is not (Slow or Duplicate);
+
     /// <summary>Whether a message is exposed to this fault.</summary>
     public bool Exposes(SimTime departure, int from, int to) =>
         During.Contains(departure) && Senders.Contains(from) && Receivers.Contains(to);

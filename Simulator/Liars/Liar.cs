@@ -34,6 +34,8 @@ internal sealed class LiarFactory(
 
     public SimDuration MinTimeout => minTimeout;
 
+    public bool HasGossip { get; init; }
+
     /// <summary>The core as the world shall meet it.</summary>
     public ICore Disguised(int node, ICore core)
     {

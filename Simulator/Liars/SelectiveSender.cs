@@ -11,9 +11,20 @@ public abstract partial record Liar
     {
         public override bool WithholdsBlocks => true;
 
-        internal override ICore Around(ICore honest, int node, LiarFactory factory) => new Core(honest,
-            Hearing(node, factory, _ => true),
-            Hearing(node, factory, favoured => factory.Nodes[favoured].Role == Role.Consensus));
+        /// <summary>For each node, the only peers to which it publishes; null for an honest node.</summary>
+        internal static NodeSet?[] FirstHops(IReadOnlyList<Liar> liars, int nodes)
+        {
+            var firstHops = new NodeSet?[nodes];
+            foreach (SelectiveSender sender in liars.OfType<SelectiveSender>())
+                foreach (int node in sender.Nodes.Members) firstHops[node] ??= sender.Favoured;
+            return firstHops;
+        }
+
+        /// <remarks>With gossip the network restricts the first hop, and the favoured nodes relay.</remarks>
+        internal override ICore Around(ICore honest, int node, LiarFactory factory) => factory.HasGossip
+            ? honest
+            : new Core(honest, Hearing(node, factory, _ => true),
+                Hearing(node, factory, favoured => factory.Nodes[favoured].Role == Role.Consensus));
 
         /// <summary>The sender first, then whom it favours; twins are heard under one identity.</summary>
         private List<NodeId> Hearing(int node, LiarFactory factory, Func<int, bool> isMeant)

@@ -37,20 +37,19 @@ public sealed class Links
     }
 
     /// <summary>No copy takes longer once it has left.</summary>
-    public SimDuration LongestLatency
-    {
-        get
-        {
-            SimDuration path = new(oneWay.Max(row => row.Max()));
-            return path + path.Times(Math.Max(0, jitterPerMillion.Tail[^1]) + spec.SpikeExtraPerMillion, Million);
-        }
-    }
+    public SimDuration LongestLatency => AtWorst(new SimDuration(oneWay.Max(row => row.Max())));
 
     /// <summary>When the first copy of a message can begin to leave.</summary>
     public SimTime FreeFrom(int from, SimTime at) => SimTime.Max(at, uplinkFree[from]);
 
     /// <summary>Begins to send a message; the copies go out one after the other.</summary>
     public Sending Begin(int from, Message message) => new(this, from, message);
+
+    /// <summary>The one-way latency between two nodes without jitter, nanoseconds.</summary>
+    internal long BaseLatency(int from, int to) => oneWay[regions[from]][regions[to]];
+
+    private SimDuration AtWorst(SimDuration path) =>
+        path + path.Times(Math.Max(0, jitterPerMillion.Tail[^1]) + spec.SpikeExtraPerMillion, Million);
 
     /// <summary>How long one copy of a message takes the sender's uplink.</summary>
     private SimDuration OnTheWire(Message message)
@@ -95,6 +94,8 @@ public sealed class Links
             spike = links.spike.About(links.keys[from]).About(message.Occasion);
         }
 
+        internal SimDuration OnTheWire => onTheWire;
+
         /// <summary>When the next copy has left: it takes the uplink after the copies before it.</summary>
         public SimTime Depart(SimTime now)
         {
@@ -128,9 +129,17 @@ public sealed class Links
             return departure + Latency(to);
         }
 
-        private SimDuration Latency(int to)
+        /// <summary>When the first copy can begin to leave.</summary>
+        internal SimTime FreeFrom(SimTime at) => links.FreeFrom(from, at);
+
+        /// <summary>A base latency with the largest jitter and a spike.</summary>
+        internal SimDuration AtWorst(SimDuration path) => links.AtWorst(path);
+
+        private SimDuration Latency(int to) => Jittered(new SimDuration(paths[links.regions[to]]), to);
+
+        /// <summary>A base latency with the jitter that one receiver's copy draws.</summary>
+        internal SimDuration Jittered(SimDuration path, int to)
         {
-            SimDuration path = new(paths[links.regions[to]]);
             long extra = links.jitterPerMillion.Value(jitter.DrawPrepared(links.receivers[to]));
             if (links.spec.SpikeChancePerMillion > 0
                 && Luck.Below(spike.DrawPrepared(links.receivers[to]), Million) < links.spec.SpikeChancePerMillion)
@@ -182,7 +191,11 @@ public enum PassageStage : byte
 /// <param name="Message">What is sent.</param>
 /// <param name="Arrival">For a message sent, when it will arrive; else as <paramref name="At"/>.</param>
 public readonly record struct Passage(
-    PassageStage Stage, SimTime At, int From, int To, Message Message, SimTime Arrival);
+    PassageStage Stage, SimTime At, int From, int To, Message Message, SimTime Arrival)
+{
+    /// <summary>For a message sent by gossip, its path; else null.</summary>
+    public GossipPath? Path { get; init; }
+}
 
 /// <summary>Hears of the passage of messages.</summary>
 public delegate void PassageListener(in Passage passage);
@@ -208,16 +221,33 @@ public sealed class Weather
     /// <summary>Strikes a message.</summary>
     /// <param name="delivery">The message as it would arrive without faults.</param>
     /// <returns>When it arrives now.</returns>
-    public Copies Strike(in Delivery delivery)
+    public Copies Strike(in Delivery delivery) =>
+        Strike(delivery.Departure, delivery.From, delivery.To, delivery.Arrival, delivery.Message.Occasion);
+
+    /// <summary>When the faults are in force.</summary>
+    internal IEnumerable<Window> Windows => faults.Select(fault => fault.During);
+
+    internal bool HasCuts(SimTime at) => faults.Any(fault => fault.LosesAll && fault.During.Contains(at));
+
+    internal bool HasRandomDelays(SimTime at) => faults.Any(fault => fault.DelaysAtRandom && fault.During.Contains(at));
+
+    /// <summary>Whether all messages on a link are lost at an instant.</summary>
+    internal bool Cuts(SimTime at, int from, int to)
     {
-        var copies = new Copies(delivery.Arrival, SimTime.Never);
+        foreach (LinkFault fault in faults)
+            if (fault.Exposes(at, from, to) && fault.LosesAll) return true;
+        return false;
+    }
+
+    /// <summary>Applies the faults to one copy on one link.</summary>
+    internal Copies Strike(SimTime departure, int from, int to, SimTime arrival, ulong occasion)
+    {
+        var copies = new Copies(arrival, SimTime.Never);
         for (int i = 0; i < faults.Length && copies.First != SimTime.Never; i++)
         {
-            if (!faults[i].Exposes(delivery.Departure, delivery.From, delivery.To)) continue;
-            Luck.Purpose chance = draws[i].About(keys[delivery.From]).About(keys[delivery.To])
-                .About(delivery.Message.Occasion);
-            copies = faults[i].Strike(
-                new Exposed(delivery.Departure, delivery.Arrival - delivery.Departure, chance), copies);
+            if (!faults[i].Exposes(departure, from, to)) continue;
+            Luck.Purpose chance = draws[i].About(keys[from]).About(keys[to]).About(occasion);
+            copies = faults[i].Strike(new Exposed(departure, arrival - departure, chance), copies);
         }
 
         return copies;

@@ -21,6 +21,9 @@ public sealed record NetworkSpec
     public required long UplinkBitsPerSecond { get; init; }
 
     public required MessageSizes Sizes { get; init; }
+
+    /// <summary>How published messages are relayed; null if the sender sends each copy itself.</summary>
+    public GossipSpec? Gossip { get; init; }
 }
 
 /// <summary>Bytes on the wire per kind of message.</summary>

@@ -23,7 +23,14 @@ internal interface IGatherer
 /// <param name="Begin">When the first copy began to leave.</param>
 /// <param name="Sequence">The number of the first copy's arrival; those of the others follow.</param>
 internal readonly record struct Broadcast(Message.Timeout Message, Links.Sending Sending, int From, int First,
-    int[] Audience, SimTime Begin, long Sequence);
+    int[] Audience, SimTime Begin, long Sequence)
+{
+    /// <summary>Its routes through the gossip mesh; null for direct delivery.</summary>
+    public Routes? Routes { get; init; }
+
+    /// <summary>Whether a member of the audience gets a copy.</summary>
+    public bool Reaches(int node) => Routes is null || Routes.To(node).Exists;
+}
 
 /// <summary>Carries messages: links, then weather, then whoever else meddles, then the receiver's agenda.</summary>
 /// <remarks>
@@ -32,7 +39,7 @@ internal readonly record struct Broadcast(Message.Timeout Message, Links.Sending
 /// </remarks>
 internal sealed class Transport(
     Agenda agenda, Links links, OutboundQueues queues, Weather weather, Audiences audiences, BroadcastOrder order,
-    PastJudge isPast, DeliverySchedule? schedule, PassageListener? listener = null)
+    PastJudge isPast, DeliverySchedule? schedule, PassageListener? listener = null, Gossip? gossip = null)
 {
     private readonly bool isQuiet = weather.IsCalm && schedule is null && listener is null;
 
@@ -54,38 +61,27 @@ internal sealed class Transport(
 
         if (!queues.TryPush(from, message, at, links.FreeFrom(from, at))) return false;
         Links.Sending sending = links.Begin(from, message);
-        foreach (int address in audiences.AddressesOf(to)) Dispatch(at, ref sending, from, address, message);
+        int[] addresses = audiences.AddressesOf(to);
+        bool isPublished = TryPublish(at, from, addresses, message, sending, out Published published);
+        foreach (int address in addresses)
+        {
+            if (isPublished) Relay(published, sending, from, address, message);
+            else Dispatch(at, ref sending, from, address, message);
+        }
+
         return true;
     }
 
-    /// <summary>Sends a message to an audience and, without the network, to the sender itself.</summary>
+    /// <summary>Sends a message to the consensus nodes and, without the network, to the sender itself.</summary>
+    /// <param name="includesFollowers">Whether all other nodes get it too, after the consensus nodes, as in flow-go's
+    /// message hub.</param>
     /// <returns>False if the sender's queue is full: the message is dropped, and the sender too gets nothing.</returns>
-    public bool TryBroadcast(SimTime at, int from, int[] audience, Message message)
+    public bool TryBroadcast(SimTime at, int from, Message message, bool includesFollowers)
     {
         if (!queues.TryPush(from, message, at, links.FreeFrom(from, at))) return false;
         Hand(at, from, message);
-        Links.Sending sending = links.Begin(from, message);
-        int next = order.First(from, audience, message);
-        if (isQuiet && message is Message.Timeout timeout && Gatherer is { } gatherer)
-        {
-            Spared += gatherer.Gather(new Broadcast(timeout, sending, from, next, audience,
-                sending.Depart(at, audience.Length - 1), agenda.Reserve(audience.Length)));
-            return true;
-        }
-
-        bool mayBePast = message is Message.Timeout && schedule is null;
-        for (int i = 0; i < audience.Length; i++)
-        {
-            int to = audience[next];
-            if (to != from)
-            {
-                if (mayBePast && isPast(to, message)) Spare(at, ref sending, from, to, message);
-                else Dispatch(at, ref sending, from, to, message);
-            }
-
-            if (++next == audience.Length) next = 0;
-        }
-
+        Multicast(at, from, audiences.Consensus, message);
+        if (includesFollowers) Multicast(at, from, audiences.Followers, message);
         return true;
     }
 
@@ -95,16 +91,57 @@ internal sealed class Transport(
         if (audience.Length == 0) return;
         Links.Sending sending = links.Begin(from, message);
         int next = order.First(from, audience, message);
+        bool isPublished = TryPublish(at, from, audience, message, sending, out Published published);
+        if (isQuiet && message is Message.Timeout timeout && Gatherer is { } gatherer)
+        {
+            SimTime begin = isPublished ? published.Begin : sending.Depart(at, audience.Length - 1);
+            Spared += gatherer.Gather(
+                new Broadcast(timeout, sending, from, next, audience, begin, agenda.Reserve(audience.Length))
+                {
+                    Routes = published.Routes,
+                });
+            return;
+        }
+
+        bool mayBePast = message is Message.Timeout && schedule is null;
         for (int i = 0; i < audience.Length; i++)
         {
-            if (audience[next] != from) Dispatch(at, ref sending, from, audience[next], message);
+            int to = audience[next];
             if (++next == audience.Length) next = 0;
+            if (to == from) continue;
+            if (mayBePast && (!isPublished || published.Reaches(to)) && isPast(to, message))
+                Spare(isPublished ? published.Begin : sending.Depart(at), from, to, message);
+            else if (isPublished) Relay(published, sending, from, to, message);
+            else Dispatch(at, ref sending, from, to, message);
         }
     }
 
-    private void Spare(SimTime at, ref Links.Sending sending, int from, int to, Message message)
+    private bool TryPublish(
+        SimTime at, int from, int[] targets, Message message, in Links.Sending sending, out Published published)
     {
-        SimTime departure = sending.Depart(at);
+        published = default;
+        return gossip is not null && gossip.TryPublish(agenda.Now, at, from, targets, message, sending, out published);
+    }
+
+    /// <summary>Delivers a published message to one target. Link faults are part of its route.</summary>
+    private void Relay(in Published published, in Links.Sending sending, int from, int to, Message message)
+    {
+        if (!published.Reaches(to))
+        {
+            listener?.Invoke(new Passage(gossip!.IsOnline(to) ? PassageStage.Lost : PassageStage.Dropped,
+                published.Begin, from, to, message, published.Begin));
+            return;
+        }
+
+        SimTime arrival = published.Arrival(sending, to);
+        if (schedule is not null) arrival = schedule(new Delivery(published.Begin, from, to, message, arrival));
+        if (arrival != SimTime.Never) agenda.Push(arrival, EventClass.Arrival, to, from, message);
+        if (listener is not null)
+            Tell(new Delivery(published.Begin, from, to, message, arrival), published.Routes.PathTo(to));
+    }
+
+    private void Spare(SimTime departure, int from, int to, Message message)
+    {
         Spared++;
         listener?.Invoke(new Passage(PassageStage.Spared, departure, from, to, message, departure));
     }
@@ -132,79 +169,15 @@ internal sealed class Transport(
         if (second != SimTime.Never) Tell(delivery with { Arrival = second });
     }
 
-    private void Tell(in Delivery delivery)
+    private void Tell(in Delivery delivery, GossipPath? path = null)
     {
         bool isLost = delivery.Arrival == SimTime.Never;
         listener!(new Passage(isLost ? PassageStage.Lost : PassageStage.Sent, delivery.Departure, delivery.From,
-            delivery.To, delivery.Message, isLost ? delivery.Departure : delivery.Arrival));
-    }
-}
-
-/// <summary>Which nodes hear a broadcast, and where an identity's messages go.</summary>
-/// <remarks>Twins share an identity: both get what is addressed to it.</remarks>
-internal sealed class Audiences
-{
-    private readonly NodeId[] identities;
-    private readonly int[][] addresses;
-    private readonly int[][] all;
-    private readonly IReadOnlyList<IReadOnlyList<NodeId>> clusters;
-
-    /// <summary>The members of each cluster as they were when its audience was last brought up to date.</summary>
-    private readonly IReadOnlyList<NodeId>[] known;
-
-    /// <param name="nodes">The population.</param>
-    /// <param name="clusters">The members of each cluster, epoch by epoch; a recovered epoch replaces the planned ones.
-    /// </param>
-    public Audiences(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<IReadOnlyList<NodeId>> clusters)
-    {
-        (this.clusters, known) = (clusters, [.. clusters]);
-        identities = NodeSpec.Identities(nodes);
-        addresses = new int[nodes.Count][];
-        Everyone = new int[nodes.Count];
-        for (int i = 0; i < nodes.Count; i++)
+            delivery.To, delivery.Message, isLost ? delivery.Departure : delivery.Arrival)
         {
-            Everyone[i] = i;
-            addresses[i] = [];
-        }
-
-        for (int i = 0; i < nodes.Count; i++)
-            addresses[identities[i].Index] = [.. addresses[identities[i].Index], i];
-        Consensus = OfRole(nodes, Role.Consensus);
-        all = new int[Audience.Fixed + clusters.Count][];
-        all[Audience.Everyone.Index] = Everyone;
-        for (int role = 1; role < Audience.Fixed; role++) all[role] = OfRole(nodes, (Role)role);
-        for (int i = 0; i < clusters.Count; i++)
-            all[Audience.Fixed + i] = [.. clusters[i].SelectMany(member => addresses[member.Index])];
+            Path = path,
+        });
     }
-
-    public int[] Everyone { get; }
-
-    public int[] Consensus { get; }
-
-    /// <summary>The nodes that an audience stands for.</summary>
-    /// <remarks>A planned member that is left out of its cluster still gets its messages, and ignores them.</remarks>
-    public int[] Of(Audience audience)
-    {
-        int cluster = audience.Index - Audience.Fixed;
-        if (cluster >= 0 && !ReferenceEquals(known[cluster], clusters[cluster])) Admit(cluster);
-        return all[audience.Index];
-    }
-
-    /// <summary>Under which identity a node signs.</summary>
-    public NodeId IdentityOf(int node) => identities[node];
-
-    /// <summary>The nodes that go by an identity: one, or several twins.</summary>
-    public int[] AddressesOf(NodeId identity) => addresses[identity.Index];
-
-    private void Admit(int cluster)
-    {
-        known[cluster] = clusters[cluster];
-        all[Audience.Fixed + cluster] =
-            [.. all[Audience.Fixed + cluster].Union(known[cluster].SelectMany(member => addresses[member.Index]))];
-    }
-
-    private int[] OfRole(IReadOnlyList<NodeSpec> nodes, Role role) =>
-        [.. Everyone.Where(i => nodes[i].Role == role)];
 }
 
 /// <summary>In which order the copies of a broadcast leave.</summary>

@@ -57,6 +57,8 @@ public sealed class Calm
             if (liar is { WithholdsBlocks: true, Nodes.Members.Length: > 0 }) From = SimTime.Never;
         }
 
+        if (cast.Spec.Network.Gossip is { } gossip && From > SimTime.Zero && From != SimTime.Never)
+            From += gossip.Settling;
         atBest = [.. attendance];
         LongestDelay = Longest(cast.Spec);
         PacemakerConfig patience = cast.Spec.Parameters.Pacemaker;
@@ -195,6 +197,10 @@ public sealed class Calm
         From = SimTime.Max(From, fault.During.Until);
         if (!fault.MayLose) return;
         foreach (int node in fault.Receivers.Members) Note(node, Attendance.Away);
+
+        // With gossip, any node may depend on a relay behind the fault.
+        if (cast.Spec.Network.Gossip is null) return;
+        for (int node = 0; node < attendance.Length; node++) Note(node, Attendance.Away);
     }
 
     private void Note(NodeFault fault)
@@ -250,13 +256,17 @@ public sealed class Calm
             * (signatures + long.Max(Most(work => work.VerifyVote), Most(work => work.VerifyTimeout))) + signatures
             + Most(work => work.ValidateProposal) + Most(work => work.BuildProposal) + Most(work => work.Persist);
         Int128 delay = (Int128)path * stretch / Million + queue + 2 * (Int128)Broadcast(spec).Nanoseconds;
+        if (network.Gossip is { } gossip)
+            delay += (gossip.MostHops(spec.Nodes.Count)
+                * ((Int128)path + gossip.HopCost.Nanoseconds + Broadcast(spec).Nanoseconds)) - path;
         return new SimDuration((long)Int128.Min(delay, long.MaxValue / 16));
     }
 
     /// <summary>How long a proposal's copies to everybody take to leave.</summary>
     private static SimDuration Broadcast(RunSpec spec) => spec.Network.UplinkBitsPerSecond == 0
         ? SimDuration.Zero
-        : new SimDuration(spec.Nodes.Count * spec.Network.Sizes.Proposal * 8)
+        : new SimDuration(int.Min(spec.Nodes.Count, 2 * spec.Network.Gossip?.HighDegree ?? int.MaxValue)
+            * spec.Network.Sizes.Proposal * 8)
             .Times(SimDuration.NanosecondsPerSecond, spec.Network.UplinkBitsPerSecond);
 }
 

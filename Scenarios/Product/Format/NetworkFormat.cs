@@ -13,6 +13,12 @@ public sealed record WrittenNetwork(
     /// <summary>What is added to the round trips between a region and all others.</summary>
     public IReadOnlyList<(YamlScalar Region, SimDuration Extra)> ExtraRtt { get; init; } = [];
 
+    /// <summary>Whether broadcasts are relayed through GossipSub meshes.</summary>
+    internal bool HasGossip { get; init; }
+
+    /// <summary>The cost per gossip hop; null for the default.</summary>
+    internal SimDuration? GossipHop { get; init; }
+
     /// <summary>The network with the round trips of a matrix.</summary>
     public NetworkSpec Over(RttMatrix matrix) => new()
     {
@@ -23,13 +29,21 @@ public sealed record WrittenNetwork(
         SpikeExtraPerMillion = SpikeExtra,
         UplinkBitsPerSecond = Uplink,
         Sizes = Sizes,
+        Gossip = HasGossip ? GossipSpec.FlowGo with { HopCost = GossipHop ?? GossipSpec.FlowGo.HopCost } : null,
     };
 
-    /// <summary>Which extra round trips nobody notices.</summary>
-    public IEnumerable<string> Notes(RttMatrix matrix, IReadOnlyList<NodeSpec> nodes) =>
-        from far in ExtraRtt
-        where !nodes.Any(node => node.Region == matrix.IndexOf(far.Region.Text))
-        select $"no node is in region {far.Region.Text}, so its 'extra-rtt' has no effect";
+    /// <summary>Settings that have no effect.</summary>
+    public IEnumerable<string> Notes(RttMatrix matrix, IReadOnlyList<NodeSpec> nodes)
+    {
+        foreach ((YamlScalar region, _) in ExtraRtt)
+        {
+            if (!nodes.Any(node => node.Region == matrix.IndexOf(region.Text)))
+                yield return $"no node is in region {region.Text}, so its 'extra-rtt' has no effect";
+        }
+
+        if (GossipHop is not null && !HasGossip)
+            yield return "'gossip-hop' has no effect with direct delivery; add 'broadcast: gossip' under 'network'";
+    }
 }
 
 /// <summary>The <c>network</c> section.</summary>
@@ -65,6 +79,16 @@ public static class NetworkFormat
     private static readonly Field<long> Uplink = new("uplink", Scalars.Rate,
         "Outgoing bandwidth per node. The copies of a broadcast are sent sequentially.", true);
 
+    internal static readonly Field<bool> Broadcast = new("broadcast",
+        Choices.Of("a delivery mode", [("direct", false), ("gossip", true)]),
+        "How published messages travel. 'gossip': through one GossipSub mesh per topic, as in flow-go. 'direct': the "
+        + "sender sends every copy itself. Default: the profile's mode, or direct; gossip in an upgrade study.");
+
+    private static readonly Field<SimDuration> GossipHop = new("gossip-hop",
+        Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(10)),
+        "With gossip, the time that a node takes to check a message's envelope before it reads or forwards it. "
+        + "Default 1ms, an assumption.");
+
     private static readonly Field<long> Proposal = new("proposal", Scalars.Size,
         "Size of a proposal, including header, certificates and payload.", true);
 
@@ -91,11 +115,13 @@ public static class NetworkFormat
     }
 
     public static readonly Section<WrittenNetwork> Section = new(
-        "network", [Rtt, ExtraRtt, Placement, Jitter, Spike, Uplink, Sizes],
+        "network", [Rtt, ExtraRtt, Placement, Jitter, Spike, Uplink, Sizes, Broadcast, GossipHop],
         at => new WrittenNetwork(at.Get(Rtt), at.Get(Placement), at.Get(Jitter),
             at.Get(Spike).Chance, at.Get(Spike).Extra, at.Get(Uplink), at.Get(Sizes))
         {
             ExtraRtt = at.Or(ExtraRtt, []),
+            HasGossip = at.Or(Broadcast, false),
+            GossipHop = at.Has(GossipHop) ? at.Get(GossipHop) : null,
         });
 }
 

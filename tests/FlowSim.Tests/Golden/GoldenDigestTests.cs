@@ -21,6 +21,9 @@ public sealed class GoldenDigestTests
         ["slow-and-skewed"] = TroubledWorlds.SlowAndSkewed,
         ["five-roles"] = PipelineWorlds.FiveRolesInBursts,
         ["five-roles-wrong-and-down"] = PipelineWorlds.WrongAndDown,
+        ["gossip-partition-and-loss"] = () => TroubledWorlds.PartitionAndLoss().WithGossip(),
+        ["gossip-mainnet"] = () => Some.Mainnet(views: 100, followers: 60).WithGossip(),
+        ["gossip-five-roles-wrong-and-down"] = () => PipelineWorlds.WrongAndDown().WithGossip(),
         ["epoch-turnover"] = EpochWorlds.Turnover,
         ["epoch-fallback-and-recovery"] = EpochWorlds.FallbackAndRecovery,
     };

@@ -29,6 +29,16 @@ public sealed class TimeoutInboxTests
         Assert.That(spared, Is.GreaterThan(TriedWorlds.Or(60) / 2), "objects must have been counted late");
     }
 
+    [Test]
+    public void Late_counting_changes_nothing_with_gossip()
+    {
+        PCG chance = PCG.Parse("0N0XIzNsQ0O2");
+        int spared = 0;
+        for (int i = 0; i < TriedWorlds.Or(40); i++)
+            spared += Compare(AnyWorld.Generate(chance, null, out _).WithGossip(), i);
+        Assert.That(spared, Is.GreaterThan(TriedWorlds.Or(40) / 2), "objects must have been counted late");
+    }
+
     /// <summary>An object of a later view that waits for a worker may make the node act as soon as it is there.
     /// </summary>
     [Test]

@@ -27,7 +27,7 @@ internal sealed class StudyExpansion
     public static WrittenScenario Of(WrittenScenario text, WrittenStudy study, Profile profile, Closure files)
     {
         StudyExpansion expansion = new(text, study, profile, files);
-        YamlMapping expanded = expansion.Over(text);
+        YamlMapping expanded = StudyNetwork.WithGossip(expansion.Over(text), profile, study.At);
         return ScenarioFormat.Section.Read(expanded) with
         {
             Expanded = new ExpandedStudy(expanded,

@@ -1,0 +1,72 @@
+namespace FlowSim.Network;
+
+/// <summary>Which nodes hear a broadcast, and where an identity's messages go.</summary>
+/// <remarks>Twins share an identity: both get what is addressed to it.</remarks>
+internal sealed class Audiences
+{
+    private readonly NodeId[] identities;
+    private readonly int[][] addresses;
+    private readonly int[][] all;
+    private readonly IReadOnlyList<IReadOnlyList<NodeId>> clusters;
+
+    /// <summary>The members of each cluster as they were when its audience was last brought up to date.</summary>
+    private readonly IReadOnlyList<NodeId>[] known;
+
+    /// <param name="nodes">The population.</param>
+    /// <param name="clusters">The members of each cluster, epoch by epoch; a recovered epoch replaces the planned ones.
+    /// </param>
+    public Audiences(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<IReadOnlyList<NodeId>> clusters)
+    {
+        (this.clusters, known) = (clusters, [.. clusters]);
+        identities = NodeSpec.Identities(nodes);
+        addresses = new int[nodes.Count][];
+        Everyone = new int[nodes.Count];
+        for (int i = 0; i < nodes.Count; i++)
+        {
+            Everyone[i] = i;
+            addresses[i] = [];
+        }
+
+        for (int i = 0; i < nodes.Count; i++)
+            addresses[identities[i].Index] = [.. addresses[identities[i].Index], i];
+        Consensus = OfRole(nodes, Role.Consensus);
+        Followers = [.. Everyone.Except(Consensus)];
+        all = new int[Audience.Fixed + clusters.Count][];
+        all[Audience.Everyone.Index] = Everyone;
+        for (int role = 1; role < Audience.Fixed; role++) all[role] = OfRole(nodes, (Role)role);
+        for (int i = 0; i < clusters.Count; i++)
+            all[Audience.Fixed + i] = [.. clusters[i].SelectMany(member => addresses[member.Index])];
+    }
+
+    public int[] Everyone { get; }
+
+    public int[] Consensus { get; }
+
+    /// <summary>The nodes of all other roles.</summary>
+    public int[] Followers { get; }
+
+    /// <summary>The nodes that an audience stands for.</summary>
+    /// <remarks>A planned member that is left out of its cluster still gets its messages, and ignores them.</remarks>
+    public int[] Of(Audience audience)
+    {
+        int cluster = audience.Index - Audience.Fixed;
+        if (cluster >= 0 && !ReferenceEquals(known[cluster], clusters[cluster])) Admit(cluster);
+        return all[audience.Index];
+    }
+
+    /// <summary>Under which identity a node signs.</summary>
+    public NodeId IdentityOf(int node) => identities[node];
+
+    /// <summary>The nodes that go by an identity: one, or several twins.</summary>
+    public int[] AddressesOf(NodeId identity) => addresses[identity.Index];
+
+    private void Admit(int cluster)
+    {
+        known[cluster] = clusters[cluster];
+        all[Audience.Fixed + cluster] =
+            [.. all[Audience.Fixed + cluster].Union(known[cluster].SelectMany(member => addresses[member.Index]))];
+    }
+
+    private int[] OfRole(IReadOnlyList<NodeSpec> nodes, Role role) =>
+        [.. Everyone.Where(i => nodes[i].Role == role)];
+}

@@ -1,0 +1,57 @@
+namespace FlowSim.Network;
+
+/// <summary>The pubsub channels of flow-go (network/channels/channels.go). Each is a GossipSub topic.</summary>
+internal enum Channel
+{
+    ConsensusCommittee,
+    SyncCommittee,
+    PushBlocks,
+    PushTransactions,
+    PushGuarantees,
+    PushReceipts,
+    PushApprovals,
+    RequestApprovals,
+    RequestChunks,
+
+    /// <summary>One for each cluster.</summary>
+    ClusterConsensus,
+
+    /// <summary>One for each cluster.</summary>
+    ClusterSync,
+}
+
+/// <summary>Which messages flow-go publishes on which channel, and who subscribes.</summary>
+/// <remarks>Its multicast is pubsub too: the whole topic relays, and only the named targets read. Votes, responses,
+/// requests for collections and receipts, and private DKG messages are unicast.</remarks>
+internal static class Channels
+{
+    /// <summary>The channel of a message to a role; null for unicast and gRPC.</summary>
+    public static Channel? Of(Message message, Role receiver) => message.Kind switch
+    {
+        MessageKind.Proposal => receiver == Role.Consensus ? Channel.ConsensusCommittee : Channel.PushBlocks,
+        MessageKind.Timeout => Channel.ConsensusCommittee,
+        MessageKind.SyncRequest or MessageKind.RangeRequest or MessageKind.BatchRequest => Channel.SyncCommittee,
+        MessageKind.ClusterProposal or MessageKind.ClusterTimeout => Channel.ClusterConsensus,
+        MessageKind.ClusterSync when Of(((Message.OfCluster)message).Inner, receiver) is not null =>
+            Channel.ClusterSync,
+        MessageKind.Offer => Channel.PushTransactions,
+        MessageKind.Pledge => Channel.PushGuarantees,
+        MessageKind.Receipt => Channel.PushReceipts,
+        MessageKind.Approval when message is Message.Pipeline.Approval { Nonce: 0 } => Channel.PushApprovals,
+        MessageKind.ApprovalRequest => Channel.RequestApprovals,
+        MessageKind.ChunkDataRequest => Channel.RequestChunks,
+        _ => null,
+    };
+
+    /// <summary>Whether a role subscribes to a channel that is not a cluster's.</summary>
+    public static bool Includes(Channel channel, Role role) => channel switch
+    {
+        Channel.ConsensusCommittee => role is Role.Consensus,
+        Channel.PushTransactions => role is Role.Collection,
+        Channel.PushGuarantees => role is Role.Collection or Role.Consensus,
+        Channel.PushReceipts => role is not Role.Collection,
+        Channel.PushApprovals or Channel.RequestApprovals => role is Role.Consensus or Role.Verification,
+        Channel.RequestChunks => role is Role.Execution or Role.Verification,
+        _ => true,
+    };
+}

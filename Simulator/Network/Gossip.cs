@@ -1,0 +1,143 @@
+using System.Numerics;
+using FlowSim.Faults;
+
+namespace FlowSim.Network;
+
+/// <summary>Pubsub over GossipSub: one mesh per topic, and cached routes through it.</summary>
+/// <remarks>Relays are not events. A receiver gets one copy, along its fastest route, so duplicates have no effect.
+/// Only the publisher's copies delay other messages on an uplink.</remarks>
+internal sealed class Gossip
+{
+    /// <summary>Messages share routes if their times on an uplink have the same power of two above 65 µs.</summary>
+    private const int LeastWireBits = 16;
+
+    /// <summary>Limits the cache of a topic and size to 100 MB; it holds all publishers up to 2,000 members.</summary>
+    private const int MostCachedRoutes = 4_000_000;
+
+    private readonly GossipSpec spec;
+    private readonly Role[] roles;
+    private readonly Audiences audiences;
+    private readonly NodeSet?[] firstHops;
+    private readonly PeerStates peers;
+    private readonly RouteFinder finder;
+    private readonly Luck.Purpose meshes;
+
+    /// <summary>Made on first use: the fixed channels, then two for each cluster.</summary>
+    private readonly List<Topic?> topics = [];
+
+    /// <summary>The last publication. A message to several targets is published once.</summary>
+    private (RouteQuery Query, SimTime At, Published Published, bool IsRecovered) last;
+
+    /// <param name="firstHops">For each selective sender, the nodes to which it sends on the main chain.</param>
+    public Gossip(GossipSpec spec, IReadOnlyList<NodeSpec> nodes, IReadOnlyList<NodeFault> faults,
+        NodeSet?[] firstHops, Audiences audiences, Links links, Weather weather, ulong[] keys, Luck luck)
+    {
+        (this.spec, this.firstHops, this.audiences) = (spec, firstHops, audiences);
+        roles = [.. nodes.Select(node => node.Role)];
+        peers = new PeerStates(spec, keys, luck, weather, faults);
+        finder = new RouteFinder(spec, links, weather, peers, luck);
+        meshes = luck.For("gossip mesh");
+    }
+
+    public bool IsOnline(int node) => peers.IsOnline(node);
+
+    /// <summary>Says whether a node's networking layer runs.</summary>
+    public void SetOnline(SimTime now, int node, bool isOnline)
+    {
+        if (peers.IsOnline(node) == isOnline) return;
+        EnterPeriodOf(now);
+        foreach (Topic? topic in topics) topic?.Mesh.Advance(now);
+        peers.SetOnline(node, isOnline);
+        foreach (Topic? topic in topics) topic?.Mesh.NodeChanged(node, now);
+        last = default;
+    }
+
+    /// <summary>Publishes a message if flow-go does, and occupies the publisher's uplink.</summary>
+    /// <param name="now">The current time.</param>
+    /// <param name="at">When the publisher hands it to the network.</param>
+    /// <param name="targets">The nodes that read it; they have one role.</param>
+    /// <returns>False if the message is sent directly.</returns>
+    public bool TryPublish(SimTime now, SimTime at, int from, int[] targets, Message message,
+        in Links.Sending sending, out Published published)
+    {
+        published = default;
+        if (targets.Length == 0 || Channels.Of(message, roles[targets[0]]) is not { } channel) return false;
+        EnterPeriodOf(now);
+        Topic topic = TopicOf(channel, message, now);
+        TopicMesh mesh = topic.Mesh;
+        if (mesh.PositionOf(from) < 0 || mesh.PositionOf(targets[0]) < 0) return false;
+        mesh.Advance(now);
+
+        ulong occasion = Mix64.Then(message.Occasion, peers.Keys[from]);
+        if (last.Query.Mesh != mesh || last.Query.Occasion != occasion || last.At != at)
+        {
+            RouteQuery query = new(mesh, mesh.PositionOf(from), sending.OnTheWire.Nanoseconds, sending.FreeFrom(at),
+                occasion, message.Kind is MessageKind.Proposal or MessageKind.Timeout ? firstHops[from] : null);
+            Routes routes = peers.HasRandomFaults ? finder.Push(query) : Cached(topic, query);
+            last = (query, at, new Published(routes, sending.Depart(at, routes.Copies)), false);
+        }
+
+        if (!last.IsRecovered && last.Published.Routes.MissesSome && Misses(last.Published, targets))
+        {
+            last.Published = last.Published with { Routes = finder.Recover(last.Query, last.Published.Routes) };
+            last.IsRecovered = true;
+        }
+
+        published = last.Published;
+        return true;
+    }
+
+    private bool Misses(Published published, int[] targets)
+    {
+        foreach (int target in targets)
+            if (!published.Reaches(target) && peers.IsOnline(target)) return true;
+        return false;
+    }
+
+    private Routes Cached(Topic topic, in RouteQuery query)
+    {
+        int bits = query.Wire >> LeastWireBits == 0 ? 0 : BitOperations.Log2((ulong)query.Wire);
+        int members = topic.Mesh.Members.Length;
+        Routes?[] bySender = topic.BySize[bits] ??= new Routes?[Math.Min(members, MostCachedRoutes / members)];
+        ref Routes? routes = ref bySender[query.Origin % bySender.Length];
+        if (routes is null || routes.Version != topic.Mesh.Version || routes.Origin != query.Origin)
+            routes = finder.Push(query with { Wire = bits == 0 ? 0 : 1L << bits, Begin = null });
+        return routes;
+    }
+
+    private void EnterPeriodOf(SimTime now)
+    {
+        while (peers.PeriodEnd <= now)
+        {
+            SimTime boundary = peers.PeriodEnd;
+            foreach (Topic? topic in topics) topic?.Mesh.Advance(boundary);
+            peers.BeginNextPeriod();
+            foreach (Topic? topic in topics) topic?.Mesh.LinksChanged(boundary);
+        }
+    }
+
+    private Topic TopicOf(Channel channel, Message message, SimTime now)
+    {
+        ClusterId? cluster = (message as Message.OfCluster)?.Cluster;
+        int index = (int)channel + (2 * cluster?.Index ?? 0);
+        while (topics.Count <= index) topics.Add(null);
+
+        // A recovered epoch may add members to a cluster.
+        int[]? members = cluster is { } id ? audiences.Of(Audience.Of(id)) : null;
+        return topics[index] is { } topic && (members is null || members == topic.Mesh.Members)
+            ? topic
+            : topics[index] = new Topic(
+                new TopicMesh(members ?? Subscribers(channel), peers, spec, meshes.About((ulong)index), now));
+    }
+
+    private int[] Subscribers(Channel channel) =>
+        [.. audiences.Everyone.Where(node => Channels.Includes(channel, roles[node]))];
+
+    private sealed class Topic(TopicMesh mesh)
+    {
+        public TopicMesh Mesh => mesh;
+
+        /// <summary>Cached routes by size class and publisher.</summary>
+        public Routes?[]?[] BySize { get; } = new Routes?[]?[64];
+    }
+}

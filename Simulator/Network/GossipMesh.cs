@@ -1,0 +1,36 @@
+namespace FlowSim.Network;
+
+/// <summary>The mesh of a topic outside a run, for comparison with published measurements.</summary>
+public static class GossipMesh
+{
+    /// <summary>The least number of hops from each node (row) to each node (column); -1 if there is no path.</summary>
+    public static int[][] HopCounts(int nodes, GossipSpec spec, ulong seed)
+    {
+        int[] all = [.. Enumerable.Range(0, nodes)];
+        ulong[] keys = Array.ConvertAll(all, node => Mix64.Of((ulong)node));
+        var luck = new Luck(seed);
+        var peers = new PeerStates(spec, keys, luck, new Weather([], keys, luck), []);
+        foreach (int node in all) peers.SetOnline(node, true);
+        var mesh = new TopicMesh(all, peers, spec, luck.For("gossip mesh"), SimTime.Zero);
+        return Array.ConvertAll(all, sender => HopsFrom(mesh, sender));
+    }
+
+    private static int[] HopsFrom(TopicMesh mesh, int sender)
+    {
+        int[] hops = new int[mesh.Members.Length];
+        Array.Fill(hops, -1);
+        hops[sender] = 0;
+        Queue<int> reached = new([sender]);
+        while (reached.TryDequeue(out int member))
+        {
+            foreach (int peer in mesh.PeersOf(member))
+            {
+                if (hops[peer] >= 0) continue;
+                hops[peer] = hops[member] + 1;
+                reached.Enqueue(peer);
+            }
+        }
+
+        return hops;
+    }
+}

@@ -1,0 +1,76 @@
+using FlowSim.Faults;
+
+namespace FlowSim.Network;
+
+/// <summary>What all gossip topics share: which nodes are online, their heartbeats, and the faults in force.</summary>
+/// <remarks>A period is the time between two instants at which a link fault or a pause begins or ends.</remarks>
+internal sealed class PeerStates
+{
+    private readonly long heartbeat;
+    private readonly Weather weather;
+    private readonly NodeFault[] pauses;
+    private readonly SimTime[] boundaries;
+    private readonly long[] phases;
+    private readonly bool[] isOnline;
+    private readonly SimTime[] resumes;
+    private int nextBoundary;
+    private SimTime periodStart;
+    private bool hasCuts;
+
+    public PeerStates(GossipSpec spec, ulong[] keys, Luck luck, Weather weather, IReadOnlyList<NodeFault> faults)
+    {
+        (Keys, this.weather, heartbeat) = (keys, weather, spec.Heartbeat.Nanoseconds);
+        Luck.Purpose phase = luck.For("gossip heartbeat");
+        phases = Array.ConvertAll(keys, key => Luck.Below(phase.Draw(key), heartbeat));
+        isOnline = new bool[keys.Length];
+        resumes = new SimTime[keys.Length];
+        pauses = [.. faults.Where(fault => fault.Effect.IsFrozen)];
+        boundaries =
+        [
+            .. weather.Windows.Concat(pauses.Select(pause => pause.During))
+                .SelectMany(window => (SimTime[])[window.From, window.Until]).Append(SimTime.Never)
+                .Distinct().OrderBy(at => at.Nanoseconds),
+        ];
+    }
+
+    /// <summary>The stable key of each node.</summary>
+    public ulong[] Keys { get; }
+
+    public SimTime PeriodStart => periodStart;
+
+    public SimTime PeriodEnd => boundaries[nextBoundary];
+
+    /// <summary>Whether a fault of this period draws the fate of each message, so that routes cannot be cached.
+    /// </summary>
+    public bool HasRandomFaults { get; private set; }
+
+    public bool IsOnline(int node) => isOnline[node];
+
+    public void SetOnline(int node, bool value) => isOnline[node] = value;
+
+    /// <summary>When a paused node resumes; zero for a node that is not paused in this period.</summary>
+    public SimTime ResumesAt(int node) => resumes[node];
+
+    /// <summary>Whether all messages from one node to another are lost in this period.</summary>
+    public bool IsCut(int from, int to) => hasCuts && weather.Cuts(periodStart, from, to);
+
+    /// <summary>Whether at least one direction between two nodes works.</summary>
+    public bool AreConnected(int a, int b) => !(IsCut(a, b) && IsCut(b, a));
+
+    /// <summary>A node's first heartbeat after an instant.</summary>
+    public SimTime HeartbeatAfter(int node, SimTime at) =>
+        new(at.Nanoseconds + heartbeat - ((at.Nanoseconds + heartbeat - phases[node]) % heartbeat));
+
+    public void BeginNextPeriod()
+    {
+        periodStart = boundaries[nextBoundary++];
+        hasCuts = weather.HasCuts(periodStart);
+        HasRandomFaults = weather.HasRandomDelays(periodStart);
+        Array.Clear(resumes);
+        foreach (NodeFault pause in pauses)
+        {
+            if (!pause.During.Contains(periodStart)) continue;
+            foreach (int node in pause.Nodes.Members) resumes[node] = SimTime.Max(resumes[node], pause.During.Until);
+        }
+    }
+}

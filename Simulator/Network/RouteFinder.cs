@@ -1,0 +1,185 @@
+using FlowSim.Faults;
+
+namespace FlowSim.Network;
+
+/// <summary>A message whose routes are wanted.</summary>
+/// <param name="Mesh">Its topic.</param>
+/// <param name="Origin">The publisher's position in the mesh.</param>
+/// <param name="Wire">The time that one copy takes on an uplink, nanoseconds.</param>
+/// <param name="Begin">When it begins to leave; null for any time in the current period.</param>
+/// <param name="Occasion">Names the message and its publisher in draws.</param>
+/// <param name="FirstHop">The only nodes to which the publisher sends; null for its mesh peers.</param>
+internal readonly record struct RouteQuery(
+    TopicMesh Mesh, int Origin, long Wire, SimTime? Begin, ulong Occasion, NodeSet? FirstHop);
+
+/// <summary>Finds when a published message first reaches each member of its topic, by Dijkstra's algorithm.</summary>
+/// <remarks>An edge costs its turn on the sender's uplink, its latency under the link faults, and the cost per hop. The
+/// mesh and the nodes that are online are those at the time of publication.</remarks>
+internal sealed class RouteFinder(GossipSpec spec, Links links, Weather weather, PeerStates peers, Luck luck)
+{
+    private const long Million = 1_000_000;
+    private const long Unreached = long.MaxValue;
+
+    private readonly Luck.Purpose announcements = luck.For("gossip announcement");
+    private readonly PriorityQueue<int, Reach> frontier = new();
+    private readonly long[] times = new long[peers.Keys.Length];
+    private readonly bool[] isSettled = new bool[peers.Keys.Length];
+    private readonly List<int> missing = [];
+    private RouteQuery query;
+    private Route[] routes = [];
+    private bool[]? isAnnounced;
+
+    /// <summary>The routes along mesh edges. Paused nodes receive and do not forward.</summary>
+    public Routes Push(in RouteQuery wanted)
+    {
+        int count = wanted.Mesh.Members.Length;
+        (query, routes, isAnnounced) = (wanted, new Route[count], null);
+        Array.Fill(routes, Route.None);
+        Array.Fill(times, Unreached, 0, count);
+        Array.Clear(isSettled, 0, count);
+        (routes[query.Origin], times[query.Origin]) = (new Route(0, 0, 0, query.Origin), 0);
+        isSettled[query.Origin] = true;
+        int copies = Forward(query.Origin, 0);
+        while (TrySettle(out int member))
+            if (peers.ResumesAt(NodeOf(member)) == SimTime.Zero) Forward(member, 0);
+        return new Routes(query.Mesh, peers, query.Origin, copies, routes, null);
+    }
+
+    /// <summary>Adds routes to the members that the mesh missed: by announcements, and by paused nodes that resume.
+    /// </summary>
+    public Routes Recover(in RouteQuery wanted, Routes pushed)
+    {
+        (query, routes, isAnnounced) = (wanted, [.. pushed.All], new bool[pushed.All.Length]);
+        missing.Clear();
+        for (int member = 0; member < routes.Length; member++)
+        {
+            isSettled[member] = routes[member].Exists;
+            times[member] = isSettled[member] ? routes[member].Duration(query.Wire) : Unreached;
+            if (!isSettled[member] && peers.IsOnline(NodeOf(member))) missing.Add(member);
+        }
+
+        if ((pushed.IsPartitioned ??= IsPartitioned()) && query.Begin + spec.Settling < peers.PeriodEnd) return pushed;
+        for (int member = 0; member < routes.Length; member++)
+            if (isSettled[member]) PassOn(member, forwards: peers.ResumesAt(NodeOf(member)) > SimTime.Zero);
+        while (TrySettle(out int member)) PassOn(member, forwards: true);
+        return new Routes(query.Mesh, peers, query.Origin, pushed.Copies, routes, isAnnounced);
+    }
+
+    private bool IsPartitioned()
+    {
+        for (int holder = 0; holder < routes.Length; holder++)
+        {
+            if (!isSettled[holder]) continue;
+            foreach (int member in missing)
+                if (!peers.IsCut(NodeOf(holder), NodeOf(member))) return false;
+        }
+
+        return true;
+    }
+
+    private bool TrySettle(out int member)
+    {
+        while (frontier.TryDequeue(out member, out _))
+            if (!isSettled[member]) return isSettled[member] = true;
+        return false;
+    }
+
+    private void PassOn(int holder, bool forwards)
+    {
+        SimTime resumes = peers.ResumesAt(NodeOf(holder));
+        if (resumes == SimTime.Never || (holder == query.Origin && query.FirstHop is not null)) return;
+        long pause = Math.Max(0, (resumes - query.Begin!.Value).Nanoseconds - times[holder]);
+        if (forwards) Forward(holder, pause);
+        Announce(holder, pause);
+    }
+
+    /// <summary>Sends a copy to each mesh peer but the one that it came from.</summary>
+    /// <returns>The number of copies.</returns>
+    private int Forward(int holder, long pause)
+    {
+        Route held = routes[holder];
+        int from = NodeOf(holder);
+        int turn = 0;
+        ReadOnlySpan<int> targets = holder == query.Origin && query.FirstHop is { } chosen
+            ? OnlineMembersOf(chosen)
+            : query.Mesh.PeersOf(holder);
+        foreach (int peer in targets)
+        {
+            if (peer == held.Via) continue;
+            turn++;
+            if (isSettled[peer]) continue;
+            long latency = links.BaseLatency(from, NodeOf(peer));
+            long departure = times[holder] + pause + (turn * query.Wire);
+            long arrival = Cross(from, NodeOf(peer), departure, latency, 0);
+            if (arrival == Unreached) continue;
+            long wait = pause + (arrival - departure - latency) + spec.HopCost.Nanoseconds;
+            Offer(peer, new Route(held.Latency + latency, held.Wait + wait, held.Turns + turn, holder), false);
+        }
+
+        return turn;
+    }
+
+    /// <summary>At its next heartbeats a holder sends IHAVE to some peers outside its mesh, which answer IWANT.
+    /// </summary>
+    private void Announce(int holder, long pause)
+    {
+        ReadOnlySpan<int> inMesh = query.Mesh.PeersOf(holder);
+        long outside = Math.Max(1, routes.Length - 1 - inMesh.Length);
+        long chance = Math.Max(spec.GossipFactorPerMillion, spec.LazyDegree * Million / outside);
+        int from = NodeOf(holder);
+        SimTime begin = query.Begin!.Value;
+        long first = (peers.HeartbeatAfter(from, begin + new SimDuration(times[holder] + pause)) - begin).Nanoseconds;
+        Luck.Purpose choice = announcements.About(peers.Keys[from]).About(query.Occasion);
+        foreach (int member in missing)
+        {
+            if (isSettled[member] || first >= times[member] || inMesh.Contains(member)) continue;
+            for (int beat = 0; beat < spec.AnnouncedHeartbeats; beat++)
+            {
+                if (Luck.Below(choice.Draw(peers.Keys[NodeOf(member)], (ulong)beat), Million) < chance)
+                    Request(holder, member, first + (beat * spec.Heartbeat.Nanoseconds), 1 + (3 * (ulong)beat));
+            }
+        }
+    }
+
+    private void Request(int holder, int member, long announced, ulong attempt)
+    {
+        (int from, int to) = (NodeOf(holder), NodeOf(member));
+        long latency = links.BaseLatency(from, to);
+        long at = Cross(from, to, announced, latency, attempt);
+        if (at != Unreached) at = Cross(to, from, at, links.BaseLatency(to, from), attempt + 1);
+        if (at != Unreached) at = Cross(from, to, at + query.Wire, latency, attempt + 2);
+        if (at == Unreached) return;
+        Offer(member, new Route(latency, at - latency + spec.HopCost.Nanoseconds, 0, holder), true);
+    }
+
+    /// <summary>When a copy arrives over one link, counted from publication.</summary>
+    private long Cross(int from, int to, long departure, long latency, ulong attempt)
+    {
+        if (weather.IsCalm) return departure + latency;
+        SimTime leaves = query.Begin + new SimDuration(departure) ?? peers.PeriodStart;
+        SimTime arrives = weather.Strike(leaves, from, to, leaves + new SimDuration(latency),
+            unchecked(query.Occasion + attempt)).First;
+        return arrives == SimTime.Never ? Unreached : departure + (arrives - leaves).Nanoseconds;
+    }
+
+    private void Offer(int member, Route route, bool announced)
+    {
+        long time = route.Duration(query.Wire);
+        if (time >= times[member]) return;
+        (routes[member], times[member]) = (route, time);
+        if (isAnnounced is not null) isAnnounced[member] = announced;
+        frontier.Enqueue(member, new Reach(time, member));
+    }
+
+    private int[] OnlineMembersOf(NodeSet nodes) =>
+        [.. nodes.Members.ToArray().Where(peers.IsOnline).Select(query.Mesh.PositionOf).Where(member => member >= 0)];
+
+    private int NodeOf(int member) => query.Mesh.Members[member];
+
+    /// <summary>A total order, so that ties do not depend on the queue's implementation.</summary>
+    private readonly record struct Reach(long Time, int Member) : IComparable<Reach>
+    {
+        public int CompareTo(Reach other) =>
+            Time != other.Time ? Time.CompareTo(other.Time) : Member.CompareTo(other.Member);
+    }
+}

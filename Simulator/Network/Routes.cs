@@ -1,0 +1,109 @@
+namespace FlowSim.Network;
+
+/// <summary>The fastest route from a publisher to one member of a topic.</summary>
+/// <param name="Latency">The base latencies of its edges, nanoseconds. Jitter applies to this part.</param>
+/// <param name="Wait">Costs per hop, delays by faults and waits for heartbeats, nanoseconds.</param>
+/// <param name="Turns">The copies that leave the uplinks on the route, up to and including this one.</param>
+/// <param name="Via">The member that forwards it last; -1 if there is no route.</param>
+internal readonly record struct Route(long Latency, long Wait, int Turns, int Via)
+{
+    public static readonly Route None = new(0, 0, 0, -1);
+
+    public bool Exists => Via >= 0;
+
+    /// <summary>Its duration without jitter, for the time that one copy takes on an uplink.</summary>
+    public long Duration(long wire) => Latency + Wait + (Turns * wire);
+}
+
+/// <summary>The routes from one publisher to all members of a topic. They never change.</summary>
+internal sealed class Routes
+{
+    private readonly Route[] routes;
+    private readonly bool[]? isAnnounced;
+
+    /// <param name="isAnnounced">The members that request the message after an announcement; null for none.</param>
+    public Routes(TopicMesh mesh, PeerStates peers, int origin, int copies, Route[] routes, bool[]? isAnnounced)
+    {
+        (Mesh, Version, Origin, Copies) = (mesh, mesh.Version, origin, copies);
+        (this.routes, this.isAnnounced) = (routes, isAnnounced);
+        (long latency, long wait, int turns) = (0, 0, 0);
+        for (int member = 0; member < routes.Length; member++)
+        {
+            Route route = routes[member];
+            MissesSome |= !route.Exists && peers.IsOnline(mesh.Members[member]);
+            (latency, wait, turns) =
+                (Math.Max(latency, route.Latency), Math.Max(wait, route.Wait), Math.Max(turns, route.Turns));
+        }
+
+        Longest = new Route(latency, wait, turns, origin);
+    }
+
+    public TopicMesh Mesh { get; }
+
+    /// <summary>The version of the mesh for which they hold.</summary>
+    public int Version { get; }
+
+    /// <summary>The publisher's position in the mesh.</summary>
+    public int Origin { get; }
+
+    /// <summary>The copies that the publisher itself sends.</summary>
+    public int Copies { get; }
+
+    /// <summary>Whether a member that is online has no route.</summary>
+    public bool MissesSome { get; }
+
+    /// <summary>Whether cuts separate all members without a route from those with one; null until it is needed.
+    /// </summary>
+    public bool? IsPartitioned { get; set; }
+
+    /// <summary>An upper bound for each part of all routes.</summary>
+    public Route Longest { get; }
+
+    /// <summary>The routes by position in the mesh.</summary>
+    public ReadOnlySpan<Route> All => routes;
+
+    /// <summary>The route to a node that subscribes to the topic.</summary>
+    public ref readonly Route To(int node) => ref routes[Mesh.PositionOf(node)];
+
+    /// <summary>The route to a node, for observers.</summary>
+    public GossipPath PathTo(int node)
+    {
+        List<int> relays = [];
+        bool announced = false;
+        for (int member = Mesh.PositionOf(node); member != Origin; member = routes[member].Via)
+        {
+            announced |= isAnnounced?[member] == true;
+            if (routes[member].Via != Origin) relays.Insert(0, Mesh.Members[routes[member].Via]);
+        }
+
+        return new GossipPath(relays, announced);
+    }
+}
+
+/// <summary>The path of a message through a gossip mesh to one receiver.</summary>
+/// <param name="Relays">The nodes that forward it, in order, as indexes into the population.</param>
+/// <param name="IsAnnounced">Whether a node on the path had to request it after an announcement.</param>
+public sealed record GossipPath(IReadOnlyList<int> Relays, bool IsAnnounced)
+{
+    public int Hops => Relays.Count + 1;
+}
+
+/// <summary>A message that is published on a topic.</summary>
+/// <param name="Routes">Its routes.</param>
+/// <param name="Begin">When the publisher's uplink begins to send it.</param>
+internal readonly record struct Published(Routes Routes, SimTime Begin)
+{
+    public bool Reaches(int node) => Routes.To(node).Exists;
+
+    /// <summary>When it reaches a node. One draw of jitter scales the latency of the whole route.</summary>
+    public SimTime Arrival(in Links.Sending sending, int node)
+    {
+        ref readonly Route route = ref Routes.To(node);
+        return sending.Left(Begin, route.Turns) + new SimDuration(route.Wait)
+            + sending.Jittered(new SimDuration(route.Latency), node);
+    }
+
+    /// <summary>No copy arrives later.</summary>
+    public SimTime Latest(in Links.Sending sending) => sending.Left(Begin, Routes.Longest.Turns)
+        + new SimDuration(Routes.Longest.Wait) + sending.AtWorst(new SimDuration(Routes.Longest.Latency));
+}

@@ -1,0 +1,160 @@
+using System.Runtime.InteropServices;
+
+namespace FlowSim.Network;
+
+/// <summary>The GossipSub mesh of one topic: which members forward its messages to which.</summary>
+/// <remarks>
+/// <para>Members are addressed by their position in <see cref="Members"/>. A node that goes offline loses its edges at
+/// once. Each member grafts and prunes at its own heartbeat. Heartbeats are not events: those that change something are
+/// caught up when the mesh is used or its members change.</para>
+/// <para>An edge across a partition does not count towards a degree, and works again when the partition ends. Peer
+/// scores and the prune backoff are not modelled.</para>
+/// </remarks>
+internal sealed class TopicMesh
+{
+    /// <summary>Rounds of heartbeats before the topic is first used; a mesh is stable after two or three.</summary>
+    private const ulong FormingRounds = 5;
+
+    private readonly PeerStates peers;
+    private readonly GossipSpec spec;
+    private readonly Luck.Purpose draws;
+    private readonly int[] positions;
+    private readonly List<int>[] edges;
+
+    /// <summary>Members that found too few peers to graft. They try again when nodes or links change.</summary>
+    private readonly bool[] lacksPeers;
+    private SimTime nextRepair;
+    private int nextRepairer;
+
+    public TopicMesh(int[] members, PeerStates peers, GossipSpec spec, Luck.Purpose draws, SimTime now)
+    {
+        (Members, this.peers, this.spec, this.draws) = (members, peers, spec, draws);
+        positions = new int[peers.Keys.Length];
+        Array.Fill(positions, -1);
+        for (int i = 0; i < members.Length; i++) positions[members[i]] = i;
+        edges = Array.ConvertAll(members, _ => new List<int>());
+        lacksPeers = new bool[members.Length];
+        int[] order = [.. Enumerable.Range(0, members.Length).OrderBy(member => draws.Draw(KeyOf(member)))];
+        for (ulong round = 0; round < FormingRounds; round++)
+        {
+            foreach (int member in order)
+                if (NeedsRepair(member)) Repair(member, round);
+        }
+
+        Plan(now);
+    }
+
+    /// <summary>The subscribed nodes, as indexes into the population.</summary>
+    public int[] Members { get; }
+
+    /// <summary>Changes whenever cached routes become invalid.</summary>
+    public int Version { get; private set; }
+
+    /// <summary>A node's position among the members; -1 if it does not subscribe.</summary>
+    public int PositionOf(int node) => positions[node];
+
+    /// <summary>A member's mesh peers, in the order in which it sends to them.</summary>
+    public ReadOnlySpan<int> PeersOf(int member) => CollectionsMarshal.AsSpan(edges[member]);
+
+    /// <summary>Carries out the heartbeats up to an instant.</summary>
+    public void Advance(SimTime now)
+    {
+        while (nextRepair <= now)
+        {
+            Repair(nextRepairer, FormingRounds + (ulong)nextRepair.Nanoseconds);
+            Plan(nextRepair);
+        }
+    }
+
+    /// <summary>A node went online or offline.</summary>
+    public void NodeChanged(int node, SimTime now)
+    {
+        int member = positions[node];
+        if (member < 0) return;
+        while (edges[member].Count > 0) Disconnect(member, edges[member][^1]);
+        LinksChanged(now);
+    }
+
+    /// <summary>A fault began or ended.</summary>
+    public void LinksChanged(SimTime now)
+    {
+        Version++;
+        Array.Clear(lacksPeers);
+        Plan(now);
+    }
+
+    private void Plan(SimTime now)
+    {
+        nextRepair = SimTime.Never;
+        for (int member = 0; member < Members.Length; member++)
+        {
+            if (!NeedsRepair(member)) continue;
+            SimTime heartbeat = peers.HeartbeatAfter(Members[member], now);
+            if (heartbeat < nextRepair) (nextRepair, nextRepairer) = (heartbeat, member);
+        }
+    }
+
+    private bool NeedsRepair(int member)
+    {
+        if (!peers.IsOnline(Members[member]) || peers.ResumesAt(Members[member]) > SimTime.Zero) return false;
+        int degree = DegreeOf(member);
+        return degree >= spec.HighDegree || (degree < spec.LowDegree && !lacksPeers[member]);
+    }
+
+    private int DegreeOf(int member)
+    {
+        int degree = 0;
+        foreach (int peer in PeersOf(member))
+            if (AreConnected(member, peer)) degree++;
+        return degree;
+    }
+
+    /// <summary>Grafts or prunes random peers until a member has the target degree.</summary>
+    private void Repair(int member, ulong occasion)
+    {
+        Luck.Purpose rank = draws.About(KeyOf(member)).About(occasion);
+        for (int degree = DegreeOf(member); degree != spec.Degree; degree += Math.Sign(spec.Degree - degree))
+        {
+            bool grafts = degree < spec.Degree;
+            int chosen = FirstCandidate(member, rank, grafts);
+            if (chosen < 0)
+            {
+                lacksPeers[member] = true;
+                return;
+            }
+
+            if (grafts) Connect(member, chosen);
+            else Disconnect(member, chosen);
+            Version++;
+        }
+    }
+
+    private int FirstCandidate(int member, Luck.Purpose rank, bool grafts)
+    {
+        (int first, ulong least) = (-1, ulong.MaxValue);
+        for (int peer = 0; peer < Members.Length; peer++)
+        {
+            ulong draw = rank.Draw(KeyOf(peer));
+            if (draw <= least && peer != member && peers.IsOnline(Members[peer]) && AreConnected(member, peer)
+                && edges[member].Contains(peer) != grafts) (first, least) = (peer, draw);
+        }
+
+        return first;
+    }
+
+    private void Connect(int a, int b)
+    {
+        edges[a].Add(b);
+        edges[b].Add(a);
+    }
+
+    private void Disconnect(int a, int b)
+    {
+        edges[a].Remove(b);
+        edges[b].Remove(a);
+    }
+
+    private bool AreConnected(int a, int b) => peers.AreConnected(Members[a], Members[b]);
+
+    private ulong KeyOf(int member) => peers.Keys[Members[member]];
+}
