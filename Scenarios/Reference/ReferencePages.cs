@@ -222,9 +222,9 @@ internal static class MetricsPage
             columns of `runs.csv`. The terminal shows the metrics in **bold**; the files have all of them.
 
             Two sets are equivalent in a metric if they differ by less than its *equivalence margin*. A percentage is
-            relative to the baseline set's mean, and `margins` overrides the default. *No direction* means that
-            neither higher nor lower is better: `compare` then says `differs` instead of `better` or `worse`. The
-            last column names the corresponding Prometheus metric of flow-go.
+            relative to the baseline set's median (for a count of failures, its mean), and `margins` overrides the
+            default. *No direction* means that neither higher nor lower is better: `compare` then says `differs`
+            instead of `better` or `worse`. The last column names the corresponding Prometheus metric of flow-go.
             """);
         List<MetricDefinition> others = [.. MetricCatalogue.All];
         foreach ((string heading, IReadOnlyList<MetricDefinition> metrics) in Groups)

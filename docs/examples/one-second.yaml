@@ -1,4 +1,4 @@
-# Which timeout fits a target view time of one second? Quoted in docs/compare-parameters.md.
+# Which timeout fits a target view time of one second? See docs/compare-parameters.md.
 format: 2
 scenarios:
   - name: one-second

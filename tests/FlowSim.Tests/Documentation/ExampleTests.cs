@@ -61,6 +61,7 @@ public sealed class ExampleTests
         Assert.That(Plan.Of(ScenarioFile.Load(folder.PathOf("example.yaml"))), Is.Not.Empty);
     }
 
+    [Long]
     [TestCaseSource(nameof(Sessions))]
     public void Quoted_output_comes_from_runs(string page)
     {
@@ -99,10 +100,21 @@ public sealed class ExampleTests
             Assert.That(Plan.Of(ScenarioFile.Load(Path.Combine(Repository.Root, file))), Is.Not.Empty, file);
     }
 
+    /// <summary>Transcripts are run by this fixture; the other commands are too slow for it.</summary>
     [Test]
-    public void The_quoted_workflow_is_the_file() => Assert.That(
-        Example.All.Where(example => example.Kind is "yml").Select(example => example.Text),
-        Is.EqualTo(new[] { Repository.Text("docs/examples/nightly.yml") }));
+    public void The_other_commands_of_the_first_pages_run_in_CI()
+    {
+        string[] commands =
+        [
+            .. Example.All.Where(example => example.Kind is "sh" && Regex.IsMatch(example.Page, "^README|/tutorial-"))
+                .SelectMany(example => example.Text.TrimEnd().Split('\n'))
+                .Select(line => Regex.Replace(line, " +(#|-o|--global) .*", "")),
+        ];
+        string[] scripts = $"{Repository.Text(".ci/run")}\n{Repository.Text(".ci/native")}".Split('\n');
+        Assert.That(commands, Is.Not.Empty);
+        Assert.That(commands.Where(command =>
+            !scripts.Any(line => line.TrimStart().StartsWith(command + " ", StringComparison.Ordinal))), Is.Empty);
+    }
 
     private static IEnumerable<Example> PageOf(Example example) =>
         Example.All.Where(one => one.Page.Equals(example.Page, StringComparison.Ordinal));

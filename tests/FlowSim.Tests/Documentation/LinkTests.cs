@@ -1,0 +1,68 @@
+using System.Text.RegularExpressions;
+using FlowSim.Tests.Tidy;
+
+namespace FlowSim.Tests.Documentation;
+
+/// <summary>Links lead to their headings, and the index leads to every page and standard term.</summary>
+public sealed partial class LinkTests
+{
+    private const string Index = "docs/README.md";
+
+    private static readonly string[] Terms =
+    [
+        "BFT", "Byzantine", "cache", "calibration", "censored", "confidence interval", "deterministic",
+        "discrete-event", "divergence", "DKG", "EFM", "equivocation", "fault injection", "invariant", "latency",
+        "liveness", "offline", "p-value", "p99", "pacemaker", "Pareto", "percentile", "PID", "regression",
+        "sample size", "sensitivity analysis", "significant", "supermajority", "throughput", "TPS",
+    ];
+
+    [Test]
+    public void Every_link_to_a_heading_finds_it() => Assert.That(
+        Repository.Files(".md").SelectMany(page => LinksOf(page)
+            .Where(link => link.Anchor.Length > 0 && Section(link.Page, link.Anchor) is null)
+            .Select(link => $"{page}: {link.Page}{link.Anchor}")), Is.Empty);
+
+    [Test]
+    public void The_index_lists_every_page() => Assert.That(
+        Repository.Files(".md").Where(page => Regex.IsMatch(page, "^docs/(reference/)?[^/]+$") && page is not Index),
+        Is.Not.Empty.And.SubsetOf(LinksOf(Index).Select(link => link.Page)));
+
+    [TestCaseSource(nameof(Terms))]
+    public void The_index_leads_to_a_section_about_the_term(string term)
+    {
+        (_, string page, string anchor) =
+            LinksOf(Index).Single(link => link.Text.Equals(term, StringComparison.Ordinal));
+        Assert.That(Section(page, anchor)!.Replace('\n', ' '), Does.Contain(term).IgnoreCase);
+    }
+
+    private static IEnumerable<(string Text, string Page, string Anchor)> LinksOf(string page) =>
+        Link().Matches(Repository.Text(page))
+            .Select(link => (link.Groups[1].Value, Target(page, link.Groups[2].Value), link.Groups[3].Value));
+
+    private static string Target(string page, string link) => link.Length == 0
+        ? page
+        : Path.GetRelativePath(Repository.Root, Path.Combine(Repository.Root, Path.GetDirectoryName(page)!, link))
+            .Replace('\\', '/');
+
+    /// <summary>The text below a heading, up to the next; the whole page without an anchor.</summary>
+    private static string? Section(string page, string anchor)
+    {
+        string text = Repository.Text(page);
+        if (anchor.Length == 0) return text;
+        Match? heading = Heading().Matches(text)
+            .FirstOrDefault(one => Anchor(one.Groups[1].Value).Equals(anchor, StringComparison.Ordinal));
+        if (heading is null) return null;
+        Match next = heading.NextMatch();
+        return text[(heading.Index + heading.Length)..(next.Success ? next.Index : text.Length)];
+    }
+
+    /// <summary>GitHub's rule: lower case, no punctuation, hyphens for spaces.</summary>
+    private static string Anchor(string heading) =>
+        "#" + Regex.Replace(heading.ToLowerInvariant(), "[^a-z0-9 _-]", "").Replace(' ', '-');
+
+    [GeneratedRegex(@"\[([^\[\]]*)\]\(([^)#:]*)(#[^)]+)?\)")]
+    private static partial Regex Link();
+
+    [GeneratedRegex("^#+ (.*)$", RegexOptions.Multiline)]
+    private static partial Regex Heading();
+}
