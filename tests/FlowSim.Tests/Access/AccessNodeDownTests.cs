@@ -9,6 +9,7 @@ public sealed class AccessNodeDownTests
     [TestCase("20s..", 20, "is at least ")]
     [TestCase("20s..60s", 8, "is 2")]
     [TestCase("20s..60s", 30, null)]
+    [Long]
     public void Its_clients_wait_and_that_counts(string during, int most, string? missed)
     {
         using Tiny tiny = Of($"access }}, during: {during}",

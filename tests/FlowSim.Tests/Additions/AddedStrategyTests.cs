@@ -2,6 +2,7 @@ namespace FlowSim.Tests.Additions;
 
 /// <summary>An upgrade strategy is added by the steps that ARCHITECTURE.md gives: a file, and an entry in the format.
 /// </summary>
+[Long]
 public sealed class AddedStrategyTests
 {
     private const string Source = """

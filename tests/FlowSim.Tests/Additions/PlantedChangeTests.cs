@@ -4,6 +4,7 @@ using FlowSim.Tests.Tidy;
 namespace FlowSim.Tests.Additions;
 
 /// <summary>Somebody changed a line, and <c>diff</c> shows where that begins to matter.</summary>
+[Long]
 public sealed class PlantedChangeTests
 {
     /// <summary>Asks for all changes, each with a build of its own. The table in docs/planted-changes.md is from such a

@@ -4,7 +4,7 @@ namespace FlowSim.Tests.Analysis;
 public sealed class AuditTests
 {
     /// <summary>One run of five is far off. The middle run's interval holds, as it does for any distribution.</summary>
-    [Test]
+    [Test, Long]
     public void What_holds_for_any_distribution_passes()
     {
         Audit audit = Of((seed, set) => 2 + Chance(seed, set) / 100 + (Chance(seed, "event") < 0.2 ? 30 : 0));
@@ -16,7 +16,7 @@ public sealed class AuditTests
 
     /// <summary>In one run of fifty the second set is 1,000 s slower. Nearly half of the studies of 42 seeds miss it,
     /// and call sets equal that differ by 20 s on average.</summary>
-    [Test]
+    [Test, Long]
     public void What_is_too_rare_for_a_study_shows()
     {
         Audit audit = Of((seed, set) =>
@@ -27,7 +27,7 @@ public sealed class AuditTests
     }
 
     /// <summary>The same in runs that ended before they were over: what is certain of them counts.</summary>
-    [Test]
+    [Test, Long]
     public void Runs_that_ended_first_count()
     {
         Audit audit = Of((seed, set) => set is "other" && seed % 50 == 0

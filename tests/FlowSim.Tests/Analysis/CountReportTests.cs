@@ -37,7 +37,7 @@ public sealed class CountReportTests
 
     private static readonly MetricDefinition Count = MetricCatalogue.Named("manifest-restarts");
 
-    [Test]
+    [Test, Long]
     public void A_bound_on_the_share_of_runs_does_not_stand_under_the_unit_of_a_count()
     {
         using Written files = Run(Upgrade + """
@@ -52,7 +52,7 @@ public sealed class CountReportTests
             @"manifest-restarts.*\| mean 0\.00; runs with any: 0 of 10 \(95% CI 0 to 31%\)"));
     }
 
-    [Test]
+    [Test, Long]
     public void A_mean_is_not_called_a_median()
     {
         using Written files = Run(Upgrade + $$"""
@@ -69,6 +69,7 @@ public sealed class CountReportTests
 
     [TestCase(150, true)]
     [TestCase(220, false)]
+    [Long]
     public void A_start_that_is_not_detected_yet_is_censored(int seconds, bool isCensored)
     {
         using Written files = Run(Upgrade

@@ -41,11 +41,13 @@ public sealed class FalseVerdictTests
     ];
 
     [TestCaseSource(nameof(Worlds))]
+    [Long]
     public void At_most_5_percent_are_false_however_often_one_looks(World world) =>
         // 5 % and two standard errors of the count
         Assert.That(ShareFalse(world, studies: 1_000, mostSeeds: 60), Is.LessThan(0.064));
 
     [TestCaseSource(nameof(Worlds))]
+    [Long]
     public void The_rate_holds_up_to_200_seeds(World world) =>
         // 5 % and two standard errors of the count
         Assert.That(ShareFalse(world, studies: 400, mostSeeds: 200), Is.LessThan(0.072));

@@ -14,6 +14,7 @@ public sealed class FigureTests
     }
 
     [TestCaseSource(nameof(Drawings))]
+    [Long]
     public void DrawnTwiceAFigureIsTheSameBytes(Func<IReadOnlyList<Measurement>, CurvePlot> draw)
     {
         byte[] once = Png(draw(Runs()));

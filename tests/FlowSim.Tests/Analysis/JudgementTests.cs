@@ -163,7 +163,7 @@ public sealed class JudgementTests
 
     /// <summary>Fifty metrics without a difference, looked at after every seed: any of them is called better or worse
     /// in at most 5 % of the comparisons.</summary>
-    [Test]
+    [Test, Long]
     public void FalseClaimsAreAsRareAsPromised()
     {
         const int comparisons = 400;

@@ -22,6 +22,7 @@ public sealed partial class FormatAgreementTests
     };
 
     [TestCaseSource(nameof(Numbers))]
+    [Long]
     public void In_a_random_study(int number)
     {
         RandomStudy study = new(number);

@@ -30,10 +30,12 @@ public sealed class OrderStatisticTests
         AssertMean(row, MeansOfKth(row, Legs.Exponential), Margin);
 
     [TestCaseSource(nameof(UniformMeans))]
+    [Long]
     public void The_kth_node_has_the_proposal_after_the_kth_uniform(Expected row) =>
         AssertMean(row, MeansOfKth(row, Legs.Uniform), Margin);
 
     [TestCaseSource(nameof(Variances))]
+    [Long]
     public void Its_variance_is_that_of_the_kth_exponential(Expected row) => AssertMean(row,
         [.. Runs(row["n"] + 1, Legs.Exponential).Select(run => Variance(Kth(run, row["k"])))], MarginOfVariance);
 
@@ -50,6 +52,7 @@ public sealed class OrderStatisticTests
     /// the proposal itself: the mean of the greater of the two.
     /// </summary>
     [TestCaseSource(nameof(ViewTimes))]
+    [Long]
     public void The_qc_is_assembled_with_the_last_vote_it_needs(Expected row)
     {
         double expected = MeanOfQc(row["n"], row["q"]);

@@ -33,7 +33,7 @@ public sealed class DivergenceRateTests
             Has.Count.EqualTo(2).And.All.Matches<Bounded>(time => time is { Bound: Bound.None, Value: > 35 }));
     }
 
-    [Test]
+    [Test, Long]
     public void Restart_loops_after_a_halt_change_no_rate()
     {
         string text = Staged.But(("mistakes:", "mistakes: []"), ("- { act: restore", "# { act: restore"));
@@ -47,7 +47,7 @@ public sealed class DivergenceRateTests
         Assert.That(results.Select(result => result.Arms[0].Roles.Sum(role => role.Nodes.Events)), Is.All.EqualTo(20));
     }
 
-    [Test]
+    [Test, Long]
     public void Running_beyond_the_window_changes_no_rate([Range(1, 8)] int seed)
     {
         Random random = new(seed);
@@ -110,7 +110,7 @@ public sealed class DivergenceRateTests
             .LastEntry.TotalSeconds, Is.GreaterThan(80 + 360));
     }
 
-    [Test]
+    [Test, Long]
     public void At_mainnet_size_the_answer_counts_nodes()
     {
         string text = Staged.But(("seeds: 1..3", "seeds: [1]"), ("clusters: 1, ", ""),
@@ -125,19 +125,19 @@ public sealed class DivergenceRateTests
     }
 
     /// <summary>A staged image diverges if the node crashes before the boundary: 1 - exp(-80 s / 240 s).</summary>
-    [Test]
+    [Test, Long]
     public void A_staged_image_matches_its_closed_form() => AssertCovers(1 - Math.Exp(-80.0 / 240), 110,
         (Restore, "{ act: stage, of: { nodes: [execution-003] }, at: 0s, image: new }"),
         ("swap-delay: 5s", "swap-delay: 5s, execution-crash-every: 240s"));
 
     /// <summary>A backup from 50 blocks before the boundary, of 1.08 chunks each: 1 - 0.99^54.</summary>
-    [Test]
+    [Test, Long]
     public void A_restored_backup_matches_its_closed_form() =>
         AssertCovers(1 - Math.Pow(0.99, 54), 150, ("sensitivity: 1 }", "sensitivity: 0.01 }"));
 
     /// <summary>A bug on 0.3% of the chunks of the 30 s after the boundary, at 1.08 chunks in 0.8 s. It strikes all
     /// execution nodes of a run together, which is the hard case for the interval of a rate.</summary>
-    [Test]
+    [Test, Long]
     public void A_bug_matches_its_closed_form_and_intervals_cover_its_rate()
     {
         DivergenceArm arm = AssertCovers(1 - Math.Pow(0.997, 30 * 1.08 / 0.8), 110,

@@ -63,6 +63,7 @@ public sealed class ExampleTests
 
     [Long]
     [TestCaseSource(nameof(Sessions))]
+    [Long]
     public void Quoted_output_comes_from_runs(string page)
     {
         using ReaderSession reader = new();

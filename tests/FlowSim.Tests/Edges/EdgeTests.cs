@@ -15,7 +15,7 @@ public sealed class EdgeTests
             ? asked
             : otherwise;
 
-    [Test]
+    [Test, Long]
     public void Every_accepted_value_runs_to_a_result()
     {
         int seed = Asked("FLOWSIM_EDGES_SEED", 1);

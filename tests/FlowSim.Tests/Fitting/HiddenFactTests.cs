@@ -49,7 +49,7 @@ public sealed class HiddenFactTests
         ("faults: [ { loss: 1%, during: 0s.. } ]", ""),
     ];
 
-    [Test]
+    [Test, Long]
     public void Nothing_wrong_is_ever_sure_and_what_matters_is_found()
     {
         using Written files = new Written().With("world.yaml", World).With("s.yaml", "format: 2\nscenarios:\n"

@@ -62,7 +62,7 @@ public sealed class HiddenNetworkTests
 
     private static readonly int[] Quick = [1, 13, 29];
 
-    [Test]
+    [Test, Long]
     public void Fit_is_rarely_certain_of_something_false()
     {
         bool isWhole = int.TryParse(

@@ -4,6 +4,7 @@ using FlowSim.Tests.Worlds;
 namespace FlowSim.Tests.Gossiping;
 
 /// <summary>Random fault scenarios with gossip: no invariant breaks, and both event queues agree.</summary>
+[Long]
 public sealed class GossipStormTests
 {
     private static readonly int Count = TriedWorlds.Or(30);

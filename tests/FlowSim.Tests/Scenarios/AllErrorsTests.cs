@@ -91,7 +91,7 @@ public sealed class AllErrorsTests
         foreach ((string, string, int, string) error in Errors) AssertAll([error]);
     }
 
-    [Test]
+    [Test, Long]
     public void Errors_of_format_and_of_the_plan_come_together_in_the_order_of_the_file([Range(0, 5)] int seed)
     {
         Random random = new(seed);
@@ -147,6 +147,7 @@ public sealed class AllErrorsTests
     [TestCase(Written.Stormy)]
     [TestCase(Contradictory.AtHeight)]
     [TestCase(Contradictory.ByVersion)]
+    [Long]
     public void No_wrong_value_brings_a_second_error(string text)
     {
         List<string> twice = [];

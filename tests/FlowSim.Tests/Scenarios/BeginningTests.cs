@@ -4,6 +4,7 @@ namespace FlowSim.Tests.Scenarios;
 public sealed class BeginningTests
 {
     [TestCaseSource(typeof(NewVerb), nameof(NewVerb.Kinds))]
+    [Long]
     public void Every_file_to_begin_with_plans_without_a_note_and_runs(string kind)
     {
         using Written files = new();

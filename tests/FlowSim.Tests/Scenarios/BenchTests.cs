@@ -5,7 +5,7 @@ namespace FlowSim.Tests.Scenarios;
 /// <summary>The benchmark measures everything it promises; how fast is not a test's business.</summary>
 public sealed class BenchTests
 {
-    [Test]
+    [Test, Long]
     public void A_quick_benchmark_has_every_section_and_writes_the_same_figures_to_a_file()
     {
         using Written files = new();

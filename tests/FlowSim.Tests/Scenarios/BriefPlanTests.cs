@@ -13,7 +13,7 @@ public sealed class BriefPlanTests
     private static readonly string[] Flavours = ["", "", "", "-arm", "-without-adx", "-without-netgo-without-adx"];
 
     /// <summary>The table is read back as an operator would read it, and compared with the resolved scenario.</summary>
-    [Test]
+    [Test, Long]
     public void The_table_and_the_scenario_agree_for_random_fleets()
     {
         Random random = new(41);

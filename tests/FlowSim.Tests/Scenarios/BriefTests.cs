@@ -48,7 +48,7 @@ public sealed class BriefTests
         }
     }
 
-    [Test]
+    [Test, Long]
     public void A_page_answers_from_runs_on_record()
     {
         using Written files = new Written().With("nodes.csv", Nodes);

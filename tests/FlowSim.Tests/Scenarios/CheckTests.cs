@@ -148,7 +148,7 @@ public sealed class CheckTests : AcceptedNight
             Does.Contain("tiny@cut, set slow: 2 runs are no longer in the file"));
     }
 
-    [Test]
+    [Test, Long]
     public void A_verdict_that_turns_is_loud_though_no_run_changed()
     {
         using Tiny judged = new(Judged);

@@ -9,6 +9,7 @@ public sealed class CompareCommandTests
     [TestCase("compare", 1)]
     [TestCase("compare", 2)]
     [TestCase("run", 2)]
+    [Long]
     public void Three_sets_without_a_primary_metric_are_plotted(string verb, int format)
     {
         using Tiny tiny = new(FormattableString.Invariant($$"""
@@ -33,7 +34,7 @@ public sealed class CompareCommandTests
         Assert.That(tiny.DerivedFiles().Keys, Is.SupersetOf(new[] { "decides.png", "decides.svg" }));
     }
 
-    [Test]
+    [Test, Long]
     public void It_runs_what_is_missing_and_judges()
     {
         using Tiny tiny = new(Margins);
@@ -59,7 +60,7 @@ public sealed class CompareCommandTests
         Assert.That(tiny.Run().Output, Does.Contain("0 runs simulated, 4 cached"), "same records as run");
     }
 
-    [Test]
+    [Test, Long]
     public void The_reader_chooses_baseline_sets_and_metrics()
     {
         using Tiny tiny = new();
@@ -77,7 +78,7 @@ public sealed class CompareCommandTests
     }
 
     /// <summary>No node gives up with a timeout of 3 s, which two seeds cannot show.</summary>
-    [Test]
+    [Test, Long]
     public void It_adds_seeds_until_it_is_decided()
     {
         using Tiny tiny = new(Tiny.Text + "\n    decides: [local-timeouts]\n");

@@ -35,7 +35,7 @@ public sealed class DecidingKeysTests
 
     private const int MostTries = 3000;
 
-    [Test]
+    [Test, Long]
     public void Every_key_is_on_its_side()
     {
         EditedWorlds worlds = new(1);

@@ -78,7 +78,7 @@ public sealed class DiffTests
         Assert.That(ViewStory.Of([.. story.Lines]).Lines, Is.EqualTo(story.Lines));
     }
 
-    [Test]
+    [Test, Long]
     public void A_program_does_not_differ_from_itself()
     {
         using Tiny tiny = new();
@@ -121,6 +121,7 @@ public sealed class DiffTests
     [TestCase("f2f027fa3871", "", "the traces first differ in view 1")]
     [Platform("Linux,MacOsX")]
     [UnsupportedOSPlatform("windows")]
+    [Long]
     public void Digests_of_an_older_kind_are_no_difference(string build, string edit, string expected)
     {
         using Tiny tiny = new();

@@ -35,6 +35,7 @@ public sealed class LibraryTests
     }
 
     [TestCaseSource(nameof(All))]
+    [Long]
     public void An_incident_goes_as_the_rules_have_it(string path, string scenario)
     {
         string results = Directory.CreateTempSubdirectory("flowsim-test-").FullName;

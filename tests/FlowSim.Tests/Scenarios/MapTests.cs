@@ -77,6 +77,7 @@ public sealed class MapTests
 
     [TestCase("compare")]
     [TestCase("run")]
+    [Long]
     public void A_map_is_run_and_drawn(string verb)
     {
         using Tiny tiny = new(Text);

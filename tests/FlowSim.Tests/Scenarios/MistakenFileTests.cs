@@ -55,6 +55,7 @@ public sealed class MistakenFileTests
     [TestCase("KI: 0.06", "LONG: 1", "s.yaml:21:22: unknown key 'mmm")]
     [TestCase("uplink: 1Gbps", "uplink: 1LONG", "s.yaml:11:15: 'mmm")]
     [TestCase("metric: mean-view-time", "metric: LONG", "s.yaml:25:19: 'mmm")]
+    [Long]
     public void An_endless_word_is_cut(string from, string to, string start)
     {
         string word = new('m', 1_000_000);
@@ -74,7 +75,7 @@ public sealed class MistakenFileTests
         Assert.That(files.Mistake(), Does.StartWith("s.yaml:3:1: unknown key 'a1' in the file"));
     }
 
-    [Test]
+    [Test, Long]
     public void A_million_aliases_are_refused_before_they_are_read()
     {
         StringBuilder text = new(Written.Good.Replace("- name: first", "- &s\n    name: first",
@@ -101,7 +102,7 @@ public sealed class MistakenFileTests
         Assert.That(Plan.Of(Written.Load(text)), Has.Count.EqualTo(6));
     }
 
-    [Test]
+    [Test, Long]
     public void Whatever_is_typed_the_answer_is_a_mistake_or_a_plan()
     {
         string[] pieces = ["\t", "\n", " ", "-", "- ", "? ", ": ", "[", "]", "{", "}", "&a", "*a", "!", "!!x ",

@@ -153,7 +153,7 @@ public sealed class OnceWrongTests
         }
     }
 
-    [Test]
+    [Test, Long]
     public void Two_seeds_are_compared_and_a_stage_that_cannot_keep_up_is_named()
     {
         using Tiny tiny = new(Pipeline + """

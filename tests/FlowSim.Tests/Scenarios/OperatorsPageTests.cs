@@ -26,7 +26,7 @@ public sealed class OperatorsPageTests
         """;
 
     /// <summary>The three miss this one too. Nobody replaces the new version, they get it, and it is over.</summary>
-    [Test]
+    [Test, Long]
     public void What_it_says_of_refusing_verifiers_brings_seals_back()
     {
         using Written files = new Written().With("nodes.csv", Nodes);

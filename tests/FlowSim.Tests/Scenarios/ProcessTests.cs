@@ -77,6 +77,7 @@ public sealed class ProcessTests
 
     [Test]
     [Platform("Linux")]
+    [Long]
     public void A_night_that_lost_a_worker_is_neither_quiet_nor_accepted()
     {
         using Tiny tiny = new(Long);

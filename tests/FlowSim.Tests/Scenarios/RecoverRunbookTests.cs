@@ -58,7 +58,7 @@ public sealed class RecoverRunbookTests
     }
 
     /// <summary>Submits the runbook's arguments at its deadline, with unchanged flags.</summary>
-    [Test]
+    [Test, Long]
     public void Following_the_runbook_recovers_the_network([Values] bool isMainnet, [Values(0, 21_600)] int behind)
     {
         using Written files = new();

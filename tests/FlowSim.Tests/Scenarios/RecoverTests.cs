@@ -16,7 +16,7 @@ public sealed class RecoverTests
 
     /// <summary>Testnet in January 2026: one extension, a new epoch as long as any, the schedule left as it was. Up to
     /// 6.9 blocks a second were seen. Nothing of the world is fitted to that.</summary>
-    [Test]
+    [Test, Long]
     public void Blocks_run_away_as_they_did_and_the_advice_holds_them()
     {
         using Written files = new();
@@ -33,7 +33,7 @@ public sealed class RecoverTests
         Assert.That(File.ReadAllText(files.PathOf("results/recover/recover.md")), Does.Contain("refCounter 2719"));
     }
 
-    [Test]
+    [Test, Long]
     public void Times_of_the_day_follow_from_the_time_of_the_reading()
     {
         using Written files = new();

@@ -22,6 +22,7 @@ public sealed class ResultsFolderTests
     /// <remarks>A job that writes its scenario into a new folder each night, and reads one path.</remarks>
     [TestCase(1)]
     [TestCase(2)]
+    [Long]
     public void The_newest_figures_are_always_at_the_plain_name(int format)
     {
         using Tiny first = new();

@@ -3,6 +3,7 @@ namespace FlowSim.Tests.Scenarios;
 /// <summary>Nights on which nobody changed anything are silent, however many there are.</summary>
 /// <remarks>More of them: <c>dotnet test --filter UnchangedNightTests -- "TestRunParameters.Parameter(name=\"nights\",
 /// value=\"1000\")"</c>.</remarks>
+[Long]
 public sealed class UnchangedNightTests
 {
     /// <summary>Small worlds in which much happens: a crash and a partition, and all roles with an upgrade.</summary>

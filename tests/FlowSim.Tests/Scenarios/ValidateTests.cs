@@ -3,6 +3,7 @@ using System.Threading;
 namespace FlowSim.Tests.Scenarios;
 
 /// <summary>The page of validation, its verdicts and its mistakes.</summary>
+[Long]
 public sealed class ValidateTests
 {
     [Test]

@@ -5,6 +5,7 @@ using FlowSim.Tests.Scenarios;
 namespace FlowSim.Tests.Sharding;
 
 /// <summary>Limits on the size of a study, and what shard files and scripts do with odd input.</summary>
+[Long]
 public sealed class LargeStudyTests
 {
     private const string Drawn = Tiny.Text + """

@@ -3,6 +3,7 @@ using FlowSim.Tests.Scenarios;
 namespace FlowSim.Tests.Sharding;
 
 /// <summary>A study in parts comes to what one machine comes to, whatever dies on the way.</summary>
+[Long]
 public sealed class ShardTests
 {
     private static readonly string[] Reports = ["summary.md", "runs.csv"];

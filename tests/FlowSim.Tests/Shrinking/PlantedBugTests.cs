@@ -5,6 +5,7 @@ using FlowSim.Tests.Scenarios;
 namespace FlowSim.Tests.Shrinking;
 
 /// <summary>What a bug of the protocol breaks in a large world, it breaks in a small one.</summary>
+[Long]
 public sealed class PlantedBugTests
 {
     /// <summary>Leaders leave out the certificate for the view that was lost.</summary>

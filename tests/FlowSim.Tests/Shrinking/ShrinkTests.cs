@@ -4,6 +4,7 @@ using FlowSim.Tests.Scenarios;
 namespace FlowSim.Tests.Shrinking;
 
 /// <summary>A failing run becomes a few lines that fail in the same way, and for the same reason.</summary>
+[Long]
 public sealed class ShrinkTests
 {
     private const string Text = """

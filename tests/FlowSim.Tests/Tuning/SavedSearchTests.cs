@@ -4,6 +4,7 @@ namespace FlowSim.Tests.Tuning;
 
 /// <summary><c>pack</c>, <c>export</c> and <c>check</c> keep the result of a search, or say that there is none.
 /// </summary>
+[Long]
 public sealed class SavedSearchTests
 {
     private const string Text = """

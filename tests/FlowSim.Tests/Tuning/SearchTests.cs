@@ -1,6 +1,7 @@
 namespace FlowSim.Tests.Tuning;
 
 /// <summary>The search finds what is best, though runs are noisy and rare harm hides.</summary>
+[Long]
 public sealed class SearchTests
 {
     private const ulong Fresh = 1_000_000;

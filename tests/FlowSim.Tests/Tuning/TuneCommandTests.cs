@@ -4,6 +4,7 @@ using FlowSim.Tests.Scenarios;
 namespace FlowSim.Tests.Tuning;
 
 /// <summary>A scenario with a search as its user meets it.</summary>
+[Long]
 public sealed class TuneCommandTests
 {
     /// <summary>With views of 0.2 s a node gives up on many; a longer timeout spares that.</summary>

@@ -5,6 +5,7 @@ using FlowSim.Tests.Worlds;
 namespace FlowSim.Tests.Upgrades;
 
 /// <summary>Laws of a spork at any time of an epoch, whatever goes wrong beside.</summary>
+[Long]
 public sealed class SporkStormTests
 {
     private const long Millisecond = SimDuration.NanosecondsPerSecond / 1_000;

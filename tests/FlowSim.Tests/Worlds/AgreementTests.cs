@@ -3,6 +3,7 @@ using CsCheck;
 namespace FlowSim.Tests.Worlds;
 
 /// <summary>Whatever the network does, nodes agree on one chain, and equal specs are equal runs.</summary>
+[Long]
 public sealed class AgreementTests
 {
     private const int Worlds = 200;

@@ -4,6 +4,7 @@ using CsCheck;
 namespace FlowSim.Tests.Worlds;
 
 /// <summary>Laws of all worlds whose epochs come out of the chain, whatever goes wrong.</summary>
+[Long]
 public sealed class EpochStormTests
 {
     private static readonly int Worlds = TriedWorlds.Or(8);

@@ -3,6 +3,7 @@ using FlowSim.Tests.Sync;
 namespace FlowSim.Tests.Worlds;
 
 /// <summary>A node that was away for long does its work again: what it asks for is still there.</summary>
+[Long]
 public sealed class LongAbsenceTests
 {
     private const int Executor = 11;

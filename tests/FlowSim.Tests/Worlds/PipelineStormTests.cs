@@ -4,6 +4,7 @@ using CsCheck;
 namespace FlowSim.Tests.Worlds;
 
 /// <summary>Laws of all worlds of five roles, whatever goes wrong.</summary>
+[Long]
 public sealed class PipelineStormTests
 {
     /// <summary>After so long a calm what was submitted in it begins to be sealed.</summary>

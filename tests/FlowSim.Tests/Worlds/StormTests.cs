@@ -4,6 +4,7 @@ using CsCheck;
 namespace FlowSim.Tests.Worlds;
 
 /// <summary>Laws of all worlds in which less than a third lies, whatever else goes wrong.</summary>
+[Long]
 public sealed class StormTests
 {
     /// <summary>After so long a calm some blocks have become final.</summary>

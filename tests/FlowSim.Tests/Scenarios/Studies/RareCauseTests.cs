@@ -52,6 +52,7 @@ public sealed class RareCauseTests
 
     [TestCase("restart", "consensus", "restarts")]
     [TestCase("restore", "verification", "restores")]
+    [Long]
     public void Screening_predicts_what_the_simulator_does(string cause, string role, string key)
     {
         IReadOnlyList<PlannedRun> runs = Runs("strategies: protocol-version, rollout: { waves: 1, over: 1m, across: "
@@ -77,7 +78,7 @@ public sealed class RareCauseTests
         static IReadOnlyList<ulong> SeedsOf(string seeds) => Runs(Restores, $"seeds: {seeds}")[0].Scenario.Seeds;
     }
 
-    [Test]
+    [Test, Long]
     public void Reports_weight_the_strata_keep_halts_and_say_what_diverges_anyway()
     {
         const string Anyway = @"rolling\s+diverges\s+anyway";
