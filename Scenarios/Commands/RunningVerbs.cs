@@ -153,9 +153,10 @@ public static class WatchVerb
         MakingOptions making = new();
         Option<string?> port = new("--port") { Description = "The local port to serve on (default: any free port)." };
         Command verb = new("watch", """
-            Serve the HTML report locally and update it whenever the file is saved.
-            Simulates the missing runs, a few seeds first. Errors in the file are shown with their line. Ctrl-C
-            stops the server.
+            Serve the HTML report locally, with sliders for parameters.
+            Results update seed by seed when you move a control or save the file. You can pin a candidate, copy its
+            flags, confirm it on fresh seeds, or download a scenario that reproduces the screen. An upgrade study
+            has controls for strategies, waves and rates. FILE is never changed. Ctrl-C stops the server.
             """)
         {
             file, which.Scenario, port, making.Results, making.Workers,

@@ -25,18 +25,21 @@ public sealed class WatchTests
         using HttpClient browser = new() { BaseAddress = new Uri($"http://127.0.0.1:{port}") };
 
         await Until(browser, state => state.Line is "2 of 2 seeds" && !state.IsWrong, end.Token);
-        Assert.That(await browser.GetStringAsync(""), Does.Contain("<iframe"));
+        Assert.That(await browser.GetStringAsync("report"), Does.Contain("<iframe"));
         string first = await browser.GetStringAsync("page");
         Assert.That(first, Does.Contain("data-scenario=\"tiny\""));
 
         File.WriteAllText(tiny.Scenario,
             Tiny.Text.Replace("Does it run?", "Does it run again?", StringComparison.Ordinal));
-        await Until(browser, state => state.Version > 2 && state.Line is "2 of 2 seeds", end.Token);
+        await Until(browser, state => state.Version > 1 && state.Line is "2 of 2 seeds", end.Token);
         Assert.That(await browser.GetStringAsync("page"), Is.Not.EqualTo(first), "the question is another");
+        Assert.That(await browser.GetStringAsync("live/scenario"), Is.EqualTo(File.ReadAllText(tiny.Scenario)));
+        Assert.That(tiny.DerivedFiles()["summary.md"], Does.Contain("Does it run again?"));
 
         File.WriteAllText(tiny.Scenario, Tiny.Text.Replace("seeds:", "sedes:", StringComparison.Ordinal));
         await Until(browser, state => state.IsWrong, end.Token);
         Assert.That((await State(browser)).Line, Does.Contain(":8:5: unknown key 'sedes'"));
+        Assert.That(await browser.GetStringAsync("live/state"), Does.Contain("sedes").And.Contain("Current\":false"));
 
         using HttpResponseMessage other = await browser.GetAsync("records");
         Assert.That(other.StatusCode, Is.EqualTo(HttpStatusCode.NotFound), "nothing else is served");

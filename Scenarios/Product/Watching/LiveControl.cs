@@ -1,0 +1,71 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Watching;
+
+/// <summary>What a control reads its value from.</summary>
+/// <param name="Written">The scenario's keys.</param>
+/// <param name="Scenario">The scenario as the reader resolved it.</param>
+/// <param name="Set">One of its parameter sets.</param>
+internal sealed record ControlSource(YamlMapping Written, Scenario Scenario, ParameterSet Set);
+
+/// <summary>A slider, field or group of check boxes: one value of a scenario file.</summary>
+/// <param name="Id">Its name in requests.</param>
+/// <param name="Label">Its name on the page.</param>
+/// <param name="Read">The effective value, as a user writes it.</param>
+/// <param name="Write">Puts a value into the keys of the scenario or set. The reader validates it later.</param>
+internal sealed record LiveControl(
+    string Id, string Label, Func<ControlSource, string> Read, Func<YamlMapping, string, YamlMapping> Write)
+{
+    /// <summary>Whether it changes the candidate set, and not the whole scenario.</summary>
+    public bool IsOfSet { get; init; }
+
+    /// <summary>The positions of its slider in ascending order; empty for no slider.</summary>
+    public Func<ControlSource, IEnumerable<string>> Stops { get; init; } = _ => [];
+
+    /// <summary>The options of a group of check boxes, whose value is a comma-separated list.</summary>
+    public IReadOnlyList<string> Choices { get; init; } = [];
+
+    /// <summary>Why it cannot apply; null if it can.</summary>
+    public Func<ControlSource, string?> Disabled { get; init; } = _ => null;
+
+    /// <summary>What limits its effect; null for nothing.</summary>
+    public Func<ControlSource, string?> Caveat { get; init; } = _ => null;
+
+    /// <summary>The largest value that a request may set, if the reader's own limit allows endless runs.</summary>
+    public string? Most { get; init; }
+
+    /// <summary>The positions of its slider, which include the value that it starts at.</summary>
+    public IReadOnlyList<string> StopsFrom(ControlSource start)
+    {
+        List<string> stops = [.. Stops(start)];
+        string own = Read(start);
+        if (stops.Count == 0 || NumberOf(own) is not { } value || stops.Exists(stop => NumberOf(stop) == value))
+            return stops;
+        int above = stops.FindIndex(stop => NumberOf(stop) > value);
+        stops.Insert(above >= 0 ? above : stops.FindLastIndex(stop => NumberOf(stop) is not null) + 1, own);
+        return stops;
+    }
+
+    /// <summary>The index of the slider position that is nearest to a value.</summary>
+    public static int PositionOf(string value, IReadOnlyList<string> stops) => NumberOf(value) is { } number
+        ? stops.Index().Where(stop => NumberOf(stop.Item) is not null)
+            .OrderBy(stop => Math.Abs(NumberOf(stop.Item)!.Value - number)).FirstOrDefault().Index
+        : Math.Max(0, stops.ToList().IndexOf(value));
+
+    /// <summary>An effective value as a number; null for a word.</summary>
+    public static decimal? NumberOf(string value) => TuneFormat.NumberOf(value.TrimEnd('%'));
+
+    /// <summary>Evenly spaced slider positions, both ends included.</summary>
+    public static IEnumerable<string> Steps(decimal first, decimal last, decimal step, string unit = "") =>
+        Enumerable.Range(0, (int)((last - first) / step) + 1)
+            .Select(i => string.Create(CultureInfo.InvariantCulture, $"{first + i * step:0.####}{unit}"));
+
+    /// <summary>A mapping with another value at a path of keys, or without the last key.</summary>
+    public static YamlMapping Put(YamlMapping mapping, YamlNode? value, params ReadOnlySpan<string> path) =>
+        mapping.With(path[0], path.Length == 1 ? value
+            : Put(mapping.Find(path[0]) as YamlMapping ?? Yaml.Mapping(), value, path[1..]));
+
+    /// <summary>The entries of a list that may be missing or empty, or be one entry without brackets.</summary>
+    public static IReadOnlyList<YamlNode> Entries(YamlNode? list) => list is { SaysNothing: false } ? list.Each : [];
+}

@@ -1,0 +1,81 @@
+using System.Text.Json.Nodes;
+using FlowSim.Analysis.Report;
+
+namespace FlowSim.Scenarios.Watching;
+
+/// <summary>The state of a session as live.js reads it; its JSDoc types describe the fields.</summary>
+internal static class LiveJson
+{
+    /// <param name="state">The state.</param>
+    /// <param name="drawn">The revision of the result that the browser has, which is not sent again.</param>
+    public static string Of(LiveState state, long drawn) => new JsonObject
+    {
+        ["revision"] = state.Revision,
+        ["generation"] = state.Generation,
+        ["isPlanning"] = state.IsPlanning,
+        ["isValid"] = state.IsValid,
+        ["isCurrent"] = state.IsCurrent,
+        ["isIdle"] = state.IsIdle,
+        ["error"] = state.FileError ?? state.RunError ?? (state.Error is { Control: null } own ? own.Message : null),
+        ["elsewhere"] = state.Elsewhere,
+        ["runs"] = state.Progress.Runs,
+        ["laterHalts"] = state.Progress.LaterHalts,
+        ["seeds"] = state.Screen?.Seeds ?? 0,
+        ["ofSeeds"] = state.Screen?.OfSeeds ?? 0,
+        ["screen"] = state.ScreenRevision,
+        ["data"] = state.ScreenRevision == drawn ? null : state.Screen?.Data,
+        ["panel"] = state is { Scenario: { } scenario, Draft: { } draft } ? Panel(state, scenario, draft) : null,
+    }.ToJsonString();
+
+    private static JsonObject Panel(LiveState state, LiveScenario scenario, LiveDraft draft) => new()
+    {
+        ["scenarios"] = Texts(state.Scenarios.Select(one => one.Name)),
+        ["scenario"] = scenario.Name,
+        ["isStudy"] = scenario.IsStudy,
+        ["addsSets"] = scenario.AddsSets,
+        ["sets"] = Texts(scenario.SetsOf(state.Edits).Select(set => set.Name)),
+        ["from"] = scenario.StartOf(state.Edits).Name,
+        ["pins"] = Texts(state.Edits.Pins.Select(set => set.Name)),
+        ["canPin"] = state.IsValid && draft.Candidate is not null,
+        ["canReset"] = state.Edits is not { Values: [], FirstFreshSeed: null, From: null },
+        ["controls"] = new JsonArray([.. scenario.Controls.Select(control => Control(state, draft, control))]),
+        ["notes"] = Texts([.. draft.Notes, .. scenario.Remark is { } remark ? [remark] : (string[])[]]),
+        ["ofRuns"] = draft.Plan.Count,
+        ["tried"] = state.Tried,
+        ["confirmations"] = state.Confirmations,
+        ["freshSeeds"] = state.Edits.FirstFreshSeed is null ? null
+            : FormattableString.Invariant($"{draft.Scenario.Seeds[0]} to {draft.Scenario.Seeds[^1]}"),
+        ["flags"] = ParameterControls.FlagsOf(draft.Now.Set),
+        ["fileName"] = scenario.FileName,
+        ["command"] = $"flowsim run {Quote.Shell(scenario.FileName)}"
+            + (draft.Scenario.World is not null || draft.File.Scenarios.Count(one => one.World is null) > 1
+                ? $" --scenario {Quote.Shell(scenario.Name)}"
+                : ""),
+        ["needs"] = Texts(draft.Needs),
+    };
+
+    private static JsonObject Control(LiveState state, LiveDraft draft, LiveControl control)
+    {
+        IReadOnlyList<string> stops = control.StopsFrom(draft.Start);
+        string? typed = state.Edits.Values.FirstOrDefault(value => ReferenceEquals(value.Control, control))?.Text;
+        string effective = control.Read(draft.Now);
+        // While a value is invalid there is no effective one, and the last valid draft may have an older one.
+        string value = state.Error is null ? effective : typed ?? effective;
+        return new JsonObject
+        {
+            ["id"] = control.Id,
+            ["label"] = control.Label,
+            ["value"] = value,
+            ["start"] = control.Read(draft.Start),
+            ["stops"] = Texts(stops),
+            ["position"] = LiveControl.PositionOf(stops.Contains(value, StringComparer.Ordinal) ? value : effective,
+                stops),
+            ["choices"] = Texts(control.Choices),
+            ["isDisabled"] = typed is null && control.Disabled(draft.Start) is not null,
+            ["hint"] = control.Disabled(draft.Start) ?? control.Caveat(draft.Start),
+            ["error"] = ReferenceEquals(state.Error?.Control, control) ? state.Error!.Message : null,
+        };
+    }
+
+    private static JsonArray Texts(IEnumerable<string> texts) => new([.. texts.Select(text => (JsonNode)text)]);
+}

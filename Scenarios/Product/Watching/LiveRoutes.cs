@@ -1,0 +1,110 @@
+using System.Net;
+using System.Text;
+using System.Threading;
+using System.Threading.Tasks;
+using FlowSim.Analysis.Report.Page;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Watching;
+
+/// <summary>The requests of the live page. None names a file: a change is a control's name and a short text.</summary>
+/// <param name="session">The page's state.</param>
+/// <param name="fileName">The name of the user's file.</param>
+internal sealed class LiveRoutes(LiveSession session, string fileName)
+{
+    /// <summary>The most characters of a name or value.</summary>
+    public const int LongestValue = 200;
+
+    private const string Policy = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; "
+        + "frame-src 'self'; img-src data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+
+    private static readonly TimeSpan LongestPoll = TimeSpan.FromSeconds(20);
+
+    /// <summary>The response to a GET request; null for another path.</summary>
+    public async Task<PageResponse?> Get(string path, Func<string, string?> query) => path switch
+    {
+        "" => new PageResponse(PageResponse.Html, Resource("live.html")) { Policy = Policy },
+        "live/live.js" => new PageResponse("text/javascript", Resource("live.js")),
+        "live/live.css" => new PageResponse("text/css", ResultPage.Theme + Resource("live.css")),
+        "live/frame" => Frame(),
+        "live/state" => await Poll(Number(query("after")), Number(query("drawn"))).ConfigureAwait(false),
+        "live/scenario" => session.State is { IsValid: true, Draft: { } draft }
+            ? new PageResponse("application/yaml", draft.Text)
+            : PageResponse.Refused(HttpStatusCode.Conflict, "the scenario has an error"),
+        _ => null,
+    };
+
+    /// <summary>Carries out a change: <c>{ "action": "set", "name": "KI", "value": "0.06" }</c>.</summary>
+    /// <returns>The generation that has it.</returns>
+    public PageResponse Post(byte[] body)
+    {
+        if (Fields(body) is not { } fields)
+            return PageResponse.Refused(HttpStatusCode.BadRequest, "expected a JSON object with 'action', 'name' and "
+                + $"'value', each one line of at most {LongestValue} characters");
+        string name = fields.GetValueOrDefault("name", "");
+        Action? change = fields.GetValueOrDefault("action") switch
+        {
+            "set" => () => session.Set(name, fields.GetValueOrDefault("value", "")),
+            "select" => () => session.Select(name),
+            "start-at" => () => session.StartAt(name),
+            "unpin" => () => session.Unpin(name),
+            "pin" => session.Pin,
+            "reset" => session.Reset,
+            "confirm" => session.Confirm,
+            _ => null,
+        };
+        if (change is null) return PageResponse.Refused(HttpStatusCode.BadRequest, "there is no such action");
+        try
+        {
+            change();
+            return new PageResponse(PageResponse.Json, session.State.Generation.ToString(CultureInfo.InvariantCulture));
+        }
+        catch (ScenarioException refused)
+        {
+            return PageResponse.Refused(HttpStatusCode.Conflict, refused.Message);
+        }
+    }
+
+    private static Dictionary<string, string>? Fields(byte[] body)
+    {
+        try
+        {
+            using var json = JsonDocument.Parse(body);
+            Dictionary<string, string> fields = new(StringComparer.Ordinal);
+            foreach (JsonProperty field in json.RootElement.EnumerateObject())
+            {
+                if (field.Name is not ("action" or "name" or "value")
+                    || field.Value.GetString() is not { Length: <= LongestValue } text
+                    || text.Any(ScenarioException.ActsOnReader) || !fields.TryAdd(field.Name, text)) return null;
+            }
+
+            return fields;
+        }
+        catch (Exception wrong) when (wrong is JsonException or InvalidOperationException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>The state, once it is newer than the browser's or some time has passed.</summary>
+    private async Task<PageResponse> Poll(long after, long drawn)
+    {
+        using CancellationTokenSource patience = new(LongestPoll);
+        await ((Task)session.Until(state => state.Revision != after, patience.Token))
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return new PageResponse(PageResponse.Json, LiveJson.Of(session.State, drawn));
+    }
+
+    /// <summary>The HTML report without data.</summary>
+    private PageResponse Frame()
+    {
+        using MemoryStream page = new();
+        ResultPage.Write(page, fileName, Build.Name, []);
+        return new PageResponse(PageResponse.Html, Encoding.UTF8.GetString(page.ToArray()));
+    }
+
+    private static long Number(string? text) =>
+        long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out long number) ? number : -1;
+
+    private static string Resource(string name) => InputFile.BuiltIn("Watching", name).Text;
+}

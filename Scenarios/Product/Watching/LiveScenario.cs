@@ -1,0 +1,218 @@
+using System.Text;
+using System.Text.RegularExpressions;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Watching;
+
+/// <summary>A scenario of the user's file, and the scenario files that the controls make of it.</summary>
+/// <remarks>Every draft is text that is read again, so that the download cannot differ from the screen.</remarks>
+internal sealed class LiveScenario
+{
+    private const string Sets = "sets";
+
+    private readonly ScenarioFile file;
+    private readonly Scenario scenario;
+    private readonly YamlMapping written;
+    private readonly IReadOnlyList<PlannedRun> plan;
+    private readonly ILookup<ulong, PlannedRun> bySeed;
+    private readonly NamedSet[] sets;
+
+    /// <param name="file">The user's file.</param>
+    /// <param name="scenario">One of its scenarios.</param>
+    /// <param name="all">The runs of the file.</param>
+    public LiveScenario(ScenarioFile file, Scenario scenario, IReadOnlyList<PlannedRun> all)
+    {
+        (this.file, this.scenario) = (file, scenario);
+        written = LoneScenario.Of(file.Files.Root, scenario.NameInFile);
+        plan = RunsOf(scenario, all);
+        bySeed = plan.ToLookup(run => run.Spec.Seed);
+        sets = [.. ScenarioFormat.Section.Read(written).Sets.Select(set => new NamedSet(set.Name, set.Parameters
+            .With("epoch", set.Epoch).With("protocol", set.Protocol).With("processing", set.Processing)))];
+    }
+
+    public string Name => scenario.Name;
+
+    public int Seeds => scenario.Seeds.Count;
+
+    /// <summary>The name of the download.</summary>
+    public string FileName => $"{Path.GetFileNameWithoutExtension(file.Name)}-live.yaml";
+
+    public bool IsStudy => written.Find(StudyFormat.Key.Key) is not null;
+
+    public IReadOnlyList<LiveControl> Controls => IsStudy ? StudyControls.All : ParameterControls.All;
+
+    /// <summary>Whether a candidate is one more set. A grid, or a map without an axis of sets, has only one.</summary>
+    public bool AddsSets => scenario.Grid is null && (scenario.Map is null || AxisOfSets is not null);
+
+    /// <summary>What the page should know of how the controls apply; null for nothing.</summary>
+    public string? Remark => IsStudy ? null
+        : !AddsSets ? $"This {(scenario.Grid is null ? "map" : "grid")} has one parameter set. The controls change it, "
+            + "so there is nothing to pin."
+        : scenario.Tune is not null ? "The search does not run here; use 'flowsim tune'."
+        : null;
+
+    private string? AxisOfSets => scenario.Map?.Text is not { } map ? null
+        : map.X.IsSets ? "x" : map.Y.IsSets ? "y" : null;
+
+    /// <summary>The sets that a candidate can start from.</summary>
+    public IEnumerable<NamedSet> SetsOf(LiveEdits edits) =>
+        sets.Where(set => Find(scenario, set.Name) is not null).Concat(edits.Pins);
+
+    /// <summary>The set that the candidate starts from.</summary>
+    public NamedSet StartOf(LiveEdits edits) =>
+        SetsOf(edits).FirstOrDefault(set => set.IsCalled(edits.From)) ?? SetsOf(edits).First();
+
+    /// <summary>Whether the user's file has a run, under whatever name.</summary>
+    public bool Has(PlannedRun run) =>
+        bySeed[run.Spec.Seed].Any(own => own.Id.Equals(run.Id, StringComparison.Ordinal));
+
+    /// <summary>A name that no set has yet.</summary>
+    public string FreeName(string wanted, LiveEdits edits) => Enumerable.Range(1, int.MaxValue)
+        .Select(i => i == 1 ? wanted : FormattableString.Invariant($"{wanted}-{i}"))
+        .First(name => !sets.Concat(edits.Pins).Any(set => set.IsCalled(name)));
+
+    /// <summary>Edits that were made to an earlier version of the file, as far as they apply to this one.</summary>
+    public LiveEdits Adopted(LiveEdits edits)
+    {
+        LiveEdits adopted = new()
+        {
+            Values = [.. edits.Values.Where(value => Controls.Contains(value.Control))],
+            From = edits.From,
+        };
+        foreach (NamedSet pin in edits.Pins.Where(_ => AddsSets))
+        {
+            string name = FreeName(pin.Name, adopted);
+            adopted = adopted with
+            {
+                Pins = [.. adopted.Pins, pin with { Name = name }],
+                From = pin.IsCalled(edits.From) ? name : adopted.From,
+            };
+        }
+
+        return adopted;
+    }
+
+    /// <summary>The scenario with some edits.</summary>
+    /// <exception cref="ScenarioException">A value is invalid.</exception>
+    public LiveDraft Draft(LiveEdits edits)
+    {
+        // `flowsim run` would search for a scenario with `tune`, so even unedited it gets a text of its own.
+        if (edits is { Values: [], Pins: [], FirstFreshSeed: null } && scenario.Tune is null)
+        {
+            ControlSource start = new(written, scenario, Find(scenario, StartOf(edits).Name)!);
+            string[] needs = NeedsOf(file);
+            return new LiveDraft(file.Files.Root.Text + Comment(needs), file, plan, start, start)
+            {
+                IsOriginal = true,
+                Needs = needs,
+            };
+        }
+
+        LiveDraft draft = Edited(edits);
+        foreach (LiveControl control in edits.Values.Select(value => value.Control))
+        {
+            if (control.Disabled(draft.Start) is { } why) throw new ScenarioException(why);
+            if (control.Most is { } most && draft.IsChanged(control)
+                && LiveControl.NumberOf(control.Read(draft.Now)) > LiveControl.NumberOf(most))
+                throw new ScenarioException($"this control accepts at most {most}; write larger values in the file");
+        }
+
+        // A candidate that is back at its start is none.
+        return draft.Candidate is not null && !Controls.Any(control => control.IsOfSet && draft.IsChanged(control))
+            ? Draft(edits.StartingAt(StartOf(edits).Name))
+            : draft;
+    }
+
+    private LiveDraft Edited(LiveEdits edits)
+    {
+        NamedSet from = StartOf(edits);
+        ILookup<bool, ControlValue> ofSet = edits.Values.ToLookup(value => value.Control.IsOfSet);
+        NamedSet? changed = !ofSet[true].Any() ? null
+            : new NamedSet(AddsSets ? FreeName("candidate", edits) : from.Name, Applied(from.Keys, ofSet[true]));
+        YamlMapping keys = Applied(written.With(TuneFormat.Tune.Key, null), ofSet[false]);
+        if (AddsSets) keys = Added(keys, changed is null ? edits.Pins : [.. edits.Pins, changed]);
+        else if (changed is not null) keys = keys.With(SweepFormat.Sweep.Key, null).With(Sets, WrittenOut([changed]));
+        if (edits.FirstFreshSeed is { } first)
+            keys = keys.With("seeds",
+                Yaml.Word(FormattableString.Invariant($"{first}..{first + (ulong)scenario.Seeds.Count - 1}")));
+
+        string text = BlockText.Of(Yaml.Mapping(
+            ("format", Yaml.Word(scenario.Format.Number.ToString(CultureInfo.InvariantCulture))),
+            ("scenarios", Yaml.List(keys))));
+        // The files that it names are those that were read with the user's file.
+        var read = ScenarioFile.Of(
+            Closure.Unpack(new PackedFiles(FileName, Encoding.UTF8.GetBytes(text), file.Files.Pack().Included)),
+            others: file.Others);
+        Scenario now = read.Scenarios.First(one => one.Name.Equals(Name, StringComparison.Ordinal));
+        IReadOnlyList<PlannedRun> runs = RunsOf(now, Plan.Of(read, plan[0].IsWatched));
+        ParameterSet start = Find(scenario, from.Name) ?? Find(now, from.Name)!;
+        HashSet<string> known = [.. PlanNotes.Of(plan.Where(run => run.Scenario == scenario)).Select(WithoutPlaces)];
+        string[] needs = NeedsOf(read);
+        return new LiveDraft(text + Comment(needs), read, runs, new ControlSource(written, scenario, start),
+            new ControlSource(keys, now, changed is null ? Find(now, from.Name) ?? start : Find(now, changed.Name)!))
+        {
+            Candidate = AddsSets ? changed : null,
+            Needs = needs,
+            Notes = [.. PlanNotes.Of(runs.Where(run => run.Scenario == now))
+                .Where(note => !known.Contains(WithoutPlaces(note)))],
+        };
+    }
+
+    /// <summary>The scenario with more sets after its own. The baseline stays the first.</summary>
+    private YamlMapping Added(YamlMapping keys, IReadOnlyList<NamedSet> more)
+    {
+        if (more.Count == 0) return keys;
+        if (AxisOfSets is { } axis)
+        {
+            YamlNode? levels = ((YamlMapping)((YamlMapping)keys.Find("map")!).Find(axis)!).Find(Sets);
+            keys = LiveControl.Put(keys,
+                Yaml.List([.. LiveControl.Entries(levels), .. more.Select(set => Yaml.Word(set.Name))]),
+                "map", axis, Sets);
+        }
+
+        // Swept sets follow the listed ones, so a sweep without a list has to become that list.
+        return LiveControl.Entries(keys.Find(Sets)) is { Count: > 0 } listed
+            ? keys.With(Sets, Yaml.List([.. listed, .. more.Select(set => set.Written)]))
+            : keys.With(SweepFormat.Sweep.Key, null).With(Sets, WrittenOut([.. sets, .. more]));
+    }
+
+    /// <remarks>A sweep can give its sets names that a list of sets does not allow.</remarks>
+    private static YamlList WrittenOut(IReadOnlyList<NamedSet> all) => Yaml.List([.. all.Select((set, i) =>
+        (Scalars.SetName.Takes(Yaml.Word(set.Name)) ? set
+            : set with { Name = FormattableString.Invariant($"swept-{i + 1}") }).Written)]);
+
+    private static YamlMapping Applied(YamlMapping keys, IEnumerable<ControlValue> values) =>
+        values.Aggregate(keys, (before, value) => value.Control.Write(before, value.Text));
+
+    /// <summary>A set, or the first cell of a map or grid that has its parameters.</summary>
+    private static ParameterSet? Find(Scenario scenario, string set)
+    {
+        if (scenario.Grid is not null) return scenario.Sets[0];
+        if (scenario.Map?.Text is { } map)
+        {
+            if (LevelOf(map.X) is not { } x || LevelOf(map.Y) is not { } y) return null;
+            set = ScenarioMap.CellOf(x, y);
+        }
+
+        return scenario.Sets.FirstOrDefault(one => one.Name.Equals(set, StringComparison.Ordinal));
+
+        WrittenLevel? LevelOf(WrittenAxis axis) =>
+            axis.Levels.FirstOrDefault(level => level.Set?.Text.Equals(set, StringComparison.Ordinal) ?? true);
+    }
+
+    private static PlannedRun[] RunsOf(Scenario scenario, IReadOnlyList<PlannedRun> all)
+    {
+        PlannedRun[] own = [.. all.Where(run => run.Scenario == scenario)];
+        return [.. own, .. OtherWorlds.Of(own, all)];
+    }
+
+    private static string[] NeedsOf(ScenarioFile file) =>
+        [.. file.Files.Pack().Included.Keys.Order(StringComparer.Ordinal)];
+
+    private static string Comment(string[] needs) => needs.Length == 0 ? ""
+        : $"\n# Needs these files, relative to this one: {ScenarioException.OneLine(string.Join(", ", needs))}\n";
+
+    private static string WithoutPlaces(string note) => Regex.Replace(note, @"line \d+|\S+:\d+:\d+", "");
+}

@@ -1,0 +1,325 @@
+using System.Text.RegularExpressions;
+using System.Threading;
+using System.Threading.Tasks;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Watching;
+
+/// <summary>A value that the reader refused.</summary>
+/// <param name="Control">The control to show it beside; null if none is to blame.</param>
+/// <param name="Message">The reader's message, without its place in the generated text.</param>
+internal sealed record ControlError(LiveControl? Control, string Message);
+
+/// <summary>Everything that the page shows, at one moment.</summary>
+internal sealed record LiveState
+{
+    /// <summary>Grows with every update.</summary>
+    public long Revision { get; init; }
+
+    /// <summary>Grows with every change of the controls or the file.</summary>
+    public long Generation { get; init; }
+
+    /// <summary>Cancelled when the next generation begins.</summary>
+    public CancellationToken Outdated { get; init; }
+
+    /// <summary>Whether the change is still being read and planned.</summary>
+    public bool IsPlanning { get; init; } = true;
+
+    /// <summary>The scenarios of the last valid version of the file.</summary>
+    public IReadOnlyList<LiveScenario> Scenarios { get; init; } = [];
+
+    public LiveScenario? Scenario { get; init; }
+
+    public LiveEdits Edits { get; init; } = new();
+
+    /// <summary>The last valid draft.</summary>
+    public LiveDraft? Draft { get; init; }
+
+    public ControlError? Error { get; init; }
+
+    /// <summary>The errors of the user's file; null if it is valid.</summary>
+    public string? FileError { get; init; }
+
+    /// <summary>Why this generation's runs stopped; null if they did not.</summary>
+    public string? RunError { get; init; }
+
+    public LiveProgress Progress { get; init; } = new(0, 0);
+
+    /// <summary>The latest result, which may be of an earlier generation.</summary>
+    public LiveScreen? Screen { get; init; }
+
+    public long ScreenGeneration { get; init; }
+
+    /// <summary>The revision that brought the screen.</summary>
+    public long ScreenRevision { get; init; }
+
+    /// <summary>The distinct candidates of this scenario whose results were shown.</summary>
+    public int Tried { get; init; }
+
+    /// <summary>The confirmations of this scenario whose results were shown.</summary>
+    public int Confirmations { get; init; }
+
+    /// <summary>What the report of the whole file has that this scenario's does not show; null for nothing.</summary>
+    public string? Elsewhere { get; init; }
+
+    /// <summary>Whether nothing runs, not even in the background.</summary>
+    public bool IsIdle { get; init; }
+
+    /// <summary>Whether the draft is what the controls and the file say.</summary>
+    public bool IsValid => this is { IsPlanning: false, Draft: not null, Error: null, FileError: null };
+
+    public bool IsCurrent => IsValid && Screen is not null && ScreenGeneration == Generation;
+}
+
+/// <summary>The state of the live page, shared by all browsers, and the changes that they can ask for.</summary>
+internal sealed class LiveSession : IDisposable
+{
+    public const int MostPins = 12;
+
+    private const ulong SeedBlock = 1_000;
+
+    /// <summary>Held during a change, which takes as long as planning.</summary>
+    private readonly Lock changing = new();
+
+    private readonly Lock gate = new();
+    private readonly Dictionary<string, LiveEdits> editsByScenario = new(StringComparer.Ordinal);
+    private readonly HashSet<(string Scenario, string Values)> tried = [];
+    private readonly HashSet<(string Scenario, ulong FirstSeed)> confirmed = [];
+    private readonly HashSet<ulong> usedSeeds = [];
+    private CancellationTokenSource work = new();
+    private TaskCompletionSource updated = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private volatile LiveState state = new();
+
+    public LiveState State => state;
+
+    /// <summary>Waits for a state that meets a condition.</summary>
+    public async Task<LiveState> Until(Func<LiveState, bool> isSo, CancellationToken cancel)
+    {
+        while (true)
+        {
+            (LiveState now, Task next) = Latest();
+            if (isSo(now)) return now;
+            await next.WaitAsync(cancel).ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>Reads the user's file, and keeps the edits.</summary>
+    /// <param name="read">Reads it.</param>
+    /// <param name="selection">The scenarios to offer.</param>
+    /// <param name="isWatched">Whether invariants are checked.</param>
+    public void Load(Func<ScenarioFile> read, Selection selection, bool isWatched = true) => Change(before =>
+    {
+        try
+        {
+            ScenarioFile file = read();
+            RunLimits.RefuseReport(file, selection);
+            IReadOnlyList<PlannedRun> plan = Plan.Of(file, isWatched);
+            LiveScenario[] all = [.. selection.Of(plan).Select(run => run.Scenario).Distinct()
+                .Select(scenario => new LiveScenario(file, scenario, plan))];
+            usedSeeds.UnionWith(file.Scenarios.SelectMany(scenario => scenario.Seeds));
+            return Showing(before with { Scenarios = all, FileError = null }, before.Scenario?.Name);
+        }
+        catch (ScenarioException wrong)
+        {
+            return before with { FileError = wrong.Report() };
+        }
+    });
+
+    /// <summary>Shows another scenario. Each keeps its edits.</summary>
+    public void Select(string scenario) => Change(before => Showing(before, scenario),
+        now => now.Scenarios.Any(one => Same(one.Name, scenario)) ? null : "there is no such scenario");
+
+    /// <summary>Moves a control; an empty value puts it back.</summary>
+    public void Set(string control, string value) => Edit(now => now.Edits.With(ControlOf(now, control)!, value.Trim()),
+        now => ControlOf(now, control) is null ? "there is no such control" : null);
+
+    /// <summary>Puts the controls at the values of a set.</summary>
+    public void StartAt(string set) => Edit(now => now.Edits.StartingAt(set) with { FirstFreshSeed = null },
+        now => now.Scenario!.SetsOf(now.Edits).Any(one => one.IsCalled(set)) ? null : "there is no such set");
+
+    /// <summary>Puts all controls back. Pinned sets stay.</summary>
+    public void Reset() => Edit(now => new LiveEdits { Pins = now.Edits.Pins }, _ => null);
+
+    /// <summary>Keeps the candidate as a set, named after its changes. The controls stay at its values.</summary>
+    public void Pin() => Edit(now =>
+    {
+        LiveDraft draft = now.Draft!;
+        LiveControl[] moved = [.. now.Scenario!.Controls.Where(control => control.IsOfSet && draft.IsChanged(control)
+            && now.Edits.Values.Any(value => ReferenceEquals(value.Control, control)))];
+        string from = now.Scenario.StartOf(now.Edits).Name;
+        string wanted = string.Join('+', moved.Select(one => $"{one.Label.Replace(' ', '-')}={one.Read(draft.Now)}"));
+        if (!Same(from, now.Scenario.SetsOf(now.Edits).First().Name)) wanted = $"{from}+{wanted}";
+        string name = now.Scenario.FreeName(
+            wanted.Length <= 36 && Scalars.SetName.Takes(Yaml.Word(wanted)) ? Scalars.SetCalled(wanted) : "pinned",
+            now.Edits);
+        return now.Edits.StartingAt(name) with { Pins = [.. now.Edits.Pins, draft.Candidate! with { Name = name }] };
+    }, now => !now.IsValid || now.Draft!.Candidate is null ? "there is no candidate to pin"
+        : now.Edits.Pins.Count >= MostPins ? $"at most {MostPins} sets can be pinned; remove one"
+        : null);
+
+    /// <summary>Removes a pinned set, and the candidate that starts from it.</summary>
+    public void Unpin(string set) => Edit(now =>
+        (Same(now.Edits.From, set) ? now.Edits.StartingAt(set) with { From = null } : now.Edits) with
+        {
+            Pins = [.. now.Edits.Pins.Where(pin => !pin.IsCalled(set))],
+            FirstFreshSeed = null,
+        }, now => now.Edits.Pins.Any(pin => pin.IsCalled(set)) ? null : "there is no such pinned set");
+
+    /// <summary>Repeats the screen on as many seeds that nothing in this session has used.</summary>
+    public void Confirm() => Edit(now => now.Edits with { FirstFreshSeed = FreshSeeds(now.Draft!.Scenario.Seeds.Count) },
+        now => now.IsValid ? null : "there is no result to confirm");
+
+    /// <summary>Shows progress, unless its generation is over.</summary>
+    public void Show(long generation, LiveProgress progress, LiveScreen? screen) => Update(generation, now =>
+        screen is null ? now with { Progress = progress } : Counted(now, isShown: true) with
+        {
+            Progress = progress,
+            Screen = screen,
+            ScreenGeneration = generation,
+            ScreenRevision = now.Revision + 1,
+        });
+
+    /// <summary>Updates the state, unless a generation is over.</summary>
+    public void Update(long generation, Func<LiveState, LiveState> change) =>
+        Update(now => now.Generation == generation ? change(now) : now);
+
+    public void Update(Func<LiveState, LiveState> change)
+    {
+        lock (gate)
+        {
+            state = change(state) with { Revision = state.Revision + 1 };
+            updated.SetResult();
+            updated = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        }
+    }
+
+    public void Dispose()
+    {
+        lock (changing) work.Cancel();
+    }
+
+    private (LiveState State, Task Next) Latest()
+    {
+        lock (gate) return (state, updated.Task);
+    }
+
+    private void Edit(Func<LiveState, LiveEdits> edit, Func<LiveState, string?> refusal) =>
+        Change(before => Drafted(before with { Edits = edit(before) }),
+            now => now.Scenario is null ? "the scenario file is not loaded" : refusal(now));
+
+    /// <exception cref="ScenarioException">The request does not apply to the present state; nothing changed.
+    /// </exception>
+    private void Change(Func<LiveState, LiveState> change, Func<LiveState, string?>? refusal = null)
+    {
+        lock (changing)
+        {
+            LiveState before = state;
+            if (refusal?.Invoke(before) is { } why) throw new ScenarioException(why);
+            Update(now => now with { Generation = now.Generation + 1, IsPlanning = true, IsIdle = false });
+            work.Cancel();
+            work = new CancellationTokenSource();
+            LiveState after = before with { Error = new ControlError(null, "internal error; see the terminal") };
+            try
+            {
+                after = change(before);
+            }
+            finally
+            {
+                Update(now => Counted(now with
+                {
+                    Outdated = work.Token,
+                    IsPlanning = false,
+                    Scenarios = after.Scenarios,
+                    Scenario = after.Scenario,
+                    Edits = after.Edits,
+                    Draft = after.Draft,
+                    Error = after.Error,
+                    FileError = after.FileError,
+                    RunError = null,
+                    Progress = new LiveProgress(0, 0),
+                }, isShown: false));
+            }
+        }
+    }
+
+    private LiveState Showing(LiveState before, string? name)
+    {
+        LiveScenario scenario = before.Scenarios.FirstOrDefault(one => Same(one.Name, name), before.Scenarios[0]);
+        return Drafted(before with
+        {
+            Scenario = scenario,
+            Edits = scenario.Adopted(editsByScenario.GetValueOrDefault(scenario.Name) ?? new LiveEdits()),
+            Draft = null,
+        });
+    }
+
+    private LiveState Drafted(LiveState next)
+    {
+        (LiveScenario scenario, LiveEdits edits) = (next.Scenario!, next.Edits);
+        editsByScenario[scenario.Name] = edits;
+        try
+        {
+            return next with { Draft = scenario.Draft(edits), Error = null };
+        }
+        catch (ScenarioException wrong)
+        {
+            // The latest value without which this error goes away.
+            ControlValue? cause = edits.Values.Reverse().FirstOrDefault(value =>
+                !Same(ErrorOf(scenario, edits.With(value.Control, "")), WithoutPlace(wrong)));
+            return next with
+            {
+                Draft = next.Draft ?? scenario.Draft(new LiveEdits()),
+                Error = new ControlError(cause?.Control, WithoutPlace(wrong)),
+            };
+        }
+    }
+
+    private static string? ErrorOf(LiveScenario scenario, LiveEdits edits)
+    {
+        try
+        {
+            scenario.Draft(edits);
+            return null;
+        }
+        catch (ScenarioException wrong)
+        {
+            return WithoutPlace(wrong);
+        }
+    }
+
+    private static string WithoutPlace(ScenarioException wrong) =>
+        wrong.At is null ? wrong.Message : Regex.Replace(wrong.Message, @"^.*?:\d+:\d+: ", "");
+
+    /// <summary>The state with its counts, in which a candidate counts from its first result on.</summary>
+    private LiveState Counted(LiveState now, bool isShown)
+    {
+        if (now is not { Scenario: { } scenario, Draft: { } draft }) return now;
+        LiveControl[] chosen = [.. scenario.Controls.Where(control => control.IsOfSet || scenario.IsStudy)];
+        if (isShown && chosen.Any(draft.IsChanged))
+            tried.Add((scenario.Name, string.Join('\n', chosen.Select(control => control.Read(draft.Now)))));
+        if (isShown && now.Edits.FirstFreshSeed is { } first) confirmed.Add((scenario.Name, first));
+        return now with
+        {
+            Tried = tried.Count(one => Same(one.Scenario, scenario.Name)),
+            Confirmations = confirmed.Count(one => Same(one.Scenario, scenario.Name)),
+        };
+    }
+
+    /// <summary>Reserves a range above all seeds so far, so that a watched download gets new ones too.</summary>
+    private ulong FreshSeeds(int count)
+    {
+        ulong first = (usedSeeds.Where(seed => seed < long.MaxValue / 2).DefaultIfEmpty().Max() / SeedBlock + 1)
+            * SeedBlock + 1;
+        while (Range().Any(usedSeeds.Contains)) first += SeedBlock;
+        usedSeeds.UnionWith(Range());
+        return first;
+
+        IEnumerable<ulong> Range() => Enumerable.Range(0, count).Select(i => first + (ulong)i);
+    }
+
+    private static LiveControl? ControlOf(LiveState now, string id) =>
+        now.Scenario!.Controls.FirstOrDefault(control => Same(control.Id, id));
+
+    private static bool Same(string? text, string? other) => string.Equals(text, other, StringComparison.Ordinal);
+}

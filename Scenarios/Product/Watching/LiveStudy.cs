@@ -1,0 +1,179 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+using System.Threading;
+using System.Threading.Tasks;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Report.Page;
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Running;
+using FlowSim.Scenarios.Workers;
+
+namespace FlowSim.Scenarios.Watching;
+
+/// <summary>The result of a draft's first seeds.</summary>
+/// <param name="Result">The typed result.</param>
+/// <param name="Data">The same as the HTML report draws it.</param>
+/// <param name="Seeds">The seeds in it.</param>
+/// <param name="OfSeeds">The seeds of the scenario.</param>
+internal sealed record LiveScreen(ScenarioResult Result, string Data, int Seeds, int OfSeeds)
+{
+    public bool IsInterim => Seeds < OfSeeds;
+}
+
+/// <summary>How far the runs of a draft are.</summary>
+/// <param name="Runs">Finished runs.</param>
+/// <param name="LaterHalts">Those that halted or failed, and whose seed is not on the screen yet.</param>
+internal sealed record LiveProgress(int Runs, int LaterHalts);
+
+/// <summary>Simulates the missing runs of a draft seed by seed, and evaluates the seeds that are complete.</summary>
+/// <remarks>A result always has the first seeds, with all their sets and conditions. Taking runs as they finish would
+/// favour the short ones.</remarks>
+/// <param name="scenario">The user's scenario.</param>
+/// <param name="draft">What the controls made of it.</param>
+/// <param name="records">Finished runs.</param>
+/// <param name="options">The command's options.</param>
+internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, LiveRecords records, RunOptions options)
+{
+    private readonly PlannedRun[][] seeds = [.. draft.Plan.GroupBy(run => run.Spec.Seed).Select(runs => runs.ToArray())];
+    private readonly ConcurrentDictionary<RunKey, LiveOutcome> finished = new();
+    private readonly ConcurrentBag<ulong> haltedSeeds = [];
+    private int complete;
+    private int shown;
+
+    /// <summary>Runs until all seeds are shown.</summary>
+    /// <param name="show">Gets the progress, with each new result.</param>
+    /// <param name="cancel">Stops at once.</param>
+    /// <exception cref="OperationCanceledException">It was cancelled.</exception>
+    public void Run(Action<LiveProgress, LiveScreen?> show, CancellationToken cancel)
+    {
+        PlannedRun[] rest = [.. seeds.SelectMany(runs => runs).SkipWhile(run => Load(run, cancel))];
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+        using SemaphoreSlim news = new(0);
+        Task simulating = Task.Factory.StartNew(() => Simulate(rest, () => news.Release(), stop.Token),
+            CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        try
+        {
+            // Cached runs of later seeds may have halted.
+            foreach (PlannedRun run in rest.TakeWhile(_ => news.CurrentCount == 0)) Load(run, cancel);
+            while (shown < seeds.Length)
+            {
+                long begun = Stopwatch.GetTimestamp();
+                bool isOver = simulating.IsCompleted;
+                LiveScreen? screen = Evaluate();
+                HashSet<ulong> onScreen = [.. seeds.Take(shown).Select(runs => runs[0].Spec.Seed)];
+                show(new LiveProgress(finished.Count, haltedSeeds.Count(seed => !onScreen.Contains(seed))), screen);
+                if (isOver || shown == seeds.Length) break;
+                // Interim results take at most a quarter of a core from the runs.
+                Task.WaitAny([simulating, Task.Delay(3 * Stopwatch.GetElapsedTime(begun), cancel)], cancel);
+                Task.WaitAny([simulating, news.WaitAsync(stop.Token)], cancel);
+            }
+
+            simulating.GetAwaiter().GetResult();
+        }
+        finally
+        {
+            stop.Cancel();
+            Task.WaitAny(simulating);
+        }
+    }
+
+    /// <summary>Simulates one run for nothing, so that the first change does not wait for the JIT compiler.</summary>
+    public static void WarmUp(LiveScenario scenario, CancellationToken cancel)
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+        limit.CancelAfter(TimeSpan.FromSeconds(3));
+        LiveDraft draft = scenario.Draft(new LiveEdits { FirstFreshSeed = 1 });
+        try
+        {
+            // Methods are optimized in the background once they have been called often.
+            foreach (PlannedRun run in draft.Plan.Take(3))
+                Reply.Of(new RunWork([run], run.IsWatched), RunWork.Piece(run), limit.Token);
+        }
+        catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
+        {
+            // A long run has compiled what it needs by now.
+        }
+    }
+
+    /// <remarks>Edits run on threads: they share the compiled code, start at once, and survive a cancellation. The
+    /// file's own runs use worker processes like any other command, as those scale better.</remarks>
+    private void Simulate(PlannedRun[] runs, Action told, CancellationToken cancel)
+    {
+        if (runs.Length == 0) return;
+        if (draft.IsOriginal)
+        {
+            new Execution(records.Store, draft.File, options.Workers, isFresh: false, runs[0].IsWatched).Run(runs,
+                done =>
+                {
+                    if (done.Failure is not null) records.Keep(done.Run.Id, [], done.Failure);
+                    Finish(done.Run);
+                }, _ => { }, cancel);
+            return;
+        }
+
+        // Two sets may have the same run.
+        ConcurrentDictionary<string, Lock> busy = new(StringComparer.Ordinal);
+        WorkerPool.Share(new int[options.Workers], runs.Length, (_, i, stop) =>
+        {
+            lock (busy.GetOrAdd(runs[i].Id, _ => new Lock()))
+            {
+                if (Load(runs[i], stop)) return true;
+                records.Simulate(runs[i], scenario.Has(runs[i]), stop);
+                Finish(runs[i]);
+                return true;
+            }
+        }, cancel);
+
+        void Finish(PlannedRun run)
+        {
+            if (!Load(run, cancel)) throw new IOException($"the record of {run.Name} was deleted meanwhile");
+            told();
+        }
+    }
+
+    /// <returns>Whether the run has finished.</returns>
+    private bool Load(PlannedRun run, CancellationToken cancel)
+    {
+        cancel.ThrowIfCancellationRequested();
+        if (finished.ContainsKey(run.Key)) return true;
+        if (records.Find(run) is not { } outcome) return false;
+        if (finished.TryAdd(run.Key, outcome)
+            && outcome.Record?.Measurement is not { Halted: null, UnsealedSince: null, ForkedSince: null })
+            haltedSeeds.Add(run.Spec.Seed);
+        return true;
+    }
+
+    /// <summary>The result of the complete seeds; null if there are no new ones.</summary>
+    private LiveScreen? Evaluate()
+    {
+        while (complete < seeds.Length && seeds[complete].All(run => finished.ContainsKey(run.Key))) complete++;
+        if (complete == shown) return null;
+        shown = complete;
+        PlannedRun[] runs = [.. seeds.Take(shown).SelectMany(some => some)];
+        HashSet<RunKey> keys = [.. runs.Select(run => run.Key)];
+        var on = OnRecord.Of(draft.Scenario,
+            draft.Plan.Select(run => run.Scenario).Where(other => other != draft.Scenario).Distinct(), draft.Plan,
+            run => keys.Contains(run.Key) ? finished[run.Key].Record : null,
+            [.. runs.Select(run => new FinishedRun(run, 0, finished[run.Key].Failure, false, TimeSpan.Zero))], null);
+        PageReport page = new(draft.Plan, draft.IsOriginal
+            ? new PageCommand(Quote.Shell(options.File),
+                options.Out is ResultsFolder.Usual ? "" : $" --out {Quote.Shell(options.Out)}")
+            : new PageCommand(Quote.Shell(scenario.FileName), ""));
+        ScenarioResult result;
+        if (on is { Runs.Count: > 0, Scenario: { Map: null, Grid: null } })
+        {
+            var judged = on.Judged;
+            page.Add(on, judged, result = Evaluation.Of(on, judged));
+        }
+        else
+        {
+            result = Evaluation.Of(on);
+            if (on.Runs.Count == 0) page.Add(on, result);
+            else page.Add(on);
+        }
+
+        return new LiveScreen(result, ResultPage.Data(page.Beside([])), shown, seeds.Length);
+    }
+}

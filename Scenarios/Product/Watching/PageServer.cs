@@ -1,0 +1,202 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Text;
+using System.Text.Json.Nodes;
+using System.Threading;
+using System.Threading.Tasks;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Workers;
+
+namespace FlowSim.Scenarios.Watching;
+
+/// <summary>An HTTP response.</summary>
+/// <param name="Type">Its media type.</param>
+/// <param name="Text">Its body.</param>
+internal sealed record PageResponse(string Type, string Text)
+{
+    public const string Html = "text/html";
+    public const string Json = "application/json";
+
+    public HttpStatusCode Status { get; init; } = HttpStatusCode.OK;
+
+    /// <summary>The Content-Security-Policy header. Reports have their own policy in addition.</summary>
+    public string Policy { get; init; } = "frame-ancestors 'self'";
+
+    public static PageResponse Refused(HttpStatusCode status, string why) => new("text/plain", why) { Status = status };
+}
+
+/// <summary>Serves a page to browsers on this machine, with a line that says how far the runs are.</summary>
+/// <remarks>It listens on the loopback address only. The Host check stops DNS rebinding, and the Origin check stops
+/// other sites in the same browser.</remarks>
+public sealed class PageServer : IDisposable
+{
+    /// <summary>The most bytes of a request's body.</summary>
+    internal const int LargestBody = 4_096;
+
+    private const string Host = "127.0.0.1";
+
+    private static readonly TimeSpan BodyTimeout = TimeSpan.FromSeconds(10);
+
+    private readonly HttpListener listener = new();
+    private readonly Lock gate = new();
+    private readonly LiveRoutes? live;
+    private readonly TextWriter error;
+    private string? page;
+    private int version;
+    private string line = "";
+    private bool isWrong;
+
+    /// <param name="port">The port; null for any that is free.</param>
+    /// <exception cref="ScenarioException">The port is taken.</exception>
+    public PageServer(int? port) : this(port, null, TextWriter.Null)
+    {
+    }
+
+    /// <param name="port">The port; null for any that is free.</param>
+    /// <param name="live">The live page, which moves the other one to <c>/report</c>; null for none.</param>
+    /// <param name="error">Gets internal errors.</param>
+    internal PageServer(int? port, LiveRoutes? live, TextWriter error)
+    {
+        (this.live, this.error) = (live, error);
+        int chosen = port ?? FreePort();
+        Address = FormattableString.Invariant($"http://{Host}:{chosen}/");
+        listener.Prefixes.Add(Address);
+        try
+        {
+            listener.Start();
+        }
+        catch (HttpListenerException taken)
+        {
+            throw new ScenarioException(
+                FormattableString.Invariant($"--port: {chosen} is not available ({taken.Message}); choose another"));
+        }
+
+        _ = Task.Run(Serve);
+    }
+
+    /// <summary>What to open.</summary>
+    public string Address { get; }
+
+    /// <summary>Shows a line above the page.</summary>
+    public void Tell(string text, bool isWrong)
+    {
+        lock (gate) (line, this.isWrong) = (text, isWrong);
+    }
+
+    /// <summary>Shows a page; browsers load it anew.</summary>
+    public void Show(string file)
+    {
+        lock (gate) (page, version) = (file, version + 1);
+    }
+
+    public void Dispose() => listener.Close();
+
+    private static int FreePort()
+    {
+        using TcpListener probe = new(IPAddress.Loopback, 0);
+        probe.Start();
+        return ((IPEndPoint)probe.LocalEndpoint).Port;
+    }
+
+    private static bool IsGone(Exception failed) =>
+        failed is HttpListenerException or IOException or ObjectDisposedException or TimeoutException;
+
+    private async Task Serve()
+    {
+        while (listener.IsListening)
+        {
+            try
+            {
+                HttpListenerContext context = await listener.GetContextAsync().ConfigureAwait(false);
+                _ = Task.Run(() => Answer(context));
+            }
+            catch (Exception gone) when (IsGone(gone))
+            {
+                // The browser left, or the command ended.
+            }
+        }
+    }
+
+    private async Task Answer(HttpListenerContext context)
+    {
+        HttpListenerResponse response = context.Response;
+        try
+        {
+            PageResponse answer = Refusal(context.Request) ?? await Find(context.Request).ConfigureAwait(false);
+            byte[] body = Encoding.UTF8.GetBytes(answer.Text);
+            response.StatusCode = (int)answer.Status;
+            response.KeepAlive = answer.Status == HttpStatusCode.OK;
+            response.ContentType = $"{answer.Type}; charset=utf-8";
+            response.ContentLength64 = body.Length;
+            response.Headers["Cache-Control"] = "no-store";
+            response.Headers["X-Content-Type-Options"] = "nosniff";
+            response.Headers["Cross-Origin-Resource-Policy"] = "same-origin";
+            response.Headers["Content-Security-Policy"] = answer.Policy;
+            await response.OutputStream.WriteAsync(body).ConfigureAwait(false);
+            response.Close();
+        }
+        catch (Exception failed)
+        {
+            if (!IsGone(failed)) error.Write(Failure.Of(failed) is var own ? $"{own.Line}\n{own.Trace}" : "");
+            response.Abort();
+        }
+    }
+
+    /// <summary>Why a request is not looked at; null if it is.</summary>
+    /// <remarks>The port in Host may be another one, as behind an SSH tunnel.</remarks>
+    private static PageResponse? Refusal(HttpListenerRequest request)
+    {
+        string host = request.Headers["Host"] ?? "";
+        if (host.Split(':') is not ([Host] or [Host, _]))
+            return PageResponse.Refused(HttpStatusCode.Forbidden, $"use the address {Host}");
+        bool isChange = request.HttpMethod is not "GET";
+        if (request.Headers["Origin"] is { } origin
+            ? !origin.Equals($"http://{host}", StringComparison.Ordinal)
+            : isChange || (request.Headers["Sec-Fetch-Site"] is "cross-site" or "same-site"
+                && request.Headers["Sec-Fetch-Dest"] is not "document"))
+            return PageResponse.Refused(HttpStatusCode.Forbidden, "requests must come from the page itself");
+        return !isChange ? null
+            : request.HttpMethod is not "POST"
+                ? PageResponse.Refused(HttpStatusCode.MethodNotAllowed, "use GET or POST")
+            : request.ContentType?.Split(';')[0] is not PageResponse.Json
+                ? PageResponse.Refused(HttpStatusCode.UnsupportedMediaType, $"use {PageResponse.Json}")
+            : request.ContentLength64 is < 0 or > LargestBody
+                ? PageResponse.Refused(HttpStatusCode.RequestEntityTooLarge,
+                    $"a request needs a Content-Length of at most {LargestBody} bytes")
+            : null;
+    }
+
+    private async Task<PageResponse> Find(HttpListenerRequest request)
+    {
+        string path = request.Url!.AbsolutePath[1..];
+        PageResponse? found = null;
+        if (request.HttpMethod is "GET")
+        {
+            if (live is not null) found = await live.Get(path, key => request.QueryString[key]).ConfigureAwait(false);
+            found ??= OfReport(path);
+        }
+        else if (live is not null && path is "live/change")
+        {
+            byte[] body = new byte[request.ContentLength64];
+            await request.InputStream.ReadExactlyAsync(body).AsTask().WaitAsync(BodyTimeout).ConfigureAwait(false);
+            found = live.Post(body);
+        }
+
+        return found ?? PageResponse.Refused(HttpStatusCode.NotFound, "not found");
+    }
+
+    private PageResponse? OfReport(string path)
+    {
+        lock (gate)
+        {
+            return path switch
+            {
+                "" or "report" => new(PageResponse.Html, InputFile.BuiltIn("Watching", "watch.html").Text),
+                "page" => new(PageResponse.Html, page is null ? "<!DOCTYPE html>" : File.ReadAllText(page)),
+                "state" => new(PageResponse.Json,
+                    new JsonObject { ["version"] = version, ["line"] = line, ["isWrong"] = isWrong }.ToJsonString()),
+                _ => null,
+            };
+        }
+    }
+}

@@ -1,0 +1,148 @@
+using System.Numerics;
+using FlowSim.HotStuff;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+using static FlowSim.Scenarios.Watching.LiveControl;
+
+namespace FlowSim.Scenarios.Watching;
+
+/// <summary>The controls of every scenario but an upgrade study: cruise control, timeout and offline nodes.</summary>
+internal static class ParameterControls
+{
+    private const string Faults = "faults";
+    private const string Crash = "crash";
+    private const string LongestView = "1m";
+
+    /// <summary>In the order of the page.</summary>
+    public static readonly IReadOnlyList<LiveControl> All =
+    [
+        Gain("KP", [.. Steps(0, 6, 0.1m)]),
+        Gain("KI", [.. Steps(0, 0.19m, 0.01m), .. Steps(0.2m, 2, 0.05m)]),
+        Gain("KD", [.. Steps(0, 8, 0.1m)]),
+        new(EpochFormat.TargetViewTime.Key, "Target view time", at => GoDuration.FormatFlag(at.Set.Epoch.TargetView),
+            (set, value) => Put(Put(set, null, "epoch", "target-duration"), Yaml.Word(value), "epoch",
+                EpochFormat.TargetViewTime.Key))
+        {
+            IsOfSet = true,
+            Most = LongestView,
+            // An epoch lasts whole seconds.
+            Stops = at => Milliseconds(at.Set.Epoch.TargetView, 2_000,
+                1_000 / (long)BigInteger.GreatestCommonDivisor(at.Set.Epoch.Views, 100)),
+        },
+        Flag("cruise-ctl-min-view-duration", "Min view duration", 2_000) with { Disabled = WithoutCruiseControl },
+        Flag("cruise-ctl-max-view-duration", "Max view duration", 2_000) with { Disabled = WithoutCruiseControl },
+        Flag("hotstuff-min-timeout", "Min timeout", 4_000),
+        new("offline", "Consensus nodes offline", at => Invariant($"{OfflineIn(at)}"), WithOffline)
+        {
+            Stops = at => Steps(0, ConsensusNodes(at) / 2, 1),
+            Disabled = at => at.Scenario.Map?.Text.Faults().Any(fault => fault.Kind is Crash) is true
+                ? "An axis of the map sets the offline nodes."
+                : null,
+            Caveat = at => Invariant($"Of {ConsensusNodes(at)}, in all sets")
+                + (HasOtherOutages(at) ? "; the file's other outages also apply." : "."),
+        },
+    ];
+
+    /// <summary>A set's flags for a node's command line, with a comment on what has no flag.</summary>
+    public static string FlagsOf(ParameterSet set)
+    {
+        IEnumerable<string> constants = ParameterFormat.ConstantSettings
+            .Where(setting => setting.Field.Key is "KP" or "KI" or "KD" || IsChanged(setting))
+            .Select(setting => $"{setting.Field.Key}={setting.TextIn(set.Parameters)}"
+                + (IsChanged(setting) ? $" (default {setting.TextIn(Parameters.Shipped)})" : ""));
+        return $"{Flags.Format(set.Parameters)}\n"
+            + $"# No flag, constants in flow-go (a change needs a release): {string.Join(", ", constants)}\n"
+            + "# No flag, follows from the epoch's views and target duration: target view time "
+            + $"{GoDuration.FormatFlag(set.Epoch.TargetView)}\n";
+
+        bool IsChanged(Setting<Parameters> setting) =>
+            !setting.TextIn(set.Parameters).Equals(setting.TextIn(Parameters.Shipped), StringComparison.Ordinal);
+    }
+
+    private static LiveControl Gain(string key, string[] stops) =>
+        new(key, key, ValueOf(key), (set, value) => Put(set, Yaml.Word(value), ParameterFormat.Constants.Key, key))
+        {
+            IsOfSet = true,
+            Stops = _ => stops,
+            Disabled = WithoutCruiseControl,
+            Caveat = at => Overridden(at, key),
+        };
+
+    private static LiveControl Flag(string key, string label, long milliseconds) =>
+        new(key, label, ValueOf(key), (set, value) => set.With(key, Yaml.Word(value)))
+        {
+            IsOfSet = true,
+            Most = LongestView,
+            Stops = at => Milliseconds(GoDuration.Parse(ValueOf(key)(at)), milliseconds, 10),
+            Caveat = at => Overridden(at, key),
+        };
+
+    private static Func<ControlSource, string> ValueOf(string key)
+    {
+        Setting<Parameters> setting = ParameterFormat.FlagSettings.Concat(ParameterFormat.ConstantSettings)
+            .Single(one => one.Field.Key.Equals(key, StringComparison.Ordinal));
+        return at => setting.TextIn(at.Set.Parameters);
+    }
+
+    /// <summary>About 200 multiples of a step, up to the usual end or twice the present value.</summary>
+    private static IEnumerable<string> Milliseconds(SimDuration present, long usual, long step)
+    {
+        long last = Math.Clamp(2 * present.Nanoseconds / SimDuration.NanosecondsPerMillisecond, usual, 60_000);
+        step *= Math.Max(1, last / (200 * step));
+        return Enumerable.Range(1, (int)(last / step))
+            .Select(i => GoDuration.FormatFlag(SimDuration.FromMilliseconds(i * step)));
+    }
+
+    private static string? WithoutCruiseControl(ControlSource at) =>
+        at.Set.Parameters.CruiseControl.Enabled ? null : "Cruise control is disabled in this set.";
+
+    private static string? Overridden(ControlSource at, string key) =>
+        ((string[])["upgrade", "protocol", "grid"]).Any(section => Mentions(at.Written.Find(section), key))
+            ? "An image or a governance action in the file overrides this where it applies."
+            : null;
+
+    private static bool Mentions(YamlNode? node, string key) => node switch
+    {
+        YamlMapping mapping => mapping.Find(key) is not null || mapping.Entries.Any(one => Mentions(one.Value, key)),
+        YamlList list => list.Items.Any(item => Mentions(item, key)),
+        _ => false,
+    };
+
+    private static int ConsensusNodes(ControlSource at) => at.Scenario.Nodes.Count(node => node.Role == Role.Consensus);
+
+    private static long OfflineIn(ControlSource at) =>
+        Entries(at.Written.Find(Faults)).Select(OfflineOf).FirstOrDefault(who => who is not null) is { } nodes
+            ? nodes.Count ?? ConsensusNodes(at) * nodes.SharePerMillion!.Value / 1_000_000
+            : 0;
+
+    /// <summary>The nodes of a fault that keeps randomly drawn consensus nodes offline for the whole run; null for any
+    /// other fault.</summary>
+    private static WrittenChoice? OfflineOf(YamlNode fault) => FaultFormat.Shape.Read(fault) is WrittenFault.AtNodes
+    {
+        Kind: Crash,
+        Who: { Role: Role.Consensus, IsDrawn: true, Names: null, Region: null, Operator: null, Except.Count: 0 },
+    } crash && crash.During.From == SimTime.Zero && crash.During.Until == SimTime.Never ? crash.Who : null;
+
+    private static bool HasOtherOutages(ControlSource at) =>
+        at.Scenario.Outages is not null || Mentions(at.Written.Find("conditions"), Crash)
+        || Entries(at.Written.Find(Faults)).Count(fault => Mentions(fault, Crash)) > (OfflineIn(at) > 0 ? 1 : 0);
+
+    /// <remarks>The fault keeps its place, which names its random draw: more nodes include the same ones.</remarks>
+    private static YamlMapping WithOffline(YamlMapping scenario, string value)
+    {
+        List<YamlNode> faults = [.. Entries(scenario.Find(Faults))];
+        int place = faults.FindIndex(fault => OfflineOf(fault) is not null);
+        YamlMapping nodes = Yaml.Mapping(
+            ("role", Yaml.Word("consensus")), (value.EndsWith('%') ? "share" : "count", Yaml.Word(value)));
+        if (value.TrimEnd('%', ' ') is "0")
+        {
+            if (place >= 0) faults.RemoveAt(place);
+        }
+        else if (place >= 0) faults[place] = ((YamlMapping)faults[place]).With(Crash, nodes);
+        else faults.Add(Yaml.Mapping((Crash, nodes), ("during", Yaml.Word("0s.."))));
+
+        return scenario.With(Faults, faults.Count > 0 ? Yaml.List(faults) : null);
+    }
+
+    private static string Invariant(FormattableString text) => FormattableString.Invariant(text);
+}

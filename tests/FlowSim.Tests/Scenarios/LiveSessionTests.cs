@@ -1,0 +1,324 @@
+using System.Threading;
+
+namespace FlowSim.Tests.Scenarios;
+
+/// <summary>From the controls of <c>watch</c> to scenario text and results, without a server.</summary>
+public sealed class LiveSessionTests
+{
+    private const string Head = """
+        format: 2
+        x-few: &few { consensus: 7, collection: 0, execution: 0, verification: 0, access: 0 }
+        x-slow: &slow { flags: --hotstuff-min-timeout=3s, constants: { KP: 1.5 } }
+        scenarios:
+          - name: tiny
+            question: "Does it run: yes # or no?"
+            profile: mainnet-2024
+            nodes: *few
+            epoch: { views: 60, target-duration: 48s }
+            seeds: 1..3
+            duration: { epochs: 1 }
+
+        """;
+
+    private const string Study = """
+        format: 2
+        scenarios:
+          - name: study
+            question: How often do nodes diverge?
+            profile: mainnet-2025
+            nodes: { consensus: 8, collection: 2, execution: 6, verification: 5, access: 2 }
+            seeds: 1..2
+            upgrade-study: { restores: { every: 15m, backup-age: 1m..4m } }
+        """;
+
+    private const string Map = "map: { x: { name: off, share: [0%, 20%], fault: { crash: { role: consensus }, "
+        + "during: 0s.. } }, outcome: { metric: epoch-end-error, within: 1s }, y: ";
+
+    private static readonly Selection All = new(null, null, null);
+
+    [TestCase("", "base candidate")]
+    [TestCase("sets: []", "base candidate")]
+    [TestCase("sets: { name: only }", "only candidate")]
+    [TestCase("sets: [ { <<: *slow, name: slow }, { name: candidate } ]", "slow candidate candidate-2")]
+    [TestCase("sweep: { target-view-time: [700ms, 800ms] }", "700ms 800ms candidate")]
+    [TestCase("sets: [ { name: a } ]|sweep: { hotstuff-min-timeout: [2s] }", "a candidate 2s")]
+    [TestCase("conditions: [ { name: late, epoch: { behind-schedule: 5s } } ]", "base candidate")]
+    [TestCase("sets: [ { name: a } ]|decides: [finality-p50]|tune: { runs: 3000, ranges: { KI: 0.01..1 } }",
+        "a candidate")]
+    public void A_candidate_is_the_first_set_with_one_change_and_the_other_runs_stay(string keys, string sets)
+    {
+        using LiveSession session = Open(With(keys));
+        LiveDraft before = session.State.Draft!;
+        session.Set("KI", "0.06");
+
+        LiveDraft draft = Valid(session);
+        var read = ScenarioFile.Of("download.yaml", draft.Text);
+        Assert.That(string.Join(' ', read.Scenarios[0].Sets.Select(set => set.Name)), Is.EqualTo(sets));
+        Assert.That(read.Scenarios[0].Question, Is.EqualTo("Does it run: yes # or no?"));
+        Assert.That(read.Scenarios[0].Tune, Is.Null, "'run' would search instead");
+        Assert.That(Plan.Of(read).Select(run => run.Id), Is.EqualTo(draft.Plan.Select(run => run.Id)));
+        Assert.That(draft.Plan.Where(run => !draft.Candidate!.IsCalled(run.Set.Name)).Select(run => run.Id),
+            Is.EqualTo(before.Plan.Select(run => run.Id)));
+        var first = before.Scenario.Sets[0].Parameters;
+        Assert.That(draft.Now.Set.Parameters,
+            Is.EqualTo(first with { CruiseControl = first.CruiseControl with { Ki = 0.06 } }));
+    }
+
+    [Test]
+    public void Controls_show_effective_values_and_relative_durations_follow()
+    {
+        using LiveSession session = Open(With("parameters: { cruise-ctl-max-view-duration: target-view-time + 110ms }"
+            + "|faults: [ { crash: { role: consensus, share: 30% }, during: 0s.. } ]"
+            + "|sets: [ { name: a }, { <<: *slow, name: slow } ]"));
+        session.StartAt("slow");
+        Assert.That(Values(session), Is.EqualTo("1.5|0.6|3|800ms|125ms|910ms|3000ms|2"));
+        session.Set("target-view-time", "0.6 s");
+        session.Set("offline", "1");
+        Assert.That(Values(session), Is.EqualTo("1.5|0.6|3|600ms|125ms|710ms|3000ms|1"));
+        Assert.That(Valid(session).Scenario.Faults, Has.Count.EqualTo(1));
+        session.Set("offline", "0");
+        Assert.That(Valid(session).Scenario.Faults, Is.Empty);
+    }
+
+    [Test]
+    public void A_candidate_back_at_its_start_is_none()
+    {
+        using LiveSession session = Open(With(""));
+        session.Set("KI", "0.06");
+        session.Set("KI", "0,6");
+        Assert.That(Valid(session), Has.Property(nameof(LiveDraft.Text)).EqualTo(With("")));
+    }
+
+    [TestCase("KI", "fast", "'fast'")]
+    [TestCase("KI", "1001", "-1000 to 1000")]
+    [TestCase("KI", "1 }, profile: other.yaml, x: {", "other.yaml")]
+    [TestCase("offline", "8", "only 7 nodes match")]
+    [TestCase("target-view-time", "810ms", "whole seconds")]
+    [TestCase("cruise-ctl-min-view-duration", "2s", "cruise-ctl-max-view-duration is 910ms")]
+    [TestCase("cruise-ctl-max-view-duration", "2h", "at most 1m")]
+    public void An_invalid_value_is_blamed_even_after_other_changes(string control, string value, string message)
+    {
+        using LiveSession session = Open(With(""));
+        session.Set(control, value);
+        session.Set("KD", "2");
+        Assert.That(session.State.IsValid, Is.False);
+        Assert.That(session.State.Error!.Control!.Id, Is.EqualTo(control));
+        Assert.That(session.State.Error.Message, Does.Contain(message).And.Not.StartWith("s-live"));
+        session.Set(control, "");
+        Assert.That(Valid(session).Now.Set.Parameters.CruiseControl.Kd, Is.EqualTo(2));
+    }
+
+    [TestCase("parameters: { cruise-ctl-enabled: false }", "KI")]
+    [TestCase("sets: [ { name: a } ]|" + Map + "{ name: set, sets: [a] } }", "offline")]
+    public void A_control_that_cannot_apply_says_why(string keys, string control)
+    {
+        using LiveSession session = Open(With(keys));
+        session.Set(control, "1");
+        Assert.That(session.State.Error!.Message,
+            Is.EqualTo(session.State.Error.Control!.Disabled(session.State.Draft!.Start)));
+    }
+
+    [Test]
+    public void A_map_gets_a_row_for_the_candidate_or_has_its_only_set_changed()
+    {
+        using LiveSession rows = Open(With("sets: [ { name: a } ]|" + Map + "{ name: set, sets: [a] } }"));
+        rows.Set("KI", "0.06");
+        Assert.That(Gains(rows), Is.EqualTo((double[])[0.6, 0.6, 0.06, 0.06]));
+        using LiveSession one = Open(With(
+            Map + "{ name: paused, share: [0%], fault: { pause: { role: consensus }, during: 5s..6s } } }"));
+        one.Set("KI", "0.06");
+        Assert.That(Gains(one), Is.EqualTo((double[])[0.06, 0.06]));
+        Assert.That(one.Pin, Throws.TypeOf<ScenarioException>());
+
+        static IEnumerable<double> Gains(LiveSession session) =>
+            Valid(session).Scenario.Sets.Select(set => set.Parameters.CruiseControl.Ki);
+    }
+
+    [Test]
+    public void Every_control_of_a_study_reads_back_what_it_wrote()
+    {
+        using LiveSession session = Open(Study);
+        Assert.That(Values(session),
+            Is.EqualTo("hcu, protocol-version, rolling|25%, 40%, rest|auto|0%|1%|none|none|15m|none"));
+        const string Moved = "rolling, beacon-flag|10%, 50%, rest|10m|5%|3%|0.3%|1h|20m|10%";
+        foreach ((LiveControl control, string value) in StudyControls.All.Zip(Moved.Split('|')))
+            session.Set(control.Id, value);
+        Assert.That(Values(session), Is.EqualTo(Moved));
+        Assert.That(Valid(session).Scenario.Grid!.Text.Strategies.Select(one => one.Name.Text),
+            Is.EqualTo((string[])["rolling", "beacon-flag"]));
+        Assert.That(Valid(session).Text, Does.Contain("backup-age: 1m..4m"));
+        foreach (LiveControl control in StudyControls.All)
+            session.Set(control.Id, control.Read(Valid(session).Start));
+        Assert.That(Valid(session).Plan.Select(run => run.Id),
+            Is.EqualTo(Plan.Of(ScenarioFile.Of("s.yaml", Study)).Select(run => run.Id)));
+    }
+
+    [Test]
+    public void Edits_stay_with_their_scenario_through_saves_and_errors()
+    {
+        string two = With("") + Study[Study.IndexOf("  - name", StringComparison.Ordinal)..];
+        using LiveSession session = Open(two);
+        session.Set("KI", "0.06");
+        session.Pin();
+        session.Set("KD", "1");
+        session.Select("study");
+        Assert.That(Valid(session).IsOriginal);
+        session.Load(() => ScenarioFile.Of("s.yaml", "format: 2"), All);
+        Assert.That(session.State.IsValid, Is.False);
+        session.Load(() => ScenarioFile.Of("s.yaml", two.Replace("1..3", "1..4", StringComparison.Ordinal)), All);
+        session.Select("tiny");
+        Scenario scenario = Valid(session).File.Scenarios.Single();
+        Assert.That(scenario.Seeds, Has.Count.EqualTo(4));
+        Assert.That(scenario.Sets.Select(set => (set.Parameters.CruiseControl.Ki, set.Parameters.CruiseControl.Kd)),
+            Is.EqualTo(((double, double)[])[(0.6, 3), (0.06, 3), (0.06, 1)]));
+    }
+
+    [Test]
+    public void The_download_names_the_files_that_it_needs()
+    {
+        using Tiny tiny = new(With("").Replace("*few", "nodes.csv", StringComparison.Ordinal));
+        File.WriteAllText(tiny.PathOf("nodes.csv"), "id,role,weight,region\n"
+            + string.Concat("abcd".Select(name => $"{name},consensus,100,us-east-1\n")));
+        using LiveSession session = new();
+        session.Load(() => ScenarioFile.Load(tiny.Scenario), All);
+        session.Set("KI", "0.06");
+        Assert.That(Valid(session).Needs, Is.EqualTo((string[])["nodes.csv"]));
+        Assert.That(Valid(session).Text.TrimEnd().Split('\n')[^1], Does.StartWith("#").And.EndWith("nodes.csv"));
+    }
+
+    [Test]
+    public void Copied_flags_give_the_same_parameters_and_name_the_gains_apart()
+    {
+        using LiveSession session = Open(With(""));
+        session.Set("hotstuff-min-timeout", "1500ms");
+        var parameters = Valid(session).Now.Set.Parameters;
+        session.Set("KI", "0.06");
+        string flags = ParameterControls.FlagsOf(Valid(session).Now.Set);
+        Assert.That(ScenarioFile.Of("s.yaml", With($"parameters: {{ flags: {Quote.Yaml(flags)} }}"))
+            .Scenarios[0].Sets[0].Parameters, Is.EqualTo(parameters));
+        Assert.That(flags.Split('\n')[1], Does.StartWith("#").And.Contain("KI=0.06 (default 0.6)"));
+    }
+
+    [Test]
+    public void The_screen_is_the_result_of_the_download_and_no_run_is_repeated()
+    {
+        using Tiny tiny = new(With("conditions: [ { name: late, epoch: { behind-schedule: 5s } } ]"));
+        using LiveSession session = Open(File.ReadAllText(tiny.Scenario));
+        LiveRecords records = RecordsOf(tiny);
+        session.Set("KI", "0.2");
+        Assert.That(Show(session, records, tiny)[^1].IsInterim, Is.False);
+        Assert.That((records.Simulated, tiny.Records().Count), Is.EqualTo((12, 6)), "only the file's runs are stored");
+        session.Set("KI", "0.06");
+        List<LiveScreen> screens = Show(session, records, tiny);
+        Assert.That(screens.Select(screen => (screen.Result.Seeds, screen.Result.Runs)),
+            Is.EqualTo(screens.Select(screen => (screen.Seeds, 4 * screen.Seeds))), "seeds are whole");
+        session.Pin();
+        LiveScreen pinned = Show(session, records, tiny).Single();
+        Assert.That((records.Simulated, session.State.Tried), Is.EqualTo((18, 2)));
+        FileResult expected = Simulate.Yaml(Valid(session).Text);
+        Assert.That(ResultJson.Of(expected with { Scenarios = [pinned.Result] }), Is.EqualTo(ResultJson.Of(expected)));
+    }
+
+    [Test]
+    public void A_halt_is_in_the_first_result()
+    {
+        using Tiny tiny = new();
+        using LiveSession session = Open(With(""));
+        session.Set("offline", "3");
+        Assert.That(Show(session, RecordsOf(tiny), tiny)[0].Result.Problems.Select(problem => problem.Kind),
+            Has.Some.AnyOf(ProblemKind.Halt, ProblemKind.Stall));
+    }
+
+    [Test]
+    public void A_change_cancels_the_work_before_it_whose_results_never_become_current()
+    {
+        using Tiny tiny = new();
+        using LiveSession session = Open(With(""));
+        LiveRecords records = RecordsOf(tiny);
+        LiveScreen screen = Show(session, records, tiny)[^1];
+        Assert.That(session.State.IsCurrent);
+        session.Set("KI", "0.2");
+        LiveState stale = session.State;
+        session.Set("KI", "0.1");
+        session.Show(stale.Generation, new LiveProgress(6, 0), screen);
+        Assert.That((session.State.IsCurrent, session.State.Tried), Is.EqualTo((false, 0)));
+        Assert.That(() => new LiveStudy(stale.Scenario!, stale.Draft!, records, OptionsOf(tiny))
+            .Run((_, _) => Assert.Fail("it was cancelled"), stale.Outdated),
+            Throws.InstanceOf<OperationCanceledException>());
+    }
+
+    [Test]
+    public void Each_confirmation_has_seeds_of_its_own_and_a_change_returns_to_those_of_the_file()
+    {
+        using LiveSession session = Open(With("").Replace("1..3", "[5, 1001, 2003]", StringComparison.Ordinal));
+        List<ulong> used = [.. Valid(session).Scenario.Seeds];
+        foreach (string gain in (string[])["0.1", "0.2", "0.2"])
+        {
+            session.Set("KI", gain);
+            Assert.That(Valid(session).Scenario.Seeds, Is.EqualTo(used[..3]));
+            session.Confirm();
+            used.AddRange(ScenarioFile.Of("download.yaml", Valid(session).Text).Scenarios[0].Seeds);
+        }
+
+        Assert.That(used, Is.Unique.And.Count.EqualTo(12));
+    }
+
+    [Test]
+    public void Any_typed_text_gives_a_draft_or_a_message_beside_its_control()
+    {
+        string[] parts = ["0", "1", "9", ".", ",", " ", "%", "ms", "s", "h", "e99", "-", "[", "]", "{", ": ", "#", "'",
+            "\"", "*few", "null", "~", "none", "rest", "hcu", "../a.csv", "\\", "target-view-time + ", "٣", "NaN"];
+        Random random = new(44);
+        foreach (string text in (string[])[With(""), Study])
+        {
+            using LiveSession session = Open(text);
+            IReadOnlyList<LiveControl> controls = session.State.Scenario!.Controls;
+            for (int i = 0; i < 150; i++)
+            {
+                LiveControl control = controls[i % controls.Count];
+                string value = string.Concat(random.GetItems(parts, random.Next(1, 4)));
+                session.Set(control.Id, value);
+                Assert.That(session.State.IsValid || session.State.Error!.Control == control, value);
+                Assert.That(() => LiveJson.Of(session.State, 0), Throws.Nothing, value);
+                session.Reset();
+            }
+        }
+    }
+
+    private static string With(string keys) =>
+        Head + string.Concat(keys.Split('|').Where(key => key.Length > 0).Select(key => $"    {key}\n"));
+
+    private static LiveSession Open(string text)
+    {
+        LiveSession session = new();
+        session.Load(() => ScenarioFile.Of("s.yaml", text), All);
+        Valid(session);
+        return session;
+    }
+
+    private static LiveDraft Valid(LiveSession session)
+    {
+        Assert.That(session.State.FileError ?? session.State.Error?.Message, Is.Null);
+        return session.State.Draft!;
+    }
+
+    private static string Values(LiveSession session) =>
+        string.Join('|', session.State.Scenario!.Controls.Select(control => control.Read(Valid(session).Now)));
+
+    private static LiveRecords RecordsOf(Tiny tiny) => new(RecordStore.In(tiny.Results, Assert.Fail));
+
+    private static RunOptions OptionsOf(Tiny tiny) =>
+        new(tiny.Scenario, All, tiny.Results, 1, IsFresh: false, IsWatched: true);
+
+    private static List<LiveScreen> Show(LiveSession session, LiveRecords records, Tiny tiny)
+    {
+        LiveState state = session.State;
+        List<LiveScreen> screens = [];
+        new LiveStudy(state.Scenario!, Valid(session), records, OptionsOf(tiny)).Run((progress, screen) =>
+        {
+            session.Show(state.Generation, progress, screen);
+            if (screen is not null) screens.Add(screen);
+        }, CancellationToken.None);
+        return screens;
+    }
+}
