@@ -28,6 +28,10 @@ internal static class ParameterControls
             // An epoch lasts whole seconds.
             Stops = at => Milliseconds(at.Set.Epoch.TargetView, 2_000,
                 1_000 / (long)BigInteger.GreatestCommonDivisor(at.Set.Epoch.Views, 100)),
+            Caveat = at => ((string[])["target-view-time", "target-duration"])
+                .Any(key => Mentions(at.Written.Find("conditions"), key))
+                ? "This also overrides the target that a condition sets."
+                : null,
         },
         Flag("cruise-ctl-min-view-duration", "Min view duration", 2_000) with { Disabled = WithoutCruiseControl },
         Flag("cruise-ctl-max-view-duration", "Max view duration", 2_000) with { Disabled = WithoutCruiseControl },

@@ -128,7 +128,7 @@ public sealed class WatchCommand(RunOptions options, int? port, TextWriter outpu
         }
     }
 
-    /// <summary>Loads the file whenever it, a file that it names, or a table beside it changes.</summary>
+    /// <summary>Loads the file whenever it or a file that it names changes.</summary>
     /// <remarks>It polls, as not every file system reports changes.</remarks>
     private void Follow(LiveSession session, PageServer server, CancellationToken end)
     {
@@ -137,7 +137,7 @@ public sealed class WatchCommand(RunOptions options, int? port, TextWriter outpu
         while (!end.IsCancellationRequested)
         {
             // Before the file is read, so that no save falls between the two.
-            Dictionary<string, (DateTime, long)> before = Stamps();
+            Dictionary<string, (DateTime, long)> before = Stamps(withTables: true);
             server.Tell("loading the scenario file", isWrong: false);
             session.Load(() =>
             {
@@ -148,21 +148,22 @@ public sealed class WatchCommand(RunOptions options, int? port, TextWriter outpu
                 _ = new ResultsFolder(options.Out, line => error.Write(line + "\n"), hasFigures: false);
                 return file;
             }, options.Selection, options.IsWatched);
-            if (session.State.FileError is { } report)
+            string? report = session.State.FileError;
+            if (report is not null)
             {
                 error.Write(report + "\n");
                 server.Tell(report, isWrong: true);
             }
 
-            while (!end.WaitHandle.WaitOne(Glance) && before.All(file => Stamp(file.Key) == file.Value)
-                && Stamps().Keys.All(before.ContainsKey))
+            // Which tables a file with an error names is unknown.
+            while (!end.WaitHandle.WaitOne(Glance))
             {
-                // Nothing has changed.
+                if (Stamps(withTables: report is not null).Except(before).Any()) break;
             }
         }
 
-        Dictionary<string, (DateTime, long)> Stamps() => named.Append(options.File)
-            .Concat(Directory.Exists(folder) ? Directory.EnumerateFiles(folder, "*.csv") : [])
+        Dictionary<string, (DateTime, long)> Stamps(bool withTables) => named.Append(options.File)
+            .Concat(withTables && Directory.Exists(folder) ? Directory.EnumerateFiles(folder, "*.csv") : [])
             .Distinct(StringComparer.Ordinal).ToDictionary(path => path, Stamp, StringComparer.Ordinal);
     }
 

@@ -8,6 +8,7 @@ using PuppeteerSharp;
 namespace FlowSim.Tests.Browser;
 
 /// <summary>The controls of <c>watch</c> in a browser of 1280 by 720.</summary>
+[Long]
 public sealed class WatchInBrowserTests
 {
     private const string Text = """

@@ -1,4 +1,5 @@
 using System.Threading;
+using FlowSim.Tests.Tidy;
 
 namespace FlowSim.Tests.Scenarios;
 
@@ -62,6 +63,33 @@ public sealed class LiveSessionTests
         var first = before.Scenario.Sets[0].Parameters;
         Assert.That(draft.Now.Set.Parameters,
             Is.EqualTo(first with { CruiseControl = first.CruiseControl with { Ki = 0.06 } }));
+    }
+
+    private static IEnumerable<string> Examples => Directory
+        .EnumerateFiles(Path.Combine(Repository.Root, "Scenarios", "Beginnings"), "*.yaml")
+        .Concat(Directory.EnumerateFiles(Path.Combine(Repository.Root, "Scenarios", "Library"), "*.yaml")).Append(Path.Combine(Repository.Root, "scenarios.yaml")) //TEMP
+        .Select(path => Path.GetRelativePath(Repository.Root, path)).Order(StringComparer.Ordinal);
+
+    [TestCaseSource(nameof(Examples))]
+    public void Writing_an_example_again_keeps_its_runs(string path)
+    {
+        using LiveSession session = new();
+        session.Load(() => ScenarioFile.Load(Path.Combine(Repository.Root, path)), All);
+        Valid(session);
+        foreach (LiveScenario scenario in session.State.Scenarios)
+        {
+            LiveDraft original = scenario.Draft(new LiveEdits());
+            LiveControl control = scenario.Controls[scenario.IsStudy ? 0 : 6];
+            LiveDraft edited = scenario.Draft(new LiveEdits().With(control, scenario.IsStudy ? "hcu" : "2345ms"));
+            Assert.That(edited.IsChanged(control), scenario.Name);
+            Assert.That(() => LiveJson.Of(session.State with { Scenario = scenario, Draft = edited }, 0),
+                Throws.Nothing);
+            if (scenario.AddsSets) Assert.That(FirstSeed(original), Is.SubsetOf(FirstSeed(edited)), scenario.Name);
+            else if (scenario.IsStudy) Assert.That(edited.Scenario.Sets, Has.Count.EqualTo(1));
+        }
+
+        static IEnumerable<string> FirstSeed(LiveDraft draft) =>
+            draft.Plan.Where(run => run.Spec.Seed == draft.Scenario.Seeds[0]).Select(run => run.Id);
     }
 
     [Test]
