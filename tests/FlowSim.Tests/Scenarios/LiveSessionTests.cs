@@ -67,7 +67,6 @@ public sealed class LiveSessionTests
 
     private static IEnumerable<string> Examples => Directory
         .EnumerateFiles(Path.Combine(Repository.Root, "Scenarios", "Beginnings"), "*.yaml")
-        .Concat(Directory.EnumerateFiles(Path.Combine(Repository.Root, "Scenarios", "Library"), "*.yaml")).Append(Path.Combine(Repository.Root, "scenarios.yaml")) //TEMP
         .Select(path => Path.GetRelativePath(Repository.Root, path)).Order(StringComparer.Ordinal);
 
     [TestCaseSource(nameof(Examples))]

@@ -34,7 +34,7 @@ public sealed class WatchTests
         await Until(browser, state => state.Version > 1 && state.Line is "2 of 2 seeds", end.Token);
         Assert.That(await browser.GetStringAsync("page"), Is.Not.EqualTo(first), "the question is another");
         Assert.That(await browser.GetStringAsync("live/scenario"), Is.EqualTo(File.ReadAllText(tiny.Scenario)));
-        Assert.That(tiny.DerivedFiles()["summary.md"], Does.Contain("Does it run again?"));
+        Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "summary.md")), Does.Contain("Does it run again?"));
 
         File.WriteAllText(tiny.Scenario, Tiny.Text.Replace("seeds:", "sedes:", StringComparison.Ordinal));
         await Until(browser, state => state.IsWrong, end.Token);
