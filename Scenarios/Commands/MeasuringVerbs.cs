@@ -17,20 +17,27 @@ internal static class MeasuringVerbs
         {
             Description = "A smoke test that takes seconds; its timings are not meaningful.",
         };
+        Option<bool> full = new("--full")
+        {
+            Description = "The same measurements with longer runs and more repeats; takes several minutes.",
+        };
         Option<bool> week = new("--week") { Description = "Also simulate a full week of mainnet." };
         Option<bool> parallel = new("--parallel") { Description = "Also compare one worker with two." };
         Option<string?> json = new("--json") { Description = "Also write the results to this JSON file." };
         Command verb = new("bench", """
             Benchmark FlowSim's speed and memory use.
-            Prints the method with the results.
+            Takes about a minute, and prints the method with the results.
             """)
         {
-            quick, week, parallel, json,
+            quick, full, week, parallel, json,
         };
         verb.SetAction(parsed =>
         {
             BenchOptions options = new(parsed.GetValue(quick), parsed.GetValue(week), parsed.GetValue(parallel),
-                parsed.GetValue(json));
+                parsed.GetValue(json))
+            {
+                IsFull = parsed.GetValue(full),
+            };
             return Interruption.Guard(error, cancel =>
                 new BenchCommand(options, output, StagesTo(error, columns)).Run(cancel));
         });

@@ -21,7 +21,7 @@ public sealed class Answers(BenchPlan plan, CancellationToken cancel)
         string folder = Directory.CreateTempSubdirectory("flowsim-").FullName;
         try
         {
-            for (int repeat = 1; repeat <= plan.Repeats; repeat++)
+            for (int repeat = 1; repeat <= plan.LongRepeats; repeat++)
             {
                 foreach ((string file, List<double> seconds) in files)
                 {

@@ -97,12 +97,18 @@ public sealed class Bench(BenchPlan plan, Action<string> tell, CancellationToken
         };
         List<IReadOnlyList<object>> rows = [];
         foreach (Point point in Of(kind)) rows.Add(Row(point));
+        (string Checks, string? Exponent)[] growth =
+            kind == Setup.Shipped ? [] : [("on", Growth(kind, true)), ("off", Growth(kind, false))];
         return new BenchTable(name, title,
             [
                 "nodes", "oracles", "views", "1000 messages/CPU-s", "1000 events/CPU-s", "CPU us/decision",
                 "simulated s/CPU-s", "peak heap MB", "live heap MB", "peak RSS MB", "CPU us/view",
             ],
-            rows, kind == Setup.Shipped ? [] : [Growth(kind, true), Growth(kind, false)]);
+            rows, [.. growth.Select(it => $"CPU per decision grows as nodes^{it.Exponent} with oracles {it.Checks}")])
+        {
+            TerminalNotes =
+                [.. growth.Select(it => $"CPU time per block grows as nodes^{it.Exponent} with checks {it.Checks}")],
+        };
     }
 
     private object[] Row(Point point)
@@ -119,13 +125,12 @@ public sealed class Bench(BenchPlan plan, Action<string> tell, CancellationToken
         ];
     }
 
-    private string Growth(Setup kind, bool isWatched)
+    private string? Growth(Setup kind, bool isWatched)
     {
         List<(double, double)> points = [];
         foreach (Point point in Of(kind).Where(point => point.IsWatched == isWatched))
             points.AddRange(readings[point].Select(run => ((double)point.Nodes, run.MicrosecondsPerDecision)));
-        Estimate? exponent = PowerLaw.Exponent(points);
-        return $"CPU per decision grows as nodes^{exponent?.ToText(3)} with oracles {(isWatched ? "on" : "off")}";
+        return PowerLaw.Exponent(points)?.ToText(3);
     }
 
     private BenchTable Memory()
@@ -143,13 +148,17 @@ public sealed class Bench(BenchPlan plan, Action<string> tell, CancellationToken
 
         long grown = readings[new Point(Setup.Long, MemoryNodes, true)][0].Memory.Live
             - readings[new Point(Setup.Short, MemoryNodes, true)][0].Memory.Live;
+        string megabytes = FormattableString.Invariant($"{grown / 1e6:+0.00;-0.00} MB");
         return new BenchTable("memory", "Memory against simulated time, oracles on",
             ["nodes", "decisions", "peak heap MB", "live heap MB", "peak RSS MB"], rows,
             [
-                FormattableString.Invariant(
-                    $"live heap of the longer run less the shorter: {grown / 1e6:+0.00;-0.00} MB ")
+                $"live heap of the longer run less the shorter: {megabytes} "
                 + "(a run keeps 4,096 finalized heights and up to 20,000 rows of its course)",
-            ]);
+            ])
+        {
+            TerminalNotes =
+                [$"live heap growth: {megabytes} (a run retains 4,096 finalized heights and up to 20,000 view rows)"],
+        };
     }
 
     private BenchTable Hold()
@@ -158,16 +167,21 @@ public sealed class Bench(BenchPlan plan, Action<string> tell, CancellationToken
         foreach (int pending in HoldSizes)
             rows.Add([pending, Spread.Of(holds[pending].Select(rate => rate / 1e3))]);
         double bare = Spread.Of(holds[1_000]).Median;
-        List<string> notes = [];
+        List<string> notes = [], terminal = [];
         foreach (Point point in Of(Setup.Healthy))
         {
-            Spread events = Over(readings[point], run => run.EventsPerSecond);
+            double ratio = bare / Over(readings[point], run => run.EventsPerSecond).Median;
             notes.Add(FormattableString.Invariant(
-                $"{point.Nodes} nodes, oracles {OnOff(point)}: an event costs {bare / events.Median:F1} bare ones"));
+                $"{point.Nodes} nodes, oracles {OnOff(point)}: an event costs {ratio:F1} bare ones"));
+            terminal.Add(FormattableString.Invariant(
+                $"{point.Nodes} nodes, checks {OnOff(point)}: a simulated event takes {ratio:F1} times as long"));
         }
 
         return new BenchTable("hold", "The engine alone: take one event, put one in; the ratios are to 1,000 pending",
-            ["pending", "1000 events/CPU-s"], rows, notes);
+            ["pending", "1000 events/CPU-s"], rows, notes)
+        {
+            TerminalNotes = terminal,
+        };
     }
 
     private BenchTable Week()
@@ -236,7 +250,7 @@ public sealed class RolesBench(BenchPlan plan, CancellationToken cancel)
     {
         List<RunCost> runs = [];
         RunSpec spec = null!;
-        for (int repeat = 1; repeat <= plan.Repeats; repeat++)
+        for (int repeat = 1; repeat <= plan.LongRepeats; repeat++)
         {
             spec = Spec(profile, views, repeat);
             runs.Add(MeasuredRun.Of(spec, true, cancel));

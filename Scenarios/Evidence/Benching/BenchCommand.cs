@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Text.Json.Serialization;
 using System.Threading;
+using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Evidence.Benching;
@@ -10,11 +11,15 @@ namespace FlowSim.Scenarios.Evidence.Benching;
 /// <param name="WithWeek">Run a week of mainnet whole.</param>
 /// <param name="WithParallel">Compare one worker with two.</param>
 /// <param name="Json">Where the figures go besides, or null.</param>
-public sealed record BenchOptions(bool IsQuick, bool WithWeek, bool WithParallel, string? Json);
+public sealed record BenchOptions(bool IsQuick, bool WithWeek, bool WithParallel, string? Json)
+{
+    /// <summary>Use long runs and repeat every measurement.</summary>
+    public bool IsFull { get; init; }
+}
 
 /// <summary>What <c>bench --json</c> writes.</summary>
 internal sealed record BenchReport(
-    Machine Machine, IReadOnlyList<string> Method, bool IsQuick, IReadOnlyList<BenchTable> Sections);
+    Machine Machine, IReadOnlyList<string> Method, bool IsQuick, IReadOnlyList<BenchTable> Sections, bool IsFull);
 
 /// <remarks>A cell of a table is a text, a whole number or a spread.</remarks>
 [JsonSourceGenerationOptions(
@@ -50,24 +55,32 @@ public sealed class BenchCommand(BenchOptions options, TextWriter output, TextWr
     /// <exception cref="ScenarioException">The JSON file has no place; nothing was measured.</exception>
     public int Run(CancellationToken cancel)
     {
+        if (options.IsQuick && options.IsFull)
+            throw new ScenarioException("--quick and --full exclude each other; use one of them");
         if (options.Json is { } path) NewFile.EnsureWritable("--json", path);
         Machine.Here.Write(output);
         output.Write("\nMethod\n");
         foreach (string line in BenchText.Method) output.Write($"  {line}\n");
-        BenchPlan plan = options.IsQuick ? BenchPlan.Quick : BenchPlan.Default;
-        List<BenchTable> tables = [.. new Bench(plan, line => error.Write($"bench: {line}\n"), cancel).Run()];
-        if (options.WithParallel) tables.Add(ParallelRuns.Measure(plan, cancel));
+        BenchPlan plan = options.IsQuick ? BenchPlan.Quick : options.IsFull ? BenchPlan.Default : BenchPlan.Short;
+        List<BenchTable> tables = [.. new Bench(plan, Tell, cancel).Run()];
+        if (options.WithParallel) tables.Add(ParallelRuns.Measure(options.IsQuick ? plan : BenchPlan.Default, cancel));
         if (options.WithWeek) tables.Add(WholeWeek.Measure(cancel));
+        Tell("upgrade run");
+        // Last, so that the released sections keep their positions in the JSON report.
+        tables.Add(UpgradeBench.Measure(plan.LongRepeats, options.IsQuick, cancel));
         foreach (BenchTable table in tables) table.Write(output);
         if (options.IsQuick) output.Write("\nThis was a smoke test: too short for meaningful timings.\n");
+        else if (!options.IsFull) output.Write("\nFor longer runs and more repeats, use --full.\n");
         if (options.Json is { } file)
         {
-            NewFile.Replace(file, stream => JsonSerializer.Serialize(
-                stream, new BenchReport(Machine.Here, Method, options.IsQuick, tables), BenchJson.Default.BenchReport));
+            BenchReport report = new(Machine.Here, Method, options.IsQuick, tables, options.IsFull);
+            NewFile.Replace(file, stream => JsonSerializer.Serialize(stream, report, BenchJson.Default.BenchReport));
         }
 
         return ExitCode.Ok;
     }
+
+    private void Tell(string stage) => error.Write($"bench: {stage}\n");
 }
 
 /// <summary>How much a benchmark does: what is measured is the same, only shorter in a smoke test.</summary>
@@ -98,14 +111,30 @@ public sealed record BenchPlan(
     /// <summary>The share of nodes that are off in the measurements with faults.</summary>
     public const double OfflineShare = 0.15;
 
-    /// <summary>Some six minutes on a 2020s core.</summary>
+    /// <summary>The plan of <c>--full</c>: several minutes.</summary>
     public static readonly BenchPlan Default =
         new([64, 100, 128, 256, 512, 1024], [64, 100, 128, 256], [100, 512], 3, 1_500_000, 30, 22_000, 15_000,
             5_000_000, 500, 12, ["compare.yaml", "transactions.yaml"]);
 
+    /// <summary>The plan without options, about a minute: the same sections and rows from shorter runs.</summary>
+    /// <remarks>The memory runs keep their length, which has to exceed a run's retained history.</remarks>
+    public static readonly BenchPlan Short = Default with
+    {
+        Messages = 250_000,
+        WeekViews = 1_500,
+        HoldEvents = 2_000_000,
+        RolesViews = 60,
+        RepeatsOfLongRuns = 1,
+    };
+
     /// <summary>Seconds; shows that everything works, says little about speed.</summary>
     public static readonly BenchPlan Quick = new(
         [16, 32, 64], [16, 32], [16], 2, 5_000, 20, 100, 100, 100_000, 10, 2, ["compare.yaml"], AnswerSeeds: 1);
+
+    /// <summary>Repeats of the five-role, end-to-end and upgrade runs.</summary>
+    public int LongRepeats => RepeatsOfLongRuns ?? Repeats;
+
+    private int? RepeatsOfLongRuns { get; init; }
 
     /// <summary>Views of a measurement of so many nodes.</summary>
     public long ViewsOf(int nodes, bool withFaults) =>
@@ -130,10 +159,13 @@ public sealed record BenchTable(
     string Name, string Title, IReadOnlyList<string> Columns, IReadOnlyList<IReadOnlyList<object>> Rows,
     IReadOnlyList<string> Notes)
 {
+    /// <summary>The notes for the terminal, where they differ from the JSON report's released wording.</summary>
+    internal IReadOnlyList<string>? TerminalNotes { get; init; }
+
     /// <summary>Writes the section as aligned text.</summary>
     public void Write(TextWriter output)
     {
-        List<IReadOnlyList<string>> lines = [Columns];
+        List<IReadOnlyList<string>> lines = [[.. Columns.Select(BenchText.HeadingOf)]];
         foreach (IReadOnlyList<object> row in Rows) lines.Add(Texts(row));
         int[] widths = new int[Columns.Count];
         foreach (IReadOnlyList<string> line in lines)
@@ -149,7 +181,7 @@ public sealed record BenchTable(
             output.Write(text + "\n");
         }
 
-        foreach (string note in Notes) output.Write($"  {note}\n");
+        foreach (string note in TerminalNotes ?? Notes) output.Write($"  {note}\n");
     }
 
     private static List<string> Texts(IReadOnlyList<object> row)

@@ -36,16 +36,23 @@ public static class ParallelRuns
                 bare.Next();
             }
 
+            string setup = FormattableString.Invariant($"a run has {plan.WeekViews} views; {where}, both warm; ");
             return new BenchTable("parallel", "Two runs at a time, 94 nodes, oracles on; and two bare loops",
                 ["unit", "worker", "1000 units/s alone", "at once", "CPU ns/unit alone", "at once"],
                 [.. runs.RowsOf("message of a run"), .. bare.RowsOf("event of a bare loop")],
                 [
-                    FormattableString.Invariant($"a run has {plan.WeekViews} views; {where}, both warm; ")
-                        + "seconds are of wall-clock time; rounds: one alone, both, the other alone",
+                    setup + "seconds are of wall-clock time; rounds: one alone, both, the other alone",
                     "two workers at once do, of what each does alone on its core (median of n rounds, 95 % interval): "
                         + $"{runs.Efficiency}; two bare loops {bare.Efficiency}",
                     "starting a worker and compiling, once per batch, and writing reports are left out",
-                ]);
+                ])
+            {
+                TerminalNotes =
+                [
+                    setup + "rates use wall-clock time and exclude start-up",
+                    $"parallel efficiency (median, 95 % CI): runs {runs.Efficiency}; event loops {bare.Efficiency}",
+                ],
+            };
         }
         finally
         {

@@ -16,13 +16,22 @@ public sealed class BenchTests
         string report = output.ToString();
         foreach (string words in (string[])["flowsim 0.", "cores", ".NET", "A message is one proposal",
             "no faults", "15 % offline", "default flags", "grows as nodes^", "Memory use",
-            "one dequeue", "CPU-s/answer", "CPU us/view",
+            "one dequeue", "CPU us/block", "CPU us/view", "A staged upgrade",
             "A week of mainnet", "All five roles", "hundreds-each", "workers", "event of a bare loop", "smoke test"])
             Assert.That(report, Does.Contain(words));
 
         using JsonDocument read = JsonDocument.Parse(File.ReadAllBytes(json));
         JsonElement sections = read.RootElement.GetProperty("sections");
-        Assert.That(sections.GetArrayLength(), Is.EqualTo(9));
+        Assert.That(sections.EnumerateArray().Select(section => section.GetProperty("name").GetString()), Is.EqualTo(
+            ["healthy", "offline", "shipped", "memory", "hold", "week", "roles", "answers", "parallel", "upgrade"]));
+        Assert.That(sections[0].GetProperty("columns").EnumerateArray().Select(column => column.GetString()),
+            Is.EqualTo(
+            [
+                "nodes", "oracles", "views", "1000 messages/CPU-s", "1000 events/CPU-s", "CPU us/decision",
+                "simulated s/CPU-s", "peak heap MB", "live heap MB", "peak RSS MB", "CPU us/view",
+            ]), "the released columns");
+        Assert.That(sections[0].EnumerateObject().Select(field => field.Name),
+            Is.EqualTo(["name", "title", "columns", "rows", "notes"]));
         foreach (JsonElement section in sections.EnumerateArray())
         {
             int columns = section.GetProperty("columns").GetArrayLength();
@@ -37,6 +46,26 @@ public sealed class BenchTests
                 }
             }
         }
+    }
+
+    [Test]
+    public void The_default_benchmark_has_the_rows_of_the_full_one()
+    {
+        BenchPlan full = BenchPlan.Default, brief = BenchPlan.Short;
+        Assert.That((brief.Sizes, brief.OfflineSizes, brief.ShippedSizes, brief.AnswerFiles, brief.MemoryViews),
+            Is.EqualTo((full.Sizes, full.OfflineSizes, full.ShippedSizes, full.AnswerFiles, full.MemoryViews)));
+        RunSpec[] upgrades = [.. UpgradeBench.Specs(isSmall: false)];
+        Assert.That(upgrades, Has.Length.EqualTo(full.LongRepeats), "a seed per repeat");
+        Assert.That(upgrades[0].Nodes, Has.Count.EqualTo(409));
+    }
+
+    [Test]
+    public void Quick_and_full_exclude_each_other()
+    {
+        using StringWriter error = new();
+        Assert.That(CommandLine.Run(["bench", "--quick", "--full"], TextWriter.Null, error),
+            Is.EqualTo(ExitCode.BadInput));
+        Assert.That(error.ToString(), Does.StartWith("--quick and --full exclude each other"));
     }
 
     [Test]
