@@ -42,9 +42,8 @@ calibration:
   cost: 100ms
   fitted-on: consensus latency 515 ± 4 ms (five runs) at n = 50; the model gives 515.1 ± 1.9 ms (n=40)
   # Repeat the fit with Validation/fit-jolteon.yaml in FlowSim's source code.
-  predicts: 513 ms at n = 10 and 514 ms at n = 20; measured were 845 ± 191 and 609 ± 25 ms (batching delay is not
-    modelled), and 373 and 385 ms on the paper's branch. With offline nodes it gives half the measured latency. None
-    agrees; see 'flowsim validate'
+  predicts: 513 ms at n = 10 and 514 ms at n = 20, and half the measured latency with offline nodes. The measured 845 ±
+    191 and 609 ± 25 ms include batch transfer, which is not modelled; see 'flowsim validate'
 
 epoch:
   views: 756000         # unused: the controller is disabled

@@ -60,15 +60,17 @@ processing:
   verify-timeout: 1ms
   persist: 2ms
 
-# The next leader checks the two signatures of each vote, and needs 63 votes of 94 for a QC. In February 2024
-# mainnet changed nothing but its signature library, and the protocol runtime fell from about 530 ms to 218 ms. With the
-# former library one check takes 4.4 times as long (3.55 and 0.81 ms on one thread of a current server processor). One
-# time per check has to explain the runtime before and after.
+# The next leader checks the two signatures of each vote, and needs 63 votes of 94 for a QC. The protocol runtime was
+# measured at 218 ms after the release of February 2024 (working group, 2024-03-28). The 530 ms before it are derived:
+# that release saved 60 %, or 300 ms (Flow Foundation, "Cruise-Control headroom for speedups"). It replaced the
+# signature library and made other changes to the cryptography. [assumption] The library explains the whole gain: with
+# the former one a check takes 4.4 times as long (3.55 and 0.81 ms on one thread of a current server processor).
+# The checks overlap with waiting for votes, so they add only about 30 % of today's runtime.
 calibration:
   constant: check-signature
   cost: 1.5ms
-  fitted-on: protocol runtime at 94 nodes, 218 ms since February 2024 and about 530 ms before (working group,
-    2024-03-28). The model gives 203 ms (-7 %) and 537 ms (+1 %; n=10)
+  fitted-on: protocol runtime at 94 nodes, measured 218 ms since February 2024 (working group, 2024-03-28) and a derived
+    530 ms before. The model gives 203 ms (-7 %) and 537 ms (+1 %; n=10)
   # Repeat the fit with Validation/fit-mainnet-2024.yaml in FlowSim's source code.
   predicts: protocol runtime 100 ms at 7 nodes and 343 ms at 202, with no published value to compare (n=10); see
     mainnet-2023 for one   # source code: Validation/protocol-runtime.yaml
@@ -163,12 +165,12 @@ assumed:
       - { name: 3ms, processing: { validate: { lognormal: { median: 3ms, sigma: 0.3 } } } }
       - { name: 30ms, processing: { validate: { lognormal: { median: 30ms, sigma: 0.3 } } } }
   - name: check-signature
-    because: at 20 % more or less, the model misses one of the two published protocol runtimes by about 17 %
+    because: at 20 % more or less, the model misses one of the two fitted protocol runtimes by about 17 %
     instead:
       - { name: 1.2ms, processing: { check-signature: 1.2ms } }
       - { name: 1.8ms, processing: { check-signature: 1.8ms } }
   - name: runtime
-    because: one week of February 2024 points to vote verification, but the time could go to block validation instead
+    because: the speed-up of February 2024 suggests signature checks, but the time could go to block validation instead
     instead:
       - name: half-validation
         processing: { check-signature: 0.75ms, validate: { lognormal: { median: 54ms, sigma: 0.3 } } }

@@ -173,12 +173,12 @@ assumed:
       - { name: 3ms, processing: { validate: { lognormal: { median: 3ms, sigma: 0.3 } } } }
       - { name: 30ms, processing: { validate: { lognormal: { median: 30ms, sigma: 0.3 } } } }
   - name: check-signature
-    because: at 20 % more or less, the model misses one of the two published protocol runtimes by about 17 %
+    because: at 20 % more or less, the model misses one of the two fitted protocol runtimes by about 17 %
     instead:
       - { name: 1.2ms, processing: { check-signature: 1.2ms } }
       - { name: 1.8ms, processing: { check-signature: 1.8ms } }
   - name: runtime
-    because: one week of February 2024 points to vote verification, but the time could go to block validation instead
+    because: the speed-up of February 2024 suggests signature checks, but the time could go to block validation instead
     instead:
       - name: half-validation
         processing: { check-signature: 0.75ms, validate: { lognormal: { median: 54ms, sigma: 0.3 } } }

@@ -1,6 +1,6 @@
-# The fit of mainnet-2024: one cost per signature that has to explain a view's runtime at 94 nodes before and after
-# February 2024, when mainnet changed nothing but its signature library: some 530 ms and 218 ms. Checking a signature
-# took 4.4 times as long with the former library. Read protocol-runtime.
+# The fit of mainnet-2024: one time per signature check for the protocol runtime of 94 nodes after the release of
+# February 2024 (218 ms, measured) and before it (530 ms, derived; see the profile). A check took 4.4 times as long with
+# the former signature library, and the fit assumes that this explains the whole difference. Read protocol-runtime.
 format: 2
 scenarios:
   - name: signatures-since-2024

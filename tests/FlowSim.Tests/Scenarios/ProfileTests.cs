@@ -36,9 +36,13 @@ public sealed class ProfileTests
     public void Profiles_are_the_files_of_the_folder() => Assert.That(Profile.BuiltIn,
         Is.EqualTo(
         [
-            "hundreds-each", "jolteon-aws", "mainnet-2023", "mainnet-2024", "mainnet-2025", "testnet-2024",
-            "testnet-2026",
+            "hundreds-each", "jolteon-aws", "mainnet-2023", "mainnet-2024", "mainnet-2025", "mainnet-2026",
+            "testnet-2024", "testnet-2026",
         ]));
+
+    [TestCaseSource(typeof(Profile), nameof(Profile.BuiltIn))]
+    public void Released_profiles_keep_direct_delivery(string profile) => Assert.That(
+        Plan.Of(Load(profile))[0].Spec.Network.Gossip, profile is "mainnet-2026" ? Is.Not.Null : Is.Null);
 
     [Test]
     public void Worlds_of_flow_go_share_the_constant_fitted_on_one_of_them()
