@@ -61,7 +61,6 @@ public sealed class ExampleTests
         Assert.That(Plan.Of(ScenarioFile.Load(folder.PathOf("example.yaml"))), Is.Not.Empty);
     }
 
-    [Long]
     [TestCaseSource(nameof(Sessions))]
     [Long]
     public void Quoted_output_comes_from_runs(string page)
