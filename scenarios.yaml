@@ -29,6 +29,7 @@ scenarios:
   - name: view-time
     question: Does the cruise controller hold the mean view time at its target, both at 1,250 ms and at 800 ms?
     profile: mainnet-2024
+    network: { broadcast: gossip }
     nodes: &consensus-only { collection: 0, execution: 0, verification: 0, access: 0 }
     epoch: { views: 2000, target-view-time: 800ms }
     parameters:
@@ -53,6 +54,7 @@ scenarios:
   - name: integral-gain
     question: Does flow-go's default integral gain of 0.6 recover from a 20 s delay better than 0.06?
     profile: mainnet-2024
+    network: { broadcast: gossip }
     nodes: *consensus-only
     epoch: { views: 2000, target-view-time: 800ms, behind-schedule: 20s }
     seeds: 1..10
@@ -71,6 +73,7 @@ scenarios:
   - name: tenth-offline
     question: Does the epoch still end on time if 10 % of the consensus nodes are offline throughout?
     profile: mainnet-2024
+    network: { broadcast: gossip }
     nodes: *consensus-only
     epoch: { views: 1000, target-view-time: 800ms }
     seeds: 1..10
@@ -89,6 +92,7 @@ scenarios:
   - name: tenth-late
     question: Does the epoch still end on time if 10 % of the leaders publish as late as they can?
     profile: mainnet-2024
+    network: { broadcast: gossip }
     nodes: *consensus-only
     epoch: { views: 1000, target-view-time: 800ms }
     seeds: 1..10
@@ -108,6 +112,7 @@ scenarios:
   - name: partition
     question: How long does the controller take to get back on schedule after a 100 s partition?
     profile: mainnet-2024
+    network: { broadcast: gossip }
     nodes: *consensus-only
     epoch: { views: 2000, target-view-time: 800ms }
     seeds: 1..12
@@ -127,6 +132,7 @@ scenarios:
   - name: seven-nodes
     question: How far below its target view duration does a small committee run if leaders observe their blocks early?
     profile: testnet-2024
+    network: { broadcast: gossip }
     epoch: { views: 2000, target-view-time: 800ms }
     seeds: 1..10
     duration: { epochs: 1 }
@@ -141,6 +147,7 @@ scenarios:
   - name: all-roles
     question: How much does the shorter view time reduce transaction latency?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     epoch: { views: 1000, target-view-time: 800ms }
     parameters: { cruise-ctl-min-view-duration: 125ms }
     seeds: 1..10
@@ -163,6 +170,7 @@ scenarios:
   - name: epoch-turnover
     question: Does an epoch switchover that replaces 10 % of every role stall finalization or delay the epoch?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: { consensus: 21, collection: 11, execution: 5, verification: 11, access: 6 }
     pipeline: { clusters: 2, workload: { rate: 2 } }
     epoch: { views: 750, target-view-time: 800ms }
@@ -200,6 +208,7 @@ scenarios:
   - name: joiner-memory-only
     question: Does a node that joins after the announcement stop at the boundary if beacons are held only in memory?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: &upgraded { consensus: 7, collection: 4, execution: 4, verification: 5, access: 2 }
     pipeline: &one-cluster { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
     epoch: &short { views: 300, target-view-time: 800ms }
@@ -231,6 +240,7 @@ scenarios:
   - name: joiner-snapshot
     question: Does the joining node stop at the boundary if snapshots carry the latest version beacon?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: *upgraded
     pipeline: *one-cluster
     epoch: *short
@@ -252,6 +262,7 @@ scenarios:
   - name: joiner-protocol-version
     question: Does the joining node stop if the protocol version selects the execution rules?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: *upgraded
     pipeline: *one-cluster
     epoch: *short
@@ -288,6 +299,7 @@ scenarios:
   - name: restored-before-height
     question: How is an execution node detected that is restored from before the boundary onto the new image?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: *upgraded
     pipeline: *one-cluster
     epoch: &long { views: 600, target-view-time: 800ms }
@@ -320,6 +332,7 @@ scenarios:
   - name: rolling-with-laggards
     question: Does a rolling upgrade activate its protocol version if two of ten consensus nodes never upgrade?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: { consensus: 10, collection: 6, execution: 4, verification: 5, access: 2 }
     pipeline: *one-cluster
     epoch: *long

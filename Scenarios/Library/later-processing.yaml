@@ -14,6 +14,7 @@ scenarios:
   - name: history-at-height
     question: What share of past blocks re-executes incorrectly after a height-coordinated upgrade?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: &nodes { consensus: 7, collection: 4, execution: 4, verification: 6, access: 2 }
     pipeline: &pipeline { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
     epoch: &epoch { views: 1000, target-view-time: 800ms }
@@ -42,6 +43,7 @@ scenarios:
   - name: history-at-height-all-beacons
     question: What share re-executes incorrectly if the protocol state keeps all version beacons?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: *nodes
     pipeline: *pipeline
     epoch: *epoch
@@ -60,6 +62,7 @@ scenarios:
   - name: history-by-version
     question: What share re-executes incorrectly after an upgrade by protocol version?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: *nodes
     pipeline: *pipeline
     epoch: *epoch
@@ -85,6 +88,7 @@ scenarios:
   - name: history-by-compiled-height
     question: What share re-executes incorrectly if the height is compiled into the image?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: *nodes
     pipeline: *pipeline
     epoch: *epoch
@@ -100,6 +104,7 @@ scenarios:
   - name: history-after-spork
     question: What share re-executes incorrectly after a spork?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: *nodes
     pipeline: *pipeline
     epoch: *epoch

@@ -15,6 +15,7 @@ scenarios:
   - name: before-the-beacon
     question: What does an access node return for scripts if it got the new image before the version beacon?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: &nodes { consensus: 7, collection: 4, execution: 5, verification: 12, access: 3 }
     pipeline: &local
       clusters: 1
@@ -46,6 +47,7 @@ scenarios:
   - name: after-the-beacon
     question: What does it return if it got the new image after the version beacon?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: *nodes
     pipeline: *local
     epoch: *epoch
@@ -66,6 +68,7 @@ scenarios:
   - name: own-version-passed-over
     question: What does it return if its image ignores the boundary of its own version?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: *nodes
     pipeline: *local
     epoch: *epoch
@@ -90,6 +93,7 @@ scenarios:
   - name: after-the-beacon-failover
     question: What do clients get if rejected scripts fail over to execution nodes?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: *nodes
     pipeline:
       clusters: 1

@@ -14,6 +14,7 @@ scenarios:
     question: How much downtime does an upgrade cause if all nodes stop at one height?
     may-halt: true
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: &nodes { consensus: 20, collection: 6, execution: 4, verification: 9, access: 3 }
     pipeline: &pipeline { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
     epoch: &epoch { views: 700, target-view-time: 800ms }
@@ -43,6 +44,7 @@ scenarios:
   - name: all-roles-in-turn
     question: How much downtime does it cause if consensus and collection nodes stop one by one?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: *nodes
     pipeline: *pipeline
     epoch: *epoch

@@ -12,6 +12,7 @@ scenarios:
   - name: flag-at-height
     question: How much downtime does an upgrade cause if an on-chain flag switches the rules at a height?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: &nodes { consensus: 7, collection: 4, execution: 5, verification: 12, access: 3 }
     pipeline: &pipeline { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
     epoch: &epoch { views: 1000, target-view-time: 800ms }
@@ -45,6 +46,7 @@ scenarios:
     question: What happens if each node switches only when it learns that the height has passed?
     may-halt: true
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: *nodes
     pipeline: *pipeline
     epoch: *epoch

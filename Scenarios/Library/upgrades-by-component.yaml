@@ -12,6 +12,7 @@ scenarios:
   - name: one-version
     question: How many nodes restart for an execution upgrade if there is a single protocol version?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: &nodes { consensus: 7, collection: 4, execution: 5, verification: 12, access: 3 }
     pipeline: &pipeline { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
     epoch: &epoch { views: 1000, target-view-time: 800ms }
@@ -47,6 +48,7 @@ scenarios:
   - name: execution-version
     question: How many nodes restart if execution has its own version?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: *nodes
     pipeline: *pipeline
     epoch: *epoch
@@ -80,6 +82,7 @@ scenarios:
   - name: execution-version-late
     question: What happens if most execution nodes are late for the new execution version?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: *nodes
     pipeline: *pipeline
     epoch: *epoch

@@ -12,6 +12,7 @@ scenarios:
   - name: height-compiled-in
     question: How much downtime does an upgrade at a compiled-in height cause?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: &nodes { consensus: 7, collection: 4, execution: 5, verification: 12, access: 3 }
     pipeline: &pipeline { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
     epoch: &epoch { views: 1000, target-view-time: 800ms }
@@ -36,6 +37,7 @@ scenarios:
   - name: height-too-late
     question: What happens to an execution node that gets the image too late?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: *nodes
     pipeline: *pipeline
     epoch: *epoch
@@ -58,6 +60,7 @@ scenarios:
     question: What happens if the height is moved after some nodes got the image for the old height?
     may-halt: true
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: *nodes
     pipeline: *pipeline
     epoch: *epoch

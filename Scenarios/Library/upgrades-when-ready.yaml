@@ -14,6 +14,7 @@ scenarios:
   - name: ready
     question: When does a version activate that waits for consensus nodes to signal readiness?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: &nodes { consensus: 7, collection: 4, execution: 5, verification: 12, access: 3 }
     pipeline: &pipeline { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
     epoch: &epoch { views: 1000, target-view-time: 800ms }
@@ -44,6 +45,7 @@ scenarios:
   - name: never-ready
     question: Does the version activate if two of seven consensus nodes never upgrade?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: *nodes
     pipeline: *pipeline
     epoch: *epoch
@@ -67,6 +69,7 @@ scenarios:
     question: What happens if consensus nodes are ready and execution nodes are not?
     may-halt: true
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: *nodes
     pipeline: *pipeline
     epoch: *epoch

@@ -4,6 +4,7 @@ scenarios:
   - name: one-region
     question: How fast are blocks while the largest region is off?
     profile: mainnet-2024
+    network: { broadcast: gossip }
     nodes: &consensus-only { collection: 0, execution: 0, verification: 0, access: 0 }
     epoch: &epoch { views: 1000, target-view-time: 800ms }
     faults:
@@ -15,6 +16,7 @@ scenarios:
   - name: two-regions
     question: How fast are they while Frankfurt is off too?
     profile: mainnet-2024
+    network: { broadcast: gossip }
     nodes: *consensus-only
     epoch: *epoch
     faults:

@@ -6,6 +6,7 @@ scenarios:
   - name: fast-execution
     question: How soon are transactions sealed if a block executes in 33 ms?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     processing: { execute-block: 33ms }
     epoch: { views: 2000, target-view-time: 800ms }
     seeds: 1..5
@@ -26,6 +27,7 @@ scenarios:
   - name: slow-execution
     question: And if it takes 167 ms?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     processing: { execute-block: 167ms }
     epoch: { views: 2000, target-view-time: 800ms }
     seeds: 1..5
@@ -46,6 +48,7 @@ scenarios:
   - name: fast-execution-outage
     question: How soon after an outage of execution if a block executes in 33 ms?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     processing: { execute-block: 33ms }
     epoch: { views: 2000, target-view-time: 800ms }
     faults:
@@ -68,6 +71,7 @@ scenarios:
   - name: slow-execution-outage
     question: And if it takes 167 ms?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     processing: { execute-block: 167ms }
     epoch: { views: 2000, target-view-time: 800ms }
     faults:

@@ -5,6 +5,7 @@ scenarios:
   - name: shorter-views
     question: Does consensus keep up with views shorter than 0.8 s?
     profile: mainnet-2024
+    network: { broadcast: gossip }
     nodes: { collection: 0, execution: 0, verification: 0, access: 0 }
     epoch: { views: 1000, target-view-time: 800ms }
     seeds: 1..10

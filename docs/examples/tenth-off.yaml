@@ -5,6 +5,7 @@ scenarios:
   - name: all-there
     question: How fast are blocks while every consensus node is there?
     profile: mainnet-2024
+    network: { broadcast: gossip }
     nodes: &consensus-only { collection: 0, execution: 0, verification: 0, access: 0 }
     epoch: &epoch { views: 1000, target-view-time: 800ms }
     seeds: 1..10
@@ -20,6 +21,7 @@ scenarios:
   - name: tenth-off
     question: How fast are they while a tenth of the consensus nodes is off?
     profile: mainnet-2024
+    network: { broadcast: gossip }
     nodes: *consensus-only
     epoch: *epoch
     faults:

@@ -12,6 +12,7 @@ scenarios:
   - name: mainnet-turnover
     question: Does an epoch switchover that replaces 10 % of every role stall mainnet or delay the epoch?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     pipeline: { workload: { rate: 4 } }
     epoch: { views: 4000, target-view-time: 800ms }
     protocol:

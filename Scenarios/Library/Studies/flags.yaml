@@ -11,6 +11,7 @@ scenarios:
   - name: alike
     question: What does the new timeout gain if all nodes use it?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: &nodes { consensus: 40, collection: 4, execution: 3, verification: 4, access: 1 }
     pipeline: &pipeline { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
     epoch: &epoch { views: 1000, target-view-time: 800ms }
@@ -24,6 +25,7 @@ scenarios:
   - name: half
     question: What does the new timeout gain if half of the nodes use it?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: *nodes
     pipeline: *pipeline
     epoch: *epoch
@@ -40,6 +42,7 @@ scenarios:
   - name: quarter
     question: What does the new timeout gain if 25 % of the nodes use it?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: *nodes
     pipeline: *pipeline
     epoch: *epoch
@@ -54,6 +57,7 @@ scenarios:
   - name: at-a-view
     question: What does the new timeout gain if the protocol state sets it for all nodes early in the run?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: *nodes
     pipeline: *pipeline
     epoch: *epoch

@@ -4,6 +4,7 @@ scenarios:
   - name: gain-to-run
     question: Which integral gain gives the lowest finality latency under all conditions?
     profile: mainnet-2024
+    network: { broadcast: gossip }
     nodes: { consensus: 30, collection: 0, execution: 0, verification: 0, access: 0 }
     epoch: { views: 500, target-view-time: 800ms }
     sets: [ { name: shipped } ]

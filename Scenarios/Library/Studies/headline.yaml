@@ -51,6 +51,7 @@ scenarios:
   - name: rejoins
     question: How often does a rejoining execution node diverge, by strategy and by kind of rejoin?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: &nodes { consensus: 7, collection: 4, execution: 6, verification: 12, access: 3 }
     pipeline: &pipeline { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
     processing: &processing { execute-block: 160ms }
@@ -326,6 +327,7 @@ scenarios:
   - name: goes-on
     question: In how many runs does the network stay live if two execution nodes are late?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: *nodes
     pipeline: *pipeline
     processing: *processing
@@ -356,6 +358,7 @@ scenarios:
   - name: late-joiners
     question: How often does an execution node diverge that joins after the change?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: *nodes
     pipeline: *pipeline
     processing: *processing
@@ -420,6 +423,7 @@ scenarios:
   - name: two-triggers
     question: How often does a node diverge that misses two changes and returns on the newest image?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: *nodes
     pipeline: *pipeline
     processing: *processing

@@ -11,6 +11,7 @@ scenarios:
   - name: migration
     question: How much downtime does a 40 s migration cause, by strategy?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: { consensus: 7, collection: 4, execution: 5, verification: 12, access: 3 }
     pipeline: { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
     epoch: { views: 1000, target-view-time: 800ms }

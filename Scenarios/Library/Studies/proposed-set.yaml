@@ -4,6 +4,7 @@ scenarios:
   - name: proposed-set
     question: Do the proposed sets hold up with all of mainnet's consensus nodes?
     profile: mainnet-2024
+    network: { broadcast: gossip }
     nodes: { consensus: 94, collection: 0, execution: 0, verification: 0, access: 0 }
     epoch: { views: 1000, target-view-time: 800ms }
     outages: ordinary

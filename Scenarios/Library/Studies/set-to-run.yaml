@@ -4,6 +4,7 @@ scenarios:
   - name: all-parameters
     question: Which timeout, maximum view duration and controller gains should mainnet use?
     profile: mainnet-2024
+    network: { broadcast: gossip }
     nodes: &nodes { consensus: 24, collection: 0, execution: 0, verification: 0, access: 0 }
     epoch: &epoch { views: 400, target-view-time: 800ms }
     outages: ordinary
@@ -32,6 +33,7 @@ scenarios:
   - name: flags-alone
     question: Which flags should mainnet's operators set today?
     profile: mainnet-2024
+    network: { broadcast: gossip }
     nodes: *nodes
     epoch: *epoch
     outages: ordinary

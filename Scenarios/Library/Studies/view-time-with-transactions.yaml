@@ -4,6 +4,7 @@ scenarios:
   - name: view-time-with-transactions
     question: How short can views get before sealing latency rises or epochs end late?
     profile: mainnet-2025
+    network: { broadcast: gossip }
     nodes: { consensus: 30, collection: 12, execution: 6, verification: 24, access: 6 }
     pipeline: { clusters: 3, workload: { rate: 5 } }
     epoch: { views: 400 }

@@ -7,6 +7,7 @@ scenarios:
   - name: since-february-2024
     question: With faster signatures, how many views can an epoch have without less slack than before?
     profile: mainnet-2024
+    network: { broadcast: gossip }
     nodes: &consensus { collection: 0, execution: 0, verification: 0, access: 0 }
     epoch: { target-duration: 168h }
     parameters: &by-rule
@@ -34,6 +35,7 @@ scenarios:
   - name: below-800ms
     question: How short can views be while keeping the previous slack with slow or offline nodes?
     profile: mainnet-2024
+    network: { broadcast: gossip }
     nodes: *consensus
     parameters: *by-rule
     seeds: 1..8
