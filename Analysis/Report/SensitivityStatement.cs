@@ -59,7 +59,7 @@ internal static class SensitivityStatement
     }
 
     public static IEnumerable<string> NotVaried(IReadOnlyList<string> assumptions) => assumptions.Count == 0 ? []
-        : [$"Not varied, because the scenario sets the values itself: {string.Join(", ", assumptions)}."];
+        : [$"Not varied, because the scenario sets or does not use them: {string.Join(", ", assumptions)}."];
 
     /// <summary>One answer in at most 25 words.</summary>
     public static string Answer(SensitivityAnswer answer, bool isSeveral)

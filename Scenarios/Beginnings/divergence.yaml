@@ -3,8 +3,8 @@ format: 2
 scenarios:
   - name: divergence
     question: How often do rolling or rejoining nodes diverge?
-    profile: mainnet-2025
-    nodes: { consensus: 8, collection: 2, execution: 6, verification: 5, access: 2 }   # remove for mainnet's 409
+    profile: mainnet-2026
+    nodes: { consensus: 8, collection: 2, execution: 6, verification: 5, access: 2 }   # remove for mainnet's size
     seeds: 1..15
     upgrade-study:                                    # 'flowsim schema' describes all keys
       strategies: [hcu, protocol-version, rolling]

@@ -3,7 +3,7 @@ format: 2
 scenarios:
   - name: map
     question: How many nodes can be offline before epochs end late?
-    profile: mainnet-2024
+    profile: mainnet-2026
     nodes: { consensus: 20, collection: 0, execution: 0, verification: 0, access: 0 }
     epoch: { views: 300, target-view-time: 800ms }
     seeds: 1..10                                       # ten runs per cell

@@ -3,7 +3,7 @@ format: 2
 scenarios:
   - name: usual                                        # all five roles, no faults
     question: How long do transactions take to be sealed?
-    profile: mainnet-2025                              # the network; 'flowsim schema' lists all profiles
+    profile: mainnet-2026                              # the network; 'flowsim schema' lists all profiles
     nodes: { consensus: 20, collection: 12, execution: 4, verification: 5, access: 2 }
     epoch: { views: 1000, target-view-time: 800ms }
     seeds: 1..10                                       # one detects a change; ten can show that it is worse
@@ -14,7 +14,7 @@ scenarios:
         flags: --hotstuff-min-timeout=1045ms
   - name: tenth-off                                    # faults reveal regressions that a healthy network hides
     question: Does an epoch end on time with 10% of nodes offline?
-    profile: mainnet-2024
+    profile: mainnet-2026
     nodes: { consensus: 20, collection: 0, execution: 0, verification: 0, access: 0 }
     epoch: { views: 500, target-view-time: 800ms }
     faults: [ { crash: { role: consensus, share: 10% }, during: 0s.. } ]

@@ -3,7 +3,7 @@ format: 2
 scenarios:
   - name: sweep
     question: Which view time gives the lowest finality latency while epochs end on time?
-    profile: mainnet-2024
+    profile: mainnet-2026
     nodes: { consensus: 20, collection: 0, execution: 0, verification: 0, access: 0 }
     epoch: { views: 500 }
     parameters:                                        # derived from the swept value

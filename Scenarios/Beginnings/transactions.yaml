@@ -3,9 +3,9 @@ format: 2
 scenarios:
   - name: transactions
     question: How long does a transaction take to be sealed, also with two verification nodes offline?
-    profile: mainnet-2025                              # has clients, execution and sealing
+    profile: mainnet-2026                              # has clients, execution and sealing
     nodes: { consensus: 20, collection: 6, execution: 4, verification: 10, access: 3 }
-    pipeline: { clusters: 1, workload: { rate: 2 } }   # transactions per second
+    pipeline: { workload: { rate: 2 } }                # transactions per second
     epoch: { views: 250, target-view-time: 800ms }
     seeds: 1..5
     duration: { epochs: 1 }

@@ -3,7 +3,7 @@ format: 2
 scenarios:
   - name: upgrade
     question: Does an execution node diverge if it is restored from a pre-upgrade backup with the new image?
-    profile: mainnet-2025
+    profile: mainnet-2026
     nodes: { consensus: 7, collection: 4, execution: 4, verification: 5, access: 2 }
     pipeline: { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
     epoch: { views: 600, target-view-time: 800ms }

@@ -161,6 +161,14 @@ assumed:
         network: { jitter: { lognormal: { median: 0.0002, sigma: 0.96 } }, spike: { chance: 0, extra: 0 } }
       - { name: third, network: { jitter: { lognormal: { median: 0.006, sigma: 0.96 } } } }
       - { name: triple, network: { jitter: { lognormal: { median: 0.057, sigma: 0.96 } } } }
+  - name: broadcast
+    because: flow-go relays through GossipSub; direct delivery shows how much the mesh matters
+    instead:
+      - { name: direct, network: { broadcast: direct } }
+  - name: gossip-hop
+    because: the cost per hop is not measured on Flow's network
+    instead:
+      - { name: 10ms, network: { gossip-hop: 10ms } }
   - name: proposal-size
     because: message sizes are not published; a certificate alone takes 1 kB, and payloads grow with the load
     instead:

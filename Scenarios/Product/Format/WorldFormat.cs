@@ -18,7 +18,7 @@ public static class WorldFormat
     public static readonly Field<YamlNode> Pipeline = new("pipeline",
         new UnreadShape(PipelineFormat.Section),
         "The transaction pipeline, from clients to seals. Without it, blocks are empty and only consensus is "
-        + "simulated.");
+        + "simulated. A scenario that has only consensus nodes does not take the profile's pipeline.");
 
     public static readonly Field<YamlNode> Protocol = new("protocol",
         new UnreadShape(ProtocolFormat.Section),

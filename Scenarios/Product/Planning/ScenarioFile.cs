@@ -186,7 +186,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             Network = network.Over(matrix),
             Written = world.Written,
             Processing = world.Processing(),
-            Pipeline = world.Pipeline,
+            Pipeline = world.PipelineFor(nodes, isNeeded: protocol is not null || grid is not null),
             Protocol = protocol,
             Calibrations = world.Calibrations,
             Assumed = others.Assumed,
@@ -288,8 +288,14 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             ProcessingFormat.Section, scenario.At, [profile.World.Find(WorldFormat.Processing.Key),
                 .. profile.Calibrations.Select(c => c.Layer), .. Own(WorldFormat.Processing), .. over]);
 
-        /// <summary>The pipeline, if the profile or the scenario has one.</summary>
-        public WrittenPipeline? Pipeline => IfAny(PipelineFormat.Section, WorldFormat.Pipeline, []);
+        /// <summary>The pipeline, if the profile or the scenario has one. Consensus nodes alone run without the
+        /// profile's.</summary>
+        public WrittenPipeline? PipelineFor(IReadOnlyList<NodeSpec> nodes, bool isNeeded) =>
+            !isNeeded && nodes.All(node => node.Role == Role.Consensus)
+            && own.SkipWhile(layer => !ReferenceEquals(layer, scenario.World))
+                .All(layer => layer.Find(WorldFormat.Pipeline.Key) is null)
+                ? null
+                : IfAny(PipelineFormat.Section, WorldFormat.Pipeline, []);
 
         /// <summary>The protocol state, if the scenario or a layer over it has one. The profile only says where they
         /// start from.</summary>

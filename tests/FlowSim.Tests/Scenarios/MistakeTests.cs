@@ -32,9 +32,6 @@ public sealed class MistakeTests
         "s.yaml:25:36: '2s' is not a number; lost-views has the unit per 1000")]
     [TestCase("metric: mean-view-time, set: one, max: 1 }", "metric: mean-view-time, max: 25% }",
         "s.yaml:25:40: '25%' is not a number; mean-view-time has the unit s")]
-    [TestCase("profile: mainnet-2024", "profile: mainnet-2025",
-        "s.yaml:6:12: profile mainnet-2025 has transactions, so it needs 3 collection nodes or more, as each cluster "
-        + "needs one; there are 0; add nodes, or use 'profile: mainnet-2024', whose blocks are empty")]
     [TestCase("warmup-views: 10", "limits: { metric: mean-view-time, within: fast }",
         "s.yaml:17:47: 'fast' is not a duration; write a number and a unit, such as 800ms or 1m30s")]
     [TestCase("warmup-views: 10", "faults: [ { role: consensus, during: 1s.. } ]",
