@@ -20,6 +20,10 @@ public sealed record DivergenceResult(
     /// <summary>What the scenario assumes, in sentences.</summary>
     public IReadOnlyList<string> Assumptions { get; init; } = [];
 
+    /// <summary>How the runs were compressed; null if they were not. Points in time, here and in the arms, are on the
+    /// real clock either way.</summary>
+    public TimeCompression? Compression { get; init; }
+
     /// <summary>Evaluates the runs of a scenario.</summary>
     /// <param name="scenario">Its name.</param>
     /// <param name="window">The period to count.</param>

@@ -9,5 +9,8 @@ public sealed record DivergenceWindow(SimTime From, SimTime Until)
     public static readonly SimDuration FollowUp = SimDuration.FromSeconds(60);
 
     /// <summary>The latest time at which a counted restart, restore or copy begins.</summary>
-    public SimTime LastEntry => Until - FollowUp;
+    public SimTime LastEntry => Until - FollowUp.Times(Factor);
+
+    /// <summary>The time compression of a window on the real clock; the follow-up is simulated time.</summary>
+    internal int Factor { get; init; } = 1;
 }

@@ -50,7 +50,11 @@ public static class CsvFormat
     /// that every released column keeps its position.</summary>
     internal static void Write<TRow>(TextWriter text, IEnumerable<Column<TRow>> released,
         IEnumerable<Column<TRow>> added, IEnumerable<TRow> rows) =>
-        WriteBare(text, [.. released, .. (text as ReportText)?.Origin<TRow>() ?? [], .. added], rows);
+        WriteBare(text,
+            [
+                .. released, .. (text as ReportText)?.Origin<TRow>() ?? [], .. added,
+                .. (text as ReportText)?.Clock<TRow>() ?? [],
+            ], rows);
 
     /// <summary>Writes these columns and no others.</summary>
     public static void WriteBare<TRow>(TextWriter text, IReadOnlyList<Column<TRow>> columns, IEnumerable<TRow> rows)
@@ -147,10 +151,17 @@ public sealed class Column<TRow>
 public sealed class ReportText(Stream stream, string file, string program)
     : StreamWriter(stream, new UTF8Encoding(false), leaveOpen: true)
 {
+    /// <summary>The time compression of its scenario; null for none.</summary>
+    public TimeCompression? Compression { get; init; }
+
     /// <summary>Ends a page of tables.</summary>
     public void Sign(string scenario) => Write($"\nScenario {scenario} of {Quote.Markdown(file)}, by {program}\n");
 
     /// <summary>The last columns of each of its tables.</summary>
     internal IReadOnlyList<Column<TRow>> Origin<TRow>() =>
         [new("file", "", _ => file), new("program", "", _ => program)];
+
+    /// <summary>The very last column, which only the tables of a compressed scenario have.</summary>
+    internal IReadOnlyList<Column<TRow>> Clock<TRow>() =>
+        Compression is { Factor: var factor } ? [new("time-compression", "", _ => (long)factor)] : [];
 }

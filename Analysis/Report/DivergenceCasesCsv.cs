@@ -26,9 +26,10 @@ public static class DivergenceCasesCsv
             row => row.Case.Exposure?.From.TotalSeconds),
         new("diverged-at [s]", "When the node diverged, even outside the window; empty if it did not.",
             row => row.Case.Divergence?.At.TotalSeconds),
-        new("first-wrong-height", "The height of its first wrong block.",
+        new("first-wrong-height", "The height of its first wrong block, on the simulated chain.",
             row => row.Case.Divergence?.Height.ToString(CultureInfo.InvariantCulture)),
-        new("detected-at [s]", "When any node first noticed; empty if none had by the end of the run.",
+        new("detected-at [s]", "When any node first noticed; empty if none had by the end of the run. Under time "
+            + "compression all times in this file are real, but this one is `diverged-at` plus the simulated delay.",
             row => row.Case.Divergence?.DetectedAt?.TotalSeconds),
         new("detected-by", "How, as in `divergence.csv`.",
             row => DivergenceCsv.NameOf(row.Case.Divergence?.DetectedBy ?? Detector.Nobody)),

@@ -8,6 +8,7 @@ namespace FlowSim.Analysis.Report;
 internal static class DivergenceFailures
 {
     private const string Halt = "HALT";
+    private const string Biased = "BIASED";
 
     /// <summary>Everything but halts, the gravest first. Each has one line for all arms.</summary>
     private static readonly Problem[] Problems =
@@ -56,6 +57,8 @@ internal static class DivergenceFailures
                 + (counts.Length > mostNamed ? Invariant($", and under {counts.Length - mostNamed} more.") : "."));
         }
 
+        if (result.Compression is { ExceedsRule: true, Factor: var factor })
+            lines.Add(Invariant($"{Biased}  Time is compressed {factor}x, beyond the rule, so any rate may be off."));
         return lines;
     }
 
@@ -64,6 +67,7 @@ internal static class DivergenceFailures
     [
         .. result.Arms.Any(arm => arm.Halts.Count > 0) ? (string[])[$"{Halt} in {HaltedRuns(result)}"] : [],
         .. Problems.Where(problem => result.Arms.Any(arm => problem.CountOf(arm) > 0)).Select(one => one.Label),
+        .. result.Compression is { ExceedsRule: true } ? (string[])[Biased] : [],
     ];
 
     /// <summary>Exposed nodes of an arm in which no node diverged, though any of them could have.</summary>
@@ -73,7 +77,8 @@ internal static class DivergenceFailures
 
     private static IEnumerable<string> HaltsOf(DivergenceArm arm) =>
         from halts in arm.Halts.GroupBy(halt => halt.Kind).OrderBy(same => same.Key)
-        let when = $"in {OfRuns(halts.Count(), arm.Runs)}, at {TimeRange.Text([.. halts.Select(halt => halt.Since)])}"
+        let when = $"in {OfRuns(halts.Count(), arm.Runs)}, at "
+            + CompressionText.Range(halts.Min(halt => halt.Since), halts.Max(halt => halt.Since))
             + (halts.Count(halt => !halt.IsInWindow) is > 0 and var late
                 ? Invariant($" ({late} not established by the end of the window)")
                 : "")

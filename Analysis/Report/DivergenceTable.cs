@@ -17,6 +17,9 @@ public static class DivergenceTable
 
     private const string None = "-";
 
+    private const string Legend =
+        "A case is one such event at one node; distinct nodes count once. All rows: docs/divergence.md.";
+
     /// <summary>The table of the answer: the main role in full, and other roles where they diverged.</summary>
     public static SummaryTable Of(DivergenceResult result) =>
         IsByArm(result) ? ByArm(result) : ByKind(result, result.Arms, isWhole: false);
@@ -70,19 +73,22 @@ public static class DivergenceTable
             if (arms.Any(arm => arm.Of(role)!.Exposed.Events > 0))
                 Row(group + "ran wrong rules", arm => Cell(result, arm.Of(role)!.Exposed));
             if (arms.Any(arm => arm.Of(role)!.Nodes.Events > 0))
-                Row(group + "time to detection", arm => Detection(arm.Of(role)!));
+                Row(group + "time to detection" + Mark(TimedFigure.Detection),
+                    arm => Detection(arm.Of(role)!));
             if (arms.Any(arm => Undetected(arm.Of(role)!).Length > 0))
-                Row(group + "not detected", arm => NotYet(arm.Of(role)!));
+                Row(group + "not detected" + Mark(TimedFigure.Detection), arm => NotYet(arm.Of(role)!));
         }
 
         Row("runs: any divergence", arm => Cell(result, arm.RunsWithDivergence));
         if (arms.Any(arm => arm.RunsWithWrongSeal.Events > 0))
             Row("runs: incorrect seal", arm => Cell(result, arm.RunsWithWrongSeal));
         Row("runs: halted", arm => Cell(result, arm.RunsHalted));
-        Row("runs: epoch fallback", arm => Cell(result, arm.RunsInFallback));
+        Row("runs: epoch fallback" + Mark(TimedFigure.EpochFallback), arm => Cell(result, arm.RunsInFallback));
         foreach (string layer in arms.SelectMany(arm => arm.Stalls).Where(IsStalled).Select(stalls => stalls.Name)
             .Distinct(StringComparer.Ordinal).Where(layer => isWhole || IsNews(layer, arms)))
-            Row($"runs: {layer} stalled", arm => Stalled(StallsOf(arm, layer), isWhole));
+            Row($"runs: {layer} stalled{Mark(TimedFigure.Stalls)}", arm => Stalled(StallsOf(arm, layer), isWhole));
+        if (!isWhole) notes.Add(Legend);
+        if (result.Compression is { } compression) notes.AddRange(CompressionText.Notes(compression));
         if (rows.Any(row => row.Any(cell => cell.EndsWith('*'))))
         {
             notes.Add("Rates with * are lower bounds: a halt, or the end of the run or window, censored some cases.");
@@ -96,6 +102,8 @@ public static class DivergenceTable
         }
 
         return new SummaryTable(Title(result), ["", .. arms.Select(arm => arm.Name)], rows, notes);
+
+        string Mark(TimedFigure figure) => CompressionText.MarkOf(result, figure);
 
         void Row(string label, Func<DivergenceArm, string> cell) => rows.Add([label, .. arms.Select(cell)]);
     }

@@ -20,7 +20,8 @@ public static class DivergenceText
         int seeds = result.Arms.Max(arm => arm.Runs + arm.ForkedRuns);
         int switchovers = result.Arms.Max(arm => arm.Switchovers);
         return Invariant($"{result.Nodes} nodes, ") + (result.Arms.Count > 1 ? $"{Arms(result)} x " : "")
-            + Count(seeds, "seed") + (switchovers > 0 ? $", {Count(switchovers, "epoch switchover")}" : "");
+            + Count(seeds, "seed") + (switchovers > 0 ? $", {Count(switchovers, "epoch switchover")}" : "")
+            + (result.Compression is { Factor: var factor } ? Invariant($", time compressed {factor}x") : "");
     }
 
     /// <summary>Halts first, then all else that a reader must know before any rate.</summary>
@@ -61,7 +62,8 @@ public static class DivergenceText
             {
                 return Invariant($"{node} diverged{Cause(role)}, in {only.RunsWithDivergence.Events} of ")
                     + Count(only.Runs, "run") + (role.MedianTimeToDetection is { Bound: Bound.None } time
-                        ? Invariant($"; the median time to detection is {time.Value:0} s.")
+                        ? Invariant($"; the median time to detection is {time.Value:0} s")
+                            + $"{CompressionText.MarkOf(result, TimedFigure.Detection)}."
                         : "; this was mostly not detected by the end of the run.");
             }
 
@@ -105,11 +107,11 @@ public static class DivergenceText
         if (unlisted > 0)
         {
             yield return $"The rows of kinds lack {Count(unlisted, "divergence")} whose case is not counted, such as a "
-                + "restore in the last minute of the window. Distinct nodes and runs count all.";
+                + "restore at the very end of the window. Distinct nodes and runs count all.";
         }
 
-        yield return $"Window: {Seconds(window.From)} to {Seconds(window.Until)} s, for restarts and restores to "
-            + $"{Seconds(window.LastEntry)} s. Their rates depend on it.";
+        yield return $"Window: {CompressionText.Range(window.From, window.Until)}, for restarts and restores to "
+            + $"{CompressionText.Time(window.LastEntry)}. Their rates depend on it.";
         if (result.Arms.Min(arm => arm.EndedEarlyAt) is { } end)
         {
             yield return $"Runs ended at {Seconds(end)} s, before the window did, so rates may still change. Set "

@@ -139,8 +139,10 @@ public static class RareCauseText
     private static IEnumerable<string> Notes(RareCauseResult result)
     {
         string name = NameOf(result.Event);
+        DivergenceWindow window = result.Samples[0].Result.Window;
         yield return $"Seeds are screened: {Occurrence(result.Event, result.Role, result.Probability)}, between "
-            + Invariant($"{result.FromSeconds:0} and {result.UntilSeconds:0} s of a run. A risk is the share of runs ")
+            + CompressionText.Range(window.From, window.LastEntry).Replace(" to ", " and ", StringComparison.Ordinal)
+            + " of a run. A risk is the share of runs "
             + $"times the probability of having, or not having, that {name}.";
         yield return $"\"Any divergence\" includes nodes that would have diverged anyway; \"from the {name}\" counts "
             + $"only divergences that belong to a {name} in that role.";

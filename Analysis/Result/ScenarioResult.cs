@@ -166,6 +166,10 @@ public sealed record ScenarioResult
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public RareCauseResult? RareCause { get; init; }
 
+    /// <summary>How its runs were compressed; null if they were not.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public TimeCompression? TimeCompression { get; init; }
+
     /// <summary>An estimate; null if the result lacks it.</summary>
     /// <param name="metric">The metric's name.</param>
     /// <param name="set">The parameter set.</param>

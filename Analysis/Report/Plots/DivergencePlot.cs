@@ -41,8 +41,7 @@ public sealed record DivergencePlot(DivergenceResult Result) : Picture
         DivergenceWindow window = Result.Window;
         bool hasCensored = bands.Any(band => band.Points.Any(point => point?.IsCensored == true));
         PlotFrame.Apply(plot, $"{Result.Scenario}: divergence rates",
-            $"{DivergenceText.Size(Result)}; window {DivergenceText.Seconds(window.From)} to "
-                + $"{DivergenceText.Seconds(window.Until)} s",
+            $"{DivergenceText.Size(Result)}; window {CompressionText.Range(window.From, window.Until)}",
             "diverged [%], with 95% CI clustered by run" + (hasCensored ? " (* lower bound: censored cases)" : ""), "");
         plot.Axes.Left.TickGenerator = ticks;
         plot.Axes.Bottom.TickGenerator = new NumericManual([0, 25, 50, 75, 100], ["0", "25", "50", "75", "100"]);

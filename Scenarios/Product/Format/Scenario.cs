@@ -39,6 +39,9 @@ public sealed record Scenario
     /// <summary>The strata of its seeds, if its <c>upgrade-study</c> has a rare cause.</summary>
     internal SeedStrata? Strata { get; init; }
 
+    /// <summary>The real time that its runs stand for; null if they are not compressed.</summary>
+    public TimeCompression? Compression { get; init; }
+
     public required ProcessingSpec Processing { get; init; }
 
     /// <summary>The transaction pipeline; null when blocks are empty.</summary>

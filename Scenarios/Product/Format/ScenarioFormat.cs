@@ -59,6 +59,9 @@ public sealed record WrittenScenario(
     /// <summary>Its <c>upgrade-study</c>; null without one, and after the expansion.</summary>
     internal WrittenStudy? Study { get; init; }
 
+    /// <summary>How its times have been compressed; null if they have not.</summary>
+    internal TimeCompression? Compression { get; init; }
+
     /// <summary>All its keys as they are written.</summary>
     internal YamlMapping? Source { get; init; }
 
@@ -169,7 +172,7 @@ public static class ScenarioFormat
         [Name, Question, World, .. WorldFormat.Fields, State, Outages, Faults, Liars, Upgrade, CalmFrom,
             OtherWorldFormat.Conditions, AssumptionFormat.Assumed, Challenge, Seeds, Length, Warmup, Sets,
             SweepFormat.Sweep, TuneFormat.Tune, Decides, LimitFormat.Limits, Expect, MayHalt, Margins, Map, Grid,
-            DivergenceWindowFormat.Key, StudyFormat.Key],
+            DivergenceWindowFormat.Key, StudyFormat.Key, CompressionFormat.Key],
         Build)
     {
         IsRefused = StudyConflicts.IsRefused,
@@ -217,6 +220,7 @@ public static class ScenarioFormat
             Grid = at.Or(Grid, null!),
             DivergenceWindow = at.Or(DivergenceWindowFormat.Key, null!),
             Study = at.Or(StudyFormat.Key, null!),
+            Compression = at.Or(CompressionFormat.Key, null!),
             Source = at.Only(Section.Fields),
             Tune = at.Or(TuneFormat.Tune, null!),
             Upgrade = at.Layer(Upgrade),
@@ -249,8 +253,12 @@ public static class ScenarioFormat
             throw condition.Error("a map or a grid does not support 'conditions'; remove it");
         if (scenario is { Limits: [{ At: var limit }, ..] } and not { Map: null, Grid: null })
             throw limit.Error("a map or a grid does not support 'limits'; remove it");
-        if (at.Has(DivergenceWindowFormat.Key) && scenario is { Upgrade: null, Grid: null, Study: null })
-            throw at.Error("this scenario has no 'upgrade'; leave out 'divergence-window'", DivergenceWindowFormat.Key);
+        foreach (Field key in (Field[])[DivergenceWindowFormat.Key, CompressionFormat.Key])
+        {
+            if (at.Has(key) && scenario is { Upgrade: null, Grid: null, Study: null })
+                throw at.Error($"this scenario has no 'upgrade'; leave out '{key.Key}'", key);
+        }
+
         foreach (WrittenLimit one in scenario.Limits) one.Check(scenario);
         scenario.Map?.Check(scenario.Sets);
         scenario.Grid?.Check(scenario);

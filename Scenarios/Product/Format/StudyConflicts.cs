@@ -14,7 +14,7 @@ internal static class StudyConflicts
 {
     private const string Advice = "remove it, or edit the output of 'flowsim plan FILE --expand'";
 
-    private static readonly string[] Derived = ["upgrade", "grid", "state"];
+    private static readonly string[] Derived = ["upgrade", "grid", "state", "compressed"];
 
     private static readonly string[] OtherQuestions =
         ["map", "sweep", "tune", "decides", "limits", "expect", "conditions", "challenge"];

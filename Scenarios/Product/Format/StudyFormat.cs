@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
 using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
@@ -19,6 +18,9 @@ internal sealed record WrittenStudy(
 {
     /// <summary>The cause on which seeds are stratified; null for plain seeds.</summary>
     public WrittenRareCause? RareCause { get; init; }
+
+    /// <summary>The factor of <c>time-compression</c>, and where it is written; null for <c>auto</c>.</summary>
+    public (int Factor, Place At)? Compression { get; init; }
 }
 
 /// <param name="ChunksAffected">The share of chunks whose result the new rules change.</param>
@@ -39,7 +41,11 @@ internal sealed record StudyBug(long ChunksAffected, string Effect);
 /// <param name="MaxOffline">The share of a role that may be down for it; null for the default.</param>
 /// <param name="Never">The probability that a node misses its wave.</param>
 internal sealed record StudyRollout(
-    IReadOnlyList<long> Due, (SimDuration Time, Place At)? Over, bool CrossesSwitchover, long? MaxOffline, long Never);
+    IReadOnlyList<long> Due, (SimDuration Time, Place At)? Over, bool CrossesSwitchover, long? MaxOffline, long Never)
+{
+    /// <summary>How long before activation the new image is on every disk; null if it comes with the restart.</summary>
+    public SimDuration? Staged { get; init; }
+}
 
 /// <param name="Share">Their share of each role.</param>
 /// <param name="OnOldImage">The probability that one arrives with the old image.</param>
@@ -121,8 +127,15 @@ internal static class StudyFormat
     private static readonly Field<long> Never = new("never", Share,
         "Probability that a node misses its wave and still runs the old image at activation. Default 0%.");
 
+    private static readonly Field<SimDuration> Staged = new("staged", Scalars.Duration(Second, Month),
+        "How long before activation the new image is put on the disk of every node, so that a restart or a restore "
+            + "starts it early. Default: only when the node is upgraded.")
+    {
+        Synonyms = ["lead", "stage", "staging"],
+    };
+
     private static readonly Field<StudyRollout> Rollout = new("rollout",
-        new Section<StudyRollout>("the rollout of a study", [Waves, Over, Across, MaxOffline, Never], RolloutOf)
+        new Section<StudyRollout>("the rollout of a study", [Waves, Over, Across, MaxOffline, Never, Staged], RolloutOf)
         {
             Advice = KeyHints.Empty,
         },
@@ -176,7 +189,8 @@ internal static class StudyFormat
         "Operator response times.");
 
     public static readonly Field<WrittenStudy> Key = new("upgrade-study", new Section<WrittenStudy>("an upgrade study",
-        [Strategies, Change, Rollout, Restarts, Restores, Joiners, Operators, RareCauseFormat.Key], Build)
+        [Strategies, Change, Rollout, Restarts, Restores, Joiners, Operators, CompressionFormat.InStudy,
+            RareCauseFormat.Key], Build)
     {
         Advice = KeyHints.Empty,
         KeyAdvice = KeyHints.InStudy,
@@ -195,6 +209,9 @@ internal static class StudyFormat
             at.Or(Restarts, null), at.Or(Restores, null), at.Or(Joiners, null), operators)
         {
             RareCause = at.Or(RareCauseFormat.Key, null!),
+            Compression = at.Or(CompressionFormat.InStudy, null) is { } factor
+                ? ((int)factor, at.Node(CompressionFormat.InStudy)!.At)
+                : null,
         };
     }
 
@@ -228,7 +245,10 @@ internal static class StudyFormat
         ? throw at.Error("with 'never: 100%' there is no rollout; write less", Never)
         : new StudyRollout(at.Or(Waves, [25 * Percent, 65 * Percent, Everything]),
             at.Node(Over) is { } over ? (at.Get(Over), over.At) : null, at.Or(Across, "") is Switchover,
-            at.Has(MaxOffline) ? at.Get(MaxOffline) : null, at.Or(Never, 0));
+            at.Has(MaxOffline) ? at.Get(MaxOffline) : null, at.Or(Never, 0))
+        {
+            Staged = at.Has(Staged) ? at.Get(Staged) : null,
+        };
 
     private static YamlMapping RestoresOf(Values at)
     {
@@ -259,62 +279,5 @@ internal static class StudyFormat
                 ? (long)(fraction * Everything)
                 : throw new FormatException($"{text} is too precise; the smallest step is 0.0001%, one in a million");
         return Scalars.Percent.Parse(text);
-    }
-}
-
-/// <summary>The <c>waves</c> of a study, read as the cumulative share after each wave.</summary>
-internal static class StudyWaveFormat
-{
-    private const int Most = 100;
-    private const long Everything = StudyFormat.Everything;
-
-    private const string Expected = "a list such as [25%, 40%, rest], or a number of waves";
-
-    /// <summary>Null is the rest.</summary>
-    private static readonly ScalarShape<long?> Wave = new("a share such as 25%, or 'rest'",
-        text => Nearest.Same(text, ["rest"]) is not null ? null
-            : text.Any(char.IsDigit) ? StudyFormat.Share.Parse(text)
-            : throw new FormatException($"'{text}' is not a wave; write a share such as 25%, or 'rest'"),
-        () => new JsonObject
-        {
-            ["anyOf"] = new JsonArray(
-                StudyFormat.Share.Schema(isPartial: false), new JsonObject { ["const"] = "rest" }),
-        });
-
-    private static readonly MappedShape<IReadOnlyList<long?>, IReadOnlyList<long>> List =
-        new(new ListShape<long?>(Expected, Wave, 1, Most), Cumulative);
-
-    public static readonly Shape<IReadOnlyList<long>> Shape = new EitherShape<IReadOnlyList<long>>(Expected,
-        new MappedShape<string, IReadOnlyList<long>>(new ScalarShape<string>(Expected, text => text,
-            () => Scalars.Whole(1, Most).Schema(isPartial: false)), Unbracketed), List, null);
-
-    private static IReadOnlyList<long> Unbracketed(string text, YamlNode node)
-    {
-        if (!Regex.IsMatch(text, @"^[0-9]+\z"))
-            return List.Read(new YamlList(node.At, [.. text.Split(',', StringSplitOptions.TrimEntries)
-                .Select(part => (YamlScalar)node with { Text = part })]));
-        int count = (int)Scalars.Whole(1, Most).Read(node);
-        return [.. Enumerable.Range(1, count).Select(wave => wave * Everything / count)];
-    }
-
-    private static IReadOnlyList<long> Cumulative(IReadOnlyList<long?> waves, YamlNode node)
-    {
-        List<long> due = [];
-        foreach ((long? share, YamlNode written) in waves.Zip(node.Each))
-        {
-            long before = due.LastOrDefault();
-            if (before == Everything)
-                throw written.At.Error("the waves before this one include all nodes; remove it");
-            if (share == 0) throw written.At.Error("this wave is empty; remove it");
-            due.Add(before + share ?? Everything);
-            if (due[^1] > Everything)
-                throw written.At.Error($"with this wave the shares add up to {Scalars.Percent.TextOf(due[^1])}; each "
-                    + "wave adds its share to those before, so write less, or 'rest'");
-        }
-
-        return due[^1] == Everything
-            ? due
-            : throw node.At.Error($"these waves include only {Scalars.Percent.TextOf(due[^1])} of the nodes; end with "
-                + "'rest' (for nodes that miss the rollout, write 'never: 5%' beside 'waves')");
     }
 }

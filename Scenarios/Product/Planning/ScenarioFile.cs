@@ -195,8 +195,10 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             Faults = [.. text.Faults, .. below.Concat(above).SelectMany(other => other.Faults)],
             Outages = text.Outages?.Invoke(profile),
             Liars = [.. text.Liars, .. below.Concat(above).SelectMany(other => other.Liars)],
-            Upgrade = upgrade,
-            Sets = sets,
+            Upgrade = CompressionFormat.Raised(upgrade, text.Compression),
+            Sets = [.. sets.Select(set => text.Compression is null ? set
+                : set with { Upgrade = CompressionFormat.Raised(set.Upgrade, text.Compression) })],
+            Compression = text.Compression,
             Map = text.Map is { } map ? new ScenarioMap(map) : null,
             Grid = grid,
             DivergenceWindow = text.DivergenceWindow,

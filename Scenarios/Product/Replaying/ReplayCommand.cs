@@ -27,7 +27,7 @@ public sealed class ReplayCommand(OneRun one, TextWriter output, TextWriter erro
     {
         ViewRange range = views is null ? ViewRange.All : Range(views);
         int index = node is null ? -1 : IndexOf(node);
-        output.Write($"replay of {one.Run.Name}{(node is null ? "" : $", as seen by {node}")}\n");
+        output.Write($"replay of {one.Run.Name}{(node is null ? "" : $", as seen by {node}")}\n{one.Clock}");
         DivergenceMarks marks = new(output, one.Run.Spec, range, node);
         View highest;
         string digest;
@@ -120,7 +120,7 @@ public sealed class ExplainCommand(OneRun one, TextWriter output, TextWriter err
         string digest = one.Again(observer, error, cancel);
         if (view < directory.FirstView || view > observer.Facts.Highest)
             throw ReplayCommand.Outside(view, directory, observer.Facts.Highest);
-        output.Write($"{one.Run.Name}\n");
+        output.Write($"{one.Run.Name}\n{one.Clock}");
         foreach (string line in Explanation.Of(observer.Facts)) output.Write($"{line}\n");
         output.Write($"{digest}\n");
         return ExitCode.Ok;
@@ -133,6 +133,10 @@ public sealed class ExplainCommand(OneRun one, TextWriter output, TextWriter err
 public sealed class OneRun(PlannedRun run, string results)
 {
     public PlannedRun Run { get; } = run;
+
+    /// <summary>A line that says which clock the run shows, if that is not the real one; otherwise empty.</summary>
+    internal string Clock =>
+        Run.Scenario.Compression is { } compression ? $"{CompressionText.Clock(compression)}\n" : "";
 
     /// <summary>Picks the one run of a file.</summary>
     /// <exception cref="ScenarioException">The selection names none or several.</exception>

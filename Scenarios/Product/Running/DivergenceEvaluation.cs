@@ -38,9 +38,12 @@ internal static class DivergenceEvaluation
             MainRole = scenario.Grid?.Text.Role ?? Role.Execution,
             ComparesStrategies = parts is [0],
             Assumptions = scenario.StudyAssumptions.Count > 0 ? scenario.StudyAssumptions
-                : AssumptionsOf([.. sets.SelectMany(set => set.First().Run.Spec.Upgrade!.Images)]),
+                : AssumptionsOf([.. sets.SelectMany(set => set.First().Run is var run && scenario.Compression is null
+                    ? run.Spec.Upgrade!.Images
+                    : run.Met.Upgrade!.ImageTexts.Select(text => text.Image))]),
         };
-        return result.WithImpact(planned, arms);
+        result = result.WithImpact(planned, arms);
+        return scenario.Compression?.InRealTime(result) ?? result;
     }
 
     private static string VariantOf(PlannedRun run, Scenario scenario) =>

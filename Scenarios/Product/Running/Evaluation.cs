@@ -31,6 +31,7 @@ internal static class Evaluation
             PlannedRuns = frame.PlannedRuns,
             Expectations = frame.Expectations,
             Divergence = frame.Divergence,
+            TimeCompression = frame.TimeCompression,
             Problems = [.. frame.Problems, .. Reversals(on.Scenario.Name, judged), .. sets.Problems],
         };
     }
@@ -69,6 +70,7 @@ internal static class Evaluation
             Problems = ProblemSearch.Of(on),
             Expectations = [.. scenario.Expectations.Select(one => Checked(scenario, one, on.OfAsked.Measured))],
             Divergence = on.Divergence,
+            TimeCompression = scenario.Compression,
         });
     }
 

@@ -110,7 +110,9 @@ public sealed class PageReport(IReadOnlyList<PlannedRun> plan, PageCommand repea
     /// <summary>Adds a grid.</summary>
     public void Add(OnRecord on, GridStudy grid) =>
         Add(on, Alone(on, Software.Of(on.Measured, ["strategy", "case", "sensitivity"], ScenarioGrid.PartsOf),
-            on.IsStudy ? null : new Tables([.. GridTables.Of(grid).Select(on.WithLength)]))
+            on.IsStudy || on.Scenario.Compression is not null
+                ? null
+                : new Tables([.. GridTables.Of(grid).Select(on.WithLength)]))
             .With(Evaluation.Of(on, grid)));
 
     /// <summary>All scenarios of the file that have something to show.</summary>

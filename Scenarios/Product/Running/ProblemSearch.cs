@@ -48,7 +48,8 @@ internal static class ProblemSearch
             foreach (var kind in bySet[set].SelectMany(HaltsOf).GroupBy(halt => halt.Kind).OrderBy(same => same.Key))
             {
                 Measurement[] halted = [.. kind.Select(halt => halt.Run)];
-                yield return Timed(kind.Key, [.. kind.Select(halt => halt.Since)], all) with
+                SimTime[] since = [.. kind.Select(halt => scenario.Compression?.RealTime(halt.Since) ?? halt.Since)];
+                yield return Timed(kind.Key, since, all) with
                 {
                     Set = set,
                     Status = StatusOf(

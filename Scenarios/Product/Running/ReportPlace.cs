@@ -1,4 +1,5 @@
 using System.Text;
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Report.Plots;
 using FlowSim.Scenarios.Reading;
@@ -164,6 +165,9 @@ public sealed class ReportFolder(string path, string file, string scenario, bool
     /// <summary>Who simulated what the reports say.</summary>
     public string Program { get; init; } = Build.Name;
 
+    /// <summary>The time compression of the scenario; null for none.</summary>
+    internal TimeCompression? Compression { get; init; }
+
     /// <summary>A line for each reason why files could not be written.</summary>
     public IEnumerable<string> Warnings => failed.Select(reason =>
         $"{path}: not written: {string.Join(", ", reason.Value)} ({reason.Key})");
@@ -189,7 +193,7 @@ public sealed class ReportFolder(string path, string file, string scenario, bool
     /// <summary>Writes a text.</summary>
     public void Text(string name, Action<ReportText> write) => Attempt(name, stream =>
     {
-        using ReportText text = new(stream, file, Program);
+        using ReportText text = new(stream, file, Program) { Compression = Compression };
         write(text);
     });
 

@@ -17,6 +17,10 @@ public sealed class ResultsFolder
     /// <summary>The folder that is meant if none is named.</summary>
     public const string Usual = "results";
 
+    /// <summary>Reports of process starts. They depend on the length of a run, so a compressed scenario has none.
+    /// </summary>
+    private static readonly string[] OfStarts = ["grid.md", "grid.csv", "divergence.csv"];
+
     private readonly string root;
     private readonly Action<string> tell;
     private readonly bool hasFigures;
@@ -153,9 +157,13 @@ public sealed class ResultsFolder
         {
             CsvFiles files = FilesOf(grid.Scenario);
             WriteRuns(reports, files, runs);
-            reports.Text("grid.csv", text => files.Cells(text, grid));
             reports.Text("scoreboard.csv", text => files.Scores(text, grid));
-            reports.Page("grid.md", tables);
+            if (reports.Compression is null)
+            {
+                reports.Text("grid.csv", text => files.Cells(text, grid));
+                reports.Page("grid.md", tables);
+            }
+
             WriteDivergence(reports, files, runs);
         });
 
@@ -235,7 +243,10 @@ public sealed class ResultsFolder
             string folder = Path.Combine(place.Own, scenario);
             Directory.CreateDirectory(folder);
             NewFile.RemoveLeftovers(folder, SearchOption.TopDirectoryOnly);
-            ReportFolder reports = new(folder, Path.GetFileName(scenarioFile), scenario, hasFigures);
+            ReportFolder reports = new(folder, Path.GetFileName(scenarioFile), scenario, hasFigures)
+            {
+                Compression = RunsOf(scenario)?.Scenario.Compression,
+            };
             write(reports);
             foreach (string warning in reports.Warnings) tell(warning);
             HasFailed |= reports.HasFailed;
@@ -267,7 +278,8 @@ public sealed class ResultsFolder
     /// <remarks>The files of starts only where processes started again, or first ones were exposed.</remarks>
     private void WriteDivergence(ReportFolder reports, CsvFiles files, IReadOnlyList<Measurement> runs)
     {
-        SummaryTable[] tables = RatesTable.Of(runs) is { } starts ? [starts] : [];
+        SummaryTable[] tables = reports.Compression is null && RatesTable.Of(runs) is { } starts ? [starts] : [];
+        foreach (string name in reports.Compression is null ? [] : OfStarts) File.Delete(reports.PathOf(name));
         if (tables.Length > 0) reports.Text("divergence.csv", text => files.Divergence(text, runs));
         if (runs.Count > 0 && RunsOf(runs[0].Key.Scenario) is { Divergence: { } result } on)
         {

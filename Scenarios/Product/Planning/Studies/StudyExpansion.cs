@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
 
@@ -9,33 +10,39 @@ internal sealed class StudyExpansion
     private const string OldVersion = "0.41.0";
     private const string NewVersion = "0.42.0";
 
+    private readonly StudyClock clock;
+
+    /// <summary>In simulated time, like the next three.</summary>
     private readonly WrittenStudy study;
     private readonly StudyWorld world;
     private readonly StudyWaves waves;
     private readonly StudySchedule schedule;
 
-    private StudyExpansion(WrittenScenario text, WrittenStudy study, Profile profile, Closure files)
+    private StudyExpansion(WrittenScenario text, StudyClock clock, Profile profile, Closure files)
     {
-        this.study = study;
+        this.clock = clock;
+        study = clock.Compressed();
         world = new StudyWorld(text, study, profile, files);
         waves = new StudyWaves(study, world);
-        schedule = new StudySchedule(study, world, waves);
+        schedule = new StudySchedule(study, world, waves, clock);
     }
 
     /// <summary>The scenario that a study stands for.</summary>
     /// <exception cref="ScenarioException">The study contradicts itself or the scenario's other keys.</exception>
     public static WrittenScenario Of(WrittenScenario text, WrittenStudy study, Profile profile, Closure files)
     {
-        StudyExpansion expansion = new(text, study, profile, files);
+        StudyWorld world = new(text, study, profile, files);
+        StudyWaves waves = new(study, world);
+        StudyClock clock = new(text, study, world, waves);
+        StudyExpansion expansion = new(text, clock, profile, files);
+        RealStudy real = new(study, world, waves, expansion.schedule, clock);
         YamlMapping expanded = StudyNetwork.WithGossip(expansion.Over(text), profile, study.At);
         return ScenarioFormat.Section.Read(expanded) with
         {
-            Expanded = new ExpandedStudy(expanded,
-                StudyText.Assumptions(study, expansion.world, expansion.waves, expansion.schedule),
+            Expanded = new ExpandedStudy(expanded, StudyText.Assumptions(real),
                 [
-                    .. expansion.world.Notes, .. expansion.waves.Notes,
-                    .. StudyNotes.OldBackups(study, expansion.schedule),
-                    .. StudyNotes.FewAffectedChunks(study, expansion.world, expansion.waves, expansion.schedule),
+                    .. clock.Notes, .. world.Notes, .. waves.Notes, .. StudyNotes.OldBackups(real),
+                    .. StudyNotes.FewAffectedChunks(real),
                 ]),
         };
     }
@@ -59,8 +66,11 @@ internal sealed class StudyExpansion
     {
         YamlMapping written = text.Source!;
         SimDuration end = SimDuration.Max(schedule.WindowUntil,
-            (text.DivergenceWindow?.Until ?? SimTime.Zero) - SimTime.Zero);
+            clock.Simulated((text.DivergenceWindow?.Until ?? SimTime.Zero) - SimTime.Zero));
         if (written.Find("duration") is { } duration) RefuseShorter(text.Length, duration.At, end);
+        if (clock.Compression is { } compression)
+            written = Compressed(written, text)
+                .With(CompressionFormat.Key.Key, Parse(study.At, CompressionFormat.TextOf(compression)));
         (string Key, YamlNode Value)[] defaults =
         [
             (DivergenceWindowFormat.Key.Key,
@@ -79,10 +89,37 @@ internal sealed class StudyExpansion
         return defaults.Aggregate(all, (mapping, one) => mapping.With(one.Key, mapping.Find(one.Key) ?? one.Value));
     }
 
-    private void RefuseShorter(RunLength length, Place at, SimDuration end)
+    /// <summary>The scenario with its own window and duration in simulated time.</summary>
+    private YamlMapping Compressed(YamlMapping written, WrittenScenario text)
     {
+        if (text.DivergenceWindow is { } window)
+        {
+            Place at = written.Find(DivergenceWindowFormat.Key.Key)!.At;
+            SimDuration from = clock.Simulated(window.From - SimTime.Zero);
+            SimDuration until = clock.Simulated(window.Until - SimTime.Zero);
+            if (until - from <= DivergenceWindow.FollowUp)
+                throw at.Error(FormattableString.Invariant($"with time compressed by {clock.Factor}, the window must ")
+                    + $"be longer than {StudyText.Of(clock.Real(DivergenceWindow.FollowUp))}; write a longer one, or "
+                    + "a smaller 'time-compression'");
+            written = written.With(DivergenceWindowFormat.Key.Key,
+                Parse(at, $"{StudyText.Of(from)}..{StudyText.Of(until)}"));
+        }
+
+        return text.Length switch
+        {
+            { Time: { } time } =>
+                written.With("duration", Parse($"{{ time: {StudyText.Of(clock.Simulated(time))} }}")),
+            { Views: { } views } => written.With("duration", Parse($"{{ views: {views / clock.Factor} }}")),
+            _ => written,
+        };
+    }
+
+    private void RefuseShorter(RunLength length, Place at, SimDuration simulatedEnd)
+    {
+        SimDuration end = clock.Real(simulatedEnd);
         long first = schedule.FirstEpochViews > 0 ? schedule.FirstEpochViews : schedule.EpochViews;
-        long views = length.Views ?? first + ((length.Epochs ?? 1) - 1) * schedule.EpochViews;
+        long views = clock.Factor
+            * (length.Views / clock.Factor ?? first + ((length.Epochs ?? 1) - 1) * schedule.EpochViews);
         if (length.Time is { } time ? time < end : (Int128)views * world.TargetView.Nanoseconds < end.Nanoseconds)
             throw at.Error($"this study needs {StudyText.Of(end)} to follow the upgrade to its end; remove 'duration', "
                 + $"or write 'duration: {{ time: {StudyText.Of(end)} }}' or longer");
@@ -150,6 +187,8 @@ internal sealed class StudyExpansion
             : "";
         IEnumerable<string> rollouts = NodesFormat.Roles.Select(role => role.Role).Except(setup.StopsAtActivation)
             .Select(role => waves.RolloutOf(role, schedule.WavesFrom));
+        if (schedule.StagedAt is { } staged)
+            rollouts = rollouts.Concat(NodesFormat.Roles.Select(role => waves.StagingOf(role.Role, staged)));
         string governance = setup.Governance(change);
         return $"{{ name: {setup.Name}, "
             + (governance.Length > 0 ? $"protocol: {{ governance: [ {governance} ] }}, " : "")

@@ -4,12 +4,13 @@ using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>When everything in an upgrade study happens, by the target view time. It is the same for all strategies,
-/// and does not depend on the scenario's <c>duration</c>.</summary>
+/// <summary>When everything in an upgrade study happens, in simulated time at the target view time. It is the same for
+/// all strategies, and does not depend on the scenario's <c>duration</c>.</summary>
 /// <remarks>
-/// In order: the setup phase of epoch 0, in which the early joiners arrive; the waves, with the first switchover before
-/// or among them; activation; the setup phase of epoch 1, in which the late joiners arrive; the second switchover. No
-/// planned restart falls into a DKG. An epoch transition that the study does not need lies after the window.
+/// In order: the history that backups and staged images need; the setup phase of epoch 0, in which the early joiners
+/// arrive; the waves, with the first switchover before or among them; activation; the setup phase of epoch 1, in which
+/// the late joiners arrive; the second switchover. No planned restart falls into a DKG. An epoch transition that the
+/// study does not need lies after the window.
 /// </remarks>
 internal sealed class StudySchedule
 {
@@ -24,17 +25,22 @@ internal sealed class StudySchedule
     private readonly SimDuration view;
 
     /// <exception cref="ScenarioException">The study would last longer than a run can.</exception>
-    public StudySchedule(WrittenStudy study, StudyWorld world, StudyWaves waves)
+    public StudySchedule(WrittenStudy study, StudyWorld world, StudyWaves waves, StudyClock clock)
     {
         view = world.TargetView;
         // Until a transaction or a service event is sealed, with a margin.
         SimDuration seal = Scaled(20);
         // The first phase also has to cover the seal of the setup event and the joiners' bootstrap.
-        DkgPhaseViews = ViewsIn(Scaled(32));
+        DkgPhaseViews = ViewsIn(SimDuration.Max(Scaled(32), clock.Simulated(clock.DkgPhase(world.DkgPhase))));
         SimDuration dkg = TimeOf(3 * DkgPhaseViews);
         SimDuration transition = dkg + seal + seal + TimeOf(SafetyThreshold);
 
-        SimDuration firstSetup = Scaled(12);
+        // The first node to get the new image must be able to restore a backup of full age.
+        SimDuration tail = clock.Simulated(clock.RestoreTail);
+        SimDuration staged = study.Rollout.Staged ?? SimDuration.Zero;
+        SimDuration history = Seconds((clock.HasRealDurations ? tail : SimDuration.Zero)
+            + SimDuration.Max(SimDuration.Zero, staged - waves.Length));
+        SimDuration firstSetup = SimDuration.Max(Scaled(12), Seconds(history) - Seconds(dkg));
         SimDuration half = waves.Length.Times(1, 2);
         bool hasSwitchover = study.Rollout.CrossesSwitchover || world.Joiners.Count > 0;
         if (hasSwitchover)
@@ -49,8 +55,9 @@ internal sealed class StudySchedule
         SimDuration switchover = TimeOf(FirstEpochViews);
         WavesFrom = Seconds(study.Rollout.CrossesSwitchover ? switchover - half
             : hasSwitchover ? switchover + seal
-            : seal + seal + TimeOf(SafetyThreshold));
-        Activation = ViewsIn(WavesFrom + waves.Length + seal);
+            : SimDuration.Max(history, seal + seal + TimeOf(SafetyThreshold)));
+        Activation = ViewsIn(WavesFrom + waves.Length + clock.Simulated(seal));
+        StagedAt = study.Rollout.Staged is null ? null : Seconds(ActivationTime - staged);
 
         // By then the nodes that stop at activation are back. Under hcu there are two swaps in a row: verification
         // nodes reach the height only once the execution nodes are back. Catching up adds a quarter.
@@ -58,13 +65,12 @@ internal sealed class StudySchedule
         SimDuration activated = ActivationTime + HeightLag(study, world);
         SimDuration settled = activated + swap.Times(5, 4) + seal + world.SwapDelay + seal;
         SimDuration last = study.Change.Costs == ReleaseCosts.None ? settled : settled + ImpactPeriods.Settling;
-        if (study.Restores is { } restores)
-            last = SimDuration.Max(last, activated + world.Downtime + world.LoadState
-                + PlannedWindow.RestoreTail(RestoreFormat.Section.Read(restores).Rate));
+        if (study.Restores is not null)
+            last = SimDuration.Max(last, activated + world.Downtime + world.LoadState + tail);
 
         bool hasLateJoiners = world.Joiners.Count > 1;
         SimDuration secondSetup = hasLateJoiners ? settled : last + DivergenceWindow.FollowUp + seal + seal;
-        if (secondSetup + transition + swap > Longest)
+        if (secondSetup + transition + swap > clock.Simulated(Longest))
             throw study.At.Error("this study would last longer than a year; write shorter times");
         StakingViews = ViewsIn(secondSetup - switchover);
         EpochViews = Whole(StakingViews + ViewsIn(transition));
@@ -72,7 +78,8 @@ internal sealed class StudySchedule
         if (hasLateJoiners)
             last = SimDuration.Max(last, seal + SimDuration.Max(
                 settled + swap, TimeOf(FirstEpochViews + EpochViews) + world.SwapDelay));
-        WindowFrom = world.Joiners.Count > 0 ? firstSetup - Scaled(2) : WavesFrom - Scaled(10);
+        WindowFrom = SimDuration.Min(StagedAt ?? WavesFrom,
+            world.Joiners.Count > 0 ? firstSetup - Scaled(2) : WavesFrom - Seconds(clock.Simulated(Scaled(10))));
         WindowUntil = Seconds(last + DivergenceWindow.FollowUp);
     }
 
@@ -89,6 +96,9 @@ internal sealed class StudySchedule
     public long DkgPhaseViews { get; }
 
     public SimDuration WavesFrom { get; }
+
+    /// <summary>When the new image is put on all disks; null if it is not.</summary>
+    public SimDuration? StagedAt { get; }
 
     /// <summary>The first height, or view, under the new rules.</summary>
     public long Activation { get; }

@@ -23,7 +23,8 @@ internal sealed class StudyWaves
         (rollout, this.world) = (study.Rollout, world);
         roles = NodesFormat.Roles.ToDictionary(role => role.Role, role => Planned(role.Role));
         (string name, Role slowest) = NodesFormat.Roles.MaxBy(role => roles[role.Role].Batches);
-        SimDuration least = world.Downtime.Times(roles[slowest].Batches * rollout.Due.Count);
+        Batches = roles[slowest].Batches;
+        SimDuration least = world.Downtime.Times(Batches * rollout.Due.Count);
         if (rollout.Over is var (over, at) && over < least)
             throw at.Error($"{StudyText.Of(over)} is too short for {Words.Count(rollout.Due.Count, "wave")}: the "
                 + FormattableString.Invariant($"largest wave of {name} nodes restarts in {roles[slowest].Batches} ")
@@ -40,6 +41,9 @@ internal sealed class StudyWaves
 
     /// <summary>The time for one wave.</summary>
     public SimDuration Slot { get; }
+
+    /// <summary>The most restarts in a row that a wave can take.</summary>
+    public int Batches { get; }
 
     /// <summary>Roles for which the written <c>max-offline</c> is less than one node.</summary>
     public IEnumerable<string> Notes
@@ -59,16 +63,25 @@ internal sealed class StudyWaves
     public string RolloutOf(Role role, SimDuration from)
     {
         (IReadOnlyList<int> used, int batches, long? limit, _) = roles[role];
-        NodeSpec[] joiners = [.. world.Joiners.Where(node => node.Role == role)];
-        return $"{{ image: new, of: {{ role: {NodesFormat.NameOf(role)}"
-            + (joiners.Length > 0 ? $", except: {StudyText.Names(joiners)}" : "")
-            + $" }}, from: {StudyText.Of(from + Slot.Times(used[0]))}, "
+        return $"{{ image: new, of: {FoundersOf(role)}, from: {StudyText.Of(from + Slot.Times(used[0]))}, "
             + $"window: {StudyText.Of(Slot - world.Downtime.Times(batches))}"
             + (limit is { } share ? $", max-offline: {Scalars.Percent.TextOf(share)}" : "")
             + (rollout.Never > 0 ? $", never: {Scalars.Percent.TextOf(rollout.Never)}" : "")
             + (used.Count > 1
                 ? $", wave-time: {StudyText.Of(Slot)}, waves: [ {string.Join(", ", Entries(used))} ] }}"
-                : " }");
+                // Without waves a rollout counts as done when it begins, and staging during it as pointless.
+                : rollout.Staged is null ? " }" : ", waves: [ { rest: true } ] }");
+    }
+
+    /// <summary>The entry of <c>rollouts</c> that only puts the new image on a role's disks.</summary>
+    public string StagingOf(Role role, SimDuration at) =>
+        $"{{ image: new, of: {FoundersOf(role)}, from: {StudyText.Of(at)}, restart: false }}";
+
+    private string FoundersOf(Role role)
+    {
+        NodeSpec[] joiners = [.. world.Joiners.Where(node => node.Role == role)];
+        return $"{{ role: {NodesFormat.NameOf(role)}"
+            + (joiners.Length > 0 ? $", except: {StudyText.Names(joiners)} }}" : " }");
     }
 
     /// <summary>A wave that adds no node of the role is left out, and its slot becomes a pause.</summary>

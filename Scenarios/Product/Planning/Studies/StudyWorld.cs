@@ -28,6 +28,11 @@ internal sealed class StudyWorld
             Population.MatrixOf(network, files), files);
         TargetView = Read(EpochFormat.Section, WorldFormat.Epoch).TargetView;
 
+        DkgPhase = TargetView.Times(
+            (profile.World.Find(WorldFormat.Protocol.Key) as YamlMapping)?.Find("dkg-phase-views") is { } views
+                ? Scalars.Whole(1, long.MaxValue).Read(views)
+                : 0);
+
         PipelineSpec smallest = PipelineFormat.Section.Read(PipelineWith(study, clusters: 1)).Spec;
         Joiners = [.. NodesFormat.Roles.SelectMany(role => JoinersOf(role.Role, smallest, study.Joiners))];
         YamlNode? usual = (profile.World.Find(WorldFormat.Pipeline.Key) as YamlMapping)?.Find("clusters");
@@ -54,6 +59,9 @@ internal sealed class StudyWorld
 
     public SimDuration TargetView { get; }
 
+    /// <summary>A DKG phase of the profile; zero if it names none.</summary>
+    public SimDuration DkgPhase { get; }
+
     /// <summary>The <c>pipeline</c> section of the expansion.</summary>
     public YamlNode Pipeline { get; }
 
@@ -78,7 +86,7 @@ internal sealed class StudyWorld
     public NodeSpec[] Founders(Role role) => [.. Nodes.Where(node => node.Role == role).Except(Joiners)];
 
     /// <summary>The 99th percentile of a duration, rounded up to milliseconds.</summary>
-    private static SimDuration Long(Quantiles time) => SimDuration.FromMilliseconds(
+    public static SimDuration Long(Quantiles time) => SimDuration.FromMilliseconds(
         (time.Value(ulong.MaxValue / 100 * 99) + SimDuration.NanosecondsPerMillisecond - 1)
         / SimDuration.NanosecondsPerMillisecond);
 

@@ -65,7 +65,8 @@ public sealed class StudyPlanTests
 
     [Test]
     public void A_rollout_of_days_gets_a_cost_estimate() => Assert.That(
-        LikelyTime.Text(Runs("rollout: { over: 2d }", "nodes: { consensus: 94 }", "seeds: 1..20"), 2),
+        LikelyTime.Text(
+            Runs("rollout: { over: 2d }, time-compression: 1", "nodes: { consensus: 94 }", "seeds: 1..20"), 2),
         Does.Match("^about [0-9]+ h with 2 workers"));
 
     private static void CheckWaves(PlannedRun run, bool crosses)

@@ -1,0 +1,75 @@
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>A figure of a divergence result that depends on protocol time, which is never compressed.</summary>
+public enum TimedFigure : byte
+{
+    /// <summary>The time to detection, and how many divergences went undetected.</summary>
+    Detection,
+
+    /// <summary>The number and the length of stalls.</summary>
+    Stalls,
+
+    /// <summary>Runs that entered epoch fallback mode.</summary>
+    EpochFallback,
+}
+
+/// <summary>How the runs of a scenario stand for a longer real time.</summary>
+/// <param name="Factor">Real seconds of operator time per simulated second; more than 1.</param>
+public sealed record TimeCompression(int Factor)
+{
+    /// <summary>Whether downtimes or swap delays were simulated shorter than they are.</summary>
+    public bool ShortensDowntimes { get; init; }
+
+    /// <summary>Whether the factor is larger than the study's rule allows, so that any rate may be biased.</summary>
+    public bool ExceedsRule { get; init; }
+
+    /// <summary>Figures that are left out, because they say nothing about real time.</summary>
+    public IReadOnlyList<TimedFigure> Withheld => ShortensDowntimes ? [TimedFigure.Stalls] : [];
+
+    /// <summary>Figures that are reported as simulated, and may be biased.</summary>
+    public IReadOnlyList<TimedFigure> Marked => [.. Enum.GetValues<TimedFigure>().Except(Withheld)];
+
+    /// <summary>The real time that a simulated one stands for.</summary>
+    public SimTime RealTime(SimTime simulated) => SimTime.Zero + (simulated - SimTime.Zero).Times(Factor);
+
+    /// <summary>A result of simulated times with every point in time on the real clock.</summary>
+    public DivergenceResult InRealTime(DivergenceResult result) => result with
+    {
+        Compression = this,
+        Window = new DivergenceWindow(RealTime(result.Window.From), RealTime(result.Window.Until)) { Factor = Factor },
+        Arms =
+        [
+            .. result.Arms.Select(arm => arm with
+            {
+                Cases = [.. arm.Cases.Select(InRealTime)],
+                Halts = [.. arm.Halts.Select(halt => halt with { Since = RealTime(halt.Since) })],
+                EndedEarlyAt = RealTime(arm.EndedEarlyAt),
+                Stalls = Withheld.Contains(TimedFigure.Stalls) ? [] : arm.Stalls,
+            }),
+        ],
+    };
+
+    /// <remarks>Detection is the protocol's work, so it keeps its distance from the divergence.</remarks>
+    private WindowedCase InRealTime(WindowedCase one) => one with
+    {
+        Factor = Factor,
+        RunEnd = RealTime(one.RunEnd),
+        Case = one.Case with
+        {
+            BeganAt = RealTime(one.Case.BeganAt),
+            ObservedAt = RealTime(one.Case.ObservedAt),
+            EndedAt = RealTime(one.Case.EndedAt),
+            Exposure = one.Case.Exposure is { } exposure
+                ? exposure with { From = RealTime(exposure.From), Until = RealTime(exposure.Until) }
+                : null,
+            Divergence = one.Case.Divergence is not { } divergence ? null : divergence with
+            {
+                At = RealTime(divergence.At),
+                DetectedAt = RealTime(divergence.At) + (divergence.DetectedAt - divergence.At),
+                RepairedAt = RealTime(divergence.RepairedAt),
+            },
+        },
+    };
+
+    private SimTime? RealTime(SimTime? simulated) => simulated is { } time ? RealTime(time) : null;
+}

@@ -1,0 +1,45 @@
+using FlowSim.Analysis.Comparison;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Real times of a long study, and what its time compression means for the reader.</summary>
+public static class CompressionText
+{
+    /// <summary>Follows a figure that compression may bias.</summary>
+    public const string Mark = "†";
+
+    /// <summary>Times from this one on are written in hours.</summary>
+    public static readonly SimDuration HoursFrom = SimDuration.FromSeconds(7_200);
+
+    /// <summary>For instance <c>716 s</c> or <c>26.5 h</c>.</summary>
+    public static string Time(SimTime at) => Range(at, at);
+
+    /// <summary>For instance <c>46 to 716 s</c> or <c>23.9 to 96.5 h</c>.</summary>
+    public static string Range(SimTime from, SimTime until)
+    {
+        bool inHours = until - SimTime.Zero >= HoursFrom;
+        string Number(SimTime at) =>
+            inHours ? Invariant($"{at.TotalSeconds / 3_600:0.0#}") : Invariant($"{at.TotalSeconds:0}");
+        return (Number(from).Equals(Number(until), StringComparison.Ordinal) ? "" : $"{Number(from)} to ")
+            + Number(until) + (inHours ? " h" : " s");
+    }
+
+    /// <summary>The mark of a figure, with a space before it; empty if it needs none.</summary>
+    internal static string MarkOf(DivergenceResult result, TimedFigure figure) =>
+        result.Compression?.Marked.Contains(figure) == true ? $" {Mark}" : "";
+
+    /// <summary>What the marks in a table mean, and what it lacks.</summary>
+    internal static IEnumerable<string> Notes(TimeCompression compression)
+    {
+        yield return $"{Mark} As simulated, and possibly biased: the protocol's own times are not compressed, and "
+            + Invariant($"a duration can really be up to {compression.Factor} times as long.");
+        if (compression.Withheld.Contains(TimedFigure.Stalls))
+            yield return "Stalls are withheld, because downtimes were shortened. 'time-compression: 1' measures them.";
+    }
+
+    /// <summary>Says that the output of a single run is not on the real clock.</summary>
+    public static string Clock(TimeCompression compression) =>
+        Invariant($"Times, heights and views here are simulated. Multiply a time by {compression.Factor} for the ")
+        + "real time, which the answer and divergence-cases.csv show.";
+}

@@ -1,0 +1,93 @@
+using System.Text.Json.Nodes;
+using FlowSim.Analysis.Comparison;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>The key <c>time-compression</c> of a study, and the scenario key <c>compressed</c> that it expands to.
+/// </summary>
+internal static class CompressionFormat
+{
+    public const int LargestFactor = 10_000;
+
+    private const string Auto = "auto";
+    private const long Billion = 1_000_000_000;
+
+    private static readonly ScalarShape<long> Factor = Scalars.Whole(1, LargestFactor);
+
+    /// <summary>Null is <c>auto</c>.</summary>
+    public static readonly Field<long?> InStudy = new("time-compression",
+        new ScalarShape<long?>("'auto', or a whole factor such as 20", ParseFactor, () => new JsonObject
+        {
+            ["anyOf"] = new JsonArray(Factor.Schema(isPartial: false), new JsonObject { ["const"] = Auto }),
+        }),
+        "The factor by which operator time is compressed; 1 simulates every second. Default auto: the largest factor "
+            + "that keeps downtime and detection short against the compressed intervals, and 1 for a rollout of less "
+            + "than an hour.")
+    {
+        Synonyms = ["compression", "compress", "factor", "speedup", "time-scale"],
+    };
+
+    private static readonly Field<long> By = new("by", Scalars.Whole(2, LargestFactor),
+        "The factor by which the scenario's operator times have been divided.", true);
+
+    private static readonly Field<bool> Downtimes = new("downtimes", Scalars.Truth,
+        "Whether downtimes or swap delays have been shortened too; stalls are then not reported. Default false.");
+
+    private static readonly Field<bool> BeyondRule = new("beyond-rule", Scalars.Truth,
+        "Whether the factor is larger than the study's rule allows; reports then warn. Default false.");
+
+    public static readonly Field<TimeCompression> Key = new("compressed",
+        new Section<TimeCompression>("a time compression", [By, Downtimes, BeyondRule],
+            at => new TimeCompression((int)at.Get(By))
+            {
+                ShortensDowntimes = at.Or(Downtimes, false),
+                ExceedsRule = at.Or(BeyondRule, false),
+            }),
+        "Written by 'flowsim plan --expand' for a compressed 'upgrade-study'. It declares that the scenario's times "
+            + "are already compressed: FlowSim raises the images' shares of chunks to match, and reports divergence "
+            + "in real time.");
+
+    /// <summary>The value of <see cref="Key"/>.</summary>
+    public static string TextOf(TimeCompression compression) =>
+        FormattableString.Invariant($"{{ {By.Key}: {compression.Factor}")
+        + (compression.ShortensDowntimes ? $", {Downtimes.Key}: true" : "")
+        + (compression.ExceedsRule ? $", {BeyondRule.Key}: true" : "") + " }";
+
+    /// <summary>The images with the shares of chunks that a compressed run simulates.</summary>
+    public static WrittenUpgrade? Raised(WrittenUpgrade? upgrade, TimeCompression? compression) =>
+        upgrade is null || compression is not { Factor: var factor } ? upgrade : upgrade with
+        {
+            Images = [.. upgrade.Images.Select(image => image with
+            {
+                Behaviours = [.. image.Behaviours.Select(entry => entry with
+                {
+                    Behaviour = entry.Behaviour with
+                    {
+                        SensitivityPerBillion = Raised(entry.Behaviour.SensitivityPerBillion, factor),
+                    },
+                })],
+                Bugs = [.. image.Bugs.Select(bug =>
+                    bug with { ChancePerBillion = Raised(bug.ChancePerBillion, factor) })],
+            })],
+        };
+
+    /// <summary>1 - (1 - s)^k: the chance that any of the k real chunks behind a simulated one is affected. In
+    /// integers with 18 decimals, so that every platform gets the same run.</summary>
+    public static long Raised(long perBillion, int factor)
+    {
+        Int128 one = Billion * Billion;
+        Int128 spared = one;
+        for (Int128 power = (Billion - perBillion) * Billion; factor > 0; factor /= 2, power = power * power / one)
+        {
+            if (factor % 2 == 1) spared = spared * power / one;
+        }
+
+        return (long)((one - spared + Billion / 2) / Billion);
+    }
+
+    private static long? ParseFactor(string text) =>
+        Nearest.Same(text, [Auto]) is not null ? null
+        : text.Any(char.IsDigit) ? Factor.Parse(text.TrimEnd('x', 'X', '×', ' '))
+        : throw new FormatException($"'{text}' is not a factor; write 'auto', a number such as 20, or 1 for none");
+}

@@ -1,0 +1,22 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>An upgrade study in real time, as its assumptions and notes describe it.</summary>
+/// <param name="Study">The study as it is written.</param>
+/// <param name="World">Its network.</param>
+/// <param name="Waves">Its waves.</param>
+/// <param name="Simulated">The schedule of its runs.</param>
+/// <param name="Clock">Converts between the two.</param>
+internal sealed record RealStudy(
+    WrittenStudy Study, StudyWorld World, StudyWaves Waves, StudySchedule Simulated, StudyClock Clock)
+{
+    public SimDuration WavesFrom => Clock.Real(Simulated.WavesFrom);
+
+    public SimDuration ActivationTime => Clock.Real(Simulated.ActivationTime);
+
+    public SimDuration WindowUntil => Clock.Real(Simulated.WindowUntil);
+
+    public RestoreRate? Restores => Study.Restores is { } written ? RestoreFormat.Section.Read(written).Rate : null;
+}

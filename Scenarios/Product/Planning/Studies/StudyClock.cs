@@ -1,0 +1,213 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Upgrades;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Chooses the factor by which an upgrade study compresses operator time, and compresses its durations.
+/// </summary>
+/// <remarks>
+/// Whether a node diverges depends on the order of operator events and on the affected chunks between them. Dividing
+/// all operator times by k, with every chunk standing for k, keeps both. Protocol times do not shrink, so they weigh k
+/// times more: the rule keeps them short against every compressed interval. Downtimes shrink too, which keeps the share
+/// of nodes that are offline together, but only down to the study's defaults.
+/// </remarks>
+internal sealed class StudyClock
+{
+    /// <summary>How many times longer than detection and downtime every compressed interval stays. It follows from
+    /// Library/Studies/time-compression.yaml.</summary>
+    public const int Separation = 10;
+
+    /// <summary>A shorter rollout is cheap to simulate, and its times are not real ones.</summary>
+    private static readonly SimDuration ShortestReal = SimDuration.FromSeconds(3_600);
+
+    private static readonly SimDuration Second = SimDuration.FromSeconds(1);
+    private static readonly SimDuration LeastDowntime = SimDuration.FromSeconds(10);
+    private static readonly SimDuration LeastSwapDelay = SimDuration.FromSeconds(20);
+
+    private readonly WrittenStudy study;
+    private readonly StudyWaves waves;
+    private readonly OperatorSpec operators;
+    private readonly SimDuration startUp;
+    private readonly Limit limit;
+
+    /// <param name="text">The scenario.</param>
+    /// <param name="study">Its study, in real time like the next two.</param>
+    /// <param name="world">Its network.</param>
+    /// <param name="waves">Its waves.</param>
+    /// <exception cref="ScenarioException">The scenario cannot be compressed by the factor that it asks for.
+    /// </exception>
+    public StudyClock(WrittenScenario text, WrittenStudy study, StudyWorld world, StudyWaves waves)
+    {
+        (this.study, this.waves, startUp) = (study, waves, world.StartUp);
+        operators = OperatorFormat.Section.Read(study.Operators).Spec;
+        HasRealDurations = waves.Length >= ShortestReal;
+        string? timed = text.Faults.Count > 0 ? "faults" : text.Liars.Count > 0 ? "liars" : null;
+        if (timed is not null && study.Compression is ( > 1, var at))
+            throw at.Error($"'{timed}' act on the protocol's clock and cannot be compressed; write "
+                + $"'time-compression: 1', or remove '{timed}'");
+        limit = timed is null ? Limits(world).MinBy(one => one.Factor)! : new(1, $"'{timed}' cannot be compressed");
+        Factor = study.Compression?.Factor ?? (HasRealDurations ? limit.Factor : 1);
+    }
+
+    /// <summary>Real seconds per simulated second.</summary>
+    public int Factor { get; }
+
+    /// <summary>Whether the rollout is long enough to be taken at its word: backups then get their history, the window
+    /// follows them to their end, and DKG phases grow towards their real length.</summary>
+    public bool HasRealDurations { get; }
+
+    /// <summary>Null at factor 1.</summary>
+    public TimeCompression? Compression => Factor == 1 ? null : new TimeCompression(Factor)
+    {
+        ShortensDowntimes = Median(operators.Downtime) > LeastDowntime || Median(operators.SwapDelay) > LeastSwapDelay,
+        ExceedsRule = Factor > limit.Factor,
+    };
+
+    /// <summary>The factor with its reason; null for a short study that does not mention it.</summary>
+    public string? Sentence => (study.Compression, Factor) switch
+    {
+        (null, 1) => HasRealDurations ? $"Time compression: none, as {limit.Why}." : null,
+        (null, _) => Invariant($"Time compression: factor {Factor}, the largest at which {limit.Keeps}."),
+        _ => Invariant($"Time compression: factor {Factor}, set by hand; the rule allows {limit.Factor}."),
+    };
+
+    public IEnumerable<string> Notes => Factor <= limit.Factor ? [] :
+    [
+        Invariant($"'time-compression: {Factor}' may bias every rate: {limit.Why}, which allows {limit.Factor}; ")
+            + "remove the key to use that factor",
+    ];
+
+    /// <summary>How long after activation the window waits for restores of backups from before it, in real time.
+    /// </summary>
+    public SimDuration RestoreTail => Restores is not { } rate ? SimDuration.Zero
+        : HasRealDurations ? SimDuration.Min(rate.OldestBackup, waves.Length.Times(10))
+        : PlannedWindow.RestoreTail(rate);
+
+    private RestoreRate? Restores => study.Restores is { } written ? RestoreFormat.Section.Read(written).Rate : null;
+
+    /// <summary>The simulated length of a real duration, in whole milliseconds.</summary>
+    public SimDuration Simulated(SimDuration real) => Factor == 1 ? real : Milliseconds(real.Times(1, Factor));
+
+    /// <summary>The real length of a simulated duration.</summary>
+    public SimDuration Real(SimDuration simulated) => simulated.Times(Factor);
+
+    /// <summary>A DKG phase in real time: the profile's, but no more than a 24th of the rollout.</summary>
+    public SimDuration DkgPhase(SimDuration ofProfile) =>
+        HasRealDurations ? SimDuration.Min(ofProfile, waves.Length.Times(1, 24)) : SimDuration.Zero;
+
+    /// <summary>The study in simulated time. Its shares of chunks stay real; the key <c>compressed</c> raises them.
+    /// </summary>
+    /// <exception cref="ScenarioException">The factor leaves too little of an interval.</exception>
+    public WrittenStudy Compressed()
+    {
+        if (Factor == 1) return study;
+        YamlMapping shortened = study.Operators
+            .With("downtime", Shortened(study.Operators.Find("downtime")!, operators.Downtime, LeastDowntime))
+            .With("swap-delay", Shortened(study.Operators.Find("swap-delay")!, operators.SwapDelay, LeastSwapDelay));
+        SimDuration over = Simulated(waves.Length);
+        SimDuration least = (StudyWorld.Long(OperatorFormat.Section.Read(shortened).Spec.Downtime) + startUp)
+            .Times(waves.Batches * study.Rollout.Due.Count);
+        // Rounding alone can make a rollout without slack a little too short.
+        if (least > over.Times(101, 100))
+            throw TooLarge($"{StudyText.Of(over)} for the rollout, whose restarts take {StudyText.Of(least)}");
+        return study with
+        {
+            Rollout = study.Rollout with
+            {
+                Over = (SimDuration.Max(over, least), study.At),
+                Staged = study.Rollout.Staged is { } staged ? Simulated(staged) : null,
+            },
+            RestartsEvery = study.RestartsEvery is { } every ? Interval(every, "restarts") : null,
+            Restores = Restores is not { } rate ? null : study.Restores!
+                .With("every", Scalar(StudyText.Of(Interval(rate.MeanBetween, "restores"))))
+                .With("backup-age", Scalar(
+                    $"{StudyText.Of(Simulated(rate.YoungestBackup))}..{StudyText.Of(Simulated(rate.OldestBackup))}")),
+            Operators = shortened,
+        };
+    }
+
+    private static SimDuration Milliseconds(SimDuration time) =>
+        SimDuration.FromMilliseconds(time.Nanoseconds / SimDuration.NanosecondsPerMillisecond);
+
+    private static SimDuration Median(Quantiles time) => Milliseconds(
+        new SimDuration(time.Value(ulong.MaxValue / 2) + SimDuration.NanosecondsPerMillisecond / 2));
+
+    /// <summary>What is left of an operator's time at any factor: the distribution with its median at the least.
+    /// </summary>
+    private static SimDuration AtLeast(SimDuration time, Quantiles of, SimDuration least) =>
+        Median(of) > least ? time.Times(least.Nanoseconds, Median(of).Nanoseconds) : time;
+
+    /// <summary>The largest factor that each interval allows.</summary>
+    private IEnumerable<Limit> Limits(StudyWorld world)
+    {
+        SimDuration downtime = AtLeast(world.Downtime - startUp, operators.Downtime, LeastDowntime) + startUp;
+        SimDuration swap = AtLeast(world.SwapDelay - startUp, operators.SwapDelay, LeastSwapDelay) + startUp;
+        (string slowest, SimDuration time) = ((ValueTuple<string, SimDuration>[])
+        [
+            ("detection", SimDuration.Max(world.PipelineSpec.Execution.CheckInterval, DivergenceWindow.FollowUp)),
+            ("a restart", downtime + world.LoadState),
+            ("a swap", swap + world.LoadState),
+        ]).MaxBy(one => one.Item2);
+        (string Name, SimDuration? Length)[] intervals =
+        [
+            ("a wave", waves.Slot), ("the time between restarts", study.RestartsEvery),
+            ("the time between restores", Restores?.MeanBetween), ("the oldest backup's age", Restores?.OldestBackup),
+            ("the staging time", study.Rollout.Staged),
+        ];
+        foreach ((string name, SimDuration? length) in intervals)
+        {
+            if (length is not { Nanoseconds: > 0 } real) continue;
+            yield return Limit.Of(real.Nanoseconds / time.Times(Separation).Nanoseconds,
+                $"{name} ({StudyText.Interval(real)})",
+                Invariant($"{Separation} times as long as {slowest} ({StudyText.Span(Milliseconds(time))})"));
+        }
+
+        // As long as downtimes shrink with the wave, its restarts fit as they do in real time.
+        if (downtime == SimDuration.Zero) yield break;
+        long inStep = startUp > SimDuration.Zero ? 1
+            : Median(operators.Downtime).Nanoseconds / LeastDowntime.Nanoseconds;
+        yield return Limit.Of(long.Max(inStep, waves.Slot.Nanoseconds / downtime.Times(2 * waves.Batches).Nanoseconds),
+            $"a wave ({StudyText.Interval(waves.Slot)})",
+            $"twice as long as its {Words.Count(waves.Batches, "batch", "batches")} of restarts");
+    }
+
+    /// <summary>A distribution with all its durations divided by the factor, or by less.</summary>
+    private YamlNode Shortened(YamlNode written, Quantiles time, SimDuration least) => written switch
+    {
+        YamlScalar scalar when Median(time) > least => Scalar(StudyText.Of(Milliseconds(SimDuration.Max(
+            Simulated(TypedDuration.Parse(scalar.Text)), AtLeast(TypedDuration.Parse(scalar.Text), time, least))))),
+        YamlList list => list with { Items = [.. list.Items.Select(item => Shortened(item, time, least))] },
+        YamlMapping mapping => mapping with
+        {
+            Entries = [.. mapping.Entries.Select(entry => entry.Key.Text is "sigma" ? entry
+                : entry with { Value = Shortened(entry.Value, time, least) })],
+        },
+        _ => written,
+    };
+
+    private SimDuration Interval(SimDuration real, string between) => Simulated(real) >= Second
+        ? Simulated(real)
+        : throw TooLarge($"less than a second between two {between} of a node");
+
+    private ScenarioException TooLarge(string left) => (study.Compression?.At ?? study.At).Error(
+        Invariant($"a factor of {Factor} leaves {left}; write at most {limit.Factor}, or remove 'time-compression'"));
+
+    private YamlScalar Scalar(string text) => new(study.At, text, false);
+
+    /// <param name="Factor">The largest factor that an interval allows.</param>
+    /// <param name="Why">Why no larger one will do.</param>
+    private sealed record Limit(int Factor, string Why)
+    {
+        /// <summary>What holds up to that factor.</summary>
+        public string Keeps { get; private init; } = Why;
+
+        public static Limit Of(long factor, string interval, string length) =>
+            new((int)long.Clamp(factor, 1, CompressionFormat.LargestFactor), $"{interval} must stay {length}")
+            {
+                Keeps = $"{interval} stays {length}",
+            };
+    }
+}
