@@ -52,7 +52,7 @@ public sealed record TimeCompression(int Factor)
     /// <remarks>Detection is the protocol's work, so it keeps its distance from the divergence.</remarks>
     private WindowedCase InRealTime(WindowedCase one) => one with
     {
-        Factor = Factor,
+        Simulated = one,
         RunEnd = RealTime(one.RunEnd),
         Case = one.Case with
         {

@@ -37,14 +37,15 @@ public sealed record WindowedCase(
     /// <summary>Whether it is in the denominator of a rate.</summary>
     public bool IsCounted => Outcome <= CaseOutcome.Censored;
 
-    /// <summary>The time compression of a case on the real clock.</summary>
-    internal int Factor { get; init; } = 1;
+    /// <summary>The same on the simulated clock, if this one is on the real clock of a compressed scenario.</summary>
+    internal WindowedCase? Simulated { get; init; }
 
     /// <summary>Simulated seconds from the divergence to its detection, censored at the repair or the end of the run;
     /// null without one.</summary>
-    public Bounded? TimeToDetection => Case.Divergence is not { } divergence ? null
-        : divergence.DetectedAt is { } detected ? new Bounded((detected - divergence.At).TotalSeconds, Bound.None)
-        : new Bounded(((divergence.RepairedAt ?? RunEnd) - divergence.At).TotalSeconds / Factor, Bound.AtLeast);
+    public Bounded? TimeToDetection => Simulated is not null ? Simulated.TimeToDetection
+        : Case.Divergence is not { } divergence ? null
+        : new Bounded(((divergence.DetectedAt ?? divergence.RepairedAt ?? RunEnd) - divergence.At).TotalSeconds,
+            divergence.DetectedAt is null ? Bound.AtLeast : Bound.None);
 
     /// <summary>The cases of a run with an upgrade. Nothing after the window's end changes an outcome.</summary>
     internal static IEnumerable<WindowedCase> Of(Measurement run, DivergenceWindow window)

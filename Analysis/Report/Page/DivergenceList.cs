@@ -11,7 +11,8 @@ namespace FlowSim.Analysis.Report.Page;
 /// <param name="Kind">The kind of case, of which only counted cases are listed; null for all.</param>
 internal sealed record CaseFilter(int Arm, string? Role, string? Kind);
 
-/// <summary>The divergences in the window, by arm: the way from a rate to a run, a node and a block.</summary>
+/// <summary>The divergences in the window, by arm: the way from a rate to a run, a node and a block. Times
+/// are simulated ones, like those of the timeline.</summary>
 /// <param name="From">The start of the window in seconds.</param>
 /// <param name="Until">Its end.</param>
 /// <param name="Arms">The arms, in the order of the result.</param>
@@ -20,11 +21,14 @@ internal sealed record DivergenceList(double From, double Until, IReadOnlyList<L
     /// <summary>For each arm, role and kind of case. divergence-cases.csv has all.</summary>
     private const int MostOfKind = 200;
 
+    /// <summary>Real seconds per simulated second.</summary>
+    public int Factor { get; private init; }
+
     public static DivergenceList Of(DivergenceResult result) => new(
-        result.Window.From.TotalSeconds, result.Window.Until.TotalSeconds,
+        result.Window.From.TotalSeconds / result.Window.Factor, result.Window.Until.TotalSeconds / result.Window.Factor,
         [
             .. from arm in result.Arms
-               let kinds = arm.Cases.Where(one => one.DivergedInWindow)
+               let kinds = arm.Cases.Select(one => one.Simulated ?? one).Where(one => one.DivergedInWindow)
                    .GroupBy(one => (one.Case.Role, one.Case.Kind)).ToArray()
                select new ListedArm(arm.Name, arm.Scenario, arm.Set, kinds.Any(kind => kind.Count() > MostOfKind),
                [
@@ -32,7 +36,8 @@ internal sealed record DivergenceList(double From, double Until, IReadOnlyList<L
                        .OrderBy(one => (one.Run.Seed, one.Case.Divergence!.At))
                        .Select(one => new ListedCase(one.Run.Seed, one.IsCounted, DrawnDivergence.Of(one.Case))),
                ]),
-        ]);
+        ])
+    { Factor = result.Window.Factor };
 }
 
 /// <summary>The divergences of an arm; with <c>IsCut</c> only those of the first seeds.</summary>

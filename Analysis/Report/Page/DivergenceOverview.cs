@@ -45,7 +45,8 @@ internal sealed class DivergenceOverview(DivergenceResult result)
         if (ranked is [var only] && RoleOf(only) is { MedianTimeToDetection: not null } leading)
         {
             yield return new KeyNumber("Time to detection", DivergenceTable.Detection(leading),
-                $"of {Count(leading.TimesToDetection.Count, "divergence")}");
+                $"of {Count(leading.TimesToDetection.Count, "divergence")}"
+                    + (result.Compression is null ? "" : " · as simulated; possibly biased by time compression"));
         }
 
         int runs = ranked.Sum(arm => arm.Runs), halted = ranked.Sum(arm => arm.Halts.Count);

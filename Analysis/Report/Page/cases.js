@@ -5,7 +5,7 @@
  *   detected: number | null, by: string | null, repaired: number | null }} Divergence
  * @typedef {{ seed: number, isCounted: boolean, divergence: Divergence }} ListedCase
  * @typedef {{ name: string, scenario: string, set: string, isCut: boolean, cases: ListedCase[] }} ListedArm
- * @typedef {{ from: number, until: number, arms: ListedArm[] }} DivergenceList
+ * @typedef {{ from: number, until: number, factor: number, arms: ListedArm[] }} DivergenceList
  * @typedef {{ arm: number, role: string | null, kind: string | null }} CaseFilter
  *
  * @typedef {object} TimelineState What the reader has chosen in the node timeline.
@@ -54,7 +54,9 @@ const casesOf = (arm, filter) => arm.cases.filter(({ isCounted, divergence }) =>
 const chooseCase = (scenario, arm, { seed, divergence }) => {
   Object.assign(timelineState(scenario), { set: arm.set, seed, row: divergence.node, at: divergence.at, divergence,
     scenario: arm.scenario === scenario.name ? undefined : arm.scenario });
-  tell(`Seed ${seed}: ${divergenceText(divergence)}`,
+  const factor = scenario.divergences?.factor ?? 1, hours = (factor * divergence.at / 3600).toFixed(2);
+  tell(`Seed ${seed}: ${divergenceText(divergence)}`
+    + (factor > 1 ? ` These times are simulated; in real time it diverged at ${hours} h.` : ''),
     commandOf({ name: arm.scenario, repeat: scenario.repeat }, arm.set, 'replay', seed, null, divergence.node));
 };
 

@@ -83,7 +83,8 @@ kinds.software = (panel, scenario) => {
     chart.dataset.subject = `${run.set}, seed ${run.seed}`;
     const cursor = shape('rect', { class: 'cursor' }), chosen = shape('rect', { class: 'chosen' });
     const drawn = placed.flatMap(row => row.draw(x, row.y, row.tall));
-    chart.append(legend.group, chosen, xAxis(x, top, bottom, 'simulated time (s)', width),
+    const factor = scenario.divergences?.factor ?? 1, real = factor > 1 ? `; real time is ${factor} × this` : '';
+    chart.append(legend.group, chosen, xAxis(x, top, bottom, `simulated time (s)${real}`, width),
       ...placed.filter(row => row.label).map(row => clipped({ x: left - 8, 'text-anchor': 'end',
         y: row.node && !row.isNamed ? row.y + 11 : row.y + row.tall / 2 + 4.5, class: row.isNamed ? 'bad' : '' },
       row.label, left - 10, 13, row.isNamed)),

@@ -2,6 +2,8 @@
 # short downtimes and with the defaults of an 'upgrade' section. Results: docs/divergence-study.md.
 #   flowsim run Scenarios/Library/Studies/time-compression.yaml --no-oracles
 # The share of chunks and the rates are chosen so that most outcomes are neither rare nor certain, where a bias shows.
+# Views take three times as long as on mainnet. That cuts the cost, and makes the test harder: sealing, which is not
+# compressed, takes three times as long too.
 format: 2
 scenarios:
   - name: short-1
@@ -11,6 +13,7 @@ scenarios:
     pipeline: &pipeline { workload: { rate: 0.01 } }
     epoch: &epoch { target-view-time: 2400ms }
     parameters: &parameters { hotstuff-min-timeout: 3s, cruise-ctl-max-view-duration: 2700ms }
+    network: &network { broadcast: direct }
     seeds: &seeds 1..100
     upgrade-study:
       strategies: &strategies [hcu, rolling]
@@ -27,6 +30,7 @@ scenarios:
     pipeline: *pipeline
     epoch: *epoch
     parameters: *parameters
+    network: *network
     seeds: *seeds
     upgrade-study:
       strategies: *strategies
@@ -43,6 +47,7 @@ scenarios:
     pipeline: *pipeline
     epoch: *epoch
     parameters: *parameters
+    network: *network
     seeds: *seeds
     upgrade-study:
       strategies: *strategies
@@ -59,6 +64,7 @@ scenarios:
     pipeline: *pipeline
     epoch: *epoch
     parameters: *parameters
+    network: *network
     seeds: *seeds
     upgrade-study:
       strategies: *strategies
@@ -77,6 +83,7 @@ scenarios:
     pipeline: *pipeline
     epoch: *epoch
     parameters: *parameters
+    network: *network
     seeds: *seeds
     upgrade-study:
       strategies: *strategies
@@ -93,6 +100,7 @@ scenarios:
     pipeline: *pipeline
     epoch: *epoch
     parameters: *parameters
+    network: *network
     seeds: *seeds
     upgrade-study:
       strategies: *strategies
