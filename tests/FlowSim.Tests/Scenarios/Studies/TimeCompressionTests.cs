@@ -129,8 +129,9 @@ public sealed class TimeCompressionTests
     {
         const string Study = "rollout: { over: 2d }, time-compression: 24";
         PlannedRun run = Runs(Study, "divergence-window: 12h..72h", "duration: 4d")[0];
-        Assert.That((run.Scenario.DivergenceWindow, run.Spec.Stop.Time), Is.EqualTo((
-            new DivergenceWindow(SimTime.FromSeconds(1_800), SimTime.FromSeconds(10_800)), SimTime.FromSeconds(14_400))));
+        Assert.That(run.Scenario.DivergenceWindow,
+            Is.EqualTo(new DivergenceWindow(SimTime.FromSeconds(1_800), SimTime.FromSeconds(10_800))));
+        Assert.That(run.Spec.Stop.Time, Is.EqualTo(SimTime.FromSeconds(14_400)));
         Assert.That(Mistake(Study, "duration: 1d"), Does.Contain("this study needs 49h"));
     }
 
@@ -160,7 +161,7 @@ public sealed class TimeCompressionTests
         const int Factor = 1_000;
         using Written files = new Written().With("s.yaml", Text("strategies: hcu, change: { chunks-affected: 0.1% }, "
             + "rollout: { over: 2d, staged: 2d, across: epoch-switchover }, restarts: { every: 2d }, "
-            + $"{Slow}, time-compression: {Factor}"));
+            + $"operators: {{ downtime: 2m }}, time-compression: {Factor}"));
         string Command(string verb)
         {
             using StringWriter output = new();
