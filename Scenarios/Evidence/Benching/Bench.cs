@@ -225,12 +225,15 @@ public sealed class Bench(BenchPlan plan, Action<string> tell, CancellationToken
 public sealed class RolesBench(BenchPlan plan, CancellationToken cancel)
 {
     private const int LargestKinds = 5;
+    private const long WarmupViews = 50;
 
     private readonly List<string> notes = [];
 
     /// <summary>Measures every world at two lengths, so that what grows with simulated time shows.</summary>
     public BenchTable Table()
     {
+        // Without this, the first row would include compiling the four other roles.
+        MeasuredRun.Of(Spec("mainnet-2025", Math.Min(plan.RolesViews, WarmupViews), 1), true, cancel);
         List<IReadOnlyList<object>> rows = [];
         foreach (string profile in (string[])["mainnet-2025", "hundreds-each"])
         {
@@ -243,7 +246,11 @@ public sealed class RolesBench(BenchPlan plan, CancellationToken cancel)
                 "world", "nodes", "views", "messages/block", "1000 messages/CPU-s", "simulated s/CPU-s",
                 "peak heap MB", "live heap MB", "peak RSS MB", "CPU us/view",
             ],
-            rows, notes);
+            rows, notes)
+        {
+            TerminalNotes = [.. notes.Select(note =>
+                note.Replace(nameof(MessageKind.Pledge), "Guarantee", StringComparison.Ordinal))],
+        };
     }
 
     private object[] Row(string profile, long views)

@@ -120,10 +120,10 @@ public sealed record BenchPlan(
     /// <remarks>The memory runs keep their length, which has to exceed a run's retained history.</remarks>
     public static readonly BenchPlan Short = Default with
     {
-        Messages = 250_000,
+        Messages = 200_000,
         WeekViews = 1_500,
         HoldEvents = 2_000_000,
-        RolesViews = 60,
+        RolesViews = 50,
         RepeatsOfLongRuns = 1,
     };
 
