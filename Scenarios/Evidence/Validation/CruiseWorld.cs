@@ -148,6 +148,7 @@ internal sealed class CruiseDisturbance : IPublishedFigures
 {
     private const string Source30 = "cruise-control figure 030";
     private const string Source28 = "cruise-control figure 028";
+    private const string WhyPeak = "the peak is the sum of the two stretches, which were read from the same plot";
     private const int Seeds = 20;
     private const ulong From = CruiseWorld.Origin + 27;
     private const ulong To = CruiseWorld.Origin + 60;
@@ -186,7 +187,8 @@ internal sealed class CruiseDisturbance : IPublishedFigures
                 + "show its default controller";
         ErrorCurve curve = CruiseWorld.Run(CruiseWorld.Of(7, 1, 200, ki), Disturbed, 0);
         yield return Finding.Exact(
-            new Target($"030-peak-KI{set}", $"largest error, KI {set}, s", Source30, 1.49, 0.05), curve.Max(From, To));
+            new Target($"030-peak-KI{set}", $"largest error, KI {set}, s", Source30, 1.49, 0.05), curve.Max(From, To))
+            .NotIndependent(WhyPeak);
         yield return Finding.Exact(
             new Target($"030-undershoot-KI{set}", $"smallest error, KI {set}, s", Source30, -0.58, 0.06),
             curve.Min(From, To), why);
@@ -196,7 +198,7 @@ internal sealed class CruiseDisturbance : IPublishedFigures
     {
         yield return Finding.Of(new Target("028-peak", "largest error, s", Source28, 1.5, 0.2),
             [.. seen.Select(run => run.Peak)],
-            "noise raises the peak, and the published plot does not state its noise level");
+            "noise raises the peak, and the published plot does not state its noise level").NotIndependent(WhyPeak);
         yield return Finding.Of(new Target("028-undershoot", "smallest error after it, s", Source28, -0.6, 0.2),
             [.. seen.Select(run => run.Undershoot)]);
         yield return Finding.Of(
@@ -240,8 +242,7 @@ internal sealed class CruisePartition : IPublishedFigures
         + string.Create(CultureInfo.InvariantCulture,
             $"stated; the published recovery rate ({100 / (PublishedCrossing - PublishedStart):F3} s per view) ")
         + string.Create(CultureInfo.InvariantCulture,
-            $"implies {100 * LostShare:F1} % failed views, or {Offline} of 94 nodes. The zero crossing is fitted, ")
-        + "the undershoot is not. 10 seeds.";
+            $"implies {100 * LostShare:F1} % failed views, or {Offline} of 94 nodes. 10 seeds.");
 
     public Func<FamilyResult> Prepare(Workbench bench)
     {
@@ -272,8 +273,8 @@ internal sealed class CruisePartition : IPublishedFigures
             + "before the stall, and both the stalled view and the next one fail");
         Finding crossing = Finding.Of(
             new Target($"000-crossing-KI{set}", $"view in which the error crosses zero, KI {set}", Source,
-                PublishedCrossing, 50, 0), [.. seen.Select(run => run.Crossing)], why);
-        yield return ki < 0.1 ? crossing.AsFit() : crossing;
+                PublishedCrossing, 50, 0), [.. seen.Select(run => run.Crossing)]);
+        yield return crossing.AsFit("the number of offline nodes is fitted on the published crossing");
         yield return Finding.Of(
             new Target($"000-undershoot-KI{set}", $"smallest error after it, KI {set}, s", Source, -9, 3, 1),
             [.. seen.Select(run => run.Undershoot)], why);

@@ -14,7 +14,16 @@ internal sealed class DeadlineClaim : IPublishedFigures
 
     private static readonly int[] Percents = [0, 5, 10, 15, 20, 25, 33];
 
+    private static readonly int[] Claimed = [10, 15];
+
     private static readonly string[] Kinds = ["off", "late", "half and half"];
+
+    private static readonly string[] Header =
+    [
+        "| faulty nodes | fault | on time | epoch-end error, median, s | never ended | mean view time, s "
+        + "| views left by TC, per 1000 |",
+        "|---|---|---|---|---|---|---|",
+    ];
 
     public string Id => "deadline";
 
@@ -23,14 +32,12 @@ internal sealed class DeadlineClaim : IPublishedFigures
     public HeldAgainst HeldAgainst => HeldAgainst.Authors;
 
     public string Setup =>
-        "Profile mainnet-2024, 94 consensus nodes, τ0 800 ms, maximum view duration 910 ms, timeout 1,045 ms; 20 seeds "
-        + "of a 1,000-view epoch. Faulty nodes are drawn per seed and are permanently offline (`off`), publish as late "
-        + "as they can (`late`: 100 ms before the timeout), or `half and half`. The claim is that the deadline holds "
-        + "with 10 % (conservative) to 15 % faulty nodes. On time means within 2.5 s, because one faulty leader at the "
-        + "very end costs two timeouts (2.09 s) that cannot be recovered. A mainnet epoch has 756 times as many views: "
-        + "the loss at the end stays the same and random variation averages out, so what matters is whether the mean "
-        + "view time holds at 800 ms. If its whole confidence interval is above 800 ms here, a weekly epoch misses its "
-        + "deadline by hours; a miss by a few unlucky views here may not occur over a week.";
+        "Profile mainnet-2024, 94 consensus nodes, τ0 800 ms; 20 seeds of a 1,000-view epoch. Faulty nodes are drawn "
+        + "per seed and are offline (`off`), publish 100 ms before the timeout (`late`), or `half and half`. The "
+        + "claim is that the deadline holds with 10 % (conservative) to 15 % faulty nodes; it is tested with gossip. "
+        + "On time means within 2.5 s, because a faulty leader at the very end costs two timeouts (2.09 s) that "
+        + "cannot be recovered. Over mainnet's 756,000 views random variation averages out, so what matters is the "
+        + "mean view time: if its CI lies above 800 ms, a weekly epoch misses its deadline by hours.";
 
     public Func<FamilyResult> Prepare(Workbench bench)
     {
@@ -38,28 +45,28 @@ internal sealed class DeadlineClaim : IPublishedFigures
         ILookup<string, Func<DeadlineRow>> bad =
             (from how in Kinds from percent in Percents.Skip(1) select (how, Row: DeadlineRow.Of(bench, percent, how)))
             .ToLookup(each => each.how, each => each.Row, StringComparer.Ordinal);
-        return () => Compare(healthy(), how => bad[how].Select(row => row()));
+        Func<DeadlineRow>[] claimed =
+            [.. from how in Kinds from percent in Claimed select DeadlineRow.Of(bench, percent, how, hasGossip: true)];
+        return () => Compare([.. claimed.Select(row => row())], healthy(), how => bad[how].Select(row => row()));
     }
 
-    private static FamilyResult Compare(DeadlineRow healthy, Func<string, IEnumerable<DeadlineRow>> bad)
+    private static FamilyResult Compare(
+        DeadlineRow[] claimed, DeadlineRow healthy, Func<string, IEnumerable<DeadlineRow>> bad)
     {
-        List<Finding> findings = [];
         List<string> rows =
         [
-            "| faulty nodes | fault | on time | epoch-end error, median, s | never ended | mean view time, s "
-            + "| views left by TC, per 1000 |",
-            "|---|---|---|---|---|---|---|",
+            "With gossip:", "", .. Header, .. claimed.Select(row => row.ToText()),
+            "", "A wider range, with direct delivery:", "", .. Header,
         ];
         List<string> answers = [];
         foreach (string how in Kinds)
         {
             List<DeadlineRow> series = [healthy, .. bad(how)];
             rows.AddRange(series.Skip(answers.Count == 0 ? 0 : 1).Select(row => row.ToText()));
-            findings.AddRange(series.Where(row => row.Percent is 10 or 15).Select(Judged));
             answers.Add(DeadlineRow.Answer(how, series));
         }
 
-        return new FamilyResult(findings, [.. rows, "", Answer(answers)]);
+        return new FamilyResult([.. claimed.Select(Judged)], [.. rows, "", Answer(answers)]);
     }
 
     private static Finding Judged(DeadlineRow row)
@@ -101,11 +108,13 @@ public sealed record DeadlineRow(int Percent, string How, IReadOnlyList<Deadline
     private static int Bad(int percent) => (Nodes * percent + 50) / 100;
 
     /// <summary>Asks for the runs.</summary>
-    public static Func<DeadlineRow> Of(Workbench bench, int percent, string how)
+    public static Func<DeadlineRow> Of(Workbench bench, int percent, string how) => Of(bench, percent, how, false);
+
+    internal static Func<DeadlineRow> Of(Workbench bench, int percent, string how, bool hasGossip)
     {
         int bad = Bad(percent);
         int late = how switch { "off" => 0, "late" => bad, _ => bad / 2 };
-        Func<Cell[]> cells = bench.Each(Specs(bad, late), Cell.Of);
+        Func<Cell[]> cells = bench.Each(Specs(bad, late, hasGossip), Cell.Of);
         return () => new DeadlineRow(percent, how, cells());
     }
 
@@ -148,9 +157,10 @@ public sealed record DeadlineRow(int Percent, string How, IReadOnlyList<Deadline
     private string Mean(Func<Cell, double> figure, int decimals) =>
         Estimate.OfMean([.. Cells.Select(figure)], "")!.ToText(decimals);
 
-    private static RunSpec[] Specs(int bad, int late) => [.. WrittenRuns.Of($$"""
+    private static RunSpec[] Specs(int bad, int late, bool hasGossip) => [.. WrittenRuns.Of($$"""
         profile: mainnet-2024
         nodes: { consensus: {{Count(Nodes)}}, collection: 0, execution: 0, verification: 0, access: 0 }
+        {{(hasGossip ? WrittenRuns.Gossip : "")}}
         epoch: { views: 1000, target-view-time: 800ms }
         seeds: 1..20
         duration: { epochs: 1 }

@@ -14,8 +14,11 @@ public enum FigureVerdict
     /// <summary>Neither: more runs would tell.</summary>
     Undecided,
 
-    /// <summary>The world was calibrated on this figure: no evidence.</summary>
+    /// <summary>The model was calibrated on this value or on the same data: no evidence.</summary>
     Fit,
+
+    /// <summary>The run and the reference differ in a known way, so the comparison is no evidence either way.</summary>
+    Unlike,
 }
 
 /// <summary>A published or closed-form figure.</summary>
@@ -77,6 +80,19 @@ public sealed record Finding(Target Target, Estimate Simulated, FigureVerdict Ve
     /// <summary>The same, for a figure that the world was calibrated on.</summary>
     public Finding AsFit() => this with { Verdict = FigureVerdict.Fit };
 
+    /// <summary>A value that a constant was fitted on.</summary>
+    /// <param name="constant">Names the constant and its data.</param>
+    internal Finding AsFit(string constant) => AsFit() with { Explanation = constant };
+
+    /// <summary>A value from the data that a model input was taken from: it can refute the model, not support it.
+    /// </summary>
+    /// <param name="reason">Names the input.</param>
+    internal Finding NotIndependent(string reason) => Verdict == FigureVerdict.Agrees ? AsFit(reason) : this;
+
+    /// <summary>A comparison of unlike things, whatever its result.</summary>
+    /// <param name="reason">What the run and the reference differ in.</param>
+    internal Finding AsUnlike(string reason) => this with { Verdict = FigureVerdict.Unlike, Explanation = reason };
+
     private static FigureVerdict Judged(Target figure, double[] runs, Estimate estimate)
     {
         if (!estimate.HasInterval) return FigureVerdict.Undecided;
@@ -131,7 +147,7 @@ public static class PublishedFigures
     public static IReadOnlyList<IPublishedFigures> All { get; } =
     [
         new PacemakerTable(), new OfflineLeaders(), new QuorumDelays(), new CruiseDisturbance(), new CruisePartition(),
-        new JolteonLatency(), new MainnetFigures(), new BlockIntervals(), new EpochLosses(),
+        new GossipHops(), new JolteonLatency(), new MainnetFigures(), new BlockIntervals(), new EpochLosses(),
         new SevenNodes(), new DeadlineClaim(),
         new TransactionLatency(), new CoordinatedPause(), new PauseBacktest(),
     ];

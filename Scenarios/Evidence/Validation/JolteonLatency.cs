@@ -25,14 +25,13 @@ internal sealed class JolteonLatency : IPublishedFigures
     public HeldAgainst HeldAgainst => HeldAgainst.Measurements;
 
     public string Setup =>
-        "Profile jolteon-aws, no publication delay. Consensus latency is the time from a block's creation to its first "
-        + "commit at any node. The network-only rows have no processing time: 314 to 317 ms follow from half of AWS's "
-        + "median round-trip times, uniformly drawn leaders and quorums of ⌊2n/3⌋ + 1 (10 seeds of 1,000 views, 20 of "
-        + "them warm-up). In the testbed rows leaders rotate in an order drawn per seed, and the mean is over "
-        + "transaction batches that arrive at a constant rate (40 seeds of 300 views, 20 of them warm-up). The "
-        + "testbed's means are of five runs at 10,000 transactions per second, with standard deviations of 191, 25 and "
-        + "4 ms for 10, 20 and 50 nodes without faults. With offline nodes the margin is the testbed's standard "
-        + "deviation.";
+        "Profile jolteon-aws: direct delivery as in the testbed, no publication delay. Latency is the time from a "
+        + "block's creation to its first commit at any node. Network-only rows: no processing time, uniformly drawn "
+        + "leaders, 10 seeds of 1,000 views; half of AWS's median round-trip times and quorums of ⌊2n/3⌋ + 1 give "
+        + "314 to 317 ms. Testbed rows: leaders rotate in an order drawn per seed, 40 seeds of 300 views, mean over "
+        + "transaction batches that arrive at a constant rate. 20 views are warm-up. The testbed ran v0.3.0 five "
+        + "times at 10,000 transactions per second; its standard deviations are 191, 25 and 4 ms for 10, 20 and 50 "
+        + "nodes. The margin is 5 %, or the testbed's standard deviation with offline nodes.";
 
     public Func<FamilyResult> Prepare(Workbench bench)
     {
@@ -40,56 +39,59 @@ internal sealed class JolteonLatency : IPublishedFigures
         foreach (int nodes in (int[])[10, 20, 50])
         {
             Add($"JOLTEON-NET-{Text(nodes)}", $"first commit, network only, {Text(nodes)} nodes, s",
-                "half round trips", 0.3155, 0.003, "", ByNetworkAlone(bench, nodes));
+                "half round trips", 0.3155, 0.003, ByNetworkAlone(bench, nodes),
+                finding => finding with { Against = HeldAgainst.Mathematics });
         }
 
         foreach ((int nodes, double seconds) in Measured)
         {
             Add($"JOLTEON-{Text(nodes)}", $"first commit, {Text(nodes)} nodes, s", Testbed, seconds, 0.05 * seconds,
-                WaitingBatches, Runs(bench, nodes, ""));
+                Runs(bench, nodes, ""),
+                finding => nodes == 50 ? finding.AsFit(FitOfRelease) : finding.AsUnlike(BatchTransfer));
         }
 
         foreach ((int nodes, double seconds) in OfPaper)
         {
-            Add($"JOLTEON-PAPER-{Text(nodes)}", $"the same, {Text(nodes)} nodes, 20,000 transactions per second, s",
-                "the paper's branch", seconds, 0.05 * seconds, OtherCode, Runs(bench, nodes, ""));
+            Add($"JOLTEON-PAPER-{Text(nodes)}", $"first commit, {Text(nodes)} nodes, 20,000 transactions per second, s",
+                "the paper's branch", seconds, 0.05 * seconds, Runs(bench, nodes, "processing: { validate: 30ms }"),
+                finding => nodes == 10 ? finding.AsFit(FitOfPaper) : finding);
         }
 
         foreach ((int off, double seconds, double deviation) in WithFaults)
         {
             string names = string.Join(", ", Enumerable.Range(11 - off, off).Select(i => $"consensus-{i:D3}"));
+            Func<double[]> runs =
+                Runs(bench, 10, $"faults: [ {{ crash: {{ nodes: [{names}] }}, during: 0s.. }} ]");
             Add($"JOLTEON-10-OFF-{Text(off)}", $"first commit, 10 nodes, {Text(off)} of them offline, s", Testbed,
-                seconds, deviation, Unexplained,
-                Runs(bench, 10, $"faults: [ {{ crash: {{ nodes: [{names}] }}, during: 0s.. }} ]"));
+                seconds, deviation, runs, finding => finding.AsUnlike(off == 1 ? Backlog : LeaderOrder(runs())));
         }
 
         return () => new FamilyResult([.. findings.Select(finding => finding())], []);
 
-        void Add(
-            string id, string what, string source, double seconds, double margin, string why, Func<double[]> runs) =>
-            findings.Add(() =>
-            {
-                Finding finding = Finding.Of(new Target(id, what, source, seconds, margin, 4), runs(), why);
-                if (string.Equals(id, Fitted, StringComparison.Ordinal)) finding = finding.AsFit();
-                return id.StartsWith("JOLTEON-NET", StringComparison.Ordinal)
-                    ? finding with { Against = HeldAgainst.Mathematics }
-                    : finding;
-            });
+        void Add(string id, string what, string source, double seconds, double margin, Func<double[]> runs,
+            Func<Finding, Finding> classify) =>
+            findings.Add(() => classify(Finding.Of(new Target(id, what, source, seconds, margin, 4), runs())));
     }
 
-    private const string Fitted = "JOLTEON-50";
+    private const string FitOfRelease =
+        "`validate` (100 ms) is fitted on this value";
 
-    private const string WaitingBatches =
-        "the testbed's latency falls with more nodes, because batches wait to fill and fewer nodes produce fewer "
-        + "batches; batching is not modelled, so the constant fitted on 50 nodes predicts nearly the same latency for "
-        + "all sizes";
+    private const string FitOfPaper =
+        "the paper's branch is different code, so it has its own `validate` (30 ms), fitted on this value. The value "
+        + "for 20 nodes is predicted, which is a weak test";
 
-    private const string OtherCode =
-        "the constant was fitted on v0.3.0; about 30 ms instead of 100 ms would reproduce the paper's branch";
+    private const string BatchTransfer =
+        "a testbed replica votes only after it has received the block's transaction batches, which is the likely "
+        + "reason why its latency rises as fewer nodes carry the same load. Flow's consensus nodes never fetch "
+        + "transactions, and FlowSim does not model that transfer";
 
-    private const string Unexplained =
-        "unexplained; the first block after a stall contains ten seconds of batches, which may take longer to process "
-        + "than the constant";
+    private const string Backlog =
+        "includes batch transfer; 0.33 s of the gap are those of JOLTEON-10, and the first block after a stall "
+        + "carries ten seconds of batches";
+
+    private static string LeaderOrder(double[] runs) =>
+        "includes batch transfer, and depends on the offline nodes' positions in the leader rotation, which are not "
+        + FormattableString.Invariant($"published. Simulated rotations give {runs.Min():F1} to {runs.Max():F1} s");
 
     private static Func<double[]> ByNetworkAlone(Workbench bench, int nodes) => bench.Each(
         WrittenRuns.Of($$"""
@@ -101,11 +103,11 @@ internal sealed class JolteonLatency : IPublishedFigures
             duration: { views: 1000 }
             """), measured => measured[FinalityTimes.FirstMean.Name]!.Value, WarmupViews);
 
-    private static Func<double[]> Runs(Workbench bench, int nodes, string faults) => bench.Each(
+    private static Func<double[]> Runs(Workbench bench, int nodes, string keys) => bench.Each(
         WrittenRuns.Of($$"""
             profile: jolteon-aws
             nodes: { consensus: {{Text(nodes)}} }
-            {{faults}}
+            {{keys}}
             seeds: 1..40
             duration: { views: 300 }
             """), spec =>

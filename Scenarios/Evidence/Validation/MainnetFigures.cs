@@ -22,10 +22,13 @@ internal sealed class MainnetFigures : IPublishedFigures
     public HeldAgainst HeldAgainst => HeldAgainst.Measurements;
 
     public string Setup =>
-        "Profiles mainnet-2024 and mainnet-2023 unchanged, consensus nodes only: 10 seeds of a 1,000-view epoch for up "
-        + "to 94 nodes, 6 seeds of 300 views for 202; 100 views are warm-up. One constant is fitted: the time to "
-        + "verify a signature. It has to explain the protocol runtime before and after February 2024, when mainnet "
-        + "changed only its signature library, to one 4.4 times as fast. Flags are those in use at the time.";
+        "Profiles mainnet-2024 and mainnet-2023 with gossip, consensus nodes only, and the flags of the time: 10 "
+        + "seeds of 1,000 views for up to 94 nodes, 6 seeds of 300 views for more; 100 views are warm-up. The "
+        + "working group measured 827 ms in 2023 and 218 ms after February 2024. The 530 ms before February 2024 are "
+        + "derived, not measured: the Flow Foundation's analysis \"Cruise-Control headroom for speedups\" reports 35 "
+        + "% (300 ms) less from April 2023 to January 2024, and another 60 % (300 ms) within a week of the February "
+        + "release, which implies 518 to 545 ms. That release replaced the signature library and made other changes "
+        + "to the cryptography; the model attributes the whole gain to a signature check 4.4 times as fast.";
 
     public Func<FamilyResult> Prepare(Workbench bench)
     {
@@ -36,22 +39,28 @@ internal sealed class MainnetFigures : IPublishedFigures
         Func<RunFigures[]> testBefore = Runs(bench, "mainnet-2024", 94, 1250, $"{Before}, {TestGain}");
         Func<RunFigures[]> testNow = Runs(bench, "mainnet-2024", 94, 800, TestGain);
         Func<RunFigures[]> large = Runs(bench, "mainnet-2023", 202, 1250, "");
-        (int Nodes, Func<RunFigures[]> Runs)[] predicted =
-            [.. ((int[])[7, 202]).Select(nodes => (nodes, Runs(bench, "mainnet-2024", nodes, 800, "")))];
+        (string Variant, Func<RunFigures[]> Runs)[] predicted =
+        [
+            ("94 nodes, signature checks take no time",
+                Runs(bench, "mainnet-2024", 94, 800, "", "processing: { check-signature: 0ms }")),
+            ("7 nodes", Runs(bench, "mainnet-2024", 7, 800, "")),
+            ("202 nodes", Runs(bench, "mainnet-2024", 202, 800, "")),
+            ("150 nodes in 2023", Runs(bench, "mainnet-2023", 150, 1250, "")),
+        ];
         return () => Compare(now(), slowSignatures(), Gain(before(), now()), Gain(testBefore(), testNow()), large(),
-            [.. predicted.Select(each => (each.Nodes, each.Runs()))]);
+            [.. predicted.Select(each => (each.Variant, each.Runs()))]);
     }
 
     private static FamilyResult Compare(RunFigures[] now, RunFigures[] slowSignatures, double[] gain,
-        double[] testGain, RunFigures[] large, (int Nodes, RunFigures[] Runs)[] predicted)
+        double[] testGain, RunFigures[] large, (string Variant, RunFigures[] Runs)[] predicted)
     {
         Finding[] findings =
         [
             Finding.Of(new Target("runtime-2024", "protocol runtime, s", Source, 0.218, 0.011),
-                Of(now, PublicationDelays.ProtocolRuntime)).AsFit(),
+                Of(now, PublicationDelays.ProtocolRuntime)).AsFit(Fitted),
             Finding.Of(new Target("runtime-before-february-2024",
-                "the same with the former signature library, s", Source, 0.53, 0.027),
-                Of(slowSignatures, PublicationDelays.ProtocolRuntime)).AsFit(),
+                "the same with the former signature library, s", "derived", 0.53, 0.027),
+                Of(slowSignatures, PublicationDelays.ProtocolRuntime)).AsFit(Fitted),
             Finding.Of(new Target("runtime-2023", "protocol runtime in April and May 2023, 202 nodes, s", Source,
                 0.827, 0.041), Of(large, PublicationDelays.ProtocolRuntime), Why2023),
             Finding.Of(new Target("finality-gain",
@@ -63,9 +72,12 @@ internal sealed class MainnetFigures : IPublishedFigures
         return new FamilyResult(findings, Predictions(predicted, now));
     }
 
+    private const string Fitted =
+        "`check-signature` (1.5 ms) was fitted on these two values with direct delivery, and not refitted for gossip";
+
     private const string Why2023 =
-        "the committee size in April 2023 is not published; 202 is from November 2022, and the protocol runtime is "
-        + "nearly proportional to the number of votes";
+        "no committee size was found for April 2023. 202 is from November 2022 and 94 from June 2024; about 150 "
+        + "nodes would reproduce the value";
 
     private const string WhyGain =
         "the published share is (1250 - 800) / 1250, which assumes that finalization takes exactly two views. With the "
@@ -79,19 +91,14 @@ internal sealed class MainnetFigures : IPublishedFigures
             (slow, fast) => 1 - fast / slow),
     ];
 
-    private static List<string> Predictions((int Nodes, RunFigures[] Runs)[] predicted, RunFigures[] now)
-    {
-        List<string> notes = ["Predictions without a published value:", ""];
-        foreach ((int nodes, RunFigures[] runs) in predicted)
-        {
-            notes.Add($"- protocol runtime of {Text(nodes)} nodes: "
-                + $"{Mean(Of(runs, PublicationDelays.ProtocolRuntime), 4)} s");
-        }
-
-        notes.Add($"- local timeouts, 94 nodes: {Mean(Of(now, ViewTimes.LocalTimeouts), 1)} per 1000 views; "
-            + $"views left by a TC: {Mean(Of(now, ViewTimes.LeftByTc), 1)}");
-        return notes;
-    }
+    private static List<string> Predictions((string Variant, RunFigures[] Runs)[] predicted, RunFigures[] now) =>
+    [
+        "Predictions without a published value:", "",
+        .. predicted.Select(each =>
+            $"- protocol runtime, {each.Variant}: {Mean(Of(each.Runs, PublicationDelays.ProtocolRuntime), 3)} s"),
+        $"- local timeouts, 94 nodes: {Mean(Of(now, ViewTimes.LocalTimeouts), 1)} per 1000 views; "
+            + $"views left by a TC: {Mean(Of(now, ViewTimes.LeftByTc), 1)}",
+    ];
 
     private static Func<RunFigures[]> Runs(Workbench bench, string profile, int nodes, int tau, string parameters,
         string processing = "")
@@ -100,6 +107,7 @@ internal sealed class MainnetFigures : IPublishedFigures
         return bench.Each(WrittenRuns.Of($$"""
             profile: {{profile}}
             nodes: { consensus: {{Text(nodes)}}, collection: 0, execution: 0, verification: 0, access: 0 }
+            {{WrittenRuns.Gossip}}
             {{processing}}
             parameters: { {{parameters}} }
             epoch: { views: {{(isLarge ? "300" : "1000")}}, target-view-time: {{Text(tau)}}ms }
@@ -116,103 +124,6 @@ internal sealed class MainnetFigures : IPublishedFigures
     private static string Text(int number) => number.ToString(CultureInfo.InvariantCulture);
 }
 
-/// <summary>How far apart leaders make their blocks, held against blocks of mainnet.</summary>
-public sealed class BlockIntervals : IPublishedFigures
-{
-    private const string Source = "mainnet, 5 February 2026, n=22";
-
-    private const ulong WarmupViews = 100;
-
-    /// <summary>Leaders who publish at once make the next block follow within this.</summary>
-    private const double Short = 0.6;
-
-    public string Id => "intervals";
-
-    public string Title => "Block intervals on mainnet";
-
-    public HeldAgainst HeldAgainst => HeldAgainst.Measurements;
-
-    public string Setup =>
-        "Profile mainnet-2024 unchanged, consensus nodes only, 10 seeds of a 1,000-view epoch, 100 of them warm-up. "
-        + "Nothing was fitted on block intervals. A block's timestamp is when its leader builds it, as in its header, "
-        + "not when it is published. The measurement is the headers of 24 blocks in 20 seconds "
-        + "(`Scenarios/Data/blocks-mainnet.csv` in FlowSim's source code). The margins reflect that small sample.";
-
-    public Func<FamilyResult> Prepare(Workbench bench)
-    {
-        (string World, Func<double[][]> Runs)[] worlds =
-        [
-            ("KI 0.6", Runs(bench, "0.6", "")),
-            ("validating", Runs(bench, "0.6",
-                "processing: { check-signature: 0ms, validate: { lognormal: { median: 81ms, sigma: 0.3 } } }")),
-            ("North America", Runs(bench, "0.6", "network: { placement: "
-                + "{ us-east-1: 40, us-east-2: 18, us-west-1: 7, us-west-2: 28, ca-central-1: 7 } }")),
-            ("KI 0.06", Runs(bench, "0.06", "")),
-        ];
-        return () => Compare([.. worlds.Select(world => (world.World, world.Runs()))]);
-    }
-
-    /// <summary>Seconds between neighbouring blocks of mainnet.</summary>
-    public static double[] OfMainnet()
-    {
-        (int Height, double At)[] blocks = [.. OwnFile.Rows("blocks-mainnet.csv")
-            .Select(row => (int.Parse(row[0].Text, CultureInfo.InvariantCulture),
-                double.Parse(row[1].Text, CultureInfo.InvariantCulture)))];
-        return [.. blocks.Zip(blocks.Skip(1)).Where(pair => pair.Second.Height == pair.First.Height + 1)
-            .Select(pair => pair.Second.At - pair.First.At)];
-    }
-
-    private static FamilyResult Compare((string World, double[][] Runs)[] worlds)
-    {
-        double[] measured = OfMainnet();
-        double[][] shipped = worlds[0].Runs;
-        return new FamilyResult(
-        [
-            Finding.Of(new Target("interval-deviation", "standard deviation of the time between blocks, s", Source,
-                Deviation(measured), 0.06), [.. shipped.Select(Deviation)]),
-            Finding.Of(new Target("interval-short", "share of blocks built within 0.6 s of their parent", Source,
-                ShortShare(measured), 0.18), [.. shipped.Select(ShortShare)]),
-        ],
-        [
-            "With flow-go's default KI of 0.6, the controller oscillates between publishing immediately and its upper "
-                + "limit, and mainnet's intervals show this. With the 0.06 of flow-go's regression test it would "
-                + "hardly oscillate, and with all nodes in North America it would oscillate less. The sample is too "
-                + "small to tell whether the protocol runtime is spent on vote verification at the next leader or on "
-                + "block validation at the receivers.",
-            "",
-            $"| time between blocks, s | mainnet | {string.Join(" | ", worlds.Select(world => world.World))} |",
-            $"|---|---|{string.Concat(worlds.Select(_ => "---|"))}",
-            Row("standard deviation", Deviation),
-            .. ((int[])[10, 25, 50, 75, 90]).Select(percent =>
-                Row(FormattableString.Invariant($"p{percent}"), intervals => At(intervals, percent))),
-        ]);
-
-        string Row(string what, Func<double[], double> figure) => $"| {what} | {Text(figure(measured))} | "
-            + $"{string.Join(" | ", worlds.Select(world => Text(world.Runs.Average(figure))))} |";
-    }
-
-    private static Func<double[][]> Runs(Workbench bench, string gain, string world) =>
-        bench.Each(WrittenRuns.Of($$"""
-            profile: mainnet-2024
-            nodes: { consensus: 94, collection: 0, execution: 0, verification: 0, access: 0 }
-            {{world}}
-            parameters: { constants: { KI: {{gain}} } }
-            epoch: { views: 1000, target-view-time: 800ms }
-            seeds: 1..10
-            duration: { epochs: 1 }
-            """), run => ViewRow.BetweenBlocks(run.Views.Rows.Where(view => view.View > WarmupViews)));
-
-    private static double Deviation(double[] intervals) => PairedSample.Of(intervals)!.Deviation;
-
-    private static double ShortShare(double[] intervals) =>
-        (double)intervals.Count(interval => interval < Short) / intervals.Length;
-
-    private static double At(double[] intervals, int percent) =>
-        intervals.Order().ElementAt((intervals.Length - 1) * percent / 100);
-
-    private static string Text(double seconds) => seconds.ToString("F2", CultureInfo.InvariantCulture);
-}
-
 /// <summary>Views that end without a block, held against mainnet's epochs.</summary>
 internal sealed class EpochLosses : IPublishedFigures
 {
@@ -225,14 +136,14 @@ internal sealed class EpochLosses : IPublishedFigures
     public HeldAgainst HeldAgainst => HeldAgainst.Measurements;
 
     public string Setup =>
-        "Profile mainnet-2024, consensus nodes only. The failed views of an epoch follow from the heights at which "
-        + "rewards were paid (`Scenarios/Data/epochs-mainnet.csv` in FlowSim's source code); epochs with a spork or in "
-        + "epoch fallback mode are excluded. With `outages: ordinary` there are 20 seeds of 3,000 views, otherwise 10 "
-        + "of 1,000. In March 2025 one operator's consensus nodes had a network misconfiguration, and mainnet produced "
-        + "1 block per second instead of 1.25. The number of nodes is not published: 10 of 94 is fitted to that rate. "
-        + "The prediction is that the cruise controller makes up for the failed views. Mainnet's view time from 11 "
-        + "March to 22 April 2025 is derived from the heights and timestamps of two blocks and the failed views "
-        + "between them; without a controller it would have been 0.803 s, hence the margin.";
+        "Profile mainnet-2024 with gossip, consensus nodes only: 20 seeds of 3,000 views with `outages: ordinary`, "
+        + "otherwise 10 of 1,000. An epoch's failed views follow from the heights at which rewards were paid "
+        + "(`Scenarios/Data/epochs-mainnet.csv` in FlowSim's source code); epochs with a spork or in epoch fallback "
+        + "mode are excluded. In March 2025 one operator's consensus nodes were misconfigured, and mainnet produced "
+        + "1 block per second instead of 1.25. The prediction is that the cruise controller makes up for those "
+        + "failed views. The view time from 11 March to 22 April 2025 is derived from two blocks' heights and "
+        + "timestamps and the failed views between them; without a controller it would have been 0.803 s, hence the "
+        + "margin.";
 
     public Func<FamilyResult> Prepare(Workbench bench)
     {
@@ -249,12 +160,13 @@ internal sealed class EpochLosses : IPublishedFigures
         return new FamilyResult(
         [
             Finding.Of(new Target("lost-views", "views without a block per 1000, epochs' median", Source, 1.64, 1.4, 2),
-                Of(none, FinalizedChain.LostViews),
-                "a real network always has occasional outages, and this run has none"),
+                Of(none, FinalizedChain.LostViews))
+                .AsUnlike("this run has no outages, which is the default, and a real network always has some"),
             Finding.Of(new Target("lost-views-ordinary", "the same with ordinary outages", Source, 1.64, 0.3, 2),
-                Of(ordinary, FinalizedChain.LostViews)).AsFit(),
+                Of(ordinary, FinalizedChain.LostViews)).AsFit("the outage rate is fitted on this value"),
             Finding.Of(new Target("march-2025-blocks", "blocks per second while an operator's nodes were offline",
-                March, 1, 0.05), Of(wrong, BlockRate.Rate)).AsFit(),
+                March, 1, 0.05), Of(wrong, BlockRate.Rate))
+                .AsFit("the number of offline nodes is not published; 10 of 94 is fitted on this value"),
             Finding.Of(new Target("march-2025-view-time", "mean view time in that period, s", March, 0.8, 0.001, 4),
                 Of(wrong, ViewTimes.Mean)),
         ], Table(none, ordinary, wrong));
@@ -300,6 +212,7 @@ internal sealed class EpochLosses : IPublishedFigures
         bench.Each(WrittenRuns.Of(string.Create(CultureInfo.InvariantCulture, $$"""
             profile: mainnet-2024
             nodes: { consensus: 94, collection: 0, execution: 0, verification: 0, access: 0 }
+            {{WrittenRuns.Gossip}}
             {{trouble}}
             epoch: { views: {{views}}, target-view-time: 800ms }
             seeds: 1..{{seeds}}
@@ -321,7 +234,7 @@ internal sealed class SevenNodes : IPublishedFigures
     public HeldAgainst HeldAgainst => HeldAgainst.Measurements;
 
     public string Setup =>
-        "Profile testnet-2024: seven nodes in one region, τ0 800 ms; 20 seeds of a 1,000-view epoch, 100 of them "
+        "Profile testnet-2024 with gossip: seven nodes in one region, τ0 800 ms; 20 seeds of 1,000 views, 100 of them "
         + "warm-up. Until August 2024 a leader's controller observed its own block at construction instead of at "
         + "publication, and views were shorter than the controller's target (flow-go pull requests 6379 and 6392). "
         + "flow-go's cruisectl/README.md shows this without a number; the 5 to 10 % are second-hand. The value is 1 "
@@ -336,13 +249,14 @@ internal sealed class SevenNodes : IPublishedFigures
             Finding.Of(new Target("own-block-early", "share below own target, own block observed when built", Source,
                 0.075, 0.025), early()),
             Finding.Of(new Target("own-block-now", "the same, observed when published: not below, so 0 to 5 % above",
-                "flow-go since then", -0.025, 0.025), now()),
+                "flow-go since then", -0.025, 0.025), now()) with { Against = HeldAgainst.Authors },
         ], []);
     }
 
     private static Func<double[]> Runs(Workbench bench, string observed) => bench.Each(
         WrittenRuns.Of($$"""
             profile: testnet-2024
+            {{WrittenRuns.Gossip}}
             parameters: { constants: { observe-own-block: {{observed}} } }
             epoch: { views: 1000, target-view-time: 800ms }
             seeds: 1..20

@@ -18,16 +18,13 @@ internal sealed class PauseBacktest : IPublishedFigures
     public HeldAgainst HeldAgainst => HeldAgainst.Measurements;
 
     public string Setup =>
-        "For each height-coordinated upgrade (HCU), one model constant is fitted so that the median simulated pause "
-        + "equals the median recorded pause of all other HCUs. The central 80 % of the simulated pauses are the "
-        + "prediction interval for the one left out. The runs are those of `hcu-pause` with a ledger service, 60 seeds "
-        + "each for manual and automatic restarts. The switch `ledger` separates two periods: until 2026-02-13 each "
-        + "process loaded its state, and since 2026-02-24 a ledger service holds it. For the first period two "
-        + "constants are tried: the time to load the state, with the assumed operator delay (lognormal, median 5 min, "
-        + "sigma 0.6), or the median time until a node is back, with that sigma. For the second it is the time to "
-        + "connect to the service. Pauses are recorded in whole minutes (hundredths with the service), and the "
-        + "intervals are rounded likewise. The margins were fixed before the first run; a calculation before that run "
-        + "had already shown that the second constant would do better.";
+        "For each height-coordinated upgrade (HCU), one constant is fitted so that the median simulated pause equals "
+        + "the median recorded pause of all other HCUs. The central 80 % of the simulated pauses are the prediction "
+        + "interval for the one left out, rounded like the records. The runs are those of `hcu-pause` with a ledger "
+        + "service. Until 2026-02-13 each process loaded its state; for that period the constant is either the time "
+        + "to load the state, or the median time until a node is back (lognormal, sigma 0.6). Since 2026-02-24 it is "
+        + "the time to connect to the ledger service. The margins were fixed before the first run, when a "
+        + "calculation had already favoured the second constant.";
 
     public Func<FamilyResult> Prepare(Workbench bench)
     {
@@ -44,7 +41,7 @@ internal sealed class PauseBacktest : IPublishedFigures
                     "all misses are recorded as 5 min, from October 2024 to April 2025. 17 of 22 is about 80 %, but "
                     + "the sample is too small to show that within the margin"),
                 new Fit("reach", "time to reach the service", BookedPauses.Service, 2, Shifted(once),
-                    "four identical values are no evidence"));
+                    "identical values are no evidence"));
         };
     }
 
@@ -71,7 +68,7 @@ internal sealed class PauseBacktest : IPublishedFigures
         }
 
         notes.Add("");
-        notes.Add("Some values repeat: ten of the 22 are recorded as 9 min, and all four with the service are equal, "
+        notes.Add("Some values repeat: ten of the 22 are recorded as 9 min, and all with the service are equal, "
             + "so a pause is often predicted from itself. Excluding updates recorded with the previous one's value, "
             + string.Join(", ", fits.Select(fit =>
             {
@@ -194,7 +191,7 @@ internal sealed class CoordinatedPause : IPublishedFigures
     private const string Booked = "agendas of onflow/flow, mean of ";
     private const double SecondsPerMinute = 60;
 
-    /// <summary>Half of what is booked, as that is rounded to seconds and four times the same.</summary>
+    /// <summary>Half of what is booked, as that is rounded to seconds and always the same.</summary>
     private const double ServiceMargin = 0.065;
 
     /// <summary>A tenth of the median time that an operator takes.</summary>
@@ -207,17 +204,13 @@ internal sealed class CoordinatedPause : IPublishedFigures
     public HeldAgainst HeldAgainst => HeldAgainst.Measurements;
 
     public string Setup =>
-        "Profile mainnet-2025 with its 7 execution nodes and just enough other nodes to produce a block every 0.8 s (7 "
-        + "consensus, one cluster of 4, 6 verification, 3 access): the pause is an order statistic over execution "
-        + "nodes, and other roles matter only through certified and finalized blocks. 20 seeds; 60 with the ledger "
-        + "service, as 20 left the closed form undecided (`Validation/hcu-pause.yaml` in FlowSim's source code). All "
-        + "operators follow the plan: every execution node stops at the height on the old image and restarts on the "
-        + "new one. The delay of a manual restart (*by hand*) is an ASSUMPTION (lognormal, median 5 min, sigma 0.6), "
-        + "and so is *at once*, which needs automation that swaps the image as soon as a node exits. Loading the state "
-        + "takes 10 min (flow-go issue 8308); connecting to a ledger service takes 8 s, derived from the recorded 0.13 "
-        + "min. The margins were fixed before these runs, but after one seed of three of the four variants had been "
-        + "seen: the standard deviation of the recorded pauses, half of the recorded 0.13 min, and 10 % of the median "
-        + "operator delay for the closed form (mean of the second smallest of 7 lognormal delays).";
+        "Profile mainnet-2025 with gossip, its 7 execution nodes and just enough other nodes to produce a block "
+        + "every 0.8 s; 20 seeds, or 60 with the ledger service (`Validation/hcu-pause.yaml` in FlowSim's source "
+        + "code). Every execution node stops at the height on the old image and restarts on the new one, either *at "
+        + "once* or *by hand*, after FlowSim's default operator delay (an assumption: lognormal, median 5 min, sigma "
+        + "0.6). Loading the state takes 10 min, connecting to a ledger service 8 s. The margins are the standard "
+        + "deviation of the recorded pauses, half of the recorded 0.13 min, and 10 % of the median operator delay "
+        + "for the closed form; they were fixed after one seed of three variants had been seen.";
 
     public Func<FamilyResult> Prepare(Workbench bench)
     {
@@ -247,12 +240,15 @@ internal sealed class CoordinatedPause : IPublishedFigures
     {
         Finding[] findings =
         [
-            Of(loadByHand, BookedPauses.InProcess.StandardDeviation, WhyLoadByHand),
-            Of(loadAtOnce, BookedPauses.InProcess.StandardDeviation, ""),
-            Of(reachByHand, ServiceMargin, WhyReachByHand),
-            Of(reachAtOnce, ServiceMargin, "").AsFit(),
+            Of(loadByHand, BookedPauses.InProcess.StandardDeviation).AsUnlike(WhyLoadByHand),
+            Of(loadAtOnce, BookedPauses.InProcess.StandardDeviation).NotIndependent(WhyLoadAtOnce),
+            Of(reachByHand, ServiceMargin).AsUnlike(WhyReachByHand),
+            Of(reachAtOnce, ServiceMargin).AsFit(WhyReachAtOnce),
             Finding.Of(new Target("pause-by-hand-more", "manual minus automatic restart, with the service, paired, min",
-                "closed form HCU-RETURN-7", Second(7), ReturnMargin), Less(reachByHand, reachAtOnce)),
+                "closed form HCU-RETURN-7", Second(7), ReturnMargin), Less(reachByHand, reachAtOnce)) with
+            {
+                Against = HeldAgainst.Mathematics,
+            },
         ];
         return new FamilyResult(findings, Notes([loadByHand, loadAtOnce, reachByHand, reachAtOnce]));
     }
@@ -261,23 +257,26 @@ internal sealed class CoordinatedPause : IPublishedFigures
     private const double Reach = 8 / SecondsPerMinute;
 
     private const string WhyLoadByHand =
-        "the operator delay and 10 min of state loading add up. 19 of the 22 recorded pauses are shorter than the "
-        + "loading alone, five of them 5 min, so loading was often faster than the issue says, or a node was prepared "
-        + "with the new image and its state. The automatic variant agrees, but the recorded standard deviation of 2.3 "
-        + "min is a wide margin, and ten of the 22 are recorded as 9 min, which looks like a nominal value rather than "
-        + "a measurement";
+        "the default operator delay does not describe these upgrades: mainnet's execution node operators join a call "
+        + "for them (working group, 2025-02-27). The 10 min of loading date from 2026, and 19 of the 22 recorded "
+        + "pauses are shorter than that";
+
+    private const string WhyLoadAtOnce =
+        "the 10 min of loading are the maintainers' own summary of these pauses (flow-go issue 8308)";
 
     private const string WhyReachByHand =
-        "no operator restarts a node within 8 s: in these upgrades the swap was automatic, or the new process was on "
-        + "standby. For that assumption see pause-service-at-once: the model is 1.7 s above the recorded value, "
-        + "because a node exits only once the boundary is finalized. If the recorded 8 s are the whole pause, "
-        + "connecting to the service takes 6 s";
+        "a pause of 8 s rules out the default operator delay: the swap was automatic, or the new process was on "
+        + "standby";
 
-    private static Finding Of(Swap way, double margin, string why) => Finding.Of(
+    private const string WhyReachAtOnce =
+        "the 8 s to connect are the recorded pause itself. The model adds 2 s, because a node exits only once the "
+        + "boundary is finalized";
+
+    private static Finding Of(Swap way, double margin) => Finding.Of(
         new Target($"pause-{way.Name}", $"execution pause, {way.Name.Replace('-', ' ')}, min",
             string.Create(CultureInfo.InvariantCulture, $"{Booked}{way.Booked.Minutes.Count}"), way.Booked.Mean,
             margin),
-        way.Minutes, why);
+        way.Minutes);
 
     private static double[] Less(Swap a, Swap b) => [.. a.Minutes.Zip(b.Minutes, (more, less) => more - less)];
 

@@ -7,11 +7,14 @@ namespace FlowSim.Scenarios.Evidence.Validation;
 /// <summary>What a transaction feels, held against a probe of mainnet and the working group's projections.</summary>
 internal sealed class TransactionLatency : IPublishedFigures
 {
-    private const string Probe = "default provider's hourly probe, Apr-Aug 2025, n=3051, means of monthly quantiles";
+    private const string Probe = "mainnet probe, 2025";
     private const string WorkingGroup = "working group, 2024";
 
     /// <summary>About the spread of the monthly medians, as every margin here.</summary>
     private const double LargeMargin = 0.3;
+
+    /// <summary>Transactions per second, fitted on the median of told-executed (fit-load-2025.yaml).</summary>
+    private const string FittedLoad = "2.5";
 
     /// <summary>Flags before Crescendo.</summary>
     private const string Before = "hotstuff-min-timeout: 2500ms, cruise-ctl-min-view-duration: 600ms, "
@@ -32,21 +35,24 @@ internal sealed class TransactionLatency : IPublishedFigures
     public HeldAgainst HeldAgainst => HeldAgainst.Measurements;
 
     public string Setup =>
-        "Profile mainnet-2025 unchanged: 409 nodes, 5 transactions per second, 6 seeds of 300 views, 30 of them "
-        + "warm-up. One processing time, serve-call (497 ms), is fitted to the median submission latency. The probe is "
-        + "a client that polls its access node one second after each response, as the simulated clients do; "
-        + "`told-executed` and `told-sealed` are the latencies that it observes. The measured 99th percentiles (32 s "
-        + "for both executed and sealed) look like an artefact of the probe and are excluded. The two view times use "
-        + "the consensus flags of their period and are otherwise identical; differences are paired by seed.";
+        "Profile mainnet-2025 with gossip: 409 nodes, 6 seeds of 300 views, 30 of them warm-up. The reference is the "
+        + "default provider's hourly probe from April to August 2025 (n=3051, means of monthly quantiles). Like the "
+        + "simulated clients, it polls its access node one second after each response; `told-executed` and "
+        + "`told-sealed` are the latencies that it observes. Its 99th percentiles (32 s for both) look like an "
+        + "artefact and are excluded. No load was found for that period, and access nodes then fetched collections "
+        + "from one guarantor per second, so latency grows with the load. The latency rows use a fitted load "
+        + "(`Validation/fit-load-2025.yaml` in FlowSim's source code). The two `gain` rows use the profile's 5 "
+        + "transactions per second and the consensus flags of each period, paired by seed.";
 
     public Func<FamilyResult> Prepare(Workbench bench)
     {
         Func<RunFigures[]> now = Runs(bench, 800, "");
         Func<RunFigures[]> before = Runs(bench, 1250, Before);
-        return () => Compare(before(), now());
+        Func<RunFigures[]> fitted = Runs(bench, 800, "", $"pipeline: {{ workload: {{ rate: {FittedLoad} }} }}");
+        return () => Compare(before(), now(), fitted());
     }
 
-    private static FamilyResult Compare(RunFigures[] before, RunFigures[] now)
+    private static FamilyResult Compare(RunFigures[] before, RunFigures[] now, RunFigures[] fitted)
     {
         List<Finding> findings = [];
         foreach ((string name, IReadOnlyList<MetricDefinition> metrics, double[] measured, double margin) in Measured)
@@ -55,15 +61,17 @@ internal sealed class TransactionLatency : IPublishedFigures
             {
                 var figure = new Target($"{name}-{Percentile(i)}", $"time to {name}, {Percentile(i)}, s", Probe,
                     measured[i], margin);
-                Finding finding = Finding.Of(figure, Of(now, metrics[i]), WhyOf(name));
-                bool isFit = i == 1 && name is "submission";
-                findings.Add(isFit ? finding.AsFit() : finding);
+                Finding finding = Finding.Of(figure, Of(fitted, metrics[i]), WhyOf(name));
+                findings.Add(FitOf(name) is not { } fit ? finding
+                    : i == 1 ? finding.AsFit(fit)
+                    : finding.NotIndependent(fit));
             }
         }
 
         findings.Add(Finding.Of(new Target("told-sealed-after-executed",
-            "from told executed to told sealed, medians, s", "the same probe", 3.70, LargeMargin),
-            [.. now.Select(run => run[PipelineMetrics.ToldSealed[1]] - run[PipelineMetrics.ToldExecuted[1]])]));
+            "from told executed to told sealed, medians, s", Probe, 3.70, LargeMargin),
+            [.. fitted.Select(run => run[PipelineMetrics.ToldSealed[1]] - run[PipelineMetrics.ToldExecuted[1]])],
+            WhyOf("told-sealed")));
         findings.Add(Finding.Of(new Target("tx-finality-gain",
             "reduction of time to finality from τ0 1,250 to 800 ms, share; projected 15 to 18 %",
             WorkingGroup, 0.165, 0.015),
@@ -74,16 +82,32 @@ internal sealed class TransactionLatency : IPublishedFigures
             Gain(before, now, FinalityTimes.P50),
             "see finality-gain: the default KI of 0.6 oscillates at 800 ms") with
         { Against = HeldAgainst.Authors });
-        return new FamilyResult(findings, Predictions(before, now));
+        return new FamilyResult(findings, [.. AtProfileLoad(now), .. Predictions(before, now)]);
     }
+
+    /// <summary>The constant that was fitted on a latency's median, if any.</summary>
+    private static string? FitOf(string name) => name switch
+    {
+        "submission" => "`serve-call` (497 ms) is fitted on the median of this sample",
+        "told-executed" => $"the load ({FittedLoad} transactions per second) is fitted on the median of this sample",
+        _ => null,
+    };
 
     private static string WhyOf(string name) => name switch
     {
-        "told-executed" => "when access nodes receive collections late, the model is slightly slower than the "
-            + "probe: the load balance between clusters and their collection rate are assumptions",
-        "told-sealed" => "the measured p10 and p90 are 3.9 s apart, the model's 3.1 s",
+        "told-executed" => "the load is constant in the model, and polling makes quantiles jump by up to a second",
+        "told-sealed" => "the model seals later and more uniformly than mainnet. The cause is open: execution and "
+            + "verification times are assumed constants, and no block-to-seal distances of mainnet were found",
         _ => "",
     };
+
+    private static string[] AtProfileLoad(RunFigures[] now) =>
+    [
+        "At the profile's 5 transactions per second:", "", "| latency, s | p10 | p50 | p90 |", "|---|---|---|---|",
+        .. Measured.Skip(1).Select(quantity => $"| {quantity.Name} | "
+            + $"{string.Join(" | ", quantity.Metrics.Take(3).Select(metric => Mean(Of(now, metric))))} |"),
+        "",
+    ];
 
     private static string Percentile(int index) =>
         string.Create(CultureInfo.InvariantCulture, $"p{PipelineMetrics.Probabilities[index] * 100:0}");
@@ -113,9 +137,11 @@ internal sealed class TransactionLatency : IPublishedFigures
     private static double[] Gain(RunFigures[] before, RunFigures[] after, MetricDefinition metric) =>
         [.. Of(before, metric).Zip(Of(after, metric), (slow, fast) => 1 - fast / slow)];
 
-    private static Func<RunFigures[]> Runs(Workbench bench, int tau, string parameters) =>
+    private static Func<RunFigures[]> Runs(Workbench bench, int tau, string parameters, string load = "") =>
         bench.Each(WrittenRuns.Of($$"""
             profile: mainnet-2025
+            {{WrittenRuns.Gossip}}
+            {{load}}
             parameters: { {{parameters}} }
             epoch: { views: 1000, target-view-time: {{tau.ToString(CultureInfo.InvariantCulture)}}ms }
             seeds: 1..6

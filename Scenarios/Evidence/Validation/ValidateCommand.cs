@@ -65,11 +65,14 @@ public sealed class ValidationReport(IReadOnlyList<(IPublishedFigures Family, Fa
         text.Write("confidence interval (CI). Deterministic cases have one run and no CI.\n\n");
         text.Write("- **agrees**: within the equivalence margin (two one-sided tests at 5 %)\n");
         text.Write("- **differs**: the 95 % CI lies outside the margin\n");
-        text.Write("- **undecided**: inconclusive; needs more runs\n");
-        text.Write("- **fit**: the model was calibrated on this value, so it is not evidence\n\n");
-        text.Write("| compared with | values | agrees | differs | undecided | fit |\n|---|---|---|---|---|---|\n");
+        text.Write("- **undecided**: inconclusive; needs more runs or more data\n");
+        text.Write("- **fit**: a model input was taken from this value or from the same data; not evidence\n");
+        text.Write("- **unlike**: the run and the reference differ in a known way, given below the table; ");
+        text.Write("not evidence\n\n");
+        text.Write("| compared with | values | agrees | differs | undecided | fit | unlike |\n");
+        text.Write("|---|---|---|---|---|---|---|\n");
         foreach (HeldAgainst against in Enum.GetValues<HeldAgainst>()) text.Write(Tally(against));
-        text.Write("\nOnly the last row is evidence that the model matches a real network.\n");
+        text.Write("\nOnly `agrees` in the last row is evidence that the model matches a real network.\n");
         foreach (HeldAgainst against in Enum.GetValues<HeldAgainst>())
         {
             foreach ((IPublishedFigures family, FamilyResult result) in families)
@@ -116,8 +119,9 @@ public sealed class ValidationReport(IReadOnlyList<(IPublishedFigures Family, Fa
         string[] explained =
         [
             .. result.Findings.Where(finding => finding.Explanation.Length > 0)
-                .Where(finding => finding.Verdict is FigureVerdict.Differs or FigureVerdict.Undecided)
-                .Select(finding => $"- {finding.Target.Id}: {finding.Explanation}.\n"),
+                .Where(finding => finding.Verdict != FigureVerdict.Agrees)
+                .GroupBy(finding => finding.Explanation, finding => finding.Target.Id, StringComparer.Ordinal)
+                .Select(ids => $"- {string.Join(", ", ids)}: {ids.Key}.\n"),
         ];
         if (explained.Length > 0) text.Write("\n");
         foreach (string line in explained) text.Write(line);

@@ -111,6 +111,9 @@ public sealed partial class Workbench : IWork
 /// <summary>Runs written as a scenario, as a user would write them.</summary>
 internal static class WrittenRuns
 {
+    /// <summary>Flow's networks broadcast over GossipSub, and so do the runs that test them.</summary>
+    public const string Gossip = "network: { broadcast: gossip }";
+
     /// <summary>One run per seed of the scenario's only set.</summary>
     /// <param name="scenario">Its keys but for name, question and sets, at no indentation; a line each.</param>
     public static RunSpec[] Of(string scenario)

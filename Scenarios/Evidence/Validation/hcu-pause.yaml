@@ -1,23 +1,19 @@
-# How long execution stands still at a height-coordinated update when everybody does as told. `flowsim validate --only
-# hcu-pause` plays this file and holds it against what was booked (Data/hcu-mainnet.csv).
+# The execution pause of a height-coordinated upgrade in which all operators follow the plan. `flowsim validate --only
+# hcu-pause` simulates this file and compares it with the recorded pauses (Data/hcu-mainnet.csv).
 #
-# What is assumed: operators stand by and swap after a median of 5 min (sigma 0.6), which nobody has published. What is
-# known: a restart loads the state for about ten minutes (flow-go issue 8308) unless a ledger service holds it. That the
-# node then takes 8 s to reach the service is the booked pause itself, so it is no prediction.
-# Expected, written before the first run and committed after one seed of three of the four: the pause is the second
-# smallest of all nodes' times to be back, and one to four seconds more, as a node ends only once the boundary is final.
-# By hand it is above the booked times, with the ledger in the process (3.5 + 10 min) and far above with the service
-# (3.5 min). At once it is 10 min, and 8 s with something more. VALIDATION.md says what came out.
+# "By hand" is the default operator delay, an assumption: median 5 min, sigma 0.6. A restart loads the state for 10 min
+# (flow-go issue 8308), or connects to a ledger service in 8 s. Both times come from mainnet's recorded pauses, so they
+# predict nothing. The pause is the second smallest of the nodes' times to be back, plus 1 to 4 s, because a node exits
+# only once the boundary is finalized.
 #
-# Size: all seven execution nodes of the profile, since the pause is an order statistic over them. Of all others only
-# certified and final blocks matter to it: 7 consensus nodes, one cluster of 4, 6 verification and 3 access nodes give
-# them at mainnet's rate of a block in 0.8 s. The freeze period is 10 blocks instead of 1,000, the boundary a minute
-# ahead. Both images execute alike, so that nothing but the swap takes time.
+# All seven execution nodes are simulated, since the pause is an order statistic over them. The other roles only have to
+# finalize a block every 0.8 s. The freeze period is 10 blocks instead of 1,000, and both images execute alike.
 format: 2
 scenarios:
   - name: in-process-by-hand
     question: How long is the pause if operators swap and each node loads its state?
     profile: mainnet-2025
+    network: &gossip { broadcast: gossip }
     nodes: &nodes { consensus: 7, collection: 4, execution: 7, verification: 6, access: 3 }
     pipeline: &in-process { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: in-process } }
     epoch: &epoch { views: 4000, target-view-time: 800ms }
@@ -39,6 +35,7 @@ scenarios:
   - name: in-process-at-once
     question: How long if something swaps the moment that a node ends?
     profile: mainnet-2025
+    network: *gossip
     nodes: *nodes
     pipeline: *in-process
     epoch: *epoch
@@ -54,6 +51,7 @@ scenarios:
   - name: service-by-hand
     question: How long if operators swap and a ledger service holds the state?
     profile: mainnet-2025
+    network: *gossip
     nodes: *nodes
     pipeline: &service { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
     epoch: *epoch
@@ -65,6 +63,7 @@ scenarios:
   - name: service-at-once
     question: How long if something swaps the moment that a node ends, and a ledger service holds the state?
     profile: mainnet-2025
+    network: *gossip
     nodes: *nodes
     pipeline: *service
     epoch: *epoch

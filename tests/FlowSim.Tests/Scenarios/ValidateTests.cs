@@ -32,6 +32,51 @@ public sealed class ValidateTests
         Assert.That(result.Findings.Select(f => f.Verdict), Has.All.EqualTo(FigureVerdict.Agrees));
     }
 
+    [Test]
+    public void A_value_that_follows_from_inputs_of_the_same_source_is_no_agreement()
+    {
+        Dictionary<string, Finding> rows = Rows("cruise-disturbance");
+        Finding peak = rows["030-peak-KI0.06"];
+        Assert.That(peak.Simulated.Value, Is.EqualTo(peak.Target.Expected).Within(peak.Target.Margin));
+        Assert.That(peak.Verdict, Is.EqualTo(FigureVerdict.Fit));
+        Assert.That(rows["028-peak"].Verdict, Is.EqualTo(FigureVerdict.Undecided), "only an agreement is discounted");
+        Assert.That(rows["030-undershoot-KI0.06"].Verdict, Is.EqualTo(FigureVerdict.Agrees));
+    }
+
+    [Test]
+    public void The_gossip_mesh_reaches_its_nodes_in_the_measured_number_of_hops()
+    {
+        Dictionary<string, Finding> rows = Rows("gossip");
+        foreach (string id in (string[])["hops-95-last", "hops-1000-2", "hops-1000-3"])
+            Assert.That(rows[id].Verdict, Is.EqualTo(FigureVerdict.Agrees), id);
+    }
+
+    [Test]
+    public void Unlike_rows_are_counted_apart_and_share_one_reason()
+    {
+        Finding unlike = Finding.Exact(new Target("a", "w", "s", 1, 0.1), 1) with
+        {
+            Verdict = FigureVerdict.Unlike,
+            Explanation = "no outages",
+        };
+        FamilyResult result = new([unlike, unlike with { Target = unlike.Target with { Id = "b" } }], []);
+        ValidationReport report = new([(new Falsified(), result)]);
+        using StringWriter page = new();
+        report.Write(page);
+        Assert.That(report.Counts(), Is.EqualTo("2 values: 0 agrees, 0 differs, 0 undecided, 0 fit, 2 unlike."));
+        Assert.That(page.ToString(), Does.Contain("| mathematics (verification) | 2 | 0 | 0 | 0 | 0 | 2 |")
+            .And.Contain("| ± 0.1 | unlike |").And.Contain("- a, b: no outages.\n"));
+    }
+
+    private static Dictionary<string, Finding> Rows(string family)
+    {
+        Workbench bench = new();
+        Func<FamilyResult> compare = PublishedFigures.All
+            .Single(one => string.Equals(one.Id, family, StringComparison.Ordinal)).Prepare(bench);
+        bench.DoAll(family, 1, CancellationToken.None);
+        return compare().Findings.ToDictionary(finding => finding.Target.Id, StringComparer.Ordinal);
+    }
+
     /// <summary>A header has the time at which its leader began to wait. The second view has no block.</summary>
     [Test]
     public void Times_between_blocks_are_those_of_their_headers()
@@ -117,7 +162,7 @@ public sealed class ValidateTests
         int code = new ValidateCommand([new Falsified()], TextWriter.Null, TextWriter.Null)
             .Run(null, page, 1, CancellationToken.None);
         Assert.That(code, Is.EqualTo(ExitCode.Ok));
-        Assert.That(File.ReadAllText(page), Does.Contain("| mathematics (verification) | 1 | 0 | 1 | 0 | 0 |")
+        Assert.That(File.ReadAllText(page), Does.Contain("| mathematics (verification) | 1 | 0 | 1 | 0 | 0 | 0 |")
             .And.Contain("| wrong | a sum | nobody | 5.000 | 4.000 (n=1, no interval) | ± 0.1 | differs |")
             .And.Contain("- wrong: two and two are not five."));
     }

@@ -1,0 +1,105 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Scenarios.Evidence.Validation;
+
+/// <summary>How far apart leaders make their blocks, held against blocks of mainnet.</summary>
+public sealed class BlockIntervals : IPublishedFigures
+{
+    private const string Source = "mainnet, 5 February 2026, n=22";
+
+    private const ulong WarmupViews = 100;
+
+    /// <summary>Leaders who publish at once make the next block follow within this.</summary>
+    private const double Short = 0.6;
+
+    private const string NorthAmerica =
+        ", placement: { us-east-1: 40, us-east-2: 18, us-west-1: 7, us-west-2: 28, ca-central-1: 7 }";
+
+    public string Id => "intervals";
+
+    public string Title => "Block intervals on mainnet";
+
+    public HeldAgainst HeldAgainst => HeldAgainst.Measurements;
+
+    public string Setup =>
+        "Profile mainnet-2024 with gossip, consensus nodes only, 10 seeds of 1,000 views, 100 of them warm-up. "
+        + "Nothing was fitted on block intervals. A block's timestamp is when its leader builds it, not when it is "
+        + "published. The measurement is the headers of 24 blocks in 20 seconds (`Scenarios/Data/blocks-mainnet.csv` "
+        + "in FlowSim's source code); the margins reflect that small sample.";
+
+    public Func<FamilyResult> Prepare(Workbench bench)
+    {
+        (string World, Func<double[][]> Runs)[] worlds =
+        [
+            ("KI 0.6", Runs(bench, "0.6")),
+            ("block validation", Runs(bench, "0.6",
+                processing: "check-signature: 0ms, validate: { lognormal: { median: 81ms, sigma: 0.3 } }")),
+            ("North America", Runs(bench, "0.6", NorthAmerica)),
+            ("North America, 10 ms per hop", Runs(bench, "0.6", $"{NorthAmerica}, gossip-hop: 10ms")),
+            ("KI 0.06", Runs(bench, "0.06")),
+        ];
+        return () => Compare([.. worlds.Select(world => (world.World, world.Runs()))]);
+    }
+
+    /// <summary>Seconds between neighbouring blocks of mainnet.</summary>
+    public static double[] OfMainnet()
+    {
+        (int Height, double At)[] blocks = [.. OwnFile.Rows("blocks-mainnet.csv")
+            .Select(row => (int.Parse(row[0].Text, CultureInfo.InvariantCulture),
+                double.Parse(row[1].Text, CultureInfo.InvariantCulture)))];
+        return [.. blocks.Zip(blocks.Skip(1)).Where(pair => pair.Second.Height == pair.First.Height + 1)
+            .Select(pair => pair.Second.At - pair.First.At)];
+    }
+
+    private static FamilyResult Compare((string World, double[][] Runs)[] worlds)
+    {
+        double[] measured = OfMainnet();
+        double[][] shipped = worlds[0].Runs;
+        return new FamilyResult(
+        [
+            Finding.Of(new Target("interval-deviation", "standard deviation of the time between blocks, s", Source,
+                Deviation(measured), 0.06), [.. shipped.Select(Deviation)]),
+            Finding.Of(new Target("interval-short", "share of blocks built within 0.6 s of their parent", Source,
+                ShortShare(measured), 0.18), [.. shipped.Select(ShortShare)]),
+        ],
+        [
+            "With flow-go's default KI of 0.6 the controller oscillates between publishing immediately and its upper "
+            + "limit, and mainnet's intervals show this; with the 0.06 of flow-go's regression test it would hardly "
+            + "oscillate. The sample does not identify node placement, because a slower gossip hop has the same "
+            + "effect as longer distances. Nor does it tell vote verification at the next leader from block "
+            + "validation at the receivers.",
+            "",
+            $"| time between blocks, s | mainnet | {string.Join(" | ", worlds.Select(world => world.World))} |",
+            $"|---|---|{string.Concat(worlds.Select(_ => "---|"))}",
+            Row("standard deviation", Deviation),
+            .. ((int[])[10, 25, 50, 75, 90]).Select(percent =>
+                Row(FormattableString.Invariant($"p{percent}"), intervals => At(intervals, percent))),
+        ]);
+
+        string Row(string what, Func<double[], double> figure) => $"| {what} | {Text(figure(measured))} | "
+            + $"{string.Join(" | ", worlds.Select(world => Text(world.Runs.Average(figure))))} |";
+    }
+
+    private static Func<double[][]> Runs(Workbench bench, string gain, string network = "", string processing = "") =>
+        bench.Each(WrittenRuns.Of($$"""
+            profile: mainnet-2024
+            nodes: { consensus: 94, collection: 0, execution: 0, verification: 0, access: 0 }
+            network: { broadcast: gossip{{network}} }
+            processing: { {{processing}} }
+            parameters: { constants: { KI: {{gain}} } }
+            epoch: { views: 1000, target-view-time: 800ms }
+            seeds: 1..10
+            duration: { epochs: 1 }
+            """), run => ViewRow.BetweenBlocks(run.Views.Rows.Where(view => view.View > WarmupViews)));
+
+    private static double Deviation(double[] intervals) => PairedSample.Of(intervals)!.Deviation;
+
+    private static double ShortShare(double[] intervals) =>
+        (double)intervals.Count(interval => interval < Short) / intervals.Length;
+
+    private static double At(double[] intervals, int percent) =>
+        intervals.Order().ElementAt((intervals.Length - 1) * percent / 100);
+
+    private static string Text(double seconds) => seconds.ToString("F2", CultureInfo.InvariantCulture);
+}

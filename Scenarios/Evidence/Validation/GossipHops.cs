@@ -1,0 +1,81 @@
+using FlowSim.Network;
+
+namespace FlowSim.Scenarios.Evidence.Validation;
+
+/// <summary>Hop counts in the simulator's gossip mesh, compared with two measurements of real GossipSub nodes.
+/// </summary>
+internal sealed class GossipHops : IPublishedFigures
+{
+    private const string Whiteblock = "Whiteblock, 2019";
+    private const string Waku = "Waku, 2024";
+    private const int Seeds = 20;
+    private const int WhiteblockNodes = 95;
+    private const int WakuNodes = 1000;
+
+    /// <summary>Waku's sender flood-publishes: 5.3 % of the 999 receivers got its messages directly.</summary>
+    private const int Flooded = 53;
+
+    /// <summary>Shares of Waku's receivers by hop count.</summary>
+    private static readonly (int Hops, double Share)[] WakuShares = [(2, 0.281), (3, 0.563), (4, 0.103)];
+
+    /// <summary>The mesh parameters of both measurements; flow-go's lower bound is 5.</summary>
+    private static readonly GossipSpec Measured = new() { Degree = 6, LowDegree = 4, HighDegree = 12 };
+
+    public string Id => "gossip";
+
+    public string Title => "Hop counts in a GossipSub mesh";
+
+    public HeldAgainst HeldAgainst => HeldAgainst.Measurements;
+
+    public string Setup =>
+        "The simulator's mesh with the measured clients' parameters (D 6, bounds 4 and 12), 20 seeds; nothing is "
+        + "fitted. These rows test the mesh, not the processing time per hop; no measurement of Flow's own gossip "
+        + "was found. Whiteblock (whiteblock/gossipsub-testing, README, series 2b to 2d) ran 95 go-libp2p-pubsub "
+        + "nodes and reports a last delivery hop of 4 for almost all messages. The margins are half a hop, and 90 to "
+        + "100 % for \"almost all\". Waku (waku-org/research, `rln-delay-simulations/raw/paper_latency_2kb_v2.txt`) "
+        + "ran 1,000 nwaku nodes on an emulated network with equal latencies, so arrival times form one step per "
+        + "hop. Its one sender flood-published to 53 peers, which is an input here. The margins are the 95 % "
+        + "binomial sampling errors of its 999 receivers. The mesh degree is from the same testbed (nwaku pull "
+        + "request 2168; 6.124 with an upper bound of 8), with a margin of 5 %.";
+
+    public Func<FamilyResult> Prepare(Workbench bench) => () =>
+    {
+        int[][] last = [.. Meshes(WhiteblockNodes).Select(hops => hops.Select(from => from.Max()).ToArray())];
+        (double Degree, int[] Flooded)[] large = [.. Meshes(WakuNodes).Select(hops =>
+            (hops.Average(from => from.Count(count => count == 1)), AfterFloodPublish(hops, Flooded)))];
+        return new FamilyResult(
+        [
+            Finding.Of(new Target("hops-95-last", "last delivery hop, 95 nodes, mean over senders", Whiteblock,
+                4, 0.5, 2), [.. last.Select(senders => senders.Average())]),
+            Finding.Of(new Target("hops-95-last-4", "share of senders whose last delivery hop is 4", Whiteblock,
+                0.95, 0.05), [.. last.Select(senders => Share(senders, 4))], Denser),
+            Finding.Of(new Target("mesh-degree-1000", "mean mesh degree, 1,000 nodes", "Waku, 2023", 6.129, 0.31, 2),
+                [.. large.Select(mesh => mesh.Degree)], Denser),
+            .. WakuShares.Select(step => Finding.Of(
+                new Target(FormattableString.Invariant($"hops-1000-{step.Hops}"),
+                    FormattableString.Invariant($"share of 999 receivers reached in exactly {step.Hops} hops"), Waku,
+                    step.Share, Math.Round(1.96 * Math.Sqrt(step.Share * (1 - step.Share) / (WakuNodes - 1)), 3)),
+                [.. large.Select(mesh => Share(mesh.Flooded, step.Hops))], Denser)),
+        ], []);
+    };
+
+    /// <summary>Hops to each receiver if node 0 sends to its mesh peers and further nodes, and they relay.</summary>
+    /// <param name="hops">Hops in the mesh from every node to every node.</param>
+    /// <param name="peers">How many nodes get the message directly.</param>
+    private static int[] AfterFloodPublish(int[][] hops, int peers)
+    {
+        int[] receivers = [.. Enumerable.Range(1, hops.Length - 1)];
+        int[] direct = [.. receivers.OrderBy(node => hops[0][node] != 1).Take(peers)];
+        return [.. receivers.Select(node => 1 + direct.Min(relay => hops[relay][node]))];
+    }
+
+    private const string Denser =
+        "the simulated mesh is denser than Waku's, so its paths are up to 0.2 hops shorter on average. The "
+        + "cause is not established; both testbeds connected each node to only some peers, while the model, like "
+        + "flow-go, connects all";
+
+    private static IEnumerable<int[][]> Meshes(int nodes) =>
+        Enumerable.Range(1, Seeds).Select(seed => GossipMesh.HopCounts(nodes, Measured, (ulong)seed));
+
+    private static double Share(int[] hops, int count) => (double)hops.Count(each => each == count) / hops.Length;
+}
