@@ -1,5 +1,4 @@
 using System.Threading;
-using FlowSim.Scenarios.Evidence.Validation;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Specs;
 
@@ -35,7 +34,10 @@ public static class UpgradeBench
 
     /// <summary>The runs by seed.</summary>
     /// <param name="isSmall">Whether a small network replaces mainnet's, for a smoke test.</param>
-    public static IEnumerable<RunSpec> Specs(bool isSmall) => Plan
-        .Of(ScenarioFile.Of("bench", OwnFile.Read("upgrade-run.yaml").Text + (isSmall ? SmallNetwork : "")))
-        .Select(run => run.Spec);
+    public static IEnumerable<RunSpec> Specs(bool isSmall)
+    {
+        using StreamReader file = new(typeof(UpgradeBench).Assembly.GetManifestResourceStream("upgrade-run.yaml")!);
+        string text = file.ReadToEnd() + (isSmall ? SmallNetwork : "");
+        return Plan.Of(ScenarioFile.Of("bench", text)).Select(run => run.Spec);
+    }
 }
