@@ -137,7 +137,9 @@ public sealed class Clocks(IReadOnlyList<NodeFault> faults)
     ];
 
     /// <summary>How far a node's clock is ahead of true time.</summary>
-    public SimDuration OffsetOf(int node, SimTime now)
+    public SimDuration OffsetOf(int node, SimTime now) => skews.Length == 0 ? SimDuration.Zero : SkewOf(node, now);
+
+    private SimDuration SkewOf(int node, SimTime now)
     {
         SimDuration offset = SimDuration.Zero;
         foreach ((NodeFault fault, SimDuration skew) in skews)
@@ -150,7 +152,7 @@ public sealed class Clocks(IReadOnlyList<NodeFault> faults)
 }
 
 /// <summary>Whether a node throws a message that came unread away.</summary>
-internal delegate bool Ignores(in Event arrival);
+internal delegate bool Ignores(int node, int from, Message message);
 
 /// <summary>Puts the end of what takes a node time on the agenda.</summary>
 internal sealed class WorkScheduler(Agenda agenda, Processing processing, Ignores isIgnored)
@@ -174,7 +176,7 @@ internal sealed class WorkScheduler(Agenda agenda, Processing processing, Ignore
     {
         while (processing.TryGoOn(node, done, out int from, out Message? next))
         {
-            if (!isIgnored(new Event(now, EventClass.Arrival, 0, node, from, next)))
+            if (!isIgnored(node, from, next))
             {
                 agenda.PushChecked(processing.CheckEnd(now, node, from, next), node, from, next);
                 return;

@@ -15,37 +15,37 @@ namespace FlowSim;
 internal sealed class Fleet
 {
     private readonly Func<int, NodeDisk, DiskLoss, ICore> boot;
-    private readonly ICore?[] cores;
+    private readonly Process[] processes;
     private readonly NodeDisk[] disks;
     private readonly SortedDictionary<(int Node, int Backup), NodeDisk> backups = [];
-    private readonly long[] bornAt;
-    private readonly SimTime[] standsUntil;
 
     /// <param name="boot">Makes a node's core from its disk.</param>
     /// <param name="nodes">How many nodes there are.</param>
     public Fleet(Func<int, NodeDisk, DiskLoss, ICore> boot, int nodes)
     {
         this.boot = boot;
-        cores = new ICore?[nodes];
+        processes = new Process[nodes];
         disks = new NodeDisk[nodes];
         for (int node = 0; node < nodes; node++) disks[node] = new NodeDisk();
-        bornAt = new long[nodes];
-        standsUntil = new SimTime[nodes];
     }
 
     /// <summary>The core of a node that is up.</summary>
-    public ICore? CoreOf(int node) => cores[node];
+    public ref readonly RunningCore CoreOf(int node) => ref processes[node].Running;
+
+    /// <summary>The honest replica of a node that is up, if it has one.</summary>
+    public Replica? ReplicaOf(int node) => processes[node].Running.Replica;
 
     /// <summary>Whether a message can change nothing at a node any more, whenever it arrives.</summary>
-    public bool IsPast(int node, Message message) => cores[node]?.IsPast(message) == true;
+    public bool IsPast(int node, Message message) =>
+        ReplicaOf(node)?.IsPast(message) ?? CoreOf(node).Core?.IsPast(message) == true;
 
-    public bool IsUp(int node) => cores[node] is not null;
+    public bool IsUp(int node) => processes[node].Running.Core is not null;
 
     /// <summary>Until when a node stands still; past when it does not.</summary>
-    public SimTime StandsUntil(int node) => standsUntil[node];
+    public SimTime StandsUntil(int node) => processes[node].StandsUntil;
 
     /// <summary>Whether an internal event was made by the process that is running now.</summary>
-    public bool IsCurrent(in Event due) => due.Sequence >= bornAt[due.Node];
+    public bool IsCurrent(in Event due) => due.Sequence >= processes[due.Node].BornAt;
 
     /// <summary>Starts a process from its disk, or from the root when there is nothing on it.</summary>
     /// <param name="node">Whose.</param>
@@ -53,22 +53,25 @@ internal sealed class Fleet
     /// <param name="lost">What is missing from the disk.</param>
     public void Start(int node, long sequence, DiskLoss lost)
     {
-        cores[node] = boot(node, disks[node], lost);
-        bornAt[node] = sequence;
+        processes[node].Running = new RunningCore(boot(node, disks[node], lost));
+        processes[node].BornAt = sequence;
     }
+
+    /// <summary>A joining node has its snapshot, and with it the parts of its core.</summary>
+    public void Bootstrapped(int node) => processes[node].Running = new RunningCore(CoreOf(node).Core!);
 
     /// <summary>Kills a process; only its disk remains.</summary>
     public void Stop(int node)
     {
         DiskOf(node);
-        cores[node] = null;
+        processes[node].Running = default;
     }
 
     /// <summary>A node's disk as it is now.</summary>
     public NodeDisk DiskOf(int node)
     {
         NodeDisk disk = disks[node];
-        disk.Written = cores[node]?.Disk ?? disk.Written;
+        disk.Written = CoreOf(node).Core?.Disk ?? disk.Written;
         return disk;
     }
 
@@ -107,12 +110,20 @@ internal sealed class Fleet
     }
 
     /// <summary>Freezes a process for a while.</summary>
-    public void Freeze(int node, SimTime until) => standsUntil[node] = SimTime.Max(standsUntil[node], until);
+    public void Freeze(int node, SimTime until) => processes[node].StandsUntil = SimTime.Max(StandsUntil(node), until);
 
     private void Replace(int node, NodeDisk disk)
     {
         disks[node].Chain?.Discard();
         disks[node] = disk;
+    }
+
+    /// <summary>All that is asked about a node at each of its events, together in memory.</summary>
+    private struct Process
+    {
+        public RunningCore Running;
+        public long BornAt;
+        public SimTime StandsUntil;
     }
 }
 

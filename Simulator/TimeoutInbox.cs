@@ -85,11 +85,18 @@ internal sealed class TimeoutInbox
             kept++;
         }
 
-        foreach (Event check in Checks) Earliest = SimTime.Min(Earliest, check.At);
+        foreach (Event check in Checks.Items()) Earliest = SimTime.Min(Earliest, check.At);
         int forgotten = Arrivals - kept;
         Array.Clear(arrivals, kept, forgotten);
         Arrivals = kept;
         return forgotten;
+    }
+
+    /// <summary>The process has ended: drops its checks and what came before, and says how much came.</summary>
+    public int Abandon(in Event exit)
+    {
+        Checks.Clear();
+        return Forget(exit);
     }
 
     /// <summary>Gives everything a turn among all events.</summary>
@@ -105,23 +112,26 @@ internal sealed class TimeoutInbox
     /// <summary>Gives the ends of checks a turn among all events.</summary>
     public void PutBackChecks(Agenda agenda)
     {
-        foreach (Event check in Checks) agenda.PutBack(check);
+        foreach (Event check in Checks.Items()) agenda.PutBack(check);
         Checks.Clear();
     }
 
     /// <summary>The first check that is over before an event; -1 if none is.</summary>
     public int FirstCheck(in Event until)
     {
+        ReadOnlySpan<Event> checks = Checks.Items();
         int first = -1;
-        for (int i = 0; i < Checks.Count; i++)
-            if (Event.IsBefore(Checks[i], first < 0 ? until : Checks[first])) first = i;
+        for (int i = 0; i < checks.Length; i++)
+            if (Event.IsBefore(checks[i], in first < 0 ? ref until : ref checks[first])) first = i;
         return first;
     }
 
     public Event Take(int check)
     {
         Event taken = Checks[check];
-        Checks.RemoveAt(check);
+        // Their order in the list means nothing.
+        Checks[check] = Checks[^1];
+        Checks.RemoveAt(Checks.Count - 1);
         return taken;
     }
 }

@@ -1,8 +1,10 @@
 using System.Diagnostics;
+using System.Runtime.CompilerServices;
 using FlowSim.Faults;
 using FlowSim.HotStuff;
 using FlowSim.Network;
 using FlowSim.Specs;
+using FlowSim.Upgrades;
 
 namespace FlowSim;
 
@@ -24,6 +26,8 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
     private readonly WorkScheduler work;
     private readonly TimeoutInbox[] inboxes;
     private readonly Vigil[] vigils;
+    private readonly bool[] isConsensus;
+    private readonly int[] consensus;
     private readonly Broadcasts broadcasts;
     private readonly ViewEntries entries;
     private readonly Effects effects = new();
@@ -36,12 +40,15 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         (this.agenda, this.fleet, this.processing, this.work) = (agenda, fleet, processing, work);
         inboxes = new TimeoutInbox[spec.Nodes.Count];
         for (int i = 0; i < inboxes.Length; i++) inboxes[i] = new TimeoutInbox();
+        isConsensus = [.. spec.Nodes.Select(node => node.Role == Role.Consensus)];
+        consensus = [.. Enumerable.Range(0, isConsensus.Length).Where(node => isConsensus[node])];
         vigils = new Vigil[inboxes.Length];
         Array.Fill(vigils, new Vigil { Wake = SimTime.Never });
         broadcasts = new Broadcasts(inboxes.Length, links.LongestLatency);
         // A timer leaves out what is no whole millisecond.
-        entries = new ViewEntries(spec.Parameters.Pacemaker.MinTimeout - SimDuration.FromMilliseconds(1)
-            - processing.LongestTimeoutCheck);
+        SimDuration shortest = spec.ImageParameters.Concat(spec.AgreedParameters).Append(spec.Parameters)
+            .Min(parameters => parameters.Pacemaker.MinTimeout);
+        entries = new ViewEntries(shortest - SimDuration.FromMilliseconds(1) - processing.LongestTimeoutCheck);
         agenda.Aside = this;
     }
 
@@ -56,11 +63,13 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
 
     /// <summary>The inboxes of a run; null where a timeout object may do more than count, or where nothing would be
     /// gained.</summary>
-    /// <remarks>Whoever lies, or has lost what it signed, may send objects that others reject, and say so.</remarks>
+    /// <remarks>Whoever lies, or has lost what it signed, may send objects that others reject, and say so.
+    /// After a spork, objects of two chains may meet. With ejections or message formats, whether an object is read
+    /// depends on when it is looked at.</remarks>
     public static TimeoutInboxes? Of(RunSpec spec, Seams seams, Agenda agenda, Fleet fleet, Links links,
         Processing processing, WorkScheduler work) =>
-        spec is { Pipeline: null, Upgrade: null, Liars.Count: 0 }
-        && ReferenceEquals(seams.Participant, Seams.Default.Participant)
+        spec is { Liars.Count: 0, MayEject: false } && seams.KeepsNodes && spec.Upgrade?.Strategy.Spork is null
+        && ReadsAllTimeouts(spec.Upgrade?.Images ?? [])
         && spec.Nodes.All(node => node.TwinOf is null)
         && spec.NodeFaults.All(fault => fault.Effect.Loses == DiskLoss.Nothing)
         && agenda.SortsInsertions && processing.ShortestTimeoutCheck > SimDuration.Zero
@@ -100,14 +109,15 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         int node = entry.Node;
         TimeoutInbox inbox = inboxes[node];
         if (fleet.StandsUntil(node) > agenda.Now) return false;
-        if (fleet.CoreOf(node) is not { } core)
+        if (!fleet.IsUp(node))
         {
             AddToLost(inbox, new Copy(entry.At, entry.Sequence, timeout));
             return true;
         }
 
         ref Vigil vigil = ref vigils[node];
-        if (!(timeout.View <= core.CountsTimeoutsOf) || vigil.Ahead > core.CountsTimeoutsOf?.Value) return false;
+        if (fleet.ReplicaOf(node)?.CountsTimeoutsOf is not { } view || timeout.View > view || vigil.Ahead > view.Value)
+            return false;
         if (entry.Class == EventClass.Arrival)
         {
             inbox.Add(new Copy(entry.At, entry.Sequence, timeout));
@@ -129,7 +139,7 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         SimTime now = Next;
         var until = new Event(now, default, 0, 0, 0, null);
         Next = SimTime.Never;
-        for (int node = 0; node < vigils.Length; node++)
+        foreach (int node in consensus)
         {
             if (vigils[node].Wake <= now)
             {
@@ -142,12 +152,24 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
     }
 
     /// <summary>Handles what a node has to know before an event.</summary>
-    public void Prepare(in Event next)
+    /// <returns>False if the event cannot concern a replica of the main chain.</returns>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public bool Prepare(in Event next)
     {
-        int node = next.Node;
-        isBehind = next.Class != EventClass.Order && next.Payload is not Message.Timeout
-            && fleet.CoreOf(node) is { LearnsFromTimeouts: false } && entries.IsSafe(vigils[node].View, next.At);
-        if (!isBehind) CatchUp(node, next);
+        if (!isConsensus[next.Node]
+            || (next.Class == EventClass.Arrival && !((Message)next.Payload!).CachedKind.IsOfMainChain())) return false;
+        CatchUpIfNeeded(next);
+        return true;
+    }
+
+    /// <summary>A process is about to end itself. What it has counted by then may be on its disk; the rest is lost.
+    /// </summary>
+    public void Exits(in Event cause)
+    {
+        CatchUp(cause.Node, cause);
+        Delivered += inboxes[cause.Node].Abandon(cause);
+        Recall(cause.Node, cause);
+        (vigils[cause.Node].View, vigils[cause.Node].Wake) = (0, SimTime.Never);
     }
 
     /// <summary>Goes on after an event at a node.</summary>
@@ -155,7 +177,7 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
     {
         int node = done.Node;
         ref Vigil vigil = ref vigils[node];
-        ulong view = fleet.StandsUntil(node) > done.At ? 0 : fleet.CoreOf(node)?.CountsTimeoutsOf?.Value ?? 0;
+        ulong view = fleet.StandsUntil(node) > done.At ? 0 : fleet.ReplicaOf(node)?.CountsTimeoutsOf?.Value ?? 0;
         if (done.Payload is Message.Timeout { View.Value: var sent }) vigil.Ahead = Math.Max(vigil.Ahead, sent);
         if (vigil.Ahead > view) view = 0;
         if (done.Class == EventClass.Order || (view == 0 && vigil.View > 0)) Recall(node, done);
@@ -179,6 +201,17 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
             if (fleet.IsUp(node)) Delivered += inboxes[node].Forget(end);
     }
 
+    private static bool ReadsAllTimeouts(IReadOnlyList<Image> images) =>
+        images.All(reader => images.All(sender => reader.Reads(MessageKind.Timeout, sender)));
+
+    private void CatchUpIfNeeded(in Event next)
+    {
+        int node = next.Node;
+        isBehind = next.Class != EventClass.Order && next.Payload is not Message.Timeout
+            && fleet.ReplicaOf(node) is { LearnsFromTimeouts: false } && entries.IsSafe(vigils[node].View, next.At);
+        if (!isBehind) CatchUp(node, next);
+    }
+
     /// <summary>One object more is on its way to a node.</summary>
     private void Await(ref Vigil vigil)
     {
@@ -199,7 +232,7 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         Look(node);
         if (inbox.Earliest > until.At) return;
         int count = inbox.Arrived(until, ref due);
-        if (fleet.CoreOf(node) is { } core)
+        if (fleet.ReplicaOf(node) is { } core)
         {
             Delivered += count;
             int next = 0;
@@ -223,7 +256,7 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         ref inbox[(int)(due[number] & TimeoutInbox.Places)];
 
     /// <summary>Whether a worker of the node begins at once to check an object that arrives.</summary>
-    private bool Begins(in Copy copy, int node, ICore core)
+    private bool Begins(in Copy copy, int node, Replica core)
     {
         if (core.WorthOf(copy.Message) != Worth.Reading) return false;
         int from = copy.Message.Signer.Index;
@@ -234,12 +267,13 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
     }
 
     /// <summary>An object has been checked.</summary>
-    private void Count(in Event check, ICore core)
+    private void Count(in Event check, Replica core)
     {
         Checks++;
-        core.Step(check.At, new Input(InputKind.Received, new NodeId(check.From), check.Payload), effects);
+        var timeout = (Message.Timeout)check.Payload!;
+        core.Step(check.At, new Input(InputKind.Received, new NodeId(check.From), timeout), effects);
         if (effects.Count > 0) throw new UnreachableException("a timeout object was more than counted");
-        work.CheckNext(check.At, check.Node, (Message)check.Payload!);
+        work.CheckNext(check.At, check.Node, timeout);
     }
 
     /// <summary>Finds out until when a node surely only counts.</summary>
@@ -250,7 +284,7 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         TimeoutInbox inbox = inboxes[node];
         ref Vigil vigil = ref vigils[node];
         vigil.Wake = SimTime.Never;
-        if (fleet.CoreOf(node) is not { } core) return;
+        if (fleet.ReplicaOf(node) is not { } core) return;
         int spare = core.TimeoutsToSpare;
         if (inbox.Checks.Count > spare) inbox.PutBackChecks(agenda);
         int waiting = processing.TimeoutsWaiting(node);
@@ -280,7 +314,7 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
     {
         ref Vigil vigil = ref vigils[node];
         if (vigil.Seen == broadcasts.End) return;
-        ICore? core = fleet.CoreOf(node);
+        Replica? core = fleet.ReplicaOf(node);
         for (long number = Math.Max(vigil.Seen, broadcasts.First); number < broadcasts.End; number++)
         {
             Message.Timeout timeout = broadcasts[number];
@@ -306,7 +340,7 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
 
     private void MakeRoom()
     {
-        for (int node = 0; node < vigils.Length; node++) Look(node);
+        foreach (int node in consensus) Look(node);
         Delivered += broadcasts.Forget(agenda.Now);
     }
 
@@ -345,28 +379,4 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         /// <summary>When it has to be looked at.</summary>
         public SimTime Wake;
     }
-}
-
-/// <summary>When views were first entered, and so from when on nodes may give up on them.</summary>
-/// <param name="patience">How long a node that enters a view surely sends no timeout object that is checked while one
-/// of an earlier view still is.</param>
-internal sealed class ViewEntries(SimDuration patience)
-{
-    private const int Kept = 64;
-
-    private readonly SimTime[] entered = new SimTime[Kept];
-    private ulong highest;
-
-    /// <summary>A node entered a view.</summary>
-    public void Enter(ulong view, SimTime now)
-    {
-        if (view > highest + Kept) highest = view - Kept;
-        while (highest < view) entered[++highest % Kept] = now;
-    }
-
-    /// <summary>Whether a node that leaves a view now is done with its objects before one of a later view can come.
-    /// </summary>
-    public bool IsSafe(ulong view, SimTime now) => patience > SimDuration.Zero && view > 0
-        && (view == highest
-            || (view < highest && highest - view < Kept && now < entered[(view + 1) % Kept] + patience));
 }

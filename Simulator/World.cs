@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Runtime.CompilerServices;
 using System.Threading;
 using FlowSim.HotStuff;
 using FlowSim.Liars;
@@ -9,7 +10,7 @@ using FlowSim.Upgrades;
 namespace FlowSim;
 
 /// <summary>One loop that hands inputs to cores and carries out their effects. It holds no protocol rule.</summary>
-internal sealed class World
+internal sealed partial class World
 {
     private const int EventsAtATime = 1 << 12;
 
@@ -32,14 +33,20 @@ internal sealed class World
     private readonly Installations? installations;
     private readonly TimeoutInboxes? inboxes;
     private readonly Effects effects = new();
+
+    /// <summary>Whether a node may refuse a sender; otherwise nobody is asked.</summary>
+    private readonly bool asksAdmission;
     private SimTime now;
     private readonly long[] deliveries = new long[Enum.GetValues<MessageKind>().Length];
     private long events;
-    private Event last;
+
+    /// <summary>The last event, without its payload.</summary>
+    private (ulong Order, int Node) last;
 
     public World(RunSpec spec, IReadOnlyList<IProbe> probes, Seams seams)
     {
         this.spec = spec;
+        asksAdmission = spec.Protocol is not null && (spec.MayEject || !seams.KeepsNodes);
         var luck = new Luck(spec.Seed);
         ulong[] keys = NodeSpec.Keys(spec.Nodes);
 
@@ -75,7 +82,9 @@ internal sealed class World
         {
             while (RunSome()) cancel.ThrowIfCancellationRequested();
             end = observation.HasReachedStopView ? now : observation.End;
-            inboxes?.Conclude(observation.HasReachedStopView ? last : new Event(end, EventClass.Call, 0, 0, 0, null));
+            inboxes?.Conclude(observation.HasReachedStopView
+                ? new Event(now, last.Order, last.Node, 0, null)
+                : new Event(end, EventClass.Call, 0, 0, 0, null));
             processes.End(end);
             observation.Conclude(end);
         }
@@ -99,12 +108,11 @@ internal sealed class World
             for (int i = 0; i < EventsAtATime; i++)
             {
                 if (observation.HasReachedStopView || !TryPop(out Event due)) return false;
-                inboxes?.Prepare(due);
                 events++;
-                now = due.At;
-                last = due;
+                (now, last) = (due.At, (due.Order, due.Node));
+                bool isWatched = inboxes?.Prepare(due) == true;
                 Handle(due);
-                inboxes?.GoOn(due);
+                if (isWatched) inboxes!.GoOn(due);
             }
 
             return true;
@@ -117,14 +125,16 @@ internal sealed class World
     }
 
     /// <summary>Takes the next event of the run; false if there is none.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private bool TryPop(out Event due)
     {
         SimTime end = observation.End;
         while (true)
         {
             SimTime next = inboxes?.Next ?? SimTime.Never;
-            if (next > end || next == SimTime.Never) return agenda.TryPop(end, out due);
-            if (agenda.TryPop(next - Instant, out due)) return true;
+            bool isLast = next > end || next == SimTime.Never;
+            if (agenda.TryPop(isLast ? end : next - Instant, out due)) return true;
+            if (isLast) return false;
             inboxes!.LookAround();
         }
     }
@@ -174,7 +184,7 @@ internal sealed class World
                 OnArrival(due);
                 break;
             case EventClass.Processed:
-                Take(due);
+                Take(due, (Message)due.Payload!);
                 break;
             case EventClass.JobDone:
                 Step(due, InputKind.JobDone);
@@ -199,175 +209,99 @@ internal sealed class World
     {
         Tell(PassageStage.Arrived, due);
         var message = (Message)due.Payload!;
-        deliveries[(int)message.Kind]++;
-        if (message is not Message.Timeout)
+        MessageKind kind = message.CachedKind;
+        deliveries[(int)kind]++;
+        if (kind != MessageKind.Timeout)
         {
             observation.Deeds?.Invoke(new Deed(now, due.Node, due.From, message), observation.Digest);
             observation.Digest.Add(
                 Place(EventClass.Arrival, due.Node, due.From), (ulong)now.Nanoseconds, message.Key, 0);
         }
 
-        if (installations?.CanRead(due.Node, due.From, message.Kind) == false)
+        if (installations?.CanRead(due.Node, due.From, kind) == false)
         {
             Tell(PassageStage.Ignored, due);
             observation.Report(new TraceEvent(now, new NodeId(due.Node),
-                new Notice.Unreadable(new NodeId(due.From), message.Kind)));
+                new Notice.Unreadable(new NodeId(due.From), kind)));
             return;
         }
 
-        if (IsIgnored(due) || processing.Checked(now, due.Node, due.From, message) is not { } done) return;
+        if (IsIgnored(due.Node, due.From, message)
+            || processing.Checked(now, due.Node, due.From, message) is not { } done) return;
         if (done == SimTime.Never)
             observation.Report(new TraceEvent(now, new NodeId(due.Node), new Notice.Dropped(message)));
         else if (done > now) agenda.PushChecked(done, due.Node, due.From, message);
-        else Take(due);
+        else Take(due, message);
     }
 
     /// <summary>A checked message reaches the protocol, and whoever checked it goes on.</summary>
-    private void Take(in Event done)
+    private void Take(in Event done, Message message)
     {
-        Step(done, InputKind.Received);
-        if (fleet.IsUp(done.Node)) work.CheckNext(now, done.Node, (Message)done.Payload!);
+        Tell(PassageStage.Taken, done);
+        NodeId from = audiences.IdentityOf(done.From);
+        SimDuration offset = clocks.OffsetOf(done.Node, now);
+        bool isTimeout = message is Message.Timeout;
+        if (!isTimeout) Record(done, InputKind.Received, message.Key);
+        fleet.CoreOf(done.Node).Receive(now + offset, from, message, effects);
+        if (effects.Count > 0)
+        {
+            if (isTimeout) Record(done, InputKind.Received, message.Key);
+            CarryOut(done, offset);
+        }
+
+        if (fleet.IsUp(done.Node)) work.CheckNext(now, done.Node, message);
     }
 
     /// <summary>Whether a node throws a message away unread, as things stand.</summary>
-    private bool IsIgnored(in Event due)
+    private bool IsIgnored(int node, int from, Message message)
     {
-        var message = (Message)due.Payload!;
-        ICore core = fleet.CoreOf(due.Node)!;
-        bool isRead = (spec.Protocol is null || core.Admits(audiences.IdentityOf(due.From), message))
-            && core.WorthOf(message) == Worth.Reading;
-        if (!isRead) Tell(PassageStage.Ignored, due);
-        return !isRead;
+        ref readonly RunningCore core = ref fleet.CoreOf(node);
+        if ((!asksAdmission || core.Core!.Admits(audiences.IdentityOf(from), message))
+            && core.WorthOf(message) == Worth.Reading) return false;
+        passages?.Invoke(new Passage(PassageStage.Ignored, now, from, node, message, now));
+        return true;
     }
 
+    /// <summary>Gives a node an input other than a message.</summary>
     private void Step(in Event due, InputKind kind)
     {
-        if (kind == InputKind.Received) Tell(PassageStage.Taken, due);
-        NodeId from = kind == InputKind.Received ? audiences.IdentityOf(due.From) : default;
-        Input input = new(kind, from, due.Payload);
         SimDuration offset = clocks.OffsetOf(due.Node, now);
-        bool isTimeout = due.Payload is Message.Timeout;
-        if (!isTimeout) Record(due, input);
-        fleet.CoreOf(due.Node)!.Step(now + offset, input, effects);
-        if (isTimeout && effects.Count > 0) Record(due, input);
-        StopCause? exit = null;
-        for (int i = 0; i < effects.Count; i++)
+        Record(due, kind, due.Payload switch
         {
-            ref readonly Effect effect = ref effects[i];
-            CarryOut(due.Node, effect, offset);
-            if (effect.Kind == EffectKind.Exit) exit ??= (StopCause)effect.Payload!;
-        }
-
-        Notice? why = exit == StopCause.Outdated ? WhyOutdated() : null;
-        effects.Clear();
-        if (exit is not { } cause) return;
-        processes.Stop(now, due.Node, cause, why);
-        UpdatePresence(due.Node);
-    }
-
-    /// <summary>A node takes part in gossip while its process runs and has a root snapshot.</summary>
-    private void UpdatePresence(int node) =>
-        gossip?.SetOnline(now, node, fleet.IsUp(node) && fleet.ChainOf(node) is not null);
-
-    /// <summary>The reason that a process states among the effects of the step with which it stops as outdated.
-    /// </summary>
-    private Notice? WhyOutdated()
-    {
-        for (int i = 0; i < effects.Count; i++)
-        {
-            if (effects[i].Payload is Notice why and (Notice.StoppedAtBoundary or Notice.UnsupportedVersion))
-                return why;
-        }
-
-        return null;
-    }
-
-    /// <summary>Takes a step into the digest.</summary>
-    private void Record(in Event due, in Input input)
-    {
-        ulong key = due.Payload switch
-        {
-            Message message => message.Key,
             Publication publication => publication.Proposal.Key,
             Job job => job.Occasion,
             ClientCall call => call.Id,
             _ => 0,
-        };
-        observation.Deeds?.Invoke(new Deed(now, due.Node, input.Kind == InputKind.Received ? due.From : -1, input),
-            observation.Digest);
-        observation.Digest.Add(
-            Place(due.Class, due.Node, due.From), (ulong)now.Nanoseconds, key, (ulong)input.Kind);
+        });
+        fleet.CoreOf(due.Node).Step(now + offset, new Input(kind, default, due.Payload), effects);
+        CarryOut(due, offset);
+    }
+
+    /// <summary>Takes a step into the digest.</summary>
+    private void Record(in Event due, InputKind kind, ulong key)
+    {
+        if (observation.Deeds is not null) TellDeed(due, kind);
+        observation.Digest.Add(Place(due.Class, due.Node, due.From), (ulong)now.Nanoseconds, key, (ulong)kind);
+    }
+
+    private void TellDeed(in Event due, InputKind kind)
+    {
+        bool isMessage = kind == InputKind.Received;
+        var input = new Input(kind, isMessage ? audiences.IdentityOf(due.From) : default, due.Payload);
+        observation.Deeds!(new Deed(now, due.Node, isMessage ? due.From : -1, input), observation.Digest);
     }
 
     /// <summary>Tells whoever watches the network; nothing is made when nobody does.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void Tell(PassageStage stage, in Event due)
     {
-        if (passages is not null && due.Payload is Message message)
-            passages(new Passage(stage, now, due.From, due.Node, message, now));
+        if (passages is not null) TellPassage(stage, due);
     }
 
-    /// <param name="node">Whose effect it is.</param>
-    /// <param name="effect">What it asks for, in its own time.</param>
-    /// <param name="offset">How far its clock is ahead.</param>
-    private void CarryOut(int node, in Effect effect, SimDuration offset)
+    private void TellPassage(PassageStage stage, in Event due)
     {
-        if (effect.Kind == EffectKind.Report)
-        {
-            observation.Report(new TraceEvent(now, new NodeId(node), (Notice)effect.Payload!));
-            if (effect.Payload is not Notice.Bootstrapped) return;
-            processes.Bootstrapped(now, node);
-            UpdatePresence(node);
-            return;
-        }
-
-        observation.Deeds?.Invoke(new Deed(now, node, -1, effect), observation.Digest);
-        observation.Digest.Add(((ulong)effect.Kind << 56) | (uint)node, (ulong)effect.To.Index,
-            unchecked((ulong)effect.At.Nanoseconds), effect.Payload is Message message ? message.Key : 0);
-        switch (effect.Kind)
-        {
-            case EffectKind.Send or EffectKind.BroadcastToConsensus or EffectKind.BroadcastToAll:
-                Send(node, effect);
-                break;
-            case EffectKind.Publish:
-                work.Publish(now, node, (Message.Proposal)effect.Payload!, effect.At - offset);
-                break;
-            case EffectKind.SetTimer or EffectKind.SetSyncTimer:
-                SetTimer(node, effect.Kind == EffectKind.SetTimer ? TimerKind.View : TimerKind.Sync,
-                    effect.At - offset);
-                break;
-            case EffectKind.SetEngineTimer:
-                SetTimer(node, (TimerKind)effect.Payload!, effect.At - offset);
-                break;
-            case EffectKind.Multicast:
-                Multicast(node, new Audience(effect.To.Index), (Message)effect.Payload!);
-                break;
-            case EffectKind.Begin:
-                work.Begin(now, node, (Job)effect.Payload!, offset);
-                break;
-            case EffectKind.Exit:
-                break;
-            case EffectKind.Check:
-                work.Check(now, node, effect.To.Index, (Message)effect.Payload!);
-                break;
-            default:
-                throw new UnreachableException();
-        }
+        if (due.Payload is Message message) passages!(new Passage(stage, now, due.From, due.Node, message, now));
     }
-
-    private void Send(int node, in Effect effect)
-    {
-        var message = (Message)effect.Payload!;
-        SimTime at = work.Persisted(now, node, message);
-        bool isSent = effect.Kind == EffectKind.Send
-            ? transport.TrySend(at, node, effect.To, message)
-            : transport.TryBroadcast(at, node, message, includesFollowers: effect.Kind == EffectKind.BroadcastToAll);
-        if (!isSent) observation.Report(new TraceEvent(now, new NodeId(node), new Notice.Dropped(message)));
-    }
-
-    private void Multicast(int node, Audience to, Message message) =>
-        transport.Multicast(work.Persisted(now, node, message), node, audiences.Of(to), message);
-
-    private void SetTimer(int node, TimerKind kind, SimTime at) => alarms.Set(node, kind, SimTime.Max(at, now));
 
     internal static ulong Place(EventClass kind, int node, int from) =>
         (0x80UL << 56) | ((ulong)kind << 48) | ((ulong)(uint)(node & 0xFFFFFF) << 24) | (uint)(from & 0xFFFFFF);

@@ -14,7 +14,11 @@ public sealed class DivergenceObserver : IMeter
 {
     public static readonly MeterKind Kind = new(DivergenceMetrics.All,
         (spec, _) => new DivergenceObserver(spec))
-    { Needs = Requirement.Upgrade };
+    {
+        Needs = Requirement.Upgrade,
+        Frequent = OutcomeCatalogue.All.Any(outcome => outcome.Frequent is null) ? null
+            : [typeof(Notice.Finalized), .. OutcomeCatalogue.All.SelectMany(outcome => outcome.Frequent!)],
+    };
 
     /// <summary>Heights below the newest sealed one where nothing more is expected to be said of a block.</summary>
     private const ulong Settling = 200;
@@ -26,6 +30,7 @@ public sealed class DivergenceObserver : IMeter
     private readonly LaterProcessing later;
     private readonly PerformanceRecorder? performance;
     private readonly IOutcome[] outcomes;
+    private readonly NoticeTable<IOutcome> listeners;
     private readonly IReadOnlyList<OutcomeKind> kinds;
     private readonly Dictionary<BlockId, BlockFacts> blocks = [];
     private readonly Dictionary<ResultId, ResultFacts> results = [];
@@ -48,6 +53,7 @@ public sealed class DivergenceObserver : IMeter
         upSince = new SimTime?[run.Nodes.Count];
         outcomes = new IOutcome[this.kinds.Count];
         for (int i = 0; i < outcomes.Length; i++) outcomes[i] = this.kinds[i].Make();
+        listeners = new(outcomes, (index, type) => FrequentNotices.Hears(this.kinds[index].Frequent, type));
     }
 
     /// <summary>Every start and what came of it, in order.</summary>
@@ -96,9 +102,9 @@ public sealed class DivergenceObserver : IMeter
     public void On(in TraceEvent entry)
     {
         int node = entry.Node.Index;
-        Take(node, entry.Notice, entry.At);
+        if (entry.Notice is not Notice.OfCluster) Take(node, entry.Notice, entry.At);
         performance?.On(in entry);
-        foreach (IOutcome outcome in outcomes) outcome.On(scene, in entry);
+        foreach (IOutcome outcome in listeners.For(entry.Notice)) outcome.On(scene, in entry);
     }
 
     public void End(SimTime at)

@@ -11,6 +11,9 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
 {
     private int latest = -1;
 
+    /// <summary>The latest case that is known to be observed.</summary>
+    private int observed = -1;
+
     /// <summary>The latest case that changed the node's image, its disk or the rules that apply to it.</summary>
     private int cause = -1;
 
@@ -50,7 +53,9 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
     /// <summary>The node has shown how its latest case goes.</summary>
     public void Observe(SimTime at)
     {
-        if (HasBegun && all[latest].ObservedAt is null) all[latest] = all[latest] with { ObservedAt = at };
+        if (observed == latest) return;
+        observed = latest;
+        if (all[latest].ObservedAt is null) all[latest] = all[latest] with { ObservedAt = at };
     }
 
     /// <summary>The node executed a block, verified a chunk, ran a script or computed a protocol state.</summary>

@@ -72,6 +72,10 @@ public sealed record OutcomeKind(string Name, string Unit, string Meaning, Func<
 
     /// <summary>The label of its metric; by default the words of its name.</summary>
     public string? Label { get => Metric.Label; init => Metric = Metric with { Label = value }; }
+
+    /// <summary>Which of the <see cref="FrequentNotices"/> it needs; null for all. It hears all other notices.
+    /// </summary>
+    public IReadOnlyList<Type>? Frequent { get; init; }
 }
 
 /// <summary>All outcomes that are counted, in the order of reports: another one is a file and a line.</summary>
@@ -96,7 +100,7 @@ public sealed class VersionExposure : IOutcome
         "Times that a node executed a block or verified a chunk under rules other than those specified for it, and "
         + "still got the correct result.",
         () => new VersionExposure())
-    { Label = "harmless version mismatches" };
+    { Label = "harmless version mismatches", Frequent = [] };
 
     public long Count { get; private set; }
 
@@ -115,10 +119,11 @@ public sealed class LateUpgrade : IOutcome
         "Version boundaries that were sealed after an execution node had already executed their height, and protocol "
         + "upgrades that were rejected because their activation view was too close.",
         () => new LateUpgrade())
-    { Label = "late upgrade announcements" };
+    { Label = "late upgrade announcements", Frequent = [typeof(Notice.Finalized)] };
 
     private readonly HashSet<(Height, string)> heard = [];
     private readonly HashSet<(BlockId, ulong)> judged = [];
+    private IReadOnlyList<VersionBoundary>? examined;
 
     public long Count { get; private set; }
 
@@ -126,7 +131,8 @@ public sealed class LateUpgrade : IOutcome
     {
         switch (entry.Notice)
         {
-            case Notice.Finalized:
+            case Notice.Finalized when !ReferenceEquals(examined, scene.Boundaries):
+                examined = scene.Boundaries;
                 foreach (VersionBoundary boundary in scene.Boundaries)
                 {
                     bool isLate = heard.Add((boundary.Height, boundary.Version)) && boundary.Height.Value > 0
@@ -151,7 +157,7 @@ public sealed class IgnorantJoiner : IOutcome
         "New nodes that executed a block past a sealed version boundary with a lower software version than the "
         + "boundary requires.",
         () => new IgnorantJoiner())
-    { Label = "outdated joining nodes" };
+    { Label = "outdated joining nodes", Frequent = [] };
 
     private readonly HashSet<int> joined = [];
 
@@ -182,7 +188,8 @@ public sealed class ExecutionStall : IOutcome
 {
     public static readonly OutcomeKind Kind = new("execution-stalls", "times",
         "Times that the highest block executed by two execution nodes did not advance for more than 10 s.",
-        () => new ExecutionStall());
+        () => new ExecutionStall())
+    { Frequent = [] };
 
     public long Count { get; private set; }
 
@@ -195,7 +202,7 @@ public sealed class SealingHaltToFallback : IOutcome
     public static readonly OutcomeKind Kind = new("sealing-halts-to-fallback", "times",
         "Times that the network entered epoch fallback mode while no new seal had been finalized for more than 10 s.",
         () => new SealingHaltToFallback())
-    { Label = "EFM entries during sealing stalls" };
+    { Label = "EFM entries during sealing stalls", Frequent = [] };
 
     private ulong newest;
 
@@ -217,7 +224,8 @@ public sealed class ChunkCrash : IOutcome
     public static readonly OutcomeKind Kind = new("chunk-crashes", "times",
         "Times that a bug in its image crashed an execution or verification node on a chunk. The node crash-loops "
         + "until it gets a different image or the chunk is sealed.",
-        () => new ChunkCrash());
+        () => new ChunkCrash())
+    { Frequent = [] };
 
     public long Count { get; private set; }
 
@@ -229,7 +237,8 @@ public sealed class UnreadableMessage : IOutcome
 {
     public static readonly OutcomeKind Kind = new("unreadable-messages", "messages",
         "Messages that nodes dropped because their image cannot decode the format of the sender's image.",
-        () => new UnreadableMessage());
+        () => new UnreadableMessage())
+    { Frequent = [] };
 
     public long Count { get; private set; }
 
@@ -242,7 +251,7 @@ public sealed class RefusedStarts : IOutcome
     public static readonly OutcomeKind Kind = new("refused-starts", "times",
         "Times that an image failed to start because the node's database schema is newer than it supports.",
         () => new RefusedStarts())
-    { Label = "starts with incompatible databases" };
+    { Label = "starts with incompatible databases", Frequent = [] };
 
     public long Count { get; private set; }
 
@@ -255,7 +264,7 @@ public sealed class NoticedIncident : IOutcome
     public static readonly OutcomeKind Kind = new("noticed-incidents", "incidents",
         "Times that operators detected an incident for which they have a recovery plan.",
         () => new NoticedIncident())
-    { Label = "incidents detected by operators" };
+    { Label = "incidents detected by operators", Frequent = [] };
 
     public long Count { get; private set; }
 

@@ -31,7 +31,7 @@ public sealed class OutdatedStop : IOutcome
     public static readonly OutcomeKind Kind = new("outdated-stops", "times",
         "Times that a process exited because its software does not support the version that the chain requires.",
         () => new OutdatedStop())
-    { Label = "exits on unsupported versions" };
+    { Label = "exits on unsupported versions", Frequent = [] };
 
     public long Count { get; private set; }
 
@@ -46,7 +46,8 @@ public sealed class ConsensusQuorumLoss : IOutcome
 {
     public static readonly OutcomeKind Kind = new("consensus-quorum-losses", "times",
         "Times that the online consensus weight fell to two thirds or less, so that no block could be certified.",
-        () => new ConsensusQuorumLoss());
+        () => new ConsensusQuorumLoss())
+    { Frequent = [] };
 
     private readonly List<int> members = [];
     private bool isLost = true;
@@ -78,27 +79,29 @@ public sealed class ClusterQuorumLoss : IOutcome
     public static readonly OutcomeKind Kind = new("cluster-quorum-losses", "times",
         "Times that the online weight of a collection cluster fell to two thirds or less, so that it could not "
         + "finalize collections.",
-        () => new ClusterQuorumLoss());
+        () => new ClusterQuorumLoss())
+    { Frequent = [typeof(Notice.OfCluster)] };
 
-    private readonly Dictionary<int, int> clusterOf = [];
     private readonly Dictionary<int, List<int>> members = [];
     private readonly Dictionary<int, SimTime> lost = [];
+    private int?[]? clusterOf;
 
     public long Count { get; private set; }
 
     public void On(Scene scene, in TraceEvent entry)
     {
         int node = entry.Node.Index;
+        clusterOf ??= new int?[scene.Run.Nodes.Count];
         switch (entry.Notice)
         {
             case Notice.OfCluster { Cluster.Index: var cluster }:
-                if (clusterOf.TryGetValue(node, out int known) && known >= cluster) break;
-                if (clusterOf.ContainsKey(node)) members[known].Remove(node);
+                if (clusterOf[node] >= cluster) break;
+                if (clusterOf[node] is { } known) members[known].Remove(node);
                 clusterOf[node] = cluster;
                 if (!members.TryGetValue(cluster, out List<int>? all)) members.Add(cluster, all = []);
                 all.Add(node);
                 break;
-            case Notice.Started or Notice.Stopped when clusterOf.TryGetValue(node, out int own):
+            case Notice.Started or Notice.Stopped when clusterOf[node] is { } own:
                 bool isTooFew = Weights.IsTooFew(scene, members[own]);
                 if (isTooFew) Count += lost.TryAdd(own, entry.At) ? 1 : 0;
                 else if (lost.Remove(own, out SimTime since) && since == entry.At) Count--;

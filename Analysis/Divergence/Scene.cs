@@ -290,6 +290,9 @@ public sealed class KnownBeacons
     private readonly SealedBeacons all = new();
     private readonly Dictionary<(int Node, int Backup), SealedBeacons> backups = [];
 
+    /// <summary>The events that the last finalized blocks seal, by height.</summary>
+    private readonly (Block? Block, List<ServiceEvent> Events)[] recent = new (Block?, List<ServiceEvent>)[4];
+
     /// <param name="run">A run with an upgrade.</param>
     public KnownBeacons(RunSpec run)
     {
@@ -314,7 +317,9 @@ public sealed class KnownBeacons
         switch (notice)
         {
             case Notice.Finalized { Block: var block }:
-                List<ServiceEvent> events = EventsOf(block);
+                ref (Block? Block, List<ServiceEvent> Events) last = ref recent[block.Height.Value % 4];
+                if (!ReferenceEquals(last.Block, block)) last = (block, EventsOf(block));
+                List<ServiceEvent> events = last.Events;
                 if (events.Count == 0) break;
                 byNode[node].AddLastOf(block.Height, events);
                 all.AddLastOf(block.Height, events);

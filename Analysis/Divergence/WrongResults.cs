@@ -40,7 +40,7 @@ public sealed class LoneExecutionFork : IOutcome
         "Blocks on which execution nodes disagreed before sealing, with a single node in the minority. Excludes "
         + "disagreements inherited from an earlier block.",
         () => new LoneExecutionFork())
-    { Label = "single-node execution forks" };
+    { Label = "single-node execution forks", Frequent = [] };
 
     public long Count { get; private set; }
 
@@ -54,7 +54,7 @@ public sealed class SplitExecutionFork : IOutcome
         "Blocks on which execution nodes disagreed before sealing, with at least two nodes on each side. Excludes "
         + "disagreements inherited from an earlier block.",
         () => new SplitExecutionFork())
-    { Label = "multi-node execution forks" };
+    { Label = "multi-node execution forks", Frequent = [] };
 
     public long Count { get; private set; }
 
@@ -70,7 +70,7 @@ public sealed class CatchUpFork : IOutcome
         "Times that an execution node that was catching up executed a sealed block and computed a state that differs "
         + "from the seal. Excludes disagreements inherited from an earlier block.",
         () => new CatchUpFork())
-    { Label = "execution forks during catch-up" };
+    { Label = "execution forks during catch-up", Frequent = [] };
 
     private readonly HashSet<ResultId> apart = [];
 
@@ -94,7 +94,7 @@ public sealed class ProposalsRefused : IOutcome
     public static readonly OutcomeKind Kind = new("proposals-refused", "blocks",
         "Blocks whose protocol state was rejected by at least a third of the consensus weight, which prevents a QC.",
         () => new ProposalsRefused())
-    { Label = "rejected proposals" };
+    { Label = "rejected proposals", Frequent = [] };
 
     private readonly Dictionary<BlockId, (ulong Weight, HashSet<int> By)> refused = [];
 
@@ -120,7 +120,7 @@ public sealed class ReplicaLeftBehind : IOutcome
     public static readonly OutcomeKind Kind = new("replicas-left-behind", "times",
         "Times that a consensus node rejected the protocol state of a block that other nodes finalized.",
         () => new ReplicaLeftBehind())
-    { Label = "consensus nodes left behind" };
+    { Label = "consensus nodes left behind", Frequent = [typeof(Notice.Finalized)] };
 
     private readonly Dictionary<BlockId, HashSet<int>> refused = [];
     private readonly HashSet<BlockId> final = [];
@@ -149,7 +149,7 @@ public sealed class FollowerStopped : IOutcome
         "Times that a non-consensus node stopped because it computed a protocol state that differs from the one that "
         + "the block commits to.",
         () => new FollowerStopped())
-    { Label = "followers stopped by state mismatch" };
+    { Label = "followers stopped by state mismatch", Frequent = [] };
 
     private readonly HashSet<int> mismatched = [];
 
@@ -183,7 +183,7 @@ public sealed class AllExecutorsWrong : IOutcome
         "Blocks that stay unsealed although at least two execution nodes executed them: every result is incorrect and "
         + "is rejected by verification nodes.",
         () => new AllExecutorsWrong())
-    { Label = "blocks with only incorrect results" };
+    { Label = "blocks with only incorrect results", Frequent = [] };
 
     public long Count { get; private set; }
 
@@ -212,7 +212,7 @@ public sealed class ConsistentButWrong : IOutcome
         "Blocks sealed with an incorrect result that no execution or verification node contradicted. Excludes blocks "
         + "that only inherit an incorrect state.",
         () => new ConsistentButWrong())
-    { Label = "undetected incorrect seals" };
+    { Label = "undetected incorrect seals", Frequent = [] };
 
     public long Count { get; private set; }
 
@@ -236,7 +236,8 @@ public sealed class MissingApproval : IOutcome
     public static readonly OutcomeKind Kind = new("missing-approvals", "chunks",
         "Correct chunks that verification nodes rejected and none approved. Chunks that were rejected in the last "
         + "minute of the run do not count, as others may still approve them.",
-        () => new MissingApproval());
+        () => new MissingApproval())
+    { Frequent = [] };
 
     private readonly Dictionary<(ResultId, int), SimTime> rejected = [];
 
@@ -259,7 +260,7 @@ public sealed class WrongApproval : IOutcome
     public static readonly OutcomeKind Kind = new("wrong-approvals", "approvals",
         "Approvals that verification nodes issued for incorrect chunks.",
         () => new WrongApproval())
-    { Label = "incorrect approvals" };
+    { Label = "incorrect approvals", Frequent = [] };
 
     public long Count { get; private set; }
 
@@ -277,7 +278,7 @@ public sealed class VersionFork : IOutcome
         "Blocks with a lower protocol version than a block of an earlier view: forks disagree on whether an upgrade is "
         + "active, so nodes have to revert to the old version.",
         () => new VersionFork())
-    { Label = "protocol version forks" };
+    { Label = "protocol version forks", Frequent = [] };
 
     private (ulong Protocol, ulong Execution) newest;
     private View since;

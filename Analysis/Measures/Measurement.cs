@@ -94,6 +94,10 @@ public sealed record MeterKind(IReadOnlyList<MetricDefinition> Metrics, Func<Run
 {
     /// <summary>What a run must have for any of these figures; null for nothing.</summary>
     public Requirement? Needs { get; init; }
+
+    /// <summary>Which of the <see cref="FrequentNotices"/> it needs; null for all. It hears all other notices.
+    /// </summary>
+    public IReadOnlyList<Type>? Frequent { get; init; }
 }
 
 /// <summary>The figures of one run while they are being written down.</summary>

@@ -58,7 +58,8 @@ public sealed class ArrivalObserver : IMeter
 
     public static readonly MeterKind Kind = new(
         [FinalP50, FinalP99, LongWaits, ExecutedP50, ExecutedP99, SealedP50, SealedP99],
-        (spec, warmupViews) => new ArrivalObserver(spec, warmupViews));
+        (spec, warmupViews) => new ArrivalObserver(spec, warmupViews))
+    { Frequent = [typeof(Notice.Finalized)] };
 
     private const string Final = "the first consensus node has finalized its block";
     private const string Executed = "its block is finalized and an execution node has executed it";

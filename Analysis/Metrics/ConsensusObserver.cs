@@ -25,7 +25,14 @@ public sealed class ConsensusObserver : IMeter
         EpochEnds.Error, EpochEnds.WorstError, ControllerErrors.Integral, ControllerErrors.Max, ControllerErrors.Min,
         ControllerErrors.Spread, Recovery.Time, Recovery.Unrecovered, ControllerLimits.Target, ControllerLimits.AtMax,
         ControllerLimits.AtMin, ViewTimes.LocalTimeouts, ViewTimes.LeftByTc,
-    ], (spec, warmupViews) => new ConsensusObserver(spec, warmupViews));
+    ], (spec, warmupViews) => new ConsensusObserver(spec, warmupViews))
+    {
+        Frequent =
+        [
+            typeof(Notice.Incorporated), typeof(Notice.Finalized), typeof(Notice.EnteredView),
+            typeof(Notice.ControllerUpdated), typeof(Notice.TimedOut),
+        ],
+    };
 
     /// <summary>A node that observes a block so many views late is catching up: by then the block is final if all is
     /// well.</summary>

@@ -126,8 +126,7 @@ public sealed class Joins
             if (block.State is KeyValueSnapshot state && state.EpochCounter != epoch) Begin(state.Epochs.Current, at);
         }
 
-        if (double.IsNaN(readyAt[node]) && spec.Nodes[node].FirstEpoch > 0 && block.Height.Value + Near >= highest)
-            readyAt[node] = at.TotalSeconds;
+        if (double.IsNaN(readyAt[node]) && block.Height.Value + Near >= highest) readyAt[node] = at.TotalSeconds;
     }
 
     public void Report(MetricSheet sheet, SimTime end)

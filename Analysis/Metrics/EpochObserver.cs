@@ -14,7 +14,7 @@ public sealed class EpochObserver(RunSpec spec) : IMeter
 {
     public static readonly MeterKind Kind = new(EpochMetrics.All,
         (spec, _) => new EpochObserver(spec))
-    { Needs = Requirement.Protocol };
+    { Needs = Requirement.Protocol, Frequent = [typeof(Notice.Finalized)] };
 
     private readonly Joins joins = new(spec);
     private readonly EjectionWatch ejections = new();

@@ -161,7 +161,8 @@ public sealed class FinalityLag : IMeter
         Absolute(Good.Lower, 1, "one view"), Unfinished.UpToTheEnd, 0)
     { IsExtreme = true, Label = "maximum finalization lag" };
 
-    public static readonly MeterKind Kind = new([P50, Max], (spec, warmupViews) => new FinalityLag(spec, warmupViews));
+    public static readonly MeterKind Kind = new([P50, Max], (spec, warmupViews) => new FinalityLag(spec, warmupViews))
+    { Frequent = [typeof(Notice.Finalized), typeof(Notice.EnteredView)] };
 
     private readonly ObservedCommittee committee;
     private readonly SortedDictionary<ulong, SimDuration> times = [];

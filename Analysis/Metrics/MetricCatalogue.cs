@@ -40,6 +40,7 @@ public sealed class RunObserver : IProbe
 {
     private readonly RunKey key;
     private readonly IMeter[] meters;
+    private readonly NoticeTable<IMeter> listeners;
     private readonly ConsensusObserver consensus;
     private readonly PipelineObserver? pipeline;
     private readonly DivergenceObserver? divergence;
@@ -47,10 +48,17 @@ public sealed class RunObserver : IProbe
 
     /// <summary>An observer of one run, whose first views are a warm-up.</summary>
     public RunObserver(RunKey key, RunSpec spec, ulong warmupViews)
+        : this(key, spec, warmupViews, filters: true)
+    {
+    }
+
+    /// <summary>The same; tests show that meters measure the same when they hear every notice.</summary>
+    internal RunObserver(RunKey key, RunSpec spec, ulong warmupViews, bool filters)
     {
         this.key = key;
-        meters = [.. MetricCatalogue.Meters.Where(kind => kind.Needs?.IsMet(spec) ?? true)
-            .Select(kind => kind.Begin(spec, warmupViews))];
+        MeterKind[] kinds = [.. MetricCatalogue.Meters.Where(kind => kind.Needs?.IsMet(spec) ?? true)];
+        meters = Array.ConvertAll(kinds, kind => kind.Begin(spec, warmupViews));
+        listeners = new(meters, (index, type) => !filters || FrequentNotices.Hears(kinds[index].Frequent, type));
         consensus = meters.OfType<ConsensusObserver>().Single();
         pipeline = meters.OfType<PipelineObserver>().SingleOrDefault();
         divergence = meters.OfType<DivergenceObserver>().SingleOrDefault();
@@ -64,7 +72,7 @@ public sealed class RunObserver : IProbe
 
     public void On(in TraceEvent entry)
     {
-        foreach (IMeter meter in meters) meter.On(in entry);
+        foreach (IMeter meter in listeners.For(entry.Notice)) meter.On(in entry);
     }
 
     public void End(SimTime at)

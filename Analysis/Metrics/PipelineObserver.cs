@@ -11,7 +11,7 @@ public sealed class PipelineObserver : IMeter
 {
     public static readonly MeterKind Kind = new(PipelineMetrics.All,
         (spec, warmupViews) => new PipelineObserver(spec, warmupViews))
-    { Needs = Requirement.Pipeline };
+    { Needs = Requirement.Pipeline, Frequent = [typeof(Notice.Finalized)] };
 
     private readonly ObservedCommittee committee;
     private readonly StageLoads loads = new();
@@ -175,7 +175,7 @@ public sealed class ExecutionPauses : IMeter
 
     public static readonly MeterKind Kind = new([Pause],
         (spec, _) => new ExecutionPauses(spec))
-    { Needs = Requirement.Upgrade };
+    { Needs = Requirement.Upgrade, Frequent = [] };
 
     private readonly List<Boundary> boundaries = [];
 

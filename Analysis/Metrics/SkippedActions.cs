@@ -14,7 +14,7 @@ public sealed class SkippedActions : IMeter
     { IsOccasional = true, Label = "skipped operator actions" };
 
     public static readonly MeterKind Kind = new([Count], (_, _) => new SkippedActions())
-    { Needs = Requirement.Upgrade };
+    { Needs = Requirement.Upgrade, Frequent = [] };
 
     private int skipped;
 

@@ -29,7 +29,9 @@ public sealed class AccessEngine : IEngine
     private readonly CollectionNeeds needs;
     private readonly List<Collection> arrived = [];
     private readonly List<TransactionId> refused = [];
-    private readonly Queue<ExecutionReceipt> receipts = new();
+
+    /// <summary>Finalized blocks above the sealed one: they have its receipts.</summary>
+    private readonly Queue<Block> unsealed = new();
     private readonly List<NodeId> executors = [];
     private Block finalized;
     private Seal lastSeal;
@@ -82,9 +84,8 @@ public sealed class AccessEngine : IEngine
 
         progress.Finalized(now, block, lastSeal, into);
         if (block.Payload is not Payload.Main payload) return;
-        foreach (ExecutionReceipt receipt in payload.Receipts) receipts.Enqueue(receipt);
-        while (receipts.TryPeek(out ExecutionReceipt? oldest) && oldest.Result.Height < lastSeal.Height)
-            receipts.Dequeue();
+        unsealed.Enqueue(block);
+        while (unsealed.TryPeek(out Block? oldest) && oldest.Height <= lastSeal.Height) unsealed.Dequeue();
         needs.Add(now, payload.Guarantees);
         Wake(now, into);
     }
@@ -142,7 +143,7 @@ public sealed class AccessEngine : IEngine
                 break;
             case Message.Pipeline.CollectionResponse response:
                 fetcher.Receive(now, response, arrived);
-                foreach (Collection collection in arrived) progress.Found(now, collection, into);
+                foreach (Collection collection in arrived.Items()) progress.Found(now, collection, into);
                 arrived.Clear();
                 alarm.Within(fetcher.Deadline, into);
                 break;
@@ -159,7 +160,7 @@ public sealed class AccessEngine : IEngine
     {
         alarm.Fired();
         submissions.OnTimer(now, refused, into);
-        foreach (TransactionId transaction in refused) progress.Drop(now, transaction, into);
+        foreach (TransactionId transaction in refused.Items()) progress.Drop(now, transaction, into);
         refused.Clear();
         scripts.OnTimer(now, into);
         fetcher.OnTimer(now, into);
@@ -215,7 +216,7 @@ public sealed class AccessEngine : IEngine
     private List<NodeId> Executors()
     {
         executors.Clear();
-        foreach (ExecutionReceipt receipt in receipts)
+        foreach (ExecutionReceipt receipt in unsealed.SelectMany(block => ((Payload.Main)block.Payload!).Receipts))
         {
             if (receipt.Result.Id == lastSeal.Result.Id && !executors.Contains(receipt.Executor)
                 && Roster.May(receipt.Executor, Role.Execution, finalized.State))
@@ -253,7 +254,7 @@ internal sealed class CollectionNeeds(SimDuration interval, Luck.Purpose chance,
     /// <summary>Collections of a block that became final.</summary>
     public void Add(SimTime now, IReadOnlyList<Guarantee> guarantees)
     {
-        needed.AddRange(guarantees);
+        needed.AddRange(guarantees.Items());
         if (needed.Count > 0 && Deadline == SimTime.Never) Deadline = Next(now);
     }
 
@@ -285,12 +286,14 @@ internal sealed class CollectionNeeds(SimDuration interval, Luck.Purpose chance,
         }
 
         NodeId one = guarantors[(int)Luck.Below(Mix64.Then(draw, 1), guarantors.Count)];
-        foreach (Guarantee guarantee in needed)
+        int kept = 0;
+        for (int i = 0; i < needed.Count; i++)
         {
-            if (asked.Count < MostPerRequest && guarantee.Guarantors.Contains(one)) asked.Add(guarantee);
+            if (asked.Count < MostPerRequest && Participants.Contains(needed[i].Guarantors, one)) asked.Add(needed[i]);
+            else needed[kept++] = needed[i];
         }
 
-        needed.RemoveAll(asked.Contains);
+        needed.RemoveRange(kept, needed.Count - kept);
         fetcher.Want(now, asked, into, one);
         asked.Clear();
     }

@@ -9,12 +9,13 @@ namespace FlowSim.Access;
 /// </remarks>
 internal sealed class TransactionProgress(ulong expiry, Height alreadySealed)
 {
-    private readonly Dictionary<TransactionId, Transaction> pending = [];
     private readonly Queue<Transaction> byAge = new();
-    private readonly Dictionary<CollectionId, Landed> awaited = [];
     private readonly Queue<Landed> unsealed = new();
-    private readonly Dictionary<BlockId, SimTime> executed = [];
     private readonly Queue<(BlockId Block, Height Height)> executedByAge = new();
+    private IdMap<bool> pending = new();
+    private IdMap<Landed> awaited = new();
+    private IdMap<SimTime> executed = new();
+    private Height newest;
 
     /// <summary>Height of the newest sealed block, as of the finalized chain.</summary>
     public Height Sealed { get; private set; } = alreadySealed;
@@ -22,25 +23,27 @@ internal sealed class TransactionProgress(ulong expiry, Height alreadySealed)
     /// <summary>A transaction of the node's own clients.</summary>
     public void Track(Transaction transaction)
     {
-        if (pending.TryAdd(transaction.Id, transaction)) byAge.Enqueue(transaction);
+        if (pending.TryAdd(transaction.Id.Value, true)) byAge.Enqueue(transaction);
     }
 
     /// <summary>Nobody took the transaction.</summary>
     public void Drop(SimTime now, TransactionId transaction, Effects into)
     {
-        if (pending.Remove(transaction)) State(transaction, TransactionStatus.Refused, now, into);
+        if (pending.Remove(transaction.Value)) State(transaction, TransactionStatus.Refused, now, into);
     }
 
     /// <summary>Whether a receipt for a block would be news.</summary>
-    public bool Awaits(BlockId block, Height height) => height > Sealed && !executed.ContainsKey(block);
+    public bool Awaits(BlockId block, Height height) => height > Sealed && !executed.Contains(block.Value);
 
     /// <summary>A main-chain block is final.</summary>
     public void Finalized(SimTime now, Block block, Seal lastSeal, Effects into)
     {
         if (block.Payload is not Payload.Main payload) return;
-        var landed = new Landed(block) { ExecutedAt = executed.TryGetValue(block.Id, out SimTime at) ? at : null };
+        var landed = new Landed(block);
+        if (executed.TryGet(block.Id.Value, out SimTime at)) landed.ExecutedAt = at;
         unsealed.Enqueue(landed);
-        foreach (Guarantee guarantee in payload.Guarantees) awaited[guarantee.CollectionId] = landed;
+        newest = block.Height;
+        foreach (Guarantee guarantee in payload.Guarantees.Items()) awaited.At(guarantee.CollectionId.Value) = landed;
         Seal(now, lastSeal.Height, into);
         Expire(now, block.Height, into);
     }
@@ -48,11 +51,11 @@ internal sealed class TransactionProgress(ulong expiry, Height alreadySealed)
     /// <summary>A collection of a finalized block has come.</summary>
     public void Found(SimTime now, Collection collection, Effects into)
     {
-        if (!awaited.Remove(collection.Id, out Landed? landed)) return;
-        foreach (Transaction transaction in collection.Transactions)
+        if (awaited.Remove(collection.Id.Value) is not { } landed || pending.Count == 0) return;
+        foreach (Transaction transaction in collection.Transactions.Items())
         {
-            if (!pending.Remove(transaction.Id)) continue;
-            landed.Own.Add(transaction.Id);
+            if (!pending.Remove(transaction.Id.Value)) continue;
+            (landed.Own ??= []).Add(transaction.Id);
             State(transaction.Id, TransactionStatus.Finalized, now, into);
             if (landed.ExecutedAt is { } since)
                 State(transaction.Id, TransactionStatus.Executed, since, into);
@@ -64,13 +67,14 @@ internal sealed class TransactionProgress(ulong expiry, Height alreadySealed)
     public void Executed(SimTime now, BlockId block, Height height, Effects into)
     {
         if (!Awaits(block, height)) return;
-        executed.Add(block, now);
+        executed.At(block.Value) = now;
         executedByAge.Enqueue((block, height));
+        if (height > newest) return;
         foreach (Landed landed in unsealed)
         {
             if (landed.Block.Id != block) continue;
             landed.ExecutedAt = now;
-            foreach (TransactionId own in landed.Own) State(own, TransactionStatus.Executed, now, into);
+            foreach (TransactionId own in landed.Own.Items()) State(own, TransactionStatus.Executed, now, into);
         }
     }
 
@@ -84,15 +88,15 @@ internal sealed class TransactionProgress(ulong expiry, Height alreadySealed)
             if (oldest.ExecutedAt is null)
             {
                 oldest.ExecutedAt = now;
-                foreach (TransactionId own in oldest.Own) State(own, TransactionStatus.Executed, now, into);
+                foreach (TransactionId own in oldest.Own.Items()) State(own, TransactionStatus.Executed, now, into);
             }
 
-            foreach (TransactionId own in oldest.Own) State(own, TransactionStatus.Sealed, now, into);
+            foreach (TransactionId own in oldest.Own.Items()) State(own, TransactionStatus.Sealed, now, into);
         }
 
         while (executedByAge.TryPeek(out (BlockId Block, Height Height) first) && first.Height <= Sealed)
         {
-            executed.Remove(first.Block);
+            executed.Remove(first.Block.Value);
             executedByAge.Dequeue();
         }
     }
@@ -102,10 +106,10 @@ internal sealed class TransactionProgress(ulong expiry, Height alreadySealed)
     {
         while (byAge.TryPeek(out Transaction? oldest))
         {
-            bool isOpen = pending.ContainsKey(oldest.Id);
+            bool isOpen = pending.Contains(oldest.Id.Value);
             if (isOpen && (oldest.ReferenceHeight.Value + expiry >= finalized.Value || awaited.Count > 0)) return;
             byAge.Dequeue();
-            if (isOpen && pending.Remove(oldest.Id)) State(oldest.Id, TransactionStatus.Expired, now, into);
+            if (isOpen && pending.Remove(oldest.Id.Value)) State(oldest.Id, TransactionStatus.Expired, now, into);
         }
     }
 
@@ -122,7 +126,7 @@ internal sealed class TransactionProgress(ulong expiry, Height alreadySealed)
         /// <summary>When the node first heard that the block is executed; null until then.</summary>
         public SimTime? ExecutedAt { get; set; }
 
-        public List<TransactionId> Own { get; } = [];
+        public List<TransactionId>? Own { get; set; }
     }
 }
 

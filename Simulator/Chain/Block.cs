@@ -222,7 +222,7 @@ public abstract record Payload
         {
             ulong key = Mix64.Then(41, lastSeal.Result.Id.Value);
             foreach (Guarantee guarantee in guarantees) key = Mix64.Then(key, guarantee.CollectionId.Value);
-            foreach (ExecutionReceipt receipt in receipts) key = Mix64.Then(key, receipt.Key);
+            foreach (ExecutionReceipt receipt in receipts.Items()) key = Mix64.Then(key, receipt.Key);
             foreach (Seal seal in seals) key = Mix64.Then(key, seal.Result.Id.Value);
             if (state is not null) key = Mix64.Then(key, state.Id);
             return signal == 0 ? key : Mix64.Then(key, signal);

@@ -26,7 +26,7 @@ public sealed record Collection(
         IReadOnlyList<Transaction> transactions, BlockId referenceId, Height referenceHeight)
     {
         ulong key = Mix64.Then(30, (ulong)transactions.Count);
-        foreach (Transaction transaction in transactions) key = Mix64.Then(key, transaction.Id.Value);
+        foreach (Transaction transaction in transactions.Items()) key = Mix64.Then(key, transaction.Id.Value);
         return new Collection(new CollectionId(key), transactions, referenceId, referenceHeight);
     }
 
@@ -36,7 +36,7 @@ public sealed record Collection(
         get
         {
             long bytes = 0;
-            foreach (Transaction transaction in Transactions) bytes += transaction.Bytes;
+            foreach (Transaction transaction in Transactions.Items()) bytes += transaction.Bytes;
             return bytes;
         }
     }

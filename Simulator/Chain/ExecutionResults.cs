@@ -31,17 +31,17 @@ public sealed record ExecutionResult(
     /// <summary>The executed block's <see cref="Block.Timestamp"/>.</summary>
     public SimTime Timestamp { get; init; }
 
-    public Commitment Start => Chunks[0].Start;
+    public Commitment Start => Chunks.Items()[0].Start;
 
-    public Commitment End => Chunks[^1].End;
+    public Commitment End => Chunks.Items()[^1].End;
 
     /// <summary>A result, its identity by its content.</summary>
     public static ExecutionResult Of(Block block, ResultId previous, IReadOnlyList<Chunk> chunks,
         IReadOnlyList<ServiceEvent>? events = null, ContractState? contracts = null)
     {
         ulong key = Mix64.Then(Mix64.Then(32, block.Id.Value), previous.Value);
-        foreach (Chunk chunk in chunks) key = Mix64.Then(key, chunk.End.Value);
-        foreach (ServiceEvent emitted in events ?? []) key = Mix64.Then(key, emitted.Key);
+        foreach (Chunk chunk in chunks.Items()) key = Mix64.Then(key, chunk.End.Value);
+        foreach (ServiceEvent emitted in events.Items()) key = Mix64.Then(key, emitted.Key);
         return new ExecutionResult(new ResultId(key), block.Id, block.Height, previous, chunks, events ?? [],
             contracts, (block.Payload as Payload.Main)?.State)
         { Timestamp = block.Timestamp };

@@ -182,6 +182,9 @@ public abstract record CommittedState
 
     /// <summary>Whether a node was ejected from the current epoch.</summary>
     public abstract bool IsEjected(NodeId node);
+
+    /// <summary>Whether a node is among the <see cref="Active"/> ones of a role.</summary>
+    internal virtual bool IsActive(NodeId node, Role role) => Active(role).Items().Contains(node);
 }
 
 /// <summary>The system contracts' part of the execution state after a block, for whoever only passes it on.</summary>

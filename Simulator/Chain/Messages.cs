@@ -4,6 +4,7 @@ namespace FlowSim.Chain;
 public abstract partial record Message
 {
     private ulong key;
+    private MessageKind? kind;
 
     private Message()
     {
@@ -25,6 +26,9 @@ public abstract partial record Message
 
     /// <summary>Which kind it is, for counts.</summary>
     public abstract MessageKind Kind { get; }
+
+    /// <summary>The same without a virtual call for each receiver.</summary>
+    internal MessageKind CachedKind => kind ??= Kind;
 
     /// <summary>Whether it goes by gRPC, and not by the network that knows its peers.</summary>
     public bool IsCall => Kind is MessageKind.Submission or MessageKind.Acceptance or MessageKind.ScriptRequest
@@ -213,4 +217,11 @@ public enum MessageKind : byte
     ContractAnswer,
     SnapshotRequest,
     SnapshotResponse,
+}
+
+/// <summary>Groups of message kinds.</summary>
+internal static class MessageKinds
+{
+    /// <summary>Whether a replica or follower of the main chain reads it, and not the engine of a role.</summary>
+    public static bool IsOfMainChain(this MessageKind kind) => kind <= MessageKind.BlockResponse;
 }

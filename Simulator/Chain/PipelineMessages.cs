@@ -115,7 +115,8 @@ public abstract partial record Message
                 get
                 {
                     ulong key = Occasion;
-                    foreach (Guarantee guarantee in Guarantees) key = Mix64.Then(key, guarantee.CollectionId.Value);
+                    foreach (Guarantee guarantee in Guarantees.Items())
+                        key = Mix64.Then(key, guarantee.CollectionId.Value);
                     return key;
                 }
             }
@@ -135,7 +136,7 @@ public abstract partial record Message
                 get
                 {
                     long bytes = Envelope;
-                    foreach (Collection collection in Collections) bytes += collection.Bytes;
+                    foreach (Collection collection in Collections.Items()) bytes += collection.Bytes;
                     return bytes;
                 }
             }
@@ -145,7 +146,7 @@ public abstract partial record Message
                 get
                 {
                     ulong key = Occasion;
-                    foreach (Collection collection in Collections) key = Mix64.Then(key, collection.Id.Value);
+                    foreach (Collection collection in Collections.Items()) key = Mix64.Then(key, collection.Id.Value);
                     return key;
                 }
             }

@@ -50,9 +50,10 @@ public sealed class ClusterChain : IChainListener
     public void Finalized(SimTime now, Block block, Effects into)
     {
         store.Add(cluster, block.Height);
-        if (block.Payload is Payload.OfCluster { Collection: { Transactions.Count: > 0 } collection })
+        if (block.Payload is Payload.OfCluster { Collection: var collection }
+            && !collection.Transactions.Items().IsEmpty)
         {
-            foreach (Transaction transaction in collection.Transactions) mempool.Remove(transaction.Id);
+            foreach (Transaction transaction in collection.Transactions.Items()) mempool.Remove(transaction.Id);
             History.Add(collection);
             Pledge(block, collection, into);
         }
@@ -83,25 +84,17 @@ public sealed class ClusterChain : IChainListener
 /// <summary>The blocks of a cluster above its last final one. There are few, so they are looked through.</summary>
 public sealed class ClusterTree
 {
-    private readonly List<Block> blocks = [];
-    private readonly Predicate<Block> isPast;
-    private View finalized;
-
-    public ClusterTree() => isPast = block => block.View <= finalized;
+    private readonly List<Block> blocks = new(4);
 
     public void Add(Block block) => blocks.Add(block);
 
     /// <summary>Finality has passed a view.</summary>
-    public void PruneUpTo(View view)
-    {
-        finalized = view;
-        blocks.RemoveAll(isPast);
-    }
+    public void PruneUpTo(View view) => blocks.RemoveUpTo(view);
 
     /// <summary>The certificate of a block, out of its first child; null when it has none here.</summary>
     public QuorumCertificate? CertificateOf(BlockId id)
     {
-        foreach (Block block in blocks)
+        foreach (Block block in blocks.Items())
         {
             if (block.ParentId == id) return block.Qc;
         }
@@ -116,13 +109,13 @@ public sealed class ClusterTree
         for (Block? at = Find(newest); at is not null; at = Find(at.ParentId))
         {
             if (at.Payload is not Payload.OfCluster { Collection: var collection }) continue;
-            foreach (Transaction transaction in collection.Transactions) into.Add(transaction.Id);
+            foreach (Transaction transaction in collection.Transactions.Items()) into.Add(transaction.Id);
         }
     }
 
     private Block? Find(BlockId id)
     {
-        foreach (Block block in blocks)
+        foreach (Block block in blocks.Items())
         {
             if (block.Id == id) return block;
         }
@@ -135,19 +128,19 @@ public sealed class ClusterTree
 /// <remarks>state/cluster/badger/mutator.go looks them up on disk, so they survive the process.</remarks>
 public sealed class ClusterHistory
 {
-    private readonly HashSet<TransactionId> included = [];
     private readonly PriorityQueue<Transaction, ulong> byReference = new();
+    private IdMap<bool> included = new();
 
     public int Count => included.Count;
 
-    public bool Contains(TransactionId id) => included.Contains(id);
+    public bool Contains(TransactionId id) => included.Contains(id.Value);
 
     /// <summary>A block became final.</summary>
     public void Add(Collection collection)
     {
-        foreach (Transaction transaction in collection.Transactions)
+        foreach (Transaction transaction in collection.Transactions.Items())
         {
-            if (included.Add(transaction.Id))
+            if (included.TryAdd(transaction.Id.Value, true))
                 byReference.Enqueue(transaction, transaction.ReferenceHeight.Value);
         }
     }
@@ -158,7 +151,7 @@ public sealed class ClusterHistory
         while (byReference.TryPeek(out Transaction? oldest, out ulong reference) && reference < height.Value)
         {
             byReference.Dequeue();
-            included.Remove(oldest.Id);
+            included.Remove(oldest.Id.Value);
         }
     }
 }
@@ -204,11 +197,11 @@ public sealed class CollectionPayloads(
     {
         if (block.Payload is not Payload.OfCluster { Collection: var collection }) return false;
         if (!IsInReach(collection.ReferenceId, collection.ReferenceHeight)) return false;
-        if (collection.Transactions.Count == 0) return true;
+        if (collection.Transactions.Items().IsEmpty) return true;
         tree.CollectAncestry(block.ParentId, ancestry);
         seen.Clear();
         Height lowest = collection.Transactions[0].ReferenceHeight;
-        foreach (Transaction transaction in collection.Transactions)
+        foreach (Transaction transaction in collection.Transactions.Items())
         {
             if (!IsInReach(transaction.ReferenceId, transaction.ReferenceHeight)) return false;
             if (!seen.Add(transaction.Id) || IsIncluded(transaction.Id)) return false;
@@ -270,25 +263,25 @@ public sealed class CollectionPayloads(
 public sealed class Mempool(int limit)
 {
     private readonly LinkedList<Transaction> order = [];
-    private readonly Dictionary<TransactionId, LinkedListNode<Transaction>> places = [];
+    private IdMap<LinkedListNode<Transaction>> places = new();
 
     public int Count => order.Count;
 
     /// <summary>The transaction that has waited longest; the others follow it.</summary>
     public LinkedListNode<Transaction>? First => order.First;
 
-    public bool Contains(TransactionId id) => places.ContainsKey(id);
+    public bool Contains(TransactionId id) => places.Contains(id.Value);
 
     /// <summary>Lets a transaction wait that does not yet.</summary>
     public void Add(Transaction transaction)
     {
-        if (places.ContainsKey(transaction.Id)) return;
-        places.Add(transaction.Id, order.AddLast(transaction));
+        if (Contains(transaction.Id)) return;
+        places.At(transaction.Id.Value) = order.AddLast(transaction);
         if (order.Count > limit) Remove(order.First!.Value.Id);
     }
 
     public void Remove(TransactionId id)
     {
-        if (places.Remove(id, out LinkedListNode<Transaction>? place)) order.Remove(place);
+        if (places.Remove(id.Value) is { } place) order.Remove(place);
     }
 }

@@ -29,7 +29,7 @@ public sealed class ClusterSeat
         bool isFirst)
     {
         this.self = self;
-        start = disk;
+        (start, Cluster) = (disk, disk.Cluster);
         Epoch = commons.Plan.EpochOf(disk.Cluster);
         Chain = new ClusterChain(disk.Cluster, commons, main, store, disk);
         members = Audience.Of(disk.Cluster);
@@ -43,7 +43,7 @@ public sealed class ClusterSeat
             Chain.Payloads, commons.HeedsEjections ? new ClusterStandings(main) : null));
     }
 
-    public ClusterId Cluster => start.Cluster;
+    public ClusterId Cluster { get; }
 
     /// <summary>The epoch that the cluster works for.</summary>
     public int Epoch { get; }
@@ -134,7 +134,7 @@ public sealed class Seats
     private readonly ClusterCommons commons;
     private readonly MainChain main;
     private readonly CollectionStore store;
-    private readonly List<ClusterSeat> open = [];
+    private readonly List<ClusterSeat> open = new(2);
 
     /// <param name="self">Under which identity the node signs.</param>
     /// <param name="commons">What all collection nodes share.</param>
@@ -157,10 +157,13 @@ public sealed class Seats
     /// <summary>The clusters it works in now, oldest first.</summary>
     public IReadOnlyList<ClusterSeat> All => open;
 
+    /// <inheritdoc cref="All"/>
+    internal ReadOnlySpan<ClusterSeat> Current => open.Items();
+
     /// <summary>The seat in a cluster; null when the node does not work in it.</summary>
     public ClusterSeat? Find(ClusterId cluster)
     {
-        foreach (ClusterSeat seat in open)
+        foreach (ClusterSeat seat in Current)
         {
             if (seat.Cluster == cluster) return seat;
         }
@@ -171,7 +174,7 @@ public sealed class Seats
     /// <summary>Whether the clusters of an epoch are over for this node, whatever happens.</summary>
     public bool AreOver(int epoch)
     {
-        foreach (ClusterSeat seat in open)
+        foreach (ClusterSeat seat in Current)
         {
             if (seat.Epoch <= epoch) return false;
         }

@@ -36,14 +36,14 @@ public sealed class CollectionEngine : IEngine
         get
         {
             var disks = new List<SeatDisk>();
-            foreach (ClusterSeat seat in seats.All) disks.Add(seat.Disk);
+            foreach (ClusterSeat seat in seats.Current) disks.Add(seat.Disk);
             return new CollectionDisk(main, store, disks);
         }
     }
 
     public void Start(SimTime now, Effects into)
     {
-        foreach (ClusterSeat seat in seats.All) seat.Start(now, into);
+        foreach (ClusterSeat seat in seats.Current) seat.Start(now, into);
     }
 
     public void Incorporated(SimTime now, Block block, Effects into) => main.Incorporate(block);
@@ -78,7 +78,7 @@ public sealed class CollectionEngine : IEngine
 
     public void OnTimer(SimTime now, TimerKind timer, Effects into)
     {
-        foreach (ClusterSeat seat in seats.All) seat.OnTimer(now, timer, into);
+        foreach (ClusterSeat seat in seats.Current) seat.OnTimer(now, timer, into);
     }
 
     public void Done(SimTime now, Job job, Effects into)
@@ -120,7 +120,7 @@ public sealed class CollectionEngine : IEngine
 
     private bool Knows(TransactionId id)
     {
-        foreach (ClusterSeat seat in seats.All)
+        foreach (ClusterSeat seat in seats.Current)
         {
             if (seat.Chain.Knows(id)) return true;
         }
@@ -133,7 +133,7 @@ public sealed class CollectionEngine : IEngine
         ulong final = main.Finalized.Height.Value;
         if (final <= spec.TransactionExpiry) return;
         var expired = new Height(final - spec.TransactionExpiry);
-        foreach (ClusterSeat seat in seats.All) seat.Chain.History.PruneBelow(expired);
+        foreach (ClusterSeat seat in seats.Current) seat.Chain.History.PruneBelow(expired);
     }
 }
 
@@ -193,7 +193,7 @@ public sealed class Propagation(NodeId self, int redundancy, Luck.Purpose draws)
 
     private bool Contains(IReadOnlyList<NodeId> members)
     {
-        foreach (NodeId member in members)
+        foreach (NodeId member in members.Items())
         {
             if (member == self) return true;
         }
@@ -206,18 +206,19 @@ public sealed class Propagation(NodeId self, int redundancy, Luck.Purpose draws)
 /// <remarks>As in flow-go it keeps them for good, also through a crash.</remarks>
 public sealed class CollectionStore
 {
-    private readonly Dictionary<ClusterId, Height> finalized = [];
+    private IdMap<Height> finalized = new();
 
     /// <summary>The next block of a cluster's chain is final.</summary>
-    public void Add(ClusterId cluster, Height height) => finalized[cluster] = height;
+    public void Add(ClusterId cluster, Height height) => finalized.At((ulong)cluster.Index) = height;
 
     /// <summary>What it has of what is wanted.</summary>
     public List<Collection> Find(IReadOnlyList<Guarantee> wanted)
     {
-        List<Collection> found = [];
-        foreach (Guarantee guarantee in wanted)
+        ReadOnlySpan<Guarantee> guarantees = wanted.Items();
+        var found = new List<Collection>(guarantees.Length);
+        foreach (Guarantee guarantee in guarantees)
         {
-            if (finalized.TryGetValue(guarantee.Cluster, out Height last) && guarantee.ClusterHeight <= last)
+            if (finalized.TryGet((ulong)guarantee.Cluster.Index, out Height last) && guarantee.ClusterHeight <= last)
                 found.Add(guarantee.Collection);
         }
 

@@ -10,8 +10,7 @@ public sealed class MainChain
     private readonly ClusterPlan plan;
     private readonly Block[] recent;
     private readonly Height?[] firstHeights;
-    private readonly List<Block> unfinalized = [];
-    private readonly Predicate<Block> isPast;
+    private readonly List<Block> unfinalized = new(4);
     private readonly Seal sealOfRoot;
     private readonly Height root;
 
@@ -24,7 +23,6 @@ public sealed class MainChain
         this.root = root.Height;
         recent = new Block[heights];
         firstHeights = new Height?[plan.Epochs];
-        isPast = block => block.View <= Finalized!.View;
         sealOfRoot = Seal.OfRoot(root);
         Finalized = root;
         Finalize(root);
@@ -63,7 +61,7 @@ public sealed class MainChain
         recent[block.Height.Value % (ulong)recent.Length] = block;
         Epoch = plan.EpochOf(block);
         firstHeights[Epoch] ??= block.Height;
-        unfinalized.RemoveAll(isPast);
+        unfinalized.RemoveUpTo(block.View);
     }
 
     /// <summary>The process starts anew: of what was not final it knows what its disk holds.</summary>
@@ -97,7 +95,7 @@ public sealed class MainChain
     public Block? Find(BlockId id, Height height)
     {
         if (height <= Finalized.Height) return At(height) is { } final && final.Id == id ? final : null;
-        foreach (Block block in unfinalized)
+        foreach (Block block in unfinalized.Items())
         {
             if (block.Id == id && block.Height == height) return block;
         }
@@ -106,6 +104,6 @@ public sealed class MainChain
     }
 
     /// <summary>Whether a block is final here. One too old to look up is: others built on it.</summary>
-    public bool IsFinal(BlockId id, Height height) =>
-        height <= Finalized.Height && (At(height) is not { } final || final.Id == id);
+    public bool IsFinal(BlockId id, Height height) => height == Finalized.Height ? Finalized.Id == id
+        : height < Finalized.Height && (At(height) is not { } final || final.Id == id);
 }

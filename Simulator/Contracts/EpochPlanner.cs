@@ -225,8 +225,8 @@ internal static class Participants
     /// <summary>Whether a node is in a list.</summary>
     public static bool Contains(IReadOnlyList<NodeId> nodes, NodeId node)
     {
-        for (int i = 0; i < nodes.Count; i++)
-            if (nodes[i] == node) return true;
+        foreach (NodeId one in nodes.Items())
+            if (one == node) return true;
         return false;
     }
 }

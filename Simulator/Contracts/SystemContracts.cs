@@ -32,7 +32,7 @@ public sealed record SystemContracts(
     {
         List<ServiceEvent> events = [];
         SystemContracts next = this;
-        foreach (ContractCall call in calls) next = next.After(call, height, events);
+        foreach (ContractCall call in calls.Items()) next = next.After(call, height, events);
         (VersionTable versions, ServiceEvent.VersionBeacon? beacon) = next.Versions.Heartbeat(height);
         if (beacon is not null)
         {
@@ -215,6 +215,7 @@ public sealed class ClusterVoting
 {
     private readonly ServiceEvent.EpochSetup setup;
     private readonly IReadOnlyList<NodeId> voters;
+    private bool? isComplete;
 
     private ClusterVoting(ServiceEvent.EpochSetup setup, IReadOnlyList<NodeId> voters) =>
         (this.setup, this.voters) = (setup, voters);
@@ -223,26 +224,7 @@ public sealed class ClusterVoting
     public ulong Epoch => setup.Counter;
 
     /// <summary>Whether more than two thirds of the weight of every cluster has voted.</summary>
-    public bool IsComplete
-    {
-        get
-        {
-            foreach (IReadOnlyList<NodeId> cluster in setup.Clusters)
-            {
-                (ulong voted, ulong total) = (0, 0);
-                foreach (NodeId node in cluster)
-                {
-                    ulong weight = WeightOf(node);
-                    total += weight;
-                    if (HasVoted(node)) voted += weight;
-                }
-
-                if (3 * voted <= 2 * total) return false;
-            }
-
-            return true;
-        }
-    }
+    public bool IsComplete => isComplete ??= setup.Clusters.All(HasQuorum);
 
     /// <summary>Who voted in each cluster, ascending.</summary>
     public IReadOnlyList<IReadOnlyList<NodeId>> Votes
@@ -271,8 +253,21 @@ public sealed class ClusterVoting
     /// <summary>After a vote; the same object if it is nobody's who may vote now, or not that node's first.</summary>
     public ClusterVoting With(ContractCall.ClusterVote vote) =>
         vote.Epoch == Epoch && IsMember(vote.From) && !HasVoted(vote.From)
-            ? new ClusterVoting(setup, [.. voters, vote.From])
+            ? new ClusterVoting(setup, (NodeId[])[.. voters, vote.From])
             : this;
+
+    private bool HasQuorum(IReadOnlyList<NodeId> cluster)
+    {
+        (ulong voted, ulong total) = (0, 0);
+        foreach (NodeId node in cluster)
+        {
+            ulong weight = WeightOf(node);
+            total += weight;
+            if (HasVoted(node)) voted += weight;
+        }
+
+        return 3 * voted > 2 * total;
+    }
 
     private bool IsMember(NodeId node)
     {
@@ -283,7 +278,7 @@ public sealed class ClusterVoting
 
     private ulong WeightOf(NodeId node)
     {
-        foreach (Participant participant in setup.Participants)
+        foreach (Participant participant in setup.Participants.Items())
             if (participant.Id == node) return participant.InitialWeight;
         return 0;
     }
@@ -333,7 +328,7 @@ public sealed class KeyGeneration
     /// <summary>Whether a participant has stated its result.</summary>
     public bool HasResultOf(NodeId node)
     {
-        foreach (ContractCall.DkgResult result in Results)
+        foreach (ContractCall.DkgResult result in Results.Items())
             if (result.From == node) return true;
         return false;
     }

@@ -57,12 +57,24 @@ public sealed class Evolutions
     private readonly Dictionary<(BlockId, VersionSupport), Evolved> known = [];
     private readonly Queue<(BlockId, VersionSupport)> order = new();
 
+    /// <summary>The last answers, by height: hundreds of nodes ask the same one after the other.</summary>
+    private readonly (Block? Block, VersionSupport Support, Evolved Evolved)[] recent =
+        new (Block?, VersionSupport, Evolved)[4];
+
     /// <summary>The state that a block should commit to.</summary>
     /// <param name="block">The block; it has a payload of the main chain.</param>
     /// <param name="parent">The state of its parent.</param>
     /// <param name="support">What the asking node's software can handle.</param>
     /// <exception cref="ProtocolStateException">The software cannot compute it.</exception>
     public Evolved Of(Block block, CommittedState parent, VersionSupport support)
+    {
+        ref (Block? Block, VersionSupport Support, Evolved Evolved) last = ref recent[block.Height.Value % 4];
+        if (!ReferenceEquals(last.Block, block) || last.Support != support)
+            last = (block, support, Find(block, parent, support));
+        return last.Evolved;
+    }
+
+    private Evolved Find(Block block, CommittedState parent, VersionSupport support)
     {
         (BlockId, VersionSupport) key = (block.Id, support);
         if (known.TryGetValue(key, out Evolved evolved)) return evolved;

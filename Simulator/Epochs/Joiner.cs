@@ -23,6 +23,9 @@ public sealed class Joiner(JoinStart start) : ICore
 
     public Disk? Disk => node?.Disk;
 
+    /// <summary>The core to which it passes everything on; null until it has a snapshot.</summary>
+    internal ICore? Node => node;
+
     public bool Admits(NodeId sender, Message message) => node?.Admits(sender, message) ?? true;
 
     public Worth WorthOf(Message message) => node is not null ? node.WorthOf(message)

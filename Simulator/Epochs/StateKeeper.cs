@@ -14,7 +14,7 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
 {
     private readonly IEngine role;
     private readonly IPayloads? payloads;
-    private readonly IReadOnlyList<IEpochPart> parts;
+    private readonly IEpochPart[] parts;
     private readonly KnownEpochs epochs;
     private readonly Evolutions evolutions;
     private readonly VersionSupport support;
@@ -40,7 +40,7 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
     public StateKeeper(EngineStart start, IEngine role, IReadOnlyList<IEpochPart> parts, KeeperSpec spec,
         KnownEpochs epochs, EpochCommons shared)
     {
-        (this.role, this.parts, this.epochs) = (role, parts, epochs);
+        (this.role, this.parts, this.epochs) = (role, [.. parts], epochs);
         (self, support, ejection, parameters) = (start.Self, spec.Support, spec.Ejection, spec.Parameters);
         execution = spec.Execution;
         foreach (IEpochPart part in parts) dkg ??= part as DkgPart;
@@ -58,11 +58,19 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
     {
         get
         {
-            object?[] ofParts = new object?[parts.Count];
+            object?[] ofParts = new object?[parts.Length];
             for (int i = 0; i < ofParts.Length; i++) ofParts[i] = parts[i].Saved;
             return new KeeperDisk(role.Saved, ofParts, beacons.ToList());
         }
     }
+
+    /// <summary>The engine that it wraps.</summary>
+    internal IEngine RoleEngine => role;
+
+    /// <summary>Whether the keeper or its parts read a kind of message. Others concern the role's engine only.
+    /// </summary>
+    internal static bool ReadsItself(MessageKind kind) =>
+        kind is MessageKind.SnapshotRequest or MessageKind.DkgShare or MessageKind.ContractAnswer;
 
     public void Start(SimTime now, Effects into)
     {
@@ -99,7 +107,7 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
     {
         Message.Pipeline.SnapshotRequest => desk is null ? Worth.NothingEver : Worth.Reading,
         Message.Pipeline.DkgShare or Message.Pipeline.ContractAnswer =>
-            parts.Count == 0 ? Worth.NothingEver : Worth.Reading,
+            parts.Length == 0 ? Worth.NothingEver : Worth.Reading,
         _ => role.WorthOf(message),
     };
 
@@ -175,14 +183,14 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
     {
         if (states.Find(block.ParentId) is not { } parent || EvolvedBy(block, parent, into) is not { } evolved)
             return false;
-        ulong own = evolved.Snapshot.Id;
-        if (block.Payload is Payload.Main { State.Id: var claimed } && claimed == own)
+        KeyValueSnapshot own = evolved.Snapshot;
+        if (block.State is { } claimed && (ReferenceEquals(claimed, own) || claimed.Id == own.Id))
         {
             states.Add(block);
             return true;
         }
 
-        into.Report(new Notice.StateMismatch(block, own));
+        into.Report(new Notice.StateMismatch(block, own.Id));
         return false;
     }
 
@@ -266,8 +274,8 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
     {
         IReadOnlyList<Seal> seals = ((Payload.Main)block.Payload!).Seals;
         List<ServiceEvent>? events = null;
-        foreach (Seal seal in seals)
-            if (seal.Result.ServiceEvents.Count > 0) (events ??= []).AddRange(seal.Result.ServiceEvents);
+        foreach (Seal seal in seals.Items())
+            if (!seal.Result.ServiceEvents.Items().IsEmpty) (events ??= []).AddRange(seal.Result.ServiceEvents);
         if (events is null) return;
         beacons.AddLastOf(block.Height, events);
         if (EvolvedBy(block, before, into) is not { } evolved) return;
@@ -307,37 +315,37 @@ public sealed record KeeperDisk(
 /// </remarks>
 internal sealed class BlockStates
 {
-    private readonly Dictionary<BlockId, CommittedState> states = [];
-    private readonly List<Block> unfinalized = [];
-    private Block final;
+    private readonly List<Block> unfinalized = new(4);
+    private IdMap<CommittedState> states = new();
+    private BlockId final;
 
     public BlockStates(Disk disk)
     {
-        final = disk.Finalized;
-        states.Add(final.Id, StateKeeper.StateOf(final));
+        final = disk.Finalized.Id;
+        Final = states.At(final.Value) = StateKeeper.StateOf(disk.Finalized);
         foreach (Message.Proposal proposal in disk.Proposals) Add(proposal.Block);
     }
 
     /// <summary>The state of the last finalized block.</summary>
-    public CommittedState Final => states[final.Id];
+    public CommittedState Final { get; private set; }
 
-    public CommittedState? Find(BlockId block) => states.GetValueOrDefault(block);
+    public CommittedState? Find(BlockId block) => states.Find(block.Value);
 
     /// <summary>Keeps the state that a block commits to; the node has found it right.</summary>
     public void Add(Block block)
     {
-        if (states.TryAdd(block.Id, StateKeeper.StateOf(block))) unfinalized.Add(block);
+        if (states.TryAdd(block.Id.Value, StateKeeper.StateOf(block))) unfinalized.Add(block);
     }
 
     /// <summary>Forgets what finality has passed, on its chain and by it.</summary>
     public void Finalize(Block block)
     {
         Add(block);
-        states.Remove(final.Id);
-        final = block;
-        foreach (Block past in unfinalized)
-            if (past.View < block.View) states.Remove(past.Id);
-        unfinalized.RemoveAll(past => past.View <= block.View);
+        states.Remove(final.Value);
+        (final, Final) = (block.Id, StateKeeper.StateOf(block));
+        foreach (Block past in unfinalized.Items())
+            if (past.View < block.View) states.Remove(past.Id.Value);
+        unfinalized.RemoveUpTo(block.View);
     }
 }
 

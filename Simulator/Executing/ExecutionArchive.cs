@@ -10,11 +10,11 @@ internal sealed class ExecutionArchive(
     NodeId self, ExecutionPlan plan, CollectionShelf shelf, ExecutionSpec spec, ExecutionDisk disk)
 {
     private readonly ContractHistory history = new(spec.ScriptHeights, disk.History);
-    private readonly Dictionary<ResultId, PlannedBlock> byResult = [];
+    private IdMap<PlannedBlock> byResult = new();
     private ulong sealedHeight = disk.LastSeal.Height.Value;
 
     /// <summary>Keeps an executed block.</summary>
-    public void Add(PlannedBlock planned) => byResult.TryAdd(planned.Result!.Id, planned);
+    public void Add(PlannedBlock planned) => byResult.TryAdd(planned.Result!.Id.Value, planned);
 
     /// <summary>Puts back what a dead process has written; its blocks are in the plan.</summary>
     public void Restore(ExecutionDisk disk)
@@ -38,7 +38,7 @@ internal sealed class ExecutionArchive(
         foreach (PlannedBlock planned in plan.ToList())
         {
             entries.Add(new ExecutionDisk.Entry(planned.Block, planned.Result, planned.IsFinalized));
-            foreach (Guarantee guarantee in planned.Guarantees)
+            foreach (Guarantee guarantee in planned.Guarantees.Items())
             {
                 if (shelf.Find(guarantee.CollectionId) is { } collection && known.Add(collection.Id))
                     collections.Add(collection);
@@ -60,7 +60,7 @@ internal sealed class ExecutionArchive(
                 into.Send(from, new Message.Pipeline.ReceiptResponse(found, request.Nonce));
                 break;
             case Message.Pipeline.ChunkDataRequest request:
-                if (byResult.TryGetValue(request.ResultId, out PlannedBlock? executed))
+                if (byResult.Find(request.ResultId.Value) is { } executed)
                     into.Send(from, new Message.Pipeline.ChunkDataResponse(request.ResultId, request.Chunk,
                         PackBytes(executed, request.Chunk), request.Nonce));
                 break;
@@ -87,10 +87,10 @@ internal sealed class ExecutionArchive(
     /// <summary>Lets go of a block that is out of the plan.</summary>
     private void Forget(PlannedBlock past, CollectionFetcher fetcher)
     {
-        if (past.Result is { } result) byResult.Remove(result.Id);
+        if (past.Result is { } result) byResult.Remove(result.Id.Value);
         history.Add(past);
         if (!past.IsLoaded) return;
-        foreach (Guarantee guarantee in past.Guarantees)
+        foreach (Guarantee guarantee in past.Guarantees.Items())
         {
             if (shelf.Release(guarantee.CollectionId)) fetcher.Forget(guarantee.CollectionId);
         }
@@ -215,17 +215,17 @@ internal sealed class ContractHistory(ulong heights, IReadOnlyList<ContractHisto
 /// <summary>The collections that a node's blocks contain, and the blocks that wait for them.</summary>
 internal sealed class CollectionShelf
 {
-    private readonly Dictionary<CollectionId, Shelved> places = [];
+    private IdMap<Shelved> places = new();
 
     /// <summary>A collection that has come.</summary>
-    public Collection? Find(CollectionId id) => places.GetValueOrDefault(id)?.Collection;
+    public Collection? Find(CollectionId id) => places.Find(id.Value)?.Collection;
 
     /// <summary>Transactions in a block's collections.</summary>
     public int TransactionsOf(PlannedBlock planned)
     {
         int transactions = 0;
-        foreach (Guarantee guarantee in planned.Guarantees)
-            transactions += Find(guarantee.CollectionId)?.Transactions.Count ?? 0;
+        foreach (Guarantee guarantee in planned.Guarantees.Items())
+            transactions += Find(guarantee.CollectionId)?.Transactions.Items().Length ?? 0;
         return transactions;
     }
 
@@ -233,10 +233,10 @@ internal sealed class CollectionShelf
     public IReadOnlyList<ContractCall> CallsOf(PlannedBlock planned)
     {
         List<ContractCall>? calls = null;
-        foreach (Guarantee guarantee in planned.Guarantees)
+        foreach (Guarantee guarantee in planned.Guarantees.Items())
         {
             if (Find(guarantee.CollectionId) is not { } collection) continue;
-            foreach (Transaction transaction in collection.Transactions)
+            foreach (Transaction transaction in collection.Transactions.Items())
                 if (transaction.Call is { } call) (calls ??= []).Add(call);
         }
 
@@ -248,13 +248,13 @@ internal sealed class CollectionShelf
     /// <param name="missing">Gets the guarantees of those.</param>
     public void Reserve(PlannedBlock planned, List<Guarantee> missing)
     {
-        foreach (Guarantee guarantee in planned.Guarantees)
+        foreach (Guarantee guarantee in planned.Guarantees.Items())
         {
             Shelved place = PlaceOf(guarantee.CollectionId);
             place.Users++;
             if (place.Collection is not null) continue;
             planned.Missing++;
-            place.Waiting.Add(planned);
+            (place.Waiting ??= new(1)).Add(planned);
             missing.Add(guarantee);
         }
     }
@@ -263,11 +263,11 @@ internal sealed class CollectionShelf
     /// <returns>Those blocks; each waits for one collection less.</returns>
     public IReadOnlyList<PlannedBlock> Put(Collection collection)
     {
-        if (!places.TryGetValue(collection.Id, out Shelved? place) || place.Collection is not null) return [];
+        if (places.Find(collection.Id.Value) is not { Collection: null } place) return [];
         place.Collection = collection;
-        foreach (PlannedBlock planned in place.Waiting) planned.Missing--;
-        IReadOnlyList<PlannedBlock> waited = place.Waiting;
-        place.Waiting = [];
+        foreach (PlannedBlock planned in place.Waiting.Items()) planned.Missing--;
+        IReadOnlyList<PlannedBlock> waited = place.Waiting ?? [];
+        place.Waiting = null;
         return waited;
     }
 
@@ -278,16 +278,12 @@ internal sealed class CollectionShelf
     /// <returns>Whether nobody else does.</returns>
     public bool Release(CollectionId id)
     {
-        if (!places.TryGetValue(id, out Shelved? place) || --place.Users > 0) return false;
-        places.Remove(id);
+        if (places.Find(id.Value) is not { } place || --place.Users > 0) return false;
+        places.Remove(id.Value);
         return true;
     }
 
-    private Shelved PlaceOf(CollectionId id)
-    {
-        if (!places.TryGetValue(id, out Shelved? place)) places.Add(id, place = new Shelved());
-        return place;
-    }
+    private Shelved PlaceOf(CollectionId id) => places.At(id.Value) ??= new Shelved();
 
     private sealed class Shelved
     {
@@ -295,6 +291,6 @@ internal sealed class CollectionShelf
 
         public int Users { get; set; }
 
-        public List<PlannedBlock> Waiting { get; set; } = [];
+        public List<PlannedBlock>? Waiting { get; set; }
     }
 }

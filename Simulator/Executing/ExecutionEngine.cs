@@ -93,9 +93,9 @@ public sealed class ExecutionEngine : IEngine
         }
 
         fetcher.Receive(now, response, arrived);
-        foreach (Collection collection in arrived)
+        foreach (Collection collection in arrived.Items())
         {
-            foreach (PlannedBlock planned in shelf.Put(collection)) plan.Consider(planned);
+            foreach (PlannedBlock planned in shelf.Put(collection).Items()) plan.Consider(planned);
         }
 
         arrived.Clear();
@@ -164,8 +164,8 @@ public sealed class ExecutionEngine : IEngine
     {
         if (!isUp) return;
         plan.Load(loaded);
-        foreach (PlannedBlock planned in loaded) shelf.Reserve(planned, missing);
-        foreach (PlannedBlock planned in loaded) plan.Consider(planned);
+        foreach (PlannedBlock planned in loaded.Items()) shelf.Reserve(planned, missing);
+        foreach (PlannedBlock planned in loaded.Items()) plan.Consider(planned);
         fetcher.Want(now, missing, into);
         loaded.Clear();
         missing.Clear();
@@ -199,7 +199,7 @@ public sealed class ExecutionEngine : IEngine
         archive.Add(planned);
         stop.Executed(planned.Block, into);
         into.Report(new Notice.Executed(result));
-        foreach (ServiceEvent emitted in result.ServiceEvents)
+        foreach (ServiceEvent emitted in result.ServiceEvents.Items())
             into.Report(new Notice.ServiceEventEmitted(planned.Block, emitted));
         if (planned.Block.Height <= lastSeal.Height || !Roster.May(self, Role.Execution, planned.Block.State))
             return true;
@@ -226,11 +226,12 @@ internal static class BlockExecution
     public static ExecutionResult? Of(
         PlannedBlock planned, ExecutionResult previous, IReadOnlyList<ContractCall> calls, VirtualMachine machine)
     {
-        var chunks = new Chunk[planned.Guarantees.Count + 1];
+        ReadOnlySpan<Guarantee> guarantees = planned.Guarantees.Items();
+        var chunks = new Chunk[guarantees.Length + 1];
         Commitment state = previous.End;
         for (int i = 0; i < chunks.Length; i++)
         {
-            CollectionId collection = i < planned.Guarantees.Count ? planned.Guarantees[i].CollectionId : default;
+            CollectionId collection = i < guarantees.Length ? guarantees[i].CollectionId : default;
             ulong content = Chunk.ContentOf(planned.Block.Id, i, collection);
             if (machine.Execute(planned.Block.Height, planned.Block.State, planned.Block.Timestamp, state, content)
                 is not { } end) return null;

@@ -6,12 +6,12 @@ namespace FlowSim.Executing;
 internal sealed class ExecutionPlan
 {
     private readonly ulong threshold;
-    private readonly Dictionary<BlockId, PlannedBlock> blocks = [];
     private readonly PriorityQueue<PlannedBlock, ulong> byHeight = new();
     private readonly Queue<PlannedBlock> ready = new();
     private readonly Queue<PlannedBlock> finalized = new();
     private readonly Queue<PlannedBlock> unloadedFinalized = new();
     private readonly List<PlannedBlock> unloaded = [];
+    private IdMap<PlannedBlock> blocks = new();
     private ulong finalizedHeight;
     private bool isCatchingUp;
     private long added;
@@ -34,12 +34,12 @@ internal sealed class ExecutionPlan
     private bool IsFarBehind => finalizedHeight > LastExecuted.Block.Height.Value + threshold;
 
     /// <summary>A block that is not forgotten.</summary>
-    public PlannedBlock? Find(BlockId id) => blocks.GetValueOrDefault(id);
+    public PlannedBlock? Find(BlockId id) => blocks.Find(id.Value);
 
     /// <summary>Takes a certified block; one that is known, or whose parent is forgotten, changes nothing.</summary>
     public void Add(Block block)
     {
-        if (blocks.ContainsKey(block.Id) || Find(block.ParentId) is not { } parent) return;
+        if (blocks.Contains(block.Id.Value) || Find(block.ParentId) is not { } parent) return;
         PlannedBlock planned = Insert(block);
         parent.Add(planned);
         unloaded.Add(planned);
@@ -60,7 +60,7 @@ internal sealed class ExecutionPlan
         isCatchingUp &= IsFarBehind;
         if (!isCatchingUp)
         {
-            foreach (PlannedBlock planned in unloaded) Load(planned, into);
+            foreach (PlannedBlock planned in unloaded.Items()) Load(planned, into);
             unloaded.Clear();
             unloadedFinalized.Clear();
             return;
@@ -87,7 +87,7 @@ internal sealed class ExecutionPlan
     public void Complete(PlannedBlock planned, ExecutionResult result)
     {
         planned.Result = result;
-        foreach (PlannedBlock child in planned.Children) Consider(child);
+        foreach (PlannedBlock child in planned.Children.Items()) Consider(child);
         Advance();
     }
 
@@ -97,7 +97,7 @@ internal sealed class ExecutionPlan
     {
         if (!byHeight.TryPeek(out PlannedBlock? lowest, out ulong height) || height >= below) return null;
         byHeight.Dequeue();
-        blocks.Remove(lowest.Block.Id);
+        blocks.Remove(lowest.Block.Id.Value);
         lowest.IsDropped = true;
         return lowest;
     }
@@ -105,7 +105,7 @@ internal sealed class ExecutionPlan
     /// <summary>All blocks in the order in which they came, parents before children.</summary>
     public List<PlannedBlock> ToList()
     {
-        List<PlannedBlock> all = [.. blocks.Values];
+        List<PlannedBlock> all = blocks.Values();
         all.Sort((a, b) => a.Order.CompareTo(b.Order));
         return all;
     }
@@ -139,7 +139,7 @@ internal sealed class ExecutionPlan
     private PlannedBlock Insert(Block block)
     {
         var planned = new PlannedBlock(block, added++);
-        blocks.Add(block.Id, planned);
+        blocks.At(block.Id.Value) = planned;
         byHeight.Enqueue(planned, block.Height.Value);
         return planned;
     }

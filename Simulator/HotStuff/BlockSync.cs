@@ -41,9 +41,9 @@ public sealed class BlockSync(SyncStart start, Func<BlockId, Message.Proposal?> 
     {
         if (++scans % config.ScansPerPoll == 0) Ask(config.PollNodes, new Message.SyncRequest(Own, NextNonce()), into);
         ScanResult scan = wanted.Scan(now, Own);
-        foreach (HeightRange range in scan.Ranges)
+        foreach (HeightRange range in scan.Ranges.Items())
             Ask(config.RequestNodes, new Message.RangeRequest(range.From, range.To, NextNonce()), into);
-        foreach (BlockId[] batch in scan.Batches)
+        foreach (BlockId[] batch in scan.Batches.Items())
             Ask(config.RequestNodes, new Message.BatchRequest(batch, NextNonce()), into);
         into.SetSyncTimer(now + config.ScanInterval);
     }
@@ -83,7 +83,7 @@ public sealed class BlockSync(SyncStart start, Func<BlockId, Message.Proposal?> 
 
     private void Take(NodeId from, Message.BlockResponse response, Effects into)
     {
-        foreach (Message.Proposal proposal in response.Proposals)
+        foreach (Message.Proposal proposal in response.Proposals.Items())
         {
             if (wanted.Receive(proposal.Block) && proposal.Block.Height > Own && unfinalized(proposal.Block.Id) is null)
                 into.Check(from, proposal);
@@ -124,7 +124,7 @@ public sealed class BlockSync(SyncStart start, Func<BlockId, Message.Proposal?> 
     private void Ask(int peers, Message message, Effects into)
     {
         start.Peers.Choose(message.Occasion, peers, chosen);
-        foreach (NodeId peer in chosen) into.Send(peer, message);
+        foreach (NodeId peer in chosen.Items()) into.Send(peer, message);
     }
 
     /// <summary>Unique among all requests of all processes that the node ever ran.</summary>

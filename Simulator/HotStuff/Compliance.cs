@@ -86,22 +86,24 @@ public sealed class PendingBlocks<T>
     where T : class
 {
     private readonly Dictionary<BlockId, List<(Block Block, T Item)>> byParent = [];
-    private readonly HashSet<BlockId> waiting = [];
     private readonly PriorityQueue<Block, ulong> byView = new();
+    private IdMap<bool> waiting = new();
+    private bool hasQueued;
 
     public bool IsEmpty => waiting.Count == 0;
 
     /// <summary>Whether a block waits here.</summary>
-    public bool Contains(BlockId id) => waiting.Contains(id);
+    public bool Contains(BlockId id) => waiting.Contains(id.Value);
 
     /// <summary>Keeps an item until its block's parent is known.</summary>
     public void Add(Block block, T item)
     {
-        if (!waiting.Add(block.Id)) return;
+        if (!waiting.TryAdd(block.Id.Value, true)) return;
         if (!byParent.TryGetValue(block.ParentId, out List<(Block, T)>? children))
             byParent.Add(block.ParentId, children = []);
         children.Add((block, item));
         byView.Enqueue(block, block.View.Value);
+        hasQueued = true;
     }
 
     /// <summary>Takes the children of a block, one by one, in the order in which they came.</summary>
@@ -118,18 +120,25 @@ public sealed class PendingBlocks<T>
     /// <summary>Drops what finality has passed.</summary>
     public void PruneUpTo(View finalized)
     {
+        if (hasQueued) Prune(finalized);
+    }
+
+    private void Prune(View finalized)
+    {
         while (byView.TryPeek(out Block? lowest, out _) && lowest.View <= finalized)
         {
             byView.Dequeue();
-            if (!waiting.Contains(lowest.Id)) continue;
+            if (!Contains(lowest.Id)) continue;
             List<(Block Block, T Item)> siblings = byParent[lowest.ParentId];
             Forget(lowest.ParentId, siblings, siblings.FindIndex(sibling => sibling.Block.Id == lowest.Id));
         }
+
+        hasQueued = byView.Count > 0;
     }
 
     private void Forget(BlockId parent, List<(Block Block, T Item)> children, int index)
     {
-        waiting.Remove(children[index].Block.Id);
+        waiting.Remove(children[index].Block.Id.Value);
         children.RemoveAt(index);
         if (children.Count == 0) byParent.Remove(parent);
     }
@@ -138,20 +147,29 @@ public sealed class PendingBlocks<T>
 /// <summary>Valid proposals above the last final block, parents before children: they are on a node's disk.</summary>
 internal sealed class UnfinalizedProposals
 {
-    private readonly List<Message.Proposal> proposals = [];
-    private readonly Predicate<Message.Proposal> isFinal;
-    private View finalized;
+    private Entry[] entries = new Entry[4];
+    private int count;
 
-    public UnfinalizedProposals() => isFinal = proposal => proposal.Block.View <= finalized;
+    /// <summary>The lowest view among them; the highest view there is if there are none.</summary>
+    public View Lowest { get; private set; } = new(ulong.MaxValue);
 
-    public void Add(Message.Proposal proposal) => proposals.Add(proposal);
+    /// <summary>In the order in which they were added.</summary>
+    public ReadOnlySpan<Entry> All => entries.AsSpan(0, count);
+
+    public void Add(Message.Proposal proposal)
+    {
+        Block block = proposal.Block;
+        if (count == entries.Length) Array.Resize(ref entries, 2 * count);
+        entries[count++] = new Entry(proposal, block.Id, block.View);
+        if (block.View < Lowest) Lowest = block.View;
+    }
 
     /// <summary>There are few, so they are looked through.</summary>
     public Message.Proposal? Find(BlockId id)
     {
-        foreach (Message.Proposal proposal in proposals)
+        foreach (ref readonly Entry entry in All)
         {
-            if (proposal.Block.Id == id) return proposal;
+            if (entry.Id == id) return entry.Proposal;
         }
 
         return null;
@@ -160,10 +178,22 @@ internal sealed class UnfinalizedProposals
     /// <summary>Finality has passed a view.</summary>
     public void PruneUpTo(View view)
     {
-        finalized = view;
-        proposals.RemoveAll(isFinal);
+        if (view < Lowest) return;
+        Lowest = new View(ulong.MaxValue);
+        int kept = 0;
+        foreach (ref readonly Entry entry in All)
+        {
+            if (entry.View <= view) continue;
+            if (entry.View < Lowest) Lowest = entry.View;
+            entries[kept++] = entry;
+        }
+
+        while (count > kept) entries[--count] = default;
     }
 
     /// <summary>A copy for the disk.</summary>
-    public IReadOnlyList<Message.Proposal> ToList() => [.. proposals];
+    public IReadOnlyList<Message.Proposal> ToList() => Array.ConvertAll(All.ToArray(), entry => entry.Proposal);
+
+    /// <summary>A proposal with what is searched for, so that a search reads no block.</summary>
+    internal readonly record struct Entry(Message.Proposal Proposal, BlockId Id, View View);
 }

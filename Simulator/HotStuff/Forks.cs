@@ -7,10 +7,9 @@ namespace FlowSim.HotStuff;
 /// </remarks>
 public sealed class Forks
 {
-    private readonly List<Vertex> vertices = [];
-    private readonly List<Block> path = [];
-    private readonly Predicate<Vertex> isPast;
     private readonly bool needsDirectChild;
+    private Vertex[] vertices = new Vertex[4];
+    private int count;
     private Block? certifiedChild;
     private QuorumCertificate? certifyingQc;
 
@@ -19,19 +18,20 @@ public sealed class Forks
     public Forks(Block root, SafetyConstants? constants = null)
     {
         needsDirectChild = (constants ?? SafetyConstants.FlowGo).FinalityNeedsDirectChild;
-        FinalizedBlock = root;
-        isPast = vertex => vertex.Block.View < FinalizedView;
+        (FinalizedBlock, FinalizedView) = (root, root.View);
         Store(root);
     }
 
     /// <summary>The last final block.</summary>
     public Block FinalizedBlock { get; private set; }
 
-    public View FinalizedView => FinalizedBlock.View;
+    public View FinalizedView { get; private set; }
 
     /// <summary>Why that block is final; null until the root has a certified direct child.</summary>
     public FinalityProof? Proof =>
         certifyingQc is null ? null : new FinalityProof(FinalizedBlock, certifiedChild!, certifyingQc);
+
+    private ReadOnlySpan<Vertex> Vertices => vertices.AsSpan(0, count);
 
     /// <summary>A block of the tree; null when unknown or pruned.</summary>
     public Block? Find(BlockId id) => IndexOf(id) is var at and >= 0 ? vertices[at].Block : null;
@@ -40,9 +40,9 @@ public sealed class Forks
     public IReadOnlyList<Block> BlocksAt(View view)
     {
         List<Block> blocks = [];
-        foreach (Vertex vertex in vertices)
+        foreach (Vertex vertex in Vertices)
         {
-            if (vertex.Block.View == view) blocks.Add(vertex.Block);
+            if (vertex.View == view) blocks.Add(vertex.Block);
         }
 
         return blocks;
@@ -80,9 +80,9 @@ public sealed class Forks
     {
         EnsureExtends(block);
         EnsureNoRival(block.Qc);
-        foreach (Vertex vertex in vertices)
+        foreach (Vertex vertex in Vertices)
         {
-            if (vertex.Block.View == block.View)
+            if (vertex.View == block.View)
                 into.Add(new ForksEvent(ForksChange.DoubleProposal, block, vertex.Block));
         }
 
@@ -111,9 +111,9 @@ public sealed class Forks
     /// found.</remarks>
     private void EnsureNoRival(QuorumCertificate qc)
     {
-        foreach (Vertex vertex in vertices)
+        foreach (Vertex vertex in Vertices)
         {
-            if (vertex.Block.View == qc.View && vertex.HasChild && vertex.Block.Id != qc.BlockId)
+            if (vertex.View == qc.View && vertex.HasChild && vertex.Id != qc.BlockId)
                 throw Byzantine("conflicting QCs for one view", qc.View);
         }
     }
@@ -124,38 +124,47 @@ public sealed class Forks
         Block parent = Known(certified.ParentId);
         if (needsDirectChild && !certified.View.Follows(parent.View)) return;
 
-        CollectPath(parent);
-        FinalizedBlock = parent;
+        EnsureDescends(parent);
+        int first = into.Count;
+        for (Block at = parent; at.View > FinalizedView; at = Known(at.ParentId))
+            into.Add(new ForksEvent(ForksChange.Finalized, at));
+        into.Reverse(first, into.Count - first);
+        (FinalizedBlock, FinalizedView) = (parent, parent.View);
         certifiedChild = certified;
         certifyingQc = qc;
-        vertices.RemoveAll(isPast);
-        for (int i = path.Count - 1; i >= 0; i--) into.Add(new ForksEvent(ForksChange.Finalized, path[i]));
+        Prune();
     }
 
-    /// <summary>The blocks between the last final one and the given one, newest first.</summary>
-    /// <remarks>If there is none, flow-go does not compare: a rival of a root without children takes the root's place,
-    /// and nobody is told.</remarks>
-    private void CollectPath(Block newest)
+    /// <summary>A block that becomes final must descend from the last final one.</summary>
+    /// <remarks>If no block lies between them, flow-go does not compare: a rival of a root without children takes the
+    /// root's place, and nobody is told.</remarks>
+    private void EnsureDescends(Block newest)
     {
-        path.Clear();
         Block at = newest;
         while (at.View > FinalizedView)
         {
-            path.Add(at);
             if (at.Qc.View < FinalizedView) throw Byzantine("conflicting finalized blocks", newest.View);
             at = Known(at.ParentId);
         }
 
-        if (path.Count > 0 && at.Id != FinalizedBlock.Id)
+        if (newest.View > FinalizedView && at.Id != FinalizedBlock.Id)
             throw Byzantine("conflicting finalized blocks", newest.View);
+    }
+
+    private void Prune()
+    {
+        int kept = 0;
+        for (int i = 0; i < count; i++)
+            if (vertices[i].View >= FinalizedView) vertices[kept++] = vertices[i];
+        while (count > kept) vertices[--count] = default;
     }
 
     /// <remarks>Few blocks are above the last final one, and who asks wants one of the newest.</remarks>
     private int IndexOf(BlockId id)
     {
-        for (int i = vertices.Count - 1; i >= 0; i--)
+        for (int i = count - 1; i >= 0; i--)
         {
-            if (vertices[i].Block.Id == id) return i;
+            if (vertices[i].Id == id) return i;
         }
 
         return -1;
@@ -168,14 +177,16 @@ public sealed class Forks
     private void Store(Block block)
     {
         int parent = block.View > FinalizedView ? IndexOf(block.ParentId) : -1;
-        if (parent >= 0) vertices[parent] = vertices[parent] with { HasChild = true };
-        vertices.Add(new Vertex(block, false));
+        if (parent >= 0) vertices[parent].HasChild = true;
+        if (count == vertices.Length) Array.Resize(ref vertices, 2 * count);
+        vertices[count++] = new Vertex(block, block.Id, block.View, false);
     }
 
     private static ByzantineThresholdExceededException Byzantine(string what, View view) =>
         new(string.Create(CultureInfo.InvariantCulture, $"view {view.Value}: {what}"));
 
-    private readonly record struct Vertex(Block Block, bool HasChild);
+    /// <summary>A block with what is searched for, so that a search reads no block.</summary>
+    private record struct Vertex(Block Block, BlockId Id, View View, bool HasChild);
 }
 
 /// <summary>How a block changed the block tree.</summary>

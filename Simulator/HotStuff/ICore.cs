@@ -174,49 +174,51 @@ public sealed class Effects
 
     public ref readonly Effect this[int index] => ref list[index];
 
-    public void Send(NodeId to, Message message) => Add(new Effect(EffectKind.Send, to, default, message));
+    public void Send(NodeId to, Message message) => Put(EffectKind.Send, to, default, message);
 
     public void BroadcastToConsensus(Message message) =>
-        Add(new Effect(EffectKind.BroadcastToConsensus, default, default, message));
+        Put(EffectKind.BroadcastToConsensus, default, default, message);
 
     public void BroadcastToAll(Message message) =>
-        Add(new Effect(EffectKind.BroadcastToAll, default, default, message));
+        Put(EffectKind.BroadcastToAll, default, default, message);
 
     public void Publish(Message.Proposal proposal, SimTime target) =>
-        Add(new Effect(EffectKind.Publish, default, target, proposal));
+        Put(EffectKind.Publish, default, target, proposal);
 
-    public void SetTimer(SimTime at) => Add(new Effect(EffectKind.SetTimer, default, at, null));
+    public void SetTimer(SimTime at) => Put(EffectKind.SetTimer, default, at, null);
 
-    public void SetSyncTimer(SimTime at) => Add(new Effect(EffectKind.SetSyncTimer, default, at, null));
+    public void SetSyncTimer(SimTime at) => Put(EffectKind.SetSyncTimer, default, at, null);
 
     public void Multicast(Audience to, Message message) =>
-        Add(new Effect(EffectKind.Multicast, new NodeId(to.Index), default, message));
+        Put(EffectKind.Multicast, new NodeId(to.Index), default, message);
 
     public void SetTimer(TimerKind timer, SimTime at) =>
-        Add(new Effect(EffectKind.SetEngineTimer, default, at, TimerNames.Of(timer)));
+        Put(EffectKind.SetEngineTimer, default, at, TimerNames.Of(timer));
 
-    public void Begin(Job job) => Add(new Effect(EffectKind.Begin, default, default, job));
+    public void Begin(Job job) => Put(EffectKind.Begin, default, default, job);
 
     /// <param name="cause">Why: what the one who runs the node reads in its log.</param>
     public void Exit(StopCause cause = StopCause.Failure) =>
-        Add(new Effect(EffectKind.Exit, default, default, cause));
+        Put(EffectKind.Exit, default, default, cause);
 
     /// <param name="from">Who sent it among others.</param>
     /// <param name="proposal">A proposal, or a cluster's proposal in its envelope.</param>
     public void Check(NodeId from, Message proposal) =>
-        Add(new Effect(EffectKind.Check, from, default, proposal));
+        Put(EffectKind.Check, from, default, proposal);
 
-    public void Report(Notice notice) => Add(new Effect(EffectKind.Report, default, default, notice));
+    public void Report(Notice notice) => Put(EffectKind.Report, default, default, notice);
 
     /// <summary>Passes on an effect that another core asked for.</summary>
-    public void Add(in Effect effect)
-    {
-        if (Count == list.Length) Array.Resize(ref list, Count * 2);
-        list[Count++] = effect;
-    }
+    public void Add(in Effect effect) => Put(effect.Kind, effect.To, effect.At, effect.Payload);
 
     /// <remarks>What was there is written over by the steps to come.</remarks>
     public void Clear() => Count = 0;
+
+    private void Put(EffectKind kind, NodeId to, SimTime at, object? payload)
+    {
+        if (Count == list.Length) Array.Resize(ref list, Count * 2);
+        list[Count++] = new Effect(kind, to, at, payload);
+    }
 }
 
 /// <summary>Timers as payloads; made once, so that setting a timer allocates nothing.</summary>
@@ -240,17 +242,22 @@ public static class TimerNames
 /// <remarks>A notice never changes, so nobody can tell whether it was made anew.</remarks>
 internal sealed class CommonNotices
 {
-    private Notice.Incorporated? incorporated;
-    private Notice.Finalized? finalized;
+    /// <summary>Followers are a block behind participants, and distant nodes behind near ones.</summary>
+    private const int Heights = 4;
+
+    private readonly Notice.Incorporated?[] incorporated = new Notice.Incorporated?[Heights];
+    private readonly Notice.Finalized?[] finalized = new Notice.Finalized?[Heights];
     private Notice.EnteredView? entered;
 
     /// <summary>A block joined the tree.</summary>
     public Notice.Incorporated Incorporated(Block block) =>
-        incorporated is { } last && ReferenceEquals(last.Block, block) ? last : incorporated = new(block);
+        incorporated[block.Height.Value % Heights] is { } last && ReferenceEquals(last.Block, block)
+            ? last : incorporated[block.Height.Value % Heights] = new(block);
 
     /// <summary>A block became final.</summary>
     public Notice.Finalized Finalized(Block block) =>
-        finalized is { } last && ReferenceEquals(last.Block, block) ? last : finalized = new(block);
+        finalized[block.Height.Value % Heights] is { } last && ReferenceEquals(last.Block, block)
+            ? last : finalized[block.Height.Value % Heights] = new(block);
 
     /// <summary>A view was entered.</summary>
     public Notice.EnteredView Entered(ViewChange change) =>

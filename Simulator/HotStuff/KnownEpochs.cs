@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Runtime.CompilerServices;
 
 namespace FlowSim.HotStuff;
 
@@ -43,9 +44,11 @@ public sealed class KnownEpochs
         new(CommittedEpoch.Planned(nodes, timings, luck, turns), isComplete: true);
 
     /// <summary>The epoch of a view; null if it is not known, not yet or no longer.</summary>
-    public CommittedEpoch? Of(View view)
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public CommittedEpoch? Of(View view) => last.Contains(view) ? last : Search(view);
+
+    private CommittedEpoch? Search(View view)
     {
-        if (last.Contains(view)) return last;
         for (int e = epochs.Count - 1; e >= 0; e--)
         {
             if (epochs[e].Contains(view)) return last = epochs[e];
@@ -154,6 +157,7 @@ public sealed record CommittedEpoch(EpochTiming Timing, Committee Committee, ILe
         return planned;
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public bool Contains(View view) => view >= Timing.FirstView && view <= Timing.FinalView;
 
     /// <summary>The leader of a view; null if it belongs to another epoch.</summary>

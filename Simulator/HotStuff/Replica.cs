@@ -20,7 +20,7 @@ public sealed class Replica : ICore
     private readonly Validator validator;
     private readonly Compliance compliance;
     private readonly UnfinalizedProposals unfinalized = new();
-    private readonly List<ForksEvent> forksEvents = [];
+    private readonly List<ForksEvent> forksEvents = new(2);
     private readonly BlockSync? sync;
     private readonly IChainListener? listener;
     private readonly IPayloads? payloads;
@@ -145,7 +145,7 @@ public sealed class Replica : ICore
 
     private void ReportForks(SimTime now, Effects into)
     {
-        foreach ((ForksChange change, Block block, Block? earlier) in forksEvents)
+        foreach ((ForksChange change, Block block, Block? earlier) in forksEvents.Items())
         {
             switch (change)
             {

@@ -150,18 +150,26 @@ public sealed class Validator(KnownEpochs epochs)
     {
         Block block = proposal.Block;
         if (epochs.Of(block.View) is not { } epoch) return RejectReason.UnknownEpoch;
+        if (ReferenceEquals(proposal.FoundValidBy, epoch)) return null;
         if (epoch.Leader(block.View) != block.Proposer) return RejectReason.WrongLeader;
-        return CheckEvidence(block.View, block.Qc, proposal.LastViewTc);
+        return CheckEvidence(proposal, epoch, block.View, block.Qc, proposal.LastViewTc);
     }
 
     /// <summary>A timeout object: by a member, with evidence that its signer could be in the view.</summary>
     public RejectReason? Check(Message.Timeout timeout)
     {
-        if (epochs.IsComplete && ReferenceEquals(timeout.FoundValidBy, epochs)) return null;
-        if (epochs.At(timeout.View) is not { } committee) return RejectReason.UnknownEpoch;
-        if (committee.IndexOf(timeout.Signer) < 0) return RejectReason.NotAMember;
-        if (CheckEvidence(timeout.View, timeout.NewestQc, timeout.LastViewTc) is { } reason) return reason;
-        timeout.FoundValidBy = epochs;
+        if (epochs.Of(timeout.View) is not { } epoch) return RejectReason.UnknownEpoch;
+        if (ReferenceEquals(timeout.FoundValidBy, epoch)) return null;
+        if (epoch.Committee.IndexOf(timeout.Signer) < 0) return RejectReason.NotAMember;
+        return CheckEvidence(timeout, epoch, timeout.View, timeout.NewestQc, timeout.LastViewTc);
+    }
+
+    /// <remarks>A message that is valid by one epoch alone is valid for every node that knows this epoch.</remarks>
+    private RejectReason? CheckEvidence(
+        Message message, CommittedEpoch epoch, View view, QuorumCertificate qc, TimeoutCertificate? tc)
+    {
+        if (CheckEvidence(view, qc, tc) is { } reason) return reason;
+        if (epoch.Contains(qc.View) && (tc is null || epoch.Contains(tc.NewestQc.View))) message.FoundValidBy = epoch;
         return null;
     }
 

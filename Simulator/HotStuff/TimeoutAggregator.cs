@@ -45,7 +45,7 @@ public sealed class TimeoutAggregator(KnownEpochs epochs)
     private TimeoutCollector? Find(View view)
     {
         if (last?.View == view) return last;
-        foreach (TimeoutCollector collector in collectors)
+        foreach (TimeoutCollector collector in collectors.Items())
         {
             if (collector.View == view) return last = collector;
         }

@@ -10,16 +10,11 @@ namespace FlowSim.HotStuff;
 public sealed class VoteAggregator
 {
     private readonly KnownEpochs epochs;
-    private readonly Dictionary<ulong, VoteCollector> collectors = [];
-    private readonly List<Block> uncollected = [];
-    private readonly Predicate<Block> isPassed;
+    private readonly List<Block> uncollected = new(4);
+    private IdMap<VoteCollector> collectors = new();
     private ulong lowestView;
 
-    public VoteAggregator(KnownEpochs epochs)
-    {
-        this.epochs = epochs;
-        isPassed = block => block.View.Value < lowestView;
-    }
+    public VoteAggregator(KnownEpochs epochs) => this.epochs = epochs;
 
     /// <summary>Counts a vote; gives the QC if it completes one.</summary>
     public QuorumCertificate? AddVote(Message.Vote vote, Effects into)
@@ -42,8 +37,7 @@ public sealed class VoteAggregator
     {
         if (block.View.Value < lowestView || epochs.At(block.View) is not { } committee) return null;
         int proposer = committee.IndexOf(block.Proposer);
-        if (collectors.TryGetValue(block.View.Value, out VoteCollector? collector))
-            return collector.AddBlock(proposer, block, into);
+        if (collectors.Find(block.View.Value) is { } collector) return collector.AddBlock(proposer, block, into);
         if (IsQuorumAlone(proposer, committee))
             return CollectorFor(block.View, committee, into).AddBlock(proposer, block, into);
         uncollected.Add(block);
@@ -56,13 +50,15 @@ public sealed class VoteAggregator
         if (finalized.Value < lowestView) return;
         if (collectors.Count == 0) lowestView = finalized.Value + 1;
         for (; lowestView <= finalized.Value; lowestView++) collectors.Remove(lowestView);
-        uncollected.RemoveAll(isPassed);
+        uncollected.RemoveUpTo(finalized);
     }
 
-    private VoteCollector CollectorFor(View view, Committee committee, Effects into)
+    private VoteCollector CollectorFor(View view, Committee committee, Effects into) =>
+        collectors.Find(view.Value) ?? Begin(view, committee, into);
+
+    private VoteCollector Begin(View view, Committee committee, Effects into)
     {
-        if (collectors.TryGetValue(view.Value, out VoteCollector? collector)) return collector;
-        collectors.Add(view.Value, collector = new VoteCollector(committee, view));
+        VoteCollector collector = collectors.At(view.Value) = new VoteCollector(committee, view);
         for (int i = 0; i < uncollected.Count; i++)
         {
             if (uncollected[i].View == view)

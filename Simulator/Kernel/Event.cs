@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace FlowSim.Kernel;
 
 /// <summary>What is due at an instant; ties are broken by this order, then by insertion.</summary>
@@ -30,25 +32,38 @@ public enum EventClass : byte
 }
 
 /// <summary>One entry of the event queue, 32 bytes.</summary>
-/// <param name="at">When it is due.</param>
-/// <param name="kind">What it is.</param>
-/// <param name="sequence">Insertion order, unique in a run: makes the order total.</param>
-/// <param name="node">Whom it concerns, an index into the population.</param>
-/// <param name="from">The sender of a message; a generation for timers.</param>
-/// <param name="payload">The message or publication, shared and immutable.</param>
-/// <param name="isByNode">Whether nodes take turns at one instant, after what is due to all in order of insertion. What
-/// a node tells itself comes first of its own.</param>
-public readonly struct Event(
-    SimTime at, EventClass kind, long sequence, int node, int from, object? payload, bool isByNode = false)
+public readonly struct Event
 {
     private const int ClassShift = 60;
     private const int NodeShift = 40;
 
-    /// <summary>Its place among the events of one instant: class, then perhaps node, then insertion.</summary>
-    internal ulong Order { get; } = ((ulong)kind << ClassShift)
-        | (isByNode ? (ulong)(2 * node + (from == node ? 1 : 2)) << NodeShift : 0) | (ulong)sequence;
+    /// <param name="at">When it is due.</param>
+    /// <param name="kind">What it is.</param>
+    /// <param name="sequence">Insertion order, unique in a run: makes the order total.</param>
+    /// <param name="node">Whom it concerns, an index into the population.</param>
+    /// <param name="from">The sender of a message; a generation for timers.</param>
+    /// <param name="payload">The message or publication, shared and immutable.</param>
+    /// <param name="isByNode">Whether nodes take turns at one instant, after what is due to all in order of insertion.
+    /// What a node tells itself comes first of its own.</param>
+    public Event(SimTime at, EventClass kind, long sequence, int node, int from, object? payload, bool isByNode = false)
+        : this(at, OrderOf(kind, sequence, node, from, isByNode), node, from, payload)
+    {
+    }
 
-    public SimTime At { get; } = at;
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal Event(SimTime at, ulong order, int node, int from, object? payload)
+    {
+        At = at;
+        Order = order;
+        Node = node;
+        From = from;
+        Payload = payload;
+    }
+
+    /// <summary>Its place among the events of one instant: class, then perhaps node, then insertion.</summary>
+    internal ulong Order { get; }
+
+    public SimTime At { get; }
 
     /// <summary>Insertion order.</summary>
     public long Sequence => (long)(Order & ((1UL << NodeShift) - 1));
@@ -56,17 +71,22 @@ public readonly struct Event(
     /// <summary>Its place among the events of one instant but for insertion.</summary>
     internal int Rank => (int)(Order >> NodeShift);
 
-    public EventClass Class => (EventClass)(Order >> ClassShift);
+    public EventClass Class => unchecked((EventClass)(Order >> ClassShift));
 
-    public int Node { get; } = node;
+    public int Node { get; }
 
-    public int From { get; } = from;
+    public int From { get; }
 
-    public object? Payload { get; } = payload;
+    public object? Payload { get; }
 
     /// <summary>The total order of events: time, class, insertion; of some classes nodes before insertion.</summary>
     public static bool IsBefore(in Event a, in Event b) =>
         a.At.Nanoseconds != b.At.Nanoseconds ? a.At < b.At : a.Order < b.Order;
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal static ulong OrderOf(EventClass kind, long sequence, int node, int from, bool isByNode) =>
+        ((ulong)kind << ClassShift) | (isByNode ? (ulong)(2 * node + (from == node ? 1 : 2)) << NodeShift : 0)
+        | (ulong)sequence;
 }
 
 /// <summary>The engine seam: what is due next. Every implementation yields the same total order.</summary>
@@ -93,13 +113,16 @@ internal interface IAside
 /// <summary>The queue with the clock that its events move and the counter that makes their order total.</summary>
 public sealed class Agenda(IEventQueue queue)
 {
+    /// <summary>The default queue is called directly, once per event.</summary>
+    private readonly TimingWheel? wheel = queue as TimingWheel;
+
     /// <summary>When the last event taken was due.</summary>
     public SimTime Now { get; private set; }
 
     /// <summary>Events pushed so far: the sequence number of the next one.</summary>
     public long Pushed { get; private set; }
 
-    /// <summary>Gets every event first; null where each has a turn.</summary>
+    /// <summary>Gets offered events first; null where each has a turn.</summary>
     internal IAside? Aside { get; set; }
 
     /// <param name="at">When it is due.</param>
@@ -111,10 +134,17 @@ public sealed class Agenda(IEventQueue queue)
     /// <exception cref="InvalidOperationException">The event precedes its cause.</exception>
     public void Push(SimTime at, EventClass kind, int node, int from, object? payload, bool isByNode = false)
     {
-        var entry = new Event(at, kind, Pushed++, node, from, payload, isByNode);
-        if (Aside?.TryTake(entry) == true) return;
-        if (at < Now) throw new InvalidOperationException($"an effect ({kind}) precedes its cause");
-        queue.Push(entry);
+        if (at < Now) ThrowTooEarly(kind);
+        Enqueue(at, Event.OrderOf(kind, Pushed++, node, from, isByNode), node, from, payload);
+    }
+
+    /// <summary>Adds an event that need not get a turn of its own, if there is an <see cref="Aside"/>.</summary>
+    internal void Offer(SimTime at, EventClass kind, int node, int from, object payload, bool isByNode)
+    {
+        ulong order = Event.OrderOf(kind, Pushed++, node, from, isByNode);
+        if (Aside?.TryTake(new Event(at, order, node, from, payload)) == true) return;
+        if (at < Now) ThrowTooEarly(kind);
+        Enqueue(at, order, node, from, payload);
     }
 
     /// <summary>Sets numbers aside for events that may be added later.</summary>
@@ -125,13 +155,24 @@ public sealed class Agenda(IEventQueue queue)
     internal bool SortsInsertions => queue.SortsInsertions;
 
     /// <summary>Gives an event that was kept aside its turn after all.</summary>
-    internal void PutBack(in Event entry) => queue.Push(entry);
+    internal void PutBack(in Event entry) => Enqueue(entry.At, entry.Order, entry.Node, entry.From, entry.Payload);
 
     /// <summary>Takes the next event that is due at or before the given instant.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public bool TryPop(SimTime until, out Event due)
     {
-        if (!queue.TryPop(until, out due)) return false;
+        if (!(wheel is not null ? wheel.TryPop(until, out due) : queue.TryPop(until, out due))) return false;
         Now = due.At;
         return true;
+    }
+
+    private static void ThrowTooEarly(EventClass kind) =>
+        throw new InvalidOperationException($"an effect ({kind}) precedes its cause");
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void Enqueue(SimTime at, ulong order, int node, int from, object? payload)
+    {
+        if (wheel is not null) wheel.Push(at, order, node, from, payload);
+        else queue.Push(new Event(at, order, node, from, payload));
     }
 }

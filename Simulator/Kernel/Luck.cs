@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Text;
 
 namespace FlowSim.Kernel;
@@ -25,6 +26,7 @@ public readonly record struct Luck(ulong Seed)
         public ulong Draw(ulong a) => Mix64.Then(Key, a);
 
         /// <summary>The same draw for an id that <see cref="Mix64.Prepared"/> has seen before.</summary>
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
         public ulong DrawPrepared(ulong prepared) => Mix64.ThenPrepared(Key, prepared);
 
         public ulong Draw(ulong a, ulong b) => Mix64.Then(Mix64.Then(Key, a), b);
@@ -32,7 +34,10 @@ public readonly record struct Luck(ulong Seed)
     }
 
     /// <summary>Scales a draw to 0 … count-1; the bias is below count/2^64.</summary>
-    public static long Below(ulong draw, long count) => (long)Math.BigMul(draw, (ulong)count, out _);
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static long Below(ulong draw, long count) => unchecked((ulong)count >> 32 == 0
+        ? (long)(((draw >> 32) * (ulong)count + (((draw & uint.MaxValue) * (ulong)count) >> 32)) >> 32)
+        : checked((long)Math.BigMul(draw, (ulong)count, out _)));
 }
 
 /// <summary>A 64-bit mixing function: the same answer in every process and on every machine.</summary>
@@ -42,6 +47,7 @@ public static class Mix64
     private const ulong Golden = 0x9E3779B97F4A7C15;
 
     /// <summary>Mixes one word.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static ulong Of(ulong word)
     {
         unchecked
@@ -58,9 +64,11 @@ public static class Mix64
     public static ulong Then(ulong key, ulong word) => ThenPrepared(key, Prepared(word));
 
     /// <summary>The half of <see cref="Then"/> that depends on the word only, for words that come often.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static ulong Prepared(ulong word) => unchecked(Of(word + Golden));
 
     /// <summary><see cref="Then"/> with a prepared word.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static ulong ThenPrepared(ulong key, ulong prepared) => unchecked(Of((key + Golden) ^ prepared));
 
     /// <summary>The key of a name, over its UTF-8 bytes.</summary>
@@ -140,6 +148,7 @@ public sealed class Quantiles : IEquatable<Quantiles>
     public long Least => body[0];
 
     /// <summary>The value of a 64-bit draw from <see cref="Luck"/>.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public long Value(ulong draw)
     {
         int bin = (int)(draw >> (64 - BinBits));
@@ -174,8 +183,10 @@ public sealed class Quantiles : IEquatable<Quantiles>
 
     private static ulong FractionOf(ulong draw) => (draw >> (64 - BinBits - FractionBits)) & uint.MaxValue;
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static long Between(long low, long high, ulong fraction) =>
-        low + (long)Math.BigMul((ulong)(high - low), fraction << (64 - FractionBits), out _);
+        unchecked(low + (long)(((ulong)(high - low) >> FractionBits) * fraction
+            + ((((ulong)(high - low) & uint.MaxValue) * fraction) >> FractionBits)));
 
     private static long Whole(double value) => (long)Math.Floor(value + 0.5);
 }

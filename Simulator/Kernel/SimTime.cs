@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace FlowSim.Kernel;
 
 /// <summary>An instant of simulated time: whole nanoseconds since the start of the run.</summary>
@@ -20,6 +22,7 @@ public readonly record struct SimTime(long Nanoseconds) : IComparable<SimTime>
 
     public int CompareTo(SimTime other) => Nanoseconds.CompareTo(other.Nanoseconds);
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static SimTime operator +(SimTime at, SimDuration by) =>
         new(SimDuration.Sum(at.Nanoseconds, by.Nanoseconds));
 
@@ -53,16 +56,13 @@ public readonly record struct SimDuration(long Nanoseconds) : IComparable<SimDur
     public double TotalSeconds => Nanoseconds / 1e9;
 
     /// <summary>So many times this length, divided.</summary>
-    public SimDuration Times(long factor, long divisor = 1)
-    {
-        bool isSmall = Math.BigMul(Nanoseconds, factor, out long product) == 0 && product >= 0;
-        return new(isSmall
-            ? product / divisor
-            : (long)Int128.Min(long.MaxValue, (Int128)Nanoseconds * factor / divisor));
-    }
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public SimDuration Times(long factor, long divisor = 1) =>
+        (Nanoseconds | factor) >> 31 == 0 ? new(unchecked(Nanoseconds * factor) / divisor) : WideTimes(factor, divisor);
 
     public int CompareTo(SimDuration other) => Nanoseconds.CompareTo(other.Nanoseconds);
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static SimDuration operator +(SimDuration a, SimDuration b) => new(Sum(a.Nanoseconds, b.Nanoseconds));
     public static SimDuration operator -(SimDuration a, SimDuration b) => new(checked(a.Nanoseconds - b.Nanoseconds));
     public static bool operator <(SimDuration a, SimDuration b) => a.Nanoseconds < b.Nanoseconds;
@@ -74,5 +74,14 @@ public readonly record struct SimDuration(long Nanoseconds) : IComparable<SimDur
     public static SimDuration Max(SimDuration a, SimDuration b) => a > b ? a : b;
 
     /// <summary>A sum that stays at the largest number instead of passing it.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal static long Sum(long a, long b) => a > 0 && b > long.MaxValue - a ? long.MaxValue : checked(a + b);
+
+    private SimDuration WideTimes(long factor, long divisor)
+    {
+        bool isSmall = Math.BigMul(Nanoseconds, factor, out long product) == 0 && product >= 0;
+        return new(isSmall
+            ? product / divisor
+            : (long)Int128.Min(long.MaxValue, (Int128)Nanoseconds * factor / divisor));
+    }
 }

@@ -1,111 +1,175 @@
 using System.Numerics;
+using System.Runtime.CompilerServices;
 
 namespace FlowSim.Kernel;
 
-/// <summary>The default engine: a timing wheel of lists in one pool, with a heap for the far future.</summary>
+/// <summary>The default event queue: a timing wheel, with a heap for the far future.</summary>
 /// <remarks>
-/// An event is written once and read once; what is sorted is only its turn. Places in the pool are used again at once,
-/// while the cache has them. A bucket of a quarter of a millisecond holds a few events when some hundred nodes answer a
-/// broadcast. Its turns are sorted by the total order, so the width decides speed and never the result.
+/// A bucket covers a quarter of a millisecond and is sorted by the total order when its time comes, so the width
+/// decides speed and never the result. Its entries lie together in chunks, which are reused while the cache has them.
+/// Entries hold no references: the copies of a broadcast share one slot for their payload.
 /// </remarks>
 public sealed class TimingWheel : IEventQueue
 {
     private const int Buckets = 8192;
     private const int WidthShift = 18;
+    private const int ChunkShift = 2;
+    private const int ChunkSize = 1 << ChunkShift;
     private const int None = -1;
 
-    /// <summary>So few are sorted faster by moving each to its place.</summary>
-    private const int Few = 24;
+    /// <summary>Up to so many entries, insertion sort alone is fastest.</summary>
+    private const int Few = 6;
 
+    /// <summary>Beyond so many entries in a bin, insertion sort could take quadratic time.</summary>
+    private const int Crowd = 32;
+
+    private const int MostBinsShift = 10;
+
+    /// <summary>The index in the pool of each bucket's newest entry.</summary>
     private readonly int[] newest = new int[Buckets];
     private readonly ulong[] occupied = new ulong[Buckets / 64];
-    private readonly PriorityQueue<Event, Turn> far = new();
+    private readonly int[] bins = new int[1 << MostBinsShift];
+    private readonly PriorityQueue<Entry, Entry> far = new();
+    private Entry[] pool = new Entry[256 * ChunkSize];
 
-    private Event[] pool = new Event[1024];
-    private int[] before = new int[1024];
-    private int free = None;
-    private int used;
+    /// <summary>For each chunk, the one before it in its bucket, or the next free one.</summary>
+    private int[] before = new int[256];
+    private int freeChunk = None;
+    private int chunks;
 
-    private Turn[] active = new Turn[64];
+    private Shared[] payloads = new Shared[256];
+    private int freePayload = None;
+    private int usedPayloads;
+    private int lastPayload;
+
+    private Entry[] active = new Entry[64];
+    private Entry[] spare = new Entry[64];
     private int next;
     private int end;
     private long activeTick = -1;
+    private long farTick = long.MaxValue;
 
     public TimingWheel() => Array.Fill(newest, None);
 
     public bool SortsInsertions => true;
 
-    public void Push(in Event entry)
-    {
-        long tick = TickOf(entry.At);
-        if (tick - activeTick >= Buckets)
-        {
-            far.Enqueue(entry, new Turn(entry, None));
-            return;
-        }
+    public void Push(in Event entry) => Push(entry.At, entry.Order, entry.Node, entry.From, entry.Payload);
 
-        int place = Keep(entry);
-        if (tick <= activeTick)
-        {
-            Insert(new Turn(entry, place));
-            return;
-        }
-
-        int bucket = (int)(tick & (Buckets - 1));
-        before[place] = newest[bucket];
-        newest[bucket] = place;
-        occupied[bucket >> 6] |= 1UL << (bucket & 63);
-    }
-
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public bool TryPop(SimTime until, out Event entry)
     {
-        entry = default;
-        while (next == end)
+        if ((next == end && !TryActivate(until)) || active[next].At > until.Nanoseconds)
         {
-            long tick = NextTick();
-            if (tick == long.MaxValue || tick << WidthShift > until.Nanoseconds) return false;
-            Activate(tick);
+            entry = default;
+            return false;
         }
 
-        Turn turn = active[next];
-        if (turn.At > until) return false;
-        next++;
-        entry = pool[turn.Place];
-
+        ref Entry first = ref active[next++];
+        ref Shared shared = ref payloads[first.Payload];
+        entry = new Event(new SimTime(first.At), first.Order, first.Node, first.From, shared.Payload);
+        if (--shared.Users > 0) return true;
         // What stays behind would keep a message, and the blocks in it, alive.
-        pool[turn.Place] = default;
-        before[turn.Place] = free;
-        free = turn.Place;
+        (shared.Payload, shared.NextFree, freePayload) = (null, freePayload, first.Payload);
         return true;
     }
 
-    private static long TickOf(SimTime at) => at.Nanoseconds >> WidthShift;
-
-    private int Keep(in Event entry)
+    /// <summary>Adds an event by its fields.</summary>
+    internal void Push(SimTime at, ulong order, int node, int from, object? payload)
     {
-        int place = free;
-        if (place != None)
+        unchecked
         {
-            free = before[place];
+            ref Shared last = ref payloads[lastPayload];
+            if (last.Users > 0 && ReferenceEquals(last.Payload, payload)) last.Users++;
+            else Keep(payload);
+            long tick = at.Nanoseconds >> WidthShift;
+            if ((ulong)(tick - activeTick - 1) >= Buckets - 1)
+            {
+                PushOutside(new Entry(at.Nanoseconds, order, node, from, lastPayload), tick);
+                return;
+            }
+
+            int bucket = (int)(tick & (Buckets - 1));
+            int place = newest[bucket] + 1;
+            if ((place & (ChunkSize - 1)) == 0)
+            {
+                place = NewChunk((place - 1) >> ChunkShift) << ChunkShift;
+                occupied[bucket >> 6] |= 1UL << bucket;
+            }
+
+            newest[bucket] = place;
+            pool[place] = new Entry(at.Nanoseconds, order, node, from, lastPayload);
+        }
+    }
+
+    private void PushOutside(in Entry entry, long tick)
+    {
+        if (tick <= activeTick)
+        {
+            Insert(entry);
+            return;
+        }
+
+        far.Enqueue(entry, entry);
+        farTick = Math.Min(farTick, tick);
+    }
+
+    private void Keep(object? payload)
+    {
+        if (freePayload != None)
+        {
+            lastPayload = freePayload;
+            freePayload = payloads[lastPayload].NextFree;
         }
         else
         {
-            place = used++;
-            if (place == pool.Length)
-            {
-                Array.Resize(ref pool, place * 2);
-                Array.Resize(ref before, place * 2);
-            }
+            if (usedPayloads == payloads.Length) Array.Resize(ref payloads, 2 * usedPayloads);
+            lastPayload = usedPayloads++;
         }
 
-        pool[place] = entry;
-        return place;
+        ref Shared shared = ref payloads[lastPayload];
+        (shared.Payload, shared.Users) = (payload, 1);
     }
 
-    private long NextTick()
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private int NewChunk(int after)
     {
-        long nearest = NearestBucketTick();
-        return far.Count == 0 ? nearest : Math.Min(nearest, TickOf(far.Peek().At));
+        int chunk = freeChunk;
+        if (chunk == None) chunk = Grow();
+        else freeChunk = before[chunk];
+        before[chunk] = after;
+        return chunk;
+    }
+
+    private int Grow()
+    {
+        if (chunks == before.Length)
+        {
+            Array.Resize(ref before, 2 * chunks);
+            Array.Resize(ref pool, 2 * chunks * ChunkSize);
+        }
+
+        return chunks++;
+    }
+
+    /// <summary>Makes the next bucket with entries the active one, unless it begins after an instant.</summary>
+    private bool TryActivate(SimTime until)
+    {
+        long tick = Math.Min(NearestBucketTick(), farTick);
+        if (tick == long.MaxValue || tick << WidthShift > until.Nanoseconds) return false;
+        (next, end, activeTick) = (0, 0, tick);
+        int bucket = (int)(tick & (Buckets - 1));
+        Gather(newest[bucket]);
+        newest[bucket] = None;
+        occupied[bucket >> 6] &= ~(1UL << bucket);
+        if (end > Few && !TrySpread()) active.AsSpan(0, end).Sort();
+        else if (end > 1) InsertionSort(active.AsSpan(0, end));
+        while (farTick == tick)
+        {
+            Insert(far.Dequeue());
+            farTick = far.Count == 0 ? long.MaxValue : far.Peek().At >> WidthShift;
+        }
+
+        return true;
     }
 
     private long NearestBucketTick()
@@ -124,46 +188,62 @@ public sealed class TimingWheel : IEventQueue
         return long.MaxValue;
     }
 
-    private void Activate(long tick)
+    /// <summary>Moves a bucket's entries to the active ones, and frees its chunks.</summary>
+    private void Gather(int last)
     {
-        next = 0;
-        end = 0;
-        activeTick = tick;
-        int bucket = (int)(tick & (Buckets - 1));
-        for (int place = newest[bucket]; place != None; place = before[place])
+        unchecked
         {
-            if (end == active.Length) Array.Resize(ref active, end * 2);
-            active[end++] = new Turn(pool[place], place);
-        }
+            int count = 0;
+            while (last >= 0)
+            {
+                if (count + ChunkSize > active.Length) Array.Resize(ref active, 2 * active.Length);
+                int chunk = last >> ChunkShift;
+                for (int place = chunk << ChunkShift; place <= last; place++) active[count++] = pool[place];
+                last = (before[chunk] << ChunkShift) + ChunkSize - 1;
+                (before[chunk], freeChunk) = (freeChunk, chunk);
+            }
 
-        newest[bucket] = None;
-        occupied[bucket >> 6] &= ~(1UL << (bucket & 63));
-        Sort(active.AsSpan(0, end));
-        while (far.Count > 0 && TickOf(far.Peek().At) == tick)
-        {
-            Event entry = far.Dequeue();
-            Insert(new Turn(entry, Keep(entry)));
+            end = count;
         }
     }
 
-    private static void Sort(Span<Turn> turns)
+    /// <summary>Sorts the active entries roughly, by counting them into bins of time; false if they crowd.</summary>
+    private bool TrySpread()
     {
-        if (turns.Length > Few)
+        unchecked
         {
-            turns.Sort();
-            return;
-        }
-
-        for (int i = 1; i < turns.Length; i++)
-        {
-            Turn turn = turns[i];
-            int at = i;
-            for (; at > 0 && turn.IsBefore(turns[at - 1]); at--) turns[at] = turns[at - 1];
-            turns[at] = turn;
+            int bits = Math.Min(BitOperations.Log2((uint)end) + 2, MostBinsShift);
+            (int shift, int mask) = (WidthShift - bits, (1 << bits) - 1);
+            Span<int> starts = bins.AsSpan(0, 1 << bits);
+            starts.Clear();
+            ReadOnlySpan<Entry> entries = active.AsSpan(0, end);
+            foreach (ref readonly Entry entry in entries)
+                if (++starts[(int)(entry.At >> shift) & mask] > Crowd) return false;
+            for (int bin = 0, sum = 0; bin < starts.Length; bin++) (starts[bin], sum) = (sum, sum + starts[bin]);
+            Entry[] spread = spare.Length < active.Length ? new Entry[active.Length] : spare;
+            foreach (ref readonly Entry entry in entries) spread[starts[(int)(entry.At >> shift) & mask]++] = entry;
+            (active, spare) = (spread, active);
+            return true;
         }
     }
 
-    private void Insert(in Turn turn)
+    private static void InsertionSort(Span<Entry> entries)
+    {
+        unchecked
+        {
+            for (int i = 1; i < entries.Length; i++)
+            {
+                if (!entries[i].IsBefore(entries[i - 1])) continue;
+                Entry entry = entries[i];
+                int at = i;
+                do entries[at] = entries[at - 1];
+                while (--at > 0 && entry.IsBefore(entries[at - 1]));
+                entries[at] = entry;
+            }
+        }
+    }
+
+    private void Insert(in Entry entry)
     {
         if (end == active.Length)
         {
@@ -180,40 +260,42 @@ public sealed class TimingWheel : IEventQueue
             }
         }
 
-        int at = PlaceOf(turn);
-        if (at < end) Array.Copy(active, at, active, at + 1, end - at);
-        active[at] = turn;
+        int at = PlaceOf(entry);
+        active.AsSpan(at, end - at).CopyTo(active.AsSpan(at + 1));
+        active[at] = entry;
         end++;
     }
 
-    /// <summary>Where a turn belongs among those of the active tick still to come; most often last.</summary>
-    private int PlaceOf(in Turn turn)
+    /// <summary>Where an entry belongs among the active ones still to come; most often last.</summary>
+    private int PlaceOf(in Entry entry)
     {
         int low = next;
         int high = end;
-        if (high > low && active[high - 1].IsBefore(turn)) return high;
+        if (high > low && active[high - 1].IsBefore(entry)) return high;
         while (low < high)
         {
             int middle = (low + high) / 2;
-            if (active[middle].IsBefore(turn)) low = middle + 1;
+            if (active[middle].IsBefore(entry)) low = middle + 1;
             else high = middle;
         }
 
         return low;
     }
 
-    /// <summary>When an event's turn comes, and where in the pool it is.</summary>
-    private readonly struct Turn(in Event entry, int place) : IComparable<Turn>
+    /// <summary>An event with the slot of its payload.</summary>
+    private readonly record struct Entry(long At, ulong Order, int Node, int From, int Payload) : IComparable<Entry>
     {
-        private readonly ulong order = entry.Order;
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        public bool IsBefore(in Entry other) => At != other.At ? At < other.At : Order < other.Order;
 
-        public SimTime At { get; } = entry.At;
+        public int CompareTo(Entry other) => At != other.At ? At.CompareTo(other.At) : Order.CompareTo(other.Order);
+    }
 
-        public int Place { get; } = place;
-
-        public bool IsBefore(in Turn other) =>
-            At.Nanoseconds != other.At.Nanoseconds ? At < other.At : order < other.order;
-
-        public int CompareTo(Turn other) => IsBefore(other) ? -1 : other.IsBefore(this) ? 1 : 0;
+    /// <summary>The payload of events that were added one after the other.</summary>
+    private struct Shared
+    {
+        public object? Payload;
+        public int Users;
+        public int NextFree;
     }
 }

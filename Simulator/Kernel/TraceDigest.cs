@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.IO.Hashing;
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 
 namespace FlowSim.Kernel;
@@ -13,6 +14,7 @@ public sealed class TraceDigest
     private int used;
 
     /// <summary>Appends a tagged triple of fields.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void Add(ulong tag, ulong a, ulong b, ulong c)
     {
         if (used == pending.Length) Flush();

@@ -13,25 +13,22 @@ public sealed class Links
     private const long Million = 1_000_000;
 
     private readonly NetworkSpec spec;
-    private readonly ulong[] keys;
     private readonly ulong[] receivers;
     private readonly int[] regions;
     private readonly long[][] oneWay;
     private readonly SimTime[] uplinkFree;
-    private readonly Luck.Purpose jitter;
-    private readonly Luck.Purpose spike;
+    private readonly (Luck.Purpose Jitter, Luck.Purpose Spike)[] draws;
     private readonly Quantiles jitterPerMillion;
 
     public Links(NetworkSpec spec, IReadOnlyList<NodeSpec> nodes, ulong[] keys, Luck luck)
     {
         this.spec = spec;
-        this.keys = keys;
         receivers = System.Array.ConvertAll(keys, Mix64.Prepared);
         regions = [.. nodes.Select(node => node.Region)];
         uplinkFree = new SimTime[nodes.Count];
         jitterPerMillion = spec.JitterPerMillion;
-        jitter = luck.For("network jitter");
-        spike = luck.For("network spike");
+        (Luck.Purpose jitter, Luck.Purpose spike) = (luck.For("network jitter"), luck.For("network spike"));
+        draws = System.Array.ConvertAll(keys, key => (jitter.About(key), spike.About(key)));
         oneWay = new long[spec.OneWay.Count][];
         for (int i = 0; i < oneWay.Length; i++) oneWay[i] = [.. spec.OneWay[i]];
     }
@@ -90,8 +87,9 @@ public sealed class Links
             this.from = from;
             paths = links.oneWay[links.regions[from]];
             onTheWire = links.OnTheWire(message);
-            jitter = links.jitter.About(links.keys[from]).About(message.Occasion);
-            spike = links.spike.About(links.keys[from]).About(message.Occasion);
+            ulong occasion = Mix64.Prepared(message.Occasion);
+            jitter = new Luck.Purpose(links.draws[from].Jitter.DrawPrepared(occasion));
+            spike = new Luck.Purpose(links.draws[from].Spike.DrawPrepared(occasion));
         }
 
         internal SimDuration OnTheWire => onTheWire;

@@ -88,11 +88,11 @@ public sealed class Processing
     /// if the queue for its kind is full, as flow-go drops the newest.</returns>
     public SimTime? Checked(SimTime now, int node, int from, Message message, bool isAlone = true)
     {
+        if (PoolOf(message) is not { } pool) return now;
         if (message is Message.Timeout && ShortestTimeoutCheck > SimDuration.Zero && timeouts.IsBusy(node))
             return timeouts.TryWait(node, from, message, AggregatorQueue) ? null : SimTime.Never;
         SimDuration cost = CostOf(node, from, message);
         if (cost == SimDuration.Zero) return now;
-        Workers pool = PoolOf(message)!;
         if (pool.TryBegin(node, message)) return End(now, node, cost);
         return pool.TryWait(node, from, message, isAlone ? CapacityOf(node, message) : null) ? null : SimTime.Never;
     }
@@ -161,13 +161,13 @@ public sealed class Processing
     /// <summary>Who checks a message; null for what takes no time.</summary>
     private Workers? PoolOf(Message message) => message switch
     {
+        Message.Timeout => timeouts,
         Message.Proposal => compliance,
         Message.Vote => votes,
-        Message.Timeout => timeouts,
-        Message.SyncRequest or Message.SyncResponse or Message.RangeRequest or Message.BatchRequest
-            or Message.BlockResponse or Message.Pipeline => null,
         Message.OfCluster { Inner: Message.Proposal } => clusterCompliance,
         Message.OfCluster { Inner: var inner } => PoolOf(inner),
+        Message.SyncRequest or Message.SyncResponse or Message.RangeRequest or Message.BatchRequest
+            or Message.BlockResponse or Message.Pipeline => null,
         _ => throw new UnreachableException(),
     };
 
@@ -206,7 +206,10 @@ public sealed class Processing
 
     /// <summary>When work that a node begins now is done: longer while a fault slows it, and at its usual speed as soon
     /// as the fault is over.</summary>
-    private SimTime End(SimTime now, int node, SimDuration work)
+    private SimTime End(SimTime now, int node, SimDuration work) =>
+        slow.Length == 0 ? now + work : SlowedEnd(now, node, work);
+
+    private SimTime SlowedEnd(SimTime now, int node, SimDuration work)
     {
         while (true)
         {
@@ -242,85 +245,7 @@ public sealed class Processing
     }
 }
 
-/// <summary>A pool of equal workers at every node that check messages in order of arrival.</summary>
-/// <remarks>What waits is judged when a worker takes it: by then it may be known or past, and cost nothing.</remarks>
-public sealed class Workers(int nodes, int workersPerNode)
-{
-    private readonly Message?[] checking = new Message?[nodes * workersPerNode];
-    private readonly Queue<Entry>?[] waiting = new Queue<Entry>?[nodes];
-    private readonly int[] bounded = new int[nodes];
-
-    /// <summary>Gives a message to a worker that has nothing to do; false if there is none.</summary>
-    public bool TryBegin(int node, Message message)
-    {
-        if (Find(node, null) is not { } free) return false;
-        checking[free] = message;
-        return true;
-    }
-
-    /// <summary>Lets a message wait for a worker.</summary>
-    /// <param name="node">Who has to check it.</param>
-    /// <param name="from">Its sender.</param>
-    /// <param name="message">What came.</param>
-    /// <param name="capacity">How many messages with a capacity may wait; null for one that no queue bounds.</param>
-    /// <returns>False if so many wait already.</returns>
-    public bool TryWait(int node, int from, Message message, int? capacity)
-    {
-        if (capacity is { } most && ++bounded[node] > most)
-        {
-            bounded[node]--;
-            return false;
-        }
-
-        (waiting[node] ??= new Queue<Entry>()).Enqueue(new Entry(from, message, capacity is not null));
-        return true;
-    }
-
-    /// <summary>The worker that is done with a message takes the next one.</summary>
-    /// <returns>False if nothing waits, or if no worker had the message.</returns>
-    public bool TryGoOn(int node, Message done, out int from, [NotNullWhen(true)] out Message? next)
-    {
-        (from, next) = (0, null);
-        if (Find(node, done) is not { } worker) return false;
-        if (waiting[node]?.TryDequeue(out Entry first) == true)
-        {
-            (from, next) = (first.From, first.Message);
-            if (first.IsBounded) bounded[node]--;
-        }
-
-        checking[worker] = next;
-        return next is not null;
-    }
-
-    /// <summary>Whether all workers of a node have something to do.</summary>
-    public bool IsBusy(int node) => Find(node, null) is null;
-
-    /// <summary>How many messages wait for a worker.</summary>
-    public int Waiting(int node) => waiting[node]?.Count ?? 0;
-
-    /// <summary>Drops what a node's workers have to do.</summary>
-    public void Forget(int node)
-    {
-        Array.Clear(checking, node * workersPerNode, workersPerNode);
-        waiting[node]?.Clear();
-        bounded[node] = 0;
-    }
-
-    private int? Find(int node, Message? message)
-    {
-        int first = node * workersPerNode;
-        for (int i = first; i < first + workersPerNode; i++)
-        {
-            if (ReferenceEquals(checking[i], message)) return i;
-        }
-
-        return null;
-    }
-
-    private readonly record struct Entry(int From, Message Message, bool IsBounded);
-}
-
-/// <summary>Puts the end of checks on the agenda.</summary>
+/// <summary>Puts arrivals and the end of checks on the agenda.</summary>
 internal static class Checks
 {
     /// <summary>A message will have been checked and reach the protocol.</summary>
@@ -328,6 +253,16 @@ internal static class Checks
     /// What timeout objects do to different nodes at one instant does not hang together, so their order is the nodes'.
     /// So it does not depend on when each check is put on the agenda (<see cref="TimeoutInboxes"/>).
     /// </remarks>
-    public static void PushChecked(this Agenda agenda, SimTime at, int node, int from, Message message) =>
-        agenda.Push(at, EventClass.Processed, node, from, message, isByNode: message is Message.Timeout);
+    public static void PushChecked(this Agenda agenda, SimTime at, int node, int from, Message message)
+    {
+        if (message is Message.Timeout) agenda.Offer(at, EventClass.Processed, node, from, message, isByNode: true);
+        else agenda.Push(at, EventClass.Processed, node, from, message);
+    }
+
+    /// <summary>A message will arrive.</summary>
+    public static void PushArrival(this Agenda agenda, SimTime at, int node, int from, Message message)
+    {
+        if (message is Message.Timeout) agenda.Offer(at, EventClass.Arrival, node, from, message, isByNode: false);
+        else agenda.Push(at, EventClass.Arrival, node, from, message);
+    }
 }

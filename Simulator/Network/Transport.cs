@@ -135,7 +135,7 @@ internal sealed class Transport(
 
         SimTime arrival = published.Arrival(sending, to);
         if (schedule is not null) arrival = schedule(new Delivery(published.Begin, from, to, message, arrival));
-        if (arrival != SimTime.Never) agenda.Push(arrival, EventClass.Arrival, to, from, message);
+        if (arrival != SimTime.Never) agenda.PushArrival(arrival, to, from, message);
         if (listener is not null)
             Tell(new Delivery(published.Begin, from, to, message, arrival), published.Routes.PathTo(to));
     }
@@ -152,7 +152,7 @@ internal sealed class Transport(
     private void Dispatch(SimTime at, ref Links.Sending sending, int from, int to, Message message)
     {
         SimTime arrival = sending.Arrival(at, to, out SimTime departure);
-        if (isQuiet) agenda.Push(arrival, EventClass.Arrival, to, from, message);
+        if (isQuiet) agenda.PushArrival(arrival, to, from, message);
         else Deliver(new Delivery(departure, from, to, message, arrival));
     }
 
@@ -162,8 +162,8 @@ internal sealed class Transport(
         (int from, int to, Message message) = (delivery.From, delivery.To, delivery.Message);
         (SimTime arrival, SimTime second) = weather.Strike(delivery);
         if (schedule is not null) arrival = schedule(delivery with { Arrival = arrival });
-        if (arrival != SimTime.Never) agenda.Push(arrival, EventClass.Arrival, to, from, message);
-        if (second != SimTime.Never) agenda.Push(second, EventClass.Arrival, to, from, message);
+        if (arrival != SimTime.Never) agenda.PushArrival(arrival, to, from, message);
+        if (second != SimTime.Never) agenda.PushArrival(second, to, from, message);
         if (listener is null) return;
         Tell(delivery with { Arrival = arrival });
         if (second != SimTime.Never) Tell(delivery with { Arrival = second });

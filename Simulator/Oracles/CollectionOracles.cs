@@ -137,8 +137,9 @@ internal sealed class ClusterChains(Cast cast) : Oracle(
         {
             case Notice.Finalized { Block: var block }:
                 final[entry.Node.Index] = block.Height.Value;
-                if (firstHeights[plan.EpochOf(block)] is null) plan.Begin(plan.EpochOf(block), block.State);
-                firstHeights[plan.EpochOf(block)] ??= block.Height.Value;
+                int epoch = plan.EpochOf(block);
+                if (firstHeights[epoch] is null) plan.Begin(epoch, block.State);
+                firstHeights[epoch] ??= block.Height.Value;
                 break;
             case Notice.Bootstrapped { Head: var head }:
                 final[entry.Node.Index] = head.Height.Value;

@@ -169,36 +169,33 @@ public abstract class Watcher(Cast cast)
 /// <summary>Hands each notice to the oracles that it concerns, so that watching stays cheap.</summary>
 public sealed class OracleDispatcher : IProbe
 {
+    private const int Heights = 4;
+
     private readonly Watcher[] watchers;
     private readonly Cast cast;
-    private readonly Dictionary<Type, Watcher[]> ofHonest = [];
-    private readonly Dictionary<Type, Watcher[]> ofHonestAgain = [];
-    private readonly Dictionary<Type, Watcher[]> ofLiars = [];
-    private Block? incorporated;
-    private Block? finalized;
+    private readonly NoticeTable<Watcher> ofHonest;
+    private readonly NoticeTable<Watcher> ofHonestAgain;
+    private readonly NoticeTable<Watcher> ofLiars;
+
+    /// <summary>The last blocks by height: followers are a block behind participants.</summary>
+    private readonly Block?[] incorporated = new Block?[Heights];
+    private readonly Block?[] finalized = new Block?[Heights];
     private View highest;
 
     public OracleDispatcher(Cast cast, IReadOnlyList<Watcher> watchers)
     {
         this.cast = cast;
         this.watchers = [.. watchers];
-        foreach (Watcher watcher in watchers)
-        {
-            foreach (Type kind in watcher.Hears)
-            {
-                Add(ofHonest, kind, watcher);
-                if (watcher.HearsRepeats) Add(ofHonestAgain, kind, watcher);
-                if (watcher.HearsLiars) Add(ofLiars, kind, watcher);
-            }
-        }
+        ofHonest = Table(_ => true);
+        ofHonestAgain = Table(watcher => watcher.HearsRepeats);
+        ofLiars = Table(watcher => watcher.HearsLiars);
     }
 
     public void On(in TraceEvent entry)
     {
-        Dictionary<Type, Watcher[]> listeners = !cast.IsHonest(entry.Node) ? ofLiars
+        NoticeTable<Watcher> listeners = !cast.IsHonest(entry.Node) ? ofLiars
             : IsRepeat(entry.Notice) ? ofHonestAgain : ofHonest;
-        if (!listeners.TryGetValue(entry.Notice.GetType(), out Watcher[]? concerned)) return;
-        foreach (Watcher watcher in concerned) watcher.On(entry);
+        foreach (Watcher watcher in listeners.For(entry.Notice)) watcher.On(entry);
     }
 
     public void End(SimTime at)
@@ -209,8 +206,8 @@ public sealed class OracleDispatcher : IProbe
     /// <summary>Whether another node was there before: at this block, or at this view or a higher one.</summary>
     private bool IsRepeat(Notice notice) => notice switch
     {
-        Notice.Incorporated { Block: var block } => IsSame(ref incorporated, block),
-        Notice.Finalized { Block: var block } => IsSame(ref finalized, block),
+        Notice.Incorporated { Block: var block } => IsSame(incorporated, block),
+        Notice.Finalized { Block: var block } => IsSame(finalized, block),
         Notice.EnteredView { View: var view } => !IsHigher(view),
         _ => false,
     };
@@ -222,13 +219,13 @@ public sealed class OracleDispatcher : IProbe
         return true;
     }
 
-    private static bool IsSame(ref Block? last, Block block)
+    private static bool IsSame(Block?[] recent, Block block)
     {
-        if (ReferenceEquals(last, block)) return true;
-        last = block;
+        if (ReferenceEquals(recent[block.Height.Value % Heights], block)) return true;
+        recent[block.Height.Value % Heights] = block;
         return false;
     }
 
-    private static void Add(Dictionary<Type, Watcher[]> listeners, Type kind, Watcher watcher) =>
-        listeners[kind] = listeners.TryGetValue(kind, out Watcher[]? others) ? [.. others, watcher] : [watcher];
+    private NoticeTable<Watcher> Table(Predicate<Watcher> listens) =>
+        new(watchers, (index, type) => listens(watchers[index]) && watchers[index].Hears.Contains(type));
 }

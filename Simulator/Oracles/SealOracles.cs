@@ -132,7 +132,7 @@ internal sealed class SealsAreEarned : Oracle
         Block? first = null;
         for (Block? at = tip; at is not null; at = blocks.GetValueOrDefault(at.ParentId))
         {
-            foreach (ExecutionReceipt receipt in (at.Payload as Payload.Main)?.Receipts ?? [])
+            foreach (ExecutionReceipt receipt in ((at.Payload as Payload.Main)?.Receipts).Items())
                 if (receipt.Result.Id == result) first = at;
         }
 

@@ -1,3 +1,4 @@
+using System.Numerics;
 using FlowSim.HotStuff;
 
 namespace FlowSim.Oracles;
@@ -86,12 +87,16 @@ internal sealed class CertificatesAddUp(Cast cast) : Oracle(
     {
         ulong weight = 0;
         beaconKeys = 0;
-        int known = int.Min(committee.Size, signers.Words.Length * 64);
-        for (int member = 0; member < known; member++)
+        ReadOnlySpan<ulong> words = signers.Words;
+        for (int word = 0; word < words.Length; word++)
         {
-            if (!signers.Contains(member)) continue;
-            weight += committee.WeightOf(member);
-            if (committee.HasBeaconKey(member)) beaconKeys++;
+            for (ulong bits = words[word]; bits != 0; bits &= bits - 1)
+            {
+                int member = 64 * word + BitOperations.TrailingZeroCount(bits);
+                if (member >= committee.Size) break;
+                weight += committee.WeightOf(member);
+                if (committee.HasBeaconKey(member)) beaconKeys++;
+            }
         }
 
         return weight;

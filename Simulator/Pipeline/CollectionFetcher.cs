@@ -20,11 +20,12 @@ public sealed class CollectionFetcher(
     /// <summary>Collections in a request at most (requester/engine.go: batch threshold).</summary>
     private const int MostPerRequest = 32;
 
-    private readonly Dictionary<CollectionId, Wanted> wanted = [];
-    private readonly PriorityQueue<Wanted, (SimTime At, long Order)> retries = new();
+    private readonly PriorityQueue<Wanted, Retry> retries = new();
     private readonly List<(NodeId To, Wanted Wanted)> due = [];
     private readonly OpenRequests<Guarantee> requests = new(retry);
     private readonly List<Wanted> lacked = [];
+    private readonly List<Guarantee> batch = [];
+    private IdMap<Wanted> wanted = new();
     private long order;
 
     /// <summary>Collections asked for that have not come.</summary>
@@ -35,9 +36,9 @@ public sealed class CollectionFetcher(
     {
         get
         {
-            while (retries.TryPeek(out Wanted? next, out (SimTime At, long) due))
+            while (retries.TryPeek(out Wanted? next, out Retry due))
             {
-                if (IsWaiting(next) && next.RetryAt == due.At) return next.RetryAt;
+                if (next.IsWaiting && next.RetryAt == due.At) return next.RetryAt;
                 retries.Dequeue();
             }
 
@@ -52,10 +53,10 @@ public sealed class CollectionFetcher(
     /// <param name="from">Whom to ask first; if null, any guarantor of each.</param>
     public void Want(SimTime now, IReadOnlyList<Guarantee> guarantees, Effects into, NodeId? from = null)
     {
-        foreach (Guarantee guarantee in guarantees)
+        foreach (Guarantee guarantee in guarantees.Items())
         {
             var want = new Wanted(guarantee);
-            if (guarantee.Guarantors.Count > 0 && wanted.TryAdd(guarantee.CollectionId, want))
+            if (!guarantee.Guarantors.Items().IsEmpty && wanted.TryAdd(guarantee.CollectionId.Value, want))
                 Ask(now, want, from);
         }
 
@@ -68,14 +69,14 @@ public sealed class CollectionFetcher(
     /// <param name="arrived">Gets those of its collections that were missing.</param>
     public void Receive(SimTime now, Message.Pipeline.CollectionResponse response, List<Collection> arrived)
     {
-        foreach (Collection collection in response.Collections)
+        foreach (Collection collection in response.Collections.Items())
         {
-            if (wanted.Remove(collection.Id)) arrived.Add(collection);
+            if (Remove(collection.Id)) arrived.Add(collection);
         }
 
-        foreach (Guarantee guarantee in requests.Close(now, response.Nonce))
+        foreach (Guarantee guarantee in requests.Close(now, response.Nonce).Items())
         {
-            if (!wanted.TryGetValue(guarantee.CollectionId, out Wanted? want)) continue;
+            if (wanted.Find(guarantee.CollectionId.Value) is not { } want) continue;
             lacked.Add(want);
             if (now + interval < want.RetryAt) Await(want, now + interval);
         }
@@ -85,9 +86,9 @@ public sealed class CollectionFetcher(
     public bool IsAwaited(Message.Pipeline.CollectionResponse response)
     {
         if (requests.IsOpen(response.Nonce)) return true;
-        foreach (Collection collection in response.Collections)
+        foreach (Collection collection in response.Collections.Items())
         {
-            if (wanted.ContainsKey(collection.Id)) return true;
+            if (wanted.Contains(collection.Id.Value)) return true;
         }
 
         return false;
@@ -101,16 +102,20 @@ public sealed class CollectionFetcher(
     }
 
     /// <summary>Nobody needs a collection any more.</summary>
-    public void Forget(CollectionId collection) => wanted.Remove(collection);
+    public void Forget(CollectionId collection) => Remove(collection);
 
-    private bool IsWaiting(Wanted entry) =>
-        wanted.TryGetValue(entry.Guarantee.CollectionId, out Wanted? current) && current == entry;
+    private bool Remove(CollectionId collection)
+    {
+        if (wanted.Remove(collection.Value) is not { } want) return false;
+        want.IsWaiting = false;
+        return true;
+    }
 
     private void Ask(SimTime now, Wanted want, NodeId? from = null)
     {
-        IReadOnlyList<NodeId> guarantors = want.Guarantee.Guarantors;
+        ReadOnlySpan<NodeId> guarantors = want.Guarantee.Guarantors.Items();
         ulong draw = chance.Draw(want.Guarantee.CollectionId.Value, want.Attempts, 0);
-        due.Add((from ?? guarantors[(int)Luck.Below(draw, guarantors.Count)], want));
+        due.Add((from ?? guarantors[(int)Luck.Below(draw, guarantors.Length)], want));
         SimDuration last = want.Attempts++ == 0 ? retry : want.Wait;
         want.Wait = SimDuration.Min(last + last, longest);
         Await(want, now + want.Wait);
@@ -119,25 +124,20 @@ public sealed class CollectionFetcher(
     private void Await(Wanted want, SimTime until)
     {
         want.RetryAt = until;
-        retries.Enqueue(want, (until, order++));
+        retries.Enqueue(want, new Retry(until, order++));
     }
 
     /// <summary>One request per guarantor chosen, in the order in which they were first chosen.</summary>
     private void Send(SimTime now, Effects into)
     {
         if (due.Count == 0) return;
-        foreach (Wanted want in lacked)
-        {
-            if (IsWaiting(want) && !due.Exists(asked => asked.Wanted == want)) Ask(now, want);
-        }
-
-        lacked.Clear();
+        if (lacked.Count > 0) AskForLacked(now);
         for (int i = 0; i < due.Count; i++)
         {
             NodeId to = due[i].To;
             if (to.Index < 0) continue;
             Wanted first = due[i].Wanted;
-            var batch = new List<Guarantee>();
+            batch.Clear();
             for (int k = i; k < due.Count && batch.Count < MostPerRequest; k++)
             {
                 if (due[k].To != to) continue;
@@ -146,15 +146,33 @@ public sealed class CollectionFetcher(
             }
 
             ulong nonce = chance.Draw(first.Guarantee.CollectionId.Value, first.Attempts, 1);
-            requests.Open(now, nonce, batch);
-            into.Send(to, new Message.Pipeline.CollectionRequest(batch, nonce));
+            var request = new Message.Pipeline.CollectionRequest(batch.ToArray(), nonce);
+            requests.Open(now, nonce, request.Guarantees);
+            into.Send(to, request);
         }
 
         due.Clear();
     }
 
+    private void AskForLacked(SimTime now)
+    {
+        foreach (Wanted want in lacked)
+        {
+            if (want.IsWaiting && !due.Exists(asked => asked.Wanted == want)) Ask(now, want);
+        }
+
+        lacked.Clear();
+    }
+
+    private readonly record struct Retry(SimTime At, long Order) : IComparable<Retry>
+    {
+        public int CompareTo(Retry other) => At != other.At ? At.CompareTo(other.At) : Order.CompareTo(other.Order);
+    }
+
     private sealed class Wanted(Guarantee guarantee)
     {
+        public bool IsWaiting { get; set; } = true;
+
         public Guarantee Guarantee { get; } = guarantee;
 
         public ulong Attempts { get; set; }
@@ -173,24 +191,24 @@ public sealed class CollectionFetcher(
 /// <param name="memory">How long a request is known.</param>
 public sealed class OpenRequests<T>(SimDuration memory)
 {
-    private readonly Dictionary<ulong, IReadOnlyList<T>> open = [];
     private readonly Queue<(ulong Nonce, SimTime Until)> byAge = new();
+    private IdMap<IReadOnlyList<T>> open = new();
 
     public void Open(SimTime now, ulong nonce, IReadOnlyList<T> items)
     {
         Forget(now);
-        open[nonce] = items;
+        open.At(nonce) = items;
         byAge.Enqueue((nonce, now + memory));
     }
 
-    public bool IsOpen(ulong nonce) => open.ContainsKey(nonce);
+    public bool IsOpen(ulong nonce) => open.Contains(nonce);
 
     /// <summary>A request is answered.</summary>
     /// <returns>What it asked for; nothing if it is forgotten.</returns>
     public IReadOnlyList<T> Close(SimTime now, ulong nonce)
     {
         Forget(now);
-        return open.Remove(nonce, out IReadOnlyList<T>? items) ? items : [];
+        return open.Remove(nonce) ?? [];
     }
 
     private void Forget(SimTime now)

@@ -41,14 +41,7 @@ public sealed class Roster
     public IReadOnlyList<NodeId> Of(Role role, CommittedState? state) => state?.Active(role) ?? Of(role);
 
     /// <summary>Whether a node of a role may act as of a protocol state; always in worlds without one.</summary>
-    public static bool May(NodeId node, Role role, CommittedState? state)
-    {
-        if (state is null) return true;
-        IReadOnlyList<NodeId> active = state.Active(role);
-        for (int i = 0; i < active.Count; i++)
-            if (active[i] == node) return true;
-        return false;
-    }
+    public static bool May(NodeId node, Role role, CommittedState? state) => state?.IsActive(node, role) != false;
 
     /// <summary>A node's role.</summary>
     public Role RoleOf(NodeId node) => roles[node.Index];
@@ -67,20 +60,24 @@ public sealed class ChunkAssignments(Roster roster, int perChunk)
 {
     private const int Kept = 1 << 12;
 
-    private readonly Dictionary<(BlockId, ResultId), NodeId[][]> known = [];
-    private readonly Queue<(BlockId, ResultId)> order = new();
+    private readonly Queue<ulong> order = new();
+    private IdMap<NodeId[][]> known = new();
 
     /// <summary>Whether there are as many verifiers as a chunk needs. If not, a node that must know who checks a result
     /// cannot go on.</summary>
-    public bool ArePossible(ExecutionResult result) => roster.Of(Role.Verification, result.State).Count >= perChunk;
+    public bool ArePossible(ExecutionResult result) =>
+        roster.Of(Role.Verification, result.State).Items().Length >= perChunk;
 
     /// <summary>The verifiers of each chunk of a result that a block incorporates; they are possible.</summary>
-    public IReadOnlyList<IReadOnlyList<NodeId>> Of(BlockId incorporatedIn, ExecutionResult result)
+    public IReadOnlyList<IReadOnlyList<NodeId>> Of(BlockId incorporatedIn, ExecutionResult result) =>
+        Verifiers(incorporatedIn, result);
+
+    /// <summary>The same as arrays, which are shared.</summary>
+    internal NodeId[][] Verifiers(BlockId incorporatedIn, ExecutionResult result)
     {
-        (BlockId, ResultId) key = (incorporatedIn, result.Id);
-        if (known.TryGetValue(key, out NodeId[][]? assignment)) return assignment;
-        assignment = Compute(incorporatedIn, result);
-        known.Add(key, assignment);
+        ulong key = Mix64.Then(incorporatedIn.Value, result.Id.Value);
+        if (known.Find(key) is { } found) return found;
+        NodeId[][] assignment = known.At(key) = Compute(incorporatedIn, result);
         order.Enqueue(key);
         if (order.Count > Kept) known.Remove(order.Dequeue());
         return assignment;

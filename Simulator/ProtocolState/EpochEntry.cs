@@ -12,6 +12,7 @@ public sealed class EpochEntry
     private static readonly NodeId[] Nobody = [];
 
     private readonly NodeId[]?[] active = new NodeId[(int)Role.Access + 1][];
+    private readonly NodeBits?[] activeSets = new NodeBits?[(int)Role.Access + 1];
 
     private EpochEntry(ServiceEvent.EpochSetup setup, ulong setupKey, ServiceEvent.EpochCommit? commit,
         ulong commitKey, IReadOnlyList<EpochExtension> extensions, IReadOnlyList<NodeId> ejected)
@@ -71,14 +72,14 @@ public sealed class EpochEntry
     /// <summary>Whether a node was set up as a member, ejected since or not.</summary>
     public bool HasMember(NodeId node)
     {
-        foreach (Participant participant in Setup.Participants)
+        foreach (Participant participant in Setup.Participants.Items())
             if (participant.Id == node) return true;
         return false;
     }
 
     public bool HasEjected(NodeId node)
     {
-        foreach (NodeId ejected in Ejected)
+        foreach (NodeId ejected in Ejected.Items())
             if (ejected == node) return true;
         return false;
     }
@@ -87,6 +88,9 @@ public sealed class EpochEntry
     public IReadOnlyList<NodeId> Active(Role role) => active[(int)role] ??= [.. Setup.Participants
         .Where(member => member.Role == role && member.InitialWeight > 0 && !HasEjected(member.Id))
         .Select(member => member.Id)];
+
+    internal bool IsActive(NodeId node, Role role) =>
+        (activeSets[(int)role] ??= NodeBits.Of(Active(role))).Contains(node);
 
     internal EpochEntry With(ServiceEvent.EpochCommit commit) =>
         new(Setup, SetupKey, commit, commit.Key, Extensions, Ejected);

@@ -51,6 +51,8 @@ public sealed record KeyValueSnapshot(
 
     public override bool IsEjected(NodeId node) => Epochs.Current.HasEjected(node);
 
+    internal override bool IsActive(NodeId node, Role role) => Epochs.Current.IsActive(node, role);
+
     /// <summary>The state that a chain starts with.</summary>
     /// <exception cref="ArgumentOutOfRangeException">The software cannot read that version, or extensions are too
     /// short.</exception>

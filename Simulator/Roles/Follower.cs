@@ -19,13 +19,11 @@ public sealed class Follower : ICore
     private readonly Validator validator;
     private readonly BlockSync? sync;
     private readonly PendingBlocks<Block> unconnected = new();
-    private readonly Dictionary<BlockId, Message.Proposal> received = [];
-    private readonly Dictionary<BlockId, QuorumCertificate> certificates = [];
-    private readonly PriorityQueue<Block, ulong> byView = new();
     private readonly UnfinalizedProposals unfinalized = new();
-    private readonly List<ForksEvent> forksEvents = [];
+    private readonly List<ForksEvent> forksEvents = new(2);
     private readonly Stack<BlockId> incorporated = new();
     private readonly IChainListener? listener;
+    private IdMap<Heard> heard = new();
 
     public Follower(Disk disk, KnownEpochs epochs, SyncStart? sync, IChainListener? listener = null)
     {
@@ -34,7 +32,7 @@ public sealed class Follower : ICore
         var forgotten = new Effects();
         foreach (Message.Proposal proposal in disk.Proposals) Take(default, proposal, forgotten);
         this.listener = listener;
-        if (sync is not null) this.sync = new BlockSync(sync, received.GetValueOrDefault);
+        if (sync is not null) this.sync = new BlockSync(sync, Received);
     }
 
     public Disk Disk => Disk.Bootstrapped(forks.FinalizedBlock) with { Proposals = unfinalized.ToList() };
@@ -60,7 +58,7 @@ public sealed class Follower : ICore
     {
         Message.Vote or Message.Timeout => Worth.NothingEver,
         Message.Proposal { Block: var block } when block.View <= forks.FinalizedView => Worth.NothingEver,
-        Message.Proposal { Block: var block } when received.ContainsKey(block.Id) => Worth.Nothing,
+        Message.Proposal { Block: var block } when Received(block.Id) is not null => Worth.Nothing,
         _ => Worth.Reading,
     };
 
@@ -98,10 +96,11 @@ public sealed class Follower : ICore
     private void Take(SimTime now, Message.Proposal proposal, Effects into)
     {
         Block block = proposal.Block;
-        if (!received.TryAdd(block.Id, proposal)) return;
-        byView.Enqueue(block, block.View.Value);
+        ref Heard known = ref heard.At(block.Id.Value);
+        if (known.Proposal is not null) return;
+        known.Proposal = proposal;
         unfinalized.Add(proposal);
-        if (block.Qc.View > forks.FinalizedView) certificates.TryAdd(block.ParentId, block.Qc);
+        if (block.Qc.View > forks.FinalizedView) heard.At(block.ParentId.Value).Qc ??= block.Qc;
         Certify(now, block.ParentId, into);
         Certify(now, block.Id, into);
         Prune();
@@ -110,7 +109,7 @@ public sealed class Follower : ICore
     /// <summary>Adds a block whose certificate is known, then those that waited for it.</summary>
     private void Certify(SimTime now, BlockId id, Effects into)
     {
-        if (!TryIncorporate(now, id, into)) return;
+        if (!TryIncorporate(now, id, into) || unconnected.IsEmpty) return;
         incorporated.Push(id);
         while (incorporated.TryPeek(out BlockId parent))
         {
@@ -121,8 +120,8 @@ public sealed class Follower : ICore
 
     private bool TryIncorporate(SimTime now, BlockId id, Effects into)
     {
-        if (!received.TryGetValue(id, out Message.Proposal? proposal)
-            || !certificates.TryGetValue(id, out QuorumCertificate? qc) || forks.Find(id) is not null) return false;
+        if (heard.Find(id.Value) is not { Proposal: { } proposal, Qc: { } qc } || forks.Find(id) is not null)
+            return false;
         Block block = proposal.Block;
         if (block.Qc.View >= forks.FinalizedView && forks.Find(block.ParentId) is null)
         {
@@ -137,7 +136,7 @@ public sealed class Follower : ICore
 
     private void ReportForks(SimTime now, Effects into)
     {
-        foreach ((ForksChange change, Block block, Block? earlier) in forksEvents)
+        foreach ((ForksChange change, Block block, Block? earlier) in forksEvents.Items())
         {
             switch (change)
             {
@@ -146,7 +145,7 @@ public sealed class Follower : ICore
                     listener?.Incorporated(now, block, into);
                     break;
                 case ForksChange.Finalized:
-                    sync?.Finalize(received[block.Id]);
+                    sync?.Finalize(Received(block.Id)!);
                     into.Report(into.Common.Finalized(block));
                     listener?.Finalized(now, block, into);
                     break;
@@ -163,16 +162,18 @@ public sealed class Follower : ICore
 
     private void Prune()
     {
-        if (byView.Count == 0 || byView.Peek().View > forks.FinalizedView) return;
-        unconnected.PruneUpTo(forks.FinalizedView);
-        unfinalized.PruneUpTo(forks.FinalizedView);
-        while (byView.TryPeek(out Block? oldest, out _) && oldest.View <= forks.FinalizedView)
-        {
-            byView.Dequeue();
-            received.Remove(oldest.Id);
-            certificates.Remove(oldest.Id);
-        }
+        View finalized = forks.FinalizedView;
+        if (unfinalized.Lowest > finalized) return;
+        foreach (ref readonly UnfinalizedProposals.Entry entry in unfinalized.All)
+            if (entry.View <= finalized) heard.Remove(entry.Id.Value);
+        unconnected.PruneUpTo(finalized);
+        unfinalized.PruneUpTo(finalized);
     }
+
+    private Message.Proposal? Received(BlockId id) => heard.Find(id.Value).Proposal;
+
+    /// <summary>What has come of a block: its proposal, and its certificate with a child.</summary>
+    private record struct Heard(Message.Proposal? Proposal, QuorumCertificate? Qc);
 }
 
 /// <summary>A node of any role: the core of the main chain and, beside it, the engine of the role.</summary>
@@ -183,6 +184,10 @@ public sealed class Follower : ICore
 public sealed class RoleNode(ICore chain, IEngine engine) : ICore
 {
     public Disk? Disk => chain.Disk is { } disk ? disk with { Engine = engine.Saved } : null;
+
+    internal ICore Chain => chain;
+
+    internal IEngine Engine => engine;
 
     public bool Admits(NodeId sender, Message message) => engine.Admits(sender, message);
 

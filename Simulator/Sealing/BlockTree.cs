@@ -3,9 +3,11 @@ namespace FlowSim.Sealing;
 /// <summary>A block of the tree and what it incorporates.</summary>
 internal sealed class TreeBlock(Block block, TreeBlock? parent, Seal lastSeal)
 {
+    private HashSet<ulong>? receipts;
+
     public Block Block => block;
 
-    public Height Height => block.Height;
+    public Height Height { get; } = block.Height;
 
     /// <summary>The block below; null for the lowest that is kept.</summary>
     public TreeBlock? Parent { get; set; } = parent;
@@ -22,34 +24,49 @@ internal sealed class TreeBlock(Block block, TreeBlock? parent, Seal lastSeal)
 
     /// <summary>Whether finality has passed it by.</summary>
     public bool IsOrphaned { get; set; }
+
+    /// <summary>Whether the block has a receipt.</summary>
+    public bool Includes(ExecutionReceipt receipt)
+    {
+        if (receipts is not null) return receipts.Contains(receipt.Key);
+        ReadOnlySpan<ExecutionReceipt> all = (Payload?.Receipts).Items();
+        receipts = new HashSet<ulong>(all.Length);
+        foreach (ExecutionReceipt included in all) receipts.Add(included.Key);
+        return receipts.Contains(receipt.Key);
+    }
 }
 
 /// <summary>The blocks of the main chain from the last final seal upwards.</summary>
 internal sealed class BlockTree
 {
-    private readonly Dictionary<BlockId, TreeBlock> blocks = [];
     private readonly List<TreeBlock> finalized = [];
     private readonly List<TreeBlock> unfinalized = [];
     private readonly Seal ofRoot;
+    private IdMap<TreeBlock> blocks = new();
 
     /// <param name="tail">Finalized blocks up to the last one, the lowest first.</param>
     /// <param name="ofRoot">The seal that is trusted from the start.</param>
     public BlockTree(IReadOnlyList<Block> tail, Seal ofRoot)
     {
         this.ofRoot = ofRoot;
-        foreach (Block block in tail) Put(block, finalized.Count == 0 ? null : Finalized, finalized).IsFinal = true;
+        foreach (Block block in tail) Put(block, finalized.LastOrDefault(), finalized).IsFinal = true;
+        Finalized = finalized[^1];
+        SealedHeight = LastFinalSeal.Height;
     }
 
     /// <summary>The last finalized block.</summary>
-    public TreeBlock Finalized => finalized[^1];
+    public TreeBlock Finalized { get; private set; }
 
     /// <summary>The newest seal in a finalized block.</summary>
     public Seal LastFinalSeal => Finalized.LastSeal;
 
+    /// <summary>Its height.</summary>
+    public Height SealedHeight { get; private set; }
+
     /// <summary>The finalized blocks that are kept, the lowest first.</summary>
     public IReadOnlyList<TreeBlock> FinalChain => finalized;
 
-    public TreeBlock? Find(BlockId id) => blocks.GetValueOrDefault(id);
+    public TreeBlock? Find(BlockId id) => blocks.Find(id.Value);
 
     /// <summary>The finalized block of a height; null outside of what is kept.</summary>
     public TreeBlock? FinalAt(Height height)
@@ -63,7 +80,7 @@ internal sealed class BlockTree
         && (!parent.IsFinal || parent == Finalized);
 
     /// <summary>Adds a block; null if it is known already or may not join.</summary>
-    public TreeBlock? Add(Block block) => blocks.ContainsKey(block.Id) || !IsExtension(block)
+    public TreeBlock? Add(Block block) => blocks.Contains(block.Id.Value) || !IsExtension(block)
         ? null
         : Put(block, Find(block.ParentId), unfinalized);
 
@@ -75,11 +92,12 @@ internal sealed class BlockTree
         if (Find(block.Id) is not { IsFinal: false } final) return null;
         final.IsFinal = true;
         finalized.Add(final);
-        foreach (TreeBlock other in unfinalized)
+        (Finalized, SealedHeight) = (final, final.LastSeal.Height);
+        foreach (TreeBlock other in unfinalized.Items())
         {
             if (other.IsFinal || (other.Height > final.Height && !other.Parent!.IsOrphaned)) continue;
             other.IsOrphaned = true;
-            blocks.Remove(other.Block.Id);
+            blocks.Remove(other.Block.Id.Value);
         }
 
         unfinalized.RemoveAll(static other => other.IsFinal || other.IsOrphaned);
@@ -90,7 +108,7 @@ internal sealed class BlockTree
     public void Prune()
     {
         int count = 0;
-        while (finalized[count].Height < LastFinalSeal.Height) blocks.Remove(finalized[count++].Block.Id);
+        while (finalized[count].Height < SealedHeight) blocks.Remove(finalized[count++].Block.Id.Value);
         finalized.RemoveRange(0, count);
         if (count > 0) finalized[0].Parent = null;
     }
@@ -109,7 +127,7 @@ internal sealed class BlockTree
     private TreeBlock Put(Block block, TreeBlock? parent, List<TreeBlock> list)
     {
         var joined = new TreeBlock(block, parent, Seal.LastAsOf(block, ofRoot));
-        blocks.Add(block.Id, joined);
+        blocks.At(block.Id.Value) = joined;
         list.Add(joined);
         return joined;
     }

@@ -156,17 +156,14 @@ public sealed class ConsensusEngine : IEngine, IPayloads
     {
         ledger.Append(block);
         if (tree.Finalize(block) is not { } final) return;
-        foreach (Guarantee guarantee in final.Payload?.Guarantees ?? []) pool.Remove(guarantee.CollectionId);
+        foreach (Guarantee guarantee in (final.Payload?.Guarantees).Items()) pool.Remove(guarantee.CollectionId);
         core.Finalize(into);
-        receipts.Prune(tree.LastFinalSeal.Height);
+        receipts.Prune(tree.SealedHeight);
         tree.Prune();
 
-        ulong lag = tree.Finalized.Height.Value - tree.LastFinalSeal.Height.Value;
+        ulong lag = tree.Finalized.Height.Value - tree.SealedHeight.Value;
         if (lag >= spec.ReceiptRequestThreshold) WantReceipts(now, into);
-        if (lag <= spec.ApprovalRequestThreshold) return;
-        approvals.OnFinalized(now, tree, into);
-        var upTo = new Height(tree.Finalized.Height.Value - spec.ApprovalRequestThreshold);
-        LookForFork(incorporated => incorporated.Block.IsFinal && incorporated.Block.Height <= upTo, into);
+        if (lag > spec.ApprovalRequestThreshold) WantApprovals(now, into);
     }
 
     /// <remarks>A leader that finds an execution fork ends before it has a block (exec_fork_actor.go).</remarks>
@@ -187,14 +184,13 @@ public sealed class ConsensusEngine : IEngine, IPayloads
         ledger.IsFinal(guarantee.ReferenceId, guarantee.ReferenceHeight)
         || tree.Find(guarantee.ReferenceId) is not null;
 
-    private bool IsSealed(BlockId block) =>
-        ledger.HeightOf(block) is { } height && height <= tree.LastFinalSeal.Height;
+    private bool IsSealed(BlockId block) => ledger.HeightOf(block) is { } height && height <= tree.SealedHeight;
 
     /// <summary>Asks for receipts of the lowest unsealed blocks that two executors do not agree on
     /// (engine/consensus/matching/core.go).</summary>
     private void WantReceipts(SimTime now, Effects into)
     {
-        Height height = withReceipts > tree.LastFinalSeal.Height ? withReceipts : tree.LastFinalSeal.Height;
+        Height height = withReceipts > tree.SealedHeight ? withReceipts : tree.SealedHeight;
         bool isGapless = true;
         int asked = 0;
         for (height = height.Next; height <= tree.Finalized.Height; height = height.Next)
@@ -214,9 +210,16 @@ public sealed class ConsensusEngine : IEngine, IPayloads
         alarm.Within(receipts.Deadline, into);
     }
 
+    private void WantApprovals(SimTime now, Effects into)
+    {
+        approvals.OnFinalized(now, tree, into);
+        var upTo = new Height(tree.Finalized.Height.Value - spec.ApprovalRequestThreshold);
+        LookForFork(incorporated => incorporated.Block.IsFinal && incorporated.Block.Height <= upTo, into);
+    }
+
     private bool HasReceipts(Block block)
     {
-        foreach (KnownResult result in core.Results.At(block.Height))
+        foreach (KnownResult result in core.Results.At(block.Height).Items())
         {
             if (result.Result.BlockId == block.Id && result.Receipts.Count >= spec.RequiredExecutors) return true;
         }

@@ -11,8 +11,9 @@ public sealed class FinalizedCollections(Block root)
     private const int Kept = 1 << 13;
 
     private readonly Queue<Block> blocks = new([root]);
-    private readonly Dictionary<BlockId, Height> heights = new() { [root.Id] = root.Height };
-    private readonly Dictionary<CollectionId, Height> collections = [];
+    private readonly Block?[] valid = new Block?[16];
+    private IdMap<Height> heights = Begun(root);
+    private IdMap<Height> collections = new();
     private Height top = root.Height;
 
     internal Height Root => root.Height;
@@ -21,11 +22,12 @@ public sealed class FinalizedCollections(Block root)
     /// <returns>False if another block is final at that height: agreement is broken.</returns>
     internal bool TryAdvance(Block block)
     {
-        if (block.Height <= top) return IsForgotten(block.Height) || heights.ContainsKey(block.Id);
+        if (block.Height <= top) return IsForgotten(block.Height) || heights.Contains(block.Id.Value);
         top = block.Height;
         blocks.Enqueue(block);
-        heights.Add(block.Id, block.Height);
-        foreach (Guarantee guarantee in GuaranteesOf(block)) collections.TryAdd(guarantee.CollectionId, block.Height);
+        heights.At(block.Id.Value) = block.Height;
+        foreach (Guarantee guarantee in GuaranteesOf(block))
+            collections.TryAdd(guarantee.CollectionId.Value, block.Height);
         if (blocks.Count > Kept) Forget(blocks.Dequeue());
         return true;
     }
@@ -39,19 +41,36 @@ public sealed class FinalizedCollections(Block root)
     }
 
     internal Height? HeightOf(CollectionId collection) =>
-        collections.TryGetValue(collection, out Height height) ? height : null;
+        collections.TryGet(collection.Value, out Height height) ? height : null;
 
-    internal Height? HeightOf(BlockId block) => heights.TryGetValue(block, out Height height) ? height : null;
+    internal Height? HeightOf(BlockId block) => heights.TryGet(block.Value, out Height height) ? height : null;
 
     internal bool IsForgotten(Height height) => height < blocks.Peek().Height;
 
     internal static IReadOnlyList<Guarantee> GuaranteesOf(Block block) =>
         block.Payload is Payload.Main main ? main.Guarantees : [];
 
+    /// <summary>Whether a node has lately found a block's payload valid.</summary>
+    /// <remarks>That depends on the block's ancestors only, so others need not judge it again.</remarks>
+    internal bool IsFoundValid(Block block) => ReferenceEquals(valid[block.View.Value % (ulong)valid.Length], block);
+
+    /// <remarks>A node far behind cannot check everything, so its judgement is not kept.</remarks>
+    internal void FoundValid(Block block)
+    {
+        if (block.Height > top) valid[block.View.Value % (ulong)valid.Length] = block;
+    }
+
+    private static IdMap<Height> Begun(Block root)
+    {
+        var heights = new IdMap<Height>();
+        heights.At(root.Id.Value) = root.Height;
+        return heights;
+    }
+
     private void Forget(Block block)
     {
-        heights.Remove(block.Id);
-        foreach (Guarantee guarantee in GuaranteesOf(block)) collections.Remove(guarantee.CollectionId);
+        heights.Remove(block.Id.Value);
+        foreach (Guarantee guarantee in GuaranteesOf(block)) collections.Remove(guarantee.CollectionId.Value);
     }
 }
 
@@ -61,9 +80,12 @@ public sealed class FinalizedCollections(Block root)
 /// <param name="from">The height that the node starts from; the root's if it does not say.</param>
 public sealed class CollectionLedger(FinalizedCollections shared, Height? from = null)
 {
-    private readonly HashSet<CollectionId> ownCollections = [];
-    private readonly Dictionary<BlockId, Height> ownBlocks = [];
+    private IdMap<bool> ownCollections = new();
+    private IdMap<Height> ownBlocks = new();
     private Height lastShared = from ?? shared.Root;
+
+    /// <summary>What all nodes share.</summary>
+    internal FinalizedCollections Shared => shared;
 
     /// <summary>Appends the next finalized block.</summary>
     public void Append(Block block)
@@ -74,22 +96,22 @@ public sealed class CollectionLedger(FinalizedCollections shared, Height? from =
             return;
         }
 
-        ownBlocks.Add(block.Id, block.Height);
+        ownBlocks.At(block.Id.Value) = block.Height;
         foreach (Guarantee guarantee in FinalizedCollections.GuaranteesOf(block))
-            ownCollections.Add(guarantee.CollectionId);
+            ownCollections.TryAdd(guarantee.CollectionId.Value, true);
     }
 
     /// <summary>Whether a collection is in a block that the node has finalized.</summary>
     public bool Contains(CollectionId collection) =>
         (shared.HeightOf(collection) is { } height && height <= lastShared)
-        || (ownCollections.Count > 0 && ownCollections.Contains(collection));
+        || ownCollections.Contains(collection.Value);
 
     /// <summary>The height of a block that the node has finalized; null for any other, and for one that is forgotten.
     /// </summary>
     public Height? HeightOf(BlockId block)
     {
         if (shared.HeightOf(block) is { } height && height <= lastShared) return height;
-        return ownBlocks.TryGetValue(block, out height) ? height : null;
+        return ownBlocks.Count > 0 && ownBlocks.TryGet(block.Value, out height) ? height : null;
     }
 
     /// <summary>Whether the node has finalized a block. One that is forgotten is taken for final.</summary>

@@ -27,7 +27,7 @@ internal sealed class ReceiptRequests(EngineStart start, SealingSpec spec, SimTi
         get
         {
             SimTime earliest = SimTime.Never;
-            foreach (Wanted entry in wanted)
+            foreach (Wanted entry in wanted.Items())
                 if (entry.DueAt < earliest) earliest = entry.DueAt;
             if (earliest == SimTime.Never) return earliest;
             long interval = spec.ReceiptRequestInterval.Nanoseconds;
@@ -47,17 +47,22 @@ internal sealed class ReceiptRequests(EngineStart start, SealingSpec spec, SimTi
     /// <summary>A receipt for a block has come.</summary>
     public void Forget(BlockId block)
     {
-        if (wanted.Count == 0 || !blocks.Remove(block)) return;
-        wanted.RemoveAll(entry => entry.Block.Id == block);
+        if (Count == 0 || !blocks.Remove(block)) return;
+        for (int i = wanted.Count - 1; i >= 0; i--)
+            if (wanted[i].Block.Id == block) wanted.RemoveAt(i);
     }
 
     /// <summary>Forgets blocks up to a sealed height.</summary>
     public void Prune(Height lastSealed)
     {
-        if (wanted.Count == 0) return;
-        foreach (Wanted entry in wanted)
-            if (entry.Block.Height <= lastSealed) blocks.Remove(entry.Block.Id);
-        wanted.RemoveAll(entry => entry.Block.Height <= lastSealed);
+        int kept = 0;
+        for (int i = 0; i < wanted.Count; i++)
+        {
+            if (wanted[i].Block.Height <= lastSealed) blocks.Remove(wanted[i].Block.Id);
+            else wanted[kept++] = wanted[i];
+        }
+
+        wanted.RemoveRange(kept, wanted.Count - kept);
     }
 
     /// <summary>The time of a request has come.</summary>
@@ -69,7 +74,7 @@ internal sealed class ReceiptRequests(EngineStart start, SealingSpec spec, SimTi
         if (now < Deadline) return;
         last = now;
         List<BlockId> due = [];
-        foreach (Wanted entry in wanted)
+        foreach (Wanted entry in wanted.Items())
         {
             if (entry.DueAt > now || due.Count == spec.ReceiptRequestBatch) continue;
             due.Add(entry.Block.Id);
@@ -90,7 +95,7 @@ internal sealed class ReceiptRequests(EngineStart start, SealingSpec spec, SimTi
     public void Answered(SimTime now, Message.Pipeline.ReceiptResponse response)
     {
         IReadOnlyList<BlockId> asked = requests.Close(now, response.Nonce);
-        foreach (Wanted entry in wanted)
+        foreach (Wanted entry in wanted.Items())
             if (asked.Contains(entry.Block.Id)) entry.DueAt = now;
     }
 

@@ -23,7 +23,7 @@ internal sealed class PayloadRules(SealingSpec spec, BlockTree tree, CollectionL
     {
         found.Clear();
         for (TreeBlock? at = tip; at is { IsFinal: false }; at = at.Parent)
-            foreach (Guarantee guarantee in at.Payload?.Guarantees ?? [])
+            foreach (Guarantee guarantee in (at.Payload?.Guarantees).Items())
                 found.Add(guarantee.CollectionId);
     }
 
@@ -46,11 +46,11 @@ internal sealed class PayloadRules(SealingSpec spec, BlockTree tree, CollectionL
     /// </summary>
     public static bool Follows(ExecutionResult result, ExecutionResult previous, Block block)
     {
-        int collections = block.Payload is Payload.Main main ? main.Guarantees.Count : 0;
-        if (result.Chunks.Count != collections + 1) return false;
+        int collections = block.Payload is Payload.Main main ? main.Guarantees.Items().Length : 0;
+        if (result.Chunks.Items().Length != collections + 1) return false;
         if (previous.Id != result.PreviousId || previous.BlockId != block.ParentId) return false;
         Commitment state = previous.End;
-        foreach (Chunk chunk in result.Chunks)
+        foreach (Chunk chunk in result.Chunks.Items())
         {
             if (chunk.Start != state) return false;
             state = chunk.End;
@@ -111,12 +111,12 @@ internal sealed class PayloadBuilder(
         if (results.Find(parent.LastSeal.Result.Id) is { } last) toVisit.Enqueue(last);
         while (toVisit.TryDequeue(out KnownResult? result))
         {
-            foreach (KnownResult child in result.Children)
+            foreach (KnownResult child in result.Children.Items())
             {
                 if (!rules.IsUnsealedOn(child.Result, parent)) continue;
-                foreach (ExecutionReceipt receipt in child.Receipts)
+                foreach (ExecutionReceipt receipt in child.Receipts.Items())
                 {
-                    if (child.IsIncludedOn(parent, receipt.Executor)) continue;
+                    if (child.IsIncludedOn(parent, receipt)) continue;
                     if (chosen.Count == spec.MaxReceipts) return chosen;
                     chosen.Add(receipt);
                 }
@@ -143,11 +143,11 @@ internal sealed class PayloadBuilder(
 
     private Seal? Next(Seal last, TreeBlock parent)
     {
-        foreach (KnownResult result in results.At(last.Height.Next))
+        foreach (KnownResult result in results.At(last.Height.Next).Items())
         {
             if (result.Result.PreviousId != last.Result.Id || result.Receipts.Count < spec.RequiredExecutors) continue;
             if (tree.Find(result.Result.BlockId) is not { } executed || !BlockTree.IsOnFork(executed, parent)) continue;
-            foreach (IncorporatedResult incorporated in result.Incorporations)
+            foreach (IncorporatedResult incorporated in result.Incorporations.Items())
             {
                 if (incorporated.IsSealable && PayloadRules.MaySeal(incorporated, parent))
                     return incorporated.IsApproved ? result.Seal : result.Seal with { IsEmergency = true };
@@ -171,7 +171,15 @@ internal sealed class PayloadValidator(
     private readonly Dictionary<ResultId, ExecutionResult> brought = [];
 
     /// <summary>Whether a block's payload is what its chain allows.</summary>
-    public bool IsValid(Block block, TreeBlock parent) => block.Payload is Payload.Main main
+    public bool IsValid(Block block, TreeBlock parent)
+    {
+        if (ledger.Shared.IsFoundValid(block)) return true;
+        if (!Judge(block, parent)) return false;
+        ledger.Shared.FoundValid(block);
+        return true;
+    }
+
+    private bool Judge(Block block, TreeBlock parent) => block.Payload is Payload.Main main
         && main.Guarantees.Count <= spec.MaxGuarantees && main.Receipts.Count <= spec.MaxReceipts
         && main.Seals.Count <= spec.MaxSeals
         && AreGuaranteesValid(main.Guarantees, parent) && AreReceiptsValid(main.Receipts, parent)
@@ -181,7 +189,7 @@ internal sealed class PayloadValidator(
     {
         if (guarantees.Count == 0) return true;
         PayloadRules.UnfinalizedCollections(parent, onFork);
-        foreach (Guarantee guarantee in guarantees)
+        foreach (Guarantee guarantee in guarantees.Items())
         {
             if (!onFork.Add(guarantee.CollectionId) || ledger.Contains(guarantee.CollectionId)
                 || !rules.IsReferenceFit(guarantee, parent)) return false;
@@ -194,13 +202,13 @@ internal sealed class PayloadValidator(
     {
         receipts.Clear();
         brought.Clear();
-        foreach (ExecutionReceipt receipt in all)
+        foreach (ExecutionReceipt receipt in all.Items())
         {
             ExecutionResult result = receipt.Result;
             if (!receipts.Add(receipt.Key) || !rules.IsUnsealedOn(result, parent)
                 || !rules.MayExecute(receipt)) return false;
             KnownResult? known = results.Find(result.Id);
-            if (known?.IsIncludedOn(parent, receipt.Executor) == true) return false;
+            if (known?.IsIncludedOn(parent, receipt) == true) return false;
             if (known?.On(parent) is null && !IsFounded(result, parent)) return false;
             brought.TryAdd(result.Id, result);
         }
@@ -222,7 +230,7 @@ internal sealed class PayloadValidator(
     private bool AreSealsValid(Payload.Main main, TreeBlock parent)
     {
         Seal last = parent.LastSeal;
-        foreach (Seal seal in main.Seals)
+        foreach (Seal seal in main.Seals.Items())
         {
             if (seal.Height != last.Height.Next || seal.Height != seal.Result.Height
                 || seal.BlockId != seal.Result.BlockId || seal.Result.PreviousId != last.Result.Id
@@ -241,24 +249,24 @@ internal sealed class PayloadValidator(
 internal sealed class GuaranteePool(int capacity)
 {
     private readonly LinkedList<Guarantee> byArrival = new();
-    private readonly Dictionary<CollectionId, LinkedListNode<Guarantee>> places = [];
+    private IdMap<LinkedListNode<Guarantee>> places = new();
 
     public int Count => places.Count;
 
     /// <summary>The oldest; the others follow it.</summary>
     public LinkedListNode<Guarantee>? First => byArrival.First;
 
-    public bool Contains(CollectionId collection) => places.ContainsKey(collection);
+    public bool Contains(CollectionId collection) => places.Contains(collection.Value);
 
     public void Add(Guarantee guarantee)
     {
-        if (places.ContainsKey(guarantee.CollectionId)) return;
+        if (Contains(guarantee.CollectionId)) return;
         if (places.Count >= capacity) Remove(byArrival.First!.Value.CollectionId);
-        places.Add(guarantee.CollectionId, byArrival.AddLast(guarantee));
+        places.At(guarantee.CollectionId.Value) = byArrival.AddLast(guarantee);
     }
 
     public void Remove(CollectionId collection)
     {
-        if (places.Remove(collection, out LinkedListNode<Guarantee>? place)) byArrival.Remove(place);
+        if (places.Remove(collection.Value) is { } place) byArrival.Remove(place);
     }
 }

@@ -4,8 +4,8 @@ namespace FlowSim.Sealing;
 /// </summary>
 internal sealed class ResultTree
 {
-    private readonly Dictionary<ResultId, KnownResult> known = [];
     private readonly List<List<KnownResult>> byHeight = [];
+    private IdMap<KnownResult> known = new();
     private ulong lowest;
 
     /// <param name="lastSealed">The last final seal.</param>
@@ -17,7 +17,7 @@ internal sealed class ResultTree
 
     public int Count => known.Count;
 
-    public KnownResult? Find(ResultId id) => known.GetValueOrDefault(id);
+    public KnownResult? Find(ResultId id) => known.Find(id.Value);
 
     /// <summary>The results of a height's blocks in the order in which they became known.</summary>
     public IReadOnlyList<KnownResult> At(Height height) =>
@@ -29,9 +29,9 @@ internal sealed class ResultTree
     public KnownResult Add(ExecutionResult result)
     {
         var added = new KnownResult(result);
-        known.Add(result.Id, added);
+        known.At(result.Id.Value) = added;
         int place = (int)(result.Height.Value - lowest);
-        while (byHeight.Count <= place) byHeight.Add([]);
+        while (byHeight.Count <= place) byHeight.Add(new(1));
         byHeight[place].Add(added);
         Find(result.PreviousId)?.Children.Add(added);
         return added;
@@ -45,9 +45,9 @@ internal sealed class ResultTree
         int count = (int)ulong.Min(lastSealed.Value - lowest, (ulong)byHeight.Count);
         for (int i = 0; i < count; i++)
         {
-            foreach (KnownResult old in byHeight[i])
+            foreach (KnownResult old in byHeight[i].Items())
             {
-                known.Remove(old.Result.Id);
+                known.Remove(old.Result.Id.Value);
                 if (old.IsCandidate) seals++;
             }
         }
@@ -61,60 +61,69 @@ internal sealed class ResultTree
 /// <summary>A result that a node knows: who signed it, who approved it, which blocks incorporate it.</summary>
 internal sealed class KnownResult(ExecutionResult result)
 {
-    private readonly List<NodeId>?[] approvers = new List<NodeId>?[result.Chunks.Count];
+    private readonly int chunks = result.Chunks.Items().Length;
+
+    /// <summary>The blocks that have receipts for it.</summary>
+    private readonly List<TreeBlock> includedIn = new(2);
+
+    private NodeBits signers;
+
+    /// <summary>Chunk and approver of each approval, in one number.</summary>
+    private List<long>? approvals;
 
     public ExecutionResult Result => result;
 
     public Height Height => result.Height;
 
     /// <summary>The seal that the result would get.</summary>
-    public Seal Seal { get; } = new(result.BlockId, result.Height, result);
+    public Seal Seal => field ??= new(result.BlockId, result.Height, result);
 
     /// <summary>One receipt per execution node, in the order in which they became known.</summary>
-    public List<ExecutionReceipt> Receipts { get; } = [];
-
-    /// <summary>Which receipts are in which blocks.</summary>
-    public List<(NodeId Executor, TreeBlock In)> Inclusions { get; } = [];
+    public List<ExecutionReceipt> Receipts { get; } = new(8);
 
     /// <summary>Results that build on this one.</summary>
-    public List<KnownResult> Children { get; } = [];
+    public List<KnownResult> Children { get; } = new(1);
 
     /// <summary>Where it is incorporated, once per fork at most.</summary>
-    public List<IncorporatedResult> Incorporations { get; } = [];
+    public List<IncorporatedResult> Incorporations { get; } = new(1);
 
     /// <summary>Whether a seal for it was ever possible.</summary>
     public bool IsCandidate { get; set; }
 
-    public bool IsSignedBy(NodeId executor)
-    {
-        foreach (ExecutionReceipt receipt in Receipts)
-        {
-            if (receipt.Executor == executor) return true;
-        }
-
-        return false;
-    }
+    public bool IsSignedBy(NodeId executor) => signers.Contains(executor);
 
     public void AddReceipt(ExecutionReceipt receipt)
     {
-        if (!IsSignedBy(receipt.Executor)) Receipts.Add(receipt);
+        if (signers.Add(receipt.Executor)) Receipts.Add(receipt);
+    }
+
+    /// <summary>A block has receipts for it; false if that is known.</summary>
+    public bool Include(TreeBlock block)
+    {
+        if (includedIn.Count > 0 && includedIn[^1] == block) return false;
+        includedIn.Add(block);
+        return true;
     }
 
     /// <summary>Whether an approval says nothing new.</summary>
     public bool IsApprovedBy(int chunk, NodeId approver) =>
-        (uint)chunk >= (uint)approvers.Length || approvers[chunk]?.Contains(approver) == true;
+        (uint)chunk >= (uint)chunks || approvals.Items().Contains(KeyOf(chunk, approver));
 
-    public void AddApproval(int chunk, NodeId approver) => (approvers[chunk] ??= []).Add(approver);
+    public void AddApproval(int chunk, NodeId approver) => (approvals ??= new(3 * chunks)).Add(KeyOf(chunk, approver));
 
-    /// <summary>Who approved a chunk.</summary>
-    public IReadOnlyList<NodeId> ApproversOf(int chunk) => approvers[chunk] ?? [];
-
-    /// <summary>Whether a node's receipt is in a block up to a tip.</summary>
-    public bool IsIncludedOn(TreeBlock tip, NodeId executor)
+    /// <summary>Tells an incorporation of all approvals so far.</summary>
+    public void CountApprovals(IncorporatedResult incorporation)
     {
-        foreach ((NodeId included, TreeBlock block) in Inclusions)
+        foreach (long key in approvals.Items())
+            incorporation.Count((int)(key >> 32), new NodeId((int)(key & int.MaxValue)));
+    }
+
+    /// <summary>Whether a receipt for it is in a block up to a tip.</summary>
+    public bool IsIncludedOn(TreeBlock tip, ExecutionReceipt receipt)
+    {
+        foreach (TreeBlock block in includedIn.Items())
         {
-            if (included == executor && BlockTree.IsOnFork(block, tip)) return true;
+            if (BlockTree.IsOnFork(block, tip) && block.Includes(receipt)) return true;
         }
 
         return false;
@@ -123,13 +132,15 @@ internal sealed class KnownResult(ExecutionResult result)
     /// <summary>Its incorporation in a block up to a tip; null if there is none.</summary>
     public IncorporatedResult? On(TreeBlock tip)
     {
-        foreach (IncorporatedResult incorporation in Incorporations)
+        foreach (IncorporatedResult incorporation in Incorporations.Items())
         {
             if (BlockTree.IsOnFork(incorporation.Block, tip)) return incorporation;
         }
 
         return null;
     }
+
+    private static long KeyOf(int chunk, NodeId approver) => ((long)chunk << 32) + approver.Index;
 }
 
 /// <summary>A result in the block that incorporates it, and the approvals of those whom that block assigns.</summary>
@@ -139,7 +150,7 @@ internal sealed class KnownResult(ExecutionResult result)
 /// <param name="required">Approvals that each chunk needs.</param>
 internal sealed class IncorporatedResult(KnownResult of, TreeBlock block, int required)
 {
-    private IReadOnlyList<IReadOnlyList<NodeId>>? assigned;
+    private NodeId[][]? assigned;
     private int[] counts = [];
     private int lacking;
 
@@ -159,15 +170,12 @@ internal sealed class IncorporatedResult(KnownResult of, TreeBlock block, int re
     public bool IsSealable => IsApproved || IsEmergency;
 
     /// <summary>Takes the assignment and counts what has come before.</summary>
-    public void Assign(IReadOnlyList<IReadOnlyList<NodeId>> verifiers)
+    public void Assign(NodeId[][] verifiers)
     {
         assigned = verifiers;
-        counts = new int[verifiers.Count];
-        lacking = required > 0 ? verifiers.Count : 0;
-        for (int chunk = 0; chunk < counts.Length; chunk++)
-        {
-            foreach (NodeId approver in of.ApproversOf(chunk)) Count(chunk, approver);
-        }
+        counts = new int[verifiers.Length];
+        lacking = required > 0 ? verifiers.Length : 0;
+        of.CountApprovals(this);
     }
 
     /// <summary>Counts an approval that is new.</summary>
@@ -185,10 +193,9 @@ internal sealed class IncorporatedResult(KnownResult of, TreeBlock block, int re
 
     private bool IsAssignedTo(int chunk, NodeId approver)
     {
-        IReadOnlyList<NodeId> verifiers = assigned![chunk];
-        for (int i = 0; i < verifiers.Count; i++)
+        foreach (NodeId verifier in assigned![chunk])
         {
-            if (verifiers[i] == approver) return true;
+            if (verifier == approver) return true;
         }
 
         return false;
@@ -213,7 +220,7 @@ internal sealed class ForkSuppressor(SealingSpec spec, ResultTree results)
     /// <summary>A seal for a result has become possible.</summary>
     public void Add(KnownResult candidate)
     {
-        foreach (KnownResult other in results.At(candidate.Height))
+        foreach (KnownResult other in results.At(candidate.Height).Items())
         {
             if (other != candidate && other.IsCandidate && Contradict(candidate.Result, other.Result))
                 contested.Add((other, candidate));
@@ -238,7 +245,8 @@ internal sealed class ForkSuppressor(SealingSpec spec, ResultTree results)
     /// <summary>Forgets blocks up to a sealed height.</summary>
     public void Prune(Height lastSealed)
     {
-        if (contested.Count > 0) contested.RemoveAll(pair => pair.One.Height <= lastSealed);
+        for (int i = contested.Count - 1; i >= 0; i--)
+            if (contested[i].One.Height <= lastSealed) contested.RemoveAt(i);
     }
 
     private bool IsOffered(KnownResult result, Predicate<IncorporatedResult> isAskedFor)

@@ -33,7 +33,7 @@ internal sealed class SealCandidates
     /// start again with that result on its disk (sealing/core.go).</summary>
     public bool LacksVerifiers { get; private set; }
 
-    private Height Sealed => tree.LastFinalSeal.Height;
+    private Height Sealed => tree.SealedHeight;
 
     /// <summary>What an unread receipt is worth.</summary>
     public Worth WorthOf(ExecutionReceipt receipt)
@@ -58,7 +58,7 @@ internal sealed class SealCandidates
     /// <remarks>One for an unknown block is thrown away: it will be asked for (matching/core.go).</remarks>
     public void Receive(ExecutionReceipt receipt)
     {
-        arrived.Enqueue(receipt);
+        Take(receipt);
         TakeArrived();
     }
 
@@ -84,7 +84,7 @@ internal sealed class SealCandidates
         else if (Results.Count < spec.ResultPool && PayloadRules.Follows(result, previous.Result, executed.Block))
         {
             Results.Add(result).AddReceipt(receipt);
-            foreach (ExecutionReceipt next in pending.Take(result.Id)) arrived.Enqueue(next);
+            foreach (ExecutionReceipt next in pending.Take(result.Id).Items()) arrived.Enqueue(next);
         }
     }
 
@@ -99,19 +99,18 @@ internal sealed class SealCandidates
     /// <summary>A block has joined the tree: its receipts are known, and its parent has a certificate.</summary>
     public void Incorporate(TreeBlock block, Effects into)
     {
-        foreach (ExecutionReceipt receipt in block.Payload?.Receipts ?? [])
+        foreach (ExecutionReceipt receipt in (block.Payload?.Receipts).Items())
         {
             if (receipt.Result.Height <= Sealed) continue;
             KnownResult known = Results.Find(receipt.Result.Id) ?? Results.Add(receipt.Result);
             known.AddReceipt(receipt);
-            bool isFirst = known.On(block) is null;
-            known.Inclusions.Add((receipt.Executor, block));
-            if (isFirst) Incorporate(known, block, into);
+            if (known.Include(block) && known.On(block) is null) Incorporate(known, block, into);
+            if (pending.Count == 0) continue;
             foreach (ExecutionReceipt next in pending.Take(receipt.Result.Id)) arrived.Enqueue(next);
             TakeArrived();
         }
 
-        foreach (IncorporatedResult incorporated in block.Parent?.Incorporated ?? [])
+        foreach (IncorporatedResult incorporated in (block.Parent?.Incorporated).Items())
         {
             if (incorporated.IsAssigned) continue;
             if (!assignments.ArePossible(incorporated.Of.Result))
@@ -121,7 +120,7 @@ internal sealed class SealCandidates
                 return;
             }
 
-            incorporated.Assign(assignments.Of(block.Block.ParentId, incorporated.Of.Result));
+            incorporated.Assign(assignments.Verifiers(block.Block.ParentId, incorporated.Of.Result));
             if (incorporated.IsApproved) Offer(incorporated, false, into);
         }
     }
@@ -141,14 +140,14 @@ internal sealed class SealCandidates
         known.Incorporations.Add(incorporated);
         block.Incorporated.Add(incorporated);
         if (cache.Take(known.Result.Id) is not { } cached) return;
-        foreach (ResultApproval approval in cached) Count(known, approval, into);
+        foreach (ResultApproval approval in cached.Items()) Count(known, approval, into);
     }
 
     private void Count(KnownResult known, ResultApproval approval, Effects into)
     {
         if (known.IsApprovedBy(approval.Chunk, approval.Approver)) return;
         known.AddApproval(approval.Chunk, approval.Approver);
-        foreach (IncorporatedResult incorporated in known.Incorporations)
+        foreach (IncorporatedResult incorporated in known.Incorporations.Items())
         {
             bool was = incorporated.IsApproved;
             incorporated.Count(approval.Chunk, approval.Approver);
@@ -159,7 +158,7 @@ internal sealed class SealCandidates
     private void Offer(IncorporatedResult incorporated, bool isEmergency, Effects into)
     {
         KnownResult known = incorporated.Of;
-        into.Report(new Notice.SealReady(known.Seal with { IsEmergency = isEmergency },
+        into.Report(new Notice.SealReady(isEmergency ? known.Seal with { IsEmergency = true } : known.Seal,
             incorporated.Block.Block.Id));
         if (known.IsCandidate) return;
         known.IsCandidate = true;
@@ -178,7 +177,7 @@ internal sealed class SealCandidates
         for (ulong above = 1; above <= heights; above++)
         {
             foreach (KnownResult known in Results.At(new Height(Sealed.Value + above)))
-                foreach (IncorporatedResult incorporated in known.Incorporations)
+                foreach (IncorporatedResult incorporated in known.Incorporations.Items())
                 {
                     if (incorporated.IsSealable || !incorporated.Block.IsFinal
                         || incorporated.Block.Height.Value + spec.EmergencyAfterIncorporated > finalized) continue;
@@ -193,20 +192,18 @@ internal sealed class SealCandidates
 /// <remarks>Nothing is used before it is taken out, so that the least recently used is the oldest.</remarks>
 internal sealed class ApprovalsCache(int capacity)
 {
-    private readonly Dictionary<ulong, ResultApproval> kept = [];
-    private readonly Dictionary<ResultId, List<ResultApproval>> byResult = [];
     private readonly Queue<ResultApproval> byArrival = new();
+    private IdMap<ResultApproval> kept = new();
+    private IdMap<List<ResultApproval>> byResult = new();
 
     public int Count => kept.Count;
 
-    public bool Contains(ResultApproval approval) => kept.ContainsKey(approval.Key);
+    public bool Contains(ResultApproval approval) => kept.Contains(approval.Key);
 
     public void Add(ResultApproval approval)
     {
         if (!kept.TryAdd(approval.Key, approval)) return;
-        if (!byResult.TryGetValue(approval.ResultId, out List<ResultApproval>? others))
-            byResult.Add(approval.ResultId, others = []);
-        others.Add(approval);
+        (byResult.At(approval.ResultId.Value) ??= []).Add(approval);
         byArrival.Enqueue(approval);
         while (byArrival.Count > capacity) Drop(byArrival.Dequeue());
     }
@@ -214,18 +211,18 @@ internal sealed class ApprovalsCache(int capacity)
     /// <summary>Takes out the approvals of a result in the order of arrival; null when there are none.</summary>
     public List<ResultApproval>? Take(ResultId result)
     {
-        if (!byResult.Remove(result, out List<ResultApproval>? found)) return null;
-        foreach (ResultApproval approval in found) kept.Remove(approval.Key);
+        if (byResult.Remove(result.Value) is not { } found) return null;
+        foreach (ResultApproval approval in found.Items()) kept.Remove(approval.Key);
         return found;
     }
 
     private void Drop(ResultApproval oldest)
     {
-        if (!kept.TryGetValue(oldest.Key, out ResultApproval? same) || !ReferenceEquals(same, oldest)) return;
+        if (!ReferenceEquals(kept.Find(oldest.Key), oldest)) return;
         kept.Remove(oldest.Key);
-        List<ResultApproval> siblings = byResult[oldest.ResultId];
+        List<ResultApproval> siblings = byResult.Find(oldest.ResultId.Value)!;
         siblings.Remove(oldest);
-        if (siblings.Count == 0) byResult.Remove(oldest.ResultId);
+        if (siblings.Count == 0) byResult.Remove(oldest.ResultId.Value);
     }
 }
 
@@ -233,13 +230,13 @@ internal sealed class ApprovalsCache(int capacity)
 /// <remarks>Full, it drops the oldest. Which one flow-go drops is not on record.</remarks>
 internal sealed class PendingReceipts(int capacity)
 {
-    private readonly Dictionary<ulong, ExecutionReceipt> waiting = [];
     private readonly Dictionary<ResultId, List<ExecutionReceipt>> byPrevious = [];
     private readonly Queue<ExecutionReceipt> byArrival = new();
+    private IdMap<ExecutionReceipt> waiting = new();
 
     public int Count => waiting.Count;
 
-    public bool Contains(ExecutionReceipt receipt) => waiting.ContainsKey(receipt.Key);
+    public bool Contains(ExecutionReceipt receipt) => waiting.Contains(receipt.Key);
 
     public void Add(ExecutionReceipt receipt)
     {
@@ -256,7 +253,7 @@ internal sealed class PendingReceipts(int capacity)
     public IReadOnlyList<ExecutionReceipt> Take(ResultId previous)
     {
         if (waiting.Count == 0 || !byPrevious.Remove(previous, out List<ExecutionReceipt>? found)) return [];
-        foreach (ExecutionReceipt receipt in found) waiting.Remove(receipt.Key);
+        foreach (ExecutionReceipt receipt in found.Items()) waiting.Remove(receipt.Key);
         return found;
     }
 
@@ -273,8 +270,7 @@ internal sealed class PendingReceipts(int capacity)
         }
     }
 
-    private bool IsWaiting(ExecutionReceipt receipt) =>
-        waiting.TryGetValue(receipt.Key, out ExecutionReceipt? same) && ReferenceEquals(same, receipt);
+    private bool IsWaiting(ExecutionReceipt receipt) => ReferenceEquals(waiting.Find(receipt.Key), receipt);
 
     private void Forget(ExecutionReceipt receipt)
     {

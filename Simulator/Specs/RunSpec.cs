@@ -47,6 +47,10 @@ public sealed record RunSpec
     /// <summary>Whether all consensus nodes are set alike throughout.</summary>
     public bool HasOneSetting => ImageParameters.Count + AgreedParameters.Count == 0;
 
+    /// <summary>Whether a node may be ejected, so that others stop reading its messages.</summary>
+    internal bool MayEject =>
+        Protocol?.Governance.Any(act => act.Call is ContractCall.Emit { Event: ServiceEvent.EjectNode }) == true;
+
     public required StopCondition Stop { get; init; }
 
     /// <summary>How nodes look for blocks they lack; null when they do not.</summary>

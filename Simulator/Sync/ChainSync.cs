@@ -66,7 +66,8 @@ public sealed class ChainSync(SyncConfig config)
     /// <summary>Decides what to ask for now and counts the attempts; ranges go before batches.</summary>
     public ScanResult Scan(SimTime now, Height own)
     {
-        Prune(own);
+        if (Count > 0) Prune(own);
+        else if (own > finalized) finalized = own;
         if (Count == 0) return Nothing;
         List<HeightRange> ranges = HeightRange.Of(DueHeights(now), config.MaxSize);
         List<BlockId[]> batches = HeightRange.Batches(DueIds(now), config.MaxSize);
@@ -242,7 +243,7 @@ public sealed class PeerTable
     private const int PlacesPerNode = 4;
 
     private readonly NodeId?[] places;
-    private readonly HashSet<NodeId> known = [];
+    private NodeBits known;
 
     /// <param name="nodes">The nodes and the keys of their names.</param>
     public PeerTable((NodeId Node, ulong Key)[] nodes)
@@ -283,7 +284,7 @@ public sealed class Peers(Luck.Purpose purpose, Func<PeerTable> current, NodeId 
         Luck.Purpose draws = purpose.About(occasion);
         for (ulong attempt = 0; into.Count < int.Min(wanted, others); attempt++)
         {
-            if (all.At(draws.Draw(attempt)) is { } peer && peer != self && !into.Contains(peer)) into.Add(peer);
+            if (all.At(draws.Draw(attempt)) is { } peer && peer != self && !into.Items().Contains(peer)) into.Add(peer);
         }
     }
 }

@@ -14,6 +14,7 @@ public sealed class VersionControl
     private readonly SealedBeacons beacons;
     private readonly Height first;
     private Height? beyond;
+    private SealedBeacon? examined;
 
     /// <param name="image">The software; without a version it executes at every height.</param>
     /// <param name="beacons">What the node has indexed.</param>
@@ -50,6 +51,8 @@ public sealed class VersionControl
     public void Finalized(Height height)
     {
         if (version is null || height >= beyond || beacons.Highest(height) is not { } newest) return;
+        if (ReferenceEquals(newest, examined)) return;
+        examined = newest;
         beyond = Announced = null;
         foreach (VersionBoundary boundary in newest.Beacon.Boundaries)
         {

@@ -6,9 +6,11 @@ namespace FlowSim.Verifying;
 /// <summary>The results that a verification node has found on its finalized chain, down to the sealed height.</summary>
 internal sealed class ResultFiles
 {
-    private readonly Dictionary<ResultId, ResultFile> files = [];
-    private readonly Dictionary<BlockId, List<ResultFile>> byBlock = [];
     private readonly PriorityQueue<ResultFile, ulong> byHeight = new();
+    private IdMap<ResultFile> files = new();
+
+    /// <summary>The newest file of each block; it leads to the others.</summary>
+    private IdMap<ResultFile> byBlock = new();
 
     /// <param name="written">Files of a process that died.</param>
     /// <param name="lastSeal">The newest finalized seal.</param>
@@ -21,7 +23,7 @@ internal sealed class ResultFiles
     /// <summary>The newest finalized seal.</summary>
     public Seal LastSeal { get; private set; }
 
-    public ResultFile? Find(ResultId id) => files.GetValueOrDefault(id);
+    public ResultFile? Find(ResultId id) => files.Find(id.Value);
 
     /// <summary>Whether a result's block is sealed, so that nobody needs to verify it.</summary>
     public bool IsPast(ExecutionResult result) => result.Height <= LastSeal.Height;
@@ -48,9 +50,9 @@ internal sealed class ResultFiles
     /// <summary>Whether an executor signed another result of the same block.</summary>
     public bool Contradicts(NodeId executor, ExecutionResult result)
     {
-        foreach (ResultFile file in byBlock[result.BlockId])
+        for (ResultFile? file = byBlock.Find(result.BlockId.Value); file is not null; file = file.Rival)
         {
-            if (file.Result.Id != result.Id && Contains(file.Executors, executor)) return true;
+            if (file.Result.Id != result.Id && file.IsSignedBy(executor)) return true;
         }
 
         return false;
@@ -63,8 +65,8 @@ internal sealed class ResultFiles
         while (byHeight.TryPeek(out ResultFile? lowest, out ulong height) && height < seal.Height.Value)
         {
             byHeight.Dequeue();
-            files.Remove(lowest.Result.Id);
-            byBlock.Remove(lowest.Result.BlockId);
+            files.Remove(lowest.Result.Id.Value);
+            byBlock.Remove(lowest.Result.BlockId.Value);
         }
     }
 
@@ -82,30 +84,19 @@ internal sealed class ResultFiles
     public List<ResultFile> ToList()
     {
         var list = new List<ResultFile>();
-        foreach (ResultFile file in files.Values) list.Add(file.Copy());
+        foreach (ResultFile file in files.Values()) list.Add(file.Copy());
         list.Sort((a, b) => a.Result.Height != b.Result.Height
             ? a.Result.Height.CompareTo(b.Result.Height)
             : a.Result.Id.Value.CompareTo(b.Result.Id.Value));
         return list;
     }
 
-    private static bool Contains(IReadOnlyList<NodeId> executors, NodeId executor)
-    {
-        foreach (NodeId one in executors)
-        {
-            if (one == executor) return true;
-        }
-
-        return false;
-    }
-
     private void Add(ResultFile file)
     {
-        files.Add(file.Result.Id, file);
+        files.At(file.Result.Id.Value) = file;
         byHeight.Enqueue(file, file.Result.Height.Value);
-        if (!byBlock.TryGetValue(file.Result.BlockId, out List<ResultFile>? rivals))
-            byBlock.Add(file.Result.BlockId, rivals = []);
-        rivals.Add(file);
+        ref ResultFile? newest = ref byBlock.At(file.Result.BlockId.Value);
+        (file.Rival, newest) = (newest, file);
     }
 }
 
@@ -114,28 +105,27 @@ internal sealed class ResultFiles
 /// <param name="within">The block that incorporates it, which says who verifies which chunk.</param>
 internal sealed class ResultFile(ExecutionResult result, BlockId within)
 {
-    private readonly List<NodeId> executors = [];
+    private NodeBits executors;
 
     public ExecutionResult Result { get; } = result;
 
     public BlockId Within { get; } = within;
 
-    /// <summary>Who signed it, in the order of the chain.</summary>
-    public IReadOnlyList<NodeId> Executors => executors;
+    /// <summary>The file of another result of the same block, which came before.</summary>
+    public ResultFile? Rival { get; set; }
 
     /// <summary>The node's own approvals of its chunks.</summary>
-    public List<ResultApproval> Approvals { get; } = [];
+    public List<ResultApproval> Approvals => field ??= [];
 
     /// <summary>Approvals that wait until the result before is known to be good.</summary>
-    public List<ResultApproval> Withheld { get; } = [];
+    public List<ResultApproval> Withheld => field ??= [];
 
     /// <summary>Whether the node came to another end of one of its chunks.</summary>
     public bool HasFault { get; set; }
 
-    public void AddExecutor(NodeId executor)
-    {
-        if (!executors.Contains(executor)) executors.Add(executor);
-    }
+    public void AddExecutor(NodeId executor) => executors.Add(executor);
+
+    public bool IsSignedBy(NodeId executor) => executors.Contains(executor);
 
     public ResultApproval? ApprovalOf(int chunk)
     {
@@ -148,12 +138,7 @@ internal sealed class ResultFile(ExecutionResult result, BlockId within)
     }
 
     /// <summary>The same as if the node had verified nothing of it.</summary>
-    public ResultFile WithoutVerdicts()
-    {
-        var copy = new ResultFile(Result, Within);
-        copy.executors.AddRange(executors);
-        return copy;
-    }
+    public ResultFile WithoutVerdicts() => new(Result, Within) { executors = executors.Copy() };
 
     public ResultFile Copy()
     {
@@ -223,25 +208,16 @@ internal sealed class ChunkRequester
     {
         targets.Clear();
         others.Clear();
-        foreach (NodeId executor in roster.Of(Role.Execution, Finalized.State))
+        ResultFile? file = files.Find(job.Result.Id);
+        foreach (NodeId executor in roster.Of(Role.Execution, Finalized.State).Items())
         {
-            if (IsExecutor(job, files, executor)) targets.Add(executor);
+            if (file?.IsSignedBy(executor) == true) targets.Add(executor);
             else if (!files.Contradicts(executor, job.Result)) others.Add(executor);
         }
 
         Sample(targets, spec.RequestTargets, key, job.Attempts, 1);
         Sample(others, spec.RequestTargets - targets.Count, key, job.Attempts, 2);
         targets.AddRange(others);
-    }
-
-    private static bool IsExecutor(ChunkJob job, ResultFiles files, NodeId executor)
-    {
-        foreach (NodeId one in files.Find(job.Result.Id)?.Executors ?? [])
-        {
-            if (one == executor) return true;
-        }
-
-        return false;
     }
 
     /// <summary>Leaves some nodes of a list, in random order.</summary>

@@ -85,12 +85,12 @@ public sealed class VerificationEngine : IEngine
         if (block.Payload is not Payload.Main payload) return;
         requester.Finalized = block;
         stop.Finalized(block);
-        for (int i = 0; i < payload.Receipts.Count; i++)
+        foreach (ExecutionReceipt receipt in payload.Receipts.Items())
         {
-            if (files.Take(payload.Receipts[i], block.Id) is { } file) Assign(file, into);
+            if (files.Take(receipt, block.Id) is { } file) Assign(file, into);
         }
 
-        if (payload.Seals.Count > 0)
+        if (!payload.Seals.Items().IsEmpty)
         {
             files.Seal(payload.LastSeal);
             Release(into);
@@ -170,13 +170,12 @@ public sealed class VerificationEngine : IEngine
             return;
         }
 
-        IReadOnlyList<IReadOnlyList<NodeId>> assignment = assignments.Of(file.Within, result);
-        for (int chunk = 0; chunk < assignment.Count; chunk++)
+        NodeId[][] assignment = assignments.Verifiers(file.Within, result);
+        for (int chunk = 0; chunk < assignment.Length; chunk++)
         {
-            IReadOnlyList<NodeId> verifiers = assignment[chunk];
-            for (int i = 0; i < verifiers.Count; i++)
+            foreach (NodeId verifier in assignment[chunk])
             {
-                if (verifiers[i] == self) Enqueue(result, chunk, into);
+                if (verifier == self) Enqueue(result, chunk, into);
             }
         }
     }
@@ -305,7 +304,7 @@ internal sealed class ChunkQueue(int workers)
     private readonly List<ChunkJob> active = [];
 
     /// <summary>Chunks in work, oldest first.</summary>
-    public IReadOnlyList<ChunkJob> Active => active;
+    public ReadOnlySpan<ChunkJob> Active => active.Items();
 
     public bool IsEmpty => active.Count == 0 && waiting.Count == 0;
 
@@ -322,7 +321,7 @@ internal sealed class ChunkQueue(int workers)
     /// <summary>A chunk in work; null when it is not.</summary>
     public ChunkJob? Find(ResultId result, int chunk)
     {
-        foreach (ChunkJob job in active)
+        foreach (ChunkJob job in Active)
         {
             if (job.Chunk == chunk && job.Result.Id == result) return job;
         }

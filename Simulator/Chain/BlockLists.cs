@@ -1,0 +1,18 @@
+using System.Runtime.InteropServices;
+
+namespace FlowSim.Chain;
+
+/// <summary>Prunes the short lists of unfinalized blocks that nodes keep.</summary>
+internal static class BlockLists
+{
+    /// <summary>Removes the blocks up to a view, and keeps the order of the others.</summary>
+    public static void RemoveUpTo(this List<Block> blocks, View view)
+    {
+        Span<Block> all = CollectionsMarshal.AsSpan(blocks);
+        int kept = 0;
+        foreach (Block block in all)
+            if (block.View > view) all[kept++] = block;
+        // A list clears a single item without a call, and mostly there is one.
+        for (int count = all.Length; count > kept; count--) blocks.RemoveAt(count - 1);
+    }
+}

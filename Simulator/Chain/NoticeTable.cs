@@ -1,0 +1,55 @@
+namespace FlowSim.Chain;
+
+/// <summary>Tells which listeners a notice goes to, by its type.</summary>
+/// <remarks>A few types make up nearly all notices of a run, and most listeners ignore them.</remarks>
+/// <param name="listeners">All listeners, in the order in which they are told.</param>
+/// <param name="hears">Whether the listener with an index hears a type.</param>
+public sealed class NoticeTable<T>(IReadOnlyList<T> listeners, Func<int, Type, bool> hears)
+{
+    private readonly T[]?[] frequent = new T[]?[FrequentNotices.Count];
+    private readonly Dictionary<Type, T[]> rare = [];
+
+    /// <summary>The listeners of a notice.</summary>
+    public T[] For(Notice notice) => FrequentNotices.IndexOf(notice) is var index and >= 0
+        ? frequent[index] ??= Select(notice.GetType())
+        : ForRare(notice.GetType());
+
+    private T[] ForRare(Type type) => rare.TryGetValue(type, out T[]? known) ? known : rare[type] = Select(type);
+
+    private T[] Select(Type type) => [.. listeners.Where((_, index) => hears(index, type))];
+}
+
+/// <summary>The types of notices that every node of a role reports for every block or transaction.</summary>
+public static class FrequentNotices
+{
+    private static readonly Type[] Types =
+    [
+        typeof(Notice.OfCluster), typeof(Notice.Incorporated), typeof(Notice.Finalized), typeof(Notice.EnteredView),
+        typeof(Notice.Voted), typeof(Notice.ControllerUpdated), typeof(Notice.SealReady), typeof(Notice.TimedOut),
+        typeof(Notice.Pledged),
+    ];
+
+    internal static int Count => Types.Length;
+
+    /// <summary>Whether a listener that names the frequent types it needs hears a type. It hears all rare ones.
+    /// </summary>
+    /// <param name="needed">The frequent types that it needs; null for all.</param>
+    /// <param name="type">The type of a notice.</param>
+    public static bool Hears(IReadOnlyList<Type>? needed, Type type) =>
+        needed?.Contains(type) != false || !Types.Contains(type);
+
+    /// <summary>The index of a notice's type; -1 for a rare one.</summary>
+    internal static int IndexOf(Notice notice) => notice switch
+    {
+        Notice.OfCluster => 0,
+        Notice.Incorporated => 1,
+        Notice.Finalized => 2,
+        Notice.EnteredView => 3,
+        Notice.Voted => 4,
+        Notice.ControllerUpdated => 5,
+        Notice.SealReady => 6,
+        Notice.TimedOut => 7,
+        Notice.Pledged => 8,
+        _ => -1,
+    };
+}

@@ -1,0 +1,132 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Numerics;
+using System.Runtime.CompilerServices;
+
+namespace FlowSim.Kernel;
+
+/// <summary>A hash table for 64-bit ids, with open addressing and linear probing.</summary>
+/// <remarks>
+/// With hundreds of nodes, a node's tables are rarely in the cache when its next event comes. A look-up here reads one
+/// cache line beyond its owner; in a <c>Dictionary</c> it reads three. This is a mutable struct: keep it in a field
+/// that is not <c>readonly</c>, and never copy it.
+/// </remarks>
+internal struct IdMap<TValue>
+{
+    private Entry[] entries;
+    private int shift;
+
+    public IdMap()
+    {
+        entries = new Entry[8];
+        shift = 64 - BitOperations.Log2((uint)entries.Length);
+    }
+
+    public int Count { readonly get; private set; }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public readonly bool Contains(ulong id) => Count > 0 && entries[SlotOf(HashOf(id))].Hash != 0;
+
+    /// <summary>The value of an id, or the default.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public readonly TValue? Find(ulong id) => Count > 0 ? entries[SlotOf(HashOf(id))].Value : default;
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public readonly bool TryGet(ulong id, [MaybeNullWhen(false)] out TValue value)
+    {
+        ref Entry entry = ref entries[SlotOf(HashOf(id))];
+        value = entry.Value;
+        return entry.Hash != 0;
+    }
+
+    /// <summary>The value of an id, added as the default if there is none. Valid until the table changes.</summary>
+    public ref TValue? At(ulong id)
+    {
+        ulong hash = HashOf(id);
+        int slot = SlotOf(hash);
+        if (entries[slot].Hash != 0) return ref entries[slot].Value;
+        if (2 * ++Count > entries.Length)
+        {
+            Grow();
+            slot = SlotOf(hash);
+        }
+
+        entries[slot].Hash = hash;
+        return ref entries[slot].Value;
+    }
+
+    /// <summary>Adds a value, unless the id has one.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public bool TryAdd(ulong id, TValue value)
+    {
+        int before = Count;
+        ref TValue? place = ref At(id);
+        if (Count == before) return false;
+        place = value;
+        return true;
+    }
+
+    /// <summary>Removes an id and returns its value, or the default.</summary>
+    public TValue? Remove(ulong id)
+    {
+        if (Count == 0) return default;
+        Entry[] all = entries;
+        int gap = SlotOf(HashOf(id));
+        if (all[gap].Hash == 0) return default;
+        TValue? removed = all[gap].Value;
+        int mask = all.Length - 1;
+        // Entries that were displaced past the gap move into it, so that no probe ends too early.
+        for (int slot = (gap + 1) & mask; all[slot].Hash != 0; slot = (slot + 1) & mask)
+        {
+            int home = (int)(all[slot].Hash >> shift);
+            if (((slot - home) & mask) < ((slot - gap) & mask)) continue;
+            all[gap] = all[slot];
+            gap = slot;
+        }
+
+        all[gap] = default;
+        Count--;
+        return removed;
+    }
+
+    /// <summary>All values, in an order that must not affect a run.</summary>
+    public readonly List<TValue> Values()
+    {
+        var values = new List<TValue>(Count);
+        foreach (Entry entry in entries)
+            if (entry.Hash != 0) values.Add(entry.Value!);
+        return values;
+    }
+
+    /// <remarks>A bijection. Zero marks a free slot; the one id with that hash is as unlikely as two equal ids.
+    /// </remarks>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static ulong HashOf(ulong id) => unchecked((id ^ 0xD6E8FEB86659FD93) * 0x9E3779B97F4A7C15);
+
+    /// <summary>The slot of a hash, or the free one where it belongs.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private readonly int SlotOf(ulong hash)
+    {
+        unchecked
+        {
+            Entry[] all = entries;
+            int slot = (int)(hash >> shift);
+            while (all[slot].Hash != hash && all[slot].Hash != 0) slot = (slot + 1) & (all.Length - 1);
+            return slot;
+        }
+    }
+
+    private void Grow()
+    {
+        Entry[] old = entries;
+        entries = new Entry[2 * old.Length];
+        shift--;
+        foreach (Entry entry in old)
+            if (entry.Hash != 0) entries[SlotOf(entry.Hash)] = entry;
+    }
+
+    private struct Entry
+    {
+        public ulong Hash;
+        public TValue? Value;
+    }
+}

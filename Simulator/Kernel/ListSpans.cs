@@ -1,0 +1,23 @@
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+
+namespace FlowSim.Kernel;
+
+/// <summary>Lists as spans, for loops that run once per message or per node and block.</summary>
+/// <remarks>Enumerating through an interface allocates and makes two indirect calls per item. The list must not change
+/// while its span is in use.</remarks>
+internal static class ListSpans
+{
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static ReadOnlySpan<T> Items<T>(this List<T>? list) => CollectionsMarshal.AsSpan(list);
+
+    /// <summary>Null is empty. A list that is neither an array nor a <c>List</c> is copied.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static ReadOnlySpan<T> Items<T>(this IReadOnlyList<T>? list) =>
+        list is null ? default
+        : list.GetType() == typeof(T[]) ? Unsafe.As<T[]>(list)
+        : list.GetType() == typeof(List<T>) ? CollectionsMarshal.AsSpan(Unsafe.As<List<T>>(list))
+        : Copy(list);
+
+    private static T[] Copy<T>(IReadOnlyList<T> list) => [.. list];
+}

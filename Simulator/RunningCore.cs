@@ -1,0 +1,81 @@
+using System.Runtime.CompilerServices;
+using FlowSim.Access;
+using FlowSim.Clusters;
+using FlowSim.Epochs;
+using FlowSim.HotStuff;
+using FlowSim.Roles;
+using FlowSim.Sealing;
+using FlowSim.Verifying;
+
+namespace FlowSim;
+
+/// <summary>The core of a running process, with shortcuts to the parts that read its messages.</summary>
+/// <remarks>
+/// A core is up to three wrappers around its replica or follower and the engine of its role. They only pass most
+/// messages on, at the price of a cache miss and an indirect call each. A core or engine of any other type, such as a
+/// Byzantine one or a test's, has no shortcut.
+/// </remarks>
+internal readonly struct RunningCore
+{
+    private readonly Follower? follower;
+    private readonly IEngine? role;
+
+    public RunningCore(ICore core)
+    {
+        Core = core;
+        ICore chain = (core as Joiner)?.Node ?? core;
+        if (chain is RoleNode node)
+            (chain, role) = (node.Chain, (node.Engine as StateKeeper)?.RoleEngine ?? node.Engine);
+        (Replica, follower) = (chain as Replica, chain as Follower);
+        if (role is not (ConsensusEngine or CollectionEngine or AccessEngine or VerificationEngine)) role = null;
+    }
+
+    /// <summary>Null if the process is down.</summary>
+    public ICore? Core { get; }
+
+    /// <summary>Its honest replica of the main chain, if it has one.</summary>
+    public Replica? Replica { get; }
+
+    /// <inheritdoc cref="ICore.WorthOf"/>
+    public Worth WorthOf(Message message)
+    {
+        MessageKind kind = message.CachedKind;
+        if (kind.IsOfMainChain())
+            return Replica?.WorthOf(message) ?? follower?.WorthOf(message) ?? Core!.WorthOf(message);
+        return StateKeeper.ReadsItself(kind) ? Core!.WorthOf(message) : role switch
+        {
+            ConsensusEngine consensus => consensus.WorthOf(message),
+            CollectionEngine collection => collection.WorthOf(message),
+            AccessEngine access => access.WorthOf(message),
+            VerificationEngine verification => verification.WorthOf(message),
+            _ => Core!.WorthOf(message),
+        };
+    }
+
+    /// <summary>Takes a checked message.</summary>
+    public void Receive(SimTime now, NodeId from, Message message, Effects into)
+    {
+        MessageKind kind = message.CachedKind;
+        if (kind.IsOfMainChain()) StepChain(now, new Input(InputKind.Received, from, message), into);
+        else if (role is null || StateKeeper.ReadsItself(kind))
+            Core!.Step(now, new Input(InputKind.Received, from, message), into);
+        else if (role is ConsensusEngine consensus) consensus.Receive(now, from, message, into);
+        else if (role is CollectionEngine collection) collection.Receive(now, from, message, into);
+        else role.Receive(now, from, message, into);
+    }
+
+    /// <summary>Takes any other input.</summary>
+    public void Step(SimTime now, in Input input, Effects into)
+    {
+        if (input.Kind is InputKind.TimerFired or InputKind.SyncTimerFired) StepChain(now, input, into);
+        else Core!.Step(now, input, into);
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void StepChain(SimTime now, in Input input, Effects into)
+    {
+        if (Replica is not null) Replica.Step(now, input, into);
+        else if (follower is not null) follower.Step(now, input, into);
+        else Core!.Step(now, input, into);
+    }
+}

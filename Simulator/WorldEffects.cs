@@ -1,0 +1,108 @@
+using System.Diagnostics;
+using FlowSim.HotStuff;
+
+namespace FlowSim;
+
+/// <content>Carries out what cores ask for.</content>
+internal sealed partial class World
+{
+    /// <summary>Carries out the effects of a step.</summary>
+    private void CarryOut(in Event due, SimDuration offset)
+    {
+        StopCause? exit = null;
+        for (int i = 0; i < effects.Count; i++)
+        {
+            ref readonly Effect effect = ref effects[i];
+            CarryOut(due.Node, effect, offset);
+            if (effect.Kind == EffectKind.Exit) exit ??= (StopCause)effect.Payload!;
+        }
+
+        Notice? why = exit == StopCause.Outdated ? WhyOutdated() : null;
+        effects.Clear();
+        if (exit is not { } cause) return;
+        inboxes?.Exits(due);
+        processes.Stop(now, due.Node, cause, why);
+        UpdatePresence(due.Node);
+    }
+
+    /// <summary>A node takes part in gossip while its process runs and has a root snapshot.</summary>
+    private void UpdatePresence(int node) =>
+        gossip?.SetOnline(now, node, fleet.IsUp(node) && fleet.ChainOf(node) is not null);
+
+    /// <summary>The reason that a process states among the effects of the step with which it stops as outdated.
+    /// </summary>
+    private Notice? WhyOutdated()
+    {
+        for (int i = 0; i < effects.Count; i++)
+        {
+            if (effects[i].Payload is Notice why and (Notice.StoppedAtBoundary or Notice.UnsupportedVersion))
+                return why;
+        }
+
+        return null;
+    }
+
+    /// <param name="node">Whose effect it is.</param>
+    /// <param name="effect">What it asks for, in its own time.</param>
+    /// <param name="offset">How far its clock is ahead.</param>
+    private void CarryOut(int node, in Effect effect, SimDuration offset)
+    {
+        if (effect.Kind == EffectKind.Report)
+        {
+            observation.Report(new TraceEvent(now, new NodeId(node), (Notice)effect.Payload!));
+            if (effect.Payload is not Notice.Bootstrapped) return;
+            fleet.Bootstrapped(node);
+            processes.Bootstrapped(now, node);
+            UpdatePresence(node);
+            return;
+        }
+
+        observation.Deeds?.Invoke(new Deed(now, node, -1, effect), observation.Digest);
+        observation.Digest.Add(((ulong)effect.Kind << 56) | (uint)node, (ulong)effect.To.Index,
+            unchecked((ulong)effect.At.Nanoseconds), effect.Payload is Message message ? message.Key : 0);
+        switch (effect.Kind)
+        {
+            case EffectKind.Send or EffectKind.BroadcastToConsensus or EffectKind.BroadcastToAll:
+                Send(node, effect);
+                break;
+            case EffectKind.Publish:
+                work.Publish(now, node, (Message.Proposal)effect.Payload!, effect.At - offset);
+                break;
+            case EffectKind.SetTimer or EffectKind.SetSyncTimer:
+                SetTimer(node, effect.Kind == EffectKind.SetTimer ? TimerKind.View : TimerKind.Sync,
+                    effect.At - offset);
+                break;
+            case EffectKind.SetEngineTimer:
+                SetTimer(node, (TimerKind)effect.Payload!, effect.At - offset);
+                break;
+            case EffectKind.Multicast:
+                Multicast(node, new Audience(effect.To.Index), (Message)effect.Payload!);
+                break;
+            case EffectKind.Begin:
+                work.Begin(now, node, (Job)effect.Payload!, offset);
+                break;
+            case EffectKind.Exit:
+                break;
+            case EffectKind.Check:
+                work.Check(now, node, effect.To.Index, (Message)effect.Payload!);
+                break;
+            default:
+                throw new UnreachableException();
+        }
+    }
+
+    private void Send(int node, in Effect effect)
+    {
+        var message = (Message)effect.Payload!;
+        SimTime at = work.Persisted(now, node, message);
+        bool isSent = effect.Kind == EffectKind.Send
+            ? transport.TrySend(at, node, effect.To, message)
+            : transport.TryBroadcast(at, node, message, includesFollowers: effect.Kind == EffectKind.BroadcastToAll);
+        if (!isSent) observation.Report(new TraceEvent(now, new NodeId(node), new Notice.Dropped(message)));
+    }
+
+    private void Multicast(int node, Audience to, Message message) =>
+        transport.Multicast(work.Persisted(now, node, message), node, audiences.Of(to), message);
+
+    private void SetTimer(int node, TimerKind kind, SimTime at) => alarms.Set(node, kind, SimTime.Max(at, now));
+}

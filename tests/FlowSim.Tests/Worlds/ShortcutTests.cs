@@ -1,0 +1,140 @@
+using CsCheck;
+
+namespace FlowSim.Tests.Worlds;
+
+/// <summary>A run of all roles is the same with every shortcut as with none.</summary>
+/// <remarks>The plain run wraps every replica and engine. So each message takes its turn and goes through all layers of
+/// its node, and every meter hears every notice.</remarks>
+public sealed class ShortcutTests
+{
+    private static readonly Seams Plain = Seams.Default with
+    {
+        Participant = start => new PlainCore(new Replica(start)),
+        Keeper = (_, keeper) => new PlainKeeper((StateKeeper)keeper),
+    };
+
+    [Test]
+    public void Drawn_pipelines_go_the_same_way([Values] bool gossip)
+    {
+        PCG chance = PCG.Parse("0N0XIzNsQ0O2");
+        int shorter = 0;
+        for (int i = 0; i < TriedWorlds.Or(3); i++)
+            shorter += Compare(Hasty(StormyPipeline.Any.Generate(chance, null, out _).Spec(), i), gossip) ? 1 : 0;
+        Assert.That(shorter, Is.Positive, "timeouts must have been counted late");
+    }
+
+    [Test]
+    public void Drawn_epochs_go_the_same_way([Values] bool gossip)
+    {
+        PCG chance = PCG.Parse("0N0XIzNsQ0O2");
+        int shorter = 0;
+        for (int i = 0; i < TriedWorlds.Or(4); i++)
+            shorter += Compare(Hasty(StormyEpochs.Any.Generate(chance, null, out _).Spec(), i), gossip) ? 1 : 0;
+        Assert.That(shorter, Is.Positive, "timeouts must have been counted late");
+    }
+
+    /// <summary>Consensus nodes exit on an unsupported version or an execution fork, and restart in waves.</summary>
+    [TestCase("upgrades-by-version", "laggards-fifth", true)]
+    [TestCase("upgrades-by-version", "laggards-two-fifths", false)]
+    [TestCase("upgrades-rolling", "incident-before-fix", false)]
+    [TestCase("upgrades-rolling", "rolling-beyond-third", true)]
+    public void Upgrades_go_the_same_way(string file, string scenario, bool gossip)
+    {
+        string path = Path.Combine(Scenarios.SchemaTests.Repository(), "Scenarios", "Library", file + ".yaml");
+        RunSpec spec = Plan.Of(ScenarioFile.Load(path))
+            .First(run => string.Equals(run.Scenario.Name, scenario, StringComparison.Ordinal)).Spec;
+        Assert.That(Compare(Hasty(spec, 0), gossip), Is.True, "timeouts must have been counted late");
+    }
+
+    /// <summary>Checks take time, and nodes time out in most views.</summary>
+    private static RunSpec Hasty(RunSpec spec, int number) => spec with
+    {
+        Processing = spec.Processing with
+        {
+            VerifyTimeout = number % 2 == 0 ? Quantiles.Constant(4_000_000) : Quantiles.Uniform(100_000, 30_000_000),
+        },
+        Parameters = spec.Parameters with
+        {
+            Pacemaker = spec.Parameters.Pacemaker with { MinTimeout = SimDuration.FromMilliseconds(850) },
+        },
+    };
+
+    /// <returns>Whether fewer events had a turn.</returns>
+    private static bool Compare(RunSpec spec, bool gossip)
+    {
+        if (gossip) spec = spec.WithGossip();
+        (string seen, long turns) = Seen(spec, Seams.Default, filters: true);
+        (string plain, long all) = Seen(spec, Plain, filters: false);
+        Assert.That(seen, Is.EqualTo(plain), $"seed {spec.Seed}");
+        return turns < all;
+    }
+
+    private static (string Seen, long Turns) Seen(RunSpec spec, Seams seams, bool filters)
+    {
+        var queue = new Counted();
+        var observer = new RunObserver(new RunKey("scenario", "set", spec.Seed), spec, 0, filters);
+        RunResult result = Simulation.Run(spec, [observer], seams with { Queue = () => queue });
+        return ($"{result.Digest} {result.EndedAt} {string.Join(' ', result.ByKind)} "
+            + string.Join(' ', observer.Measure(result).Values), queue.Pushed);
+    }
+
+    private sealed class Counted : IEventQueue
+    {
+        private readonly TimingWheel wheel = new();
+
+        public long Pushed { get; private set; }
+
+        public bool SortsInsertions => true;
+
+        public void Push(in Event entry)
+        {
+            Pushed++;
+            wheel.Push(entry);
+        }
+
+        public bool TryPop(SimTime until, out Event entry) => wheel.TryPop(until, out entry);
+    }
+
+    private sealed class PlainCore(ICore core) : ICore
+    {
+        public Disk? Disk => core.Disk;
+
+        public void Step(SimTime now, in Input input, Effects into) => core.Step(now, input, into);
+
+        public Worth WorthOf(Message message) => core.WorthOf(message);
+    }
+
+    private sealed class PlainKeeper(StateKeeper keeper) : IEngine, IPayloads, IStandings, IBeaconKeys
+    {
+        public object? Saved => keeper.Saved;
+
+        public void Start(SimTime now, Effects into) => keeper.Start(now, into);
+
+        public void Receive(SimTime now, NodeId from, Message message, Effects into) =>
+            keeper.Receive(now, from, message, into);
+
+        public void OnTimer(SimTime now, TimerKind timer, Effects into) => keeper.OnTimer(now, timer, into);
+
+        public void Done(SimTime now, Job job, Effects into) => keeper.Done(now, job, into);
+
+        public void OnCall(SimTime now, ClientCall call, Effects into) => keeper.OnCall(now, call, into);
+
+        public bool Admits(NodeId sender, Message message) => keeper.Admits(sender, message);
+
+        public Worth WorthOf(Message message) => keeper.WorthOf(message);
+
+        public void Incorporated(SimTime now, Block block, Effects into) => keeper.Incorporated(now, block, into);
+
+        public void Finalized(SimTime now, Block block, Effects into) => keeper.Finalized(now, block, into);
+
+        public Payload? Build(View view, Block parent, Effects into) => keeper.Build(view, parent, into);
+
+        public bool IsValid(Block block) => keeper.IsValid(block);
+
+        public bool IsAccepted(Block block, Effects into) => keeper.IsAccepted(block, into);
+
+        public bool IsEjected(NodeId node, Block asOf) => keeper.IsEjected(node, asOf);
+
+        public bool Holds(View view) => keeper.Holds(view);
+    }
+}
