@@ -21,6 +21,11 @@ public sealed record PageScenario(string Name, string Question, IReadOnlyList<st
     /// <summary>Halts and other failures, shown above the answer.</summary>
     public IReadOnlyList<string> Failures { get; init; } = [];
 
+    /// <summary>The set that the key numbers of a comparison describe; null for the one that the answer names.
+    /// </summary>
+    [JsonIgnore]
+    public string? Subject { get; init; }
+
     /// <summary>The rest of the result's statement.</summary>
     [JsonInclude]
     internal PageDetails? Details { get; init; }
@@ -47,6 +52,12 @@ public sealed record PageScenario(string Name, string Question, IReadOnlyList<st
     {
         Statement statement = ResultText.Of(result), whole = ResultText.Of(result, isShort: false);
         Overview overview = Overview.Of(result, judged, Pictures);
+        if (Subject is { } set && result is { Sets.Count: > 2, Estimates.Count: > 0 }
+            && !ResultText.AsksForDivergence(result) && !set.Equals(result.Decision?.Leader, StringComparison.Ordinal))
+            overview = overview with
+            {
+                Numbers = Overview.From(new SetOverview(result, judged).Numbers(set, [])).Numbers,
+            };
         return this with
         {
             Failures = statement.Failures,

@@ -140,8 +140,9 @@ public sealed class Batch(
             }
 
             int code = Conclude(finished, missed, folder);
-            output.Write(Cost.Line(finished, Environment.CpuUsage.TotalTime - before, execution.CpuBeside,
-                Stopwatch.GetElapsedTime(begun)));
+            if (options.TellsCost)
+                output.Write(Cost.Line(finished, Environment.CpuUsage.TotalTime - before, execution.CpuBeside,
+                    Stopwatch.GetElapsedTime(begun)));
             if (HasSummary) FileSummary.Write(output, Reporter.Results);
             return code;
         }

@@ -30,6 +30,9 @@ public sealed class PageReport(IReadOnlyList<PlannedRun> plan, PageCommand repea
     /// <summary>What a check says of the file; null if this is none.</summary>
     public PageNews? News { get; set; }
 
+    /// <inheritdoc cref="PageScenario.Subject"/>
+    internal string? Subject { get; init; }
+
     /// <summary>Whether this call has nothing to show.</summary>
     public bool IsEmpty => made.Count == 0;
 
@@ -63,6 +66,7 @@ public sealed class PageReport(IReadOnlyList<PlannedRun> plan, PageCommand repea
         judged.Add((study, on.Measured));
         PageScenario page = PageScenario.Of(on.Scenario.Question, study, on.Measured,
             costs ?? Costs.Of(on.Costs, study.Shortlist), on.ExpectedMetrics, repeat);
+        page = page with { Subject = Subject };
         Add(on, (first is null ? page : page with { Pictures = [first, .. page.Pictures] }).With(result, study));
     }
 

@@ -126,6 +126,9 @@ public sealed record RunOptions(
 {
     /// <summary>Gets the result of each scenario as soon as it is known; null for nobody.</summary>
     public Action<ScenarioResult>? OnResult { get; init; }
+
+    /// <summary>Whether the output ends with the number of runs and their CPU time.</summary>
+    internal bool TellsCost { get; init; } = true;
 }
 
 /// <summary>Ctrl-C or a polite kill: the first asks the runs to stop, the second ends the process as usual.</summary>

@@ -52,6 +52,8 @@ internal sealed class FileReports(
         RunOptions some = options with
         {
             Selection = options.Selection with { FirstSeeds = seeds },
+            // The live page has simulated runs that would count as cached here.
+            TellsCost = false,
             OnResult = result =>
             {
                 results.Add(result);

@@ -18,7 +18,7 @@ internal static class LiveJson
         ["isIdle"] = state.IsIdle,
         ["error"] = state.FileError ?? state.RunError ?? (state.Error is { Control: null } own ? own.Message : null),
         ["elsewhere"] = state.Elsewhere,
-        ["runs"] = state.Progress.Runs,
+        ["progress"] = state.Progress.Share,
         ["laterHalts"] = state.Progress.LaterHalts,
         ["seeds"] = state.Screen?.Seeds ?? 0,
         ["ofSeeds"] = state.Screen?.OfSeeds ?? 0,
@@ -40,11 +40,9 @@ internal static class LiveJson
         ["canReset"] = state.Edits is not { Values: [], FirstFreshSeed: null, From: null },
         ["controls"] = new JsonArray([.. scenario.Controls.Select(control => Control(state, draft, control))]),
         ["notes"] = Texts([.. draft.Notes, .. scenario.Remark is { } remark ? [remark] : (string[])[]]),
-        ["ofRuns"] = draft.Plan.Count,
         ["tried"] = state.Tried,
         ["confirmations"] = state.Confirmations,
-        ["freshSeeds"] = state.Edits.FirstFreshSeed is null ? null
-            : FormattableString.Invariant($"{draft.Scenario.Seeds[0]} to {draft.Scenario.Seeds[^1]}"),
+        ["freshSeeds"] = state.Edits.FirstFreshSeed is { } first ? scenario.SeedsFrom(first) : null,
         ["flags"] = ParameterControls.FlagsOf(draft.Now.Set),
         ["fileName"] = scenario.FileName,
         ["command"] = $"flowsim run {Quote.Shell(scenario.FileName)}"

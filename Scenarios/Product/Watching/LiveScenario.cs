@@ -28,13 +28,18 @@ internal sealed class LiveScenario
         written = LoneScenario.Of(file.Files.Root, scenario.NameInFile);
         plan = RunsOf(scenario, all);
         bySeed = plan.ToLookup(run => run.Spec.Seed);
-        sets = [.. ScenarioFormat.Section.Read(written).Sets.Select(set => new NamedSet(set.Name, set.Parameters
+        WrittenScenario text = ScenarioFormat.Section.Read(written);
+        WrittenSeeds = text.Seeds;
+        sets = [.. text.Sets.Select(set => new NamedSet(set.Name, set.Parameters
             .With("epoch", set.Epoch).With("protocol", set.Protocol).With("processing", set.Processing)))];
     }
 
     public string Name => scenario.Name;
 
     public int Seeds => scenario.Seeds.Count;
+
+    /// <summary>The seeds in the file, from which a study with a rare cause derives those that it runs.</summary>
+    public IReadOnlyList<ulong> WrittenSeeds { get; }
 
     /// <summary>The name of the download.</summary>
     public string FileName => $"{Path.GetFileNameWithoutExtension(file.Name)}-live.yaml";
@@ -67,6 +72,10 @@ internal sealed class LiveScenario
     /// <summary>Whether the user's file has a run, under whatever name.</summary>
     public bool Has(PlannedRun run) =>
         bySeed[run.Spec.Seed].Any(own => own.Id.Equals(run.Id, StringComparison.Ordinal));
+
+    /// <summary>A range of as many seeds as the file has.</summary>
+    public string SeedsFrom(ulong first) =>
+        FormattableString.Invariant($"{first}..{first + (ulong)WrittenSeeds.Count - 1}");
 
     /// <summary>A name that no set has yet.</summary>
     public string FreeName(string wanted, LiveEdits edits) => Enumerable.Range(1, int.MaxValue)
@@ -134,9 +143,7 @@ internal sealed class LiveScenario
         YamlMapping keys = Applied(written.With(TuneFormat.Tune.Key, null), ofSet[false]);
         if (AddsSets) keys = Added(keys, changed is null ? edits.Pins : [.. edits.Pins, changed]);
         else if (changed is not null) keys = keys.With(SweepFormat.Sweep.Key, null).With(Sets, WrittenOut([changed]));
-        if (edits.FirstFreshSeed is { } first)
-            keys = keys.With("seeds",
-                Yaml.Word(FormattableString.Invariant($"{first}..{first + (ulong)scenario.Seeds.Count - 1}")));
+        if (edits.FirstFreshSeed is { } first) keys = keys.With("seeds", Yaml.Word(SeedsFrom(first)));
 
         string text = BlockText.Of(Yaml.Mapping(
             ("format", Yaml.Word(scenario.Format.Number.ToString(CultureInfo.InvariantCulture))),
@@ -214,5 +221,8 @@ internal sealed class LiveScenario
     private static string Comment(string[] needs) => needs.Length == 0 ? ""
         : $"\n# Needs these files, relative to this one: {ScenarioException.OneLine(string.Join(", ", needs))}\n";
 
-    private static string WithoutPlaces(string note) => Regex.Replace(note, @"line \d+|\S+:\d+:\d+", "");
+    /// <summary>A note without its lines and its grid cell, whose name has values that controls change.</summary>
+    private string WithoutPlaces(string note) =>
+        Regex.Replace(scenario.Grid is null ? note : Regex.Replace(note, @"^\S+: | \(also .*\)\z", ""),
+            @"line \d+|\S+:\d+:\d+", "");
 }

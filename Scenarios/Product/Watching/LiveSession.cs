@@ -117,7 +117,7 @@ internal sealed class LiveSession : IDisposable
             IReadOnlyList<PlannedRun> plan = Plan.Of(file, isWatched);
             LiveScenario[] all = [.. selection.Of(plan).Select(run => run.Scenario).Distinct()
                 .Select(scenario => new LiveScenario(file, scenario, plan))];
-            usedSeeds.UnionWith(file.Scenarios.SelectMany(scenario => scenario.Seeds));
+            usedSeeds.UnionWith(all.SelectMany(scenario => scenario.WrittenSeeds));
             return Showing(before with { Scenarios = all, FileError = null }, before.Scenario?.Name);
         }
         catch (ScenarioException wrong)
@@ -167,7 +167,8 @@ internal sealed class LiveSession : IDisposable
         }, now => now.Edits.Pins.Any(pin => pin.IsCalled(set)) ? null : "there is no such pinned set");
 
     /// <summary>Repeats the screen on as many seeds that nothing in this session has used.</summary>
-    public void Confirm() => Edit(now => now.Edits with { FirstFreshSeed = FreshSeeds(now.Draft!.Scenario.Seeds.Count) },
+    public void Confirm() => Edit(
+        now => now.Edits with { FirstFreshSeed = FreshSeeds(now.Scenario!.WrittenSeeds.Count) },
         now => now.IsValid ? null : "there is no result to confirm");
 
     /// <summary>Shows progress, unless its generation is over.</summary>

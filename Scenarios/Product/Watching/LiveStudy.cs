@@ -23,9 +23,9 @@ internal sealed record LiveScreen(ScenarioResult Result, string Data, int Seeds,
 }
 
 /// <summary>How far the runs of a draft are.</summary>
-/// <param name="Runs">Finished runs.</param>
-/// <param name="LaterHalts">Those that halted or failed, and whose seed is not on the screen yet.</param>
-internal sealed record LiveProgress(int Runs, int LaterHalts);
+/// <param name="Share">The finished share of the runs that were missing.</param>
+/// <param name="LaterHalts">Finished runs that halted or failed, and whose seed is not on the screen yet.</param>
+internal sealed record LiveProgress(double Share, int LaterHalts);
 
 /// <summary>Simulates the missing runs of a draft seed by seed, and evaluates the seeds that are complete.</summary>
 /// <remarks>A result always has the first seeds, with all their sets and conditions. Taking runs as they finish would
@@ -36,9 +36,11 @@ internal sealed record LiveProgress(int Runs, int LaterHalts);
 /// <param name="options">The command's options.</param>
 internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, LiveRecords records, RunOptions options)
 {
-    private readonly PlannedRun[][] seeds = [.. draft.Plan.GroupBy(run => run.Spec.Seed).Select(runs => runs.ToArray())];
+    private readonly PlannedRun[][] seeds =
+        [.. draft.Plan.GroupBy(run => run.Spec.Seed).Select(runs => runs.ToArray())];
     private readonly ConcurrentDictionary<RunKey, LiveOutcome> finished = new();
     private readonly ConcurrentBag<ulong> haltedSeeds = [];
+    private int simulated;
     private int complete;
     private int shown;
 
@@ -63,7 +65,8 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, LiveReco
                 bool isOver = simulating.IsCompleted;
                 LiveScreen? screen = Evaluate();
                 HashSet<ulong> onScreen = [.. seeds.Take(shown).Select(runs => runs[0].Spec.Seed)];
-                show(new LiveProgress(finished.Count, haltedSeeds.Count(seed => !onScreen.Contains(seed))), screen);
+                double share = simulated / Math.Max(1.0, simulated + draft.Plan.Count - finished.Count);
+                show(new LiveProgress(share, haltedSeeds.Count(seed => !onScreen.Contains(seed))), screen);
                 if (isOver || shown == seeds.Length) break;
                 // Interim results take at most a quarter of a core from the runs.
                 Task.WaitAny([simulating, Task.Delay(3 * Stopwatch.GetElapsedTime(begun), cancel)], cancel);
@@ -79,7 +82,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, LiveReco
         }
     }
 
-    /// <summary>Simulates one run for nothing, so that the first change does not wait for the JIT compiler.</summary>
+    /// <summary>Simulates and discards a few runs, so that the first change does not wait for the JIT.</summary>
     public static void WarmUp(LiveScenario scenario, CancellationToken cancel)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancel);
@@ -129,6 +132,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, LiveReco
         void Finish(PlannedRun run)
         {
             if (!Load(run, cancel)) throw new IOException($"the record of {run.Name} was deleted meanwhile");
+            Interlocked.Increment(ref simulated);
             told();
         }
     }
@@ -160,7 +164,11 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, LiveReco
         PageReport page = new(draft.Plan, draft.IsOriginal
             ? new PageCommand(Quote.Shell(options.File),
                 options.Out is ResultsFolder.Usual ? "" : $" --out {Quote.Shell(options.Out)}")
-            : new PageCommand(Quote.Shell(scenario.FileName), ""));
+            : new PageCommand(Quote.Shell(scenario.FileName), ""))
+        {
+            // Whoever moves a slider wants that set's numbers, even if another set leads.
+            Subject = ReferenceEquals(draft.Now.Set, draft.Scenario.Sets[0]) ? null : draft.Now.Set.Name,
+        };
         ScenarioResult result;
         if (on is { Runs.Count: > 0, Scenario: { Map: null, Grid: null } })
         {

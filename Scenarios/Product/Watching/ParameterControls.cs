@@ -36,13 +36,13 @@ internal static class ParameterControls
         Flag("cruise-ctl-min-view-duration", "Min view duration", 2_000) with { Disabled = WithoutCruiseControl },
         Flag("cruise-ctl-max-view-duration", "Max view duration", 2_000) with { Disabled = WithoutCruiseControl },
         Flag("hotstuff-min-timeout", "Min timeout", 4_000),
-        new("offline", "Consensus nodes offline", at => Invariant($"{OfflineIn(at)}"), WithOffline)
+        new("offline", "Nodes offline", at => Invariant($"{OfflineIn(at)}"), WithOffline)
         {
             Stops = at => Steps(0, ConsensusNodes(at) / 2, 1),
             Disabled = at => at.Scenario.Map?.Text.Faults().Any(fault => fault.Kind is Crash) is true
                 ? "An axis of the map sets the offline nodes."
                 : null,
-            Caveat = at => Invariant($"Of {ConsensusNodes(at)}, in all sets")
+            Caveat = at => Invariant($"Of {ConsensusNodes(at)} consensus nodes, in all sets")
                 + (HasOtherOutages(at) ? "; the file's other outages also apply." : "."),
         },
     ];

@@ -14,7 +14,7 @@ internal static class StudyControls
         ["0.01%", "0.03%", "0.1%", "0.3%", "0.5%", "1%", "2%", "3%", "5%", "10%", "20%", "30%", "50%", "100%"];
 
     private static readonly string[] Intervals =
-        ["1m", "2m", "3m", "5m", "10m", "15m", "20m", "30m", "1h", "2h", "4h", "8h", "24h", None];
+        ["1m", "2m", "3m", "5m", "10m", "15m", "20m", "30m", "1h", "2h", "4h", "8h", "24h", "168h", "720h", None];
 
     /// <summary>In the order of the page.</summary>
     public static readonly IReadOnlyList<LiveControl> All =
@@ -28,12 +28,15 @@ internal static class StudyControls
             value.All(char.IsAsciiDigit) ? Yaml.Word(value) : ListOf(value), "rollout", "waves")),
         Of("over", "Rollout time", study => study.Rollout.Over is { } over ? Text(over.Time) : Automatic,
             (study, value) => Put(study, value is Automatic ? null : Yaml.Word(value), "rollout", "over"),
-            [Automatic, .. Steps(1, 10, 1, "m"), "15m", "20m", "30m", "1h"]) with { Most = "24h" },
-        Of("never", "Nodes that miss their wave", study => Percent(study.Rollout.Never),
+            [Automatic, .. Steps(1, 10, 1, "m"), "15m", "20m", "30m", "1h", "2h", "4h", "8h", "24h", "48h"]) with
+        {
+            Most = "168h",
+        },
+        Of("never", "Miss their wave", study => Percent(study.Rollout.Never),
             (study, value) => Put(study, Yaml.Word(value), "rollout", "never"), [.. Steps(0, 50, 1, "%")]),
         Of("chunks-affected", "Chunks affected", study => Percent(study.Change.ChunksAffected),
             (study, value) => Put(study, Yaml.Word(value), "change", "chunks-affected"), Shares),
-        Of("bug", "Chunks that hit a bug", study => study.Change.Bug is { } bug ? Percent(bug.ChunksAffected) : None,
+        Of("bug", "Chunks with a bug", study => study.Change.Bug is { } bug ? Percent(bug.ChunksAffected) : None,
             (study, value) => value is None
                 ? Put(study, null, "change", "bug")
                 : Put(study, Yaml.Word(value), "change", "bug", "chunks-affected"), [None, .. Shares]),

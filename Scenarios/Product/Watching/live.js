@@ -29,7 +29,6 @@
  * @property {boolean} canReset
  * @property {Control[]} controls
  * @property {string[]} notes
- * @property {number} ofRuns
  * @property {number} tried
  * @property {number} confirmations
  * @property {string | null} freshSeeds
@@ -48,7 +47,7 @@
  * @property {boolean} isCurrent Whether the latest result is of this generation.
  * @property {string | null} error
  * @property {string | null} elsewhere
- * @property {number} runs
+ * @property {number} progress From 0 to 1.
  * @property {number} laterHalts
  * @property {number} seeds
  * @property {number} ofSeeds
@@ -174,7 +173,6 @@ const buildField = (control, box) => {
     send({ action: 'set', name: control.id, value: field.value });
   });
   box.classList.toggle('plain', stops.length === 0);
-  box.classList.toggle('short', control.id === 'offline');
   box.append(make('div', { class: 'row' }, make('label', { for: field.id }, control.label), was, field));
   if (stops.length > 0) box.append(slider);
   return now => {
@@ -290,7 +288,7 @@ const showStatus = () => {
   byId('results').setAttribute('aria-busy', String(!isCurrent));
   const progress = /** @type {HTMLProgressElement} */ (byId('progress'));
   progress.hidden = kind !== 'interim';
-  progress.value = isSettled() ? state.runs / (state.panel?.ofRuns ?? 1) : 0;
+  progress.value = isSettled() ? state.progress : 0;
 };
 
 const render = () => {
@@ -326,8 +324,9 @@ const follow = async () => {
       continue;
     }
     if (next.data !== null) {
-      // Until it is drawn, the frame has a result that the status does not describe.
-      if (next.generation !== state?.generation) byId('results').classList.add('stale');
+      // Another browser or a save may have begun a generation, which the status does not describe yet.
+      awaited = Math.max(awaited, next.generation);
+      showStatus();
       await draw(next.data);
     }
     state = next;
@@ -358,7 +357,7 @@ onClick('download', panel => {
 onClick('flags', async panel => {
   const isCopied = await navigator.clipboard.writeText(panel.flags).then(() => true, () => false);
   write(byId('dialog-title'), isCopied ? 'Flags copied to the clipboard' : 'Copy these flags');
-  write(byId('dialog-text'), panel.flags);
+  write(byId('dialog-text'), panel.flags.replaceAll(' --', ' \\\n--'));
   /** @type {HTMLDialogElement} */ (byId('dialog')).showModal();
   if (!isCopied) getSelection()?.selectAllChildren(byId('dialog-text'));
 });

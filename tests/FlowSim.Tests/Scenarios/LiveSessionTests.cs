@@ -1,3 +1,5 @@
+using System.IO.Compression;
+using System.Text.Json.Nodes;
 using System.Threading;
 using FlowSim.Tests.Tidy;
 
@@ -267,11 +269,15 @@ public sealed class LiveSessionTests
         session.Set("KI", "0.2");
         LiveState stale = session.State;
         session.Set("KI", "0.1");
-        session.Show(stale.Generation, new LiveProgress(6, 0), screen);
+        session.Show(stale.Generation, new LiveProgress(1, 0), screen);
         Assert.That((session.State.IsCurrent, session.State.Tried), Is.EqualTo((false, 0)));
+
+        session.Load(() => ScenarioFile.Of("s.yaml", With("").Replace("60, target-duration: 48s",
+            "1000000, target-view-time: 800ms", StringComparison.Ordinal)), All);
+        stale = session.State;
         Assert.That(() => new LiveStudy(stale.Scenario!, stale.Draft!, records, OptionsOf(tiny))
-            .Run((_, _) => Assert.Fail("it was cancelled"), stale.Outdated),
-            Throws.InstanceOf<OperationCanceledException>());
+            .Run((_, _) => session.Reset(), stale.Outdated), Throws.InstanceOf<OperationCanceledException>());
+        Assert.That(records.Simulated, Is.Zero, "the run of a million views did not finish");
     }
 
     [Test]
@@ -291,6 +297,32 @@ public sealed class LiveSessionTests
     }
 
     [Test]
+    public void A_confirmation_of_screened_seeds_keeps_the_size_of_the_study()
+    {
+        using LiveSession session = Open(Study.Replace("every: 15m, backup-age: 1m..4m }",
+            "every: 20h }, rare-cause: { event: restore }", StringComparison.Ordinal));
+        IReadOnlyList<ulong> before = Valid(session).Scenario.Seeds;
+        session.Confirm();
+        Assert.That(Valid(session).Scenario.Seeds.Except(before).Count(), Is.EqualTo(before.Count));
+    }
+
+    [Test]
+    public void The_key_numbers_follow_the_controls_even_if_another_set_leads()
+    {
+        using Tiny tiny = new();
+        using LiveSession session = Open(With("sets: [ { name: a }, { name: b } ]|decides: [finality-p50]"));
+        session.Set("target-view-time", "900ms");
+        session.Pin();
+        foreach (string set in (string[])["b", session.State.Edits.Pins[0].Name])
+        {
+            session.StartAt(set);
+            var block = (string)JsonNode.Parse(Show(session, RecordsOf(tiny), tiny)[^1].Data)![0]!["data"]!;
+            using ZLibStream json = new(new MemoryStream(Convert.FromBase64String(block)), CompressionMode.Decompress);
+            Assert.That((string?)JsonNode.Parse(json)!["overview"]!["numbers"]![0]!["label"], Does.Contain($": {set}"));
+        }
+    }
+
+    [Test, Long]
     public void Any_typed_text_gives_a_draft_or_a_message_beside_its_control()
     {
         string[] parts = ["0", "1", "9", ".", ",", " ", "%", "ms", "s", "h", "e99", "-", "[", "]", "{", ": ", "#", "'",
