@@ -132,7 +132,9 @@ public sealed class LiveSessionTests
         session.Set("KD", "2");
         Assert.That(session.State.IsValid, Is.False);
         Assert.That(session.State.Error!.Control!.Id, Is.EqualTo(control));
-        Assert.That(session.State.Error.Message, Does.Contain(message).And.Not.StartWith("s-live"));
+        Assert.That(session.State.Error.Message, Does.Contain(message));
+        Assert.That(session.State.Error.Message.Contains(session.State.Scenario!.FileName, StringComparison.Ordinal),
+            Is.False, "a place in the generated text means nothing to the user");
         session.Set(control, "");
         Assert.That(Valid(session).Now.Set.Parameters.CruiseControl.Kd, Is.EqualTo(2));
     }
