@@ -6,7 +6,6 @@ using System.Xml;
 using System.Xml.Linq;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
-using FlowSim.Analysis.Report.Page;
 using FlowSim.Analysis.Statistics;
 using FlowSim.Scenarios.Running;
 
