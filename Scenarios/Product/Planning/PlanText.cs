@@ -230,7 +230,7 @@ public static class PlanText
 
 /// <summary>How long runs will likely take: reckoned from their nodes and views, and not measured.</summary>
 /// <remarks>
-/// Fitted to the costs in docs/run-nightly.md, which were measured on one machine: a view costs each node a little, and
+/// Fitted to CPU times that were measured on one machine: a view costs each node a little, and
 /// a lost one much more, as every consensus node tells every other that it gives up. Which views are lost for another
 /// reason than an absent leader only the runs show.
 /// </remarks>
