@@ -25,7 +25,7 @@ public sealed record ImpactPeriods(SimTime BeforeFrom, SimTime BeforeUntil, SimT
 }
 
 /// <summary>One measure before and after a rollout: medians over runs of each run's mean in the period.</summary>
-/// <param name="Name"><see cref="RolloutImpact.Finality"/> or <see cref="RolloutImpact.SealingLag"/>.</param>
+/// <param name="Name">One of the names in <see cref="RolloutImpact"/>.</param>
 /// <param name="Before">Before the rollout.</param>
 /// <param name="After">After it.</param>
 /// <param name="Change">After minus before, paired by run.</param>
@@ -40,6 +40,9 @@ public sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureI
     public const string Finality = "finalization-time";
 
     public const string SealingLag = "sealing-lag";
+
+    /// <summary>Finality takes two block intervals, and cruise control shortens them after an outage.</summary>
+    public const string BlockInterval = "block-interval";
 
     /// <summary>A smaller trend of the lag, in blocks per minute, is noise between two half minutes.</summary>
     private const double LeastTrend = 3;
@@ -81,6 +84,8 @@ public sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureI
             Compared(Finality, "s", [.. live.Select(run => (before(run).Seconds, after(run).Seconds))], Bound.None),
             Compared(SealingLag, "blocks", [.. sealing.Select(run => (before(run).Lag, after(run).Lag))],
                 trend is null ? Bound.None : trend > 0 ? Bound.AtLeast : Bound.AtMost),
+            Compared(BlockInterval, "s", [.. live.Where(run => before(run).Spanned > 0)
+                .Select(run => (before(run).Interval, after(run).Interval))], Bound.None),
         ];
         return new RolloutImpact(periods, [.. measures.OfType<MeasureImpact>()])
         {
@@ -110,16 +115,30 @@ public sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureI
     }
 
     /// <summary>The slices of a period, added up.</summary>
-    private readonly record struct Sums(long Timed, long Microseconds, long Finalized, long Heights)
+    /// <param name="Spanned">The timed blocks whose predecessor's time is known.</param>
+    /// <param name="Span">The seconds from the predecessor of the first of them until the last.</param>
+    private readonly record struct Sums(long Timed, long Microseconds, long Finalized, long Heights, long Spanned,
+        double Span)
     {
         public double Seconds => Microseconds / 1e6 / Timed;
 
         public double Lag => (double)Heights / Finalized;
 
-        public static Sums Of(Measurement run, SimTime from, SimTime until) => run.Divergence!.Performance!
-            .Take(IndexOf(from)..IndexOf(until)).Aggregate(default(Sums), (sum, bin) => new Sums(sum.Timed + bin.Timed,
-                sum.Microseconds + bin.FinalityMicroseconds, sum.Finalized + bin.Finalized,
-                sum.Heights + bin.SealingLag));
+        public double Interval => Span / Spanned;
+
+        public static Sums Of(Measurement run, SimTime from, SimTime until)
+        {
+            PerformanceBin[] bins = [.. run.Divergence!.Performance!.Take(IndexOf(from)..IndexOf(until))];
+            PerformanceBin[] timed =
+            [
+                .. run.Divergence.Performance!.Take(IndexOf(from)).Where(bin => bin.Timed > 0).TakeLast(1),
+                .. bins.Where(bin => bin.Timed > 0),
+            ];
+            return new Sums(bins.Sum(bin => (long)bin.Timed), bins.Sum(bin => bin.FinalityMicroseconds),
+                bins.Sum(bin => (long)bin.Finalized), bins.Sum(bin => bin.SealingLag),
+                timed.Skip(1).Sum(bin => (long)bin.Timed),
+                timed.Length == 0 ? 0 : (timed[^1].LastTimed - timed[0].LastTimed).TotalSeconds);
+        }
 
         private static int IndexOf(SimTime at) => (int)(at.Nanoseconds / PerformanceBin.Width.Nanoseconds);
     }

@@ -52,7 +52,7 @@ internal sealed class PerformanceRecorder(RunSpec run)
         if (open.Missing.Remove(node.Index)) open.Weight += (long)run.Nodes[node.Index].Weight;
         if (2 * open.Weight <= open.Total) return;
         pending.Remove(block.Id);
-        if (hasBegun) Add(at, new PerformanceBin(1, (at - open.Published).Nanoseconds / 1_000, 0, 0));
+        if (hasBegun) Add(at, new PerformanceBin(1, (at - open.Published).Nanoseconds / 1_000, 0, 0, at));
     }
 
     private void Add(SimTime at, PerformanceBin more)
@@ -61,7 +61,8 @@ internal sealed class PerformanceRecorder(RunSpec run)
         while (bins.Count <= index) bins.Add(default);
         PerformanceBin bin = bins[index];
         bins[index] = new PerformanceBin(bin.Timed + more.Timed, bin.FinalityMicroseconds + more.FinalityMicroseconds,
-            bin.Finalized + more.Finalized, bin.SealingLag + more.SealingLag);
+            bin.Finalized + more.Finalized, bin.SealingLag + more.SealingLag,
+            SimTime.Max(bin.LastTimed, more.LastTimed));
     }
 
     /// <summary>A published block that is not timed yet.</summary>

@@ -5,7 +5,9 @@ namespace FlowSim.Analysis.Measures;
 /// <param name="FinalityMicroseconds">Their times from publication until then.</param>
 /// <param name="Finalized">Blocks that were first finalized in it; 0 without a pipeline.</param>
 /// <param name="SealingLag">The finalized height minus the sealed height, summed over those blocks.</param>
-public readonly record struct PerformanceBin(int Timed, long FinalityMicroseconds, int Finalized, long SealingLag)
+/// <param name="LastTimed">When the last of the timed blocks got there; zero without any.</param>
+public readonly record struct PerformanceBin(
+    int Timed, long FinalityMicroseconds, int Finalized, long SealingLag, SimTime LastTimed = default)
 {
     /// <summary>The length of a slice; the first begins with the run.</summary>
     public static readonly SimDuration Width = SimDuration.FromSeconds(5);

@@ -28,6 +28,7 @@ internal static class ImpactText
         if (arms.MinBy(arm => (double)arm.Impact!.DivergedRuns / arm.Impact.Measures[0].Before.N) is not { } shown)
             yield break;
         yield return $"After the rollout{Under(shown, isNamed)}, " + string.Join(", and ", shown.Impact!.Measures
+            .Where(one => one.Name is not RolloutImpact.BlockInterval)
             .Select(one => $"{Label(one)} is {one.After.ToValueText(Decimals(one))} {one.After.Unit} vs "
                 + $"{one.Before.ToValueText(Decimals(one))} before")) + ".";
         foreach (var same in arms.Where(arm => arm.Impact!.LagTrend is not null)
@@ -62,7 +63,8 @@ internal static class ImpactText
             Invariant($"Impact of the release, median over runs [{Median.Confidence * 100:0}% CI]"),
             ["", "before", "after", "change"],
             [
-                .. from name in (string[])[RolloutImpact.Finality, RolloutImpact.SealingLag]
+                .. from name in (string[])
+                       [RolloutImpact.Finality, RolloutImpact.SealingLag, RolloutImpact.BlockInterval]
                    from arm in arms
                    let one = arm.Impact!.Of(name)
                    where one is not null
@@ -100,9 +102,9 @@ internal static class ImpactText
     private static string Under(DivergenceArm arm, bool isNamed) => isNamed ? $" under {arm.Name}" : "";
 
     private static string Label(MeasureImpact one) =>
-        one.Name is RolloutImpact.Finality ? "block finalization time" : "sealing lag";
+        one.Name is RolloutImpact.Finality ? "block finalization time" : one.Name.Replace('-', ' ');
 
-    private static int Decimals(MeasureImpact one) => one.Name is RolloutImpact.Finality ? 3 : 1;
+    private static int Decimals(MeasureImpact one) => one.Name is RolloutImpact.SealingLag ? 1 : 3;
 }
 
 /// <summary><c>rollout-impact.csv</c>: finalization time and sealing lag before and after a rollout.</summary>
@@ -113,7 +115,7 @@ public static class ImpactCsv
         new("scenario", "The scenario.", row => row.Arm.Scenario),
         new("set", "The parameter set; in a map or a grid the cell.", row => row.Arm.Set),
         new("label", "Its heading in the table, such as the strategy.", row => row.Arm.Name),
-        new("measure", "`finalization-time` or `sealing-lag`.", row => row.Measure),
+        new("measure", "`finalization-time`, `sealing-lag` or `block-interval`.", row => row.Measure),
         new("unit", "Its unit.", row => row.Estimate.Unit),
         new("period", "`before` or `after` the rollout, or the `change`, paired by run.", row => row.Period),
         new("median", "The median over runs. A lag that was still changing is written as `>=12` or `<=12`.",

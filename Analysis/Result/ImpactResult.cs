@@ -5,7 +5,7 @@ namespace FlowSim.Analysis.Result;
 /// <summary>A <see cref="RolloutImpact"/> as a part of the typed result.</summary>
 /// <param name="BeforeSeconds">Start and end of the period before the rollout, in simulated time.</param>
 /// <param name="AfterSeconds">The same for the period after it.</param>
-/// <param name="Measures">Finalization time and sealing lag, as far as runs have them.</param>
+/// <param name="Measures">Finalization time, sealing lag and block interval, as far as runs have them.</param>
 /// <param name="HaltedRuns">Runs that are left out because the chain was halted after the rollout.</param>
 /// <param name="ShortRuns">Runs that are left out because they lack one of the periods.</param>
 /// <param name="DivergedRuns">Compared runs in which a node diverged.</param>
@@ -24,7 +24,7 @@ public sealed record ImpactResult(IReadOnlyList<double> BeforeSeconds, IReadOnly
 }
 
 /// <summary>One measure before and after a rollout.</summary>
-/// <param name="Name"><c>finalization-time</c> or <c>sealing-lag</c>.</param>
+/// <param name="Name"><c>finalization-time</c>, <c>sealing-lag</c> or <c>block-interval</c>.</param>
 /// <param name="Unit">Its unit.</param>
 /// <param name="Before">Before the rollout.</param>
 /// <param name="After">After it.</param>

@@ -37,8 +37,8 @@ internal static class DivergenceJson
     {
         WrongSealAt = Time(log.GetProperty(WrongSeal)),
         Performance = log.TryGetProperty(Performance, out JsonElement bins)
-            ? [.. bins.EnumerateArray().Chunk(4).Select(bin =>
-                new PerformanceBin(bin[0].GetInt32(), bin[1].GetInt64(), bin[2].GetInt32(), bin[3].GetInt64()))]
+            ? [.. bins.EnumerateArray().Chunk(5).Select(bin => new PerformanceBin(
+                bin[0].GetInt32(), bin[1].GetInt64(), bin[2].GetInt32(), bin[3].GetInt64(), Time(bin[4])!.Value))]
             : null,
         Phases = [.. Rows(log, Phases).Select(row =>
             new PhaseStart(row[0].GetUInt64(), (EpochPhase)row[1].GetByte(), Time(row[2])!.Value))],
@@ -52,8 +52,8 @@ internal static class DivergenceJson
     private static JsonObject WithBins(IReadOnlyList<PerformanceBin>? bins, JsonObject log)
     {
         if (bins is not null)
-            log[Performance] = new JsonArray([.. bins.SelectMany(bin =>
-                (JsonNode[])[bin.Timed, bin.FinalityMicroseconds, bin.Finalized, bin.SealingLag])]);
+            log[Performance] = new JsonArray([.. bins.SelectMany(bin => (JsonNode[])
+                [bin.Timed, bin.FinalityMicroseconds, bin.Finalized, bin.SealingLag, bin.LastTimed.Nanoseconds])]);
         return log;
     }
 

@@ -1,3 +1,5 @@
+using System.IO.Compression;
+using System.Text.Json.Nodes;
 using static FlowSim.Tests.Upgrades.SmallUpgrade;
 
 namespace FlowSim.Tests.Upgrades;
@@ -88,6 +90,22 @@ public sealed class ImageCostTests
         Assert.That(impact.Of(RolloutImpact.SealingLag)!.After.Bound, Is.EqualTo(Bound.AtLeast));
     }
 
+    /// <summary>A block is final two block intervals after its publication, once its grandchild is validated.</summary>
+    /// <remarks>Intervals at the ends of a period count once instead of twice: up to 1 s in 75 blocks, in each period.
+    /// </remarks>
+    [Test]
+    public void Finality_moves_by_one_validation_and_two_block_intervals()
+    {
+        (Measurement measured, _) = Run(Planned(Text(Images("processing: { validate: 160ms }", from: 60), 150,
+            "processing: { validate: 10ms }")));
+        RolloutImpact impact = RolloutImpact.Of([measured],
+            ImpactPeriods.Of(SimTime.FromSeconds(60), new DivergenceWindow(default, SimTime.FromSeconds(150))))!;
+        MeasureImpact interval = impact.Of(RolloutImpact.BlockInterval)!;
+        Assert.That(interval.Before.Value, Is.EqualTo(0.8).Within(0.02));
+        Assert.That(impact.Of(RolloutImpact.Finality)!.Change.Value,
+            Is.EqualTo(0.150 + 2 * interval.Change.Value).Within(0.03));
+    }
+
     [Test]
     public void Every_format_shows_that_a_longer_validation_delays_finality()
     {
@@ -98,13 +116,17 @@ public sealed class ImageCostTests
         Assert.That(code, Is.Zero);
         string Read(string name) =>
             File.ReadAllText(Directory.GetFiles(tiny.Results, name, SearchOption.AllDirectories)[0]);
-        System.Text.Json.Nodes.JsonNode change = System.Text.Json.Nodes.JsonNode.Parse(Read("result.json"))!
+        JsonNode change = JsonNode.Parse(Read("result.json"))!
             ["scenarios"]![0]!["divergenceRates"]!["arms"]![0]!["impact"]!["measures"]![0]!["change"]!;
         double value = (double)change["value"]!;
         Assert.That(value, Is.GreaterThan(0.05).And.InRange((double)change["low"]!, (double)change["high"]!));
-        string printed = FormattableString.Invariant($"{value:F3} [");
-        Assert.That(new[] { output, Read("divergence.md"), Read("*.html") }, Has.All.Contains(printed[..^2]));
-        Assert.That(Read("rollout-impact.csv"), Does.Contain("finalization-time,s,change," + printed[..3]));
+        using StreamReader page = new(new ZLibStream(new MemoryStream(
+            Convert.FromBase64String(PageBlock.In(Read("s.html")).Single().Data)), CompressionMode.Decompress));
+        string markdown = Read("divergence.md").Replace("\\", "", StringComparison.Ordinal);
+        Assert.That(new[] { output, markdown, page.ReadToEnd() },
+            Has.All.Contains(FormattableString.Invariant($"{value:F3} [")));
+        Assert.That(Read("rollout-impact.csv"),
+            Does.Contain(FormattableString.Invariant($"finalization-time,s,change,{value},")));
     }
 
     [Test]
