@@ -197,7 +197,9 @@ public static class WorkerVerb
         try
         {
             var order = WorkOrder.OfLine(inbox.Next());
-            IWork? work = string.Equals(order.Build, Build.Hash, StringComparison.Ordinal) ? WorkOf(order) : null;
+            IWork? work = string.Equals(order.Build, Build.ProgramHash, StringComparison.Ordinal)
+                ? WorkOf(order)
+                : null;
             while (true)
             {
                 string piece = inbox.Next();

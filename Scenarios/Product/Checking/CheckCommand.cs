@@ -253,7 +253,7 @@ internal sealed class QuietProgram(string folder)
 {
     private const string Name = Build.Program;
 
-    private static readonly string Own = Build.ShortOf(Build.Hash);
+    private static readonly string Own = Build.Id;
 
     /// <summary>The program, if it is another build than this one; null for none.</summary>
     public OlderProgram? Older => (

@@ -63,6 +63,7 @@ public static class CanonicalForm
     private static readonly HashSet<(Type, string)> AddedLater =
     [
         (typeof(RunSpec), nameof(RunSpec.ImageProcessing)),
+        (typeof(Network.NetworkSpec), nameof(Network.NetworkSpec.Gossip)),
         (typeof(Upgrades.Image), nameof(Upgrades.Image.StartUp)),
         (typeof(Upgrades.ImageBehaviour), nameof(Upgrades.ImageBehaviour.FromTime)),
     ];

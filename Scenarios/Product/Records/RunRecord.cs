@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Records;
 /// anywhere.
 /// </remarks>
 /// <param name="Id">The hash of all that decides the run.</param>
-/// <param name="Build">Fingerprint of the program's sources.</param>
+/// <param name="Build">Fingerprint of the sources that made it.</param>
 /// <param name="Digest">Fingerprint of everything that happened in the run.</param>
 /// <param name="Checkpoints">The fingerprint at every thousandth view.</param>
 /// <param name="EndedAtNanoseconds">Simulated time at the end.</param>
@@ -29,10 +29,8 @@ public sealed record RunRecord(
     public bool IsPacked { get; init; }
 
     /// <summary>Puts together what a run came to.</summary>
-    public static RunRecord Of(PlannedRun run, RunResult result, RunObserver observer) => new(
-        run.Id, Scenarios.Build.Hash, result.Digest, result.Checkpoints, result.EndedAt.Nanoseconds,
-        observer.HighestView, result.Deliveries, result.Events,
-        observer.Measure(result) with { Digest = result.Digest });
+    public static RunRecord Of(PlannedRun run, RunResult result, RunObserver observer) =>
+        RunRecorder.RecordOf(run.Id, result, observer);
 
     /// <summary>Without the course of views and the histogram: thousands of runs of a map or a grid lie in memory at a
     /// time, and their tables need neither.</summary>

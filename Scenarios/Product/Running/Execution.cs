@@ -3,9 +3,6 @@ using System.Text;
 using System.Text.Json.Serialization;
 using System.Threading;
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Metrics;
-using FlowSim.HotStuff;
-using FlowSim.Oracles;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
@@ -192,9 +189,8 @@ public sealed partial class RunWork(
             ? Planned(File, id, new RunKey(Uri.UnescapeDataString(scenario), Uri.UnescapeDataString(set),
                 ulong.Parse(seed, CultureInfo.InvariantCulture)))
             : byId[words[0]];
-        IReadOnlyList<IProbe> oracles = isWatched ? OracleCatalogue.All(run.Spec) : [];
-        IEnumerable<IProbe> share = within is null ? [] : [new RunShare(run, within)];
-        RunRecord record = Simulate(run, [.. oracles, .. share], Seams.On(Enum.Parse<QueueKind>(words[1])), cancel);
+        RunRecord record = RecorderOf(run).Simulate(run.Key, isWatched,
+            within is null ? [] : [new RunShare(run, within)], Seams.On(Enum.Parse<QueueKind>(words[1])), cancel);
         return Encoding.ASCII.GetString(RecordText.Write(record)).TrimEnd();
     }
 
@@ -206,21 +202,10 @@ public sealed partial class RunWork(
     /// <exception cref="InvariantViolation">FlowSim made a mistake, or too many nodes are at fault for the protocol.
     /// </exception>
     public static RunRecord Simulate(
-        PlannedRun run, IReadOnlyList<IProbe> others, Seams seams, CancellationToken cancel)
-    {
-        var observer = new RunObserver(run.Key, run.Spec, run.Scenario.WarmupViews);
-        try
-        {
-            RunResult result = Simulation.Run(run.Spec, [observer, .. others], seams, cancel);
-            return RunRecord.Of(run, result, observer);
-        }
-        catch (InvariantViolation broken)
-            when (broken.InnerException is null or ByzantineThresholdExceededException && !observer.ToleratesFaults)
-        {
-            broken.IsResult = true;
-            throw;
-        }
-    }
+        PlannedRun run, IReadOnlyList<IProbe> others, Seams seams, CancellationToken cancel) =>
+        RecorderOf(run).Simulate(run.Key, isWatched: false, others, seams, cancel);
+
+    private static RunRecorder RecorderOf(PlannedRun run) => new(run.Id, run.Spec, run.Scenario.WarmupViews);
 
     private PlannedRun Planned(ScenarioFile file, string id, RunKey key)
     {

@@ -103,7 +103,7 @@ internal sealed record SavedSearch(
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         hash.AppendData(Encoding.UTF8.GetBytes(
-            Build.Hash + BlockText.Of(LoneScenario.Of(file.Files.Root, scenario.Name))));
+            Build.ProgramHash + BlockText.Of(LoneScenario.Of(file.Files.Root, scenario.Name))));
         foreach ((_, byte[] content) in file.Files.Pack().Included.OrderBy(one => one.Key, StringComparer.Ordinal))
             hash.AppendData(content);
         return $"{Format} {Convert.ToHexStringLower(hash.GetHashAndReset())}";

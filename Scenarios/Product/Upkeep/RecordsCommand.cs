@@ -115,6 +115,7 @@ public sealed class RecordsCommand(
 
         public DateTime UsedAt { get; } = Files.Max(file => file.UsedAt);
 
-        public bool IsNamed(string name) => name.Length > 0 && Build.StartsWith(name, StringComparison.Ordinal);
+        public bool IsNamed(string name) => name.Length > 0
+            && (Build.StartsWith(name, StringComparison.Ordinal) || Scenarios.Build.IsIdOf(name, Build));
     }
 }

@@ -90,12 +90,14 @@ public sealed class UnpackCommand(string zip, TextWriter output)
     private void Tell(Bundle bundle, string folder)
     {
         bool isThis = bundle.Sources.Equals(Build.Hash, StringComparison.Ordinal);
+        string whose = bundle.Program.Equals(Build.Name, StringComparison.Ordinal) ? "this build"
+            : "a build with the same simulator";
         string results = $"--out {Quote.Shell(Path.Combine(folder, bundle.Results))}";
         string words = $"{Quote.Shell(Path.Combine(folder, bundle.Scenario))} {results}";
         output.Write($"{folder}: {bundle.Scenario} with {bundle.RunsText}; all checksums match\n");
         output.Write(isThis
             ? $"""
-                simulated by this build, {bundle.Program}
+                simulated by {whose}, {bundle.Program}
                   show the results:            flowsim run {words}
                   simulate again and compare:  flowsim run {words} --fresh
 

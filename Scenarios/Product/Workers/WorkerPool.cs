@@ -301,7 +301,7 @@ public interface IWork
 public sealed record WorkOrder(string Kind, string Text, string Build)
 {
     /// <summary>An order to workers of this build.</summary>
-    public static WorkOrder Of(string kind, string text) => new(kind, text, Scenarios.Build.Hash);
+    public static WorkOrder Of(string kind, string text) => new(kind, text, Scenarios.Build.ProgramHash);
 
     /// <summary>Reads the line that a worker is told first.</summary>
     public static WorkOrder OfLine(string line) => JsonSerializer.Deserialize(line, WorkerJson.Default.WorkOrder)!;

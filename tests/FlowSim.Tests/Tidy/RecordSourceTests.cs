@@ -1,0 +1,101 @@
+using System.Reflection;
+using System.Text.RegularExpressions;
+
+namespace FlowSim.Tests.Tidy;
+
+/// <summary>A cached run is valid as long as the sources under <c>RecordSource</c> in Product.csproj are unchanged.
+/// That holds only if they use no other source.</summary>
+public sealed class RecordSourceTests
+{
+    private const string Advice = "move what it needs, or add that file to RecordSource in Product.csproj";
+
+    private static readonly string[] Hashed =
+    [
+        .. Build.Listed(Build.RecordSources).Select(line => Path.GetRelativePath(Repository.Root, Path.Combine(
+            Repository.Root, "Scenarios", "Product", line.Split(' ', 2)[1].Replace('\\', '/'))).Replace('\\', '/')),
+    ];
+
+    private static readonly string[] Sources =
+        [.. Repository.Files(".cs").Where(path => !path.StartsWith("tests/", StringComparison.Ordinal))];
+
+    /// <summary>The files that declare each top-level type; a partial one has several.</summary>
+    private static readonly ILookup<string, string> Files = Sources.SelectMany(path => Regex.Matches(
+            Repository.Text(path),
+            @"^(?:[a-z]+ )*(?:(?:class|struct|record|interface|enum) ([A-Z]\w*)|delegate .*? (?<1>\w+)(?:<\w+>)?\()",
+            RegexOptions.Multiline).Select(match => (Name: match.Groups[1].Value, Path: path)))
+        .ToLookup(one => one.Name, one => one.Path, StringComparer.Ordinal);
+
+    private static readonly Type[] Types = [.. Repository.Assemblies.SelectMany(assembly => assembly.GetTypes())
+        .Where(type => IsOwn(type) && !type.IsNested)];
+
+    [Test]
+    public void They_use_no_type_of_another_source()
+    {
+        Assert.That(Types.Where(type => !Files.Contains(NameOf(type))), Is.Empty, "types without a known file");
+        Assert.That(
+            from user in Types.Where(type => Files[NameOf(type)].Any(IsHashed))
+            from used in References.Of(user).Where(IsOwn).Select(Outermost).Append(user).Distinct()
+                // The released RunRecord.Of takes a planned run, and only passes its id on.
+            where !IsHashed(used) && (user, used) != (typeof(RunRecord), typeof(PlannedRun))
+            select $"{user.Name} uses {used.Name} of {string.Join(", ", Files[NameOf(used)])}", Is.Empty, Advice);
+    }
+
+    /// <summary>The compiler copies constants and enum values to where they are used, and leaves no reference.
+    /// </summary>
+    [Test]
+    public void They_use_no_constant_or_resource_of_another_source()
+    {
+        HashSet<string> constants = new(
+            from type in Repository.Assemblies.SelectMany(assembly => assembly.GetTypes())
+            where IsOwn(type) && !IsHashed(Outermost(type))
+            from field in type.GetFields(BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic)
+            where field.IsLiteral && !field.IsPrivate
+            select $"{type.Name}.{field.Name}", StringComparer.Ordinal);
+        HashSet<string> others = new(Types.Where(type => !IsHashed(type)).Select(NameOf), StringComparer.Ordinal);
+        Assert.That(Repository.Offences(Sources.Where(IsHashed), line =>
+            !line.TrimStart().StartsWith("//", StringComparison.Ordinal)
+            && (Regex.Matches(line, @"\b(?=(\w+\.\w+))").Any(match => constants.Contains(match.Groups[1].Value))
+                || (Regex.Match(line, @"^using (?:static|\w+ =) [\w.]*?(\w+);") is { Success: true } import
+                    && others.Contains(import.Groups[1].Value)))), Is.Empty, Advice);
+        Assert.That(Sources.Where(path => IsHashed(path)
+                && Repository.Text(path).Contains("GetManifestResourceStream", StringComparison.Ordinal)),
+            Is.EqualTo(["Scenarios/Product/Build.cs"]), "the contents of resources are not hashed");
+    }
+
+    [Test]
+    public void They_make_name_and_store_a_record()
+    {
+        Assert.That(new[] { typeof(RunRecorder), typeof(RunId), typeof(RecordText), typeof(PackedRun) }
+            .Where(type => !IsHashed(type)), Is.Empty);
+        Assert.That(Sources.Where(path => path.StartsWith("Simulator/", StringComparison.Ordinal) && !IsHashed(path)),
+            Is.Empty);
+        Assert.That(Hashed, Is.SupersetOf(["Directory.Build.props", "Directory.Packages.props"]).And.Unique);
+    }
+
+    [TestCase("Scenarios/Commands/")]
+    [TestCase("Scenarios/Product/Format/")]
+    [TestCase("Scenarios/Product/Running/")]
+    [TestCase("Analysis/Comparison/")]
+    [TestCase("Analysis/Report/")]
+    public void They_leave_out_help_evaluation_and_reports(string folder) =>
+        Assert.That(Hashed, Has.None.StartsWith(folder));
+
+    [Test]
+    public void A_build_is_named_by_both_fingerprints_and_its_name_finds_its_records()
+    {
+        Assert.That(Build.Name, Does.Contain(Build.Hash[..6] + Build.ProgramHash[..6]));
+        Assert.That((Build.IsIdOf(Build.Id, Build.Hash), Build.IsIdOf(Build.Id, Build.ProgramHash)),
+            Is.EqualTo((true, false)));
+    }
+
+    private static bool IsOwn(Type type) => type.Namespace?.StartsWith("FlowSim", StringComparison.Ordinal) == true
+        && !Outermost(type).Name.StartsWith('<');
+
+    private static bool IsHashed(string path) => Hashed.Contains(path, StringComparer.Ordinal);
+
+    private static bool IsHashed(Type type) => Files[NameOf(type)].All(IsHashed);
+
+    private static Type Outermost(Type type) => type.DeclaringType is { } outer ? Outermost(outer) : type;
+
+    private static string NameOf(Type type) => type.Name.Split('`')[0];
+}
