@@ -78,8 +78,15 @@ public static class ImageFormat
     internal static readonly Field<long> FromHeight = new("from-height", Scalars.Whole(1, 1_000_000_000_000),
         "Applies from this compiled-in height on. Default all blocks.");
 
+    private static readonly ScalarShape<SimDuration> SinceStart =
+        Scalars.Duration(SimDuration.FromSeconds(1), SimDuration.FromSeconds(366 * 86_400));
+
     internal static readonly Field<SimDuration> FromTime = new("from-time",
-        Scalars.Duration(SimDuration.FromSeconds(1), SimDuration.FromSeconds(366 * 86_400)),
+        new ScalarShape<SimDuration>(SinceStart.Expected, text => Regex.IsMatch(text, @"^(\d{4}-\d\d-|\d{9,}\z)")
+                ? throw new FormatException($"'{text}' is a date or a Unix time, but a run has no calendar; write the "
+                    + "time since its start, such as 10m")
+                : SinceStart.Parse(text),
+            () => SinceStart.Schema(isPartial: false), SinceStart.Allowed, GoDuration.Format),
         "Applies to blocks with this compiled-in timestamp or a later one, counted from the start of the run. Default "
         + "all blocks.")
     {

@@ -107,6 +107,7 @@ public sealed class ImageCostTests
     }
 
     [Test]
+    [Long]
     public void Every_format_shows_that_a_longer_validation_delays_finality()
     {
         using Scenarios.Tiny tiny = new(Text(Images("processing: { validate: 160ms }", from: 60), 150,
