@@ -81,11 +81,12 @@ public sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureI
             (late(run).Lag - early(run).Lag) * 60 / (middle - periods.AfterFrom).TotalSeconds)]);
         MeasureImpact?[] measures =
         [
-            Compared(Finality, "s", [.. live.Select(run => (before(run).Seconds, after(run).Seconds))], Bound.None),
-            Compared(SealingLag, "blocks", [.. sealing.Select(run => (before(run).Lag, after(run).Lag))],
-                trend is null ? Bound.None : trend > 0 ? Bound.AtLeast : Bound.AtMost),
+            Compared(Finality, "s", [.. live.Select(run => (before(run).Seconds, after(run).Seconds, Bound.None))]),
+            Compared(SealingLag, "blocks", [.. sealing.Select(run => (before(run).Lag, after(run).Lag,
+                trend > 0 || run.UnsealedSince < periods.AfterUntil ? Bound.AtLeast
+                    : trend < 0 ? Bound.AtMost : Bound.None))]),
             Compared(BlockInterval, "s", [.. live.Where(run => before(run).Spanned > 0)
-                .Select(run => (before(run).Interval, after(run).Interval))], Bound.None),
+                .Select(run => (before(run).Interval, after(run).Interval, Bound.None))]),
         ];
         return new RolloutImpact(periods, [.. measures.OfType<MeasureImpact>()])
         {
@@ -101,10 +102,10 @@ public sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureI
         Measures.FirstOrDefault(one => string.Equals(one.Name, name, StringComparison.Ordinal));
 
     private static MeasureImpact? Compared(
-        string name, string unit, (double Before, double After)[] runs, Bound bound) =>
+        string name, string unit, (double Before, double After, Bound Bound)[] runs) =>
         runs.Length == 0 ? null : new MeasureImpact(name, Median.Of([.. runs.Select(run => run.Before)], unit)!,
-            Median.Of([.. runs.Select(run => new Bounded(run.After, bound))], unit)!,
-            Median.Of([.. runs.Select(run => new Bounded(run.After - run.Before, bound))], unit)!);
+            Median.Of([.. runs.Select(run => new Bounded(run.After, run.Bound))], unit)!,
+            Median.Of([.. runs.Select(run => new Bounded(run.After - run.Before, run.Bound))], unit)!);
 
     /// <summary>The median, if it is large and its interval, or else every run, is on one side of zero.</summary>
     private static double? TrendOf(double[] runs)
