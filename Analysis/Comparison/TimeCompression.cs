@@ -1,6 +1,7 @@
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>A figure of a divergence result that depends on protocol time, which is never compressed.</summary>
+/// <summary>A figure of a divergence result that depends on protocol time, which is never compressed, or that
+/// differed between factors in Library/Studies/time-compression.yaml.</summary>
 public enum TimedFigure : byte
 {
     /// <summary>The time to detection, and how many divergences went undetected.</summary>
@@ -11,6 +12,12 @@ public enum TimedFigure : byte
 
     /// <summary>Runs that entered epoch fallback mode.</summary>
     EpochFallback,
+
+    /// <summary>Runs that sealed an incorrect result.</summary>
+    IncorrectSeals,
+
+    /// <summary>The rate of restores among verification nodes, which compressed runs blame more often.</summary>
+    VerifierRestores,
 }
 
 /// <summary>How the runs of a scenario stand for a longer real time.</summary>

@@ -32,8 +32,8 @@ public static class CompressionText
     /// <summary>What the marks in a table mean, and what it lacks.</summary>
     internal static IEnumerable<string> Notes(TimeCompression compression)
     {
-        yield return $"{Mark} As simulated, and possibly biased: the protocol's own times are not compressed, and "
-            + Invariant($"a duration can really be up to {compression.Factor} times as long.");
+        yield return $"{Mark} Possibly biased, as the protocol's own times are not compressed. Durations are simulated "
+            + Invariant($"ones; real ones can be up to {compression.Factor} times as long.");
         if (compression.Withheld.Contains(TimedFigure.Stalls))
             yield return "Stalls are withheld, because downtimes were shortened. 'time-compression: 1' measures them.";
     }

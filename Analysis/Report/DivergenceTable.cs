@@ -67,7 +67,14 @@ public static class DivergenceTable
         foreach ((Role role, CaseKind[] kinds) in shown)
         {
             string group = DivergenceText.NodesOf(role) + PlainTable.GroupMark;
-            foreach (CaseKind kind in kinds) Row(group + Label(kind), arm => Cell(result, arm.Of(role)!.Of(kind)));
+            foreach (CaseKind kind in kinds)
+            {
+                string mark = (role, kind) is (Role.Verification, CaseKind.Restore)
+                    ? Mark(TimedFigure.VerifierRestores)
+                    : "";
+                Row(group + Label(kind) + mark, arm => Cell(result, arm.Of(role)!.Of(kind)));
+            }
+
             Row(group + "distinct nodes", arm => Cell(result, arm.Of(role)!.Nodes));
             if (!isWhole && role != result.MainRole) continue;
             if (arms.Any(arm => arm.Of(role)!.Exposed.Events > 0))
@@ -81,7 +88,7 @@ public static class DivergenceTable
 
         Row("runs: any divergence", arm => Cell(result, arm.RunsWithDivergence));
         if (arms.Any(arm => arm.RunsWithWrongSeal.Events > 0))
-            Row("runs: incorrect seal", arm => Cell(result, arm.RunsWithWrongSeal));
+            Row("runs: incorrect seal" + Mark(TimedFigure.IncorrectSeals), arm => Cell(result, arm.RunsWithWrongSeal));
         Row("runs: halted", arm => Cell(result, arm.RunsHalted));
         Row("runs: epoch fallback" + Mark(TimedFigure.EpochFallback), arm => Cell(result, arm.RunsInFallback));
         foreach (string layer in arms.SelectMany(arm => arm.Stalls).Where(IsStalled).Select(stalls => stalls.Name)

@@ -19,6 +19,15 @@ public sealed class StudyRunTests
         Assert.That(new object?[] { measured.Halted, measured.ForkedSince, measured.UnsealedSince }, Has.All.Null);
     }
 
+    [Test]
+    public void Under_protocol_version_the_old_image_stops_before_it_executes_a_block_of_the_new_version()
+    {
+        DivergenceCase[] cases = [.. Simulate(Runs("strategies: protocol-version, change: { chunks-affected: 100% }, "
+            + "rollout: { over: 90s, never: 70% }")[0]).Measured.Divergence!.Cases];
+        Assert.That(cases.Where(one => one is { Role: Role.Execution, Kind: CaseKind.OldVersion }), Is.Not.Empty);
+        Assert.That(cases.Where(one => one.Exposure is not null || one.Divergence is not null), Is.Empty);
+    }
+
     [TestCase("strategies: rolling, change: { chunks-affected: 100% }")]
     [TestCase("strategies: hcu, change: { chunks-affected: 0%, bug: { chunks-affected: 100% } }")]
     public void New_rules_without_coordination_diverge_and_so_does_a_bug(string study) =>
