@@ -31,8 +31,7 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
     public Breach? Of(string set, RunsThere there)
     {
         if (string.Equals(set, Than, StringComparison.Ordinal)) return null;
-        Estimate? figure = Differences.TypicalOf(Limit.Metric,
-            [.. FiguresOf(set, there).Select(one => Limit.IsDistance ? one.Magnitude : one)]);
+        Estimate? figure = EstimateOf(set, there);
         if (figure is null) return new Breach(this, there.Condition, null, IsShown: false);
         // A few seeds have no interval, and so can rule nothing in or out.
         if (!figure.HasInterval) return new Breach(this, there.Condition, figure, IsShown: false);
@@ -40,6 +39,10 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
             : new Breach(this, there.Condition, figure,
                 IsShown: figure.High < Limit.Min || figure.Low > Limit.Max);
     }
+
+    /// <summary>The estimate that the limit is compared with; null if it was not measured.</summary>
+    internal Estimate? EstimateOf(string set, RunsThere there) => Differences.TypicalOf(Limit.Metric,
+        [.. FiguresOf(set, there).Select(one => Limit.IsDistance ? one.Magnitude : one)]);
 
     /// <summary>The runs of a set that break the limit, however few they are; null for none.</summary>
     public RareBreach? RareOf(string set, RunsThere there)

@@ -68,11 +68,19 @@ internal static class DecisionText
                 + $"{MetricCatalogue.Named(differing[0]).Called}.") + " For a winner, list metrics under 'decides'.";
     }
 
+    /// <summary>Whether the answer gives the winner's value in the base case, and no comparison.</summary>
+    public static bool GivesValue(Decision decision) => decision.Winners.Count == 1
+        && (Rivals(decision).Length > 0 || decision.At(SetPlace.Beaten).Count == 0 || decision.Gains.Count == 0);
+
+    /// <summary>Sets that beat the winner, but may break a limit.</summary>
+    private static string[] Rivals(Decision decision) =>
+        [.. decision.At(SetPlace.LimitUnconfirmed).Where(set => decision.Beats(set, decision.Winners[0]))];
+
     private static string Winner(ScenarioResult result, Decision decision)
     {
         string winner = decision.Winners[0];
         string value = ValueOf(result, winner);
-        string[] rivals = [.. decision.At(SetPlace.LimitUnconfirmed).Where(set => decision.Beats(set, winner))];
+        string[] rivals = Rivals(decision);
         if (rivals.Length > 0)
         {
             string start = $"{winner} is the best set that meets the limits";
@@ -82,7 +90,7 @@ internal static class DecisionText
 
         bool anyHalts = decision.At(SetPlace.Halts).Count > 0;
         bool hasLimits = decision.Ranking.Any(set => set.Place is SetPlace.BreaksLimit or SetPlace.LimitUnconfirmed);
-        if (decision.At(SetPlace.Beaten).Count == 0 || decision.Gains is not [var gain, ..])
+        if (GivesValue(decision))
         {
             string only = decision.At(SetPlace.Beaten).Count > 0 ? $"No set beats {winner}"
                 : !hasLimits ? $"Only {winner} avoids a halt"
@@ -90,6 +98,7 @@ internal static class DecisionText
             return Statement.Fitting($"{only}{value}.", $"{only}.");
         }
 
+        Contrast gain = decision.Gains[0];
         string where = Digits.Under(gain.Condition, result);
         // Of two sets the sentence describes the change from the baseline, as the table does.
         bool isKept = result.Sets is [var baseline, _] && baseline.Equals(winner, StringComparison.Ordinal);

@@ -44,7 +44,7 @@ internal sealed class Digits
     public string Label => CellUnit.Length > 0 || IsInName ? Called : $"{Called} [{metric.Unit}]";
 
     /// <summary>What an axis calls it: always with the unit.</summary>
-    public string Axis => IsInName ? Called : $"{Called} ({(IsShare ? "%" : metric.Unit)})";
+    public string Axis => IsShare ? $"{Called} (%)" : IsInName ? Called : $"{Called} ({metric.Unit})";
 
     private bool IsShare => metric.Unit is "share";
 

@@ -101,10 +101,10 @@ internal static class ImpactText
 
     private static string Under(DivergenceArm arm, bool isNamed) => isNamed ? $" under {arm.Name}" : "";
 
-    private static string Label(MeasureImpact one) =>
+    public static string Label(MeasureImpact one) =>
         one.Name is RolloutImpact.Finality ? "block finalization time" : one.Name.Replace('-', ' ');
 
-    private static int Decimals(MeasureImpact one) => one.Name is RolloutImpact.SealingLag ? 1 : 3;
+    public static int Decimals(MeasureImpact one) => one.Name is RolloutImpact.SealingLag ? 1 : 3;
 }
 
 /// <summary><c>rollout-impact.csv</c>: finalization time and sealing lag before and after a rollout.</summary>

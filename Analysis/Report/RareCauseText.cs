@@ -80,13 +80,23 @@ public static class RareCauseText
             $"{what}{(risks.Length > 1 ? "up to " : "")}{Size(worst)} ({worst.Strategy})"
                 + (anyway.Length == 0 ? "." : "; others diverge anyway."));
 
-        string Size(StratumRisk risk) =>
-            risk.Events > 0 ? (result.IsTruncated ? "at least " : "") + Chance(risk.Risk.Value)
-            : result.IsTruncated ? "none seen"
-            : $"below {Chance(risk.Risk.High!.Value)}";
+        string Size(StratumRisk risk) => SizeOf(result, risk);
     }
 
-    private static StratumRisk? Anyway(RareCauseResult result, string strategy) =>
+    internal static string SizeOf(RareCauseResult result, StratumRisk risk) =>
+        risk.Events > 0 ? (result.IsTruncated ? "at least " : "") + Chance(risk.Risk.Value)
+        : result.IsTruncated ? "none seen"
+        : $"below {Chance(risk.Risk.High!.Value)}";
+
+    /// <summary>The number of upgrades per which the risks of a stratum are given.</summary>
+    internal static double Per(RareCauseResult result, Stratum stratum)
+    {
+        double per = 100;
+        while (per * result.WeightOf(stratum) < 10 && stratum == Stratum.WithCause) per *= 10;
+        return per;
+    }
+
+    internal static StratumRisk? Anyway(RareCauseResult result, string strategy) =>
         result.Find(strategy, Stratum.WithoutCause, RiskOutcome.Divergence) is { Events: > 0 } risk ? risk : null;
 
     private static IEnumerable<string> Details(RareCauseResult result, string[] strategies)
@@ -115,8 +125,7 @@ public static class RareCauseText
     private static SummaryTable Table(RareCauseResult result, Stratum stratum, string[] strategies)
     {
         bool isWith = stratum == Stratum.WithCause;
-        double per = 100;
-        while (per * result.WeightOf(stratum) < 10 && isWith) per *= 10;
+        double per = Per(result, stratum);
         (RiskOutcome Outcome, string Label)[] rows =
         [
             (RiskOutcome.Divergence, "any divergence"),
@@ -156,7 +165,7 @@ public static class RareCauseText
             yield return "Seeds that were not screened count in no risk.";
     }
 
-    private static string TwoDigits(double value, Func<double, double> round)
+    internal static string TwoDigits(double value, Func<double, double> round)
     {
         if (value <= 0) return "0";
         double step = Math.Pow(10, Math.Floor(Math.Log10(value)) - 1);

@@ -70,7 +70,7 @@ internal sealed record Period(string Label, string Story, double From, double Un
 /// <summary>What the node timeline shows of a run besides its processes.</summary>
 /// <param name="Phases">The epoch phases.</param>
 /// <param name="Switchovers">When new epochs began.</param>
-/// <param name="Rollouts">The waves of each rollout. Rollouts that begin together, one for each role, are one.</param>
+/// <param name="Rollouts">The waves of each rollout. Those that move in step, one for each role, are one.</param>
 /// <param name="Divergences">All divergences, in the window or not.</param>
 internal sealed record RunEvents(IReadOnlyList<Period> Phases, IReadOnlyList<double> Switchovers,
     IReadOnlyList<IReadOnlyList<Period>> Rollouts, IReadOnlyList<DrawnDivergence> Divergences)
@@ -78,12 +78,7 @@ internal sealed record RunEvents(IReadOnlyList<Period> Phases, IReadOnlyList<dou
     public static RunEvents Of(DivergenceLog log, SimTime end) => new(
         [.. log.Phases.Select((one, i) => PhaseOf(one, i + 1 < log.Phases.Count ? log.Phases[i + 1].At : end))],
         [.. log.Switchovers.Select(at => Short(at)!.Value)],
-        [
-            .. log.Waves.Where(wave => wave.From < end).GroupBy(wave => wave.Rollout)
-                .GroupBy(rollout => rollout.First().From).OrderBy(together => together.Key)
-                .Select(together => (IReadOnlyList<Period>)[.. together.SelectMany(rollout => rollout)
-                    .GroupBy(wave => wave.Wave).OrderBy(waves => waves.Key).Select(waves => WaveOf(waves, end))]),
-        ],
+        [.. RolloutsOf(log, end)],
         [.. log.Cases.Where(one => one.Divergence is not null).Select(DrawnDivergence.Of)]);
 
     private static Period PhaseOf(PhaseStart start, SimTime until)
@@ -95,10 +90,26 @@ internal sealed record RunEvents(IReadOnlyList<Period> Phases, IReadOnlyList<dou
         { IsBad = isFallback };
     }
 
-    private static Period WaveOf(IGrouping<int, WavePeriod> waves, SimTime end)
+    /// <remarks>A role with few nodes skips waves, so its rollout begins with a later wave of the others.</remarks>
+    private static IEnumerable<IReadOnlyList<Period>> RolloutsOf(DivergenceLog log, SimTime end)
     {
-        string name = FormattableString.Invariant($"wave {waves.Key + 1}");
-        return new Period(name, $"Rollout, {name}", Short(waves.Min(wave => wave.From))!.Value,
-            Short(waves.Max(wave => wave.Until ?? end))!.Value);
+        List<Period[]> drawn = [];
+        foreach (Period[] waves in log.Waves.Where(wave => wave.From < end).GroupBy(wave => wave.Rollout)
+            .Select(rollout => rollout.Select(wave => WaveOf(wave, end)).ToArray()).OrderBy(waves => -waves.Length))
+        {
+            if (!drawn.Any(other => waves[^1].Until <= other[^1].Until + Slack(other[^1])
+                && waves.All(wave => other.Any(one => Math.Abs(one.From - wave.From) <= Slack(one)))))
+                drawn.Add(waves);
+        }
+
+        return drawn.OrderBy(waves => waves[0].From);
+
+        static double Slack(Period wave) => (wave.Until - wave.From) / 10;
+    }
+
+    private static Period WaveOf(WavePeriod wave, SimTime end)
+    {
+        string name = FormattableString.Invariant($"wave {wave.Wave + 1}");
+        return new Period(name, $"Rollout, {name}", Short(wave.From)!.Value, Short(wave.Until ?? end)!.Value);
     }
 }

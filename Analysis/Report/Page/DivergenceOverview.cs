@@ -1,5 +1,7 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
 using static System.FormattableString;
 using static FlowSim.Analysis.Report.DivergenceText;
 
@@ -49,6 +51,14 @@ internal sealed class DivergenceOverview(DivergenceResult result)
                     + (result.Compression is null ? "" : " · as simulated; possibly biased by time compression"));
         }
 
+        foreach (MeasureImpact one in ranked is [{ Impact: { } impact }] ? impact.Measures : [])
+        {
+            int decimals = ImpactText.Decimals(one);
+            yield return new KeyNumber($"{Digits.Capitalized(ImpactText.Label(one))} after the rollout",
+                $"{one.After.ToValueText(decimals)} {one.After.Unit}", $"before: {one.Before.ToValueText(decimals)}")
+            { Change = one.Change.ToValueText(decimals, isDifference: true) };
+        }
+
         int runs = ranked.Sum(arm => arm.Runs), halted = ranked.Sum(arm => arm.Halts.Count);
         string all = ranked.Length == 1 ? "" : "over all " + (result.ComparesStrategies ? "strategies" : "sets");
         yield return new KeyNumber("Runs that halted", Invariant($"{halted} of {runs}"), all)
@@ -77,12 +87,46 @@ internal sealed class DivergenceOverview(DivergenceResult result)
         bool isCensored = facets.Any(facet => facet.Rows.Any(row => row.Marks.Any(mark => mark.IsCensored)));
         return new Intervals("Divergence",
             (isByArm ? $"Divergence by set{level}" : $"{nodes} that diverged, by cause{level}")
-                + (isCensored ? "; ≥ marks censored cases" : ""),
-            [.. result.Arms.Select((arm, i) => new Series(arm.Name, isByArm ? 1 : i + 1))], facets)
+                + (isCensored ? "; ≥: lower bound, some cases are censored" : ""),
+            [.. result.Arms.Select(arm => new Series(arm.Name, 2))], facets)
         { IsRates = true };
 
         Facet ByArm(string title, Func<DivergenceArm, int, ChartRow> row) =>
             new(title, "rate (%)", [.. result.Arms.Select(row)]);
+    }
+
+    /// <summary>What a release with its own processing times changed; null without one.</summary>
+    public Intervals? Impact()
+    {
+        Facet[] facets =
+        [
+            .. from arm in result.Arms
+               from one in arm.Impact?.Measures ?? []
+               group ImpactRow(arm, one) by $"change in {ImpactText.Label(one)} ({one.Change.Unit})" into rows
+               select new Facet("", rows.Key, [.. rows]) { IsDifference = true },
+        ];
+        return facets.Length == 0 ? null : new Intervals("Impact",
+            "After the rollout minus before: median of runs, 90% CI", [new Series("change", 1)], facets);
+
+        static ChartRow ImpactRow(DivergenceArm arm, MeasureImpact one)
+        {
+            int decimals = ImpactText.Decimals(one);
+            string change = $"{one.Change.ToValueText(decimals, isDifference: true)} {one.Change.Unit}";
+            string values = $"{one.Before.ToValueText(decimals)} to {one.After.ToValueText(decimals)}";
+            bool isExact = one.Change.Bound is Bound.None;
+            return new ChartRow(arm.Name, change,
+            [
+                new Mark(0, one.Change.Value, $"{arm.Name}: {ImpactText.Label(one)} from {values} ({change}).")
+                {
+                    Low = isExact ? IntervalEstimate.Finite(one.Change.Low) : null,
+                    High = isExact ? IntervalEstimate.Finite(one.Change.High) : null,
+                    IsCensored = !isExact,
+                    Set = arm.Set,
+                    Scenario = arm.Scenario,
+                },
+            ])
+            { Badge = values };
+        }
     }
 
     private IEnumerable<ChartRow> Rows(DivergenceArm arm, int index)

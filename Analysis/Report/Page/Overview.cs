@@ -57,16 +57,20 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
         DivergenceOverview? rates = result.Divergence is null ? null : new DivergenceOverview(result.Divergence);
         Overview own = result switch
         {
+            { RareCause: { } risks } => RiskOverview.Of(risks),
             { Map: { } map } => From(MapNumbers(map), pictures.OfType<Map>().FirstOrDefault()),
             { Tune: { } tune } => Search(result, tune, sets, pictures.OfType<Trades>().FirstOrDefault()),
             { Sensitivity: { } sensitivity } => VariantOverview.Of(sensitivity),
             { Robustness: { } robustness } => VariantOverview.Of(result, robustness),
-            _ when ResultText.AsksForDivergence(result) => From(rates!.Numbers(), Scores(result), rates.Chart()),
+            _ when ResultText.AsksForDivergence(result) => From(rates!.Numbers(), rates.Chart()) with
+            {
+                More = [.. ((Panel?[])[Scores(result)]).OfType<Panel>()],
+            },
             { Estimates.Count: 0 } => From(ScoreNumbers(result), Scores(result)),
-            _ => sets.Whole(),
+            _ => sets.Whole(pictures.OfType<Lanes>().FirstOrDefault()),
         };
-        return rates is null || ResultText.AsksForDivergence(result) ? own
-            : own with { More = [.. own.More, rates.Chart()] };
+        Panel?[] more = [ResultText.AsksForDivergence(result) ? null : rates?.Chart(), rates?.Impact()];
+        return own with { More = [.. own.More, .. more.OfType<Panel>()] };
     }
 
     /// <summary>The first numbers and charts of some; null charts are skipped.</summary>
@@ -85,8 +89,13 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
             ? new Settings(table, column, column is 2 ? tune.Find(taken!).Flags : null)
             : null;
         Contrast[] basis = TuneText.Gain(tune.Overall) is { } gain ? [gain, .. tune.Overall.VersusToday] : [];
-        return From(sets.Numbers(tune.Overall.Set ?? tune.Today, basis), settings, trades, sets.Values(),
-            sets.Differences(), sets.Latency());
+        return From(sets.Numbers(tune.Overall.Set ?? tune.Today, basis), settings,
+            trades is null ? null : trades with
+            {
+                Points = [.. trades.Points.Select(one =>
+                    one with { IsTaken = one.Set.Equals(taken, StringComparison.Ordinal) })],
+            },
+            sets.Values(), sets.Differences(), sets.Latency());
     }
 
     /// <summary>How far the outcome holds along the first lines of a map, then the totals.</summary>
@@ -102,9 +111,9 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
             MapCellResult edge = change < 0 ? cells[isHeld ? ^1 : 0] : cells[isHeld ? change - 1 : change];
             string level = MapText.Tight(map.IsXSets ? edge.Y : edge.X);
             string reach = change < 0 ? (isHeld ? "at every level" : "at no level")
-                : isHeld ? $"through {level}" : $"first at {level}";
-            yield return new KeyNumber($"With {MapText.NameOf(map, line)}: holds in at least {most} of runs", reach,
-                Invariant($"{edge.Met.Events} of {edge.Met.Total} runs at {level} {factor}"));
+                : isHeld ? $"through {level} {factor}" : $"first at {level} {factor}";
+            yield return new KeyNumber($"With {MapText.NameOf(map, line)}, the outcome holds", reach,
+                Invariant($"in {edge.Met.Events} of {edge.Met.Total} runs at {level}; holds means {most} or more"));
         }
 
         int runs = map.Cells.Sum(cell => cell.Met.Total), halted = map.Cells.Sum(cell => cell.Halted);

@@ -67,8 +67,15 @@ public sealed record PageScenario(string Name, string Question, IReadOnlyList<st
                 [.. statement.Notes.Union(whole.Notes, StringComparer.Ordinal)],
                 [.. whole.Tables, .. result.Divergence is null ? [] : DivergenceTable.Details(result.Divergence)]),
             Overview = overview with { More = [] },
-            Pictures = [.. Pictures.Except(overview.Charts), .. overview.More],
-            Divergences = result.Divergence is null ? null : DivergenceList.Of(result.Divergence),
+            Pictures =
+            [
+                .. Pictures.Where(one => one is not (Map or Trades or Lanes or Journey)
+                    || !overview.Charts.Concat(overview.More).Any(chart => chart.GetType() == one.GetType())),
+                .. overview.More,
+            ],
+            Divergences = (result.Divergence ?? RiskOverview.WithCause(result.RareCause)) is { } divergence
+                ? DivergenceList.Of(divergence)
+                : null,
             Places = [.. SetBadge.All(result)],
         };
     }

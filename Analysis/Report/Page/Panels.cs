@@ -45,6 +45,9 @@ public sealed record Tables(IReadOnlyList<SummaryTable> All) : Panel
 public sealed record Map(string Outcome, string Measured, string XName, string YName, IReadOnlyList<string> Xs,
     IReadOnlyList<string> Ys, IReadOnlyList<MapPlace> Cells) : Panel
 {
+    /// <summary>The share of runs from which the answer says that the outcome holds.</summary>
+    public double Holds { get; } = MapText.Holds;
+
     /// <summary>The outcome in words.</summary>
     public string Title { get; init; } = Outcome;
 
@@ -124,27 +127,28 @@ public sealed record MarginRow(
     public static MarginRow Of(JudgedMetric metric)
     {
         MetricDefinition of = metric.Metric;
-        return new MarginRow(of.Name, FigureText.NameOf(of), of.Meaning,
+        Digits amounts = new(of.Name,
+            [metric.Baseline.Estimate?.Value, .. metric.Others.Select(other => other.Figure.Estimate?.Value)],
+            metric.Others.Max(other => (double?)Math.Abs(other.Difference?.Value ?? 0)));
+        return new MarginRow(of.Name, amounts.Label, of.Meaning,
             $"Equivalence margin {metric.Criterion.Margin.Text(of.Unit)}, {metric.Criterion.Direction}",
             metric.Others.Count == 0
-                ? [new MarginCell("", LoneText(metric.Baseline, of), null)]
+                ? [new MarginCell("", ValueOf(metric.Baseline), null)]
                 : [.. metric.Others.Select(other => new MarginCell(CompareTable.Name(other),
-                    (of.CountsCases && other.Difference is not null ? "mean " : "")
-                        + FigureText.OfDifference(other.Difference, of), PlaceOf(metric, other))
+                    amounts.CellWithInterval(IntervalEstimate.Of(other.Difference, of), isSigned: true),
+                    PlaceOf(metric, other))
                 {
-                    Label = (IntervalEstimate.Of(other.Difference, of) is { } difference
-                        && new Digits(of.Name, [], difference.Value).Interval(difference) is { } interval
-                        && other.Claim is not Claim.Identical ? $"({interval}) " : "") + ContrastText.Verdict(other),
+                    Label = ContrastText.Verdict(other),
                     Claim = DivergenceText.NameOf(other.Claim),
                     IsOfMostRuns = other.IsOfMost,
-                    Value = LoneText(other.Figure, of),
+                    Value = ValueOf(other.Figure),
                 })])
-        { Baseline = LoneText(metric.Baseline, of) };
-    }
+        { Baseline = ValueOf(metric.Baseline) };
 
-    private static string LoneText(SetFigure figure, MetricDefinition of) => figure.Any is { } any
-        ? CountText.Short(figure, any, of) + CountText.Censoring(figure, of)
-        : FigureText.Of(figure.Estimate, of);
+        string ValueOf(SetFigure figure) => figure.Any is { } any
+            ? CountText.Short(figure, any, of) + CountText.Censoring(figure, of)
+            : amounts.Cell(IntervalEstimate.Of(figure.Estimate, of));
+    }
 
     /// <summary>Where the difference and the ends of its interval lie, in margins.</summary>
     private static double?[]? PlaceOf(JudgedMetric metric, Judged other) =>

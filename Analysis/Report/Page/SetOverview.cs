@@ -28,24 +28,32 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     private Contrast[] Basis => result.Decision is not { } decision ? [] :
     [
         .. decision.Gains.Concat(decision.Costs).Concat(decision.Open)
+            .Where(one => !DecisionText.GivesValue(decision) || Same(one.Condition, BaseCase))
             .Select(one => result.Sets.Count == 2 && Same(one.Set, Baseline) ? one.Reversed : one),
     ];
 
-    /// <summary>The metrics in the order of the result; first the one that the answer names.</summary>
-    private string[] Metrics =>
+    /// <summary>The metric that the answer names, then those that the scenario names, then those that users of the
+    /// network and its operators notice. So a report keeps its key numbers when the results change.</summary>
+    private string[] Metrics => field ??=
     [
         .. ((string?[])
         [
             result.Sets.Count > 1 ? Basis.FirstOrDefault()?.Metric
                 : result is { PrimaryMetrics.Count: 0, Expectations: [var expected, ..] } ? expected.Metric
                 : SingleSetText.MainOf(result)?.Metric,
-        ]).OfType<string>().Concat(result.Estimates.Select(one => one.Metric)).Distinct(StringComparer.Ordinal)
+            .. result.PrimaryMetrics, .. Limits.Select(limit => limit.Limit.Metric.Name),
+            .. result.Expectations.Select(one => one.Metric), ArrivalObserver.FinalP50.Name,
+            ArrivalObserver.FinalP99.Name, ViewTimes.LocalTimeouts.Name, .. result.Estimates.Select(one => one.Metric),
+        ]).OfType<string>().Distinct(StringComparer.Ordinal)
             .Where(metric => result.Estimates.Any(one => Same(one.Metric, metric) && one.Estimate is not null)),
     ];
 
     private IEnumerable<string> Ranked => result.Decision?.Ranking.Select(one => one.Set) ?? result.Sets;
 
-    public Overview Whole()
+    private IReadOnlyList<SetLimit> Limits => judged?.Shortlist?.Limits ?? [];
+
+    /// <param name="lanes">The views over time, which lead if the base case halts; null if there are none.</param>
+    public Overview Whole(Lanes? lanes)
     {
         // Of two sets the answer describes the change from the baseline.
         string subject = result.Sets.Count <= 2 ? result.Sets[^1] : result.Decision?.Leader ?? Ranked.First();
@@ -53,11 +61,15 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
         bool isAboutFinality = Metrics is [var first, ..]
             && (Same(first, ArrivalObserver.FinalP50.Name) || Same(first, ArrivalObserver.FinalP99.Name));
         Distribution? latency = Latency();
-        if (result.Sets.Count == 1) return Overview.From(numbers, Values(), Stages() ?? (Panel?)latency);
-        return Limited() is { } limited ? Overview.From(numbers, Values(), limited, Differences(), latency)
+        Intervals? limited = LimitChart.Of(result, judged, [.. Ranked]);
+        if (lanes is not null && lanes.Sets.Any(lane => lane.Halt is not null))
+            return Overview.From(numbers, lanes, Values(), Differences(), limited, latency);
+        if (result.Sets.Count == 1) return Overview.From(numbers, Values(), limited, Stages(), latency);
+        return result.Limits.Any(one => one.State is not LimitState.Met)
+            ? Overview.From(numbers, Values(), limited, Differences(), latency)
             : result.Sets.Count <= MostCurves && isAboutFinality && latency is not null
-                ? Overview.From(numbers, latency, Differences(), Values())
-            : Overview.From(numbers, Values(), Differences(), latency);
+                ? Overview.From(numbers, latency, Differences(), Values(), limited)
+            : Overview.From(numbers, Values(), Differences(), limited, latency);
     }
 
     /// <summary>A number for each metric.</summary>
@@ -67,6 +79,13 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     {
         foreach (string metric in basis.Take(1).Select(one => one.Metric).Union(Metrics, StringComparer.Ordinal))
         {
+            if (!result.PrimaryMetrics.Contains(metric, StringComparer.Ordinal)
+                && LimitChart.Number(result, judged, metric, set) is { } limited)
+            {
+                yield return limited;
+                continue;
+            }
+
             Contrast? contrast = basis.FirstOrDefault(one => Same(one.Metric, metric) && Same(one.Set, set));
             string condition = contrast?.Condition ?? BaseCase;
             MetricEstimate? own = result.Find(metric, set, condition);
@@ -81,28 +100,63 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
                 + (result.Sets.Count > 1 ? $": {set}" : "");
             yield return contrast is null ? new KeyNumber(label, amounts.Cell(estimate), Uncertainty(own, amounts))
                 : new KeyNumber(label, amounts.Cell(estimate),
-                    $"{contrast.Reference}: {amounts.Cell(reference)} · {set} is {ContrastText.Verdict(contrast)}")
+                    $"vs {contrast.Reference} ({amounts.Cell(reference)}): {ContrastText.Verdict(contrast)}")
                 {
                     Change = contrast.Verdict is Claim.Identical || contrast.Difference is null ? "="
-                        : amounts.Cell(contrast.Difference, isSigned: true),
+                        : amounts.Cell(contrast.Difference, isSigned: true)
+                            + (MetricCatalogue.Named(metric).Criterion.Good is Good.Zero ? " in size" : ""),
                     Tone = ContrastText.ToneOf(contrast.Verdict),
                 };
         }
     }
 
     /// <summary>The estimates of the first metrics.</summary>
-    public Intervals? Values() => Values("Values", Fitting(result.Sets.Count > 1 ? result.Sets.Count
-        : result.Conditions.Count), $"{(result.Sets.Count > 1 ? "Each set" : "Results")}: median{Level}");
+    public Intervals? Values()
+    {
+        if (Metrics.Length == 0) return null;
+        bool isSingle = result.Sets.Count == 1;
+        string[] sets = [.. Ranked], metrics = Fitting(isSingle ? result.Conditions.Count : sets.Length);
+        return new Intervals("Values", $"{(isSingle ? "Results" : "Each set")}: median{Level}", isSingle
+            ? [.. result.Conditions.Select((one, i) => new Series(Digits.Heading(one), i + 1))]
+            : SeriesOfRows(sets), [.. metrics.Select(FacetOf)]);
+
+        Facet FacetOf(string metric)
+        {
+            MetricEstimate[] all = [.. result.Estimates.Where(one => Same(one.Metric, metric))];
+            Digits amounts = new(metric, all.Select(one => one.Estimate?.Value));
+            return new Facet("", amounts.Axis, isSingle
+                ? [.. all.Select(one => Row(all.Length == 1 ? one.Set : Digits.Heading(one.Condition), [one]))]
+                : [.. sets.Select(set => Badged(Row(set, [.. all.Where(one => Same(one.Set, set))]), set))])
+            { Band = BandOf(metric, amounts.Scale) };
+
+            ChartRow Row(string label, MetricEstimate[] some) => new(label,
+                some is [var only] ? amounts.Cell(only.Estimate) : "",
+            [
+                .. from one in some
+                   where one.Estimate is not null
+                   let runs = some.Length == 1 ? RunsOf(one.Set, one.Condition)?.Values(metric) : null
+                   select Repeating(one.Set, one.Condition, Mark.Of(
+                       isSingle ? IndexIn(result.Conditions, one.Condition) : IndexOf(sets, one.Set, one.Condition),
+                       one.Estimate!, amounts.Scale, $"{one.Set}{Digits.Under(one.Condition, result)}, "
+                       + $"{amounts.Label}: {WithInterval(amounts, one.Estimate!, isSigned: false)}.")) with
+                   {
+                       Runs = runs is { Count: > 1 and <= MostDots }
+                           ? [.. runs.Select(run => run.Value * amounts.Scale)]
+                           : [],
+                   },
+            ]);
+        }
+    }
 
     /// <summary>The paired differences from the baseline, by condition.</summary>
     public Intervals? Differences()
     {
         string[] sets = [.. Ranked.Where(set => !Same(set, Baseline))];
         if (sets.Length == 0 || Metrics.Length == 0) return null;
-        bool isByCondition = sets.Length == 1;
+        bool isByCondition = sets.Length == 1 && result.Conditions.Count > 1;
         Series[] series = isByCondition ? [SeriesOf(sets[0])] : SeriesOfRows(sets);
         return new Intervals("Differences",
-            $"{(isByCondition ? sets[0] : "Each set")} minus {Baseline}: median of paired runs{Level}", series,
+            $"{(sets.Length == 1 ? sets[0] : "Each set")} minus {Baseline}: median of paired runs{Level}", series,
             [.. Fitting(isByCondition ? result.Conditions.Count : sets.Length).Select(FacetOf)]);
 
         Facet FacetOf(string metric)
@@ -150,7 +204,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
             ? [.. result.Conditions.Select((one, i) =>
                 CurveOf(new Series(Digits.Heading(one), i + 1), RunsOf(Baseline, one)))]
             : [.. Ranked.Prepend(Baseline).Distinct(StringComparer.Ordinal).Take(MostCurves)
-                .Select(set => CurveOf(SeriesOf(set), RunsOf(set, condition)))];
+                .Select(set => CurveOf(SeriesOf(set) with { Name = NameOf(set) }, RunsOf(set, condition)))];
         return curves.All(curve => curve.Seconds.Count < 2) ? null : new Distribution(
             $"Finality latency{(result.Sets.Count > 1 ? Digits.Under(condition, result) : "")}: distribution "
             + "(median of runs)", Measurement.LatencyShares, curves);
@@ -175,55 +229,9 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     private Journey? Stages() => judged is not null && Metrics is [var first, ..]
         && first.StartsWith("tx-", StringComparison.Ordinal) ? Journey.Of(judged.Study) : null;
 
-    /// <summary>The limited metrics; null unless a limit affects the decision.</summary>
-    private Intervals? Limited() => Values("Limits",
-        [.. result.Limits.Where(one => one.State is not LimitState.Met).Select(one => one.Metric)
-            .Distinct(StringComparer.Ordinal).Take(2)], $"Limits: median{Level}");
-
-    private Intervals? Values(string name, IReadOnlyList<string> metrics, string title)
-    {
-        if (metrics.Count == 0) return null;
-        bool isSingle = result.Sets.Count == 1;
-        string[] sets = [.. Ranked];
-        return new Intervals(name, title, isSingle
-            ? [.. result.Conditions.Select((one, i) => new Series(Digits.Heading(one), i + 1))]
-            : SeriesOfRows(sets), [.. metrics.Select(FacetOf)]);
-
-        Facet FacetOf(string metric)
-        {
-            MetricEstimate[] all = [.. result.Estimates.Where(one => Same(one.Metric, metric))];
-            Digits amounts = new(metric, all.Select(one => one.Estimate?.Value));
-            return new Facet("", amounts.Axis, isSingle
-                ? [.. all.Select(one => Row(Digits.Heading(one.Condition), [one]))]
-                : [.. sets.Select(set => Badged(Row(set, [.. all.Where(one => Same(one.Set, set))]), set))])
-            { Band = BandOf(metric, amounts.Scale) };
-
-            ChartRow Row(string label, MetricEstimate[] some) => new(label,
-                some is [var only] ? amounts.Cell(only.Estimate) : "",
-            [
-                .. from one in some
-                   where one.Estimate is not null
-                   let runs = some.Length == 1 ? RunsOf(one.Set, one.Condition)?.Values(metric) : null
-                   select Repeating(one.Set, one.Condition, Mark.Of(
-                       isSingle ? IndexIn(result.Conditions, one.Condition) : IndexOf(sets, one.Set, one.Condition),
-                       one.Estimate!, amounts.Scale, $"{one.Set}{Digits.Under(one.Condition, result)}, "
-                       + $"{amounts.Label}: {WithInterval(amounts, one.Estimate!, isSigned: false)}.")) with
-                   {
-                       Runs = runs is { Count: > 1 and <= MostDots }
-                           ? [.. runs.Select(run => run.Value * amounts.Scale)]
-                           : [],
-                   },
-            ]);
-        }
-    }
-
-    /// <summary>The one limit or expectation on a metric; null if there are none or several.</summary>
+    /// <summary>The expectation on a metric; null if there are none or several.</summary>
     private Zone? BandOf(string metric, double scale) => ((Zone[])
     [
-        .. from limit in judged?.Shortlist?.Limits ?? []
-           where limit.Than is null && Same(limit.Limit.Metric.Name, metric)
-           let only = limit.In.Count == 0 ? "" : $" ({string.Join(", ", limit.In.Select(Digits.Heading))})"
-           select new Zone($"within the limit{only}", limit.Limit.Min * scale, limit.Limit.Max * scale),
         .. from one in result.Expectations
            where Same(one.Metric, metric) && (one.Set is null || result.Sets.Count == 1)
            select new Zone(result.Conditions.Count > 1 ? "expected (base case)" : "expected",
@@ -235,7 +243,10 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
         Math.Clamp(result.PrimaryMetrics.Count, 1, Overview.MostNumbers),
         Math.Min(Overview.MostNumbers, MostRows / rows - (rows > 1 ? 1 : 0))))];
 
-    private string Level => result.Seeds < Median.Fewest ? "" : Invariant($", {100 * Median.Confidence:0}% CI");
+    private string Level => LevelOf(result);
+
+    internal static string LevelOf(ScenarioResult result) =>
+        result.Seeds < Median.Fewest ? "" : Invariant($", {100 * Median.Confidence:0}% CI");
 
     private ChartRow Badged(ChartRow row, string set) =>
         SetBadge.Of(result, set) is var badge ? row with { Badge = badge.Text, Tone = badge.Tone } : row;
@@ -248,6 +259,9 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
 
     private int IndexOf(string[] sets, string set, string condition) =>
         result.Conditions.Count > 1 ? IndexIn(result.Conditions, condition) : IndexIn(sets, set);
+
+    private string NameOf(string set) =>
+        SetBadge.Of(result, set) is { Tone: not Tone.Plain } badge ? $"{set} ({badge.Text})" : set;
 
     private Series SeriesOf(string set) => new(set, IndexIn(result.Sets, set));
 

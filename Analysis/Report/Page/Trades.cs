@@ -31,7 +31,7 @@ public sealed record Trades(IReadOnlyList<string> Metrics, IReadOnlyList<double?
             : tune.Overall.Advice is TuneAdvice.Keep ? tune.Today
             : null;
         return metrics.Length < 2 ? null : new Trades(
-            [.. metrics.Select(metric => $"{metric.Metric.Called}, {metric.Metric.Unit}")],
+            [.. metrics.Select(metric => $"{metric.Metric.Called} ({metric.Metric.Unit})")],
             [.. metrics.Select(metric => metric.Margin)],
             [.. judged.Worlds.Select(world => Digits.Heading(world.Condition))],
             [

@@ -15,7 +15,7 @@
  */
 kinds.intervals = (panel, scenario) => {
   const rows = panel.facets.flatMap(facet => facet.rows), marks = rows.flatMap(row => row.marks);
-  const mostMarks = Math.max(1, ...rows.map(row => row.marks.length)), titleHeight = 21;
+  const mostMarks = Math.max(1, ...rows.map(row => row.marks.length)), titleHeight = 21, gap = 10;
 
   /** @param {Mark} mark */
   const press = mark => {
@@ -88,10 +88,12 @@ kinds.intervals = (panel, scenario) => {
     const first = top + (facet.title ? titleHeight : 0), bottom = first + each * facet.rows.length;
     const group = shape('g', {}, xAxis(x, first, bottom, facet.axis, width));
     if (facet.title) {
-      const series = panel.series.find(one => one.name === facet.title), from = panel.isRates ? x.from : left;
-      group.append(clipped({ x: from, y: top + 14, class: series ? `name ${colourClass(series.colour)}` : 'strong' },
-        facet.title, right - from, 14, true));
+      const from = panel.isRates ? x.from : left;
+      group.append(clipped({ x: from, y: top + 15, class: 'strong' }, facet.title, right - from, 14, true));
     }
+    if (panel.isRates)
+      group.prepend(shape('rect',
+        { x: x.from, y: first, width: right - x.from, height: bottom - first, class: 'back' }));
     if (facet.band) {
       const [from, to] = [x.at(facet.band.low ?? -Infinity), x.at(facet.band.high ?? Infinity)];
       group.append(shape('rect', { x: from, y: first, width: Math.max(1, to - from), height: bottom - first,
@@ -108,11 +110,12 @@ kinds.intervals = (panel, scenario) => {
         const room = isAbove ? right - left - textWidth(row) : labels - 10;
         group.append(clipped({ x: isAbove ? left : left + labels - 10, y: line,
           'text-anchor': isAbove ? 'start' : 'end',
-          class: `${row.isTotal ? 'strong' : 'label'} halo` }, row.label, room, 14, row.isTotal));
+          class: row.isTotal ? 'strong' : 'label' }, row.label, room, 14, row.isTotal));
       }
-      const said = shape('text', isAbove ? { x: right, y: line, 'text-anchor': 'end', class: 'halo' }
-        : { x: right - texts + 10, y: line }, shape('tspan', { class: 'strong' }, row.text), row.text ? ' ' : '',
-      shape('tspan', { class: toneOf(row.tone) }, row.badge));
+      const isNone = panel.isRates && row.marks[0]?.value === 0;
+      const said = shape('text', { y: line, x: isAbove ? right : x.to + 14, 'text-anchor': isAbove ? 'end' : 'start' },
+        shape('tspan', { class: isNone ? '' : 'strong' }, row.text), row.text ? ' ' : '',
+        shape('tspan', { class: toneOf(row.tone) }, row.badge));
       group.append(said, ...row.marks.map((mark, k) => {
         const from = y + head + (mostMarks > 1 ? 3 : 0) + k * tall;
         const made = pressable(colourClass(panel.series[mark.series].colour), mark.story, () => press(mark),
@@ -126,7 +129,7 @@ kinds.intervals = (panel, scenario) => {
   };
 
   /** @param {ChartRow} row */
-  const textWidth = row => widthOf(row.text, 14, true) + widthOf(` ${row.badge}`, 13, row.tone > 0) + 12;
+  const textWidth = row => widthOf(row.text, 14, true) + widthOf(` ${row.badge}`, 13, row.tone > 0) + 18;
 
   /** @param {HTMLElement} host */
   const draw = host => {
@@ -136,21 +139,23 @@ kinds.intervals = (panel, scenario) => {
     const isAcross = panel.isRates && (whole - labels) / count - texts >= 110;
     const isAbove = !isAcross && whole - labels - texts < 150;
     const legend = legendOf(keys(), whole), stacked = isAcross ? panel.facets.slice(0, 1) : panel.facets;
-    const fixed = stacked.reduce((sum, facet) => sum + axisHeight + (facet.title ? titleHeight : 0), legend.height);
+    const fixed = stacked.reduce((sum, facet) => sum + gap + axisHeight + (facet.title ? titleHeight : 0),
+      legend.height - gap);
     const lines = stacked.reduce((sum, facet) => sum + facet.rows.length, 0);
     const least = Math.max(18, mostMarks * 7 + 6) + (isAbove ? 18 : 0);
-    const each = Math.max(least, Math.min(64, (height - fixed) / lines)), total = fixed + each * lines;
+    const each = Math.max(least, Math.min(mostMarks > 1 ? 100 : 72, (height - fixed) / lines));
+    const total = fixed + each * lines;
     // A scroll bar takes room.
     const width = total > height + 1 ? whole - 16 : whole, chart = chartOf(width, total, panel.title);
     chart.append(legend.group);
     let top = legend.height;
     panel.facets.forEach((facet, i) => {
       const column = (width - labels) / count, left = isAcross && i > 0 ? labels + i * column : 0;
-      const right = isAcross ? labels + (i + 1) * column - (i + 1 < count ? 18 : 0) : width;
+      const right = isAcross ? labels + (i + 1) * column - (i + 1 < count ? 22 : 0) : width;
       const drawn = drawFacet(facet,
         { left, right, top, each, texts, width, isAbove, labels: left > 0 || isAbove ? 0 : labels });
       chart.append(drawn.group);
-      if (!isAcross) top = drawn.bottom;
+      if (!isAcross) top = drawn.bottom + gap;
     });
     host.append(chart);
   };

@@ -3,7 +3,7 @@
 /**
  * @typedef {{ share: number | null, text: string, note: string, story: string, set?: string }} HeatCell
  * @typedef {{ name: string, title: string, xName: string, yName: string, xs: string[], ys: string[],
- *   cells: HeatCell[] }} Heatmap
+ *   cells: HeatCell[], holds?: number }} Heatmap
  */
 
 /**
@@ -20,7 +20,8 @@ kinds.heatmap = (panel, scenario) => {
     const isLarge = box.height >= 48 && box.width >= 80, hasNote = box.height >= 36;
     const command = cell.set === undefined ? '' : commandOf(scenario, cell.set);
     return pressable('', cell.story, () => tell(cell.story, command),
-      shape('rect', { ...box, rx: 4, ...(share === null ? { class: 'none' } : share === 1 ? { class: 'met' }
+      shape('rect', { ...box, rx: 4,
+        ...(share === null ? { class: 'none' } : share >= (panel.holds ?? 1) ? { class: 'met' }
         : { class: 'missed', opacity: 0.08 + 0.42 * (1 - share) }) }),
       shape('text', { x, y: hasNote ? y - 1 : y + 5, 'text-anchor': 'middle', class: isLarge ? 'huge' : 'strong' },
         cell.text),
@@ -33,7 +34,7 @@ kinds.heatmap = (panel, scenario) => {
   const draw = host => {
     const room = roomIn(host), { xs, ys } = panel;
     const left = 34 + Math.min(room.width * 0.3, Math.max(...ys.map(level => widthOf(level))));
-    const tall = Math.max(24, Math.min(110, (room.height - axisHeight - 4) / ys.length)), bottom = tall * ys.length;
+    const tall = Math.max(24, Math.min(190, (room.height - axisHeight - 4) / ys.length)), bottom = tall * ys.length;
     const whole = room.width - (bottom + axisHeight + 3 > room.height ? 16 : 0);
     const wide = Math.max(52, (whole - left) / xs.length), width = Math.floor(left + wide * xs.length);
     const chart = chartOf(width, bottom + axisHeight + 3, panel.title);
@@ -49,12 +50,12 @@ kinds.heatmap = (panel, scenario) => {
     host.append(chart);
   };
 
-  return [{ title: panel.name, heading: panel.title, hint: 'The darker a cell, the fewer runs. Click one for more.',
+  return [{ title: panel.name, heading: panel.title, hint: 'The darker the red, the fewer runs. Click a cell for more.',
     draw }];
 };
 
 /**
- * @param {{ title: string, measured: string, xName: string, yName: string, xs: string[], ys: string[],
+ * @param {{ title: string, holds: number, measured: string, xName: string, yName: string, xs: string[], ys: string[],
  *   cells: { set: string, share: number | null, met: string, range: string, median: string, halted: number }[] }} panel
  * @param {Scenario} scenario
  */

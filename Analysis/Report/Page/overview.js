@@ -21,12 +21,14 @@ const statOf = key => element('div', { class: 'stat card' }, element('p', { clas
  */
 const calloutOf = ({ details, against }) => {
   const drawbacks = details?.drawbacks ?? (against ? [against] : []);
-  const all = drawbacks.length > 0 ? drawbacks : details?.notes ?? [], told = fitting(all, 290);
+  const all = drawbacks.length > 0 ? drawbacks : details?.notes ?? [], told = fitting(all, 300);
   if (all.length === 0) return [];
-  const [, lead = '', rest] = /^([^:.]{1,60}:)?(.*)$/s.exec(told.join(' ')) ?? [];
+  const sentences = told.flatMap(sentence => {
+    const [, lead = '', rest] = /^([^:.]{1,60}:)?(.*)$/s.exec(sentence) ?? [];
+    return [element('b', {}, lead), ...unbroken(rest), ' '];
+  });
   return [element('p', { class: 'callout card', id: drawbacks.length > 0 ? 'against' : 'notes' },
-    element('b', {}, lead), ...unbroken(rest),
-    ...(told.length < all.length ? [' ', detailsLink(`${all.length - told.length} more`)] : []))];
+    ...sentences, ...(told.length < all.length ? [detailsLink(`${all.length - told.length} more`)] : []))];
 };
 
 /**
@@ -70,11 +72,9 @@ const tabsOf = scenario => {
   const { overview, details, beside } = scenario, order = ['software', 'lanes'];
   const panels = [...order.flatMap(kind => scenario.pictures.filter(panel => panel.kind === kind)),
     ...scenario.pictures.filter(panel => !order.includes(panel.kind)), ...(beside ? [beside] : [])];
-  const onFirstScreen = overview?.charts.map(panel => panel.kind) ?? [];
   const tabs = [
     ...(overview && overview.numbers.length + overview.charts.length > 0 ? [overviewTab(overview, scenario)] : []),
-    ...panels.filter(panel => panel.kind !== 'journey' || !onFirstScreen.includes('journey'))
-      .flatMap(panel => kinds[panel.kind](panel, scenario)),
+    ...panels.flatMap(panel => kinds[panel.kind](panel, scenario)),
     ...(details ? [detailsTab(details)] : []),
   ];
   // A tab is known by its title.

@@ -178,7 +178,7 @@ const showHeader = (question, size, failures, [answer, ...more], hasDetails = fa
       detailsLink(`${rest.length} more: ${[...new Set(rest.map(labelOf))].join(', ')}`));
   }
   byId('answer').replaceChildren(...unbroken(answer));
-  byId('answer').className = answer.length > 90 ? 'long' : '';
+  byId('answer').className = answer.length > 80 ? 'long' : '';
   const short = hasDetails ? fitting(more, 300) : more;
   byId('more-answers').replaceChildren(...unbroken(short.join(' ')),
     ...(short.length < more.length ? [' ', detailsLink(`${more.length - short.length} more`)] : []));

@@ -20,10 +20,13 @@ internal static class Reported
     ];
 
     /// <summary>The data of the only scenario in the HTML report.</summary>
-    public static JsonElement Html(this Tiny tiny)
+    public static JsonElement Html(this Tiny tiny) =>
+        Unpacked(PageBlock.In(File.ReadAllText(Path.Combine(tiny.Results, "s.html"))).Single().Data);
+
+    /// <summary>Data as the HTML report embeds it.</summary>
+    public static JsonElement Unpacked(string text)
     {
-        PageBlock block = PageBlock.In(File.ReadAllText(Path.Combine(tiny.Results, "s.html"))).Single();
-        using ZLibStream data = new(new MemoryStream(Convert.FromBase64String(block.Data)), CompressionMode.Decompress);
+        using ZLibStream data = new(new MemoryStream(Convert.FromBase64String(text)), CompressionMode.Decompress);
         return JsonDocument.Parse(data).RootElement;
     }
 

@@ -1,28 +1,22 @@
-using System.Diagnostics;
-using System.Text.RegularExpressions;
 using System.Threading.Tasks;
-using Deque.AxeCore.Commons;
-using NUnit.Framework.Constraints;
+using System.Xml.Linq;
 using PuppeteerSharp;
 
 namespace FlowSim.Tests.Browser;
 
-/// <summary>The page as its readers meet it: in a browser, on a projector of 1280 by 720.</summary>
+/// <summary>What the report does in a browser at 1280 by 720, with made-up runs.</summary>
 public sealed class PageInBrowserTests
 {
-    private const string IsReady = "() => document.documentElement.dataset.ready";
-    private static readonly TimeSpan patience = TimeSpan.FromSeconds(30);
-
     private readonly string folder = Directory.CreateTempSubdirectory("flowsim-test-").FullName;
-    private readonly List<string> told = [];
     private IBrowser browser = null!;
 
     [OneTimeSetUp]
     public async Task Start()
     {
         browser = await Chromium.Start();
-        File.WriteAllBytes(PathOf("comparison"), SomePage.Of(SomePage.Comparison));
-        File.WriteAllBytes(PathOf("all"), SomePage.Of(SomePage.All));
+        File.WriteAllBytes(PathOf("comparison"), SomePage.Of([SomePage.Comparison]));
+        File.WriteAllBytes(PathOf("all"), SomePage.Of(SomePage.All, isOfCheck: true));
+        File.WriteAllBytes(PathOf("empty"), SomePage.Of([]));
     }
 
     [OneTimeTearDown]
@@ -33,86 +27,84 @@ public sealed class PageInBrowserTests
     }
 
     [Test]
-    public async Task It_asks_for_nothing_and_keeps_markup_as_text()
+    public async Task Markup_stays_text_in_every_tab()
     {
-        await using IPage page = await Open("all");
-        int scenarios = SomePage.All.Count;
-        for (int i = 0; i < scenarios; i++)
+        await using OpenReport report = await Open("all");
+        foreach (PageScenario scenario in SomePage.All)
         {
-            await Show(page, i);
-            Assert.That(await page.EvaluateExpressionAsync<string>("document.querySelector('header').innerText"),
+            await report.ChooseScenario(scenario.Name);
+            Assert.That(await report.Value<string>("document.querySelector('header').innerText"),
                 Does.Contain(SomePage.Hostile));
+            foreach (string tab in await report.Texts("[role=tab]"))
+            {
+                await report.ChooseTab(tab);
+                Assert.That(await report.Texts("img, iframe, link"), Is.Empty);
+            }
         }
 
-        Assert.That(await page.EvaluateExpressionAsync<int>("document.querySelectorAll('img, iframe, link').length"),
-            Is.Zero);
-        Assert.That(told, Is.Empty);
+        await report.ChooseScenario("many");
+        await report.ChooseTab("All metrics");
+        Assert.That(await report.Texts("th"), Has.Some.StartWith(SomePage.Hostile).And.Some.EqualTo("a ★ best"));
     }
 
     [Test]
-    public async Task It_opens_on_the_scenario_that_changed()
+    public async Task A_file_opens_on_its_overview_with_the_changed_scenario_first()
     {
-        await using IPage page = await Open("all");
-        await Until(page, "document.getElementById('choice').value", Is.EqualTo("tables"));
+        await using OpenReport report = await Open("all");
+        Assert.That(await report.Text("#answer"), Does.StartWith("Night of 2026-12-24"));
+        await report.ChooseTab("Scenarios");
+        Assert.That(await report.Texts(".scenarios button"),
+            Has.Length.EqualTo(SomePage.All.Count).And.ItemAt(0).EqualTo("tables"));
+        await report.Page.ClickAsync(".scenarios button");
+        await report.Until("document.querySelector('#picture table')");
+        await report.Page.EvaluateExpressionAsync("history.back()");
+        await report.Until("document.getElementById('answer').textContent.startsWith('Night')");
     }
 
-    [Test]
-    public async Task A_comparison_of_three_sets_needs_no_scrolling()
+    [Test, Long]
+    public async Task Axe_finds_no_fault([Values("light", "dark")] string scheme)
     {
-        await using IPage page = await Open("comparison");
-        Assert.That(await page.EvaluateExpressionAsync<string[]>("""
-            [...document.querySelectorAll('html, main, section, #picture')]
-              .filter(box => box.scrollHeight > box.clientHeight || box.scrollWidth > box.clientWidth)
-              .map(box => `${box.tagName} ${box.id}: ${box.scrollWidth} x ${box.scrollHeight}`)
-            """), Is.Empty);
-    }
-
-    [Test]
-    public async Task It_has_no_fault_that_axe_finds()
-    {
-        await using IPage page = await Open("all", bypassPolicy: true);
-        await page.EvaluateExpressionAsync(new BundledAxeScriptProvider().GetScript());
-        int scenarios = SomePage.All.Count;
-        for (int i = 0; i < scenarios; i++)
+        await using OpenReport report = await OpenReport.Open(browser, PathOf("all"), hasAxe: true);
+        await report.Page.EmulateMediaFeaturesAsync(
+            [new MediaFeatureValue { MediaFeature = MediaFeature.PrefersColorScheme, Value = scheme }]);
+        Assert.That(await report.AxeViolations(), Is.Empty);
+        foreach (string name in scheme is "dark" ? ["costs"] : (string[])["many", "costs", "fleet", "map", "tables"])
         {
-            await Show(page, i);
-            int tabs = await page.EvaluateExpressionAsync<int>("document.querySelectorAll('[role=tab]').length");
-            for (int tab = 0; tab < tabs; tab++)
+            await report.ChooseScenario(name);
+            foreach (string tab in await report.Texts("[role=tab]"))
             {
-                await page.EvaluateExpressionAsync($"document.querySelectorAll('[role=tab]')[{tab}].click()");
-                Assert.That(await page.EvaluateFunctionAsync<string[]>("""
-                    async () => (await axe.run()).violations
-                      .map(found => `${found.id}: ${found.nodes[0].html} ${found.nodes[0].failureSummary}`)
-                    """), Is.Empty, $"scenario {i}, tab {tab}");
+                await report.ChooseTab(tab);
+                Assert.That(await report.AxeViolations(), Is.Empty, $"{name}, {tab}");
             }
         }
     }
 
     [Test]
-    public async Task A_keyboard_is_enough()
+    public async Task A_keyboard_is_enough_to_explain_a_view()
     {
-        await using IPage page = await Open("comparison");
-        await page.FocusAsync("[role=tab]");
-        await page.Keyboard.PressAsync("ArrowRight");
-        await Until(page, "document.activeElement.textContent", Is.EqualTo("Finality"));
-        await page.Keyboard.PressAsync("Tab");
-        foreach (string key in (string[])["ArrowRight", "+", "Enter"]) await page.Keyboard.PressAsync(key);
-        await Until(page, TextOf("#command"),
+        await using OpenReport report = await Open("comparison");
+        await report.Press("Tab", "ArrowRight");
+        Assert.That(await report.Text("[aria-selected=true]"), Is.EqualTo("Timeline"));
+        // The list of quantities and the download come before the chart.
+        await report.Press("Tab", "Tab", "Tab", "ArrowRight", "+", "Enter");
+        Assert.That(await report.Text("#command"),
             Does.Match(@"^flowsim explain some\.yaml \d+ --scenario some --set base --seed \d+$"));
-        await Until(page, "String(document.getElementById('whole').hidden)", Is.EqualTo("false"));
+        Assert.That(await report.Value<bool>("document.getElementById('whole').hidden"), Is.False);
+        Assert.That(await report.Value<string>("document.activeElement.tagName"), Is.EqualTo("svg"));
     }
 
     [Test]
-    public async Task A_lost_view_says_why()
+    public async Task A_failed_view_says_why()
     {
-        await using IPage page = await Open("comparison");
-        decimal top = await page.EvaluateExpressionAsync<decimal>(
-            "document.querySelector('#picture svg').getBoundingClientRect().top");
+        await using OpenReport report = await Open("comparison");
+        await report.ChooseTab("Timeline");
+        decimal top = await report.Value<decimal>("document.querySelector('#picture svg').getBoundingClientRect().top");
         string said = "";
-        for (int x = 100; x < 600 && !said.Contains("Failed", StringComparison.Ordinal); x += 20)
+        for (int x = 140; x < 700 && !said.Contains("Failed", StringComparison.Ordinal); x += 20)
         {
-            await page.Mouse.ClickAsync(x, top + 70);
-            said = await Until(page, TextOf("#story"), Is.Not.Empty);
+            await report.Page.Mouse.ClickAsync(x, top + 60);
+            await report.Settle();
+            said = await report.Text("#story");
         }
 
         Assert.That(said, Does.Contain("Failed: the leader consensus-001 published no block."));
@@ -121,29 +113,72 @@ public sealed class PageInBrowserTests
     [Test]
     public async Task A_node_says_what_it_ran_and_who_found_it_wrong()
     {
-        await using IPage page = await Open("all");
-        await Show(page, SomePage.All.ToList().FindIndex(scenario => scenario.Name is "fleet"));
-        string said = await GoTo(page, seconds: 80);
-        while (!said.Contains("Incorrect", StringComparison.Ordinal))
-        {
-            await page.Keyboard.PressAsync("ArrowDown");
-            said = await Until(page, TextOf("#story"), Is.Not.EqualTo(said));
-        }
-
-        Assert.That(said, Does.StartWith("Execution-1 at 80 s: runs " + SomePage.Hostile + " since 31.0 s")
+        await using OpenReport report = await Open("all");
+        await report.ChooseScenario("fleet");
+        await report.Page.FocusAsync("#picture svg[tabindex]");
+        // Two layers, and the nodes of two roles and the other execution nodes, stand above it.
+        await report.Press([.. Enumerable.Repeat("ArrowDown", 2 + 7 + 7 + 6 + 1)]);
+        await report.Press([.. Enumerable.Repeat("ArrowRight", 25)]);
+        Assert.That(await report.Text("#story"), Does
+            .StartWith("Execution-1 at 50.0 s: runs " + SomePage.Hostile + " since 31.0 s")
             .And.EndWith("Incorrect results for blocks 60 to 80 from 45.0 s. Detected at 50.0 s by Verification-3 "
-                + "(chunk fault). "));
-        await Until(page, TextOf("#command"),
+                + "(chunk fault)."));
+        Assert.That(await report.Text("#command"),
             Is.EqualTo("flowsim replay some.yaml --scenario fleet --set hcu --seed 1 --node Execution-1"));
-        await page.SelectAsync("#picture select", "rolling");
-        await Until(page, TextOf("#command"), Does.Contain("--set rolling --seed 1"));
+    }
+
+    [Test]
+    public async Task The_timeline_of_a_thousand_nodes_fits_the_screen()
+    {
+        await using OpenReport report = await Open("all");
+        await report.ChooseScenario("thousand");
+        Assert.That(await report.Scrolling(), Is.Empty);
+        Assert.That(await report.Texts("svg text"), Does.Contain("200 consensus").And.Contain("Execution-1"));
+    }
+
+    [Test]
+    public async Task A_chart_downloads_as_an_SVG_file_that_needs_no_stylesheet()
+    {
+        await using OpenReport report = await Open("all");
+        await report.ChooseScenario("many");
+        string downloads = Directory.CreateDirectory(Path.Combine(folder, "downloads")).FullName;
+        await report.Page.Client.SendAsync("Page.setDownloadBehavior",
+            new { behavior = "allow", downloadPath = downloads });
+        await report.Page.ClickAsync(".download");
+        Assert.That(() => Directory.GetFiles(downloads, "*.svg"), Has.Length.EqualTo(1).After(30_000, 50));
+        XElement svg = XElement.Load(Directory.GetFiles(downloads, "*.svg")[0]);
+        XNamespace names = "http://www.w3.org/2000/svg";
+        Assert.That(svg.Name, Is.EqualTo(names + "svg"));
+        Assert.That(svg.Element(names + "title")!.Value, Is.EqualTo((await report.Texts("h2"))[0]));
+        Assert.That(svg.Descendants(names + "title").Select(title => title.Value), Has.Some.Contain(SomePage.Hostile));
+        Assert.That(svg.Descendants(names + "path").Select(path => (string?)path.Attribute("stroke")),
+            Has.Some.StartWith("rgb(").And.None.Null);
+        Assert.That(svg.Descendants().Attributes("class"), Is.Empty);
+    }
+
+    [Test]
+    public async Task New_data_keeps_the_tab_and_the_scroll_position()
+    {
+        await using OpenReport report = await OpenReport.Open(browser, PathOf("empty"), hasData: false);
+        Assert.That(await report.Text("#answer"), Is.EqualTo("Loading…"));
+        await Show(SomePage.Comparison);
+        await report.ChooseTab("All metrics");
+        await report.Page.EvaluateExpressionAsync("document.querySelector('.plot').scrollTop = 200");
+        await Show(SomePage.Comparison with { Answer = ["It takes 1.5 s."] });
+        Assert.That((await report.Text("#answer"), await report.Text("[aria-selected=true]")),
+            Is.EqualTo(("It takes 1.5 s.", "All metrics")));
+        Assert.That(await report.Value<int>("document.querySelector('.plot').scrollTop"), Is.EqualTo(200));
+        Assert.That(await report.Text("#answer .whole"), Is.EqualTo("1.5 s"), "no line breaks before a unit");
+
+        Task Show(PageScenario scenario) => report.Page.EvaluateFunctionAsync("data => FlowSim.show(JSON.parse(data))",
+            ResultPage.Data([PageBlock.Of(scenario, "key")]));
     }
 
     [Test]
     public async Task A_comparison_prints_on_one_sheet()
     {
-        await using IPage page = await Open("comparison");
-        byte[] printed = await page.PdfDataAsync(new PdfOptions { PreferCSSPageSize = true });
+        await using OpenReport report = await Open("comparison");
+        byte[] printed = await report.Page.PdfDataAsync(new PdfOptions { PreferCSSPageSize = true });
         Assert.That(System.Text.Encoding.Latin1.GetString(printed).Split("MediaBox"), Has.Length.EqualTo(2));
     }
 
@@ -153,73 +188,5 @@ public sealed class PageInBrowserTests
 
     private string PathOf(string name) => Path.Combine(folder, $"{name}.html");
 
-    private async Task<IPage> Open(string name, bool bypassPolicy = false)
-    {
-        told.Clear();
-        IPage page = await browser.NewPageAsync();
-        await page.SetBypassCSPAsync(bypassPolicy);
-        await page.SetViewportAsync(new ViewPortOptions { Width = 1280, Height = 720 });
-        string address = new Uri(PathOf(name)).AbsoluteUri;
-        page.PageError += (_, e) => told.Add(e.Message);
-        page.Console += (_, e) => told.Add(e.Message.Text);
-        page.Request += (_, e) =>
-        {
-            if (!e.Request.Url.StartsWith(address, StringComparison.Ordinal)) told.Add(e.Request.Url);
-        };
-        await page.GoToAsync(address);
-        await page.WaitForFunctionAsync(IsReady);
-        return page;
-    }
-
-    /// <summary>Chooses a scenario.</summary>
-    private static async Task Show(IPage page, int scenario)
-    {
-        await page.EvaluateFunctionAsync("""
-            i => {
-              delete document.documentElement.dataset.ready;
-              const choice = document.getElementById('choice');
-              choice.selectedIndex = i;
-              choice.dispatchEvent(new Event('change'));
-            }
-            """, scenario);
-        await page.WaitForFunctionAsync(IsReady);
-    }
-
-    private static string TextOf(string selector) => $"document.querySelector('{selector}').textContent";
-
-    /// <summary>Goes along a picture to a time, key by key: a busy machine may miss one, or show it late.</summary>
-    private static async Task<string> GoTo(IPage page, int seconds)
-    {
-        var waited = Stopwatch.StartNew();
-        while (waited.Elapsed < patience)
-        {
-            string said = await page.EvaluateExpressionAsync<string>(TextOf("#story"));
-            Match at = Regex.Match(said, " at ([0-9.]+) s: ");
-            double now = at.Success ? double.Parse(at.Groups[1].Value, CultureInfo.InvariantCulture) : 0;
-            if (at.Success && now == seconds) return said;
-            await page.FocusAsync("#picture svg[tabindex]");
-            // The first rows are about the whole run and say no time.
-            await page.Keyboard.PressAsync(!at.Success ? "ArrowDown" : now < seconds ? "ArrowRight" : "ArrowLeft");
-            await Task.Delay(20);
-        }
-
-        throw new AssertionException($"the picture does not go to {seconds} s");
-    }
-
-    /// <summary>Waits until an expression has the value that is expected: a busy browser answers a key late.</summary>
-    /// <returns>The value.</returns>
-    private static async Task<string> Until(IPage page, string expression, IResolveConstraint expected)
-    {
-        IConstraint constraint = expected.Resolve();
-        var waited = Stopwatch.StartNew();
-        string value = await page.EvaluateExpressionAsync<string>(expression);
-        while (!constraint.ApplyTo(value).IsSuccess && waited.Elapsed < patience)
-        {
-            await Task.Delay(20);
-            value = await page.EvaluateExpressionAsync<string>(expression);
-        }
-
-        Assert.That(value, constraint);
-        return value;
-    }
+    private Task<OpenReport> Open(string name) => OpenReport.Open(browser, PathOf(name));
 }

@@ -1,3 +1,5 @@
+using FlowSim.Analysis.Result;
+
 namespace FlowSim.Tests.Browser;
 
 /// <summary>Pages of made-up runs, one with each kind of picture.</summary>
@@ -11,26 +13,28 @@ internal static class SomePage
     private static readonly PageCommand Repeat = new("some.yaml", "");
 
     /// <summary>Three sets under ten seeds: 202,500 values.</summary>
-    public static PageScenario Comparison => Compared(["base", "steady", "late"], []);
+    public static PageScenario Comparison => field ??= Compared(["base", "steady", "late"], []);
 
     /// <summary>One scenario for each kind of picture.</summary>
-    public static IReadOnlyList<PageScenario> All =>
+    public static IReadOnlyList<PageScenario> All => field ??=
     [
-        Comparison, Compared(["a", "b", "c", "d", "e", "f"], []), Compared(["alone"], []),
-        Compared(["base", "steady"], [SomeCosts("tx-seal-p50"), SomeCosts("finality-p50")]),
+        Comparison, Compared(["a", Hostile, "c", "d", "e", "f"], []) with { Name = "many" },
+        Compared(["alone"], []) with { Name = "alone" },
+        Compared(["base", "steady"], [SomeCosts("tx-seal-p50"), SomeCosts("finality-p50")]) with { Name = "costs" },
         Comparison with { Name = "in-parts", Pictures = [] },
-        new("fleet", Hostile, [], null, [], Repeat, [Upgraded(7), Upgraded(40)], null),
+        new("fleet", Hostile, [], null, [], Repeat, [Upgraded(7)], null),
+        new("thousand", Hostile, [], null, [], Repeat, [Upgraded(200)], null),
         new("map", Hostile, [], null, [], Repeat, [Map.Of(SomeMap(), ["a", "b", "c", "d"])], null),
         new("tables", Hostile, [], null, [], Repeat, [new Tables([MapTable.Of(SomeMap()), MapTable.Of(SomeMap())])],
             null),
     ];
 
     /// <summary>The page as text.</summary>
-    public static byte[] Of(params IReadOnlyList<PageScenario> scenarios)
+    public static byte[] Of(IReadOnlyList<PageScenario> scenarios, bool isOfCheck = false)
     {
         using MemoryStream page = new();
         ResultPage.Write(page, "some.yaml", "flowsim", scenarios.Select(scenario => PageBlock.Of(scenario, "key")),
-            new PageNews("Night of 2026-12-24: 10 of 30 runs are not as in some.baseline", true)
+            !isOfCheck ? null : new PageNews("Night of 2026-12-24: 10 of 30 runs are not as in some.baseline", true)
             {
                 Changes = [.. Enumerable.Range(1, 5).Select(line => $"some, set late: change {line} {Hostile}")],
                 Pictures = [new TwoNights(Hostile, ViewTimes.Mean, [0.8, 0.9], [1.1, 1.1, 1.3])],
@@ -43,9 +47,10 @@ internal static class SomePage
     {
         Measurement[] runs = [.. sets.SelectMany((set, k) =>
             Enumerable.Range(1, 10).Select(seed => Run(set, (ulong)seed, 0.8 + 0.05 * k)))];
-        return PageScenario.Of(Hostile, JudgedStudy.Of(runs, new Criteria(["tx-seal-p50"],
-            new Dictionary<string, Margin>(StringComparer.Ordinal))), runs, Costs.Of(costs, null),
-            new HashSet<string>(StringComparer.Ordinal), Repeat);
+        var judged = JudgedStudy.Of(runs,
+            new Criteria(["tx-seal-p50"], new Dictionary<string, Margin>(StringComparer.Ordinal)));
+        return PageScenario.Of(Hostile, judged, runs, Costs.Of(costs, null),
+            new HashSet<string>(StringComparer.Ordinal), Repeat).With(SetEvaluation.Of(judged), judged);
     }
 
     private static CostStudy SomeCosts(string metric)
@@ -74,7 +79,8 @@ internal static class SomePage
             length + 0.01 * noise + (isLost ? 1 : 0), 0.1 * noise, length, 0.3, 1.5 + 0.02 * noise, !isLost);
     }
 
-    /// <summary>So many nodes of each role get new software one after another. One execution node is wrong.</summary>
+    /// <summary>So many nodes of each role get new software one after another. The first execution node is wrong,
+    /// and all after the hundredth.</summary>
     private static Software Upgraded(int nodes)
     {
         SimTime at = SimTime.FromSeconds(50);
@@ -89,7 +95,7 @@ internal static class SomePage
                 new(RejoinClass.UpgradedEarly, $"{role}-{i}", role, Hostile, 30 + i, 20, true)
                 {
                     WorksSinceSeconds = 40 + i,
-                    Wrong = role == Role.Execution && i == 1 ? [new WrongBlocks(60, 80, 45, 60)] : [],
+                    Wrong = role == Role.Execution && (i == 1 || i > 100) ? [new WrongBlocks(60, 80, 45, 60)] : [],
                     Detections = role == Role.Execution && i == 1
                         ? [new Detection(Detector.ChunkFault, "Verification-3", 50)]
                         : [],

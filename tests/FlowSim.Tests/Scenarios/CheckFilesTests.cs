@@ -54,8 +54,14 @@ public sealed class CheckFilesTests
         Assert.That(Page, Does.Contain("""<p id="news" class="worse">Check of 2026-12-24: 2 of 4 runs differ """)
             .And.Match("<ul id=\"changes\" data-opens=\"tiny\"><li>tiny, set slow: missed the expected "
                 + "mean-view-time ≥ 0.5 ≤ 0.6 in \\d runs?</li>"
-                + "<li>s.yaml:14 is now &#39;hotstuff-min-timeout: 500ms&#39; \\(was &#39;hotstuff-min-timeout: ")
-            .And.Match(@"<figcaption>[^<]+ \(set slow\)</figcaption><svg [^>]+>.*before.*<circle.*now.*<circle"));
+                + "<li>s.yaml:14 is now &#39;hotstuff-min-timeout: 500ms&#39; \\(was &#39;hotstuff-min-timeout: "));
+        JsonElement overview = Answers.Reported.Unpacked(Page.Split("id=\"check\">")[1].Split('<')[0]);
+        Assert.That(overview.GetProperty("numbers")[0].GetProperty("value").GetString(), Is.EqualTo("2 of 4"));
+        JsonElement facet = overview.GetProperty("charts")[0].GetProperty("facets")[0];
+        Assert.That(facet.GetProperty("title").GetString(), Does.EndWith("(set slow)"));
+        Assert.That(facet.GetProperty("rows").EnumerateArray().Select(row =>
+            (row.GetProperty("label").GetString(), row.GetProperty("marks")[0].GetProperty("runs").GetArrayLength())),
+            Is.EqualTo(new[] { ("before", 2), ("now", 2) }));
     }
 
     [Test]

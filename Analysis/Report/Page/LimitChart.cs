@@ -1,0 +1,87 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report.Page;
+
+/// <summary>The values that limits are compared with: absolute values for <c>within</c>, differences for
+/// <c>than</c>. The metric's own median may lie within a limit that the set breaks.</summary>
+internal static class LimitChart
+{
+    private const int MostLimits = 2;
+
+    /// <summary>The limits that rule out a set, or else the first ones; null without limits.</summary>
+    public static Intervals? Of(ScenarioResult result, JudgedStudy? judged, IReadOnlyList<string> sets)
+    {
+        if (judged?.Shortlist is not { Limits.Count: > 0 } shortlist) return null;
+        SetLimit[] broken =
+            [.. shortlist.Sets.SelectMany(set => set.Breaches).Select(breach => breach.Limit).Distinct()];
+        return new Intervals("Limits", $"Limits: median{SetOverview.LevelOf(result)}",
+            [.. judged.Worlds.Select((world, i) => new Series(Digits.Heading(world.Name), i + 1))],
+            [.. (broken.Length > 0 ? broken : shortlist.Limits).Take(MostLimits).Select(FacetOf)]);
+
+        Facet FacetOf(SetLimit limit)
+        {
+            (string Set, LimitedValue[] Values)[] rows = [.. sets.Select(set => (set, ValuesOf(judged, limit, set)))];
+            Digits amounts = new(limit.Limit.Metric.Name,
+                rows.SelectMany(row => row.Values).Select(one => (double?)one.Estimate.Value));
+            return new Facet("", Named(limit, amounts.Axis),
+            [
+                .. from row in rows
+                   let badge = SetBadge.Of(result, row.Set)
+                   select new ChartRow(row.Set, row.Values is [var only] ? amounts.Cell(only.Estimate) : "",
+                       [.. row.Values.Select(one => MarkOf(row.Set, one))])
+                   { Badge = badge.Text, Tone = badge.Tone },
+            ])
+            {
+                Band = new Zone("within the limit", (limit.Limit.IsDistance ? 0 : limit.Limit.Min) * amounts.Scale,
+                    limit.Limit.Max * amounts.Scale),
+            };
+
+            Mark MarkOf(string set, LimitedValue one) => Mark.Of(one.World, one.Estimate, amounts.Scale,
+                $"{set}{Digits.Under(one.Condition, result)}, {Named(limit, amounts.Label)}: "
+                + $"{SetOverview.WithInterval(amounts, one.Estimate, isSigned: false)}.") with
+            {
+                Set = set,
+                Scenario = one.World == 0 ? null : $"{result.Scenario}@{one.Condition}",
+            };
+        }
+    }
+
+    /// <summary>A set's value where it is worst by the limit on a metric; null without such a limit.</summary>
+    public static KeyNumber? Number(ScenarioResult result, JudgedStudy? judged, string metric, string set)
+    {
+        if (judged?.Shortlist?.Limits.FirstOrDefault(one =>
+            one.Limit.Metric.Name.Equals(metric, StringComparison.Ordinal)) is not { } limit) return null;
+        Breach? breach = judged.Shortlist.Sets.Where(one => one.Set.Equals(set, StringComparison.Ordinal))
+            .SelectMany(one => one.Breaches).Where(one => one.Limit == limit).MaxBy(one => one.IsShown);
+        LimitedValue? worst = ValuesOf(judged, limit, set).MaxBy(one => (
+            string.Equals(one.Condition, breach?.Condition, StringComparison.Ordinal),
+            Math.Max(one.Estimate.Value - (limit.Limit.Max ?? double.PositiveInfinity),
+                (limit.Limit.Min ?? double.NegativeInfinity) - one.Estimate.Value)));
+        if (worst is null) return null;
+        Digits amounts = new(metric, [worst.Estimate.Value]);
+        return new KeyNumber(
+            Digits.Capitalized(Named(limit, amounts.Label)) + (result.Sets.Count > 1 ? $": {set}" : ""),
+            amounts.Cell(worst.Estimate), $"limit {(limit with { In = [] }).Text}"
+                + (result.Conditions.Count > 1 ? $"; worst: {Digits.Heading(worst.Condition)}" : ""))
+        {
+            Change = breach is null ? "within limit" : breach.IsShown ? "breaks limit" : "may break limit",
+            Tone = breach is null ? Tone.Good : breach.IsShown ? Tone.Bad : Tone.Plain,
+        };
+    }
+
+    private static LimitedValue[] ValuesOf(JudgedStudy judged, SetLimit limit, string set) =>
+    [
+        .. from world in judged.Worlds.Index()
+           where limit.HoldsIn(world.Item.Condition) && !set.Equals(limit.Than, StringComparison.Ordinal)
+           let estimate = IntervalEstimate.Of(
+               limit.EstimateOf(set, new RunsThere(world.Item.Condition, world.Item.Judged.Runs)), limit.Limit.Metric)
+           where estimate is not null
+           select new LimitedValue(world.Index, world.Item.Condition, estimate),
+    ];
+
+    private static string Named(SetLimit limit, string metric) => (limit.Limit.IsDistance ? "absolute " : "")
+        + (limit.Than is null ? metric : $"difference from {limit.Than} in {metric}");
+
+    private sealed record LimitedValue(int World, string Condition, IntervalEstimate Estimate);
+}

@@ -1,0 +1,64 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+using static FlowSim.Analysis.Report.RareCauseText;
+
+namespace FlowSim.Analysis.Report.Page;
+
+/// <summary>The key numbers and charts of a rare cause. They show weighted risks only: the share of screened runs is
+/// not the share of upgrades.</summary>
+internal static class RiskOverview
+{
+    /// <summary>The runs that have the cause; null if there are none.</summary>
+    public static DivergenceResult? WithCause(RareCauseResult? result) =>
+        result?.Samples.FirstOrDefault(sample => sample.Stratum == Stratum.WithCause)?.Result;
+
+    public static Overview Of(RareCauseResult result) =>
+        Overview.From(Numbers(result), Chart(result, Stratum.WithCause), Chart(result, Stratum.WithoutCause));
+
+    private static StratumRisk[] RisksOf(RareCauseResult result, Stratum stratum) =>
+        [.. result.Risks.Where(risk => risk.Stratum == stratum && risk.Outcome == RiskOutcome.Divergence)];
+
+    private static IEnumerable<KeyNumber> Numbers(RareCauseResult result)
+    {
+        string name = DivergenceText.NameOf(result.Event);
+        foreach (StratumRisk risk in RisksOf(result, Stratum.WithCause))
+        {
+            string label = $"{risk.Strategy}: risk of {name} and divergence";
+            yield return Anyway(result, risk.Strategy) is { } anyway
+                ? new KeyNumber(label, "diverges anyway", $"in {Runs(result, anyway)}") { Tone = Tone.Bad }
+                : new KeyNumber(label, SizeOf(result, risk), $"per upgrade; {Runs(result, risk)}");
+        }
+
+        yield return new KeyNumber($"Upgrades with the {name}", Chance(result.Probability), "calculated");
+    }
+
+    private static Intervals? Chart(RareCauseResult result, Stratum stratum)
+    {
+        StratumRisk[] risks = RisksOf(result, stratum);
+        double per = Per(result, stratum);
+        bool isWith = stratum == Stratum.WithCause;
+        string least = isWith && result.IsTruncated ? "≥ " : "", unit = Invariant($"per {per:N0} upgrades");
+        return risks.Length == 0 ? null : new Intervals(isWith ? "Risk" : "Other causes",
+            $"Divergence {Where(result, stratum)}: weighted risk, 95% CI", [new Series("risk", 2)],
+            [new Facet("", $"risk {unit}", [.. risks.Select(Row)]) { IsDifference = true }]);
+
+        ChartRow Row(StratumRisk risk, int arm)
+        {
+            string text = least + TwoDigits(per * risk.Risk.Value, Math.Round);
+            return new ChartRow(risk.Strategy, text,
+            [
+                Mark.Of(0, risk.Risk, per, $"{risk.Strategy}: {text} {unit}, from {Runs(result, risk)}.") with
+                {
+                    IsCensored = least.Length > 0,
+                    Set = risk.Set,
+                    Opens = isWith && risk.Events > 0 ? new CaseFilter(arm, null, null) : null,
+                },
+            ])
+            { Badge = Invariant($"{risk.Events}/{risk.Runs} screened runs") };
+        }
+    }
+
+    private static string Runs(RareCauseResult result, StratumRisk risk) =>
+        Invariant($"{risk.Events} of {DivergenceText.Count(risk.Runs, "run")} {Where(result, risk.Stratum)}");
+}

@@ -1,0 +1,154 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using System.Threading.Tasks;
+using FlowSim.Tests.Answers;
+using FlowSim.Tests.Scenarios;
+using PuppeteerSharp;
+
+namespace FlowSim.Tests.Browser;
+
+/// <summary>The first screen of each kind of study, from the command line to the browser.</summary>
+[Long]
+public sealed class FirstScreenTests
+{
+    private readonly SmallStudies studies = new();
+    private IBrowser browser = null!;
+
+    [OneTimeSetUp]
+    public async Task Start() => browser = await Chromium.Start();
+
+    [OneTimeTearDown]
+    public async Task Stop()
+    {
+        if (browser is not null) await browser.DisposeAsync();
+        studies.Dispose();
+    }
+
+    [TestCaseSource(typeof(SmallStudies), nameof(SmallStudies.Kinds))]
+    public async Task The_answer_and_its_chart_need_no_scrolling(string kind)
+    {
+        await using OpenReport report = await Open(kind);
+        Assert.That(await report.Scrolling(), Is.Empty);
+        Assert.That(await report.Texts(".stat-value"), Has.Length.InRange(2, 3).And.None.Empty);
+        Assert.That(await report.Texts(".axis-label"), Is.Not.Empty.And.None.Empty);
+        Assert.That(await report.Value<double[]>("""
+            [...document.querySelectorAll('#answer, .stat, svg.chart')].map(one => one.getBoundingClientRect().bottom)
+            """), Is.All.InRange(1, 720));
+        if (kind is not ("check" or "grid"))
+            Assert.That(await report.Text("#answer"), Is.EqualTo(studies.Of(kind).Result().Text("answer")));
+        await report.Page.SetViewportAsync(new ViewPortOptions { Width = 390, Height = 800 });
+        await report.Settle();
+        foreach (string tab in await report.Texts("[role=tab]"))
+        {
+            await report.ChooseTab(tab);
+            Assert.That(await report.Value<int>("document.documentElement.scrollWidth"), Is.AtMost(390), tab);
+            Assert.That(await report.Value<string>("document.querySelector('main').innerHTML"),
+                Does.Not.Match(@"\b(NaN|undefined|Infinity|null|calm)\b"), tab);
+        }
+    }
+
+    [Test]
+    public async Task A_halt_stands_above_the_answer_and_in_the_chart()
+    {
+        await using OpenReport report = await Open("halt");
+        Assert.That(await report.Texts("#failures .tag"), Does.Contain("HALT"));
+        Assert.That(await report.Texts("svg.chart:has(.halt) text.bad"), Has.One.StartWith("halted in 7 of 7 runs"));
+    }
+
+    [Test]
+    public async Task A_rate_leads_to_a_run_a_node_and_its_first_wrong_block([Values] bool byKeyboard)
+    {
+        await using OpenReport report = await Open("divergence");
+        string rate = await report.Value<string>("document.querySelector('.opens').ariaLabel");
+        int diverged = int.Parse(Regex.Match(rate, @"^rolling: (\d+) of \d+ upgrade cases of execution nodes")
+            .Groups[1].Value, CultureInfo.InvariantCulture);
+        await Activate(".opens");
+        Assert.That(await report.Texts(".case"), Has.Length.EqualTo(diverged));
+        await Activate(".case:last-child");
+        string command = await report.Text("#command");
+        GroupCollection run = Regex.Match(command, @"--set (\S+) --seed (\d+) --node (\S+)").Groups;
+        string height = Regex.Match(await report.Text("#story"), @"First wrong block: height (\d+)").Groups[1].Value;
+        Assert.That(await report.Texts("svg text.bad"), Does.Contain(run[3].Value));
+        Assert.That(await report.Value<string>("document.querySelector('svg.chart').dataset.subject"),
+            Is.EqualTo($"{run[1].Value}, seed {run[2].Value}"));
+        Assert.That(await report.Texts("svg text"), Is.SupersetOf((string[])["switchover", "wave 1", "setup"]));
+        Assert.That(await report.Scrolling("html, .plot"), Is.Empty);
+        Assert.That(studies.Of("divergence").Call("replay", "--set", run[1].Value, "--seed", run[2].Value).Output,
+            Does.Contain($"DIVERGED {run[3].Value}: first incorrect result at height {height} "));
+
+        async Task Activate(string selector)
+        {
+            await (byKeyboard ? report.Page.FocusAsync(selector) : report.Page.ClickAsync(selector));
+            await report.Press(byKeyboard ? ["Enter"] : []);
+            await report.Settle();
+        }
+    }
+
+    [Test]
+    public async Task A_search_shows_the_recommended_values_beside_todays()
+    {
+        JsonElement tune = studies.Of("tune").Result().GetProperty("tune");
+        JsonElement change = tune.All("proposals").Single(one => string.Equals(one.Text("set"),
+            tune.GetProperty("overall").Text("set"), StringComparison.Ordinal)).All("changes")[0];
+        await using OpenReport report = await Open("tune");
+        Assert.That((await report.Texts(".settings td"))[..2],
+            Is.EqualTo(new[] { change.Text("today"), change.Text("value") }));
+        Assert.That(await report.Texts("td.taken"), Has.ItemAt(0).EqualTo(change.Text("value")));
+    }
+
+    [Test]
+    public void The_latency_curves_pass_through_the_reported_quantiles()
+    {
+        Tiny tiny = studies.Of("comparison");
+        JsonElement chart = Charts(tiny)[0];
+        double[] shares = [.. chart.All("shares").Select(share => share.GetDouble())];
+        foreach ((string metric, double share) in
+            new[] { ("wait-to-finality-p50", 0.5), ("wait-to-finality-p99", 0.99) })
+        {
+            Assert.That(chart.All("curves").Select(one => one.All("seconds")[Array.IndexOf(shares, share)].GetDouble()),
+                Is.EqualTo(tiny.Result().All("estimates").Where(one => Has(one, "metric", metric))
+                    .Select(one => ValueOf(one.GetProperty("estimate")))).Within(0.001).And.Not.Empty);
+        }
+    }
+
+    [Test]
+    public void The_chart_of_a_limit_has_the_values_that_the_limit_is_judged_by()
+    {
+        Tiny tiny = studies.Of("sweep");
+        JsonElement[] limits = [.. tiny.Result().All("limits").Where(one => one.Part("estimate") is not null)];
+        JsonElement[] rows = Charts(tiny)[1].All("facets")[0].All("rows");
+        Assert.That(limits, Is.Not.Empty);
+        foreach (JsonElement limit in limits)
+        {
+            JsonElement[] marks = rows.Single(row => Has(row, "label", limit.Text("set"))).All("marks");
+            Assert.That(ValueOf(marks[Has(limit, "condition", "calm") ? 0 : 1]),
+                Is.EqualTo(ValueOf(limit.GetProperty("estimate"))));
+        }
+
+        Assert.That(rows.SelectMany(row => row.All("marks")).Select(ValueOf), Is.All.Positive, "absolute values");
+    }
+
+    [Test]
+    public void A_rare_cause_shows_its_weighted_risk()
+    {
+        Tiny tiny = studies.Of("rare");
+        JsonElement risk = tiny.Result().GetProperty("rareCause").All("risks")
+            .Single(one => Has(one, "stratum", "with-cause") && Has(one, "outcome", "divergence"));
+        JsonElement facet = Charts(tiny)[0].All("facets")[0];
+        Assert.That(facet.Text("axis"), Is.EqualTo("risk per 100,000 upgrades"));
+        Assert.That(facet.All("rows")[0].All("marks")[0].GetProperty("high").GetDouble(),
+            Is.EqualTo(100_000 * risk.GetProperty("risk").GetProperty("high").GetDouble()).Within(1e-9));
+        Assert.That(tiny.Result().Text("answer"),
+            Does.Contain(tiny.Html().GetProperty("overview").All("numbers")[0].Text("value")!).And.Contain("1 in "));
+    }
+
+    private static JsonElement[] Charts(Tiny tiny) => tiny.Html().GetProperty("overview").All("charts");
+
+    private static double ValueOf(JsonElement estimate) => estimate.GetProperty("value").GetDouble();
+
+    private static bool Has(JsonElement json, string name, string? value) =>
+        string.Equals(json.Text(name), value, StringComparison.Ordinal);
+
+    private Task<OpenReport> Open(string kind) =>
+        OpenReport.Open(browser, Path.Combine(studies.Of(kind).Results, "s.html"));
+}

@@ -1,0 +1,114 @@
+using FlowSim.Tests.Scenarios;
+
+namespace FlowSim.Tests.Browser;
+
+/// <summary>A small study of each kind, simulated once.</summary>
+internal sealed class SmallStudies : IDisposable
+{
+    private const string Head = """
+        format: 2
+        scenarios:
+          - name: tiny
+            question: What happens?
+
+        """;
+
+    private const string Consensus = Head + """
+            profile: testnet-2024
+            nodes: { consensus: 5, collection: 0, execution: 0, verification: 0, access: 0 }
+            epoch: { views: 60, target-view-time: 800ms }
+            seeds: 1..7
+            duration: { epochs: 1 }
+            warmup-views: 2
+
+        """;
+
+    private const string Compared = Consensus + """
+            faults: [ { crash: { role: consensus, count: 1 }, during: 0s.. } ]
+            assumed: [ { name: jitter, because: unknown, instead: [ { name: none, network: { jitter: 0% } } ] } ]
+            decides: [wait-to-finality-p50]
+            sets: [ { name: base }, { name: slow, hotstuff-min-timeout: 2s } ]
+
+        """;
+
+    private const string Pipeline = Head + """
+            profile: mainnet-2025
+            nodes: { consensus: 4, collection: 1, execution: 4, verification: 3, access: 1 }
+            seeds: 1..3
+
+        """;
+
+    private readonly Dictionary<string, Tiny> made = new(StringComparer.Ordinal);
+
+    public static IReadOnlyList<string> Kinds { get; } =
+    [
+        "single", "halt", "comparison", "sweep", "map", "grid", "divergence", "rare", "tune", "sensitivity",
+        "robustness", "check",
+    ];
+
+    /// <summary>The study with its reports.</summary>
+    public Tiny Of(string kind)
+    {
+        if (made.TryGetValue(kind, out Tiny? known)) return known;
+        Tiny tiny = made[kind] = new Tiny(TextOf(kind));
+        if (kind is "check")
+        {
+            tiny.Call("check", "--workers", "1", "--accept", "first");
+            File.WriteAllText(tiny.Scenario, Compared.Replace("timeout: 2s", "timeout: 3s", StringComparison.Ordinal));
+        }
+
+        (int code, _, string error) =
+            tiny.Call(kind is "sensitivity" or "robustness" or "check" ? kind : "run", "--workers", "1");
+        Assert.That(code, Is.AnyOf(0, 1), error);
+        return tiny;
+    }
+
+    public void Dispose()
+    {
+        foreach (Tiny tiny in made.Values) tiny.Dispose();
+    }
+
+    private static string TextOf(string kind) => kind switch
+    {
+        "single" => Consensus + "    sets: [ { name: base } ]\n",
+        "halt" => Consensus + """
+                faults: [ { crash: { role: consensus, count: 2 }, during: 20s.. } ]
+                sets: [ { name: base } ]
+            """,
+        "sweep" => Consensus + """
+                sweep: { hotstuff-min-timeout: [1s, 2s, 3s] }
+                conditions: [ { name: offline, faults: [ { crash: { role: consensus, count: 1 }, during: 0s.. } ] } ]
+                limits: [ { metric: epoch-end-error, within: 3s } ]
+                decides: [wait-to-finality-p50]
+            """,
+        "map" => Consensus + """
+                sets: [ { name: base }, { name: slow, hotstuff-min-timeout: 2s } ]
+                map:
+                  x: { name: offline, share: [0%, 20%], fault: { crash: { role: consensus }, during: 0s.. } }
+                  y: { name: timeout, sets: [base, slow] }
+                  outcome: { metric: epoch-end-error, within: 1s }
+            """,
+        "grid" => UpgradeTexts.Staged.Replace("seeds: 1..3", "seeds: 1..1", StringComparison.Ordinal),
+        "divergence" => Pipeline + """
+                upgrade-study:
+                  strategies: [hcu, rolling]
+                  change: { chunks-affected: 100% }
+                  rollout: { waves: [50%, rest], over: 1m, across: epoch-switchover }
+            """,
+        "rare" => Pipeline + """
+                upgrade-study:
+                  strategies: hcu
+                  change: { chunks-affected: 100% }
+                  rollout: { waves: 1, over: 1m }
+                  restores: { every: 1800h, backup-age: 3m }
+                  rare-cause: { event: restore }
+            """,
+        "tune" => Consensus + """
+                faults: [ { crash: { role: consensus, count: 1 }, during: 0s.. } ]
+                decides: [wait-to-finality-p50, wait-to-finality-p99]
+                sets: [ { name: base, hotstuff-min-timeout: 3s } ]
+                tune: { runs: 200, ranges: { hotstuff-min-timeout: 1s..3s } }
+            """,
+        _ => Compared,
+    };
+}
