@@ -86,13 +86,15 @@ internal sealed class DivergenceOverview(DivergenceResult result)
             ];
         bool isCensored = facets.Any(facet => facet.Rows.Any(row => row.Marks.Any(mark => mark.IsCensored)));
         return new Intervals("Divergence",
-            (isByArm ? $"Divergence by set{level}" : $"{nodes} that diverged, by cause{level}")
+            (isByArm ? $"Divergence by set{level}, the highest rate first" : $"{nodes} that diverged, by cause{level}")
                 + (isCensored ? "; ≥: lower bound, some cases are censored" : ""),
             [.. result.Arms.Select(arm => new Series(arm.Name, 2))], facets)
         { IsRates = true };
 
         Facet ByArm(string title, Func<DivergenceArm, int, ChartRow> row) =>
-            new(title, "rate (%)", [.. result.Arms.Select(row)]);
+            new(title, "rate (%)", [.. result.Arms.Index()
+                .OrderByDescending(one => (one.Item.Of(result.MainRole)?.Nodes.Rate?.Value, one.Item.Halts.Count))
+                .Select(one => row(one.Item, one.Index))]);
     }
 
     /// <summary>What a release with its own processing times changed; null without one.</summary>

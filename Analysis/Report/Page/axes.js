@@ -46,6 +46,9 @@ const clipped = (attributes, text, width, size = 14, isBold = false) => {
   return shape('text', attributes, `${kept}…`, shape('title', {}, text));
 };
 
+/** Whether cards stand below each other and grow with their charts, as on a phone. */
+const isNarrow = () => matchMedia('screen and (max-width: 760px)').matches;
+
 /**
  * The room that a chart has in its card, which is emptied. Anything passed stands above the chart.
  * @param {HTMLElement} host

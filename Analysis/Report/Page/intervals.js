@@ -84,7 +84,7 @@ kinds.intervals = (panel, scenario) => {
    *   isAbove: boolean }} box
    */
   const drawFacet = (facet, { left, right, top, each, labels, texts, width, isAbove }) => {
-    const x = scaleFor(facet, left + labels + (isAbove ? 6 : 0), right - (isAbove ? 14 : texts));
+    const x = scaleFor(facet, left + labels, right - (isAbove ? 14 : texts));
     const first = top + (facet.title ? titleHeight : 0), bottom = first + each * facet.rows.length;
     const group = shape('g', {}, xAxis(x, first, bottom, facet.axis, width));
     if (facet.title) {
@@ -99,8 +99,10 @@ kinds.intervals = (panel, scenario) => {
       group.append(shape('rect', { x: from, y: first, width: Math.max(1, to - from), height: bottom - first,
         class: facet.isDifference ? 'zone' : 'zone allowed' }));
     }
-    if (facet.isDifference || panel.isRates)
-      group.append(shape('path', { d: `M${x.at(0)} ${first}V${bottom}`, class: 'zero' }));
+    if (facet.isDifference || panel.isRates) {
+      group.append(shape('path', { class: 'zero', d: facet.rows.map((_, i) =>
+        `M${x.at(0)} ${first + i * each + (isAbove ? 18 : 0)}V${first + (i + 1) * each}`).join('') }));
+    }
     facet.rows.forEach((row, i) => {
       const y = first + i * each, line = isAbove ? y + 14 : y + each / 2 + 5, head = isAbove ? 17 : 0;
       const tall = (each - head - (mostMarks > 1 ? 6 : 0)) / Math.max(1, row.marks.length);
@@ -108,7 +110,7 @@ kinds.intervals = (panel, scenario) => {
         group.append(shape('path', { d: `M${left} ${y}H${right}`, class: row.isTotal ? 'zero' : 'grid' }));
       if (labels > 0 || isAbove) {
         const room = isAbove ? right - left - textWidth(row) : labels - 10;
-        group.append(clipped({ x: isAbove ? left : left + labels - 10, y: line,
+        group.append(clipped({ x: isAbove ? left + 4 : left + labels - 10, y: line,
           'text-anchor': isAbove ? 'start' : 'end',
           class: row.isTotal ? 'strong' : 'label' }, row.label, room, 14, row.isTotal));
       }
@@ -131,25 +133,35 @@ kinds.intervals = (panel, scenario) => {
   /** @param {ChartRow} row */
   const textWidth = row => widthOf(row.text, 14, true) + widthOf(` ${row.badge}`, 13, row.tone > 0) + 18;
 
-  /** @param {HTMLElement} host */
-  const draw = host => {
-    const { width: whole, height } = roomIn(host), count = panel.facets.length;
+  /**
+   * @param {HTMLElement} host
+   * @param {boolean} mustFit Whether the last rows give way to a link if they have no room.
+   */
+  const draw = (host, mustFit = false) => {
+    const { width: whole, height: room } = roomIn(host), count = panel.facets.length;
     const labels = Math.min(whole * 0.4, 12 + Math.max(0, ...rows.map(row => widthOf(row.label, 14, row.isTotal))));
     const texts = Math.min(whole * 0.45, Math.max(14, ...rows.map(textWidth)));
-    const isAcross = panel.isRates && (whole - labels) / count - texts >= 110;
-    const isAbove = !isAcross && whole - labels - texts < 150;
-    const legend = legendOf(keys(), whole), stacked = isAcross ? panel.facets.slice(0, 1) : panel.facets;
-    const fixed = stacked.reduce((sum, facet) => sum + gap + axisHeight + (facet.title ? titleHeight : 0),
-      legend.height - gap);
-    const lines = stacked.reduce((sum, facet) => sum + facet.rows.length, 0);
-    const least = Math.max(18, mostMarks * 7 + 6) + (isAbove ? 18 : 0);
+    const isAcross = panel.isRates && (whole - labels) / count - texts >= 80;
+    const isAbove = !isAcross && whole - labels - texts < 140, legend = legendOf(keys(), whole);
+    const least = Math.max(17, mostMarks * 7 + 4) + (isAbove ? 18 : 0);
+    /** @param {Facet[]} some */
+    const sizeOf = some => some.slice(0, isAcross ? 1 : count).reduce(({ fixed, lines }, facet) => ({
+      fixed: fixed + gap + axisHeight + (facet.title ? titleHeight : 0), lines: lines + facet.rows.length,
+    }), { fixed: legend.height - gap, lines: 0 });
+    let facets = panel.facets, height = room;
+    while (mustFit && sizeOf(facets).fixed + least * sizeOf(facets).lines > height && sizeOf(facets).lines > 2) {
+      height = room - 20;
+      facets = !isAcross && facets.length > 1 ? facets.slice(0, -1)
+        : facets.map(facet => ({ ...facet, rows: facet.rows.slice(0, -1) }));
+    }
+    const { fixed, lines } = sizeOf(facets), hidden = sizeOf(panel.facets).lines - lines;
     const each = Math.max(least, Math.min(mostMarks > 1 ? 100 : 72, (height - fixed) / lines));
-    const total = fixed + each * lines;
+    const total = Math.floor(fixed + each * lines);
     // A scroll bar takes room.
     const width = total > height + 1 ? whole - 16 : whole, chart = chartOf(width, total, panel.title);
     chart.append(legend.group);
     let top = legend.height;
-    panel.facets.forEach((facet, i) => {
+    facets.forEach((facet, i) => {
       const column = (width - labels) / count, left = isAcross && i > 0 ? labels + i * column : 0;
       const right = isAcross ? labels + (i + 1) * column - (i + 1 < count ? 22 : 0) : width;
       const drawn = drawFacet(facet,
@@ -157,10 +169,13 @@ kinds.intervals = (panel, scenario) => {
       chart.append(drawn.group);
       if (!isAcross) top = drawn.bottom + gap;
     });
-    host.append(chart);
+    host.append(chart, ...(hidden === 0 ? []
+      : [button(() => chooseTab(panel.name), { class: 'link rest' }, `${hidden} more row${hidden === 1 ? '' : 's'}`)]));
   };
 
   const hint = marks.some(mark => mark.opens) ? 'Click a rate for its runs, nodes and first wrong blocks.'
     : marks.some(mark => mark.set !== null) ? 'Click a mark for its value and the command that repeats it.' : '';
-  return [{ title: panel.name, heading: panel.title, hint, draw }];
+  const isLong = (panel.isRates ? panel.facets[0].rows.length : rows.length * Math.max(1, mostMarks / 2)) > 7;
+  return [{ title: panel.name, heading: panel.title, hint, draw,
+    drawFitted: isLong ? (/** @type {HTMLElement} */ host) => draw(host, !isNarrow()) : undefined }];
 };

@@ -60,7 +60,7 @@ kinds.lanes = (panel, scenario) => {
     host.parentElement.querySelector('h2').after(
       selector('Quantity', panel.quantities.map(one => one.name), quantity, at => { state.quantity = at; }));
     const room = roomIn(host, ...setToggles(scenario)), width = room.width;
-    const height = Math.max(room.height, bottom + 105 * scenario.shown.length);
+    const height = Math.max(room.height, bottom + 80 * scenario.shown.length);
     const lanes = panel.sets.filter(lane => scenario.shown.includes(lane.set)), drawn = lanes.map(lane => pointsOf(lane, quantity));
     const values = drawn.flat(), each = (height - bottom) / lanes.length;
     const [least, most] = scale(values.map(point => point.low), values.map(point => point.high));

@@ -34,18 +34,19 @@ const calloutOf = ({ details, against }) => {
 /**
  * @param {Overview} overview
  * @param {Scenario} scenario
- * @returns {Tab}
+ * @returns {Tab[]} The first screen, and each of its charts that may be too long for it.
  */
-const overviewTab = (overview, scenario) => {
+const overviewTabs = (overview, scenario) => {
+  if (overview.numbers.length + overview.charts.length === 0) return [];
   const charts = overview.charts.map(panel => kinds[panel.kind](panel, scenario)[0]);
-  return {
+  return [{
     title: 'Overview', hint: charts.findLast(chart => chart.hint)?.hint ?? '', isBare: true,
     draw: host => {
       const row = element('div', { class: 'charts' });
       host.append(element('div', { class: 'stats' }, ...overview.numbers.map(statOf)), row, ...calloutOf(scenario));
-      drawCards(row, charts);
+      drawCards(row, charts.map(chart => ({ ...chart, draw: chart.drawFitted ?? chart.draw })));
     },
-  };
+  }, ...charts.filter(chart => chart.drawFitted)];
 };
 
 /**
@@ -73,7 +74,7 @@ const tabsOf = scenario => {
   const panels = [...order.flatMap(kind => scenario.pictures.filter(panel => panel.kind === kind)),
     ...scenario.pictures.filter(panel => !order.includes(panel.kind)), ...(beside ? [beside] : [])];
   const tabs = [
-    ...(overview && overview.numbers.length + overview.charts.length > 0 ? [overviewTab(overview, scenario)] : []),
+    ...(overview ? overviewTabs(overview, scenario) : []),
     ...panels.flatMap(panel => kinds[panel.kind](panel, scenario)),
     ...(details ? [detailsTab(details)] : []),
   ];
@@ -83,15 +84,15 @@ const tabsOf = scenario => {
 };
 
 /** @param {Scenario} scenario */
-const summaryOf = scenario => {
-  const key = scenario.overview?.numbers[0];
-  return element('li', {},
-    element('div', {}, button(() => goTo(scenario.name), { class: 'link' }, scenario.name),
-      element('p', { class: 'soft' }, scenario.question)),
-    element('p', {}, ...[...new Set(scenario.failures.map(labelOf))].flatMap(label =>
-      [element('span', { class: 'tag' }, label), ' ']), ...unbroken(scenario.answer[0] ?? '')),
-    ...(key ? [element('div', {}, element('b', {}, key.value), element('p', { class: 'soft' }, key.label))] : []));
-};
+const summaryOf = scenario => element('li', {},
+  element('div', {},
+    element('p', {}, button(() => goTo(scenario.name), { class: 'link' }, scenario.name), ' ',
+      element('span', { class: 'soft' }, scenario.question)),
+    element('p', { class: 'said' }, ...[...new Set(scenario.failures.map(labelOf))].flatMap(label =>
+      [element('span', { class: 'tag' }, label), ' ']), ...unbroken(scenario.answer[0] ?? ''))),
+  ...(scenario.overview?.numbers ?? []).map(key => element('div', {}, element('p', { class: 'soft' }, key.label),
+    element('b', { class: key.change ? '' : toneOf(key.tone) }, key.value), ' ',
+    element('span', { class: `whole ${toneOf(key.tone)}` }, key.change))));
 
 /**
  * The overview of a file: what a check found, and each scenario's answer. Those with failures come first.
@@ -107,7 +108,7 @@ const showFile = (scenarios, check) => {
     : `${failed.length} of ${count} ${failed.length === 1 ? 'has' : 'have'} a halt or another failure.`)]);
   if (news?.className) byId('answer').classList.add('bad');
   const none = { ...scenarios[0], details: null, against: null };
-  showTabs([...(check && check.numbers.length + check.charts.length > 0 ? [overviewTab(check, none)] : []), {
+  showTabs([...(check ? overviewTabs(check, none) : []), {
     title: 'Scenarios', hint: 'Click a scenario for its report.',
     draw: host => host.append(element('ul', { class: 'scenarios' },
       ...[...new Set([...changed, ...failed, ...scenarios])].map(summaryOf))),

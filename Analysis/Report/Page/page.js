@@ -29,6 +29,7 @@
  * @property {string} title
  * @property {string} hint
  * @property {(host: HTMLElement) => void} draw
+ * @property {(host: HTMLElement) => void} [drawFitted] Draws what fits the first screen; the rest needs the tab.
  * @property {string} [heading] The title of its card.
  * @property {boolean} [isBare] Whether it makes its own cards.
  */
@@ -58,7 +59,7 @@ const byId = id => /** @type {HTMLElement} */ (document.getElementById(id));
  */
 const tell = (story, command) => {
   const footer = byId('story').parentElement, height = footer?.offsetHeight;
-  byId('story').textContent = story;
+  byId('story').replaceChildren(...(story === '' ? [] : unbroken(story)));
   byId('command').textContent = command;
   byId('copy').hidden = command === '';
   byId('program').hidden = story !== '';

@@ -57,17 +57,18 @@ const timelineEvents = (run, windowEnd, x, top, bottom) => {
  * @param {Scenario} scenario
  */
 kinds.software = (panel, scenario) => {
-  const state = timelineState(scenario), left = 132, gap = 5, head = 18;
+  const state = timelineState(scenario), left = 126, gap = 5, head = 18;
 
   /**
    * @param {HTMLElement} host
    * @param {Run} run
    */
   const drawRun = (host, run) => {
-    const room = roomIn(host), width = Math.max(620, room.width - 16), legend = legendOf(timelineKeys(run), width);
+    const room = roomIn(host), width = room.width - (isNarrow() ? 0 : 16);
+    const legend = legendOf(timelineKeys(run), width);
     /** @param {TimelineRow[]} all @param {0 | 1} end */
     const heightOf = (all, end) => all.reduce((sum, row) => sum + row.heights[end] + (row.isFirst ? gap : 0), 0);
-    const top = legend.height + head, free = room.height - top - axisHeight;
+    const top = legend.height + head, free = isNarrow() ? 440 : room.height - top - axisHeight;
     const rows = [12, 8, 5, 3].map(most => timelineRows(run, state.divergence?.node, most))
       .find((all, i) => i === 3 || heightOf(all, 0) <= free) ?? [];
     const least = heightOf(rows, 0), stretch = Math.max(0, Math.min(1, (free - least) / (heightOf(rows, 1) - least)));

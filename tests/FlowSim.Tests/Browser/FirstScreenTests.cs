@@ -106,7 +106,7 @@ public sealed class FirstScreenTests
             new[] { ("wait-to-finality-p50", 0.5), ("wait-to-finality-p99", 0.99) })
         {
             Assert.That(chart.All("curves").Select(one => one.All("seconds")[Array.IndexOf(shares, share)].GetDouble()),
-                Is.EqualTo(tiny.Result().All("estimates").Where(one => Has(one, "metric", metric))
+                Is.EqualTo(tiny.Result().All("estimates").Where(one => Says(one, "metric", metric))
                     .Select(one => ValueOf(one.GetProperty("estimate")))).Within(0.001).And.Not.Empty);
         }
     }
@@ -120,8 +120,8 @@ public sealed class FirstScreenTests
         Assert.That(limits, Is.Not.Empty);
         foreach (JsonElement limit in limits)
         {
-            JsonElement[] marks = rows.Single(row => Has(row, "label", limit.Text("set"))).All("marks");
-            Assert.That(ValueOf(marks[Has(limit, "condition", "calm") ? 0 : 1]),
+            JsonElement[] marks = rows.Single(row => Says(row, "label", limit.Text("set"))).All("marks");
+            Assert.That(ValueOf(marks[Says(limit, "condition", "calm") ? 0 : 1]),
                 Is.EqualTo(ValueOf(limit.GetProperty("estimate"))));
         }
 
@@ -133,7 +133,7 @@ public sealed class FirstScreenTests
     {
         Tiny tiny = studies.Of("rare");
         JsonElement risk = tiny.Result().GetProperty("rareCause").All("risks")
-            .Single(one => Has(one, "stratum", "with-cause") && Has(one, "outcome", "divergence"));
+            .Single(one => Says(one, "stratum", "with-cause") && Says(one, "outcome", "divergence"));
         JsonElement facet = Charts(tiny)[0].All("facets")[0];
         Assert.That(facet.Text("axis"), Is.EqualTo("risk per 100,000 upgrades"));
         Assert.That(facet.All("rows")[0].All("marks")[0].GetProperty("high").GetDouble(),
@@ -146,7 +146,7 @@ public sealed class FirstScreenTests
 
     private static double ValueOf(JsonElement estimate) => estimate.GetProperty("value").GetDouble();
 
-    private static bool Has(JsonElement json, string name, string? value) =>
+    private static bool Says(JsonElement json, string name, string? value) =>
         string.Equals(json.Text(name), value, StringComparison.Ordinal);
 
     private Task<OpenReport> Open(string kind) =>

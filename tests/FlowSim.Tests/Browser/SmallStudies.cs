@@ -1,3 +1,4 @@
+using FlowSim.Tests.Divergence;
 using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Browser;
