@@ -114,5 +114,4 @@ internal sealed record HeatCell(double? Share, string Text, string Note, string 
 /// <summary>The parameter values of a search beside today's.</summary>
 /// <param name="Table">A row per parameter, and a column per set.</param>
 /// <param name="Recommended">The index of the recommended column; null for none.</param>
-/// <param name="Flags">The recommended flags; null unless they are all that changes.</param>
-internal sealed record Settings(SummaryTable Table, int? Recommended, string? Flags) : Panel;
+internal sealed record Settings(SummaryTable Table, int? Recommended) : Panel;

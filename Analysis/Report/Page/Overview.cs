@@ -86,9 +86,10 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
         string? taken = text.Recommended;
         int? column = taken is null ? null : taken.Equals(tune.Today, StringComparison.Ordinal) ? 1 : 2;
         Settings? settings = text.Values().FirstOrDefault() is { } table
-            ? new Settings(table, column, column is 2 ? tune.Find(taken!).Flags : null)
+            ? new Settings(table, column)
             : null;
-        Contrast[] basis = TuneText.Gain(tune.Overall) is { } gain ? [gain, .. tune.Overall.VersusToday] : [];
+        Contrast[] basis = TuneText.Gain(tune.Overall) is not { } gain ? []
+            : [gain, .. tune.Overall.VersusToday.OrderByDescending(one => (one.IsCost, one.IsGain))];
         return From(sets.Numbers(tune.Overall.Set ?? tune.Today, basis), settings,
             trades is null ? null : trades with
             {

@@ -69,19 +69,24 @@ public sealed record PageNews(string Answer, bool IsBad)
 public sealed record TwoNights(
     string Caption, MetricDefinition Metric, IReadOnlyList<double> Before, IReadOnlyList<double> Tonight)
 {
-    internal Facet Facet => new(Caption, Amounts.Axis, [Row("before", 0, Before), Row("now", 1, Tonight)]);
+    /// <summary>Whether the medians are only bounds, because runs halted or ended first.</summary>
+    public (Bound Before, Bound Now) Censoring { get; init; }
+
+    internal Facet Facet => new(Caption, Amounts.Axis,
+        [Row("before", 0, Before, Censoring.Before), Row("now", 1, Tonight, Censoring.Now)]);
 
     private Digits Amounts => new(Metric.Name, [.. Before, .. Tonight]);
 
-    private ChartRow Row(string label, int series, IReadOnlyList<double> runs)
+    private ChartRow Row(string label, int series, IReadOnlyList<double> runs, Bound bound)
     {
         Estimate median = Median.Of([.. runs], Metric.Unit)!;
-        string text = Amounts.Text(median.Value);
+        string text = Bounded.Sign(bound) + Amounts.Text(median.Value);
         return new ChartRow(label, text,
         [
             new Mark(series, median.Value * Amounts.Scale, $"{Caption}, {label}: median {text}")
             {
                 Runs = [.. runs.Select(run => run * Amounts.Scale)],
+                IsCensored = bound is not Bound.None,
             },
         ]);
     }

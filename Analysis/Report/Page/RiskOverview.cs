@@ -55,7 +55,7 @@ internal static class RiskOverview
                     Opens = isWith && risk.Events > 0 ? new CaseFilter(arm, null, null) : null,
                 },
             ])
-            { Badge = Invariant($"{risk.Events}/{risk.Runs} screened runs") };
+            { Badge = Invariant($"({risk.Events}/{risk.Runs} screened runs)") };
         }
     }
 

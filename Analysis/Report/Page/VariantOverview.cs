@@ -89,8 +89,8 @@ internal static class VariantOverview
         {
             Badge = Lost(one).Any() ? $"lost by {string.Join(", ", Lost(one))}"
                 : one.Winners.Count > 0 ? $"★ {string.Join(", ", one.Winners)}"
-                : "",
-            Tone = Lost(one).Any() ? Tone.Bad : Tone.Good,
+                : result.Sets.Count > 1 ? "no winner" : "",
+            Tone = Lost(one).Any() ? Tone.Bad : one.Winners.Count > 0 ? Tone.Good : Tone.Plain,
         };
 
         IEnumerable<KeyNumber> Numbers()

@@ -40,7 +40,7 @@ const overviewTabs = (overview, scenario) => {
   if (overview.numbers.length + overview.charts.length === 0) return [];
   const charts = overview.charts.map(panel => kinds[panel.kind](panel, scenario)[0]);
   return [{
-    title: 'Overview', hint: charts.findLast(chart => chart.hint)?.hint ?? '', isBare: true,
+    title: 'Overview', hint: charts.find(chart => chart.hint)?.hint ?? '', isBare: true,
     draw: host => {
       const row = element('div', { class: 'charts' });
       host.append(element('div', { class: 'stats' }, ...overview.numbers.map(statOf)), row, ...calloutOf(scenario));

@@ -215,8 +215,10 @@ const showScenario = async name => {
   byId('of-check').hidden = Boolean(block);
   if (block) {
     const [scenario] = scenarios, hasAnswer = Boolean(scenario.answer[0]);
+    // The details of a search stand under its parameter values.
+    const sentences = scenario.answer.slice(0, scenario.overview?.charts[0]?.kind === 'settings' ? 1 : Infinity);
     showHeader(hasAnswer ? scenario.question : '', scenario.details?.size ?? '', scenario.failures,
-      hasAnswer ? scenario.answer : [scenario.question || name], Boolean(scenario.details));
+      hasAnswer ? sentences : [scenario.question || name], Boolean(scenario.details));
     showTabs(tabsOf(scenario));
   } else {
     showFile(scenarios, news);

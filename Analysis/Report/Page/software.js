@@ -57,7 +57,7 @@ const timelineEvents = (run, windowEnd, x, top, bottom) => {
  * @param {Scenario} scenario
  */
 kinds.software = (panel, scenario) => {
-  const state = timelineState(scenario), left = 126, gap = 5, head = 18;
+  const state = timelineState(scenario), gap = 5, head = 18;
 
   /**
    * @param {HTMLElement} host
@@ -65,7 +65,7 @@ kinds.software = (panel, scenario) => {
    */
   const drawRun = (host, run) => {
     const room = roomIn(host), width = room.width - (isNarrow() ? 0 : 16);
-    const legend = legendOf(timelineKeys(run), width);
+    const left = isNarrow() ? 126 : 156, legend = legendOf(timelineKeys(run), width);
     /** @param {TimelineRow[]} all @param {0 | 1} end */
     const heightOf = (all, end) => all.reduce((sum, row) => sum + row.heights[end] + (row.isFirst ? gap : 0), 0);
     const top = legend.height + head, free = isNarrow() ? 440 : room.height - top - axisHeight;

@@ -7,22 +7,33 @@ kinds.tables = panel => [{
 }];
 
 /**
- * The values that a search proposes, beside today's.
- * @param {{ table: Table, recommended: number | null, flags: string | null }} panel
+ * The values that a search proposes beside today's, and as much of the advice about them as has room.
+ * @param {{ table: Table, recommended: number | null }} panel
+ * @param {Scenario} scenario
  */
-kinds.settings = ({ table, recommended, flags }) => {
+kinds.settings = ({ table, recommended }, scenario) => {
   /** The sets that the answer is about come first; the tab of details has all. @param {string[]} row */
   const shown = row => row.slice(0, 4);
   /** @param {number} column */
   const classOf = column => column === recommended ? 'taken' : '';
-  return [{
-    title: 'Parameters', heading: table.title, hint: '',
-    draw: host => host.append(element('table', { class: 'settings' },
+
+  /** @param {HTMLElement} host */
+  const draw = host => {
+    const sentences = scenario.answer.slice(1);
+    const advice = element('ul', { class: 'advice' }, ...sentences.map(one => element('li', {}, ...unbroken(one))));
+    host.append(element('table', { class: 'settings' },
       element('thead', {}, element('tr', {}, ...shown(table.header).map((text, i) =>
         element('th', { scope: 'col', class: classOf(i) }, text || 'parameter',
           ...(i === recommended ? [element('div', { class: 'good' }, '★ recommended')] : []))))),
       element('tbody', {}, ...table.rows.map(row => element('tr', {}, ...shown(row).map((text, i) =>
-        i === 0 ? element('th', { scope: 'row' }, text) : element('td', { class: classOf(i) }, text)))))),
-    ...(flags ? [element('p', {}, element('code', {}, flags))] : [])),
-  }];
+        i === 0 ? element('th', { scope: 'row' }, text) : element('td', { class: classOf(i) }, text)))))), advice);
+    const more = detailsLink('');
+    while (host.scrollHeight > host.clientHeight && advice.lastElementChild) {
+      advice.lastElementChild.remove();
+      more.textContent = `${sentences.length - advice.childElementCount} more`;
+      host.append(more);
+    }
+  };
+
+  return [{ title: 'Parameters', heading: table.title, hint: '', draw }];
 };

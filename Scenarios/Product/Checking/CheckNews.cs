@@ -86,7 +86,7 @@ internal static class CheckNews
             .Select(run => CheckText.PlanChange(run.Before!.Plan, run.Now!.Plan)).Distinct(StringComparer.Ordinal);
 
     /// <summary>A figure that moved, with what that says of other seeds.</summary>
-    private static string Line(MovedFigure moved) => $"{CompareTable.Name(moved.Claim)}: "
+    private static string Line(MovedFigure moved) => $"{Verdict(moved)}: "
         + PageNews.Moved(moved.Metric, moved.Before, moved.Now) + $" ({moved.Scenario}, set {moved.Set})";
 
     /// <summary>The same with a dot for each run.</summary>
@@ -98,8 +98,9 @@ internal static class CheckNews
         string scenario = check.Runs.All(run => run.Key.Scenario.Equals(moved.Scenario, StringComparison.Ordinal))
             ? ""
             : $"{moved.Scenario}, ";
-        return new TwoNights($"{CompareTable.Name(moved.Claim)}: {PageNews.NameOf(moved.Metric)} "
-            + $"({scenario}set {moved.Set})", moved.Metric, Of(run => run.Before!), Of(run => run.Now!));
+        return new TwoNights($"{Verdict(moved)}: {PageNews.NameOf(moved.Metric)} "
+            + $"({scenario}set {moved.Set})", moved.Metric, Of(run => run.Before!), Of(run => run.Now!))
+        { Censoring = (moved.Before.Bound, moved.Now.Bound) };
 
         double[] Of(Func<ComparedRun, RunLine> night) =>
         [
@@ -108,6 +109,13 @@ internal static class CheckNews
                select night(run).Figures[moved.Metric.Name].Value,
         ];
     }
+
+    private static string Verdict(MovedFigure moved) => moved.Claim switch
+    {
+        Claim.Undecided => "inconclusive",
+        Claim.Incomplete => "censored",
+        var claim => CompareTable.Name(claim),
+    };
 
     private static string NameOf(IReadOnlyList<ComparedRun> runs)
     {
