@@ -52,7 +52,7 @@ public sealed class FirstScreenTests
     {
         await using OpenReport report = await Open("halt");
         Assert.That(await report.Texts("#failures .tag"), Does.Contain("HALT"));
-        Assert.That(await report.Texts("svg.chart:has(.halt) text.bad"), Has.One.StartWith("halted in 7 of 7 runs"));
+        Assert.That(await report.Texts("svg.chart:has(.halt) text.bad"), Has.One.StartWith("halted in 10 of 10"));
     }
 
     [Test]

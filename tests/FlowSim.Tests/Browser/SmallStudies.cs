@@ -18,7 +18,7 @@ internal sealed class SmallStudies : IDisposable
             profile: testnet-2024
             nodes: { consensus: 5, collection: 0, execution: 0, verification: 0, access: 0 }
             epoch: { views: 60, target-view-time: 800ms }
-            seeds: 1..7
+            seeds: 1..10
             duration: { epochs: 1 }
             warmup-views: 2
 
@@ -108,7 +108,7 @@ internal sealed class SmallStudies : IDisposable
                 faults: [ { crash: { role: consensus, count: 1 }, during: 0s.. } ]
                 decides: [wait-to-finality-p50, wait-to-finality-p99]
                 sets: [ { name: base, hotstuff-min-timeout: 3s } ]
-                tune: { runs: 200, ranges: { hotstuff-min-timeout: 1s..3s } }
+                tune: { runs: 400, ranges: { hotstuff-min-timeout: 1s..3s } }
             """,
         _ => Compared,
     };
