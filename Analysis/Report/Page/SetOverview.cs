@@ -218,9 +218,17 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
         return new LatencyCurve(series, runs.Length == 0 ? []
             : [.. Measurement.LatencyShares.Select((_, at) => MedianAt(at)).TakeWhile(double.IsFinite)]);
 
+        // A censored quantile is at least the last known one. The median is known if it does not depend on that.
         double MedianAt(int at)
         {
-            double[] sorted = [.. runs.Select(run => at < run.Count ? run[at] / 1e3 : double.PositiveInfinity).Order()];
+            double least = Middle(runs.Select(run => at < run.Count ? run[at] : run.LastOrDefault() * 1.0));
+            double most = Middle(runs.Select(run => at < run.Count ? run[at] : double.PositiveInfinity));
+            return least == most ? least / 1e3 : double.NaN;
+        }
+
+        static double Middle(IEnumerable<double> values)
+        {
+            double[] sorted = [.. values.Order()];
             return (sorted[(sorted.Length - 1) / 2] + sorted[sorted.Length / 2]) / 2;
         }
     }

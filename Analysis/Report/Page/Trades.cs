@@ -39,7 +39,11 @@ public sealed record Trades(IReadOnlyList<string> Metrics, IReadOnlyList<double?
                     set.Equals(taken, StringComparison.Ordinal),
                     tune.Overall.Decision.PlaceOf(set).Place >= SetPlace.Beaten,
                     [.. judged.Worlds.Select(world => metrics.Select((_, metric) =>
-                        PlaceOf(world.Judged, world.Judged.Metrics[metric], set)).ToArray())])),
+                        PlaceOf(world.Judged, world.Judged.Metrics[metric], set)).ToArray())])
+                {
+                    IsCensored = [.. judged.Worlds.Select(world => world.Judged.Metrics.Take(metrics.Length).Any(one =>
+                        world.Judged.FigureOf(one, set)?.Estimate is { Bound: not Bound.None }))],
+                }),
             ]);
     }
 
@@ -60,4 +64,8 @@ public sealed record Trades(IReadOnlyList<string> Metrics, IReadOnlyList<double?
 /// <param name="IsBeaten">Whether another one is better in some and worse in nothing, or it breaks a limit.</param>
 /// <param name="There">By condition and metric its figure with the ends of its interval; null if not measured.</param>
 public sealed record TradePoint(
-    string Set, string Told, bool IsTaken, bool IsBeaten, IReadOnlyList<IReadOnlyList<double[]?>> There);
+    string Set, string Told, bool IsTaken, bool IsBeaten, IReadOnlyList<IReadOnlyList<double[]?>> There)
+{
+    /// <summary>By condition, whether any of its values is only a bound.</summary>
+    public IReadOnlyList<bool> IsCensored { get; init; } = [];
+}

@@ -92,10 +92,10 @@ kinds.lanes = (panel, scenario) => {
             + 'v' + -Math.max(3, point.lost * (foot - 8)).toFixed(1)).join(''), class: 'lost', 'stroke-width': Math.max(2, 0.8 * wide).toFixed(1) }),
           shape('text', { x: left - 7, y: top + tall + foot - 6, 'text-anchor': 'end', class: 'small' }, 'failed')]));
       if (lane.halt && lane.halt.from < until) {
-        const at = x(Math.max(from, lane.halt.from)), text = lane.halt.text + ', first at ' + clock(lane.halt.from);
+        const at = x(Math.max(from, lane.halt.from)), text = lane.halt.text;
         group.append(shape('rect', { x: at, y: top, width: width - right - at, height: tall, class: 'halt' }),
           shape('path', { d: 'M' + at + ' ' + top + 'v' + tall, class: 'halt-line' }),
-          shape('text', { x: Math.max(left, Math.min(at + 8, width - right - widthOf(text, 13, true) - 6)), y: top + 34, class: 'bad halo' }, text));
+          shape('text', { x: Math.max(left, Math.min(at + 8, width - right - widthOf(text, 13, true) - 6)), y: top + tall - 8, class: 'bad halo' }, text));
       }
       const peak = points.reduce((one, other) => other.high > one.high ? other : one, { high: most });
       if (peak.high > most)
@@ -155,7 +155,7 @@ kinds.lanes = (panel, scenario) => {
   };
 
   return [{
-    title: 'Timeline', heading: 'Views over time in the base case: median, and p5 to p95',
+    title: 'Timeline', heading: 'Base case: median, p5 to p95',
     hint: 'Drag to zoom; click to explain the longest view. Red bars: the share of views that failed.', draw: host => draw(host, state.quantity),
   }];
 };

@@ -1,7 +1,7 @@
 // The trade-off of a search: each set is a point by two primary metrics, with its confidence intervals.
 
 /**
- * @typedef {{ set: string, told: string, isTaken: boolean, isBeaten: boolean,
+ * @typedef {{ set: string, told: string, isTaken: boolean, isBeaten: boolean, isCensored?: boolean[],
  *   there: (number[] | null)[][] }} TradePoint
  * `there` holds, by condition and metric, the value and the ends of its interval.
  */
@@ -51,7 +51,9 @@ kinds.trades = (panel, scenario) => {
       ({ from: x.at(across[0]) - 6, to: x.at(across[0]) + 6, y: y.at(up[0]) }));
     // The best set chooses the place of its name first, and is drawn last.
     for (const { point, across, up } of shown.toSorted((a, b) => Number(b.point.isTaken) - Number(a.point.isTaken))) {
-      const cx = x.at(across[0]), cy = y.at(up[0]), name = point.set + (point.isTaken ? ' ★ best' : '');
+      const cx = x.at(across[0]), cy = y.at(up[0]);
+      const name = point.set + (point.isTaken ? ' ★ best' : '')
+        + (point.isCensored?.[chosen.there] ? ' (censored)' : '');
       const wide = widthOf(name, 14, true), story = `${point.set}: ${point.told}`;
       const places = [-14, 14, -30, 30, -46, 46].flatMap(dy => [cx + 12, cx - 12 - wide]
         .map(from => ({ from, to: from + wide, y: cy + dy })))

@@ -99,8 +99,8 @@ public sealed class FirstScreenTests
     [Test]
     public void The_latency_curves_pass_through_the_reported_quantiles()
     {
-        Tiny tiny = studies.Of("comparison");
-        JsonElement chart = Charts(tiny)[0];
+        Tiny tiny = studies.Of("single");
+        JsonElement chart = Charts(tiny)[1];
         double[] shares = [.. chart.All("shares").Select(share => share.GetDouble())];
         foreach ((string metric, double share) in
             new[] { ("wait-to-finality-p50", 0.5), ("wait-to-finality-p99", 0.99) })
