@@ -24,6 +24,9 @@ internal sealed record DivergenceList(double From, double Until, IReadOnlyList<L
     /// <summary>Real seconds per simulated second.</summary>
     public int Factor { get; private init; }
 
+    /// <summary>Whether the lengths of stalls say nothing about real time.</summary>
+    public bool WithholdsStalls { get; private init; }
+
     public static DivergenceList Of(DivergenceResult result) => new(
         result.Window.From.TotalSeconds / result.Window.Factor, result.Window.Until.TotalSeconds / result.Window.Factor,
         [
@@ -37,7 +40,10 @@ internal sealed record DivergenceList(double From, double Until, IReadOnlyList<L
                        .Select(one => new ListedCase(one.Run.Seed, one.IsCounted, DrawnDivergence.Of(one.Case))),
                ]),
         ])
-    { Factor = result.Window.Factor };
+    {
+        Factor = result.Window.Factor,
+        WithholdsStalls = result.Compression?.Withheld.Contains(TimedFigure.Stalls) ?? false,
+    };
 }
 
 /// <summary>The divergences of an arm; with <c>IsCut</c> only those of the first seeds.</summary>

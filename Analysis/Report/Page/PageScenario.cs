@@ -58,10 +58,14 @@ public sealed record PageScenario(string Name, string Question, IReadOnlyList<st
             {
                 Numbers = Overview.From(new SetOverview(result, judged).Numbers(set, [])).Numbers,
             };
+        IEnumerable<string> footnote = result.Divergence?.Compression is { } compression
+            && statement.Answer.Contains(CompressionText.Mark, StringComparison.Ordinal)
+                ? CompressionText.Notes(compression).Take(1)
+                : [];
         return this with
         {
             Failures = statement.Failures,
-            Answer = [statement.Answer, .. statement.Details],
+            Answer = [statement.Answer, .. footnote, .. statement.Details],
             Against = statement.Drawbacks.Count == 0 ? null : string.Join(' ', statement.Drawbacks.Take(2)),
             Details = new PageDetails(statement.Size, whole.Failures, whole.Details, whole.Drawbacks,
                 [.. statement.Notes.Union(whole.Notes, StringComparer.Ordinal)],

@@ -5,7 +5,8 @@
  *   detected: number | null, by: string | null, repaired: number | null }} Divergence
  * @typedef {{ seed: number, isCounted: boolean, divergence: Divergence }} ListedCase
  * @typedef {{ name: string, scenario: string, set: string, isCut: boolean, cases: ListedCase[] }} ListedArm
- * @typedef {{ from: number, until: number, factor: number, arms: ListedArm[] }} DivergenceList
+ * @typedef {{ from: number, until: number, factor: number, withholdsStalls: boolean,
+ *   arms: ListedArm[] }} DivergenceList
  * @typedef {{ arm: number, role: string | null, kind: string | null }} CaseFilter
  *
  * @typedef {object} TimelineState What the reader has chosen in the node timeline.

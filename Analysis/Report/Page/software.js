@@ -69,7 +69,8 @@ kinds.software = (panel, scenario) => {
     /** @param {TimelineRow[]} all @param {0 | 1} end */
     const heightOf = (all, end) => all.reduce((sum, row) => sum + row.heights[end] + (row.isFirst ? gap : 0), 0);
     const top = legend.height + head, free = isNarrow() ? 440 : room.height - top - axisHeight;
-    const rows = [12, 8, 5, 3].map(most => timelineRows(run, state.divergence?.node, most))
+    const rows = [12, 8, 5, 3]
+      .map(most => timelineRows(run, state.divergence?.node, most, scenario.divergences?.withholdsStalls ?? false))
       .find((all, i) => i === 3 || heightOf(all, 0) <= free) ?? [];
     const least = heightOf(rows, 0), stretch = Math.max(0, Math.min(1, (free - least) / (heightOf(rows, 1) - least)));
     let bottom = top;

@@ -101,9 +101,10 @@ const periodRow = (label, periods) => ({
  * Finalization, execution or sealing. Like the tables, it gives the longest stall.
  * @param {Run} run
  * @param {Layer} layer
+ * @param {boolean} isWithheld Whether time compression makes its lengths meaningless.
  * @returns {TimelineRow}
  */
-const layerRow = (run, layer) => {
+const layerRow = (run, layer, isWithheld) => {
   /** @param {Span[]} spans */
   const lengths = spans => spans.map(([from, until]) => (until ?? run.seconds) - from);
   /** @param {Span[]} spans */
@@ -111,9 +112,11 @@ const layerRow = (run, layer) => {
   const label = layer.name === 'finality' ? 'finalization' : layer.name, stalls = layer.still.length;
   const isOpen = layer.still.at(-1)?.[1] === null, longest = secondsText(Math.max(...lengths(layer.still)));
   const short = layer.out.length === 0 ? 'normal' : isOpen ? 'stalled to the end'
+    : isWithheld ? 'length withheld (time compression)'
     : stalls === 0 ? `slow for ${total(layer.out)}` : stalls === 1 ? `${longest} stall` : `longest stall ${longest}`;
   const long = short
-    + (isOpen || stalls === 0 ? '' : (stalls > 1 ? ` (${stalls} stalls, ${total(layer.still)} in all)` : '')
+    + (isOpen || isWithheld || stalls === 0 ? ''
+      : (stalls > 1 ? ` (${stalls} stalls, ${total(layer.still)} in all)` : '')
     + (layer.out.at(-1)?.[1] === null ? '; not recovered' : `; ${total(layer.out)} with recovery`));
   return {
     key: layer.name, label, heights: [18, 24], say: () => `${label}: ${long}.`,
@@ -232,9 +235,10 @@ const bandRow = (run, nodes, label) => {
  * @param {Run} run
  * @param {string | undefined} chosen A node.
  * @param {number} mostNamed
+ * @param {boolean} withholdsStalls
  * @returns {TimelineRow[]}
  */
-const timelineRows = (run, chosen, mostNamed) => {
+const timelineRows = (run, chosen, mostNamed, withholdsStalls) => {
   const { phases = [], rollouts = [], divergences = [] } = run.events ?? {}, mostLines = 12;
   const wrong = [...new Set([...divergences.toSorted((a, b) => a.at - b.at).map(one => one.node),
     ...run.all.filter(node => node.processes.some(one => one.wrong.length > 0)).map(node => node.name)])];
@@ -243,7 +247,7 @@ const timelineRows = (run, chosen, mostNamed) => {
   return [
     ...(phases.length > 0 ? [periodRow('epoch phase', phases)] : []),
     ...rollouts.map((waves, i) => periodRow(rollouts.length > 1 ? `rollout ${i + 1}` : 'rollout', waves)),
-    ...run.layers.map((layer, i) => ({ ...layerRow(run, layer), isFirst: i === 0 })),
+    ...run.layers.map((layer, i) => ({ ...layerRow(run, layer, withholdsStalls), isFirst: i === 0 })),
     ...['consensus', 'collection', 'execution', 'verification', 'access'].flatMap(role => {
       const nodes = run.all.filter(node => node.role === role), rest = nodes.filter(node => !named.has(node.name));
       const label = `${rest.length} ${rest.length < nodes.length ? 'other ' : ''}${role}`;
