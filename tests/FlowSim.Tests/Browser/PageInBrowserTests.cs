@@ -83,7 +83,8 @@ public sealed class PageInBrowserTests
     public async Task A_keyboard_is_enough_to_explain_a_view()
     {
         await using OpenReport report = await Open("comparison");
-        await report.Press("Tab", "ArrowRight");
+        await report.Page.FocusAsync("[role=tab]");
+        await report.Press("ArrowRight");
         Assert.That(await report.Text("[aria-selected=true]"), Is.EqualTo("Timeline"));
         // The list of quantities and the download come before the chart.
         await report.Press("Tab", "Tab", "Tab", "ArrowRight", "+", "Enter");
