@@ -177,8 +177,10 @@ const legendOf = (keys, width, symbolWidth = 18) => {
  * @param {SVGElement[]} shapes
  */
 const pressable = (classes, story, act, ...shapes) => {
-  const group = shape('g', { class: `mark ${classes}`, role: 'button', tabindex: 0, 'aria-label': story },
+  const group = shape('g', { class: `mark ${classes}`, role: 'button', tabindex: 0 },
     shape('title', {}, story), ...shapes);
+  // A label would hide the words that it shows from speech input; its title names it too.
+  if (!group.querySelector('text')) group.setAttribute('aria-label', story);
   onPress(group, act);
   return group;
 };

@@ -131,7 +131,7 @@ const layerRow = (run, layer, isWithheld) => {
       const gap = [...layer.out, [run.seconds]].map(([until], i) =>
         ({ from: x.at(i === 0 ? 0 : layer.out[i - 1][1] ?? run.seconds), to: x.at(until), isFirst: i === 0 }))
         .reduce((a, b) => b.to - b.from > a.to - a.from ? b : a);
-      const text = widthOf(long, 13) + 12 < gap.to - gap.from ? long : short;
+      const text = [long, short].find(one => widthOf(one, 13) + 12 < gap.to - gap.from) ?? (isNarrow() ? '' : short);
       const isBefore = gap.isFirst && layer.out.length > 0 && widthOf(text, 13) + 12 < gap.to - gap.from;
       return [shape('path', { d: `M${x.from} ${y + tall / 2}H${x.to}`, class: 'grid' }),
         ...bars(layer.out, 'out'), ...bars(layer.still, 'still'),
