@@ -102,10 +102,10 @@ internal sealed class DivergenceOverview(DivergenceResult result)
     {
         Facet[] facets =
         [
-            .. from arm in result.Arms
-               from one in arm.Impact?.Measures ?? []
-               group ImpactRow(arm, one) by $"change in {ImpactText.Label(one)} ({one.Change.Unit})" into rows
-               select new Facet("", rows.Key, [.. rows]) { IsDifference = true },
+            .. result.Arms.SelectMany(arm => arm.Impact?.Measures ?? [], (arm, one) => (Row: ImpactRow(arm, one),
+                    Axis: $"change in {ImpactText.Label(one)} ({one.Change.Unit})"))
+                .GroupBy(one => one.Axis, one => one.Row, StringComparer.Ordinal)
+                .Select(rows => new Facet("", rows.Key, [.. rows]) { IsDifference = true }),
         ];
         return facets.Length == 0 ? null : new Intervals("Impact",
             "After the rollout minus before: median of runs, 90% CI", [new Series("change", 1)], facets);

@@ -125,6 +125,8 @@ public sealed class FirstScreenTests
                 Is.EqualTo(ValueOf(limit.GetProperty("estimate"))));
         }
 
+        Assert.That(rows.Where(row => Says(row, "badge", "★ best")).Select(row => row.Text("label")),
+            Is.Not.Empty.And.EqualTo(tiny.Result().GetProperty("decision").Texts("winners")));
         Assert.That(rows.SelectMany(row => row.All("marks")).Select(ValueOf), Is.All.Positive, "absolute values");
     }
 

@@ -44,7 +44,7 @@ public sealed class PageInBrowserTests
 
         await report.ChooseScenario("many");
         await report.ChooseTab("All metrics");
-        Assert.That(await report.Texts("th"), Has.Some.StartWith(SomePage.Hostile).And.Some.EqualTo("a ★ best"));
+        Assert.That(await report.Texts("th"), Has.Some.StartWith(SomePage.Hostile));
     }
 
     [Test]
