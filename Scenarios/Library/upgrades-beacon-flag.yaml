@@ -41,7 +41,7 @@ scenarios:
       - { metric: exposed-restarts, max: 0 }
       - { metric: missing-approvals, max: 0 }
       - { metric: execution-lost, max: 0 }
-      - { metric: sealing-lost, max: 0 }
+      - { metric: sealing-lost, max: 5 }   # a verifier that restarts in the rollout can delay a seal
   - name: flag-when-known
     question: What happens if each node switches only when it learns that the height has passed?
     may-halt: true

@@ -16,6 +16,7 @@ public sealed class Links
     private readonly ulong[] receivers;
     private readonly int[] regions;
     private readonly long[][] oneWay;
+    private readonly long[]?[] toNodes;
     private readonly SimTime[] uplinkFree;
     private readonly (Luck.Purpose Jitter, Luck.Purpose Spike)[] draws;
     private readonly Quantiles jitterPerMillion;
@@ -30,6 +31,7 @@ public sealed class Links
         (Luck.Purpose jitter, Luck.Purpose spike) = (luck.For("network jitter"), luck.For("network spike"));
         draws = System.Array.ConvertAll(keys, key => (jitter.About(key), spike.About(key)));
         oneWay = new long[spec.OneWay.Count][];
+        toNodes = new long[]?[oneWay.Length];
         for (int i = 0; i < oneWay.Length; i++) oneWay[i] = [.. spec.OneWay[i]];
     }
 
@@ -44,6 +46,11 @@ public sealed class Links
 
     /// <summary>The one-way latency between two nodes without jitter, nanoseconds.</summary>
     internal long BaseLatency(int from, int to) => oneWay[regions[from]][regions[to]];
+
+    /// <summary>The same from one node to every node.</summary>
+    internal ReadOnlySpan<long> BaseLatenciesFrom(int from) => toNodes[regions[from]] ??= LatenciesOf(regions[from]);
+
+    private long[] LatenciesOf(int region) => Array.ConvertAll(regions, other => oneWay[region][other]);
 
     private SimDuration AtWorst(SimDuration path) =>
         path + path.Times(Math.Max(0, jitterPerMillion.Tail[^1]) + spec.SpikeExtraPerMillion, Million);

@@ -15,7 +15,6 @@ internal sealed class PeerStates
     private readonly SimTime[] resumes;
     private int nextBoundary;
     private SimTime periodStart;
-    private bool hasCuts;
 
     public PeerStates(GossipSpec spec, ulong[] keys, Luck luck, Weather weather, IReadOnlyList<NodeFault> faults)
     {
@@ -44,6 +43,8 @@ internal sealed class PeerStates
     /// </summary>
     public bool HasRandomFaults { get; private set; }
 
+    public bool HasCuts { get; private set; }
+
     public bool IsOnline(int node) => isOnline[node];
 
     public void SetOnline(int node, bool value) => isOnline[node] = value;
@@ -52,7 +53,7 @@ internal sealed class PeerStates
     public SimTime ResumesAt(int node) => resumes[node];
 
     /// <summary>Whether all messages from one node to another are lost in this period.</summary>
-    public bool IsCut(int from, int to) => hasCuts && weather.Cuts(periodStart, from, to);
+    public bool IsCut(int from, int to) => HasCuts && weather.Cuts(periodStart, from, to);
 
     /// <summary>Whether at least one direction between two nodes works.</summary>
     public bool AreConnected(int a, int b) => !(IsCut(a, b) && IsCut(b, a));
@@ -64,7 +65,7 @@ internal sealed class PeerStates
     public void BeginNextPeriod()
     {
         periodStart = boundaries[nextBoundary++];
-        hasCuts = weather.HasCuts(periodStart);
+        HasCuts = weather.HasCuts(periodStart);
         HasRandomFaults = weather.HasRandomDelays(periodStart);
         Array.Clear(resumes);
         foreach (NodeFault pause in pauses)

@@ -21,7 +21,7 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, Weather weather,
     private const long Unreached = long.MaxValue;
 
     private readonly Luck.Purpose announcements = luck.For("gossip announcement");
-    private readonly PriorityQueue<int, Reach> frontier = new();
+    private readonly Frontier frontier = new();
     private readonly long[] times = new long[peers.Keys.Length];
     private readonly bool[] isSettled = new bool[peers.Keys.Length];
     private readonly List<int> missing = [];
@@ -79,7 +79,7 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, Weather weather,
 
     private bool TrySettle(out int member)
     {
-        while (frontier.TryDequeue(out member, out _))
+        while (frontier.TryTake(out member))
             if (!isSettled[member]) return isSettled[member] = true;
         return false;
     }
@@ -103,16 +103,20 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, Weather weather,
         ReadOnlySpan<int> targets = holder == query.Origin && query.FirstHop is { } chosen
             ? OnlineMembersOf(chosen)
             : query.Mesh.PeersOf(holder);
+        int[] members = query.Mesh.Members;
+        long[] best = times;
+        (long ready, long wire, long hop) = (best[holder] + pause, query.Wire, spec.HopCost.Nanoseconds);
+        ReadOnlySpan<long> latencies = links.BaseLatenciesFrom(from);
+        bool isCalm = weather.IsCalm;
         foreach (int peer in targets)
         {
-            if (peer == held.Via) continue;
-            turn++;
-            if (isSettled[peer]) continue;
-            long latency = links.BaseLatency(from, NodeOf(peer));
-            long departure = times[holder] + pause + (turn * query.Wire);
-            long arrival = Cross(from, NodeOf(peer), departure, latency, 0);
+            turn += peer == held.Via ? 0 : 1;
+            long latency = latencies[members[peer]];
+            long departure = ready + (turn * wire);
+            if ((isCalm && departure + latency + hop >= best[peer]) || isSettled[peer]) continue;
+            long arrival = Cross(from, members[peer], departure, latency, 0);
             if (arrival == Unreached) continue;
-            long wait = pause + (arrival - departure - latency) + spec.HopCost.Nanoseconds;
+            long wait = pause + (arrival - departure - latency) + hop;
             Offer(peer, new Route(held.Latency + latency, held.Wait + wait, held.Turns + turn, holder), false);
         }
 
@@ -168,18 +172,11 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, Weather weather,
         if (time >= times[member]) return;
         (routes[member], times[member]) = (route, time);
         if (isAnnounced is not null) isAnnounced[member] = announced;
-        frontier.Enqueue(member, new Reach(time, member));
+        frontier.Add(time, member);
     }
 
     private int[] OnlineMembersOf(NodeSet nodes) =>
         [.. nodes.Members.ToArray().Where(peers.IsOnline).Select(query.Mesh.PositionOf).Where(member => member >= 0)];
 
     private int NodeOf(int member) => query.Mesh.Members[member];
-
-    /// <summary>A total order, so that ties do not depend on the queue's implementation.</summary>
-    private readonly record struct Reach(long Time, int Member) : IComparable<Reach>
-    {
-        public int CompareTo(Reach other) =>
-            Time != other.Time ? Time.CompareTo(other.Time) : Member.CompareTo(other.Member);
-    }
 }

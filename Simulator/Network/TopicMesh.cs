@@ -103,6 +103,7 @@ internal sealed class TopicMesh
 
     private int DegreeOf(int member)
     {
+        if (!peers.HasCuts) return edges[member].Count;
         int degree = 0;
         foreach (int peer in PeersOf(member))
             if (AreConnected(member, peer)) degree++;

@@ -1,0 +1,85 @@
+namespace FlowSim.Network;
+
+/// <summary>The priority queue of a route search: members by arrival time, then by position.</summary>
+/// <remarks>A bucket queue. Restarts invalidate cached routes about once a second at mainnet size, and a heap took as
+/// long as the rest of the search.</remarks>
+internal sealed class Frontier
+{
+    private const int MemberBits = 18;
+    private const int BucketBits = 19;
+    private const int Buckets = 1024;
+
+    /// <summary>Later times, over nine hours, count as equal.</summary>
+    private const long LatestTime = 1L << (63 - MemberBits - 1);
+
+    /// <summary>The first entry of each bucket, counted from one; the last bucket holds all later times.</summary>
+    private readonly int[] heads = new int[Buckets];
+    private (long Key, int Next)[] entries = new (long, int)[256];
+    private int used;
+    private int waiting;
+
+    /// <summary>The sorted keys of the current bucket, from <see cref="first"/> to <see cref="end"/>.</summary>
+    private long[] sorted = new long[256];
+    private int first;
+    private int end;
+    private int current = -1;
+
+    public void Add(long time, int member)
+    {
+        long key = (Math.Min(time, LatestTime) << MemberBits) | (uint)member;
+        int bucket = (int)Math.Min(time >> BucketBits, Buckets - 1);
+        if (bucket <= current)
+        {
+            Insert(key);
+            return;
+        }
+
+        if (++used == entries.Length) Array.Resize(ref entries, 2 * used);
+        entries[used] = (key, heads[bucket]);
+        heads[bucket] = used;
+        waiting++;
+    }
+
+    /// <summary>Takes the earliest entry. An empty queue is ready for the next search.</summary>
+    public bool TryTake(out int member)
+    {
+        if (first == end && !TryOpenNextBucket())
+        {
+            member = -1;
+            return false;
+        }
+
+        member = (int)(sorted[first++] & ((1 << MemberBits) - 1));
+        return true;
+    }
+
+    private bool TryOpenNextBucket()
+    {
+        (first, end) = (0, 0);
+        if (waiting == 0)
+        {
+            (used, current) = (0, -1);
+            return false;
+        }
+
+        do current++;
+        while (heads[current] == 0);
+        for (int entry = heads[current]; entry != 0; entry = entries[entry].Next)
+        {
+            Insert(entries[entry].Key);
+            waiting--;
+        }
+
+        heads[current] = 0;
+        return true;
+    }
+
+    private void Insert(long key)
+    {
+        if (end == sorted.Length) Array.Resize(ref sorted, 2 * end);
+        long[] keys = sorted;
+        int place = end++;
+        for (; place > first && keys[place - 1] > key; place--) keys[place] = keys[place - 1];
+        keys[place] = key;
+    }
+}
