@@ -21,6 +21,7 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, Weather weather,
     private const long Unreached = long.MaxValue;
 
     private readonly Luck.Purpose announcements = luck.For("gossip announcement");
+    private readonly long hopCost = spec.HopCost.Nanoseconds;
     private readonly Frontier frontier = new();
     private readonly long[] times = new long[peers.Keys.Length];
     private readonly bool[] isSettled = new bool[peers.Keys.Length];
@@ -97,30 +98,38 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, Weather weather,
     /// <returns>The number of copies.</returns>
     private int Forward(int holder, long pause)
     {
-        Route held = routes[holder];
-        int from = NodeOf(holder);
-        int turn = 0;
         ReadOnlySpan<int> targets = holder == query.Origin && query.FirstHop is { } chosen
             ? OnlineMembersOf(chosen)
             : query.Mesh.PeersOf(holder);
         int[] members = query.Mesh.Members;
         long[] best = times;
-        (long ready, long wire, long hop) = (best[holder] + pause, query.Wire, spec.HopCost.Nanoseconds);
-        ReadOnlySpan<long> latencies = links.BaseLatenciesFrom(from);
-        bool isCalm = weather.IsCalm;
+        ReadOnlySpan<long> latencies = links.BaseLatenciesFrom(members[holder]);
+        (int via, long wire) = (routes[holder].Via, query.Wire);
+
+        // Without faults, most edges are ruled out by their base latency. A fault may also shorten one.
+        long earliest = weather.IsCalm ? best[holder] + pause + hopCost : long.MinValue / 2;
+        int turn = 0;
         foreach (int peer in targets)
         {
-            turn += peer == held.Via ? 0 : 1;
+            turn += peer == via ? 0 : 1;
             long latency = latencies[members[peer]];
-            long departure = ready + (turn * wire);
-            if ((isCalm && departure + latency + hop >= best[peer]) || isSettled[peer]) continue;
-            long arrival = Cross(from, members[peer], departure, latency, 0);
-            if (arrival == Unreached) continue;
-            long wait = pause + (arrival - departure - latency) + hop;
-            Offer(peer, new Route(held.Latency + latency, held.Wait + wait, held.Turns + turn, holder), false);
+            if (unchecked(earliest + (turn * wire) + latency) < best[peer]) Send(holder, peer, pause, turn, latency);
         }
 
         return turn;
+    }
+
+    private void Send(int holder, int peer, long pause, int turn, long latency)
+    {
+        if (isSettled[peer]) return;
+        long departure = times[holder] + pause + (turn * query.Wire);
+        long arrival = weather.IsCalm
+            ? departure + latency
+            : Cross(NodeOf(holder), NodeOf(peer), departure, latency, 0);
+        if (arrival == Unreached) return;
+        ref readonly Route held = ref routes[holder];
+        long wait = pause + (arrival - departure - latency) + hopCost;
+        Offer(peer, new Route(held.Latency + latency, held.Wait + wait, held.Turns + turn, holder), false);
     }
 
     /// <summary>At its next heartbeats a holder sends IHAVE to some peers outside its mesh, which answer IWANT.
@@ -153,7 +162,7 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, Weather weather,
         if (at != Unreached) at = Cross(to, from, at, links.BaseLatency(to, from), attempt + 1);
         if (at != Unreached) at = Cross(from, to, at + query.Wire, latency, attempt + 2);
         if (at == Unreached) return;
-        Offer(member, new Route(latency, at - latency + spec.HopCost.Nanoseconds, 0, holder), true);
+        Offer(member, new Route(latency, at - latency + hopCost, 0, holder), true);
     }
 
     /// <summary>When a copy arrives over one link, counted from publication.</summary>

@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace FlowSim.Network;
 
 /// <summary>The GossipSub mesh of one topic: which members forward its messages to which.</summary>
@@ -23,6 +21,12 @@ internal sealed class TopicMesh
 
     /// <summary>Members that found too few peers to graft. They try again when nodes or links change.</summary>
     private readonly bool[] lacksPeers;
+
+    /// <summary>All edges in one array, and where each member's begin: a route search reads them without cache misses.
+    /// </summary>
+    private readonly int[] starts;
+    private int[] packed = [];
+    private int packedVersion = -1;
     private SimTime nextRepair;
     private int nextRepairer;
 
@@ -34,6 +38,7 @@ internal sealed class TopicMesh
         for (int i = 0; i < members.Length; i++) positions[members[i]] = i;
         edges = Array.ConvertAll(members, _ => new List<int>());
         lacksPeers = new bool[members.Length];
+        starts = new int[members.Length + 1];
         int[] order = [.. Enumerable.Range(0, members.Length).OrderBy(member => draws.Draw(KeyOf(member)))];
         for (ulong round = 0; round < FormingRounds; round++)
         {
@@ -54,7 +59,11 @@ internal sealed class TopicMesh
     public int PositionOf(int node) => positions[node];
 
     /// <summary>A member's mesh peers, in the order in which it sends to them.</summary>
-    public ReadOnlySpan<int> PeersOf(int member) => CollectionsMarshal.AsSpan(edges[member]);
+    public ReadOnlySpan<int> PeersOf(int member)
+    {
+        if (packedVersion != Version) Pack();
+        return packed.AsSpan(starts[member], starts[member + 1] - starts[member]);
+    }
 
     /// <summary>Carries out the heartbeats up to an instant.</summary>
     public void Advance(SimTime now)
@@ -83,6 +92,14 @@ internal sealed class TopicMesh
         Plan(now);
     }
 
+    private void Pack()
+    {
+        for (int member = 0; member < edges.Length; member++) starts[member + 1] = starts[member] + edges[member].Count;
+        if (packed.Length < starts[^1]) packed = new int[2 * starts[^1]];
+        for (int member = 0; member < edges.Length; member++) edges[member].CopyTo(packed, starts[member]);
+        packedVersion = Version;
+    }
+
     private void Plan(SimTime now)
     {
         nextRepair = SimTime.Never;
@@ -105,7 +122,7 @@ internal sealed class TopicMesh
     {
         if (!peers.HasCuts) return edges[member].Count;
         int degree = 0;
-        foreach (int peer in PeersOf(member))
+        foreach (int peer in edges[member])
             if (AreConnected(member, peer)) degree++;
         return degree;
     }
