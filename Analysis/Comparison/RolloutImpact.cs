@@ -14,10 +14,12 @@ public sealed record ImpactPeriods(SimTime BeforeFrom, SimTime BeforeUntil, SimT
 
     /// <summary>The last minutes before the first planned change of an image, and the last minute of the window.
     /// </summary>
+    /// <remarks>The first half of the time before the change is left out, as cruise control settles in it.</remarks>
     public static ImpactPeriods Of(SimTime firstChange, DivergenceWindow window)
     {
         (SimTime before, SimTime after) = (Floor(firstChange), Floor(window.Until));
-        return new ImpactPeriods(SimTime.Max(SimTime.Zero, before - LongestBefore), before,
+        SimTime settled = Floor(new SimTime(before.Nanoseconds / 2));
+        return new ImpactPeriods(SimTime.Max(settled, before - LongestBefore), before,
             SimTime.Max(SimTime.Zero, after - DivergenceWindow.FollowUp), after);
     }
 

@@ -117,13 +117,18 @@ public sealed class Availability
     /// <summary>Scripts whose answer rests on another state than the specified one.</summary>
     public long Wrong { get; private set; }
 
+    /// <summary>Without a pipeline nothing is executed or sealed, and that is no stall.</summary>
+    internal bool HasPipeline { get; init; } = true;
+
     /// <summary>When anything was out of normal.</summary>
-    public IReadOnlyList<Outage> Outages(SimTime end) =>
-        Outage.Union([.. Finality.Outages(end), .. Execution.Outages(end), .. Sealing.Outages(end)]);
+    public IReadOnlyList<Outage> Outages(SimTime end) => Outage.Union(HasPipeline
+        ? [.. Finality.Outages(end), .. Execution.Outages(end), .. Sealing.Outages(end)]
+        : [.. Finality.Outages(end)]);
 
     /// <summary>How each went.</summary>
-    public IReadOnlyList<LayerCourse> Courses(SimTime end) =>
-        [Finality.Course("finality", end), Execution.Course("execution", end), Sealing.Course("sealing", end)];
+    public IReadOnlyList<LayerCourse> Courses(SimTime end) => HasPipeline
+        ? [Finality.Course("finality", end), Execution.Course("execution", end), Sealing.Course("sealing", end)]
+        : [Finality.Course("finality", end)];
 
     /// <summary>An execution node has executed a block.</summary>
     public void Executed(int node, Height height, SimTime at)

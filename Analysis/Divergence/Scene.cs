@@ -25,7 +25,7 @@ public sealed class Scene
             images[node] = run.Upgrade.Initial[node];
         Beacons = new KnownBeacons(run);
         Lineage = new Lineage(specification, new Luck(run.Seed).For("sensitive chunk"));
-        Availability = new Availability(run.Nodes.Count);
+        Availability = new Availability(run.Nodes.Count) { HasPipeline = run.Pipeline is not null };
     }
 
     public RunSpec Run { get; }

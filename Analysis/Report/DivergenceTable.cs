@@ -18,7 +18,7 @@ public static class DivergenceTable
     private const string None = "-";
 
     private const string Legend =
-        "A case is one such event at one node; distinct nodes count once. All rows: docs/divergence.md.";
+        "A case is one such event at one node; distinct nodes count once.";
 
     /// <summary>The table of the answer: the main role in full, and other roles where they diverged.</summary>
     public static SummaryTable Of(DivergenceResult result) =>
@@ -165,18 +165,13 @@ public static class DivergenceTable
     private static LayerStalls? StallsOf(DivergenceArm arm, string layer) =>
         arm.Stalls.FirstOrDefault(stalls => string.Equals(stalls.Name, layer, StringComparison.Ordinal));
 
-    /// <summary>Execution always has its row. Finalization has one for stalls that are no halts, and sealing for those
-    /// that execution does not explain.</summary>
+    /// <summary>Finalization has a row only for stalls that are not halts; the other layers always have one.</summary>
     private static bool IsNews(string layer, IReadOnlyList<DivergenceArm> arms) => layer switch
     {
         "finality" => arms.Any(arm => StallsOf(arm, layer) is { } stalls
             && (stalls.Resumed.Count > 0 || stalls.Unresolved > arm.Halts.Count)),
-        "sealing" => arms.Any(arm => (StallsOf(arm, layer), StallsOf(arm, "execution")) is ({ } own, { } execution)
-            && (own.Unresolved > execution.Unresolved || Longest(own) > Longest(execution) + Layer.Tolerance)),
         _ => true,
     };
-
-    private static SimDuration Longest(LayerStalls stalls) => stalls.Resumed.DefaultIfEmpty().Max();
 
     private static string Stalled(LayerStalls? stalls, bool isWhole)
     {

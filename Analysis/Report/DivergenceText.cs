@@ -180,7 +180,7 @@ public static class DivergenceText
         string share = most.Diverged.Events == role.TimesToDetection.Count ? "" : "mostly ";
         return $" ({share}" + most.Kind switch
         {
-            CaseKind.OldVersion => "left behind",
+            CaseKind.OldVersion => "on the old version",
             CaseKind.FirstStart => "from the start",
             CaseKind.Copy => "after copies",
             var kind => $"after {NameOf(kind)}s",

@@ -14,33 +14,47 @@ internal static class ImpactText
         DivergenceArm[] arms = [.. result.Arms.Where(arm => arm.Impact is not null)];
         DivergenceArm[] measured = [.. arms.Where(arm => arm.Impact!.Measures.Count > 0)];
         bool isNamed = result.Arms.Count > 1;
+        string[] summary = [.. Summary(measured, isNamed)];
+        bool leads = Leads(result);
         return statement with
         {
-            Details = [.. statement.Details, .. Summary(measured, isNamed)],
+            Answer = leads ? summary[0] : statement.Answer,
+            Failures = [.. statement.Failures, .. Trends(measured, isNamed, grows: true)],
+            Details = leads ? [.. summary[1..], statement.Answer, .. statement.Details]
+                : [.. statement.Details, .. summary],
             Tables = measured.Length == 0 ? statement.Tables : [.. statement.Tables, Table(measured, isNamed)],
             Notes = [.. LeftOut(arms, isNamed), .. statement.Notes],
         };
     }
 
+    /// <summary>Whether the impact is the answer: it was measured, and no run diverged or halted.</summary>
+    public static bool Leads(DivergenceResult result) => ImpactCsv.HasRows(result)
+        && result.Arms.All(arm => arm.RunsWithDivergence.Events + arm.NodesOutsideWindow + arm.Halts.Count == 0);
+
     /// <summary>The first of the arms with the least divergence, as that disturbs the measures.</summary>
+    public static DivergenceArm? Shown(IEnumerable<DivergenceArm> arms) =>
+        arms.Where(arm => arm.Impact?.Measures.Count > 0)
+            .MinBy(arm => (double)arm.Impact!.DivergedRuns / arm.Impact.Measures[0].Before.N);
+
     private static IEnumerable<string> Summary(DivergenceArm[] arms, bool isNamed)
     {
-        if (arms.MinBy(arm => (double)arm.Impact!.DivergedRuns / arm.Impact.Measures[0].Before.N) is not { } shown)
-            yield break;
+        if (Shown(arms) is not { } shown) yield break;
         yield return $"After the rollout{Under(shown, isNamed)}, " + string.Join(", and ", shown.Impact!.Measures
             .Where(one => one.Name is not RolloutImpact.BlockInterval)
             .Select(one => $"{Label(one)} is {one.After.ToValueText(Decimals(one))} {one.After.Unit} vs "
                 + $"{one.Before.ToValueText(Decimals(one))} before")) + ".";
-        foreach (var same in arms.Where(arm => arm.Impact!.LagTrend is not null)
-            .GroupBy(arm => arm.Impact!.LagTrend > 0))
-        {
-            string rates = DivergenceText.Joined(same.Select(arm =>
-                Invariant($"{Math.Abs(arm.Impact!.LagTrend!.Value):0} blocks a minute{Under(arm, isNamed)}")), "and");
-            yield return same.Key
-                ? $"Sealing does not keep up: its lag still grows by {rates}."
-                : $"Sealing is still catching up: its lag shrinks by {rates}. Extend divergence-window to see it "
-                    + "settle.";
-        }
+        foreach (string trend in Trends(arms, isNamed, grows: false)) yield return trend;
+    }
+
+    private static IEnumerable<string> Trends(DivergenceArm[] arms, bool isNamed, bool grows)
+    {
+        DivergenceArm[] moving = [.. arms.Where(arm => arm.Impact!.LagTrend is { } trend && trend > 0 == grows)];
+        if (moving.Length == 0) yield break;
+        string rates = DivergenceText.Joined(moving.Select(arm =>
+            Invariant($"{Math.Abs(arm.Impact!.LagTrend!.Value):0} blocks a minute{Under(arm, isNamed)}")), "and");
+        yield return grows
+            ? $"OVERLOAD  Sealing does not keep up: its lag still grows by {rates}."
+            : $"Sealing is still catching up: its lag shrinks by {rates}. Extend divergence-window to see it settle.";
     }
 
     private static SummaryTable Table(DivergenceArm[] arms, bool isNamed)
@@ -53,6 +67,8 @@ internal static class ImpactText
                 + $"s of simulated time, after is {DivergenceText.Seconds(periods.AfterFrom)} to "
                 + $"{DivergenceText.Seconds(periods.AfterUntil)} s.",
         ];
+        notes.Add("The restarts also shift these values. Compare a small change with that of an unchanged release, "
+            + "'processing: { validate: 1x }'.");
         if (all.Any(one => !one.HasInterval))
             notes.Add(Invariant($"A confidence interval takes {Median.Fewest} runs."));
         string[] diverged = [.. arms.Where(arm => arm.Impact!.DivergedRuns > 0)

@@ -51,14 +51,7 @@ internal sealed class DivergenceOverview(DivergenceResult result)
                     + (result.Compression is null ? "" : " · as simulated; possibly biased by time compression"));
         }
 
-        foreach (MeasureImpact one in ranked is [{ Impact: { } impact }] ? impact.Measures : [])
-        {
-            int decimals = ImpactText.Decimals(one);
-            yield return new KeyNumber($"{Digits.Capitalized(ImpactText.Label(one))} after the rollout",
-                $"{one.After.ToValueText(decimals)} {one.After.Unit}", $"before: {one.Before.ToValueText(decimals)}")
-            { Change = one.Change.ToValueText(decimals, isDifference: true) };
-        }
-
+        foreach (KeyNumber number in ranked.Length == 1 ? ImpactNumbers() : []) yield return number;
         int runs = ranked.Sum(arm => arm.Runs), halted = ranked.Sum(arm => arm.Halts.Count);
         string all = ranked.Length == 1 ? "" : "over all " + (result.ComparesStrategies ? "strategies" : "sets");
         yield return new KeyNumber("Runs that halted", Invariant($"{halted} of {runs}"), all)
@@ -67,6 +60,20 @@ internal sealed class DivergenceOverview(DivergenceResult result)
         };
         yield return new KeyNumber("Runs with a divergence",
             Invariant($"{ranked.Sum(arm => arm.RunsWithDivergence.Events)} of {runs}"), all);
+    }
+
+    /// <summary>The measures of the arm that the answer names, after the rollout.</summary>
+    public IEnumerable<KeyNumber> ImpactNumbers()
+    {
+        if (ImpactText.Shown(result.Arms) is not { } arm) yield break;
+        foreach (MeasureImpact one in arm.Impact!.Measures)
+        {
+            int decimals = ImpactText.Decimals(one);
+            yield return new KeyNumber($"{Digits.Capitalized(ImpactText.Label(one))} after the rollout",
+                $"{one.After.ToValueText(decimals)} {one.After.Unit}",
+                $"before: {one.Before.ToValueText(decimals)}" + (result.Arms.Count > 1 ? $" · under {arm.Name}" : ""))
+            { Change = one.Change.ToValueText(decimals, isDifference: true) };
+        }
     }
 
     /// <summary>The rates by arm and cause.</summary>
@@ -127,7 +134,7 @@ internal sealed class DivergenceOverview(DivergenceResult result)
                     Scenario = arm.Scenario,
                 },
             ])
-            { Badge = values };
+            { Badge = $"from {one.Before.ToValueText(decimals)}" };
         }
     }
 

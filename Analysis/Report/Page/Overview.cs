@@ -55,8 +55,14 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
         if (result.Runs == 0) return new Overview([], []);
         SetOverview sets = new(result, judged);
         DivergenceOverview? rates = result.Divergence is null ? null : new DivergenceOverview(result.Divergence);
+        bool isImpact = result.RareCause is null && ResultText.AsksForDivergence(result)
+            && ImpactText.Leads(result.Divergence!);
         Overview own = result switch
         {
+            _ when isImpact => From(rates!.ImpactNumbers(), rates.Impact()) with
+            {
+                More = [.. ((Panel?[])[rates.Chart(), Scores(result)]).OfType<Panel>()],
+            },
             { RareCause: { } risks } => RiskOverview.Of(risks),
             { Map: { } map } => From(MapNumbers(map), pictures.OfType<Map>().FirstOrDefault()),
             { Tune: { } tune } => Search(result, tune, sets, pictures.OfType<Trades>().FirstOrDefault()),
@@ -69,7 +75,8 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
             { Estimates.Count: 0 } => From(ScoreNumbers(result), Scores(result)),
             _ => sets.Whole(pictures.OfType<Lanes>().FirstOrDefault()),
         };
-        Panel?[] more = [ResultText.AsksForDivergence(result) ? null : rates?.Chart(), rates?.Impact()];
+        Panel?[] more =
+            [ResultText.AsksForDivergence(result) ? null : rates?.Chart(), isImpact ? null : rates?.Impact()];
         return own with { More = [.. own.More, .. more.OfType<Panel>()] };
     }
 

@@ -100,7 +100,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
                 + (result.Sets.Count > 1 ? $": {set}" : "");
             yield return contrast is null ? new KeyNumber(label, amounts.Cell(estimate), Uncertainty(own, amounts))
                 : new KeyNumber(label, amounts.Cell(estimate),
-                    $"vs {contrast.Reference} ({amounts.Cell(reference)}): {ContrastText.Verdict(contrast)}")
+                    $"paired vs {contrast.Reference} ({amounts.Cell(reference)}): {ContrastText.Verdict(contrast)}")
                 {
                     Change = contrast.Verdict is Claim.Identical || contrast.Difference is null ? "="
                         : amounts.Cell(contrast.Difference, isSigned: true)

@@ -76,6 +76,7 @@ public static class PlanText
         to.Write(Line($"  {NodesOf(scenario)}; {Runs(count)}"));
         foreach (string sentence in scenario.StudyAssumptions.Concat(SeedScreening.Lines(scenario)))
             to.Write(Line($"  {sentence}"));
+        to.Write(scenario.Network.Gossip is null ? "  broadcast: direct\n" : "  broadcast: gossip\n");
         foreach (string written in scenario.Written) to.Write(Line($"  {written}"));
         WriteWorld(to, scenario);
         foreach (string note in PlanNotes.Of(runs.Where(run => run.Scenario == scenario)))
