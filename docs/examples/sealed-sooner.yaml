@@ -1,6 +1,5 @@
 # Do shorter views seal transactions sooner, or can execution not keep up? What a block takes to execute is known as a
-# range: 33 to 167 ms. Both ends, in a calm network and after all execution nodes were off for 60 s. Quoted in
-# docs/findings.md.
+# range: 33 to 167 ms. Both ends, in a calm network and after all execution nodes were off for 60 s.
 format: 2
 scenarios:
   - name: fast-execution

@@ -22,3 +22,17 @@ scenarios:
       - name: tau0-300
         epoch: { target-view-time: 300ms }
         flags: --cruise-ctl-max-view-duration=410ms --hotstuff-min-timeout=545ms
+
+  - name: shorter-views-tenth-offline
+    question: Do epochs with short views end on time while 10% of the consensus nodes are offline?
+    profile: mainnet-2024
+    network: { broadcast: gossip }
+    nodes: { collection: 0, execution: 0, verification: 0, access: 0 }
+    epoch: { views: 1000 }
+    parameters:
+      cruise-ctl-max-view-duration: target-view-time + 110ms
+      hotstuff-min-timeout: cruise-ctl-max-view-duration + 135ms
+    faults: [ { crash: { role: consensus, share: 10% }, during: 0s.. } ]
+    seeds: 1..5
+    duration: { epochs: 1 }
+    sweep: { target-view-time: [400ms, 350ms, 300ms] }

@@ -1,4 +1,4 @@
-# Which integral gain should the network use? Results: docs/findings.md.
+# Which integral gain should the network use?
 format: 2
 scenarios:
   - name: gain-to-run

@@ -3,9 +3,8 @@
 # its own behaviours, so that the new one executes as specified from the change onwards.
 #
 # Expected: at a height all execution nodes stop together, so the pause grows by the whole migration. With a protocol
-# version or a rolling upgrade, nodes migrate before activation, two of five at a time, and execution does not pause.
-# The scoreboard allows a short pause, because no node executes in the first half second of a run. Results:
-# docs/findings.md.
+# version or a rolling upgrade, nodes migrate before activation, two of five at a time. Execution then pauses
+# only while the first two catch up, as the rollout does not wait for that. Results: docs/findings.md.
 format: 2
 scenarios:
   - name: migration

@@ -1,4 +1,4 @@
-# What degrades first as views get shorter? Results: docs/findings.md.
+# What degrades first as views get shorter?
 # The committee has 30 nodes. Mainnet's 94 have a longer protocol runtime, and miss the deadline at longer view times.
 format: 2
 scenarios:
