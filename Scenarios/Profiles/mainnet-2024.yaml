@@ -146,14 +146,6 @@ assumed:
         network: { jitter: { lognormal: { median: 0.0002, sigma: 0.96 } }, spike: { chance: 0, extra: 0 } }
       - { name: third, network: { jitter: { lognormal: { median: 0.006, sigma: 0.96 } } } }
       - { name: triple, network: { jitter: { lognormal: { median: 0.057, sigma: 0.96 } } } }
-  - name: broadcast
-    because: this profile delivers directly, and flow-go relays through GossipSub
-    instead:
-      - { name: gossip, network: { broadcast: gossip } }
-  - name: gossip-hop
-    because: the cost per hop is not measured on Flow's network
-    instead:
-      - { name: 10ms, network: { broadcast: gossip, gossip-hop: 10ms } }
   - name: proposal-size
     because: message sizes are not published; a certificate alone takes 1 kB, and payloads grow with the load
     instead:
@@ -181,3 +173,11 @@ assumed:
     instead:
       - { name: 0.5ms, processing: { persist: 0.5ms } }
       - { name: 10ms, processing: { persist: 10ms } }
+  - name: broadcast
+    because: this profile delivers directly, and flow-go relays through GossipSub
+    instead:
+      - { name: gossip, network: { broadcast: gossip } }
+  - name: gossip-hop
+    because: the cost per hop is not measured on Flow's network
+    instead:
+      - { name: 10ms, network: { broadcast: gossip, gossip-hop: 10ms } }

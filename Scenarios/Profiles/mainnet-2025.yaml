@@ -154,14 +154,6 @@ assumed:
         network: { jitter: { lognormal: { median: 0.0002, sigma: 0.96 } }, spike: { chance: 0, extra: 0 } }
       - { name: third, network: { jitter: { lognormal: { median: 0.006, sigma: 0.96 } } } }
       - { name: triple, network: { jitter: { lognormal: { median: 0.057, sigma: 0.96 } } } }
-  - name: broadcast
-    because: this profile delivers directly, and flow-go relays through GossipSub
-    instead:
-      - { name: gossip, network: { broadcast: gossip } }
-  - name: gossip-hop
-    because: the cost per hop is not measured on Flow's network
-    instead:
-      - { name: 10ms, network: { broadcast: gossip, gossip-hop: 10ms } }
   - name: proposal-size
     because: message sizes are not published; a certificate alone takes 1 kB, and payloads grow with the load
     instead:
@@ -208,3 +200,11 @@ assumed:
     instead:
       - { name: "on", pipeline: { switches: { emergency-sealing: true } } }
       - { name: fifth, pipeline: { switches: { emergency-sealing: { role: consensus, share: 20% } } } }
+  - name: broadcast
+    because: this profile delivers directly, and flow-go relays through GossipSub
+    instead:
+      - { name: gossip, network: { broadcast: gossip } }
+  - name: gossip-hop
+    because: the cost per hop is not measured on Flow's network
+    instead:
+      - { name: 10ms, network: { broadcast: gossip, gossip-hop: 10ms } }

@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Evidence.Benching;
 public static class UpgradeBench
 {
     private const string SmallNetwork = """
-            nodes: { consensus: 10, collection: 12, execution: 4, verification: 10, access: 2 }
+            nodes: { consensus: 10, collection: 12, execution: 4, verification: 10, access: 10 }
         """;
 
     public static BenchTable Measure(int repeats, bool isSmall, CancellationToken cancel)

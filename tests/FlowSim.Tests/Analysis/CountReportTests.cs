@@ -41,9 +41,9 @@ public sealed class CountReportTests
     public void A_bound_on_the_share_of_runs_does_not_stand_under_the_unit_of_a_count()
     {
         using Written files = Run(Upgrade + """
-                    - { name: new, version: 0.42.0, bugs: [ { name: slip, chance: 0.003 } ] }
+                    - { name: new, version: 0.42.0, bugs: [ { name: slip, chance: 0.00001 } ] }
                   operators: { downtime: 5s, swap-delay: 5s }
-                seeds: 23..32
+                seeds: 1..10
                 duration: { time: 110s }
             """, out string output);
         // 1 - 0.025^(1/10) = 0.31
@@ -86,9 +86,11 @@ public sealed class CountReportTests
             """, out string output);
         string[][] starts = [.. Report(files, "divergence.csv").Split('\n').Select(line => line.Split(','))];
         int at = Array.IndexOf(starts[0], "manifest-at [s]");
-        double followed = seconds - double.Parse(
-            starts.First(row => row is [_, _, _, "restored-backup", ..])[at], CultureInfo.InvariantCulture);
-        string censored = FormattableString.Invariant($"(followed for {followed:0} s)");
+        IEnumerable<string> followed = starts.Where(row => row is [_, _, _, "restored-backup", ..])
+            .GroupBy(row => row[2], StringComparer.Ordinal)
+            .Select(run => seconds - double.Parse(run.First()[at], CultureInfo.InvariantCulture)).Order()
+            .Select(time => time.ToString("0", CultureInfo.InvariantCulture)).Distinct(StringComparer.Ordinal);
+        string censored = $"(followed for {string.Join(" to ", followed)} s)";
         foreach (string text in (string[])[output, Report(files, "summary.md"), Report(files, "divergence.md")])
         {
             Assert.That(text.Contains(censored, StringComparison.Ordinal), Is.EqualTo(isCensored), text);
@@ -145,7 +147,7 @@ public sealed class CountReportTests
         Assert.That(Margins.Of(Judge(Runs("a", 0, 0, 3, 0)), named).Rows[0].Cells[0].Text,
             Is.EqualTo("mean 0.75; 1/4 runs"));
         MarginCell difference = Margins.Of(Judge([.. Runs("a", 0, 0), .. Runs("b", 0, 3)]), named).Rows[0].Cells[0];
-        Assert.That(difference.Text, Is.EqualTo("mean +1.5"));
+        Assert.That(difference.Text, Is.EqualTo("mean +1.50"));
         Assert.That(difference.Place, Has.Length.EqualTo(3).And.All.EqualTo(150));
     }
 

@@ -54,8 +54,11 @@ public sealed class CourseTests
     [Test]
     public void The_page_has_words_for_every_end_and_every_way_to_find_out()
     {
-        using StreamReader script = new(typeof(Software).Assembly.GetManifestResourceStream("Page/software.js")!);
-        string text = script.ReadToEnd();
+        string text = string.Concat(((string[])["Page/timeline.js", "Page/cases.js"]).Select(name =>
+        {
+            using StreamReader script = new(typeof(Software).Assembly.GetManifestResourceStream(name)!);
+            return script.ReadToEnd();
+        }));
         foreach (StopCause cause in Enum.GetValues<StopCause>())
             Assert.That(text, Does.Contain($"{cause.ToString().ToLowerInvariant()}: '"));
         foreach (Detector by in Enum.GetValues<Detector>()[1..])

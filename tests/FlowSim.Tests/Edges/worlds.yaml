@@ -396,6 +396,23 @@ scenarios:
     duration: { time: 15s }
     sets: [ { name: base } ]
 
+  - name: timed
+    question: Why?
+    profile: mainnet-2025
+    nodes: { consensus: 5, collection: 3, execution: 4, verification: 4, access: 2 }
+    network: { broadcast: gossip, gossip-hop: 2ms }
+    pipeline: { clusters: 1, workload: { rate: 1 }, switches: { ledger: service } }
+    compressed: { factor: 2, downtimes: false, beyond-rule: false }
+    upgrade:
+      images:
+        - { name: old, version: 0.41.0 }
+        - { name: both, version: 0.42.0, behaviours: [ { name: metering, sensitivity: 0.5, from-time: 8s } ] }
+      strategy: { name: compiled-time }
+      initial: [ { image: both, of: { role: execution } }, { image: both, of: { role: verification } } ]
+    seeds: 1
+    duration: { time: 15s }
+    sets: [ { name: base } ]
+
   - name: sporked
     question: Why?
     profile: mainnet-2025

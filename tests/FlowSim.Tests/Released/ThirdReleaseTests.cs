@@ -1,9 +1,12 @@
 using System.IO.Compression;
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 
 namespace FlowSim.Tests.Released;
 
 /// <summary>Repeats the commands that produced the archive of f6adba19 and compares the output, cell by cell.</summary>
+/// <remarks>Two scenarios have followers, which that release served among the committee. Their times are corrected, so
+/// only their structure is compared.</remarks>
 public sealed class ThirdReleaseTests
 {
     private const string ReleasedBuild = "f2f027fa3871";
@@ -41,7 +44,12 @@ public sealed class ThirdReleaseTests
     {
         Assert.That(calls, Is.Not.Empty);
         foreach ((string line, int code, string error) in calls)
-            Assert.That(code, Is.EqualTo(int.Parse(line.Split(' ')[0], CultureInfo.InvariantCulture)), line + error);
+        {
+            bool findsCorrection = line.Split(' ')[1] is "check";
+            Assert.That(code, Is.EqualTo(findsCorrection
+                ? ExitCode.ExpectationMissed
+                : int.Parse(line.Split(' ')[0], CultureInfo.InvariantCulture)), line + error);
+        }
     }
 
     [Test]
@@ -50,14 +58,16 @@ public sealed class ThirdReleaseTests
 
     [TestCaseSource(nameof(CsvNames))]
     public void Csv_cells_keep_their_positions_and_values(string name) =>
-        Assert.That(Kept.CsvChanges(Text($"results/{name}"), Text($"now/{name}")).Take(10), Is.Empty);
+        Assert.That(Kept.CsvChanges(Comparable("results", name), Comparable("now", name)).Take(10), Is.Empty);
 
     [Test]
     public void A_check_against_the_released_baseline_has_the_released_fields_and_values()
     {
         JsonNode today = Json("now/nightly/check.json");
         Assert.That((string?)today["file"], Is.EqualTo(then.PathOf("nightly.yaml")));
-        Assert.That(Kept.JsonChanges(Json("results/nightly/check.json"), today, "file", "program", "answer"), Is.Empty);
+        Assert.That(Kept.JsonChanges(Json("results/nightly/check.json"), today, "file", "program", "answer")
+            .Select(change => change.Split(':')[0]), Is.EqualTo((string[])
+            [".unchanged", ".runs[31].state", ".runs[31].digest", ".runs[32].state", ".runs[32].digest"]));
     }
 
     [Test]
@@ -68,8 +78,11 @@ public sealed class ThirdReleaseTests
         foreach (JsonNode released in Records("results").Select(Json))
         {
             // Runs with different parameters can share a digest.
-            string[][] changes = [.. today[Digest(released)].Select(run =>
-                Kept.JsonChanges(released, run, "format", "id", "build", "check").Take(10).ToArray())];
+            bool isCorrected = released["upgrade"] is not null;
+            string[][] changes = [.. (isCorrected ? today.SelectMany(runs => runs) : today[Digest(released)])
+                .Select(run => Kept.JsonChanges(released, run, "format", "id", "build", "check")
+                    .Where(change => !isCorrected || change.EndsWith(" is missing", StringComparison.Ordinal))
+                    .Take(10).ToArray())];
             Assert.That(changes.MinBy(list => list.Length) ?? ["no run has this digest"], Is.Empty, Digest(released));
         }
 
@@ -161,6 +174,18 @@ public sealed class ThirdReleaseTests
     private void AssertWhole(RunRecord read, string file, params string[] except) => Assert.That(
         Kept.JsonChanges(Json(file), JsonNode.Parse(RecordText.Write(read)), ["format", "check", .. except]).Take(10),
         Is.Empty);
+
+    /// <summary>A CSV file without the rows of assumptions added since, and with corrected numbers masked.</summary>
+    private string Comparable(string folder, string name) => string.Join('\n', Text($"{folder}/{name}").Split('\n')
+        .Where(row => !Regex.IsMatch(row, "[,\"](broadcast|gossip-hop)[,=]"))
+        .Select((row, line) => line > 0 && Regex.IsMatch($"{name} {row}", @"\b(restored|starts)[/,]")
+            ? Masked(row, isOfBuild: folder is "now")
+            : row));
+
+    private static string Masked(string row, bool isOfBuild) => string.Join(',', row.Split(',').Select(cell =>
+        isOfBuild && cell.Equals(Build.Name, StringComparison.Ordinal)
+            ? cell
+            : Regex.Replace(cell, @"^[0-9a-f]{32}$|-?\d[\d.]*(E-?\d+)?", "#")));
 
     private string[] Records(string folder) =>
         [.. Directory.GetFiles(then.PathOf($"{folder}/records"), "*.json", SearchOption.AllDirectories)

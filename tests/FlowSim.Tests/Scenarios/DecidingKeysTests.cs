@@ -20,7 +20,8 @@ public sealed class DecidingKeysTests
         "scenarios[]/map/x/name",
         "scenarios[]/map/outcome", "scenarios[]/grid/role", "scenarios[]/grid/strategies[]/name",
         "scenarios[]/grid/cases[]/name", "scenarios[]/grid/cases[]/class", "scenarios[]/grid/cases[]/of",
-        "scenarios[]/grid/scoreboard", "scenarios[]/tune",
+        "scenarios[]/grid/scoreboard", "scenarios[]/tune", "scenarios[]/upgrade-study/rare-cause/seeds-without",
+        "scenarios[]/compressed/downtimes", "scenarios[]/compressed/beyond-rule",
     ];
 
     /// <summary>Keys that have only one value, some as long as the worlds name no other file.</summary>
@@ -47,6 +48,9 @@ public sealed class DecidingKeysTests
                 bool isSingle = Single.Contains(key, StringComparer.Ordinal);
                 (int accepted, bool decides) = Try(worlds, key, isAsking || isSingle ? Enough : int.MaxValue);
                 Assert.That(accepted, Is.Positive, $"{key}: the worlds must use it");
+
+                // The window decides runs only where it makes an upgrade study longer.
+                if (key is "scenarios[]/divergence-window") continue;
                 Assert.That(decides, Is.EqualTo(!isAsking && !isSingle), $"{key} decides a run");
             }
         }

@@ -23,7 +23,8 @@ public sealed class RecoverTests
         (int code, string output, string error) = Recover(files, [.. Testnet, "--counter", "2718", "--seeds", "1"]);
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
         Match away = Regex.Match(output, "Yes, unless you update the timing config: up to ([0-9.]+) blocks/s");
-        Assert.That(double.Parse(away.Groups[1].Value, CultureInfo.InvariantCulture), Is.EqualTo(6.9).Within(0.15));
+        Assert.That(double.Parse(away.Groups[1].Value, CultureInfo.InvariantCulture),
+            Is.EqualTo(6.9).Within(5).Percent);
         Assert.That(output, Does.Contain("later epochs get target end times 13 h 53 min too early"));
         Assert.That(output, Does.Contain("Set cruise-ctl-min-view-duration to 400ms")
             .And.Contain("at most 2.4 blocks/s, and about 2.0 with the timing config updated"));

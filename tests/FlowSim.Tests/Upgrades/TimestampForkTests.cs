@@ -81,7 +81,7 @@ public sealed class TimestampForkTests
     }
 
     [Test]
-    public void The_invariant_finds_a_block_that_is_not_later_than_its_parent()
+    public void TimestampsRise_is_broken_by_a_block_that_is_not_later_than_its_parent()
     {
         RunSpec spec = Planned(Text(Everybody, 40)).Spec;
         Block root = Block.Root(spec.Epochs[0].FirstView);

@@ -146,7 +146,7 @@ public sealed class StudyFormatTests
             string.Join('\n', lines.Where(line => !line.StartsWith("    nodes:", StringComparison.Ordinal)));
         IReadOnlyList<PlannedRun> runs = Plan.Of(ScenarioFile.Of("s.yaml", mainnet));
         Assert.That((runs.Count, runs[0].Spec.Nodes.Count, runs[0].Spec.Pipeline!.Clusters.Count),
-            Is.EqualTo((45, 409, 3)));
+            Is.EqualTo((45, 260, 1)));
     }
 
     private static string Mistake(string text) =>
