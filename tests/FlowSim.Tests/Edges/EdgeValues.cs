@@ -20,7 +20,7 @@ internal sealed class EdgeValues(SchemaKeys keys, Random random)
         "us-east-1", "eu-central-1", "af-south-1", "0.41.0", "0.42.0", "0.43.0", "999999.0.0", "0.0.0-a",
         "consensus-001", "consensus-002", "collection-001", "execution-001", "execution-003", "verification-001",
         "access-001", "access-002", "--cruise-ctl-enabled=false", "--hotstuff-min-timeout=1ms", "1..2", "7",
-        "none.json", "Why | not?", "=1+1", "\u202egnp", "<b>", "é",
+        "none.json", "Why | not?", "=1+1", "\u202egnp", "<b>", "é", "0.5x", "2x",
     ];
 
     /// <summary>A value of one of the forms that may stand there.</summary>

@@ -402,7 +402,7 @@ scenarios:
     nodes: { consensus: 5, collection: 3, execution: 4, verification: 4, access: 2 }
     network: { broadcast: gossip, gossip-hop: 2ms }
     pipeline: { clusters: 1, workload: { rate: 1 }, switches: { ledger: service } }
-    compressed: { factor: 2, downtimes: false, beyond-rule: false }
+    compressed: { by: 2, downtimes: false, beyond-rule: false }
     upgrade:
       images:
         - { name: old, version: 0.41.0 }

@@ -188,7 +188,8 @@ public sealed class TimeCompressionTests
         DivergenceCase early = log.Cases.First(one => one.Divergence?.DetectedAt is not null);
         Assert.That(early.Kind, Is.EqualTo(CaseKind.Restart));
         string[][] rows = [.. File.ReadLines($"{folder}/divergence-cases.csv").Select(line => line.Split(','))];
-        string[] row = rows.First(one => Cell(one, "node") == early.Node && Cell(one, "diverged") is "1");
+        string[] row = rows.First(one =>
+            string.Equals(Cell(one, "node"), early.Node, StringComparison.Ordinal) && Cell(one, "diverged") is "1");
         Assert.That(Number("diverged-at [s]"), Is.EqualTo(Factor * early.Divergence!.At.TotalSeconds).Within(1e-3));
         Assert.That(Number("detected-at [s]") - Number("diverged-at [s]"),
             Is.EqualTo((early.Divergence.DetectedAt!.Value - early.Divergence.At).TotalSeconds).Within(1e-3));
