@@ -102,7 +102,7 @@ public sealed record PlantedChange(string Name, string File, string Line, string
             "Observe(own, at, into);",
             6392),
         new("of a range of blocks only the first is taken", "Simulator/HotStuff/BlockSync.cs",
-            "foreach (Message.Proposal proposal in response.Proposals)",
+            "foreach (Message.Proposal proposal in response.Proposals.Items())",
             "foreach (Message.Proposal proposal in response.Proposals.Take(1))",
             2721),
         new("receipts that come out of order are thrown away", "Simulator/Sealing/SealCandidates.cs",
