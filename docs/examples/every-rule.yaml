@@ -8,7 +8,7 @@ scenarios:
     nodes: { consensus: 9, collection: 0, execution: 0, verification: 0, access: 0 }
     epoch: { views: 200, target-view-time: 800ms }
     faults:
-      - { crash: { role: consensus, count: 3 }, during: 20s..70s }            # no quorum: the chain stands still
+      - { crash: { role: consensus, count: 3 }, during: 20s..70s }            # no quorum: the chain halts
       - { crash: { role: consensus, count: 2 }, during: 80s..130s }
       - { loss: 2%, during: 130s..150s }
     seeds: 1..2
