@@ -19,6 +19,8 @@ internal readonly struct RunningCore
 {
     private readonly Follower? follower;
     private readonly IEngine? role;
+    private readonly AccessEngine? access;
+    private readonly bool isAlwaysSilent;
 
     public RunningCore(ICore core)
     {
@@ -28,6 +30,7 @@ internal readonly struct RunningCore
             (chain, role) = (node.Chain, (node.Engine as StateKeeper)?.RoleEngine ?? node.Engine);
         (Replica, follower) = (chain as Replica, chain as Follower);
         if (role is not (ConsensusEngine or CollectionEngine or AccessEngine or VerificationEngine)) role = null;
+        (access, isAlwaysSilent) = (role as AccessEngine, role is ConsensusEngine or VerificationEngine);
     }
 
     /// <summary>Null if the process is down.</summary>
@@ -36,8 +39,17 @@ internal readonly struct RunningCore
     /// <summary>Its honest replica of the main chain, if it has one.</summary>
     public Replica? Replica { get; }
 
+    /// <summary>Until its next input of another kind, guarantees and receipts below this height have no effects.
+    /// </summary>
+    public Height SilentBelow => isAlwaysSilent ? new Height(ulong.MaxValue) : access?.SilentBelow ?? default;
+
+    /// <summary>Whether it reads a message now, or discards it.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public bool Reads(NodeId from, Message message, bool asksAdmission) =>
+        (!asksAdmission || Core!.Admits(from, message)) && WorthOf(message) == Worth.Reading;
+
     /// <inheritdoc cref="ICore.WorthOf"/>
-    public Worth WorthOf(Message message)
+    private Worth WorthOf(Message message)
     {
         MessageKind kind = message.CachedKind;
         if (kind.IsOfMainChain())
@@ -46,7 +58,7 @@ internal readonly struct RunningCore
         {
             ConsensusEngine consensus => consensus.WorthOf(message),
             CollectionEngine collection => collection.WorthOf(message),
-            AccessEngine access => access.WorthOf(message),
+            AccessEngine engine => engine.WorthOf(message),
             VerificationEngine verification => verification.WorthOf(message),
             _ => Core!.WorthOf(message),
         };

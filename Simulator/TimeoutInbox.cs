@@ -7,8 +7,7 @@ namespace FlowSim;
 internal readonly record struct Copy(SimTime At, long Sequence, Message.Timeout Message)
 {
     /// <summary>Whether it arrives before an event.</summary>
-    public bool IsBefore(in Event other) => At < other.At || (At == other.At && (other.Class > EventClass.Arrival
-        || (other.Class == EventClass.Arrival && Sequence < other.Sequence)));
+    public bool IsBefore(in Event other) => other.FollowsArrival(At, Sequence);
 
     /// <summary>Its arrival at a node.</summary>
     public Event ArrivalAt(int node) => new(At, EventClass.Arrival, Sequence, node, Message.Signer.Index, Message);

@@ -4,7 +4,6 @@ using FlowSim.Faults;
 using FlowSim.HotStuff;
 using FlowSim.Network;
 using FlowSim.Specs;
-using FlowSim.Upgrades;
 
 namespace FlowSim;
 
@@ -69,7 +68,7 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
     public static TimeoutInboxes? Of(RunSpec spec, Seams seams, Agenda agenda, Fleet fleet, Links links,
         Processing processing, WorkScheduler work) =>
         spec is { Liars.Count: 0, MayEject: false } && seams.KeepsNodes && spec.Upgrade?.Strategy.Spork is null
-        && ReadsAllTimeouts(spec.Upgrade?.Images ?? [])
+        && spec.Upgrade?.AllImagesRead(MessageKind.Timeout) != false
         && spec.Nodes.All(node => node.TwinOf is null)
         && spec.NodeFaults.All(fault => fault.Effect.Loses == DiskLoss.Nothing)
         && agenda.SortsInsertions && processing.ShortestTimeoutCheck > SimDuration.Zero
@@ -200,9 +199,6 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
         for (int node = 0; node < inboxes.Length; node++)
             if (fleet.IsUp(node)) Delivered += inboxes[node].Forget(end);
     }
-
-    private static bool ReadsAllTimeouts(IReadOnlyList<Image> images) =>
-        images.All(reader => images.All(sender => reader.Reads(MessageKind.Timeout, sender)));
 
     private void CatchUpIfNeeded(in Event next)
     {

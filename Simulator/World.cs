@@ -32,6 +32,7 @@ internal sealed partial class World
     private readonly Processes processes;
     private readonly Installations? installations;
     private readonly TimeoutInboxes? inboxes;
+    private readonly DeferredDelivery? deferred;
     private readonly Effects effects = new();
 
     /// <summary>Whether a node may refuse a sender; otherwise nobody is asked.</summary>
@@ -72,6 +73,9 @@ internal sealed partial class World
         processes = new Processes(spec, agenda, boot, fleet, observation, Forget);
         if (passages is null) inboxes = TimeoutInboxes.Of(spec, seams, agenda, fleet, links, processing, work);
         transport.Gatherer = inboxes;
+        if (passages is not null || !DeferredDelivery.IsPossible(spec, seams, agenda)) return;
+        transport.Mailboxes = new Mailboxes(agenda, spec.Nodes.Count);
+        deferred = new DeferredDelivery(transport.Mailboxes, fleet, audiences, clocks, asksAdmission, deliveries);
     }
 
     public RunResult Run(CancellationToken cancel)
@@ -82,9 +86,11 @@ internal sealed partial class World
         {
             while (RunSome()) cancel.ThrowIfCancellationRequested();
             end = observation.HasReachedStopView ? now : observation.End;
-            inboxes?.Conclude(observation.HasReachedStopView
+            Event beyond = observation.HasReachedStopView
                 ? new Event(now, last.Order, last.Node, 0, null)
-                : new Event(end, EventClass.Call, 0, 0, 0, null));
+                : new Event(end, EventClass.Call, 0, 0, 0, null);
+            inboxes?.Conclude(beyond);
+            deferred?.Conclude(beyond);
             processes.End(end);
             observation.Conclude(end);
         }
@@ -96,6 +102,7 @@ internal sealed partial class World
 
         deliveries[(int)MessageKind.Timeout] += transport.Spared + (inboxes?.Delivered ?? 0);
         events += inboxes?.Delivered + inboxes?.Checks ?? 0;
+        events += deferred?.Events ?? 0;
         return new RunResult(observation.Digest.Text, observation.Checkpoints, end, deliveries, events);
     }
 
@@ -111,10 +118,13 @@ internal sealed partial class World
                 events++;
                 (now, last) = (due.At, (due.Order, due.Node));
                 bool isWatched = inboxes?.Prepare(due) == true;
+                deferred?.Prepare(due);
                 Handle(due);
+                deferred?.Update(due.Node, now);
                 if (isWatched) inboxes!.GoOn(due);
             }
 
+            deferred?.Trim();
             return true;
         }
         catch (Exception broken) when (broken is not (InvariantViolation or OutOfMemoryException))
@@ -211,7 +221,7 @@ internal sealed partial class World
         var message = (Message)due.Payload!;
         MessageKind kind = message.CachedKind;
         deliveries[(int)kind]++;
-        if (kind != MessageKind.Timeout)
+        if (!kind.MayBeDeferred())
         {
             observation.Deeds?.Invoke(new Deed(now, due.Node, due.From, message), observation.Digest);
             observation.Digest.Add(
@@ -240,12 +250,12 @@ internal sealed partial class World
         Tell(PassageStage.Taken, done);
         NodeId from = audiences.IdentityOf(done.From);
         SimDuration offset = clocks.OffsetOf(done.Node, now);
-        bool isTimeout = message is Message.Timeout;
-        if (!isTimeout) Record(done, InputKind.Received, message.Key);
+        bool mayBeDeferred = message.CachedKind.MayBeDeferred();
+        if (!mayBeDeferred) Record(done, InputKind.Received, message.Key);
         fleet.CoreOf(done.Node).Receive(now + offset, from, message, effects);
         if (effects.Count > 0)
         {
-            if (isTimeout) Record(done, InputKind.Received, message.Key);
+            if (mayBeDeferred) Record(done, InputKind.Received, message.Key);
             CarryOut(done, offset);
         }
 
@@ -255,9 +265,7 @@ internal sealed partial class World
     /// <summary>Whether a node throws a message away unread, as things stand.</summary>
     private bool IsIgnored(int node, int from, Message message)
     {
-        ref readonly RunningCore core = ref fleet.CoreOf(node);
-        if ((!asksAdmission || core.Core!.Admits(audiences.IdentityOf(from), message))
-            && core.WorthOf(message) == Worth.Reading) return false;
+        if (fleet.CoreOf(node).Reads(audiences.IdentityOf(from), message, asksAdmission)) return false;
         passages?.Invoke(new Passage(PassageStage.Ignored, now, from, node, message, now));
         return true;
     }

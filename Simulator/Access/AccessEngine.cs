@@ -62,6 +62,9 @@ public sealed class AccessEngine : IEngine
 
     public object? Saved => null;
 
+    /// <inheritdoc cref="TransactionProgress.SilentBelow"/>
+    internal Height SilentBelow => progress.SilentBelow;
+
     public void Start(SimTime now, Effects into)
     {
     }

@@ -12,6 +12,9 @@ internal sealed class TransactionProgress(ulong expiry, Height alreadySealed)
     private readonly Queue<Transaction> byAge = new();
     private readonly Queue<Landed> unsealed = new();
     private readonly Queue<(BlockId Block, Height Height)> executedByAge = new();
+
+    /// <summary>The blocks with transactions of the node's own clients that are not known to be executed.</summary>
+    private readonly List<Landed> unexecuted = [];
     private IdMap<bool> pending = new();
     private IdMap<Landed> awaited = new();
     private IdMap<SimTime> executed = new();
@@ -19,6 +22,9 @@ internal sealed class TransactionProgress(ulong expiry, Height alreadySealed)
 
     /// <summary>Height of the newest sealed block, as of the finalized chain.</summary>
     public Height Sealed { get; private set; } = alreadySealed;
+
+    /// <summary>A receipt below this height changes the status of no transaction.</summary>
+    public Height SilentBelow { get; private set; } = new(ulong.MaxValue);
 
     /// <summary>A transaction of the node's own clients.</summary>
     public void Track(Transaction transaction)
@@ -55,6 +61,12 @@ internal sealed class TransactionProgress(ulong expiry, Height alreadySealed)
         foreach (Transaction transaction in collection.Transactions.Items())
         {
             if (!pending.Remove(transaction.Id.Value)) continue;
+            if (landed is { Own: null, ExecutedAt: null })
+            {
+                unexecuted.Add(landed);
+                if (landed.Block.Height < SilentBelow) SilentBelow = landed.Block.Height;
+            }
+
             (landed.Own ??= []).Add(transaction.Id);
             State(transaction.Id, TransactionStatus.Finalized, now, into);
             if (landed.ExecutedAt is { } since)
@@ -72,10 +84,19 @@ internal sealed class TransactionProgress(ulong expiry, Height alreadySealed)
         if (height > newest) return;
         foreach (Landed landed in unsealed)
         {
-            if (landed.Block.Id != block) continue;
-            landed.ExecutedAt = now;
-            foreach (TransactionId own in landed.Own.Items()) State(own, TransactionStatus.Executed, now, into);
+            if (landed.Block.Id == block) MarkExecuted(now, landed, into);
         }
+    }
+
+    private void MarkExecuted(SimTime now, Landed landed, Effects into)
+    {
+        landed.ExecutedAt = now;
+        if (landed.Own is null) return;
+        foreach (TransactionId own in landed.Own.Items()) State(own, TransactionStatus.Executed, now, into);
+        unexecuted.Remove(landed);
+        SilentBelow = new Height(ulong.MaxValue);
+        foreach (Landed other in unexecuted.Items())
+            if (other.Block.Height < SilentBelow) SilentBelow = other.Block.Height;
     }
 
     /// <summary>States what is sealed; who was never seen executed was so before.</summary>
@@ -85,12 +106,7 @@ internal sealed class TransactionProgress(ulong expiry, Height alreadySealed)
         while (unsealed.TryPeek(out Landed? oldest) && oldest.Block.Height <= Sealed)
         {
             unsealed.Dequeue();
-            if (oldest.ExecutedAt is null)
-            {
-                oldest.ExecutedAt = now;
-                foreach (TransactionId own in oldest.Own.Items()) State(own, TransactionStatus.Executed, now, into);
-            }
-
+            if (oldest.ExecutedAt is null) MarkExecuted(now, oldest, into);
             foreach (TransactionId own in oldest.Own.Items()) State(own, TransactionStatus.Sealed, now, into);
         }
 

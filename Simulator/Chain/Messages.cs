@@ -224,4 +224,8 @@ internal static class MessageKinds
 {
     /// <summary>Whether a replica or follower of the main chain reads it, and not the engine of a role.</summary>
     public static bool IsOfMainChain(this MessageKind kind) => kind <= MessageKind.BlockResponse;
+
+    /// <summary>Whether a copy may be handled late. The digest then has only the copies that had effects.</summary>
+    public static bool MayBeDeferred(this MessageKind kind) =>
+        kind is MessageKind.Timeout or MessageKind.Receipt or MessageKind.Pledge;
 }

@@ -83,6 +83,11 @@ public readonly struct Event
     public static bool IsBefore(in Event a, in Event b) =>
         a.At.Nanoseconds != b.At.Nanoseconds ? a.At < b.At : a.Order < b.Order;
 
+    /// <summary>Whether it comes after the arrival of a message.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal bool FollowsArrival(SimTime at, long sequence) =>
+        at < At || (at == At && OrderOf(EventClass.Arrival, sequence, 0, 0, isByNode: false) < Order);
+
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal static ulong OrderOf(EventClass kind, long sequence, int node, int from, bool isByNode) =>
         ((ulong)kind << ClassShift) | (isByNode ? (ulong)(2 * node + (from == node ? 1 : 2)) << NodeShift : 0)

@@ -49,6 +49,9 @@ internal sealed class Transport(
     /// <summary>Gets timeout objects for all; null where each copy is on its way by itself.</summary>
     public IGatherer? Gatherer { get; set; }
 
+    /// <summary>Gets receipts and guarantees first; null where each copy is an event.</summary>
+    public Mailboxes? Mailboxes { get; set; }
+
     /// <summary>Sends a message to every address of an identity; a node's own messages need no network.</summary>
     /// <returns>False if the sender's queue is full: the message is dropped.</returns>
     public bool TrySend(SimTime at, int from, NodeId to, Message message)
@@ -100,6 +103,22 @@ internal sealed class Transport(
                 {
                     Routes = published.Routes,
                 });
+            return;
+        }
+
+        if ((isQuiet || (isPublished && schedule is null)) && Mailboxes is { } mailboxes
+            && Mailboxes.HeightOf(message) is { } height)
+        {
+            for (int i = 0; i < audience.Length; i++)
+            {
+                int to = audience[next];
+                if (++next == audience.Length) next = 0;
+                if (to == from || (isPublished && !published.Reaches(to))) continue;
+                SimTime arrival = isPublished ? published.Arrival(sending, to) : sending.Arrival(at, to, out _);
+                if (!mailboxes.TryAdd(arrival, to, from, message, height))
+                    agenda.PushArrival(arrival, to, from, message);
+            }
+
             return;
         }
 

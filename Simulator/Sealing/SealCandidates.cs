@@ -233,6 +233,7 @@ internal sealed class PendingReceipts(int capacity)
     private readonly Dictionary<ResultId, List<ExecutionReceipt>> byPrevious = [];
     private readonly Queue<ExecutionReceipt> byArrival = new();
     private IdMap<ExecutionReceipt> waiting = new();
+    private Height? pruned;
 
     public int Count => waiting.Count;
 
@@ -260,6 +261,9 @@ internal sealed class PendingReceipts(int capacity)
     /// <summary>Forgets receipts for blocks up to a sealed height.</summary>
     public void Prune(Height lastSealed)
     {
+        // While sealing stalls, a scan at every block would take quadratic time.
+        if (lastSealed == pruned) return;
+        pruned = lastSealed;
         int count = byArrival.Count;
         for (int i = 0; i < count; i++)
         {

@@ -40,6 +40,10 @@ public sealed record UpgradeSpec
     /// <summary>Which image executes as specified from where on, in order; the first image does so before.</summary>
     /// <remarks>Recorders alone read it. Where it is empty they take it from what governance does.</remarks>
     public IReadOnlyList<SpecifiedChange> Specified { get; init; } = [];
+
+    /// <summary>Whether every image reads a kind of message from every other.</summary>
+    internal bool AllImagesRead(MessageKind kind) =>
+        Images.All(reader => Images.All(sender => reader.Reads(kind, sender)));
 }
 
 /// <summary>An image comes out.</summary>

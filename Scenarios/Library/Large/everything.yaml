@@ -12,7 +12,7 @@
 # ms on mainnet). The results do not carry over to a week-long epoch.
 #
 # Scale: mainnet's roles, but 40 consensus nodes; epochs of 2,000 views; one seed.
-# Digest (checked in CI): 907ed6773cf0545e36ade84ff3c13d88
+# Digest (checked in CI): 0cbd12df3887243e791c543b0e6ec928
 format: 2
 scenarios:
   - name: everything

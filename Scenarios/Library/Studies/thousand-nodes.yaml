@@ -38,7 +38,7 @@ scenarios:
         - { image: new, of: { role: access }, from: 145s, window: 10s, max-offline: 20%, waves: *waves }
       operators: { downtime: 5s, swap-delay: 5s }
     seeds: 1
-    duration: { time: 230s }
+    duration: { time: 300s }
     sets: [ { name: base } ]
     expect:
       - { metric: dkg-success, min: 1 }

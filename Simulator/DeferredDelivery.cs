@@ -1,0 +1,87 @@
+using System.Diagnostics;
+using System.Runtime.CompilerServices;
+using FlowSim.Faults;
+using FlowSim.HotStuff;
+using FlowSim.Network;
+using FlowSim.Specs;
+
+namespace FlowSim;
+
+/// <summary>Delivers receipts and guarantees in batches, just before their receiver's next event.</summary>
+/// <remarks>
+/// Most of these messages change only their receiver's memory, which nothing reads before that event. The receiver
+/// gets them in order and with their arrival times, so the run is the same as with an event for each. A batch saves the
+/// event queue, and finds the node's state in the CPU cache.
+/// </remarks>
+/// <param name="deliveries">The run's counts by kind of message.</param>
+internal sealed class DeferredDelivery(
+    Mailboxes mailboxes, Fleet fleet, Audiences audiences, Clocks clocks, bool asksAdmission, long[] deliveries)
+{
+    private const int LongestBacklog = 1 << 10;
+
+    private readonly Effects effects = new();
+
+    /// <summary>The latest place in the order of events that the run has reached. An event can cause one of an earlier
+    /// class in the same instant.</summary>
+    private (SimTime At, ulong Order) reached;
+
+    /// <summary>The arrivals that were handled without an event.</summary>
+    public long Events { get; private set; }
+
+    /// <remarks>With message formats, whether a copy is read depends on the sender's image at its arrival.</remarks>
+    public static bool IsPossible(RunSpec spec, Seams seams, Agenda agenda) =>
+        spec.Pipeline is not null && seams.KeepsNodes && agenda.SortsInsertions
+        && (spec.Upgrade is not { } upgrade
+            || (upgrade.AllImagesRead(MessageKind.Receipt) && upgrade.AllImagesRead(MessageKind.Pledge)));
+
+    /// <summary>Delivers the mail that arrives at an event's node before it.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public void Prepare(in Event due)
+    {
+        if (due.At > reached.At || due.Order > reached.Order) reached = (due.At, due.Order);
+        if (mailboxes.EarliestOf(due.Node) <= due.At) Deliver(due.Node);
+    }
+
+    /// <summary>Bounds the mailboxes of nodes that have no events, such as those that are down.</summary>
+    public void Trim()
+    {
+        foreach (int node in audiences.Everyone)
+            if (mailboxes.CountOf(node) > LongestBacklog) Deliver(node);
+    }
+
+    /// <summary>Delivers the mail that arrives before the run ends.</summary>
+    /// <param name="end">The first event that the run does not have.</param>
+    public void Conclude(in Event end)
+    {
+        Prepare(end);
+        foreach (int node in audiences.Everyone) Deliver(node);
+    }
+
+    /// <summary>After an event, decides which mail may wait until the node's next one.</summary>
+    /// <remarks>A paused node gets its messages when it resumes, so they need events.</remarks>
+    public void Update(int node, SimTime now) => mailboxes.Limit(node,
+        fleet.StandsUntil(node) > now ? default
+        : fleet.IsUp(node) ? fleet.CoreOf(node).SilentBelow
+        : new Height(ulong.MaxValue));
+
+    private void Deliver(int node)
+    {
+        var until = new Event(reached.At, reached.Order, node, 0, null);
+        ref readonly RunningCore core = ref fleet.CoreOf(node);
+        while (mailboxes.Take(node, until) is var count and > 0)
+        {
+            Events += count;
+            if (!fleet.IsUp(node)) continue;
+            for (int i = 0; i < count; i++)
+            {
+                ref readonly Mail mail = ref mailboxes.Taken(i);
+                deliveries[(int)mail.Message.CachedKind]++;
+                NodeId from = audiences.IdentityOf(mail.From);
+                if (core.Reads(from, mail.Message, asksAdmission))
+                    core.Receive(mail.At + clocks.OffsetOf(node, mail.At), from, mail.Message, effects);
+            }
+        }
+
+        if (effects.Count > 0) throw new UnreachableException("a deferred message had effects");
+    }
+}

@@ -1,0 +1,122 @@
+namespace FlowSim.Network;
+
+/// <summary>A copy of a receipt or guarantee in a node's mailbox.</summary>
+/// <param name="At">When it arrives.</param>
+/// <param name="Sequence">The number of its arrival among all events.</param>
+/// <param name="From">The sender.</param>
+/// <param name="Message">The receipt or guarantee.</param>
+internal readonly record struct Mail(SimTime At, long Sequence, int From, Message Message)
+{
+    /// <summary>Its arrival at a node.</summary>
+    public Event ArrivalAt(int node) => new(At, EventClass.Arrival, Sequence, node, From, Message);
+}
+
+/// <summary>Keeps receipts and guarantees out of the event queue while their receiver cannot react to them.</summary>
+internal sealed class Mailboxes
+{
+    private const int IndexBits = 20;
+    private const int Capacity = 1 << IndexBits;
+
+    /// <summary>The longest span of arrival times that fits into a sort key, nanoseconds.</summary>
+    private const long LongestSpan = long.MaxValue >> IndexBits;
+
+    private readonly Agenda agenda;
+    private readonly Box[] boxes;
+    private long[] keys = new long[64];
+    private Mail[] taken = new Mail[64];
+
+    public Mailboxes(Agenda agenda, int nodes)
+    {
+        this.agenda = agenda;
+        boxes = new Box[nodes];
+        Array.Fill(boxes, new Box { Mail = [], Earliest = SimTime.Never });
+    }
+
+    /// <summary>The height that a node's limit applies to; null for a message that always needs an event.</summary>
+    public static Height? HeightOf(Message message) => message.CachedKind switch
+    {
+        MessageKind.Receipt => ((Message.Pipeline.Receipt)message).Signed.Result.Height,
+        MessageKind.Pledge => default(Height),
+        _ => null,
+    };
+
+    public int CountOf(int node) => boxes[node].Count;
+
+    /// <summary>No mail arrives at the node before this time.</summary>
+    public SimTime EarliestOf(int node) => boxes[node].Earliest;
+
+    /// <summary>Takes a copy that is on its way; false if it needs an event.</summary>
+    public bool TryAdd(SimTime at, int node, int from, Message message, Height height)
+    {
+        ref Box box = ref boxes[node];
+        if (height >= box.Limit || box.Count == Capacity || at <= agenda.Now) return false;
+        if (box.Count == box.Mail.Length) Array.Resize(ref box.Mail, Math.Max(16, 2 * box.Count));
+        box.Mail[box.Count++] = new Mail(at, agenda.Reserve(1), from, message);
+        box.Earliest = SimTime.Min(box.Earliest, at);
+        return true;
+    }
+
+    /// <summary>Keeps only mail below a height from now on. The rest moves to the event queue.</summary>
+    public void Limit(int node, Height limit)
+    {
+        ref Box box = ref boxes[node];
+        bool isLower = limit < box.Limit;
+        box.Limit = limit;
+        if (!isLower) return;
+        int kept = 0;
+        foreach (ref readonly Mail mail in box.Mail.AsSpan(0, box.Count))
+        {
+            if (HeightOf(mail.Message) < limit) box.Mail[kept++] = mail;
+            else agenda.PutBack(mail.ArrivalAt(node));
+        }
+
+        box.Truncate(kept);
+    }
+
+    /// <summary>Removes a batch of mail that arrives before an event; read it with <see cref="Taken"/>.</summary>
+    /// <returns>The size of the batch; 0 if no more mail arrives before the event.</returns>
+    public int Take(int node, in Event until)
+    {
+        ref Box box = ref boxes[node];
+        if (box.Earliest > until.At) return 0;
+        if (keys.Length < box.Count) (keys, taken) = (new long[2 * box.Count], new Mail[2 * box.Count]);
+        (SimTime first, int count, int kept) = (box.Earliest, 0, 0);
+        box.Earliest = SimTime.Never;
+        foreach (ref readonly Mail mail in box.Mail.AsSpan(0, box.Count))
+        {
+            long offset = (mail.At - first).Nanoseconds;
+            if (offset <= LongestSpan && until.FollowsArrival(mail.At, mail.Sequence))
+            {
+                // Mail is stored by sequence number, so the index breaks ties.
+                keys[count] = (offset << IndexBits) | (uint)count;
+                taken[count++] = mail;
+                continue;
+            }
+
+            box.Earliest = SimTime.Min(box.Earliest, mail.At);
+            box.Mail[kept++] = mail;
+        }
+
+        box.Truncate(kept);
+        keys.AsSpan(0, count).Sort();
+        return count;
+    }
+
+    /// <summary>The mail of the last batch, in order of arrival.</summary>
+    public ref readonly Mail Taken(int number) => ref taken[keys[number] & (Capacity - 1)];
+
+    private struct Box
+    {
+        public Mail[] Mail;
+        public SimTime Earliest;
+        public Height Limit;
+        public int Count;
+
+        /// <remarks>Stale entries would keep their results alive.</remarks>
+        public void Truncate(int count)
+        {
+            Mail.AsSpan(count, Count - count).Clear();
+            Count = count;
+        }
+    }
+}
