@@ -8,6 +8,9 @@
 # Scale: only durations are shortened. An epoch has 210 views instead of 756,000, with a staking phase of 60, DKG phases
 # of 30 and a safety threshold of 20; a restart takes 5 s. There is one transaction per second. One seed shows that a
 # network of this size runs; it estimates no rate. Time and memory: docs/speed.md.
+#
+# A verification node stops only when it is assigned a chunk beyond the boundary. With 200 of them that takes minutes,
+# so a shorter run ends before the last one has restarted.
 format: 2
 scenarios:
   - name: thousand-nodes
@@ -38,7 +41,7 @@ scenarios:
         - { image: new, of: { role: access }, from: 145s, window: 10s, max-offline: 20%, waves: *waves }
       operators: { downtime: 5s, swap-delay: 5s }
     seeds: 1
-    duration: { time: 300s }
+    duration: { time: 310s }
     sets: [ { name: base } ]
     expect:
       - { metric: dkg-success, min: 1 }
