@@ -276,8 +276,8 @@ internal static class FilesPage
         Page page = new("CSV and JSON files", """
             The columns of the files in `results/`. Points in time count from the start of the run. Each file also has
             `file` and `program`, which name the scenario file and the build. New columns are appended, so existing ones
-            keep their positions. How to read them:
-            [Figures of your own](../read-results.md#use-the-csv-files).
+            keep their positions. See also
+            [Use the CSV files](../read-results.md#use-the-csv-files).
             """);
         Write("FILE.csv", "Next to the scenario file's HTML report: one row per run and metric, for all scenarios that "
             + "the last `run` or `compare` compared. Maps and grids have their own files.", ValuesCsv.Columns);
