@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Runtime.CompilerServices;
-using FlowSim.Faults;
 using FlowSim.HotStuff;
 using FlowSim.Network;
 using FlowSim.Specs;

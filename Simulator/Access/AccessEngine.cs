@@ -280,7 +280,7 @@ internal sealed class CollectionNeeds(SimDuration interval, Luck.Purpose chance,
 
     private void AskOne(SimTime now, Effects into)
     {
-        ulong draw = chance.Draw((ulong)now.Nanoseconds);
+        ulong draw = chance.Draw(unchecked((ulong)now.Nanoseconds));
         IReadOnlyList<NodeId> guarantors = needed[(int)Luck.Below(draw, needed.Count)].Guarantors;
         if (guarantors.Count == 0)
         {
