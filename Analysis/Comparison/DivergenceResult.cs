@@ -20,6 +20,9 @@ public sealed record DivergenceResult(
     /// <summary>What the scenario assumes, in sentences.</summary>
     public IReadOnlyList<string> Assumptions { get; init; } = [];
 
+    /// <summary>When a study plans the new rules to take effect; null for other scenarios.</summary>
+    public SimTime? PlannedActivation { get; init; }
+
     /// <summary>How the runs were compressed; null if they were not. Points in time, here and in the arms, are on the
     /// real clock either way.</summary>
     public TimeCompression? Compression { get; init; }

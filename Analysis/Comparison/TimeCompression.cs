@@ -43,6 +43,7 @@ public sealed record TimeCompression(int Factor)
     public DivergenceResult InRealTime(DivergenceResult result) => result with
     {
         Compression = this,
+        PlannedActivation = RealTime(result.PlannedActivation),
         Window = new DivergenceWindow(RealTime(result.Window.From), RealTime(result.Window.Until)) { Factor = Factor },
         Arms =
         [

@@ -25,6 +25,10 @@ public static class CompressionText
             + Number(until) + (inHours ? " h" : " s");
     }
 
+    /// <summary>The end of the line that gives a study's size; empty without compression.</summary>
+    internal static string Size(DivergenceResult result) =>
+        result.Compression is { Factor: var factor } ? Invariant($", time compressed {factor}x") : "";
+
     /// <summary>The mark of a figure, with a space before it; empty if it needs none.</summary>
     internal static string MarkOf(DivergenceResult result, TimedFigure figure) =>
         result.Compression?.Marked.Contains(figure) == true ? $" {Mark}" : "";

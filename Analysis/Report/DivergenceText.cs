@@ -21,7 +21,7 @@ public static class DivergenceText
         int switchovers = result.Arms.Max(arm => arm.Switchovers);
         return Invariant($"{result.Nodes} nodes, ") + (result.Arms.Count > 1 ? $"{Arms(result)} x " : "")
             + Count(seeds, "seed") + (switchovers > 0 ? $", {Count(switchovers, "epoch switchover")}" : "")
-            + (result.Compression is { Factor: var factor } ? Invariant($", time compressed {factor}x") : "");
+            + CompressionText.Size(result);
     }
 
     /// <summary>Halts first, then all else that a reader must know before any rate.</summary>
@@ -118,6 +118,12 @@ public static class DivergenceText
                 + $"the duration to {Seconds(window.Until)} s, or shorten divergence-window.";
         }
 
+        if (LacksLateRestores(result))
+        {
+            yield return $"No counted restore of {NodesOf(result.MainRole)} came after activation, when a backup can "
+                + "predate the new rules. Add seeds to measure that risk.";
+        }
+
         int outside = result.Arms.SelectMany(arm => arm.Cases).Count(one =>
             one is { Outcome: CaseOutcome.OutsideWindow, Case.Kind: CaseKind.Upgrade or CaseKind.Join });
         if (outside > 0) yield return Invariant($"Upgrades and joins outside the window, all roles: {outside}.");
@@ -126,6 +132,14 @@ public static class DivergenceText
         if (!DivergenceTable.HasRates(result))
             yield return "Counts only: a rate with a confidence interval takes more seeds.";
         foreach (string assumption in result.Assumptions) yield return assumption;
+    }
+
+    /// <summary>Whether the restores were all too early to re-execute old blocks under new rules.</summary>
+    internal static bool LacksLateRestores(DivergenceResult result)
+    {
+        WindowedCase[] restores = [.. result.Arms.SelectMany(arm => arm.Cases)
+            .Where(one => one is { IsCounted: true, Case.Kind: CaseKind.Restore } && one.Case.Role == result.MainRole)];
+        return restores.Length > 0 && restores.All(one => one.Case.BeganAt < result.PlannedActivation);
     }
 
     /// <summary>One line for the summary of a file: failures, then diverged nodes by arm.</summary>

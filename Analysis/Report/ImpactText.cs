@@ -22,7 +22,8 @@ internal static class ImpactText
             Failures = [.. statement.Failures, .. Trends(measured, isNamed, grows: true)],
             Details = leads ? [.. summary[1..], statement.Answer, .. statement.Details]
                 : [.. statement.Details, .. summary],
-            Tables = measured.Length == 0 ? statement.Tables : [.. statement.Tables, Table(measured, isNamed)],
+            Tables = measured.Length == 0 ? statement.Tables
+                : [.. statement.Tables, Table(measured, isNamed, result.Compression)],
             Notes = [.. LeftOut(arms, isNamed), .. statement.Notes],
         };
     }
@@ -54,10 +55,11 @@ internal static class ImpactText
             Invariant($"{Math.Abs(arm.Impact!.LagTrend!.Value):0} blocks a minute{Under(arm, isNamed)}")), "and");
         yield return grows
             ? $"OVERLOAD  Sealing does not keep up: its lag still grows by {rates}."
+                + (moving.Any(arm => arm.Impact!.DivergedRuns > 0) ? " Diverged nodes may be the cause." : "")
             : $"Sealing is still catching up: its lag shrinks by {rates}. Extend divergence-window to see it settle.";
     }
 
-    private static SummaryTable Table(DivergenceArm[] arms, bool isNamed)
+    private static SummaryTable Table(DivergenceArm[] arms, bool isNamed, TimeCompression? compression)
     {
         Estimate[] all = [.. arms.SelectMany(arm => arm.Impact!.Measures).Select(one => one.Before)];
         ImpactPeriods periods = arms[0].Impact!.Periods;
@@ -69,6 +71,12 @@ internal static class ImpactText
         ];
         notes.Add("The restarts also shift these values. Compare a small change with that of an unchanged release, "
             + "'processing: { validate: 1x }'.");
+        if (compression is not null && arms.Any(arm => arm.Impact!.LagTrend is not null))
+        {
+            notes.Add("Time is compressed. While sealing does not keep up, the real lag grows up to "
+                + Invariant($"{compression.Factor} times as large."));
+        }
+
         if (all.Any(one => !one.HasInterval))
             notes.Add(Invariant($"A confidence interval takes {Median.Fewest} runs."));
         string[] diverged = [.. arms.Where(arm => arm.Impact!.DivergedRuns > 0)

@@ -9,6 +9,9 @@ namespace FlowSim.Analysis.Report;
 /// <summary>A rare cause's result as a statement. Every count in it names its stratum.</summary>
 public static class RareCauseText
 {
+    /// <summary>From this many events, the ends of a 95% CI are within about a factor of two.</summary>
+    private const int PreciseEvents = 35;
+
     /// <summary>For instance <c>an execution node is restored during 1 in 6,700 upgrades</c>.</summary>
     public static string Occurrence(CaseKind kind, Role role, double probability) =>
         $"{Happens(kind, role)} during {Chance(probability)}{(probability >= 0.01 ? " of" : "")} upgrades";
@@ -31,7 +34,7 @@ public static class RareCauseText
                 + (strategies.Length > 1 ? Invariant($"{strategies.Length} strategies, ") : "")
                 + Joined(result.Samples.Select(sample =>
                     $"{Count(sample.Runs.DistinctBy(run => run.Seed).Count(), "seed")} "
-                    + Where(result, sample.Stratum)), "and"),
+                    + Where(result, sample.Stratum)), "and") + CompressionText.Size(first),
             Failures =
             [
                 .. from sample in result.Samples
@@ -85,7 +88,7 @@ public static class RareCauseText
 
     internal static string SizeOf(RareCauseResult result, StratumRisk risk) =>
         risk.Events > 0 ? (result.IsTruncated ? "at least " : "") + Chance(risk.Risk.Value)
-        : result.IsTruncated ? "none seen"
+        : result.IsTruncated ? "unknown"
         : $"below {Chance(risk.Risk.High!.Value)}";
 
     /// <summary>The number of upgrades per which the risks of a stratum are given.</summary>
@@ -101,6 +104,17 @@ public static class RareCauseText
 
     private static IEnumerable<string> Details(RareCauseResult result, string[] strategies)
     {
+        foreach (StratumRisk risk in result.Risks.Where(risk => Anyway(result, risk.Strategy) is null
+            && risk is { Stratum: Stratum.WithCause, Outcome: RiskOutcome.Divergence, Events: > 0 }))
+        {
+            yield return $"95% CI under {risk.Strategy}: {Chance(risk.Risk.Low!.Value)} to "
+                + Invariant($"{Chance(risk.Risk.High!.Value)}, from {risk.Events} of {Count(risk.Runs, "run")}.")
+                + (risk.Risk.High > 4 * risk.Risk.Low
+                    ? Invariant($" About {PreciseEvents * risk.Runs / risk.Events} seeds would narrow it to a factor ")
+                        + "of two."
+                    : "");
+        }
+
         string without = Where(result, Stratum.WithoutCause);
         foreach (StratumRisk risk in strategies.Select(strategy => Anyway(result, strategy)).OfType<StratumRisk>())
         {
@@ -126,12 +140,17 @@ public static class RareCauseText
     {
         bool isWith = stratum == Stratum.WithCause;
         double per = Per(result, stratum);
+        DivergenceResult sample = result.Samples[0].Result;
+        string ofCause = (result.Role, result.Event) is (Role.Verification, CaseKind.Restore) && isWith
+            ? CompressionText.MarkOf(sample, TimedFigure.VerifierRestores)
+            : "";
         (RiskOutcome Outcome, string Label)[] rows =
         [
-            (RiskOutcome.Divergence, "any divergence"),
-            .. isWith ? [(RiskOutcome.AttributedDivergence, $"from the {NameOf(result.Event)}")]
+            (RiskOutcome.Divergence, "any divergence" + ofCause),
+            .. isWith ? [(RiskOutcome.AttributedDivergence, $"from the {NameOf(result.Event)}{ofCause}")]
                 : ((RiskOutcome, string)[])[],
-            (RiskOutcome.IncorrectSeal, "incorrect seal"), (RiskOutcome.Halt, "halted"),
+            (RiskOutcome.IncorrectSeal, "incorrect seal" + CompressionText.MarkOf(sample, TimedFigure.IncorrectSeals)),
+            (RiskOutcome.Halt, "halted"),
         ];
         return new SummaryTable(
             Invariant($"Runs {Where(result, stratum)}, and risk per {per:N0} upgrades (95% CI)"), ["", .. strategies],
@@ -149,17 +168,28 @@ public static class RareCauseText
     {
         string name = NameOf(result.Event);
         DivergenceWindow window = result.Samples[0].Result.Window;
+        if (result.Samples[0].Result.Compression is { } compression)
+            yield return CompressionText.Notes(compression).First();
         yield return $"Seeds are screened: {Occurrence(result.Event, result.Role, result.Probability)}, between "
             + CompressionText.Range(window.From, window.LastEntry).Replace(" to ", " and ", StringComparison.Ordinal)
             + " of a run. A risk is the share of runs "
             + $"times the probability of having, or not having, that {name}.";
         yield return $"\"Any divergence\" includes nodes that would have diverged anyway; \"from the {name}\" counts "
             + $"only divergences that belong to a {name} in that role.";
+        if (result.SeedsWithoutCase() is var lacking and > 0)
+        {
+            yield return $"In {Count(lacking, "seed")} the {name} is not a counted case, for example because the node "
+                + "was already offline. These seeds stay in the sample, which keeps the risk unbiased.";
+        }
+
         if (result.IsTruncated)
         {
-            yield return $"Backups from before activation outlast the window, so later {name}s would diverge too, and "
-                + "the risks are lower bounds. Write a longer divergence-window to count them.";
+            yield return $"The risks are lower bounds, because {name}s outside the window could cause a divergence "
+                + "too. Write a longer divergence-window to count them.";
         }
+
+        if (result.Samples.Any(sample => ImpactCsv.HasRows(sample.Result)))
+            yield return "The impact of the slower release is reported only without 'rare-cause'.";
 
         if (result.Samples.Any(sample => sample.Stratum is null))
             yield return "Seeds that were not screened count in no risk.";

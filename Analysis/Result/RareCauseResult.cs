@@ -38,7 +38,7 @@ public enum RiskOutcome
 public sealed record RareCauseResult(CaseKind Event, Role Role, double Probability, double FromSeconds,
     double UntilSeconds, IReadOnlyList<StratumRisk> Risks)
 {
-    /// <summary>Whether the cause can still make a node diverge after the period, so that risks are lower bounds.
+    /// <summary>Whether the cause can make a node diverge outside the period too, so that risks are lower bounds.
     /// </summary>
     public bool IsTruncated { get; init; }
 
@@ -74,10 +74,21 @@ public sealed record RareCauseResult(CaseKind Event, Role Role, double Probabili
         };
     }
 
-    /// <summary>The run that shows most of the cause: one that diverged by it, or else the first with it.</summary>
+    /// <summary>The run that shows most of the cause: one that diverged by it, or else one that it exposed.
+    /// </summary>
     public RunKey? ExampleRun() => Samples.Where(sample => sample.Stratum == Stratum.WithCause)
         .SelectMany(sample => sample.Result.Arms).SelectMany(arm => arm.Cases)
-        .OrderByDescending(IsAttributed).ThenByDescending(one => one.DivergedInWindow).FirstOrDefault()?.Run;
+        .OrderByDescending(IsAttributed).ThenByDescending(one => one.DivergedInWindow)
+        .ThenByDescending(one => IsCause(one) && one.Case.Exposure is not null).ThenByDescending(IsCause)
+        .FirstOrDefault()?.Run;
+
+    /// <summary>The seeds that were screened for the cause, but in which it has no counted case under any strategy.
+    /// </summary>
+    internal int SeedsWithoutCase() => Samples.Where(sample => sample.Stratum == Stratum.WithCause).Sum(sample =>
+        sample.Runs.Select(run => run.Seed).Except(sample.Result.Arms.SelectMany(arm => arm.Cases).Where(IsCause)
+            .Select(one => one.Run.Seed)).Count());
+
+    private bool IsCause(WindowedCase one) => one.IsCounted && one.Case.Kind == Event && one.Case.Role == Role;
 
     internal double WeightOf(Stratum stratum) => stratum == Stratum.WithCause ? Probability : 1 - Probability;
 

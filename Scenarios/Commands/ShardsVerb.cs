@@ -24,7 +24,7 @@ internal static class ShardsVerb
         MakingOptions making = new();
         Option<string?> parts = new("--parts")
         {
-            Description = "Number of shards (default: about five minutes of work per shard).",
+            Description = "Number of shards (default: about five minutes of work each, at least one run).",
         };
         Option<string?> runs = new("--runs") { Description = "With verify: number of runs to repeat (default: 20)." };
         Command verb = new("shards", """

@@ -283,7 +283,7 @@ internal static class FilesPage
             + "the last `run` or `compare` compared. Maps and grids have their own files.", ValuesCsv.Columns);
         Write("runs.csv", "One row per run.", RunsCsv.First);
         page.Line("Then a column for each [metric](metrics.md), with its unit in brackets.");
-        Write("views.csv", "One row per run and view.", ViewsCsv.Columns);
+        Write("views.csv", "One row per run and view; a sample of the views in runs of over 20,000.", ViewsCsv.Columns);
         Write("divergence-cases.csv", "One row per [case](../divergence.md#cases) of a scenario with an upgrade.",
             DivergenceCasesCsv.Columns);
         Write("divergence-rates.csv", "One row per divergence rate.", DivergenceRatesCsv.Columns);

@@ -17,7 +17,8 @@ internal static class DivergenceWindowFormat
     private static DivergenceWindow Checked(Window window, YamlNode written)
     {
         if (window.Until == SimTime.Never)
-            throw written.At.Error("the window needs an end, or rates would depend on the duration; write 0s..10m");
+            throw written.At.Error("the window needs an end, or rates would depend on the duration; write the end "
+                + "after '..', or remove the key to get the default window");
         if (window.Until - window.From <= DivergenceWindow.FollowUp)
             throw written.At.Error($"the window must be longer than {FollowUp}, the follow-up time of its last case");
         return new DivergenceWindow(window.From, window.Until);

@@ -25,8 +25,9 @@ public static class RolloutFormat
         "Whether nodes restart individually or all nodes of an operator restart together. Default node.");
 
     private static readonly Field<bool> Gate = new("gate", Scalars.Truth,
-        "Health gate: start no further wave once an upgraded node has exited, signed a different result than others or "
-        + "reported a chunk fault, or more than 100 finalized blocks are unsealed. Default false.");
+        "Health gate: start no further wave once an upgraded node has stayed offline, exited, signed a different "
+        + "result than others or reported a chunk fault, or more than 100 finalized blocks are unsealed. "
+        + "Default false.");
 
     private static readonly Field<long> MaxOffline = new("max-offline", Scalars.Percent,
         "Share of a role's weight that the rollout may take offline at a time. Default no limit.");

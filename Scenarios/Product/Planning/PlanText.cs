@@ -102,7 +102,7 @@ public static class PlanText
             string strategies = Words.Count(grid.Strategies.Count, "strategy", "strategies");
             to.Write(Line($"  grid: {strategies} × {Words.Count(grid.Cases.Count, "case")}"));
             string at = isAsWritten
-                ? "at the sensitivities of the images"
+                ? "each image keeps its own share of affected chunks"
                 : $"× {Words.Count(grid.Sensitivities.Count, "sensitivity", "sensitivities")}";
             to.Write(Line($"    {at}; operator response times are assumptions"));
         }

@@ -183,6 +183,11 @@ public static class TypedDuration
             (string unit, int times) = Unit(part.Groups[2].Value);
             string number = Numeral.Plain(part.Groups[1].Value)
                 ?? throw new FormatException($"'{part.Groups[1]}' in '{text}' is not a number");
+            if (DaysIn(unit) is { } days)
+                throw new FormatException($"'{text}' has no fixed length; write it in days, such as " + (
+                    decimal.TryParse(number, CultureInfo.InvariantCulture, out decimal count) && count < 1_000
+                        ? FormattableString.Invariant($"{count * days:0.##}d")
+                        : "30d"));
             if (times > 1 && number.Length < 10)
             {
                 decimal many = decimal.Parse(number, NumberStyles.Float, CultureInfo.InvariantCulture);
@@ -195,6 +200,14 @@ public static class TypedDuration
 
         return GoDuration.Parse(read == typed.Length ? parts.ToString() : typed);
     }
+
+    /// <summary>The usual length of a month or a year; null for any other unit.</summary>
+    private static int? DaysIn(string name) => name.ToLowerInvariant() switch
+    {
+        "mo" or "mon" or "month" or "months" => 30,
+        "y" or "yr" or "yrs" or "year" or "years" => 365,
+        _ => null,
+    };
 
     /// <summary>Go's unit, and how many of it the named one has. A capital M is for months, too, so it stays.</summary>
     private static (string Unit, int Times) Unit(string name) => (name is "M" ? name : name.ToLowerInvariant()) switch

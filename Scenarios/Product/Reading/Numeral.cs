@@ -148,14 +148,17 @@ public static class Quantity
             throw new FormatException($"'{text}' has no unit; write "
                 + string.Join(" or ", units.Names.Select(one => text + one)));
         return units.SizeOf(unit) is { } size
-            ? Scaled(number, size)
+            ? Scaled(number, size, DecimalSign.Typed, units == Shares ? "0.0001%" : null)
             : throw new FormatException(
                 $"'{unit}' in '{text}' is not a valid unit here; {Nearest.Allowed(unit, units.Names)}");
     }
 
     /// <summary>A non-negative decimal times a scale, whole but for digits that do not matter.</summary>
     /// <exception cref="FormatException">The text is none, or too fine, or too large.</exception>
-    public static long Scaled(string text, long scale, DecimalSign sign = DecimalSign.Typed)
+    public static long Scaled(string text, long scale, DecimalSign sign = DecimalSign.Typed) =>
+        Scaled(text, scale, sign, null);
+
+    private static long Scaled(string text, long scale, DecimalSign sign, string? step)
     {
         string plain = Numeral.Plain(text, sign)
             ?? throw new FormatException($"'{text}' is not a number; write for instance 0.25");
@@ -167,7 +170,8 @@ public static class Quantity
         return Math.Abs(number * scale - whole) * 1_000 <= number * scale
             ? (long)whole
             : throw new FormatException(
-                FormattableString.Invariant($"'{text}' is too precise; the smallest step is 1/{scale}"));
+                $"'{text}' is too precise; the smallest step is "
+                + (step ?? FormattableString.Invariant($"1/{scale}")));
     }
 
     private static long Power(long step, string prefix) => prefix.ToLowerInvariant() switch

@@ -9,7 +9,7 @@ public static class Scalars
 {
     /// <summary>A duration within bounds.</summary>
     public static ScalarShape<SimDuration> Duration(SimDuration least, SimDuration most) => new(
-        "a duration such as 800ms", text => InRange(text, TypedDuration.Parse(text), least, most),
+        "a duration such as 800ms", text => InRange(text, Typed(text, least, most), least, most),
         () => new JsonObject
         {
             ["anyOf"] = new JsonArray(
@@ -278,6 +278,12 @@ public static class Scalars
 
         return name.ToString();
     }
+
+    /// <summary>Where a duration takes seconds to days, a missing unit is not milliseconds.</summary>
+    private static SimDuration Typed(string text, SimDuration least, SimDuration most) =>
+        least >= SimDuration.FromSeconds(1) && most >= SimDuration.FromSeconds(7 * 86_400) && Plain(text) > 0
+            ? throw new FormatException($"'{text}' has no unit; write {text}s, {text}m, {text}h or {text}d")
+            : TypedDuration.Parse(text);
 
     private static SimDuration InRange(string text, SimDuration value, SimDuration least, SimDuration most)
     {

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
@@ -12,7 +13,7 @@ internal static class RareCauseEvaluation
     private static readonly string[] Unweighted =
     [
         "grid.md", "grid.csv", "scoreboard.csv", "divergence.csv", "divergence-rates.csv", "divergence.png",
-        "divergence.svg",
+        "divergence.svg", "rollout-impact.csv",
     ];
 
     /// <summary>The result with the risks and problems by stratum; the same result without a rare cause.</summary>
@@ -33,7 +34,7 @@ internal static class RareCauseEvaluation
             RareCause = samples.Length == 0 ? null
                 : RareCauseResult.Of(cause.Event, cause.Role, strata.Probability, samples) with
                 {
-                    IsTruncated = cause.Event == CaseKind.Restore && OutlastsWindow(on.Runs[0].Run),
+                    IsTruncated = ExceedsWindow(cause.Event, on.Runs[0].Run),
                 },
         };
     }
@@ -53,8 +54,21 @@ internal static class RareCauseEvaluation
         foreach (string name in Unweighted) File.Delete(reports.PathOf(name));
     }
 
-    /// <summary>Whether a backup from before activation can be restored after the period.</summary>
-    private static bool OutlastsWindow(PlannedRun run) =>
-        PlannedWindow.ActivationOf(run) + run.Spec.Upgrade!.Operators.Restores!.OldestBackup
-        > run.Scenario.DivergenceWindow!.LastEntry;
+    /// <summary>Deletes the risks and weights of an earlier study with a rare cause.</summary>
+    public static void DeleteReports(ReportFolder reports)
+    {
+        File.Delete(reports.PathOf(RareCauseCsv.RisksFile));
+        File.Delete(reports.PathOf(RareCauseCsv.RunsFile));
+    }
+
+    /// <summary>Whether the event is dangerous outside the period too. It is so from the first change of an image
+    /// until activation, and a restore until no backup predates activation.</summary>
+    private static bool ExceedsWindow(CaseKind cause, PlannedRun run)
+    {
+        DivergenceWindow window = run.Scenario.DivergenceWindow!;
+        SimDuration tail =
+            cause == CaseKind.Restore ? run.Spec.Upgrade!.Operators.Restores!.OldestBackup : SimDuration.Zero;
+        return PlannedWindow.ImageChanges([run])?.From < window.From
+            || PlannedWindow.ActivationOf(run) + tail > window.LastEntry;
+    }
 }

@@ -280,6 +280,7 @@ public sealed class ResultsFolder
     {
         SummaryTable[] tables = reports.Compression is null && RatesTable.Of(runs) is { } starts ? [starts] : [];
         foreach (string name in reports.Compression is null ? [] : OfStarts) File.Delete(reports.PathOf(name));
+        RareCauseEvaluation.DeleteReports(reports);
         if (tables.Length > 0) reports.Text("divergence.csv", text => files.Divergence(text, runs));
         if (runs.Count > 0 && RunsOf(runs[0].Key.Scenario) is { Divergence: { } result } on)
         {
@@ -292,6 +293,7 @@ public sealed class ResultsFolder
             reports.Text("divergence-cases.csv", text => DivergenceCasesCsv.Write(text, result));
             reports.Text("divergence-rates.csv", text => DivergenceRatesCsv.Write(text, result));
             if (ImpactCsv.HasRows(result)) reports.Text("rollout-impact.csv", text => ImpactCsv.Write(text, result));
+            else File.Delete(reports.PathOf("rollout-impact.csv"));
             reports.Figure("divergence", () => new DivergencePlot(result));
         }
 

@@ -48,6 +48,9 @@ public sealed class ShardedStudy
     /// <summary>All runs, each once, one at a time.</summary>
     internal IEnumerable<(int Index, PlannedRun Run)> Distinct => Plan.All.DistinctBy(one => RunId.Short(one.Run.Id));
 
+    /// <summary>The estimated CPU time of all runs.</summary>
+    private double Seconds => LikelyTime.Seconds(Sample.DistinctBy(run => run.Id, StringComparer.Ordinal));
+
     /// <summary>The parts that some runs belong to, rising. A run in another world belongs to that of its own one.
     /// </summary>
     public IReadOnlyList<int> PartsOf(IEnumerable<PlannedRun> runs)
@@ -59,7 +62,10 @@ public sealed class ShardedStudy
 
     /// <summary>The study in one line.</summary>
     public string Title => FormattableString.Invariant(
-        $"{options.File}: {Plan.Total:N0} runs in {Parts} {(Parts == 1 ? "shard" : "shards")}, for {Build.Name}.");
+        $"{options.File}: {Plan.Total:N0} runs in {Parts} {(Parts == 1 ? "shard" : "shards")}, for {Build.Name}.")
+        + (Seconds / Parts > 2 * SecondsOfPart
+            ? FormattableString.Invariant($" Allow about {Math.Ceiling(Seconds / Parts / 60):N0} min per shard.")
+            : "");
 
     /// <summary>What every command on the study has.</summary>
     public string Words => CommandHint.Arguments(options);
@@ -88,9 +94,7 @@ public sealed class ShardedStudy
         return Plan.All.Any(one => ids.Contains(RunId.Short(one.Run.Id)));
     }
 
-    private int Usual()
-    {
-        double seconds = LikelyTime.Seconds(Sample.DistinctBy(run => run.Id, StringComparer.Ordinal));
-        return (int)Math.Clamp(Math.Ceiling(Math.Max(seconds / SecondsOfPart, Plan.Total / RunsOfPart)), 1, UsualMost);
-    }
+    /// <remarks>A run cannot be split, so more shards than runs would be empty.</remarks>
+    private int Usual() => (int)Math.Clamp(Math.Ceiling(Math.Max(Seconds / SecondsOfPart, Plan.Total / RunsOfPart)), 1,
+        Math.Clamp(Plan.Total, 1, UsualMost));
 }

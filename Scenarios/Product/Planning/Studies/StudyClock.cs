@@ -44,7 +44,8 @@ internal sealed class StudyClock
         (this.study, this.waves, startUp) = (study, waves, world.StartUp);
         operators = OperatorFormat.Section.Read(study.Operators).Spec;
         HasRealDurations = waves.Length >= ShortestReal;
-        string? timed = text.Faults.Count > 0 ? "faults" : text.Liars.Count > 0 ? "liars" : null;
+        string? timed = text.Faults.Count > 0 ? "faults" : text.Liars.Count > 0 ? "liars"
+            : text.Outages is not null ? "outages" : null;
         if (timed is not null && study.Compression is ( > 1, var at))
             throw at.Error($"'{timed}' act on the protocol's clock and cannot be compressed; write "
                 + $"'time-compression: 1', or remove '{timed}'");
@@ -73,6 +74,18 @@ internal sealed class StudyClock
         (null, _) => Invariant($"Time compression: factor {Factor}, the largest at which {limit.Keeps}."),
         _ => Invariant($"Time compression: factor {Factor}, set by hand; the rule allows {limit.Factor}."),
     };
+
+    /// <summary>What the simulated downtime and swap delay stand for, as they shrink less than other times.</summary>
+    public string Downtimes
+    {
+        get
+        {
+            OperatorSpec simulated = OperatorFormat.Section.Read(Compressed().Operators).Spec;
+            (SimDuration down, SimDuration swap) = (Median(simulated.Downtime), Median(simulated.SwapDelay));
+            return $"Downtime and swap delay are simulated as {StudyText.Span(down)} and {StudyText.Span(swap)}, which "
+                + $"stand for {StudyText.Interval(Real(down))} and {StudyText.Interval(Real(swap))}.";
+        }
+    }
 
     public IEnumerable<string> Notes => Factor <= limit.Factor ? [] :
     [

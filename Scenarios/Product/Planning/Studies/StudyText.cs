@@ -84,8 +84,8 @@ internal static class StudyText
     {
         if (real.Clock.Sentence is not { } sentence) yield break;
         yield return real.Clock.Factor == 1 ? sentence
-            : $"{sentence} A run covers {Span(real.WindowUntil)} in {Span(real.Simulated.WindowUntil)}. Replays, "
-                + "timelines and runs.csv show simulated time.";
+            : $"{sentence} A run covers {Span(real.WindowUntil)} in {Span(real.Simulated.WindowUntil)}. "
+                + $"{real.Clock.Downtimes} Replays, timelines and runs.csv show simulated time.";
     }
 
     private static string Backups(RestoreRate rate, RealStudy real) => rate.YoungestBackup >= real.WindowUntil

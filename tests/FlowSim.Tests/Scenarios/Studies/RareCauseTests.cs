@@ -30,6 +30,8 @@ public sealed class RareCauseTests
         Assert.That((with.Runs, without.Events, without.Runs, risks.IsTruncated), Is.EqualTo((16, 0, 4, false)));
         Assert.That(without.Risk.High, Is.EqualTo(1 - Math.Pow(0.025, 1.0 / 4)).Within(1e-3));
         Assert.That(new object?[] { result.Divergence, result.DivergenceRates }, Has.All.Null);
+        Assert.That(RareCauseText.Of(risks, isShort: true).Details[0], Does.Contain(
+            $"{RareCauseText.Chance(with.Risk.Low.Value)} to {RareCauseText.Chance(with.Risk.High.Value)}"));
     }
 
     /// <summary>Consensus and access nodes have no events around the DKG, which is a quarter of this window.</summary>
@@ -128,6 +130,32 @@ public sealed class RareCauseTests
     public void A_window_that_backups_outlast_gives_a_lower_bound() => Assert.That(
         Simulate.Yaml(Text($"strategies: hcu, {Restores}", Tiniest, "divergence-window: 50s..4m")).Scenarios[0]
             .RareCause!.IsTruncated, Is.True);
+
+    /// <summary>The new image is on the disks from about 2 h until activation, at 26 h.</summary>
+    [TestCase("", false)]
+    [TestCase("divergence-window: 0s..22h", true)]
+    [TestCase("divergence-window: 10h..30h", true)]
+    [Long]
+    public void A_window_that_misses_dangerous_restarts_gives_a_lower_bound(string window, bool isTruncated)
+    {
+        string study = Text("strategies: hcu, rollout: { waves: 1, over: 1d, staged: 1d }, restarts: { every: 3000d }, "
+            + "rare-cause: { event: restart }", Tiniest, "seeds: 1..2", window);
+        Assert.That(Simulate.Yaml(study).Scenarios[0].RareCause!.IsTruncated, Is.EqualTo(isTruncated));
+    }
+
+    [Test, Long]
+    public void A_compressed_study_marks_biased_risks_and_its_weights_go_with_the_rare_cause()
+    {
+        const string Study = "strategies: hcu, rollout: { waves: 1, over: 1d }, restarts: { every: 3000d }";
+        using Tiny tiny = new(Text($"{Study}, rare-cause: {{ event: restart }}", Tiniest, "seeds: 1..1"));
+        string folder = Path.Combine(tiny.Results, "s", "study");
+        Assert.That(tiny.Run().Output, Does.Contain("incorrect seal †").And.Contain("time compressed 144x"));
+        Assert.That(Directory.GetFiles(folder, "rare-cause*"), Has.Length.EqualTo(2));
+
+        File.WriteAllText(tiny.Scenario, Text(Study, Tiniest, "seeds: 1..1"));
+        Assert.That(tiny.Run().Code, Is.Zero);
+        Assert.That(Directory.GetFiles(folder, "rare-cause*"), Is.Empty);
+    }
 
     [Test]
     public void A_common_cause_is_noted()

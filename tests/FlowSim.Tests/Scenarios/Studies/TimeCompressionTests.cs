@@ -52,12 +52,42 @@ public sealed class TimeCompressionTests
             Is.EqualTo(Runs($"time-compression: 1, {study}").Select(run => run.Asked)));
     }
 
-    [Test]
-    public void Faults_keep_the_factor_at_1()
+    [TestCase("faults: [ { crash: { role: access, count: 1 }, during: 1h..2h } ]")]
+    [TestCase("outages: { of: { role: execution }, every: 1d, for: 10s }")]
+    public void Faults_keep_the_factor_at_1(string fault)
     {
-        const string Fault = "faults: [ { crash: { role: access, count: 1 }, during: 1h..2h } ]";
-        Assert.That(Runs("rollout: { over: 2d }", Fault)[0].Scenario.Compression, Is.Null);
-        Assert.That(Mistake("rollout: { over: 2d }, time-compression: 5", Fault), Does.Contain("cannot be compressed"));
+        Assert.That(Runs("rollout: { over: 2d }", fault)[0].Scenario.Compression, Is.Null);
+        Assert.That(Mistake("rollout: { over: 2d }, time-compression: 5", fault), Does.Contain("cannot be compressed"));
+    }
+
+    [Test]
+    public void The_assumptions_say_what_the_simulated_downtimes_stand_for() => Assert.That(
+        Runs("rollout: { over: 2d }, operators: { downtime: 2m, swap-delay: 10m }, time-compression: 24")[0].Scenario
+            .StudyAssumptions, Has.Some.Contain("simulated as 10 s and 25 s, which stand for 4 min and 10 min"));
+
+    [Test]
+    public void An_uncompressed_study_has_one_shard_per_run_and_states_its_length()
+    {
+        using Tiny tiny = new(Text("strategies: hcu, rollout: { over: 20d }, time-compression: 1", "seeds: 1..3"));
+        using StringWriter script = new();
+        CommandLine.Run(["shards", "slurm", tiny.Scenario, "--out", tiny.Results], script, TextWriter.Null);
+        Assert.That(script.ToString(), Does.Contain("3 runs in 3 shards").And.Match(@"Allow about \d+ min per shard"));
+    }
+
+    [TestCase("6mo", "180d")]
+    [TestCase("1 year", "365d")]
+    [TestCase("10", "10d")]
+    public void A_long_interval_without_a_valid_unit_is_answered_in_days(string every, string hint) =>
+        Assert.That(Mistake($"restores: {{ every: {every} }}"), Does.EndWith(hint));
+
+    [TestCase("divergence-window: 0s..20h", true)]
+    [TestCase("", false)]
+    [Long]
+    public void A_study_warns_if_all_restores_precede_activation(string window, bool warns)
+    {
+        string study = Text("strategies: hcu, rollout: { waves: 1, over: 1d }, restores: { every: 1d, backup-age: 1d }",
+            window);
+        Assert.That(DivergenceText.LacksLateRestores(Simulate.Yaml(study).Scenarios[0].Divergence!), Is.EqualTo(warns));
     }
 
     [Test]
