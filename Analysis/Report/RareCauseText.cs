@@ -21,8 +21,16 @@ public static class RareCauseText
     {
         > 0.995 => "nearly 100%",
         >= 0.01 => $"{TwoDigits(100 * probability, Math.Round)}%",
-        _ => $"1 in {TwoDigits(1 / Math.Max(probability, 1e-18), Math.Round)}",
+        _ => OneIn(probability),
     };
+
+    /// <summary>Two probabilities in the same form.</summary>
+    internal static string Range(double low, double high) => low < 0.01 && high < 0.1
+        ? $"{OneIn(low)} to {OneIn(high)}"
+        : $"{TwoDigits(100 * low, Math.Floor)}% to {TwoDigits(100 * high, Math.Ceiling)}%";
+
+    private static string OneIn(double probability) =>
+        $"1 in {TwoDigits(1 / Math.Max(probability, 1e-18), Math.Round)}";
 
     internal static Statement Of(RareCauseResult result, bool isShort)
     {
@@ -107,8 +115,8 @@ public static class RareCauseText
         foreach (StratumRisk risk in result.Risks.Where(risk => Anyway(result, risk.Strategy) is null
             && risk is { Stratum: Stratum.WithCause, Outcome: RiskOutcome.Divergence, Events: > 0 }))
         {
-            yield return $"95% CI under {risk.Strategy}: {Chance(risk.Risk.Low!.Value)} to "
-                + Invariant($"{Chance(risk.Risk.High!.Value)}, from {risk.Events} of {Count(risk.Runs, "run")}.")
+            yield return $"95% CI under {risk.Strategy}: {Range(risk.Risk.Low!.Value, risk.Risk.High!.Value)}, "
+                + Invariant($"from {risk.Events} of {Count(risk.Runs, "run")}.")
                 + (risk.Risk.High > 4 * risk.Risk.Low
                     ? Invariant($" About {PreciseEvents * risk.Runs / risk.Events} seeds would narrow it to a factor ")
                         + "of two."
