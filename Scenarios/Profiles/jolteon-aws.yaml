@@ -41,7 +41,7 @@ calibration:
   constant: validate
   cost: 100ms
   fitted-on: consensus latency 515 ± 4 ms (five runs) at n = 50; the model gives 515.1 ± 1.9 ms (n=40)
-  # Repeat the fit with Validation/fit-jolteon.yaml in FlowSim's source code.
+  # Repeat the fit with Scenarios/Evidence/Validation/fit-jolteon.yaml in FlowSim's source code.
   predicts: 513 ms at n = 10 and 514 ms at n = 20, and half the measured latency with offline nodes. The measured 845 ±
     191 and 609 ± 25 ms include batch transfer, which is not modelled; see 'flowsim validate'
 

@@ -54,7 +54,7 @@ calibration:
   cost: 6.6ms
   fitted-on: mainnet-2024 (1.5 ms), times 4.4 for the signature library of 2023; no data of this network
   predicts: protocol runtime 1,047 ms (n=10), 27 % more than the 827 ms published for April and May 2023. The
-    committee size at that time is not published   # source code: Validation/protocol-runtime.yaml
+    committee size at that time is not published   # Scenarios/Evidence/Validation/protocol-runtime.yaml
 
 epoch:
   views: 483000         # [source] cruisectl/README.md: views per week, which makes 1.25217 s per view

@@ -21,8 +21,8 @@ nodes:
 
 # Applies only if a scenario says 'outages: ordinary'. The rate is fitted: in the median mainnet week from May 2023 to
 # June 2025, 1.64 of 1,000 views failed (n=99; 90 % between 0.2 and 6.6), derived from the heights at which rewards were
-# paid. An offline leader fails two views, which gives 2 x 1m / 20h. Check it with Validation/ordinary-week.yaml in
-# FlowSim's source code. [assumption] An outage lasts a minute. Runs of 1,000 to 3,000 views then vary about as much as
+# paid. An offline leader fails two views, which gives 2 x 1m / 20h. Check it with
+# Scenarios/Evidence/Validation/ordinary-week.yaml in FlowSim's source code. [assumption] An outage lasts a minute. Runs of 1,000 to 3,000 views then vary about as much as
 # those weeks; simulated weeks would vary less than real ones, in which some operators are offline for
 # longer.
 outages: { of: { role: consensus }, every: 20h, for: 1m }
@@ -71,9 +71,9 @@ calibration:
   cost: 1.5ms
   fitted-on: protocol runtime at 94 nodes, measured 218 ms since February 2024 (working group, 2024-03-28) and a derived
     530 ms before. The model gives 203 ms (-7 %) and 537 ms (+1 %; n=10)
-  # Repeat the fit with Validation/fit-mainnet-2024.yaml in FlowSim's source code.
+  # Repeat the fit with Scenarios/Evidence/Validation/fit-mainnet-2024.yaml in FlowSim's source code.
   predicts: protocol runtime 100 ms at 7 nodes and 343 ms at 202, with no published value to compare (n=10); see
-    mainnet-2023 for one   # source code: Validation/protocol-runtime.yaml
+    mainnet-2023 for one   # Scenarios/Evidence/Validation/protocol-runtime.yaml
 
 epoch:
   views: 756000         # [source] onflow/service-account, transactions/adjust-epoch-length, 2024-09-04: 0.8 s a view

@@ -69,7 +69,7 @@ calibration:
     cost: { lognormal: { median: 497ms, sigma: 0.3 } }
     fitted-on: submission p50 0.586 s (p10 0.369, p90 0.810), default provider's hourly probe, Apr-Aug 2025, n=3051.
       The model gives 0.586 ± 0.005 s (p10 0.407, p90 0.828; n=6)
-    # Repeat the fit with Validation/fit-mainnet-2025.yaml in FlowSim's source code.
+    # Repeat the fit with Scenarios/Evidence/Validation/fit-mainnet-2025.yaml in FlowSim's source code.
     predicts: the probe's latency, p10, p50 and p90 (n=6). Executed after 5.75, 7.86 and 11.07 s, measured 5.54, 7.32
       and 10.10. Sealed after 10.16, 11.32 and 13.23 s, measured 9.33, 11.02 and 13.21. See 'flowsim validate'
 
