@@ -176,8 +176,6 @@ public static class RareCauseText
     {
         string name = NameOf(result.Event);
         DivergenceWindow window = result.Samples[0].Result.Window;
-        if (result.Samples[0].Result.Compression is { } compression)
-            yield return CompressionText.Notes(compression).First();
         yield return $"Seeds are screened: {Occurrence(result.Event, result.Role, result.Probability)}, between "
             + CompressionText.Range(window.From, window.LastEntry).Replace(" to ", " and ", StringComparison.Ordinal)
             + " of a run. A risk is the share of runs "
@@ -201,6 +199,8 @@ public static class RareCauseText
 
         if (result.Samples.Any(sample => sample.Stratum is null))
             yield return "Seeds that were not screened count in no risk.";
+        if (result.Samples[0].Result.Compression is { } compression)
+            yield return CompressionText.Notes(compression).First();
     }
 
     internal static string TwoDigits(double value, Func<double, double> round)
