@@ -22,7 +22,8 @@ nodes:
 # Applies only if a scenario says 'outages: ordinary'. The rate is fitted: in the median mainnet week from May 2023 to
 # June 2025, 1.64 of 1,000 views failed (n=99; 90 % between 0.2 and 6.6), derived from the heights at which rewards were
 # paid. An offline leader fails two views, which gives 2 x 1m / 20h. Check it with
-# Scenarios/Evidence/Validation/ordinary-week.yaml in FlowSim's source code. [assumption] An outage lasts a minute. Runs of 1,000 to 3,000 views then vary about as much as
+# Scenarios/Evidence/Validation/ordinary-week.yaml in FlowSim's source code.
+# [assumption] An outage lasts a minute. Runs of 1,000 to 3,000 views then vary about as much as
 # those weeks; simulated weeks would vary less than real ones, in which some operators are offline for
 # longer.
 outages: { of: { role: consensus }, every: 20h, for: 1m }
