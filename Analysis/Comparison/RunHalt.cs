@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
 
 namespace FlowSim.Analysis.Comparison;
 
@@ -20,6 +21,9 @@ public enum HaltKind : byte
 
     /// <summary>Nothing: finalization or sealing was halted when the window closed, and resumed later.</summary>
     Resumed,
+
+    /// <summary>Finalization, after a sealing stall filled the consensus nodes' pools of candidate seals.</summary>
+    SealPoolOverflow,
 }
 
 /// <summary>A run whose finalization or sealing was stalled at its end, or when the window closed.</summary>
@@ -63,6 +67,7 @@ public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
         bool hasFork = run.Starts.Any(start => start.Detections.Any(found => found.By == Detector.Suppressor
             && found.AtSeconds + Layer.Tolerance.TotalSeconds >= since.TotalSeconds));
         return new RunHalt(run.Key.Seed, hasFork ? HaltKind.ExecutionFork
+            : run[PipelineMetrics.SealPoolCrashes.Name] > 0 ? HaltKind.SealPoolOverflow
             : run.Halted is { Timeout: null } ? HaltKind.Finalization
             : HaltKind.FinalizationMayResume, since);
     }

@@ -97,6 +97,11 @@ public static class PipelineMetrics
         NoneIsBest, Unfinished.Nothing, 2)
     { IsOccasional = true, Label = "nodes halted by execution forks" };
 
+    public static readonly MetricDefinition SealPoolCrashes = new("seal-pool-crashes", "nodes",
+        "Consensus nodes that crashed because more than 44,200 candidate seals waited behind a sealing stall, over the "
+        + "whole run.", NoneIsBest, Unfinished.Nothing, 2)
+    { IsOccasional = true, Label = "nodes crashed by a full seal pool" };
+
     public static readonly MetricDefinition DivergedExecutors = new("diverged-executors", "nodes",
         "Execution nodes that detected that their state differs from the sealed state, over the whole run.",
         NoneIsBest, Unfinished.Nothing, 2)
@@ -122,6 +127,7 @@ public static class PipelineMetrics
         .. TimeToSubmission, .. TimeToFinality, .. TimeToExecution, .. TimeToSoftFinality, .. TimeToSeal,
         .. ToldExecuted, .. ToldSealed,
         .. StageLoads.All, SealAfterExecution, SealingLag, SealingLagMax, Throughput, Unsealed, Refused, ExecutionForks,
+        SealPoolCrashes,
         DivergedExecutors, ChunkFaults, EmergencySeals,
         MessagesPerBlock, .. ByKind,
     ];

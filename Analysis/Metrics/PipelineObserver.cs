@@ -27,6 +27,7 @@ public sealed class PipelineObserver : IMeter
     private SimTime? since;
     private SimTime until;
     private readonly HashSet<int> forked = [];
+    private readonly HashSet<int> overflowed = [];
     private readonly HashSet<int> diverged = [];
     private long faults;
 
@@ -50,6 +51,7 @@ public sealed class PipelineObserver : IMeter
         if (result is null) return;
         transactions.Report(sheet, end);
         sheet.Put(PipelineMetrics.ExecutionForks, forked.Count);
+        sheet.Put(PipelineMetrics.SealPoolCrashes, overflowed.Count);
         sheet.Put(PipelineMetrics.DivergedExecutors, diverged.Count);
         sheet.Put(PipelineMetrics.ChunkFaults, faults);
         sheet.Put(PipelineMetrics.EmergencySeals, emergencySeals);
@@ -80,6 +82,9 @@ public sealed class PipelineObserver : IMeter
                 break;
             case Notice.ExecutionFork:
                 forked.Add(node);
+                break;
+            case Notice.SealPoolOverflow:
+                overflowed.Add(node);
                 break;
         }
     }

@@ -85,6 +85,7 @@ internal static class DivergenceFailures
         select halts.Key switch
         {
             HaltKind.ExecutionFork => $"finalization stopped {when} (execution fork).",
+            HaltKind.SealPoolOverflow => $"finalization stopped {when} (too many candidate seals).",
             HaltKind.Finalization => $"finalization stopped {when}.",
             HaltKind.FinalizationMayResume => $"finalization stalled {when}, until the end; it may resume.",
             HaltKind.Sealing => $"sealing stopped {when}.",

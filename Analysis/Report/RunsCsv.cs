@@ -19,7 +19,8 @@ public static class RunsCsv
 
     /// <summary>Metrics whose columns follow all others, so that released columns keep their positions. A new metric
     /// goes at the end of this list.</summary>
-    private static readonly MetricDefinition[] Appended = [DivergenceMetrics.DivergedNodes, SkippedActions.Count];
+    private static readonly MetricDefinition[] Appended =
+        [DivergenceMetrics.DivergedNodes, SkippedActions.Count, PipelineMetrics.SealPoolCrashes];
 
     public static readonly IReadOnlyList<Column<Measurement>> Columns =
     [

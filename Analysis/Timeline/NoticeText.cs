@@ -119,6 +119,8 @@ internal static class PipelineNotices
             $"can seal height {seal.Height.Value}: result {Id(seal.Result.Id.Value)} has enough approvals"),
         Notice.ExecutionFork fork => FormattableString.Invariant(
             $"halts on an execution fork: two conflicting seals for height {fork.Seal.Height.Value}"),
+        Notice.SealPoolOverflow overflow => FormattableString.Invariant(
+            $"crashes: it has more than {overflow.Limit} candidate seals (seal-limit)"),
         Notice.ScriptAnswered answered => FormattableString.Invariant(
             $"{(answered.State is null ? "finds no node to execute" : "answers")} a client's script at height ")
             + FormattableString.Invariant($"{answered.Height.Value}"),

@@ -100,6 +100,13 @@ public abstract partial record Notice
             digest.Add(30, Seal.BlockId.Value, Seal.Result.Id.Value, Other.Result.Id.Value);
     }
 
+    /// <summary>A consensus node has more candidate seals than its pool holds; its process ends.</summary>
+    /// <param name="Limit">How many the pool holds.</param>
+    public sealed record SealPoolOverflow(int Limit) : Notice
+    {
+        public override void Into(TraceDigest digest) => digest.Add(39, (ulong)Limit, 0, 0);
+    }
+
     /// <summary>A client has called an access node that is down.</summary>
     /// <param name="Call">What it asked for.</param>
     public sealed record Unanswered(ClientCall Call) : Notice

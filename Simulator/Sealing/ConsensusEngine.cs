@@ -163,14 +163,17 @@ public sealed class ConsensusEngine : IEngine, IPayloads
 
         ulong lag = tree.Finalized.Height.Value - tree.SealedHeight.Value;
         if (lag >= spec.ReceiptRequestThreshold) WantReceipts(now, into);
-        if (lag > spec.ApprovalRequestThreshold) WantApprovals(now, into);
+        if (lag > spec.ApprovalRequestThreshold) approvals.OnFinalized(now, tree, into);
+        Track(lag, into);
     }
 
-    /// <remarks>A leader that finds an execution fork ends before it has a block (exec_fork_actor.go).</remarks>
+    /// <remarks>A leader that finds an execution fork ends before it has a block (exec_fork_actor.go). It looks up all
+    /// results that the fork's unsealed blocks incorporate, also those of sealed blocks (builder.go).</remarks>
     public Payload? Build(View view, Block parent, Effects into)
     {
         TreeBlock below = tree.Find(parent.Id)!;
-        if (LookForFork(incorporated => PayloadRules.MaySeal(incorporated, below), into)) return null;
+        if (LookForFork(incorporated => incorporated.Block.Height > below.LastSeal.Height
+            && PayloadRules.MaySeal(incorporated, below), into)) return null;
         if (evidence is not null && spec.AfterFork == AfterFork.ExitsAgain) return null;
         return builder.Build(below, seals: evidence is null);
     }
@@ -210,11 +213,15 @@ public sealed class ConsensusEngine : IEngine, IPayloads
         alarm.Within(receipts.Deadline, into);
     }
 
-    private void WantApprovals(SimTime now, Effects into)
+    /// <summary>The sealing tracker's log line looks up candidate seals, and so may find an execution fork.</summary>
+    /// <remarks>It covers only results of the first unsealed block, and of these the ones that were checked for missing
+    /// approvals or for emergency sealing (engine/consensus/approvals/tracker).</remarks>
+    private void Track(ulong lag, Effects into)
     {
-        approvals.OnFinalized(now, tree, into);
-        var upTo = new Height(tree.Finalized.Height.Value - spec.ApprovalRequestThreshold);
-        LookForFork(incorporated => incorporated.Block.IsFinal && incorporated.Block.Height <= upTo, into);
+        if (core.Suppressor.IsIdle || tree.FinalAt(tree.SealedHeight.Next) is not { } next) return;
+        bool isOverdue = spec.EmergencySealing && lag > spec.EmergencyAfterFinalized + 1;
+        LookForFork(incorporated => incorporated.Of.Result.BlockId == next.Block.Id && (isOverdue
+            || incorporated.Block.Height.Value + spec.ApprovalRequestThreshold <= tree.Finalized.Height.Value), into);
     }
 
     private bool HasReceipts(Block block)

@@ -15,8 +15,6 @@ internal sealed class ResultTree
         Add(lastSealed.Result);
     }
 
-    public int Count => known.Count;
-
     public KnownResult? Find(ResultId id) => known.Find(id.Value);
 
     /// <summary>The results of a height's blocks in the order in which they became known.</summary>
@@ -48,7 +46,8 @@ internal sealed class ResultTree
             foreach (KnownResult old in byHeight[i].Items())
             {
                 known.Remove(old.Result.Id.Value);
-                if (old.IsCandidate) seals++;
+                foreach (IncorporatedResult incorporated in old.Incorporations.Items())
+                    if (incorporated.IsSealable) seals++;
             }
         }
 
@@ -242,11 +241,11 @@ internal sealed class ForkSuppressor(SealingSpec spec, ResultTree results)
         return null;
     }
 
-    /// <summary>Forgets blocks up to a sealed height.</summary>
+    /// <summary>Forgets blocks below a sealed height: a conflict at that height can still be found.</summary>
     public void Prune(Height lastSealed)
     {
         for (int i = contested.Count - 1; i >= 0; i--)
-            if (contested[i].One.Height <= lastSealed) contested.RemoveAt(i);
+            if (contested[i].One.Height < lastSealed) contested.RemoveAt(i);
     }
 
     private bool IsOffered(KnownResult result, Predicate<IncorporatedResult> isAskedFor)
@@ -268,7 +267,7 @@ internal sealed class ForkSuppressor(SealingSpec spec, ResultTree results)
     {
         if (spec.DescendantApproval) return true;
         ExecutionResult at = result.Result;
-        while (at.PreviousId != lastFinal.Result.Id)
+        while (at.PreviousId != lastFinal.Result.Id && at.PreviousId != lastFinal.Result.PreviousId)
         {
             if (results.Find(at.PreviousId) is not { IsCandidate: true } previous) return false;
             at = previous.Result;

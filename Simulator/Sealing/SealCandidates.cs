@@ -81,7 +81,7 @@ internal sealed class SealCandidates
         {
             pending.Add(receipt);
         }
-        else if (Results.Count < spec.ResultPool && PayloadRules.Follows(result, previous.Result, executed.Block))
+        else if (PayloadRules.Follows(result, previous.Result, executed.Block))
         {
             Results.Add(result).AddReceipt(receipt);
             foreach (ExecutionReceipt next in pending.Take(result.Id).Items()) arrived.Enqueue(next);
@@ -160,10 +160,17 @@ internal sealed class SealCandidates
         KnownResult known = incorporated.Of;
         into.Report(new Notice.SealReady(isEmergency ? known.Seal with { IsEmergency = true } : known.Seal,
             incorporated.Block.Block.Id));
-        if (known.IsCandidate) return;
-        known.IsCandidate = true;
-        Suppressor.Add(known);
-        if (++candidates > spec.SealPool) into.Exit();
+        // The pool has one seal per incorporation, and approvals add none to an emergency seal.
+        if (incorporated is { IsApproved: true, IsEmergency: true }) return;
+        if (!known.IsCandidate)
+        {
+            known.IsCandidate = true;
+            Suppressor.Add(known);
+        }
+
+        if (++candidates <= spec.SealPool) return;
+        into.Report(new Notice.SealPoolOverflow(spec.SealPool));
+        into.Exit();
     }
 
     /// <summary>Offers seals without approvals for the lowest unsealed heights (sealing/core.go).</summary>

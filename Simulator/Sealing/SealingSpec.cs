@@ -42,7 +42,8 @@ public sealed record SealingSpec
     /// <summary>Guarantees that wait for a block (cmd/consensus/main.go: guarantee-limit).</summary>
     public int GuaranteePool { get; init; } = 1_000;
 
-    /// <summary>Results known only by broadcast (cmd/consensus/main.go: result-limit).</summary>
+    /// <summary>Has no effect: flow-go defines the flag result-limit (cmd/consensus/main.go) but never reads it.
+    /// </summary>
     public int ResultPool { get; init; } = 10_000;
 
     /// <summary>Receipts whose previous result is unknown (cmd/consensus/main.go: pending-receipts-limit).</summary>

@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
@@ -120,7 +121,7 @@ internal static class ProblemSearch
 
     private static ProblemKind KindOf(HaltKind kind) => kind switch
     {
-        HaltKind.ExecutionFork or HaltKind.Finalization => ProblemKind.Halt,
+        HaltKind.ExecutionFork or HaltKind.SealPoolOverflow or HaltKind.Finalization => ProblemKind.Halt,
         HaltKind.FinalizationMayResume => ProblemKind.Stall,
         HaltKind.Sealing => ProblemKind.SealingStall,
         HaltKind.Resumed => ProblemKind.ResumedHalt,
@@ -169,7 +170,9 @@ internal static class ProblemSearch
     }
 
     private static string? DetailOf(Scenario scenario, ProblemKind kind, Measurement[] runs) =>
-        kind is ProblemKind.Stall ? "it may resume after a timeout of "
+        kind is ProblemKind.Halt && runs.Any(run => run[PipelineMetrics.SealPoolCrashes.Name] > 0)
+            ? "consensus nodes crashed because the sealing stall filled their pools of candidate seals"
+        : kind is ProblemKind.Stall ? "it may resume after a timeout of "
             + TimeRange.Text([.. runs.Select(run => SimTime.Zero + run.Halted!.Value.Timeout!.Value)])
         : kind is ProblemKind.SealingStall
             ? $"emergency sealing was {PipelineSwitches.EmergencyText(scenario.Pipeline!)}"

@@ -232,6 +232,27 @@ public sealed class ApprovalTests
         Assert.That(small.Exits, Is.False);
         small.Approve(b, ofA);
         Assert.That(small.Exits);
+        Assert.That(small.Heard<Notice.SealPoolOverflow>(), Has.Count.EqualTo(1));
+    }
+
+    [Test]
+    public void The_pool_has_a_seal_for_each_block_that_incorporates_a_result()
+    {
+        var small = new Bench(SealingSpec.FlowGo with { SealPool = 1, RequiredApprovals = 0 });
+        small.Join(a);
+        small.Join(Bench.On(small.Join(b)));
+        Assert.That(small.Exits, Is.False);
+        small.Join(Bench.On(small.Join(Bench.On(a, receipts: [small.Receipt(0, ofA)], skip: 5))));
+        Assert.That(small.Exits);
+    }
+
+    [Test]
+    public void The_number_of_results_is_not_limited()
+    {
+        var small = new Bench(SealingSpec.FlowGo with { ResultPool = 1 });
+        small.Join(a);
+        small.Tell(0, ofA);
+        Assert.That(small.Build(a)!.Receipts.Select(receipt => receipt.Result), Is.EqualTo(new[] { ofA }));
     }
 
     private ResultApproval Approval(int chunk, int verifier) =>

@@ -88,6 +88,50 @@ public sealed class ForkSuppressorTests
         Assert.That(fork.Bench.Exits, Is.False);
     }
 
+    [TestCase(false)]
+    [TestCase(true)]
+    public void Only_leaders_find_a_conflict_above_the_first_unsealed_height(bool isEmergency)
+    {
+        var bench = new Bench(SealingSpec.FlowGo with { EmergencySealing = isEmergency });
+        Block a = bench.Join(Bench.On(Bench.Root));
+        Block b = bench.Join(Bench.On(a));
+        ExecutionResult ofA = Bench.Execute(a, Bench.RootResult);
+        ExecutionResult[] ofB = [Bench.Execute(b, ofA), Bench.Execute(b, ofA, salt: 1)];
+        Block c = bench.Join(Bench.On(b, receipts: [.. ofB.Prepend(ofA).SelectMany(
+            result => new[] { bench.Receipt(0, result), bench.Receipt(1, result) })]));
+        Block d = bench.Join(Bench.On(c));
+        foreach (ExecutionResult result in ofB) bench.Approve(c, result);
+
+        Block tip = bench.Lengthen(d, 120);
+        Assert.That(bench.Exits, Is.False);
+        Assert.That(bench.Build(tip), Is.Null);
+    }
+
+    /// <remarks>The second result is incorporated before the first is sealed, and approved before that seal is final.
+    /// </remarks>
+    [TestCase(true)]
+    [TestCase(false)]
+    public void A_leader_finds_a_conflict_at_the_last_sealed_height(bool descendantApproval)
+    {
+        var fork = new Fork(SealingSpec.FlowGo with { DescendantApproval = descendantApproval }, others: 2);
+        Block sealing = fork.Bench.Join(Bench.On(fork.Tip, seals: [Bench.SealOf(fork.One)]));
+        fork.Bench.Finalize(sealing);
+        Assert.That(fork.Bench.Exits, Is.False);
+        Assert.That(fork.Bench.Build(sealing), Is.Null);
+    }
+
+    [Test]
+    public void A_leader_does_not_look_at_what_a_sealed_block_incorporates()
+    {
+        var fork = new Fork(SealingSpec.FlowGo, others: 2);
+        Bench bench = fork.Bench;
+        ExecutionResult next = Bench.Execute(fork.Incorporating, fork.One);
+        Block with = bench.Join(Bench.On(fork.Tip, receipts: [bench.Receipt(0, next), bench.Receipt(1, next)]));
+        Block sealing = bench.Join(Bench.On(bench.Join(Bench.On(with)),
+            seals: [Bench.SealOf(fork.One), Bench.SealOf(next)]));
+        Assert.That(bench.Build(sealing), Is.Not.Null);
+    }
+
     [Test]
     public void Evidence_is_kept_and_the_process_ends_again()
     {

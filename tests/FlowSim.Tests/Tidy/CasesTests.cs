@@ -63,7 +63,7 @@ public sealed class CasesTests
         new Notice.Executed(Result), new Notice.Diverged(Seal, default), new Notice.Approved(Approval),
         new Notice.ChunkFault(Block.Id, Result.Id, Result.Chunks[0], default), new Notice.SealReady(Seal, Block.Id),
         new Notice.ChunkCrashed(Block.Id, Block.Height), new Notice.ExecutionFork(Seal, Seal),
-        new Notice.Unanswered(new ClientCall(1, false, 1, 1)),
+        new Notice.SealPoolOverflow(1), new Notice.Unanswered(new ClientCall(1, false, 1, 1)),
         new Notice.ScriptAnswered(Block.Id, Block.Height, null), new Notice.ScriptExecuted(Seal, 1, null),
         new Notice.StateChanged(Block, State, State), new Notice.StateMismatch(Block, 1),
         new Notice.ParametersAgreed(0),
