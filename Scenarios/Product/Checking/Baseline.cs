@@ -269,22 +269,34 @@ public sealed record RunLine(RunKey Key, string Asked, string Digest, IReadOnlyL
     /// <summary>Whether an earlier version took the fingerprint, of something else than today's.</summary>
     public bool IsDigestOld { get; init; }
 
+    /// <summary>The run as it is planned now; null for a line that was read from a file.</summary>
+    private PlannedRun? Planned { get; init; }
+
     /// <summary>A run that came to its end.</summary>
     public static RunLine Of(PlannedRun run, RunRecord record, IReadOnlyList<string> plan) => new(
         run.Key, Build.ShortOf(run.Asked), record.Digest,
         [.. record.Checkpoints.Select(at => at with { Digest = Build.ShortOf(at.Digest) })],
         [.. WrongRun.Words(run, record)],
         record.Measurement.Values.Where(value => double.IsFinite(value.Value)).ToDictionary(value => value.Name,
-            value => value.Number with { Value = FigureWord.Rounded(value.Value) }, StringComparer.Ordinal), plan);
+            value => value.Number with { Value = FigureWord.Rounded(value.Value) }, StringComparer.Ordinal), plan)
+    {
+        Planned = run,
+    };
 
     /// <summary>A run that ended as the protocol broke: more nodes are at fault than it tolerates.</summary>
     public static RunLine OfBroken(PlannedRun run, Failure failure, IReadOnlyList<string> plan) => new(
         run.Key, Build.ShortOf(run.Asked),
-        failure.Digest!, [], [WrongRun.Broken], new Dictionary<string, Bounded>(StringComparer.Ordinal), plan);
+        failure.Digest!, [], [WrongRun.Broken], new Dictionary<string, Bounded>(StringComparer.Ordinal), plan)
+    {
+        Planned = run,
+    };
 
     /// <summary>Whether a planned run is this one, under this name or another.</summary>
-    public bool IsOf(PlannedRun run) =>
-        run.Key == Key || string.Equals(Build.ShortOf(run.Asked), Asked, StringComparison.Ordinal);
+    public bool IsOf(PlannedRun run) => run.Key == Key || HasInputsOf(run);
+
+    /// <summary>Whether a current run has the inputs of this one, whichever release hashed them.</summary>
+    internal bool HasInputsOf(RunLine now) =>
+        now.Planned is { } run ? HasInputsOf(run) : Asked.Equals(now.Asked, StringComparison.Ordinal);
 
     /// <summary>Whether something is wrong with it, in a word of <see cref="WrongRun"/>.</summary>
     public bool Is(string word) => Wrong.Contains(word, StringComparer.Ordinal);
@@ -296,6 +308,9 @@ public sealed record RunLine(RunKey Key, string Asked, string Digest, IReadOnlyL
     {
         Digest = Digest,
     };
+
+    private bool HasInputsOf(PlannedRun run) =>
+        run.AskedByAnyRelease.Any(asked => Build.ShortOf(asked).Equals(Asked, StringComparison.Ordinal));
 }
 
 /// <summary>A figure as a word of a baseline, and back.</summary>

@@ -146,13 +146,13 @@ public sealed record ComparedRun(
         {
             if (!byKey.TryGetValue(now.Key, out RunLine? before))
             {
-                before = gone.Find(run => run.Key.Seed == now.Key.Seed && Same(run.Asked, now.Asked))
+                before = gone.Find(run => run.Key.Seed == now.Key.Seed && run.HasInputsOf(now))
                     ?? gone.Find(run => run.Key.Seed == now.Key.Seed && Same(run.Digest, now.Digest));
                 if (before is not null) gone.Remove(before);
             }
 
             compared.Add(new ComparedRun(before, now, before is null ? [] : Differing(before, now, known),
-                before is not null && !isSameFile && !Same(before.Asked, now.Asked)));
+                before is not null && !isSameFile && !before.HasInputsOf(now)));
         }
 
         return [.. compared, .. gone.Select(run => new ComparedRun(run, null, [], IsAskedOtherwise: false))];

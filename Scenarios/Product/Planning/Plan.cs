@@ -19,11 +19,23 @@ public sealed record PlannedRun(Scenario Scenario, ParameterSet Set, RunSpec Spe
         return (asked, RunId.Recorded(asked, IsWatched));
     });
 
+    private readonly Lazy<string> olderAsked = new(() => RunId.AskedByThirdRelease(Spec, Scenario.WarmupViews));
+
     /// <summary>The hash of what decides the run, whatever program makes it.</summary>
     public string Asked => names.Value.Asked;
 
     /// <summary>The run's name on record. Two planned runs may have the same: then they are one run.</summary>
     public string Id => names.Value.Id;
+
+    /// <summary><see cref="Asked"/>, and then the same as older releases computed it.</summary>
+    internal IEnumerable<string> AskedByAnyRelease
+    {
+        get
+        {
+            yield return Asked;
+            yield return olderAsked.Value;
+        }
+    }
 
     /// <summary>How many runs of its set it stands for: more than one in the sample of a large plan.</summary>
     internal int Weight { get; init; } = 1;

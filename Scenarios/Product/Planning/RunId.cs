@@ -23,6 +23,11 @@ public static class RunId
     /// <param name="warmupViews">First views that the measurement leaves out.</param>
     public static string Asked(RunSpec spec, ulong warmupViews) => Hash(new Question(spec, warmupViews));
 
+    /// <summary>The same as release f6adba19 computed it. It differs only for a run with a protocol or an upgrade.
+    /// </summary>
+    internal static string AskedByThirdRelease(RunSpec spec, ulong warmupViews) => Convert.ToHexStringLower(
+        SHA256.HashData(CanonicalForm.Json(new Question(spec, warmupViews), ReleasedMembers.Third)));
+
     /// <summary>The name of its record by this program.</summary>
     /// <param name="asked">What is asked.</param>
     /// <param name="isWatched">Whether oracles watch: a watched run must not take an unwatched one for its own.</param>
@@ -50,6 +55,8 @@ public static class RunId
 /// <remarks>
 /// The text has every value that the object stores, found by reflection, so that nobody can forget one here.
 /// Each object stands under the name of its type, its values in the ordinal order of their names.
+/// A member at its default (null, zero, false or an empty list) is left out, so a new optional input changes no
+/// existing text. The exceptions are the <see cref="ReleasedMembers"/>, and the types of other assemblies.
 /// </remarks>
 public static class CanonicalForm
 {
@@ -58,25 +65,20 @@ public static class CanonicalForm
     /// <summary>All runs of a scenario share their distributions, and hashing those is most of the work.</summary>
     private static readonly ConditionalWeakTable<Quantiles, string> Hashes = [];
 
-    /// <summary>Properties that a release lacked. They are left out while they are null, so that a run which does not
-    /// use them is still the one that the release's baselines and records name.</summary>
-    private static readonly HashSet<(Type, string)> AddedLater =
-    [
-        (typeof(RunSpec), nameof(RunSpec.ImageProcessing)),
-        (typeof(Network.NetworkSpec), nameof(Network.NetworkSpec.Gossip)),
-        (typeof(Upgrades.Image), nameof(Upgrades.Image.StartUp)),
-        (typeof(Upgrades.ImageBehaviour), nameof(Upgrades.ImageBehaviour.FromTime)),
-    ];
-
     /// <summary>UTF-8 JSON without white space.</summary>
-    public static byte[] Json(object value)
+    public static byte[] Json(object value) => Json(value, ReleasedMembers.Fourth);
+
+    /// <summary>The text that a release wrote.</summary>
+    /// <param name="value">The object.</param>
+    /// <param name="released">The members that it wrote even at their default.</param>
+    internal static byte[] Json(object value, IReadOnlySet<string> released)
     {
         ArrayBufferWriter<byte> buffer = new();
-        using (Utf8JsonWriter json = new(buffer)) Write(json, value);
+        using (Utf8JsonWriter json = new(buffer)) Write(json, value, released);
         return buffer.WrittenSpan.ToArray();
     }
 
-    private static void Write(Utf8JsonWriter json, object? value)
+    private static void Write(Utf8JsonWriter json, object? value, IReadOnlySet<string> released)
     {
         switch (value)
         {
@@ -97,16 +99,16 @@ public static class CanonicalForm
                 break;
             case IList list:
                 json.WriteStartArray();
-                foreach (object? item in list) Write(json, item);
+                foreach (object? item in list) Write(json, item, released);
                 json.WriteEndArray();
                 break;
             default:
-                WriteObject(json, value);
+                WriteObject(json, value, released);
                 break;
         }
     }
 
-    private static void WriteObject(Utf8JsonWriter json, object value)
+    private static void WriteObject(Utf8JsonWriter json, object value, IReadOnlySet<string> released)
     {
         Type type = value.GetType();
         json.WriteStartObject();
@@ -114,13 +116,23 @@ public static class CanonicalForm
         foreach (Stored stored in StoredBy.GetOrAdd(type, StoredIn))
         {
             object? inner = stored.Field.GetValue(value);
-            if (inner is null && AddedLater.Contains((type, stored.Name))) continue;
+            if (stored.Member is { } member && !released.Contains(member) && IsDefault(stored.Field, inner)) continue;
             json.WritePropertyName(stored.Name);
-            Write(json, inner);
+            Write(json, inner, released);
         }
 
         json.WriteEndObject();
     }
+
+    /// <remarks>The declared type decides: zero is a value like any other where null is possible.</remarks>
+    private static bool IsDefault(FieldInfo field, object? value) => value switch
+    {
+        null or IList { Count: 0 } => true,
+        _ when !field.FieldType.IsValueType || Nullable.GetUnderlyingType(field.FieldType) is not null => false,
+        IConvertible scalar => scalar.ToDouble(CultureInfo.InvariantCulture) == 0,
+        _ => StoredBy.GetOrAdd(value.GetType(), StoredIn)
+            .All(part => IsDefault(part.Field, part.Field.GetValue(value))),
+    };
 
     /// <summary>What objects of a type store, in their base types too.</summary>
     /// <exception cref="NotSupportedException">The type is not FlowSim's own: nobody knows which of its fields matter.
@@ -138,7 +150,10 @@ public static class CanonicalForm
         {
             foreach (FieldInfo field in level.GetFields(BindingFlags.Instance | BindingFlags.DeclaredOnly
                 | BindingFlags.Public | BindingFlags.NonPublic))
-                stored.Add(new Stored(NameOf(field), field));
+            {
+                stored.Add(new Stored(NameOf(field), field,
+                    level.Assembly == simulator ? $"{ReleasedMembers.NameOf(level)}.{NameOf(field)}" : null));
+            }
         }
 
         stored.Sort((a, b) => string.CompareOrdinal(a.Name, b.Name));
@@ -158,6 +173,7 @@ public static class CanonicalForm
         return Convert.ToHexStringLower(hash.GetHashAndReset());
     }
 
-    /// <summary>A value that an object stores, and its name.</summary>
-    private readonly record struct Stored(string Name, FieldInfo Field);
+    /// <summary>A value that an object stores, and its name; for the simulator's types also with the type's name.
+    /// </summary>
+    private readonly record struct Stored(string Name, FieldInfo Field, string? Member);
 }

@@ -11,6 +11,7 @@ internal static class StoredPlanText
         (@"^(.*): tau0 ", "$1: target view time "),
         (@"^liar: ", "Byzantine: "),
         (@"^(pipeline: \S+) call", "$1 request"),
+        (@"^(pipeline: .* 1 cluster)s\b", "$1"),
         (@"^protocol: views (\d+) of staking, (\d+) per phase of keys$",
             "protocol: staking phase $1 views, DKG phases $2 views each"),
         (@"^protocol: staking phase 1 views", "protocol: staking phase 1 view"),

@@ -37,8 +37,9 @@ internal sealed class OlderNames
     private ILookup<string, RunKey> ById => field ??= (
         from file in files
         from run in OrNothing(() => Plan.Of(file)) ?? []
+        from asked in run.AskedByAnyRelease.Distinct(StringComparer.Ordinal)
         from isWatched in (bool[])[true, false]
-        select (Id: RunId.Recorded(build, run.Asked, isWatched), run.Key))
+        select (Id: RunId.Recorded(build, asked, isWatched), run.Key))
         .ToLookup(one => one.Id, one => one.Key, StringComparer.Ordinal);
 
     /// <summary>All names of a run; none if they are unknown.</summary>
