@@ -70,6 +70,8 @@ public sealed record TimeCompression(int Factor)
             Exposure = one.Case.Exposure is { } exposure
                 ? exposure with { From = RealTime(exposure.From), Until = RealTime(exposure.Until) }
                 : null,
+            Idle = one.Case.Idle is { } idle ? idle with { From = RealTime(idle.From), Until = RealTime(idle.Until) }
+                : null,
             Divergence = one.Case.Divergence is not { } divergence ? null : divergence with
             {
                 At = RealTime(divergence.At),

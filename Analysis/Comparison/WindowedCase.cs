@@ -23,6 +23,9 @@ public enum CaseOutcome : byte
 
     /// <summary>It began outside the window, or is a restart, restore or copy too late to be followed.</summary>
     OutsideWindow,
+
+    /// <summary>The node stopped working in the window and never worked again, although the network went on.</summary>
+    Stuck,
 }
 
 /// <summary>A case as a window counts it.</summary>
@@ -68,11 +71,13 @@ public sealed record WindowedCase(
             if (isEarly || one.BeganAt > window.Until || (isLate && recurs)) return CaseOutcome.OutsideWindow;
             if (one.WasDiverged) return CaseOutcome.AlreadyDiverged;
             if (hasDiverged) return CaseOutcome.Diverged;
+            if (one.IsStuck && one.Idle?.From <= close) return CaseOutcome.Stuck;
             bool isOpen = !(one.EndedAt <= (cut ?? close));
             if (isOpen && !(one.ObservedAt <= close))
                 return cut is null ? CaseOutcome.Censored : CaseOutcome.NotObserved;
             bool isExposed = one.Exposure is { } exposure && exposure.From <= close && !(exposure.Until <= close);
-            return isExposed || (isOpen && (cut is not null || isLate))
+            bool isIdle = one.Idle is { } idle && idle.From <= close && !(idle.Until <= close);
+            return isExposed || (isOpen && (cut is not null || isLate || isIdle))
                 ? CaseOutcome.Censored
                 : CaseOutcome.NotDiverged;
         }

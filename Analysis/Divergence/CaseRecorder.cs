@@ -19,6 +19,8 @@ internal sealed class CaseRecorder
     private readonly List<SimTime> switchovers = [];
     private readonly List<SpecifiedChange> activated = [];
     private readonly ScheduleRecorder schedule;
+    private readonly StateHeights heights;
+    private readonly IdleRecorder idle;
     private Height final;
     private ulong epoch;
     private SimTime? fallbackAt;
@@ -33,6 +35,8 @@ internal sealed class CaseRecorder
         nodes = [.. scene.Run.Nodes.Select(node => new NodeCases(node, all, diverged))];
         down = new Downtime[nodes.Length];
         schedule = new ScheduleRecorder(scene.Run.Upgrade!.Rollouts);
+        heights = new StateHeights(scene.Run.Nodes);
+        idle = new IdleRecorder(scene, nodes);
     }
 
     /// <summary>All cases so far.</summary>
@@ -41,7 +45,10 @@ internal sealed class CaseRecorder
         ILookup<string, Detection> detections = starts.Closed()
             .SelectMany(start => start.Detections.Select(found => (start.Node, Found: found)))
             .ToLookup(one => one.Node, one => one.Found, StringComparer.Ordinal);
-        return new DivergenceLog([.. all.Select(one => one.Divergence is { } divergence
+        Trigger[] triggers = [.. scene.Triggers().OrderBy(trigger => trigger.Height?.Value ?? ulong.MaxValue)];
+        DivergenceCase[] cases = [.. all.Select(one => one with { Group = GroupOf(one, triggers) })];
+        idle.Mark(cases);
+        return new DivergenceLog([.. cases.Select(one => one.Divergence is { } divergence
             ? one with { Divergence = Detected(one.Node, divergence, detections[one.Node]) }
             : one)], switchovers, fallbackAt)
         { WrongSealAt = wrongSealAt, Phases = schedule.Phases, Waves = schedule.Waves };
@@ -51,8 +58,12 @@ internal sealed class CaseRecorder
     public void On(int node, Notice notice, SimTime at)
     {
         schedule.On(notice, at);
+        heights.On(node, notice);
         switch (notice)
         {
+            case Notice.Executed { Result.Height: var height }:
+                nodes[node].Executes(height);
+                break;
             case Notice.Finalized { Block: var block }:
                 Finalized(node, block, at);
                 break;
@@ -77,7 +88,7 @@ internal sealed class CaseRecorder
                 break;
             case Notice.Bootstrapped { Head.Height: var head }
                 when !nodes[node].HasBegun || head != scene.Root?.Height:
-                nodes[node].Open(CaseKind.Join, NameOf(scene.ImageOf(node)), at);
+                nodes[node].Open(CaseKind.Join, NameOf(scene.ImageOf(node)), at, heights.Of(node));
                 break;
             case Notice.StateMismatch { Block: var block }:
                 Mismatched(node, block, at);
@@ -91,6 +102,8 @@ internal sealed class CaseRecorder
                 EpochChanged(before.Epochs, after.Epochs, at);
                 break;
         }
+
+        idle.On(node, notice, at);
     }
 
     /// <summary>A node executed a block, or verified a chunk of a result, or ran a script on it.</summary>
@@ -110,12 +123,29 @@ internal sealed class CaseRecorder
         }
 
         nodes[node].Process(result.Height, isExposed, isWrong, at,
-            isBug: !isInherited && scene.Run.Upgrade!.Images[scene.ImageOf(node)].Bugs.Count > 0);
+            isBug: scene.Run.Upgrade!.Images[scene.ImageOf(node)].Bugs.Count > 0, isInherited);
+    }
+
+    /// <remarks>Of several activations, the last one behind the state counts if the image is too old for it, and
+    /// otherwise the next one.</remarks>
+    private CaseGroup GroupOf(DivergenceCase one, Trigger[] triggers)
+    {
+        int image = 0;
+        while (!string.Equals(NameOf(image), one.Image, StringComparison.Ordinal)) image++;
+        if (triggers.Length == 0) return new CaseGroup(IsImageNew: image > 0, IsStateOld: null);
+        int behind = triggers.Count(trigger => trigger.Height?.Value <= one.StateHeight + 1);
+        if (behind > 0 && !IsNewFor(behind - 1)) return new CaseGroup(IsImageNew: false, IsStateOld: false);
+        return behind < triggers.Length
+            ? new CaseGroup(IsNewFor(behind), IsStateOld: true)
+            : new CaseGroup(IsImageNew: true, IsStateOld: false);
+
+        bool IsNewFor(int trigger) => scene.Specification.IsNewFor(triggers[trigger].Change, image);
     }
 
     private void Started(int node, Notice.Runs runs, SimTime at)
     {
         (Downtime since, down[node]) = (down[node], default);
+        nodes[node].Start();
         // A joiner's process polls for a snapshot first; its case begins when it has one.
         if (scene.Run.Nodes[node].FirstEpoch > 0 && runs.Head.Value == 0) return;
         CaseKind? kind = nodes[node].HasBegun ? since.KindOf(runs.Image != scene.ImageOf(node))
@@ -126,15 +156,14 @@ internal sealed class CaseRecorder
         CaseKind[] kinds = !since.HasSeparateUpgrade || runs.Image == scene.ImageOf(node) ? [kind.Value]
             : activated.Count == 0 ? [kind.Value, CaseKind.Upgrade]
             : [CaseKind.Upgrade, kind.Value];
-        foreach (CaseKind one in kinds) nodes[node].Open(one, NameOf(runs.Image), at);
+        foreach (CaseKind one in kinds) nodes[node].Open(one, NameOf(runs.Image), at, heights.Of(node));
         if (kind == CaseKind.Copy && starts.HasWrongState(node))
             nodes[node].Process(runs.Head, isExposed: false, isWrong: true, at);
     }
 
     private void Finalized(int node, Block block, SimTime at)
     {
-        // An execution node that is too old for the chain may follow it without ever executing or exiting.
-        if (scene.RoleOf(node) != Role.Execution || IsOutdated(node)) nodes[node].Observe(at);
+        if (scene.RoleOf(node) != Role.Execution) nodes[node].Observe(at);
         if (scene.RoleOf(node) is Role.Consensus or Role.Collection)
             nodes[node].Process(block.Height, isExposed: false, isWrong: false, at);
         if (block.Height <= final) return;
@@ -158,15 +187,12 @@ internal sealed class CaseRecorder
         }
     }
 
-    private bool IsOutdated(int node) =>
-        activated.Count > 0 && !scene.Specification.IsNewFor(activated[^1], scene.ImageOf(node));
-
     private void OpenIfOld(int node, SpecifiedChange change, SimTime at)
     {
         int image = scene.ImageOf(node);
         int next = scene.IsUp(node) ? image : down[node].Installed ?? image;
         if (nodes[node].HasBegun && !scene.Specification.IsNewFor(change, next) && onOldVersion.Add((node, change)))
-            nodes[node].Open(CaseKind.OldVersion, NameOf(image), at);
+            nodes[node].Open(CaseKind.OldVersion, NameOf(image), at, heights.Of(node));
     }
 
     /// <remarks>A consensus node that rejects a proposal may be right. It has diverged once that block is finalized.

@@ -9,6 +9,8 @@ namespace FlowSim.Analysis.Divergence;
 /// <param name="diverged">Told of each new divergence.</param>
 internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<DivergenceCase> diverged)
 {
+    private readonly List<int> indexes = [];
+    private bool hasProcessed;
     private int latest = -1;
 
     /// <summary>The latest case that is known to be observed.</summary>
@@ -32,8 +34,20 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
     /// <summary>Whether the node is part of the network: it has started with the run, or has joined.</summary>
     public bool HasBegun => latest >= 0;
 
+    /// <summary>Whether it has diverged and is not repaired.</summary>
+    public bool IsDiverged => wrong is not null;
+
+    /// <summary>The places of its cases among all.</summary>
+    public IReadOnlyList<int> Indexes => indexes;
+
+    /// <summary>How many cases it had before its present process started.</summary>
+    public int FirstOfStart { get; private set; }
+
+    /// <summary>A process starts; the cases that this begins follow.</summary>
+    public void Start() => (FirstOfStart, hasProcessed) = (indexes.Count, false);
+
     /// <summary>Begins a case.</summary>
-    public void Open(CaseKind kind, string image, SimTime at)
+    public void Open(CaseKind kind, string image, SimTime at, ulong stateHeight)
     {
         bool hasNewImage = !HasBegun || !string.Equals(image, all[latest].Image, StringComparison.Ordinal);
         bool hasNewRules = hasNewImage || kind == CaseKind.OldVersion;
@@ -41,9 +55,11 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
         if (hasNewRules) EndExposure(at);
         if (HasBegun) EndLatest(at);
         latest = all.Count;
+        indexes.Add(latest);
         all.Add(new DivergenceCase(node.Name, node.Role, kind, image, at)
         {
             WasDiverged = wrong is not null,
+            StateHeight = stateHeight,
             // Stopping at the boundary is this case's correct outcome, and takes no further block.
             ObservedAt = kind == CaseKind.OldVersion ? at : null,
         });
@@ -64,7 +80,9 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
     /// <param name="isWrong">Whether the state or result is wrong.</param>
     /// <param name="at">When.</param>
     /// <param name="isBug">Whether a bug of its image explains a wrong result.</param>
-    public void Process(Height height, bool isExposed, bool isWrong, SimTime at, bool isBug = false)
+    /// <param name="isInherited">Whether the state that it began with was wrong already.</param>
+    public void Process(
+        Height height, bool isExposed, bool isWrong, SimTime at, bool isBug = false, bool isInherited = false)
     {
         if (!HasBegun) return;
         Observe(at);
@@ -72,11 +90,25 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
         else if (height > exposure?.Last) EndExposure(at);
         installed.First ??= height;
         int of = isExposed ? exposure!.Value.Case
+            : isInherited ? cause
             : !isBug ? latest
             : height < installed.First ? cause
             : installed.Case;
         if (isWrong) Diverge(of, height, isExposed, at);
         else if (wrong is { } open && IsRepairedBy(open, height, isExposed)) Repair(open.Case, at);
+    }
+
+    /// <summary>The first block that a process executes shows how far a rollback or a fork has rewound the node.
+    /// </summary>
+    public void Executes(Height height)
+    {
+        for (int i = FirstOfStart; !hasProcessed && i < indexes.Count; i++)
+        {
+            if (all[indexes[i]].StateHeight >= height.Value)
+                all[indexes[i]] = all[indexes[i]] with { StateHeight = height.Value - 1 };
+        }
+
+        hasProcessed = true;
     }
 
     private void Expose(Height height, SimTime at)

@@ -51,7 +51,27 @@ public sealed record DivergenceCase(string Node, Role Role, CaseKind Kind, strin
 
     /// <summary>The divergence that belongs to this case; null for none.</summary>
     public NodeDivergence? Divergence { get; init; }
+
+    /// <summary>The height from which the node resumed: the executed height of an execution node, the sealed height of
+    /// a verification or access node, and otherwise the finalized height. Null in records of 0.2.0.</summary>
+    public ulong? StateHeight { get; init; }
+
+    /// <summary>How its image and state stood to the activation; null in records of 0.2.0.</summary>
+    public CaseGroup? Group { get; init; }
+
+    /// <summary>From when the node exited by itself, or ran without working, until it worked again; null if neither
+    /// happened.</summary>
+    public Outage? Idle { get; init; }
+
+    /// <summary>Whether the node tried in vain to work again, while the network went on.</summary>
+    public bool IsStuck { get; init; }
 }
+
+/// <summary>What decides whether a restart, restore, copy or join can diverge.</summary>
+/// <param name="IsImageNew">Whether the image has the new rules.</param>
+/// <param name="IsStateOld">Whether the node had yet to process a block from before the activation; null in a run
+/// that plans no change of the rules.</param>
+public readonly record struct CaseGroup(bool IsImageNew, bool? IsStateOld);
 
 /// <summary>A node's state or result turns wrong.</summary>
 /// <param name="At">When.</param>

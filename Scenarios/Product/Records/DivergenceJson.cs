@@ -8,6 +8,7 @@ namespace FlowSim.Scenarios.Records;
 internal static class DivergenceJson
 {
     private const string Cases = "cases";
+    private const string States = "states";
     private const string Switchovers = "switchovers_ns";
     private const string Fallback = "fallbackAt_ns";
     private const string WrongSeal = "wrongSealAt_ns";
@@ -18,7 +19,10 @@ internal static class DivergenceJson
     /// <summary>Cells of a case that was neither exposed nor diverged.</summary>
     private const int Plain = 8;
 
-    public static JsonObject? Of(DivergenceLog? log) => log is null ? null : WithBins(log.Performance, new JsonObject
+    /// <summary>Cells of the state of a case in which the node was never idle.</summary>
+    private const int NeverIdle = 3;
+
+    public static JsonObject? Of(DivergenceLog? log) => log is null ? null : WithOptional(log, new JsonObject
     {
         [Cases] = new JsonArray([.. log.Cases.Select(Row)]),
         [Switchovers] = new JsonArray([.. log.Switchovers.Select(at => (JsonNode)at.Nanoseconds)]),
@@ -31,7 +35,7 @@ internal static class DivergenceJson
     });
 
     public static DivergenceLog? Log(JsonElement? stored) => stored is not { } log ? null : new DivergenceLog(
-        [.. log.GetProperty(Cases).EnumerateArray().Select(row => Case([.. row.EnumerateArray()]))],
+        CasesOf(log),
         [.. log.GetProperty(Switchovers).EnumerateArray().Select(at => new SimTime(at.GetInt64()))],
         Time(log.GetProperty(Fallback)))
     {
@@ -49,9 +53,17 @@ internal static class DivergenceJson
     private static JsonElement[] Rows(JsonElement log, string name) =>
         log.TryGetProperty(name, out JsonElement rows) ? [.. rows.EnumerateArray()] : [];
 
-    private static JsonObject WithBins(IReadOnlyList<PerformanceBin>? bins, JsonObject log)
+    private static DivergenceCase[] CasesOf(JsonElement log)
     {
-        if (bins is not null)
+        DivergenceCase[] cases = [.. Rows(log, Cases).Select(row => Case([.. row.EnumerateArray()]))];
+        return Rows(log, States) is [_, ..] states ? [.. cases.Zip(states, WithState)] : cases;
+    }
+
+    /// <remarks>Records of 0.2.0 have no states.</remarks>
+    private static JsonObject WithOptional(DivergenceLog of, JsonObject log)
+    {
+        if (of.Cases.Any(one => one.Group is not null)) log[States] = new JsonArray([.. of.Cases.Select(State)]);
+        if (of.Performance is { } bins)
             log[Performance] = new JsonArray([.. bins.SelectMany(bin => (JsonNode[])
                 [bin.Timed, bin.FinalityMicroseconds, bin.Finalized, bin.SealingLag, bin.LastTimed.Nanoseconds])]);
         return log;
@@ -86,6 +98,28 @@ internal static class DivergenceJson
             }
             : null,
     };
+
+    private static JsonArray State(DivergenceCase one)
+    {
+        JsonNode?[] row =
+        [
+            one.StateHeight, Cell(one.Group?.IsImageNew), Cell(one.Group?.IsStateOld), one.Idle?.From.Nanoseconds,
+            one.Idle?.Until?.Nanoseconds, Cell(one.IsStuck),
+        ];
+        return new JsonArray(one.Idle is null ? row[..NeverIdle] : row);
+
+        static int? Cell(bool? flag) => flag is { } known ? known ? 1 : 0 : null;
+    }
+
+    private static DivergenceCase WithState(DivergenceCase one, JsonElement row) => one with
+    {
+        StateHeight = row[0].ValueKind == JsonValueKind.Null ? null : row[0].GetUInt64(),
+        Group = Flag(row[1]) is { } isImageNew ? new CaseGroup(isImageNew, Flag(row[2])) : null,
+        Idle = row.GetArrayLength() > NeverIdle ? new Outage(Time(row[3])!.Value, Time(row[4])) : null,
+        IsStuck = row.GetArrayLength() > NeverIdle && Flag(row[5]) == true,
+    };
+
+    private static bool? Flag(JsonElement value) => value.ValueKind == JsonValueKind.Null ? null : value.GetByte() != 0;
 
     private static SimTime? Time(JsonElement value) =>
         value.ValueKind == JsonValueKind.Null ? null : new SimTime(value.GetInt64());

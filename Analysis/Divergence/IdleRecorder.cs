@@ -1,0 +1,182 @@
+using FlowSim.Analysis.Measures;
+
+namespace FlowSim.Analysis.Divergence;
+
+/// <summary>Finds the nodes that stopped working, and tells those that are stuck from those that wait.</summary>
+/// <remarks>
+/// An execution node works when it executes a block, any other when it finalizes one. Being offline is no evidence: a
+/// node is stuck only if it has tried. It exited again after a restart, it cannot be started, or it stays up and hears
+/// of blocks. The network must have gone on meanwhile, and the node must not work again before the run ends.
+/// </remarks>
+internal sealed class IdleRecorder
+{
+    /// <summary>How long a running node may be without work, and how long the network must go on without it.</summary>
+    private static readonly SimDuration Patience = SimDuration.FromSeconds(30);
+
+    private readonly Scene scene;
+    private readonly IReadOnlyList<NodeCases> cases;
+    private readonly Watch[] watches;
+    private readonly SimDuration loading;
+    private readonly List<Period> periods = [];
+
+    /// <summary>When the network reached each new height.</summary>
+    private readonly List<SimTime> finalized = [], executed = [];
+
+    private Height highestFinal;
+    private Height highestExecuted;
+
+    public IdleRecorder(Scene scene, IReadOnlyList<NodeCases> cases)
+    {
+        (this.scene, this.cases) = (scene, cases);
+        watches = [.. cases.Select(_ => new Watch())];
+        bool isInProcess = scene.Run.Pipeline?.Execution.Ledger == Executing.LedgerPlace.InProcess;
+        loading = new SimDuration(scene.Run.AllProcessing.Max(work =>
+            (isInProcess ? work.LoadState : work.ReachLedger).Value(ulong.MaxValue - ulong.MaxValue / 10_000)));
+    }
+
+    /// <summary>A node states something; its cases have heard of it, and the scene has its previous image still.
+    /// </summary>
+    public void On(int node, Notice notice, SimTime at)
+    {
+        Watch watch = watches[node];
+        switch (notice)
+        {
+            case Notice.Executed { Result.Height: var height }:
+                Reach(ref highestExecuted, height, executed, at);
+                Works(node, at);
+                break;
+            case Notice.Finalized { Block.Height: var height }:
+                Reach(ref highestFinal, height, finalized, at);
+                if (scene.RoleOf(node) == Role.Execution) Hears(node, at);
+                else Works(node, at);
+                break;
+            case Notice.Unreadable:
+                Hears(node, at);
+                break;
+            case Notice.Ending { Cause: StopCause.Failure or StopCause.Outdated } ending:
+                bool isForGood = ending.Cause == StopCause.Failure
+                    && !scene.Run.Upgrade!.Operators.RestartsAfterFailure;
+                Open(node, at);
+                if (watch.HasExited || isForGood) watch.Open!.StuckAt ??= at;
+                watch.HasExited = true;
+                break;
+            case Notice.RefusedToStart:
+                Open(node, at);
+                watch.Open!.StuckAt ??= at;
+                break;
+            case Notice.Runs { Image: var image }:
+                (watch.ReadyAt, watch.HearsSince) = (ReadyAt(node, at), null);
+                if (image == scene.ImageOf(node)) break;
+                // Another image is another try, and nothing before it was final.
+                (watch.HasExited, watch.FirstWithImage) = (false, cases[node].FirstOfStart);
+                watch.Open?.StuckAt = null;
+                break;
+            case Notice.Bootstrapped:
+                (watch.ReadyAt, watch.HearsSince) = (ReadyAt(node, at), null);
+                break;
+        }
+    }
+
+    /// <summary>Writes the idle periods into a copy of all cases.</summary>
+    public void Mark(DivergenceCase[] all)
+    {
+        foreach (Period period in periods)
+        {
+            NodeCases own = cases[period.Node];
+            bool isStuck = period is { Until: null, StuckAt: { } since } && !own.IsDiverged
+                && HasGoneOn(scene.RoleOf(period.Node) == Role.Execution ? executed : finalized, since);
+            int first = period.FirstCase;
+            // A node that stops as outdated can do so just before the activation, which begins a case.
+            if (period.HasWorkedInFirst && first + 1 < own.Indexes.Count
+                && all[own.Indexes[first + 1]].Kind == CaseKind.OldVersion) first++;
+            for (int i = first; i < own.Indexes.Count && !(all[own.Indexes[i]].BeganAt > period.Until); i++)
+            {
+                DivergenceCase one = all[own.Indexes[i]];
+                all[own.Indexes[i]] = one with
+                {
+                    Idle = new Outage(SimTime.Max(period.From, one.BeganAt), period.Until),
+                    IsStuck = isStuck && i >= watches[period.Node].FirstWithImage,
+                };
+            }
+        }
+    }
+
+    private static void Reach(ref Height highest, Height height, List<SimTime> times, SimTime at)
+    {
+        if (height <= highest) return;
+        highest = height;
+        times.Add(at);
+    }
+
+    private static bool HasGoneOn(List<SimTime> progress, SimTime since) =>
+        progress.FindIndex(at => at >= since) is >= 0 and var next && progress[^1] >= progress[next] + Patience;
+
+    private SimTime ReadyAt(int node, SimTime start) =>
+        scene.RoleOf(node) == Role.Execution && start > SimTime.Zero ? start + loading : start;
+
+    private void Works(int node, SimTime at)
+    {
+        Watch watch = watches[node];
+        watch.Open?.Until = at;
+        (watch.Open, watch.HearsSince, watch.HasExited) = (null, null, false);
+        watch.Worked = cases[node].Indexes.Count;
+    }
+
+    private void Hears(int node, SimTime at)
+    {
+        Watch watch = watches[node];
+        if (at < watch.ReadyAt || (scene.Run.Pipeline is null && scene.RoleOf(node) == Role.Execution)) return;
+        if (watch.HearsSince is not { } since)
+        {
+            (watch.HearsSince, watch.HeardIn) = (at, cases[node].Indexes.Count);
+        }
+        else if (at >= since + Patience)
+        {
+            Open(node, since, watch.HeardIn);
+            watch.Open!.StuckAt ??= since;
+        }
+    }
+
+    /// <summary>Begins a period with the first case in which the node did no work, or else with its latest one.
+    /// </summary>
+    private void Open(int node, SimTime from, int? begun = null)
+    {
+        Watch watch = watches[node];
+        if (watch.Open is not null) return;
+        bool hasWorked = watch.Worked > 0 && watch.Worked == (begun ?? cases[node].Indexes.Count);
+        periods.Add(watch.Open = new Period(node, from, hasWorked ? watch.Worked - 1 : watch.Worked, hasWorked));
+    }
+
+    /// <summary>What is known of a node since it last worked. Cases are numbered by node.</summary>
+    private sealed class Watch
+    {
+        /// <summary>The cases that it had when it last worked.</summary>
+        public int Worked { get; set; }
+
+        /// <summary>The first case with its present image.</summary>
+        public int FirstWithImage { get; set; }
+
+        /// <summary>By when its process has loaded its state.</summary>
+        public SimTime ReadyAt { get; set; }
+
+        /// <summary>Since when its process hears of blocks.</summary>
+        public SimTime? HearsSince { get; set; }
+
+        /// <summary>The cases that it had then.</summary>
+        public int HeardIn { get; set; }
+
+        /// <summary>Whether it has exited by itself with its present image.</summary>
+        public bool HasExited { get; set; }
+
+        public Period? Open { get; set; }
+    }
+
+    /// <summary>A time in which a node did no work.</summary>
+    private sealed record Period(int Node, SimTime From, int FirstCase, bool HasWorkedInFirst)
+    {
+        public SimTime? Until { get; set; }
+
+        /// <summary>When it had tried in vain with its present image.</summary>
+        public SimTime? StuckAt { get; set; }
+    }
+}
