@@ -157,7 +157,10 @@ internal sealed class Boot
                 spec.ParametersOf(Installations?.Running(node) ?? 0), SafetyConstants.FlowGo, sync, engine,
                 engine as IPayloads, engine as IStandings, engine as IBeaconKeys,
                 spec.AgreedParameters.Count > 0 ? engine as IAgreedParameters : null)
-            { SetsTimestamps = spec.HasTimestamps }))
+            {
+                SetsTimestamps = spec.HasTimestamps,
+                DefersValidation = spec.AllProcessing.Any(costs => costs.ValidationTakesTime),
+            }))
             : new Follower(disk, epochs, sync, engine);
     }
 

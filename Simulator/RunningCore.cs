@@ -46,7 +46,12 @@ internal readonly struct RunningCore
     /// <summary>Whether it reads a message now, or discards it.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public bool Reads(NodeId from, Message message, bool asksAdmission) =>
-        (!asksAdmission || Core!.Admits(from, message)) && WorthOf(message) == Worth.Reading;
+        WorthOf(from, message, asksAdmission) == Worth.Reading;
+
+    /// <summary>What a message from a sender is worth now.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public Worth WorthOf(NodeId from, Message message, bool asksAdmission) =>
+        !asksAdmission || Core!.Admits(from, message) ? WorthOf(message) : Worth.Nothing;
 
     /// <inheritdoc cref="ICore.WorthOf"/>
     private Worth WorthOf(Message message)

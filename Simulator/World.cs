@@ -37,6 +37,7 @@ internal sealed partial class World
 
     /// <summary>Whether a node may refuse a sender; otherwise nobody is asked.</summary>
     private readonly bool asksAdmission;
+    private readonly bool persistsViews;
     private SimTime now;
     private readonly long[] deliveries = new long[Enum.GetValues<MessageKind>().Length];
     private long events;
@@ -48,6 +49,7 @@ internal sealed partial class World
     {
         this.spec = spec;
         asksAdmission = spec.Protocol is not null && (spec.MayEject || !seams.KeepsNodes);
+        persistsViews = !seams.HasFreeViewChanges;
         var luck = new Luck(spec.Seed);
         ulong[] keys = NodeSpec.Keys(spec.Nodes);
 
@@ -62,11 +64,12 @@ internal sealed partial class World
         var weather = new Weather(spec.LinkFaults, keys, luck);
         if (spec.Network.Gossip is { } pubsub)
             gossip = new Gossip(pubsub, spec.Nodes, spec.NodeFaults,
-                Liar.SelectiveSender.FirstHops(spec.Liars, spec.Nodes.Count), audiences, links, weather, keys, luck);
+                Liar.SelectiveSender.FirstHops(spec.Liars, spec.Nodes.Count), audiences, links, weather, keys, luck,
+                (node, notice) => observation.Report(new TraceEvent(now, new NodeId(node), notice)));
         transport = new Transport(agenda, links, new OutboundQueues(spec.Nodes.Count), weather, audiences,
             new BroadcastOrder(keys, luck), fleet.IsPast, seams.Schedule, passages, gossip);
         processing = new Processing(spec.AllProcessing, spec.NodeFaults, spec.Nodes, keys, luck);
-        work = new WorkScheduler(agenda, processing, IsIgnored);
+        work = new WorkScheduler(agenda, processing, Appraise, spec.Nodes.Count);
         alarms = new Alarms(agenda, spec.Nodes.Count);
         arrivals = new Arrivals(agenda, spec.Pipeline?.Workload, spec.Nodes, luck, spec.Protocol?.Governance);
         clocks = new Clocks(spec.NodeFaults);
@@ -212,6 +215,7 @@ internal sealed partial class World
     {
         alarms.Clear(node);
         processing.Forget(node);
+        work.Forget(node);
         processing.Runs(node, installations?.Running(node) ?? 0);
     }
 
@@ -236,8 +240,13 @@ internal sealed partial class World
             return;
         }
 
-        if (IsIgnored(due.Node, due.From, message)
-            || processing.Checked(now, due.Node, due.From, message) is not { } done) return;
+        SimTime? checkedAt = Appraise(due.Node, due.From, message) switch
+        {
+            Worth.Reading => processing.Checked(now, due.Node, due.From, message),
+            Worth.Caching => processing.Unchecked(now, due.Node, due.From, message, isAlone: true),
+            _ => null,
+        };
+        if (checkedAt is not { } done) return;
         if (done == SimTime.Never)
             observation.Report(new TraceEvent(now, new NodeId(due.Node), new Notice.Dropped(message)));
         else if (done > now) agenda.PushChecked(done, due.Node, due.From, message);
@@ -262,12 +271,13 @@ internal sealed partial class World
         if (fleet.IsUp(done.Node)) work.CheckNext(now, done.Node, message);
     }
 
-    /// <summary>Whether a node throws a message away unread, as things stand.</summary>
-    private bool IsIgnored(int node, int from, Message message)
+    /// <summary>What a message is worth to a node as things stand; what is worth nothing is thrown away.</summary>
+    private Worth Appraise(int node, int from, Message message)
     {
-        if (fleet.CoreOf(node).Reads(audiences.IdentityOf(from), message, asksAdmission)) return false;
-        passages?.Invoke(new Passage(PassageStage.Ignored, now, from, node, message, now));
-        return true;
+        Worth worth = fleet.CoreOf(node).WorthOf(audiences.IdentityOf(from), message, asksAdmission);
+        if (worth is Worth.Nothing or Worth.NothingEver)
+            passages?.Invoke(new Passage(PassageStage.Ignored, now, from, node, message, now));
+        return worth;
     }
 
     /// <summary>Gives a node an input other than a message.</summary>

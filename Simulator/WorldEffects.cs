@@ -50,6 +50,8 @@ internal sealed partial class World
         if (effect.Kind == EffectKind.Report)
         {
             observation.Report(new TraceEvent(now, new NodeId(node), (Notice)effect.Payload!));
+            if (((effect.Payload as Notice.OfCluster)?.Inner ?? effect.Payload) is Notice.EnteredView entered
+                && persistsViews) work.PersistView(now, node, entered.View);
             if (effect.Payload is not Notice.Bootstrapped) return;
             fleet.Bootstrapped(node);
             processes.Bootstrapped(now, node);
@@ -84,11 +86,22 @@ internal sealed partial class World
             case EffectKind.Exit:
                 break;
             case EffectKind.Check:
-                work.Check(now, node, effect.To.Index, (Message)effect.Payload!);
+                Check(node, effect.To, (Message)effect.Payload!);
+                break;
+            case EffectKind.CheckFirst:
+                work.CheckFirst(now, node, effect.To.Index, (Message)effect.Payload!);
                 break;
             default:
                 throw new UnreachableException();
         }
+    }
+
+    /// <remarks>What is known or lacks its parent takes no time.</remarks>
+    private void Check(int node, NodeId from, Message proposal)
+    {
+        Worth worth = fleet.CoreOf(node).WorthOf(from, proposal, asksAdmission: false);
+        if (worth is Worth.Reading or Worth.Caching)
+            work.Check(now, node, from.Index, proposal, isUnchecked: worth == Worth.Caching);
     }
 
     private void Send(int node, in Effect effect)

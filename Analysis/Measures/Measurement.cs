@@ -36,6 +36,12 @@ public sealed record Measurement(
     /// tolerates; otherwise null.</summary>
     public SimTime? ForkedSince { get; init; }
 
+    /// <summary>The first gossip mesh that stayed split; null if none did.</summary>
+    public SplitMesh? SplitMesh { get; init; }
+
+    /// <summary>The first message that was too large for gossip; null if none was.</summary>
+    public OversizedMessage? Oversized { get; init; }
+
     /// <summary>Every process in order of its start, in runs with an upgrade.</summary>
     public IReadOnlyList<ProcessStart> Starts { get; init; } = [];
 

@@ -56,7 +56,8 @@ public sealed class RunObserver : IProbe
     internal RunObserver(RunKey key, RunSpec spec, ulong warmupViews, bool filters)
     {
         this.key = key;
-        MeterKind[] kinds = [.. MetricCatalogue.Meters.Where(kind => kind.Needs?.IsMet(spec) ?? true)];
+        MeterKind[] kinds =
+            [.. MetricCatalogue.Meters.Where(kind => kind.Needs?.IsMet(spec) ?? true), GossipWatch.Kind];
         meters = Array.ConvertAll(kinds, kind => kind.Begin(spec, warmupViews));
         listeners = new(meters, (index, type) => !filters || FrequentNotices.Hears(kinds[index].Frequent, type));
         consensus = meters.OfType<ConsensusObserver>().Single();
@@ -89,7 +90,8 @@ public sealed class RunObserver : IProbe
         SimTime end = endedAt ?? throw new InvalidOperationException("The run has not ended.");
         var sheet = new MetricSheet();
         foreach (IMeter meter in meters) meter.Report(sheet, end, result);
-        Halt? halted = consensus.Halted(end);
+        GossipWatch gossip = meters.OfType<GossipWatch>().Single();
+        Halt? halted = gossip.Explain(consensus.Halted(end));
         IReadOnlyList<MetricValue> figures = sheet.Measured(
             MetricCatalogue.All, halted is not null, consensus.IsGivenUp);
         return new Measurement(key, figures, consensus.Finality, consensus.Views)
@@ -97,6 +99,8 @@ public sealed class RunObserver : IProbe
             Halted = halted,
             UnsealedSince = halted is null ? pipeline?.UnsealedSince(end) : null,
             ForkedSince = consensus.ForkedSince,
+            SplitMesh = gossip.Split,
+            Oversized = gossip.Oversized,
             Starts = divergence?.Starts ?? [],
             Upgrade = divergence?.Course(end),
             Divergence = divergence?.Log,

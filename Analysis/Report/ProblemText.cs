@@ -57,6 +57,8 @@ public static class ProblemText
         ProblemKind.EpochsUsedUp or ProblemKind.FaultNotReached => "ENDED EARLY",
         ProblemKind.VerdictReversed => "NOT ROBUST",
         ProblemKind.Overload => "OVERLOAD",
+        ProblemKind.MessageTooLarge => "TOO LARGE",
+        ProblemKind.MeshSplit => "SPLIT MESH",
         _ => throw new ArgumentOutOfRangeException(nameof(kind)),
     };
 
@@ -81,6 +83,8 @@ public static class ProblemText
             ProblemKind.VerdictReversed => problem.Detail!.TrimEnd('.'),
             ProblemKind.Overload => Invariant($"{problem.Metric} is {100 * problem.Value:0.#}%, so latencies behind ")
                 + "that stage grow with the length of the run and are marked ≥",
+            ProblemKind.MessageTooLarge => $"messages were not sent {runs}, {From(problem)}{detail}",
+            ProblemKind.MeshSplit => $"a gossip mesh stayed split {runs}, {From(problem)}{detail}",
             var kind => throw new InvalidOperationException($"{kind} has no text"),
         };
     }
@@ -94,6 +98,8 @@ public static class ProblemText
                 .Text(value);
         return $"expected {limit.Text}; missed {runs} ({worst})";
     }
+
+    private static string From(ResultProblem problem) => Invariant($"from {problem.FirstSeconds:0} s");
 
     private static string When(ResultProblem problem) => problem.LastSeconds is 0 ? "from the start"
         : problem.LastSeconds - problem.FirstSeconds < 1 ? Invariant($"at {problem.LastSeconds:0} s")

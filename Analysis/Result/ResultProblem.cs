@@ -42,6 +42,12 @@ public enum ProblemKind
 
     /// <summary>A pipeline stage cannot keep up, so latencies grow with the length of the run.</summary>
     Overload,
+
+    /// <summary>A node could not publish a message, as it exceeds gossip's size limit.</summary>
+    MessageTooLarge,
+
+    /// <summary>A gossip mesh stayed split, so messages cross between its parts only by announcements.</summary>
+    MeshSplit,
 }
 
 /// <summary>One kind of failure in the runs of one set under one condition.</summary>

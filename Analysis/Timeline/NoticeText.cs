@@ -67,6 +67,8 @@ public static class NoticeText
         Notice.Rejected rejected =>
             $"rejects a message from {directory.Name(rejected.From.Index)}: {Words(rejected.Reason.ToString())}",
         Notice.Dropped { Message: var message } => $"drops {MessageText.Of(message.Kind)}: the queue is full",
+        Notice.Oversized oversized => $"cannot publish {GossipText.Oversized(oversized.Kind, oversized.Bytes)}",
+        Notice.MeshSplit split => $"publishes on {split.Topic}, whose gossip mesh is split although no link is cut",
         _ => ProcessNotices.Of(entry.Notice, directory) ?? PipelineNotices.Of(entry, directory),
     };
 
@@ -341,6 +343,7 @@ public static class DeedText
         EffectKind.SetSyncTimer => $"sets its sync timer to {When(effect)}",
         EffectKind.SetEngineTimer => $"sets its {Timer(effect.Payload)} timer to {When(effect)}",
         EffectKind.Check => $"validates {Kind(effect)} from a batch",
+        EffectKind.CheckFirst => $"validates {Kind(effect)} that waited for its parent",
         EffectKind.Begin => $"starts a job: {Work(effect.Payload)}",
         EffectKind.Exit => $"exits: {NoticeText.Words(((StopCause)effect.Payload!).ToString())}",
         _ => throw new ArgumentOutOfRangeException(nameof(effect)),

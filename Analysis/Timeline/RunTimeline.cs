@@ -55,6 +55,7 @@ public sealed class RunTimeline(TextWriter text, NodeDirectory directory, ViewRa
         Notice.ServiceEventEmitted { Block: var block, Event: var emitted } =>
             told.Add((typeof(Notice.ServiceEventEmitted), block.Id.Value, emitted.Key)),
         Notice.DoubleProposal proposal => told.Add((typeof(Notice.DoubleProposal), proposal.Block.Id.Value, 0)),
+        Notice.Oversized oversized => told.Add((typeof(Notice.Oversized), view.Value, (ulong)oversized.Kind)),
         Notice.Dropped => told.Add((typeof(Notice.Dropped), view.Value, (ulong)entry.Node.Index)),
         _ => true,
     };

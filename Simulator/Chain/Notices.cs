@@ -138,6 +138,20 @@ public abstract partial record Notice
         public override void Into(TraceDigest digest) => digest.Add(16, Message.Key, 0, 0);
     }
 
+    /// <summary>The network refused to publish a message of the node, as it exceeds gossip's size limit.</summary>
+    public sealed record Oversized(MessageKind Kind, long Bytes) : Notice
+    {
+        public override void Into(TraceDigest digest) => digest.Add(171, (ulong)Kind, (ulong)Bytes, 0);
+    }
+
+    /// <summary>The node publishes on a topic whose mesh has no path between some members that could reach each other,
+    /// and no heartbeat will repair it. The world says so, once for each topic.</summary>
+    /// <param name="Topic">flow-go's name of the channel.</param>
+    public sealed record MeshSplit(string Topic) : Notice
+    {
+        public override void Into(TraceDigest digest) => digest.Add(172, Mix64.OfText(Topic), 0, 0);
+    }
+
     /// <summary>A peer broke a rule; the node ignored it.</summary>
     /// <param name="From">The peer.</param>
     /// <param name="View">The view concerned.</param>

@@ -40,7 +40,8 @@ public sealed class ClusterSeat
         syncTimer = isEven ? TimerKind.EvenClusterSync : TimerKind.OddClusterSync;
         replica = new Replica(new ReplicaStart(self, disk.Chain, commons.Plan.EpochsOf(disk.Cluster),
             commons.Parameters, SafetyConstants.FlowGo, commons.Sync(disk.Cluster, self, disk.Ledger, isFirst), Chain,
-            Chain.Payloads, commons.HeedsEjections ? new ClusterStandings(main) : null));
+            Chain.Payloads, commons.HeedsEjections ? new ClusterStandings(main) : null)
+        { DefersValidation = true });
     }
 
     public ClusterId Cluster { get; }
@@ -108,8 +109,8 @@ public sealed class ClusterSeat
             case EffectKind.SetSyncTimer:
                 into.SetTimer(syncTimer, effect.At);
                 break;
-            case EffectKind.Check:
-                into.Check(effect.To, Enveloped(effect));
+            case EffectKind.Check or EffectKind.CheckFirst:
+                into.Add(effect with { Payload = Enveloped(effect) });
                 break;
             case EffectKind.Report or EffectKind.Multicast:
                 into.Add(effect);

@@ -3,69 +3,76 @@ using System.Diagnostics.CodeAnalysis;
 namespace FlowSim.HotStuff;
 
 /// <summary>Lets proposals into the protocol: valid ones, parents before children.</summary>
-/// <remarks>flow-go engine/consensus/compliance/core.go.</remarks>
+/// <remarks>flow-go engine/consensus/compliance/core.go: a proposal without its parent is cached unchecked. Once the
+/// parent is there, its descendants are validated one by one, depth first, ahead of all that is queued.</remarks>
 internal sealed class Compliance(
     Forks forks, Validator validator, BlockSync? sync, IPayloads? payloads,
-    Action<SimTime, Message.Proposal, Effects> incorporate)
+    Action<SimTime, Message.Proposal, Effects> incorporate, bool defersValidation)
 {
     /// <summary>Proposals further above finality are dropped (module/compliance/config.go).</summary>
     private const ulong MostViewsAhead = 100_000;
 
-    private readonly PendingBlocks<Message.Proposal> pending = new();
+    private readonly PendingBlocks<Cached> pending = new();
     private readonly Stack<BlockId> incorporated = new();
 
     /// <summary>Whether finality has passed a block, or the tree has it.</summary>
     public bool IsPassed(Block block) => block.View < forks.FinalizedView || forks.Find(block.Id) is not null;
 
-    /// <summary>Whether a block waits here for its parent.</summary>
-    public bool IsWaiting(BlockId id) => pending.Contains(id);
+    /// <summary>What the proposal of a block that is not passed is worth.</summary>
+    public Worth WorthOf(Block block) => pending.Contains(block.Id) ? Worth.Nothing
+        : defersValidation && LacksParent(block) ? Worth.Caching
+        : Worth.Reading;
 
-    /// <summary>Checks a proposal; incorporates it, and those that waited for it, or lets it wait.</summary>
+    /// <summary>Caches a proposal, or checks and incorporates it and releases those that waited for it.</summary>
     public void Take(SimTime now, NodeId from, Message.Proposal proposal, Effects into)
     {
         Block block = proposal.Block;
-        if (IsPassed(block)) return;
         if (block.View.Value > forks.FinalizedView.Value + MostViewsAhead) return;
-        if (!Passes(proposal, from, into) || !TryIncorporate(now, proposal, into)) return;
-        if (pending.IsEmpty) return;
-        incorporated.Push(block.Id);
-        while (incorporated.TryPeek(out BlockId parent))
-        {
-            if (!pending.TryTakeChild(parent, out Message.Proposal? child)) incorporated.Pop();
-            else if (Passes(child, child.Block.Proposer, into) && TryIncorporate(now, child, into))
-                incorporated.Push(child.Block.Id);
-        }
+        if (!TryIncorporate(now, from, proposal, into) || pending.IsEmpty) return;
+        if (defersValidation) ReleaseChildren(block.Id, into);
+        else IncorporateDescendants(now, block.Id, into);
     }
-
-    /// <summary>Whether a proposal is valid, or cannot be judged before its parent is there.</summary>
-    /// <remarks>
-    /// Who lacks the parent may lack the block that commits the epoch, too. flow-go judges all proposals only when they
-    /// have a parent, and then throws away what is of an unknown epoch.
-    /// </remarks>
-    private bool Passes(Message.Proposal proposal, NodeId from, Effects into)
-    {
-        Block block = proposal.Block;
-        if (validator.Check(proposal) is not { } reason) return true;
-        if (reason == RejectReason.UnknownEpoch && LacksParent(block)) return true;
-        into.Report(new Notice.Rejected(from, block.View, reason));
-        return false;
-    }
-
-    private bool LacksParent(Block block) => block.Qc.View >= forks.FinalizedView && forks.Find(block.ParentId) is null;
 
     /// <summary>Forgets what waits for blocks that can no longer come.</summary>
     public void PruneUpTo(View finalized) => pending.PruneUpTo(finalized);
 
-    /// <summary>Adds a block to the tree, or lets it wait for its parent.</summary>
-    private bool TryIncorporate(SimTime now, Message.Proposal proposal, Effects into)
+    /// <remarks>Each goes to the head of the queue, so the child that came first is released last.</remarks>
+    private void ReleaseChildren(BlockId parent, Effects into)
+    {
+        if (!pending.TryTakeChild(parent, out Cached? child)) return;
+        ReleaseChildren(parent, into);
+        into.CheckFirst(child.From, child.Proposal);
+    }
+
+    private void IncorporateDescendants(SimTime now, BlockId ancestor, Effects into)
+    {
+        incorporated.Push(ancestor);
+        while (incorporated.TryPeek(out BlockId parent))
+        {
+            if (!pending.TryTakeChild(parent, out Cached? child)) incorporated.Pop();
+            else if (TryIncorporate(now, child.From, child.Proposal, into)) incorporated.Push(child.Proposal.Block.Id);
+        }
+    }
+
+    private bool LacksParent(Block block) => block.Qc.View >= forks.FinalizedView && forks.Find(block.ParentId) is null;
+
+    /// <summary>Adds a valid block to the tree, or lets a block wait for its parent.</summary>
+    private bool TryIncorporate(SimTime now, NodeId from, Message.Proposal proposal, Effects into)
     {
         Block block = proposal.Block;
         if (IsPassed(block)) return false;
         if (LacksParent(block))
         {
+            if (pending.Contains(block.Id)) return false;
             // Its ancestors are asked for already if the parent itself waits here.
             if (!pending.Contains(block.ParentId)) sync?.RequestParent(block);
-            pending.Add(block, proposal);
+            pending.Add(block, new Cached(from, proposal));
+            return false;
+        }
+
+        if (validator.Check(proposal) is { } reason)
+        {
+            into.Report(new Notice.Rejected(from, block.View, reason));
             return false;
         }
 
@@ -78,6 +85,8 @@ internal sealed class Compliance(
         incorporate(now, proposal, into);
         return true;
     }
+
+    private sealed record Cached(NodeId From, Message.Proposal Proposal);
 }
 
 /// <summary>Items whose block's parent is not known yet, by parent (flow-go engine/consensus/compliance).</summary>

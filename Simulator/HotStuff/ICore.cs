@@ -45,6 +45,9 @@ public enum Worth : byte
 
     /// <summary>It is past, and will be whatever happens, a restart included.</summary>
     NothingEver,
+
+    /// <summary>A proposal without its parent: it is handled without a check, which comes after the parent.</summary>
+    Caching,
 }
 
 /// <summary>What reaches a core.</summary>
@@ -153,6 +156,9 @@ public enum EffectKind : byte
 
     /// <summary>End the process, as an error that nobody handles does.</summary>
     Exit,
+
+    /// <summary>Check a cached proposal whose parent has come, ahead of those that wait.</summary>
+    CheckFirst,
 }
 
 /// <summary>One effect of a step.</summary>
@@ -205,6 +211,9 @@ public sealed class Effects
     /// <param name="proposal">A proposal, or a cluster's proposal in its envelope.</param>
     public void Check(NodeId from, Message proposal) =>
         Put(EffectKind.Check, from, default, proposal);
+
+    /// <inheritdoc cref="Check"/>
+    internal void CheckFirst(NodeId from, Message proposal) => Put(EffectKind.CheckFirst, from, default, proposal);
 
     public void Report(Notice notice) => Put(EffectKind.Report, default, default, notice);
 

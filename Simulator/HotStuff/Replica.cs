@@ -20,6 +20,7 @@ public sealed class Replica : ICore
     private readonly Validator validator;
     private readonly Compliance compliance;
     private readonly UnfinalizedProposals unfinalized = new();
+    private readonly List<Message.Proposal> unpublished;
     private readonly List<ForksEvent> forksEvents = new(2);
     private readonly BlockSync? sync;
     private readonly IChainListener? listener;
@@ -43,11 +44,15 @@ public sealed class Replica : ICore
         timeouts.PruneBelow(pacemaker.CurrentView);
         (listener, payloads) = (start.Listener, start.Payloads);
         if (start.Sync is not null) sync = new BlockSync(start.Sync, unfinalized.Find);
-        compliance = new Compliance(forks, validator, sync, payloads, OnValidProposal);
+        compliance = new Compliance(forks, validator, sync, payloads, OnValidProposal, start.DefersValidation);
+        unpublished = [.. start.Disk.Unpublished];
         start.Disk.Load(forks, votes, unfinalized);
     }
 
-    public Disk Disk => new(forks.FinalizedBlock, unfinalized.ToList(), safety.Data, pacemaker.Liveness);
+    public Disk Disk => new(forks.FinalizedBlock, unfinalized.ToList(), safety.Data, pacemaker.Liveness)
+    {
+        Unpublished = [.. unpublished.Where(own => own.Block.View > forks.FinalizedView)],
+    };
 
     public View? CountsTimeoutsOf => pacemaker.CurrentView;
 
@@ -63,6 +68,8 @@ public sealed class Replica : ICore
                 cruise.Enter(pacemaker.CurrentView, into);
                 into.SetTimer(now + pacemaker.Timeouts.Timeout);
                 sync?.Start(now, into);
+                // As messages, so that the engine of the role has started when it hears of them.
+                foreach (Message.Proposal own in unpublished) into.Send(self, own);
                 ProposeIfPrimary(now, into);
                 break;
             case InputKind.SyncTimerFired:
@@ -89,7 +96,7 @@ public sealed class Replica : ICore
     public Worth WorthOf(Message message) => IsPast(message) ? Worth.NothingEver : message switch
     {
         Message.Timeout timeout when timeouts.Holds(timeout) => Worth.Nothing,
-        Message.Proposal { Block.Id: var id } when compliance.IsWaiting(id) => Worth.Nothing,
+        Message.Proposal { Block: var block } => compliance.WorthOf(block),
         _ => Worth.Reading,
     };
 
@@ -125,18 +132,22 @@ public sealed class Replica : ICore
         }
     }
 
+    /// <remarks>An own block that was recovered from disk only joins the tree, where its QC may finalize a block
+    /// (consensus/recovery/recover.go). Nobody else has it, so it gets no votes.</remarks>
     private void OnValidProposal(SimTime now, Message.Proposal proposal, Effects into)
     {
-        Incorporate(now, proposal, into);
+        forks.AddValidated(proposal.Block, forksEvents);
+        unfinalized.Add(proposal);
+        ReportForks(now, into);
+        if (unpublished.Count > 0 && unpublished.Remove(proposal)) return;
+        Follow(now, proposal, into);
         OnQc(now, votes.AddBlock(proposal.Block, into), into);
     }
 
-    private void Incorporate(SimTime now, Message.Proposal proposal, Effects into)
+    /// <summary>Takes the certificates of a proposal, and votes for it or builds on it.</summary>
+    private void Follow(SimTime now, Message.Proposal proposal, Effects into)
     {
         Block block = proposal.Block;
-        forks.AddValidated(block, forksEvents);
-        unfinalized.Add(proposal);
-        ReportForks(now, into);
         EnterBy(now, pacemaker.ProcessQc(block.Qc), into);
         EnterBy(now, pacemaker.ProcessTc(proposal.LastViewTc), into);
         if (block.View == pacemaker.CurrentView) VoteFor(proposal, into);
@@ -265,12 +276,15 @@ public sealed class Replica : ICore
         SimTime target = cruise.TargetPublicationTime(view, now, parent);
         into.Report(new Notice.Built(proposal.Block, target));
         cruise.ObserveBuilt(proposal.Block, now, into);
+        unpublished.Add(proposal);
         into.Publish(proposal, target);
     }
 
     /// <summary>The pending publication is not cancelled when the view has moved on (message_hub.go).</summary>
-    private static void OnPublicationDue(Publication due, Effects into)
+    private void OnPublicationDue(Publication due, Effects into)
     {
+        for (int i = unpublished.Count - 1; i >= 0; i--)
+            if (unpublished[i].Block.View == due.Proposal.Block.View) unpublished.RemoveAt(i);
         into.Report(new Notice.Published(due.Proposal, due.Ready));
         into.BroadcastToAll(due.Proposal);
     }

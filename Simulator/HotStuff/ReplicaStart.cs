@@ -19,6 +19,10 @@ public sealed record ReplicaStart(
 {
     /// <summary>Whether its blocks get a <see cref="Block.Timestamp"/>.</summary>
     public bool SetsTimestamps { get; init; }
+
+    /// <summary>Whether validation takes time. A block that waits for its parent is then handed back for it once the
+    /// parent is there, and is not incorporated in the same step.</summary>
+    internal bool DefersValidation { get; init; }
 }
 
 /// <summary>What a node has after its process died: every write is synchronous, so this is all it ever wrote.</summary>
@@ -36,6 +40,10 @@ public sealed record Disk(
     Block Finalized, IReadOnlyList<Message.Proposal> Proposals, SafetyData Safety, LivenessData Liveness,
     object? Engine = null)
 {
+    /// <summary>Own blocks that a leader has built and not yet published. flow-go stores a block when it builds it
+    /// (module/builder/consensus/builder.go), and never publishes it after a restart.</summary>
+    internal IReadOnlyList<Message.Proposal> Unpublished { get; init; } = [];
+
     /// <summary>The disk of a node that has just been bootstrapped from a trusted root.</summary>
     public static Disk Bootstrapped(Block root) => new(root, [], new SafetyData(root.View, root.View, null),
         new LivenessData(root.View.Next, QuorumCertificate.Trusted(root.View, root.Id), null));

@@ -57,7 +57,7 @@ internal abstract class LyingCore(ICore honest) : ICore
 {
     private readonly Effects meant = new();
 
-    public Disk? Disk => honest.Disk;
+    public virtual Disk? Disk => honest.Disk;
 
     public Worth WorthOf(Message message) => honest.WorthOf(message);
 
@@ -83,6 +83,10 @@ internal abstract class LyingCore(ICore honest) : ICore
 /// </remarks>
 internal sealed class Twin(ICore honest, ulong salt) : LyingCore(honest)
 {
+    public override Disk? Disk => base.Disk is { } disk
+        ? disk with { Unpublished = [.. disk.Unpublished.Select(own => own with { Block = own.Block.Version(salt) })] }
+        : null;
+
     protected override void Edit(SimTime now, in Input input, in Effect effect, Effects into) =>
         into.Add(effect switch
         {

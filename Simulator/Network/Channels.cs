@@ -43,6 +43,23 @@ internal static class Channels
         _ => null,
     };
 
+    /// <summary>flow-go's name of a channel; a cluster's has its id appended there.</summary>
+    public static string NameOf(Channel channel) => channel switch
+    {
+        Channel.ConsensusCommittee => "consensus-committee",
+        Channel.SyncCommittee => "sync-committee",
+        Channel.PushBlocks => "push-blocks",
+        Channel.PushTransactions => "push-transactions",
+        Channel.PushGuarantees => "push-guarantees",
+        Channel.PushReceipts => "push-receipts",
+        Channel.PushApprovals => "push-approvals",
+        Channel.RequestApprovals => "request-approvals-by-chunk",
+        Channel.RequestChunks => "request-chunks",
+        Channel.ClusterConsensus => "consensus-cluster",
+        Channel.ClusterSync => "sync-cluster",
+        _ => throw new ArgumentOutOfRangeException(nameof(channel)),
+    };
+
     /// <summary>Whether a role subscribes to a channel that is not a cluster's.</summary>
     public static bool Includes(Channel channel, Role role) => channel switch
     {

@@ -17,6 +17,8 @@ internal sealed class Gossip
     private readonly GossipSpec spec;
     private readonly Role[] roles;
     private readonly Audiences audiences;
+    private readonly Links links;
+    private readonly Action<int, Notice> report;
     private readonly NodeSet?[] firstHops;
     private readonly PeerStates peers;
     private readonly RouteFinder finder;
@@ -28,11 +30,17 @@ internal sealed class Gossip
     /// <summary>The last publication. A message to several targets is published once.</summary>
     private (RouteQuery Query, SimTime At, Published Published, bool IsRecovered) last;
 
+    /// <summary>The last message that was too large. A proposal is refused once, although it has two topics.</summary>
+    private Message? refused;
+
+    /// <param name="report">Takes what the network states of a node.</param>
     /// <param name="firstHops">For each selective sender, the nodes to which it sends on the main chain.</param>
     public Gossip(GossipSpec spec, IReadOnlyList<NodeSpec> nodes, IReadOnlyList<NodeFault> faults,
-        NodeSet?[] firstHops, Audiences audiences, Links links, Weather weather, ulong[] keys, Luck luck)
+        NodeSet?[] firstHops, Audiences audiences, Links links, Weather weather, ulong[] keys, Luck luck,
+        Action<int, Notice> report)
     {
         (this.spec, this.firstHops, this.audiences) = (spec, firstHops, audiences);
+        (this.links, this.report) = (links, report);
         roles = [.. nodes.Select(node => node.Role)];
         peers = new PeerStates(spec, keys, luck, weather, faults);
         finder = new RouteFinder(spec, links, weather, peers, luck);
@@ -73,8 +81,12 @@ internal sealed class Gossip
         {
             RouteQuery query = new(mesh, mesh.PositionOf(from), sending.OnTheWire.Nanoseconds, sending.FreeFrom(at),
                 occasion, message.Kind is MessageKind.Proposal or MessageKind.Timeout ? firstHops[from] : null);
-            Routes routes = peers.HasRandomFaults ? finder.Push(query) : Cached(topic, query);
-            last = (query, at, new Published(routes, sending.Depart(at, routes.Copies)), false);
+            bool isRefused = Refuses(from, message);
+            Routes routes = isRefused ? finder.Nowhere(query)
+                : peers.HasRandomFaults ? finder.Push(query) : Cached(topic, query);
+            last = (query, at, new Published(routes, sending.Depart(at, routes.Copies)), IsRecovered: isRefused);
+            if (routes.MissesSome && !isRefused && topic.HasNewlySplit())
+                report(from, new Notice.MeshSplit(Channels.NameOf(channel)));
         }
 
         if (!last.IsRecovered && last.Published.Routes.MissesSome && Misses(last.Published, targets))
@@ -84,6 +96,17 @@ internal sealed class Gossip
         }
 
         published = last.Published;
+        return true;
+    }
+
+    /// <remarks>flow-go's sender logs the error and goes on. It has handled its own proposal or timeout object by then
+    /// (engine/consensus/message_hub/message_hub.go).</remarks>
+    private bool Refuses(int from, Message message)
+    {
+        long bytes = links.BytesOf(message);
+        if (bytes <= GossipSpec.MaxMessageBytes) return false;
+        if (!ReferenceEquals(message, refused)) report(from, new Notice.Oversized(message.Kind, bytes));
+        refused = message;
         return true;
     }
 
@@ -122,12 +145,12 @@ internal sealed class Gossip
         int index = (int)channel + (2 * cluster?.Index ?? 0);
         while (topics.Count <= index) topics.Add(null);
 
-        // A recovered epoch may add members to a cluster.
+        // A recovered epoch may add members to a cluster. Nodes subscribe to the other topics when the run begins.
         int[]? members = cluster is { } id ? audiences.Of(Audience.Of(id)) : null;
         return topics[index] is { } topic && (members is null || members == topic.Mesh.Members)
             ? topic
-            : topics[index] = new Topic(
-                new TopicMesh(members ?? Subscribers(channel), peers, spec, meshes.About((ulong)index), now));
+            : topics[index] = new Topic(new TopicMesh(members ?? Subscribers(channel), peers, spec,
+                meshes.About((ulong)index), members is null ? SimTime.Zero : now));
     }
 
     private int[] Subscribers(Channel channel) =>
@@ -135,9 +158,20 @@ internal sealed class Gossip
 
     private sealed class Topic(TopicMesh mesh)
     {
+        private int examined = -1;
+        private bool wasSplit;
+
         public TopicMesh Mesh => mesh;
 
         /// <summary>Cached routes by size class and publisher.</summary>
         public Routes?[]?[] BySize { get; } = new Routes?[]?[64];
+
+        /// <summary>Whether the mesh is split, and was not found so before.</summary>
+        public bool HasNewlySplit()
+        {
+            if (wasSplit || examined == mesh.Version || !mesh.IsSettled) return false;
+            examined = mesh.Version;
+            return wasSplit = mesh.IsSplit();
+        }
     }
 }

@@ -5,6 +5,9 @@ namespace FlowSim.Network;
 /// publishing.</remarks>
 public sealed record GossipSpec
 {
+    /// <summary>flow-go refuses to publish a larger message: 5 MiB (network/p2p/node/libp2pNode.go).</summary>
+    public const long MaxMessageBytes = 5 << 20;
+
     public static readonly GossipSpec FlowGo = new();
 
     /// <summary>D: a heartbeat grafts or prunes a node's mesh to this many peers.</summary>

@@ -63,7 +63,8 @@ public sealed class Links
             .Times(SimDuration.NanosecondsPerSecond, spec.UplinkBitsPerSecond);
     }
 
-    private long BytesOf(Message message) => message switch
+    /// <summary>The size of a message on the wire.</summary>
+    internal long BytesOf(Message message) => message switch
     {
         Message.Proposal => spec.Sizes.Proposal,
         Message.Vote => spec.Sizes.Vote,

@@ -61,7 +61,8 @@ public sealed record ProcessingSpec
     /// <summary>A node checks a timeout object (timeoutaggregator/timeout_aggregator.go).</summary>
     public required Quantiles VerifyTimeout { get; init; }
 
-    /// <summary>Safety data reaches the disk before a vote, proposal or timeout object leaves.</summary>
+    /// <summary>One write to disk: of the safety data before a vote, proposal or timeout object leaves, and of the
+    /// liveness data at each view change.</summary>
     public required Quantiles Persist { get; init; }
 
     /// <summary>A cluster's leader builds a collection and signs the proposal.</summary>
@@ -90,4 +91,6 @@ public sealed record ProcessingSpec
 
     /// <summary>An access node takes a call: reading it, checking it, passing it on.</summary>
     public Quantiles ServeCall { get; init; } = Quantiles.Constant(0);
+
+    internal bool ValidationTakesTime => ValidateProposal.Tail[^1] > 0 || CheckSignature.Tail[^1] > 0;
 }

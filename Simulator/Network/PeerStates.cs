@@ -58,6 +58,9 @@ internal sealed class PeerStates
     /// <summary>Whether at least one direction between two nodes works.</summary>
     public bool AreConnected(int a, int b) => !(IsCut(a, b) && IsCut(b, a));
 
+    /// <summary>The same at an earlier instant.</summary>
+    public bool WereConnected(SimTime at, int a, int b) => !(weather.Cuts(at, a, b) && weather.Cuts(at, b, a));
+
     /// <summary>A node's first heartbeat after an instant.</summary>
     public SimTime HeartbeatAfter(int node, SimTime at) =>
         new(at.Nanoseconds + heartbeat - ((at.Nanoseconds + heartbeat - phases[node]) % heartbeat));

@@ -35,6 +35,7 @@ public sealed class Processing
     private readonly Luck.Purpose[] check;
     private readonly Luck.Purpose[] build;
     private readonly Luck.Purpose[] persist;
+    private readonly Luck.Purpose[] persistView;
     private readonly Luck.Purpose[] work;
     private readonly Workers clusterCompliance;
 
@@ -65,6 +66,7 @@ public sealed class Processing
         check = PerNode(luck.For("check a message"));
         build = PerNode(luck.For("build a proposal"));
         persist = PerNode(luck.For("persist safety data"));
+        persistView = PerNode(luck.For("persist liveness data"));
         work = PerNode(luck.For("do a job"));
         clusterCompliance = new Workers(keys.Length, 1);
         if (slow.All(fault => fault.CostPerMillion >= Million))
@@ -97,6 +99,24 @@ public sealed class Processing
         return pool.TryWait(node, from, message, isAlone ? CapacityOf(node, message) : null) ? null : SimTime.Never;
     }
 
+    /// <summary>A proposal comes that needs no check: it waits for its turn, and then takes no time.</summary>
+    /// <inheritdoc cref="Checked"/>
+    internal SimTime? Unchecked(SimTime now, int node, int from, Message proposal, bool isAlone)
+    {
+        Workers pool = PoolOf(proposal)!;
+        if (pool.TryBegin(node, proposal)) return now;
+        return pool.TryWait(node, from, proposal, isAlone ? CapacityOf(node, proposal) : null) ? null : SimTime.Never;
+    }
+
+    /// <summary>When a proposal is checked that goes ahead of those that wait; null if the worker is busy.</summary>
+    internal SimTime? CheckedFirst(SimTime now, int node, int from, Message proposal)
+    {
+        Workers pool = PoolOf(proposal)!;
+        if (pool.TryBegin(node, proposal)) return CheckEnd(now, node, from, proposal);
+        pool.WaitFirst(node, from, proposal);
+        return null;
+    }
+
     /// <summary>The worker that is done with a message takes the next one that waits.</summary>
     public bool TryGoOn(int node, Message done, out int from, [NotNullWhen(true)] out Message? next)
     {
@@ -118,6 +138,10 @@ public sealed class Processing
         ((message as Message.OfCluster)?.Inner ?? message) is Message.Proposal or Message.Vote or Message.Timeout
             ? End(now, node, Drawn(SpecOf(node).Persist, persist[node], message.Occasion))
             : now;
+
+    /// <summary>When the liveness data of a view, written now, is on disk (pacemaker/view_tracker.go).</summary>
+    internal SimTime PersistedView(SimTime now, int node, View view) =>
+        End(now, node, Drawn(SpecOf(node).Persist, persistView[node], view.Value));
 
     /// <summary>When a job begun now is done.</summary>
     public SimTime Done(SimTime now, int node, Job job) => job switch

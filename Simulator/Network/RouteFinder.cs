@@ -46,6 +46,15 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, Weather weather,
         return new Routes(query.Mesh, peers, query.Origin, copies, routes, null);
     }
 
+    /// <summary>The routes of a message that does not leave its publisher.</summary>
+    public Routes Nowhere(in RouteQuery wanted)
+    {
+        var none = new Route[wanted.Mesh.Members.Length];
+        Array.Fill(none, Route.None);
+        none[wanted.Origin] = new Route(0, 0, 0, wanted.Origin);
+        return new Routes(wanted.Mesh, peers, wanted.Origin, 0, none, null);
+    }
+
     /// <summary>Adds routes to the members that the mesh missed: by announcements, and by paused nodes that resume.
     /// </summary>
     public Routes Recover(in RouteQuery wanted, Routes pushed)

@@ -7,6 +7,10 @@ namespace FlowSim.Network;
 /// caught up when the mesh is used or its members change.</para>
 /// <para>An edge across a partition does not count towards a degree, and works again when the partition ends. Peer
 /// scores and the prune backoff are not modelled.</para>
+/// <para>A mesh that forms during a partition stays split, as each member has enough peers on its own side. In
+/// go-libp2p-pubsub v0.13.0 (gossipsub.go, heartbeat) only opportunistic grafting could join it, for a peer that scores
+/// above the median of the mesh. flow-go gives all staked peers but access nodes the highest score, and lowers it only
+/// for misbehaviour or too few messages (config/default-config.yml), so that does not happen on a busy topic.</para>
 /// </remarks>
 internal sealed class TopicMesh
 {
@@ -30,8 +34,13 @@ internal sealed class TopicMesh
     private SimTime nextRepair;
     private int nextRepairer;
 
-    public TopicMesh(int[] members, PeerStates peers, GossipSpec spec, Luck.Purpose draws, SimTime now)
+    /// <summary>While the mesh forms, the instant whose cuts hold.</summary>
+    private readonly SimTime? formingAt;
+
+    /// <param name="subscribedAt">When the members subscribed; the mesh forms under the cuts of that instant.</param>
+    public TopicMesh(int[] members, PeerStates peers, GossipSpec spec, Luck.Purpose draws, SimTime subscribedAt)
     {
+        formingAt = subscribedAt;
         (Members, this.peers, this.spec, this.draws) = (members, peers, spec, draws);
         positions = new int[peers.Keys.Length];
         Array.Fill(positions, -1);
@@ -46,7 +55,9 @@ internal sealed class TopicMesh
                 if (NeedsRepair(member)) Repair(member, round);
         }
 
-        Plan(now);
+        formingAt = null;
+        Array.Clear(lacksPeers);
+        Plan(SimTime.Max(subscribedAt, peers.PeriodStart));
     }
 
     /// <summary>The subscribed nodes, as indexes into the population.</summary>
@@ -54,6 +65,17 @@ internal sealed class TopicMesh
 
     /// <summary>Changes whenever cached routes become invalid.</summary>
     public int Version { get; private set; }
+
+    /// <summary>Whether no heartbeat will change the mesh while nodes and links stay as they are.</summary>
+    public bool IsSettled => nextRepair == SimTime.Never;
+
+    /// <summary>Whether two running members that could reach each other have no path through the mesh.</summary>
+    public bool IsSplit()
+    {
+        int[] parts = Parts();
+        int[] running = [.. Enumerable.Range(0, Members.Length).Where(IsRunning)];
+        return running.Any(a => running.Any(b => parts[a] < parts[b] && AreConnected(a, b)));
+    }
 
     /// <summary>A node's position among the members; -1 if it does not subscribe.</summary>
     public int PositionOf(int node) => positions[node];
@@ -92,6 +114,33 @@ internal sealed class TopicMesh
         Plan(now);
     }
 
+    /// <summary>The connected component of each member, numbered from one.</summary>
+    private int[] Parts()
+    {
+        int[] parts = new int[Members.Length];
+        Stack<int> reached = new();
+        for (int first = 0; first < parts.Length; first++)
+        {
+            if (parts[first] != 0) continue;
+            parts[first] = first + 1;
+            reached.Push(first);
+            while (reached.TryPop(out int member))
+            {
+                foreach (int peer in edges[member])
+                {
+                    if (parts[peer] != 0 || !AreConnected(member, peer)) continue;
+                    parts[peer] = first + 1;
+                    reached.Push(peer);
+                }
+            }
+        }
+
+        return parts;
+    }
+
+    private bool IsRunning(int member) =>
+        peers.IsOnline(Members[member]) && peers.ResumesAt(Members[member]) == SimTime.Zero;
+
     private void Pack()
     {
         for (int member = 0; member < edges.Length; member++) starts[member + 1] = starts[member] + edges[member].Count;
@@ -113,7 +162,7 @@ internal sealed class TopicMesh
 
     private bool NeedsRepair(int member)
     {
-        if (!peers.IsOnline(Members[member]) || peers.ResumesAt(Members[member]) > SimTime.Zero) return false;
+        if (!IsRunning(member)) return false;
         int degree = DegreeOf(member);
         return degree >= spec.HighDegree || (degree < spec.LowDegree && !lacksPeers[member]);
     }
@@ -172,7 +221,9 @@ internal sealed class TopicMesh
         edges[b].Remove(a);
     }
 
-    private bool AreConnected(int a, int b) => peers.AreConnected(Members[a], Members[b]);
+    private bool AreConnected(int a, int b) => formingAt is { } at
+        ? peers.WereConnected(at, Members[a], Members[b])
+        : peers.AreConnected(Members[a], Members[b]);
 
     private ulong KeyOf(int member) => peers.Keys[Members[member]];
 }

@@ -35,6 +35,16 @@ public sealed class Workers(int nodes, int workersPerNode)
         return true;
     }
 
+    /// <summary>Lets a message wait ahead of all others; no queue bounds it.</summary>
+    internal void WaitFirst(int node, int from, Message message)
+    {
+        ref Backlog backlog = ref backlogs[node];
+        if (backlog.Ring is null || backlog.Count == backlog.Ring.Length) backlog.Grow();
+        backlog.First = (backlog.First - 1) & (backlog.Ring.Length - 1);
+        backlog.Ring[backlog.First] = new Entry(from, message, false);
+        backlog.Count++;
+    }
+
     /// <summary>The worker that is done with a message takes the next one.</summary>
     /// <returns>False if nothing waits, or if no worker had the message.</returns>
     public bool TryGoOn(int node, Message done, out int from, [NotNullWhen(true)] out Message? next)

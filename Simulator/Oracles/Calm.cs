@@ -15,8 +15,8 @@ namespace FlowSim.Oracles;
 /// is fit again once synchronisation has had the time to bring them (<see cref="CatchUp"/>); without synchronisation
 /// it never is. Liveness is owed by the fit, from when they are a quorum of the committee of the newest view.</para>
 /// <para>A selective sender leaves holes at honest nodes without any fault; then liveness is owed by nobody. Nor is it
-/// where a message may take longer than the longest timeout, or where uplinks carry less than the protocol
-/// sends.</para>
+/// where a message may take longer than the longest timeout, where uplinks carry less than the protocol sends,
+/// or where its messages are too large for gossip.</para>
 /// <para>Where epochs come from the chain, liveness is owed only while a quorum knows the epoch of the views
 /// ahead, and from a view's longest duration after that; keys of the beacon count that were made in time; who
 /// joins counts once it has a snapshot, as somebody who was away; who is ejected does not count.</para>
@@ -57,6 +57,8 @@ public sealed class Calm
             if (liar is { WithholdsBlocks: true, Nodes.Members.Length: > 0 }) From = SimTime.Never;
         }
 
+        if (cast.Spec.Network is { Gossip: not null, Sizes: var sizes }
+            && long.Max(sizes.Proposal, sizes.Timeout) > GossipSpec.MaxMessageBytes) From = SimTime.Never;
         if (cast.Spec.Network.Gossip is { } gossip && From > SimTime.Zero && From != SimTime.Never)
             From += gossip.Settling;
         atBest = [.. attendance];
@@ -254,7 +256,8 @@ public sealed class Calm
         Int128 signatures = (Int128)4 * Most(work => work.CheckSignature);
         Int128 queue = spec.Nodes.Count
             * (signatures + long.Max(Most(work => work.VerifyVote), Most(work => work.VerifyTimeout))) + signatures
-            + Most(work => work.ValidateProposal) + Most(work => work.BuildProposal) + Most(work => work.Persist);
+            + Most(work => work.ValidateProposal) + Most(work => work.BuildProposal)
+            + 2 * (Int128)Most(work => work.Persist);
         Int128 delay = (Int128)path * stretch / Million + queue + 2 * (Int128)Broadcast(spec).Nanoseconds;
         if (network.Gossip is { } gossip)
             delay += (gossip.MostHops(spec.Nodes.Count)

@@ -36,7 +36,8 @@ public static class ProcessingFormat
             spec => spec.VerifyVote, (spec, cost) => spec with { VerifyVote = cost }),
         Needed("verify-timeout", "Time to process a timeout object, excluding signature verification.",
             spec => spec.VerifyTimeout, (spec, cost) => spec with { VerifyTimeout = cost }),
-        Needed("persist", "Time to persist safety data before sending a vote, proposal or timeout object.",
+        Needed("persist", "Time of one disk write: of the safety data before a vote, proposal or timeout object is "
+            + "sent, and of the liveness data at each view change.",
             spec => spec.Persist, (spec, cost) => spec with { Persist = cost }),
         Cost("build-collection", "Time for a cluster leader to build a collection and sign the proposal.",
             spec => spec.BuildCollection, (spec, cost) => spec with { BuildCollection = cost }),

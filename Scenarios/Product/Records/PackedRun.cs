@@ -20,6 +20,7 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
     private const string Upgrade = "upgrade";
     private const string Latency = "latency_ms";
     private const string Divergence = "divergence";
+    private const string Gossip = "gossip";
 
     /// <summary>The bytes of a run.</summary>
     public byte[] Write(RunRecord record)
@@ -44,6 +45,7 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
             number.ValueKind == JsonValueKind.Null ? (long?)null : number.GetInt64())];
         SimTime ended = new(course[0]!.Value);
         string digest = root.GetProperty(Digest).GetString()!;
+        JsonElement? gossip = root.TryGetProperty(Gossip, out JsonElement failures) ? failures : null;
         Measurement run = new(key, ReadFigures(root), new DurationHistogram(), new ViewSeries(1, []))
         {
             Digest = digest,
@@ -56,6 +58,8 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
             LatencyQuantiles = root.TryGetProperty(Latency, out JsonElement latency)
                 ? [.. latency.EnumerateArray().Select(quantile => quantile.GetInt32())]
                 : [],
+            SplitMesh = GossipJson.Mesh(gossip),
+            Oversized = GossipJson.Message(gossip),
         };
         Checkpoint[] checkpoints = [.. root.GetProperty(Marks).EnumerateArray().Chunk(2)
             .Select(mark => new Checkpoint(new View(mark[0].GetUInt64()), mark[1].GetString()!))];
@@ -85,6 +89,7 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
         if (DivergenceJson.Of(run.Divergence) is { } log) text[Divergence] = log;
         if (run.LatencyQuantiles.Count > 0)
             text[Latency] = new JsonArray([.. run.LatencyQuantiles.Select(quantile => (JsonNode)quantile)]);
+        if (GossipJson.Of(run) is { } gossip) text[Gossip] = gossip;
         return JsonSerializer.SerializeToUtf8Bytes(text, RecordJson.Default.JsonNode);
     }
 

@@ -31,6 +31,7 @@ internal sealed class RunJson
     public JsonElement? Upgrade { get; init; }
     public JsonElement? Divergence { get; init; }
     public IReadOnlyList<int>? Latency_ms { get; init; }
+    public JsonElement? Gossip { get; init; }
 
     public static RunJson Of(string format, RunRecord record)
     {
@@ -58,6 +59,7 @@ internal sealed class RunJson
             Upgrade = Element(UpgradeJson.Of(run.Upgrade)),
             Divergence = Element(DivergenceJson.Of(run.Divergence)),
             Latency_ms = run.LatencyQuantiles.Count == 0 ? null : run.LatencyQuantiles,
+            Gossip = Element(GossipJson.Of(run)),
         };
     }
 
@@ -75,6 +77,8 @@ internal sealed class RunJson
             Upgrade = UpgradeJson.Course(Upgrade, new SimTime(EndedAt_ns)),
             Divergence = DivergenceJson.Log(Divergence),
             LatencyQuantiles = Latency_ms ?? [],
+            SplitMesh = GossipJson.Mesh(Gossip),
+            Oversized = GossipJson.Message(Gossip),
         });
 
     /// <remarks>JSON has no word for what is not a number; null stands for it.</remarks>

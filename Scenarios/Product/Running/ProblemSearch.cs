@@ -3,6 +3,7 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Timeline;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Records;
@@ -104,9 +105,36 @@ internal static class ProblemSearch
         return
         [
             .. OfFailures(records), .. OfEarlyEnds(records), .. arms.SelectMany(arm => OfArm(records, arm)),
+            .. OfGossip(records),
             .. chains.Where(problem => problem.Kind is ProblemKind.ProtocolViolation or ProblemKind.Fork
                 || !arms.Any(arm => problem.Set is null || Same(arm.Set, problem.Set))),
         ];
+    }
+
+    /// <summary>They explain a result, and do not affect the exit code.</summary>
+    private static IEnumerable<ResultProblem> OfGossip(OnRecord records)
+    {
+        Scenario scenario = records.Scenario;
+        return
+        [
+            .. Of(ProblemKind.MessageTooLarge, run => run.Oversized?.Since,
+                run => $"nodes cannot publish {GossipText.Oversized(run.Oversized!.Kind, run.Oversized.Bytes)}"),
+            .. Of(ProblemKind.MeshSplit, run => run.SplitMesh?.Since, run =>
+                $"the mesh of {run.SplitMesh!.Topic} formed while nodes were cut off from each other. GossipSub does "
+                + "not rejoin it, so messages cross only by announcements at heartbeats, and latencies stay higher"),
+        ];
+
+        IEnumerable<ResultProblem> Of(
+            ProblemKind kind, Func<Measurement, SimTime?> since, Func<Measurement, string> detail) =>
+            from set in records.Measured.GroupBy(run => GroupOf(scenario, run.Key.Set), StringComparer.Ordinal)
+            let times = set.Select(since).OfType<SimTime>().Select(at => scenario.Compression?.RealTime(at) ?? at)
+                .ToArray()
+            where times.Length > 0
+            select Timed(kind, times, set.Count()) with
+            {
+                Set = set.Key,
+                Detail = detail(set.First(run => since(run) is not null)),
+            };
     }
 
     private static IEnumerable<ResultProblem> OfArm(OnRecord records, DivergenceArm arm) =>

@@ -19,6 +19,7 @@ public sealed partial class FormatAgreementTests
         ["epochs-used-up"] = "ENDED EARLY",
         ["fault-not-reached"] = "ENDED EARLY",
         ["verdict-reversed"] = "NOT ROBUST",
+        ["mesh-split"] = "SPLIT MESH",
     };
 
     [TestCaseSource(nameof(Numbers))]

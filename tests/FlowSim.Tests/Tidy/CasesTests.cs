@@ -56,6 +56,7 @@ public sealed class CasesTests
         new Notice.DoubleProposal(Block, Block), new Notice.Voted(Vote), new Notice.TimedOut(Timeout),
         new Notice.QcAssembled(Qc), new Notice.TcAssembled(TimeoutCertificate.Trusted(Block.View, Qc)),
         new Notice.ControllerUpdated(default), new Notice.Dropped(Vote),
+        new Notice.Oversized(MessageKind.Proposal, 1), new Notice.MeshSplit("push-blocks"),
         new Notice.Rejected(new NodeId(1), Block.View, default),
         new Notice.Started(true), new Notice.Stopped(),
         new Notice.OfCluster(new ClusterId(1), new Notice.Stopped()), new Notice.Submitted(Transaction),

@@ -20,6 +20,8 @@ public sealed class PlanRuleTests
         ["MemberRules.Leaders"] = (World("epoch: { views: 300, target-view-time: 800ms, leaders: [nobody] }"),
             "no consensus node 'nobody'"),
         ["QuestionRules.OneSeed"] = (World("seeds: 5"), "write 'seeds: 1..5' for 5 runs"),
+        ["NetworkRules.Oversized"] = (World("network: { broadcast: direct, sizes: { proposal: 6MB } }"),
+            "at most 5 MiB; direct delivery ignores this"),
         ["QuestionRules.FewSeeds"] = (World("limits: [ { metric: lost-views, max: 5 } ]"), "too few seeds"),
         ["ProtocolRules.Missing"] = (World($"upgrade: {{ strategy: {{ name: hcu }}, {Images} }}"),
             "needs a protocol section"),

@@ -1,0 +1,12 @@
+namespace FlowSim.Analysis.Measures;
+
+/// <summary>The first gossip mesh of a run that was split where no link was cut.</summary>
+/// <param name="Since">When a message was first published on it in that state.</param>
+/// <param name="Topic">flow-go's name of the channel.</param>
+public sealed record SplitMesh(SimTime Since, string Topic);
+
+/// <summary>The first message of a run that was too large for gossip.</summary>
+/// <param name="Since">When its sender tried to publish it.</param>
+/// <param name="Kind">What it was.</param>
+/// <param name="Bytes">Its size.</param>
+public sealed record OversizedMessage(SimTime Since, MessageKind Kind, long Bytes);

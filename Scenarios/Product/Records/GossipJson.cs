@@ -1,0 +1,33 @@
+using System.Text.Json.Nodes;
+using FlowSim.Analysis.Measures;
+
+namespace FlowSim.Scenarios.Records;
+
+/// <summary>The failures of gossip in a run's record, in rows without names.</summary>
+internal static class GossipJson
+{
+    private const string Split = "split";
+    private const string Oversized = "oversized";
+
+    /// <summary>Null for a run without any.</summary>
+    public static JsonObject? Of(Measurement run)
+    {
+        JsonObject failures = [];
+        if (run.SplitMesh is { } mesh) failures[Split] = new JsonArray(mesh.Since.Nanoseconds, mesh.Topic);
+        if (run.Oversized is { } message)
+            failures[Oversized] = new JsonArray(message.Since.Nanoseconds, message.Kind.ToString(), message.Bytes);
+        return failures.Count > 0 ? failures : null;
+    }
+
+    public static SplitMesh? Mesh(JsonElement? failures) => Row(failures, Split) is { } row
+        ? new SplitMesh(new SimTime(row[0].GetInt64()), row[1].GetString()!)
+        : null;
+
+    public static OversizedMessage? Message(JsonElement? failures) => Row(failures, Oversized) is { } row
+        ? new OversizedMessage(
+            new SimTime(row[0].GetInt64()), Enum.Parse<MessageKind>(row[1].GetString()!), row[2].GetInt64())
+        : null;
+
+    private static JsonElement? Row(JsonElement? failures, string name) =>
+        failures is { } known && known.TryGetProperty(name, out JsonElement row) ? row : null;
+}
