@@ -299,12 +299,12 @@ public sealed class CommandLine
     {
         Argument<string> folder = new("DIR")
         {
-            Description = "A folder of test vectors, or the subfolder of one family.",
+            Description = "A folder or ZIP archive of recordings, the folder of one family, or one recorded network.",
         };
         Command verb = new("conform", """
-            Test FlowSim's protocol rules against test vectors recorded from flow-go.
-            The vectors are not installed with FlowSim; they come with its source code. To compare whole
-            simulations with measurements, use 'validate'.
+            Test FlowSim's protocol rules and whole runs against recordings from flow-go.
+            The recordings are not installed with FlowSim; they are in tests/vectors of its source code. To compare
+            simulations with measurements of real networks, use 'validate'.
             """)
         {
             folder,

@@ -11,6 +11,7 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
 
     private string recording = "";
     private string name = "";
+    private string steps = "";
     private int step;
     private int compared;
     private bool insideCase;
@@ -30,7 +31,7 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
         }
         catch (Exception e) when (e is RecordingException or FormatException or InvalidOperationException
             or ArgumentException or IndexOutOfRangeException or OverflowException or IOException
-            or UnauthorizedAccessException)
+            or UnauthorizedAccessException or InvalidDataException or ScenarioException or InvariantViolation)
         {
             Tally = Tally with { Refusals = Tally.Refusals + 1 };
             if (Tally.Refusals > MostTold) return;
@@ -40,9 +41,12 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
     }
 
     /// <summary>Replays one case, if it can be.</summary>
-    public void Case(string name, Action replay)
+    /// <param name="name">What messages call the case.</param>
+    /// <param name="replay">Compares its values.</param>
+    /// <param name="steps">What messages call its steps; any other word than "step" is left out at zero.</param>
+    public void Case(string name, Action replay, string steps = "step")
     {
-        this.name = name;
+        (this.name, this.steps) = (name, steps);
         step = 0;
         compared = 0;
         insideCase = true;
@@ -109,10 +113,28 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
             Same(string.Create(CultureInfo.InvariantCulture, $"{field}[{i}]"), expected[i], actual[i]);
     }
 
+    /// <summary>Compares within a tolerance; null, for "never", equals only null.</summary>
+    public void Near(string field, decimal? expected, decimal? actual, decimal tolerance)
+    {
+        bool same = expected - actual is { } deviation ? Math.Abs(deviation) <= tolerance : expected == actual;
+        Note(field, same, expected, same || actual is null || tolerance == 0 ? actual
+            : string.Create(CultureInfo.InvariantCulture, $"{actual:0.#########} (tolerance {tolerance:0.######})"));
+    }
+
+    /// <summary>Reports a documented difference of the case from flow-go. It does not fail the replay.</summary>
+    public void KnownDifference(string what)
+    {
+        Tally = Tally with { Known = Tally.Known + 1 };
+        output.WriteLine($"known difference: {recording}: case {name}: {what}");
+    }
+
+    /// <summary>Reports something about the case that is no mismatch.</summary>
+    public void Remark(string what) => output.WriteLine($"note: {recording}: case {name}: {what}");
+
     /// <summary>Where the replay stands, for a message.</summary>
-    private string Place => insideCase
-        ? string.Create(CultureInfo.InvariantCulture, $"{recording}: case {name} step {step}")
-        : recording;
+    private string Place => !insideCase ? recording
+        : step == 0 && steps is not "step" ? $"{recording}: case {name}"
+        : string.Create(CultureInfo.InvariantCulture, $"{recording}: case {name} {steps} {step}");
 
     private void Note(string field, bool same, object? expected, object? actual)
     {
@@ -129,13 +151,15 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
 /// <param name="Cases">Cases that were replayed to their end.</param>
 /// <param name="Mismatches">Answers that differ.</param>
 /// <param name="Refusals">Cases, files and folders that cannot be replayed.</param>
-internal readonly record struct Tally(int Cases, int Mismatches, int Refusals)
+/// <param name="Known">Cases with a documented difference.</param>
+internal readonly record struct Tally(int Cases, int Mismatches, int Refusals, int Known)
 {
     public Tally Since(Tally earlier) =>
-        new(Cases - earlier.Cases, Mismatches - earlier.Mismatches, Refusals - earlier.Refusals);
+        new(Cases - earlier.Cases, Mismatches - earlier.Mismatches, Refusals - earlier.Refusals, Known - earlier.Known);
 
-    public override string ToString() => string.Create(CultureInfo.InvariantCulture,
-        $"{Cases} cases, {Mismatches} mismatches{(Refusals > 0 ? $", {Refusals} not replayed" : "")}");
+    public override string ToString() => FormattableString.Invariant($"{Cases} cases, {Mismatches} mismatches")
+        + (Known > 0 ? FormattableString.Invariant($", {Known} with a known difference") : "")
+        + (Refusals > 0 ? FormattableString.Invariant($", {Refusals} not replayed") : "");
 }
 
 /// <summary>A recording cannot be replayed: it is missing, malformed or says nothing.</summary>

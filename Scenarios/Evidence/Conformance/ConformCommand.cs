@@ -1,3 +1,5 @@
+using System.IO.Compression;
+
 namespace FlowSim.Scenarios.Evidence.Conformance;
 
 /// <summary>Asks the simulator's protocol types what flow-go was asked, and compares every recorded
@@ -13,8 +15,14 @@ public static class ConformCommand
     private const int Differed = 1;
     private const int NotReplayable = 2;
 
-    /// <summary>Replays a folder of families, or one family's folder.</summary>
-    /// <param name="directory">The folder.</param>
+    /// <summary>The kinds of recordings of whole networks.</summary>
+    private static readonly IRunRecordings[] Networks =
+    [
+        new ConsensusRecordings(),
+    ];
+
+    /// <summary>Replays a folder of families, one family's folder, or one recorded network.</summary>
+    /// <param name="directory">The folder; or a ZIP archive of families, or a folder of such archives.</param>
     /// <param name="output">Gets differences, a line per family, and the total.</param>
     /// <param name="error">Gets one line for each thing that cannot be replayed.</param>
     /// <param name="rules">Flow-go's; a test passes others to show that it is noticed.</param>
@@ -23,16 +31,58 @@ public static class ConformCommand
         RecordedRules? rules = null)
     {
         var total = new Comparison(output, error);
-        total.Attempt(() =>
+        total.Attempt(() => Unpacked(directory, folder =>
         {
-            foreach (string part in RecordedFolder.PartsOf(directory))
+            foreach (string part in RecordedFolder.PartsOf(folder, path => NetworksIn(path) is not null))
             {
                 total.Enter(Path.GetFileName(part));
-                total.Attempt(() => Replay(RecordedFolder.Open(part, rules ?? RecordedRules.FlowGo), total, output));
+                total.Attempt(() =>
+                {
+                    if (NetworksIn(part) is { } networks) Replay(networks, part, total, output);
+                    else Replay(RecordedFolder.Open(part, rules ?? RecordedRules.FlowGo), total, output);
+                });
             }
-        });
+        }));
         output.WriteLine(total.Tally.ToString());
         return total.Tally.Refusals > 0 ? NotReplayable : total.Tally.Mismatches > 0 ? Differed : Agreed;
+    }
+
+    /// <summary>Uses a folder as it is, or archives in a temporary folder.</summary>
+    private static void Unpacked(string path, Action<string> use)
+    {
+        string[] archives = File.Exists(path) && Path.GetExtension(path) is ".zip" ? [path]
+            : Directory.Exists(path) && Directory.GetDirectories(path).Length == 0
+                && Directory.GetFiles(path, "*.json").Length == 0 && NetworksIn(path) is null
+                ? Directory.GetFiles(path, "*.zip")
+                : [];
+        if (archives.Length == 0)
+        {
+            use(path);
+            return;
+        }
+
+        DirectoryInfo folder = Directory.CreateTempSubdirectory("flowsim-conform-");
+        try
+        {
+            foreach (string archive in archives) ZipFile.ExtractToDirectory(archive, folder.FullName);
+            use(folder.FullName);
+        }
+        finally
+        {
+            folder.Delete(recursive: true);
+        }
+    }
+
+    private static IRunRecordings? NetworksIn(string folder) => Array.Find(Networks, kind => kind.IsIn(folder));
+
+    private static void Replay(IRunRecordings networks, string folder, Comparison total, TextWriter output)
+    {
+        Tally before = total.Tally;
+        total.Enter(networks.Name);
+        networks.Replay(folder, total);
+        Tally own = total.Tally.Since(before);
+        if (own is { Cases: 0, Refusals: 0 }) throw new RecordingException("no case was replayed");
+        output.WriteLine($"{networks.Name}  {own}");
     }
 
     private static void Replay(RecordedFolder folder, Comparison total, TextWriter output)
@@ -72,13 +122,15 @@ public static class ConformCommand
 internal sealed record RecordedFolder(IRecordings Family, IReadOnlyList<string> Files)
 {
     /// <summary>The folders of families in a folder, in order of name; the folder itself if it has none.</summary>
+    /// <param name="directory">The folder.</param>
+    /// <param name="isFamily">Whether a folder is one family, whatever folders it has.</param>
     /// <exception cref="RecordingException">The folder is missing, or recordings lie beside folders.</exception>
-    public static string[] PartsOf(string directory)
+    public static string[] PartsOf(string directory, Predicate<string> isFamily)
     {
         string path = Path.TrimEndingDirectorySeparator(Path.GetFullPath(directory));
         if (!Directory.Exists(path)) throw new RecordingException($"{directory}: no such folder");
         string[] parts = Sorted(Directory.GetDirectories(path));
-        if (parts.Length == 0) return [path];
+        if (parts.Length == 0 || isFamily(path)) return [path];
         return JsonFiles(path).Length == 0
             ? parts
             : throw new RecordingException($"{directory}: has both test vectors and subfolders; use one or the other");

@@ -16,12 +16,16 @@ internal sealed class RecordedFiles : IDisposable
         return this;
     }
 
-    /// <summary>Adds the families of all archives.</summary>
+    /// <summary>Adds the families of all archives but those of whole networks, which have their own tests.</summary>
     public RecordedFiles WithAll()
     {
         string vectors = Path.Combine(TestContext.CurrentContext.TestDirectory, "vectors");
-        foreach (string path in Directory.GetFiles(vectors, "*.zip")) ZipFile.ExtractToDirectory(path,
-            Folder);
+        foreach (string path in Directory.GetFiles(vectors, "*.zip"))
+        {
+            if (Path.GetFileNameWithoutExtension(path) is not ("consensus" or "sealing"))
+                ZipFile.ExtractToDirectory(path, Folder);
+        }
+
         return this;
     }
 

@@ -1,0 +1,87 @@
+using FlowSim.Scenarios.Planning;
+using FlowSim.Specs;
+
+namespace FlowSim.Scenarios.Evidence.Conformance;
+
+/// <summary>Networks of flow-go's consensus replicas: a folder for each case, compared view by view.</summary>
+/// <remarks>The layout and the columns are described in tests/vectors/README.md.</remarks>
+internal sealed class ConsensusRecordings : IRunRecordings
+{
+    private const string ScenarioName = "scenario.yaml";
+    private const string ViewsName = "flow-go.csv";
+
+    /// <summary>Recorded times are rounded to 1 ns.</summary>
+    private const decimal Microsecond = 0.000_001m;
+
+    /// <summary>The stand-in for flow-go's storage took time only for safety data.</summary>
+    internal static Seams AsRecorded { get; } = Seams.Default with { HasFreeViewChanges = true };
+
+    public string Name => "consensus";
+
+    public bool IsIn(string folder) => IsCase(folder) || Directory.GetDirectories(folder).Any(IsCase);
+
+    public void Replay(string folder, Comparison comparison)
+    {
+        string[] cases = IsCase(folder) ? [folder] : Directory.GetDirectories(folder);
+        foreach (string one in cases.Order(StringComparer.Ordinal))
+            comparison.Case(Path.GetFileName(one), () => ReplayCase(one, comparison), steps: "view");
+    }
+
+    private static bool IsCase(string folder) =>
+        File.Exists(Path.Combine(folder, ScenarioName)) || File.Exists(Path.Combine(folder, ViewsName));
+
+    private static void ReplayCase(string folder, Comparison comparison)
+    {
+        string scenario = Path.Combine(folder, ScenarioName);
+        if (!File.Exists(scenario)) throw new RecordingException($"{ScenarioName} is missing");
+        if (Plan.Of(ScenarioFile.Load(scenario)) is not [var run])
+            throw new RecordingException($"{ScenarioName} must describe one run: one scenario, set and seed");
+        string views = Path.Combine(folder, ViewsName);
+        if (File.Exists(views)) CompareViews(run.Spec, RecordedRow.Read(views), comparison);
+        else if (RecordedStatistics.Find(folder) is { } recorded) RecordedStatistics.Compare(run, recorded, comparison);
+        else throw new RecordingException($"{ViewsName} is missing, and no table beside the case has its statistics");
+    }
+
+    /// <remarks>Where disk writes take time, FlowSim's times are known to differ; all else must still agree.</remarks>
+    private static void CompareViews(RunSpec spec, List<RecordedRow> rows, Comparison comparison)
+    {
+        var log = new ViewLog();
+        _ = Simulation.Run(spec, [log], AsRecorded);
+        bool hasWrites = spec.Processing.Persist.Tail[^1] > 0;
+        List<decimal> deviations = [];
+        foreach (RecordedRow row in rows)
+        {
+            ulong view = (ulong)row.Required("view");
+            ViewLog.Entry actual = log[view];
+            comparison.Step((int)view);
+            if (actual.Block is { } block)
+                comparison.Same("leader", row.Text("leader"), spec.Nodes[block.Proposer.Index].Name);
+            Count("parent", actual.Block?.Qc.View.Value);
+            Count("entered_nodes", actual.Entered.Count);
+            Count("by_tc", actual.ByTc);
+            Count("finalized_nodes", actual.Finalized.Count);
+            Count("timed_out", actual.TimedOut.Count);
+            deviations.Add(new[]
+            {
+                Time("published", actual.Published), Time("entered", actual.MeanEntry),
+                Time("finality", actual.MeanFinality),
+            }.Max());
+
+            void Count(string column, decimal? count) => comparison.Near(column, row.Number(column), count, 0);
+
+            decimal Time(string column, decimal? seconds)
+            {
+                decimal? recorded = row.Number(column);
+                if (hasWrites && recorded - seconds is { } deviation) return Math.Abs(deviation);
+                comparison.Near(column, recorded, seconds, Microsecond);
+                return 0;
+            }
+        }
+
+        int differing = deviations.Count(deviation => deviation > Microsecond);
+        if (differing == 0) return;
+        comparison.KnownDifference(FormattableString.Invariant(
+            $"times differ in {differing} of {rows.Count} views, by up to {1000 * deviations.Max():0.#} ms. ")
+            + "Disk writes block flow-go's event loop, but not FlowSim's.");
+    }
+}

@@ -1,0 +1,40 @@
+namespace FlowSim.Scenarios.Evidence.Conformance;
+
+/// <summary>A row of a recorded CSV file, whose first line names the columns. No cell contains a comma.</summary>
+internal sealed class RecordedRow(string file, int line, string[] columns, string[] cells)
+{
+    /// <exception cref="RecordingException">A row has more or fewer cells than there are columns.</exception>
+    public static List<RecordedRow> Read(string path)
+    {
+        List<RecordedRow> rows = [];
+        string[]? columns = null;
+        string[] lines = File.ReadAllLines(path);
+        for (int i = 0; i < lines.Length; i++)
+        {
+            if (string.IsNullOrWhiteSpace(lines[i])) continue;
+            string[] cells = [.. lines[i].Split(',').Select(cell => cell.Trim().Trim('"'))];
+            var row = new RecordedRow(Path.GetFileName(path), i + 1, columns ??= cells, cells);
+            if (cells.Length != columns.Length)
+                throw row.Wrong(FormattableString.Invariant($"{cells.Length} cells for {columns.Length} columns"));
+            if (!ReferenceEquals(cells, columns)) rows.Add(row);
+        }
+
+        return rows;
+    }
+
+    /// <exception cref="RecordingException">There is no such column.</exception>
+    public string Text(string column) => Array.IndexOf(columns, column) is var at and >= 0
+        ? cells[at]
+        : throw Wrong($"column {column} is missing; the first line must name the columns, separated by commas");
+
+    /// <summary>The number with the digits that are written; null for an empty cell.</summary>
+    /// <exception cref="RecordingException">The cell holds something else.</exception>
+    public decimal? Number(string column) => Text(column) is not { Length: > 0 } text ? null
+        : decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out decimal number) ? number
+        : throw Wrong($"{column} is '{text}', not a number");
+
+    /// <exception cref="RecordingException">The cell holds no number.</exception>
+    public decimal Required(string column) => Number(column) ?? throw Wrong($"{column} is empty");
+
+    private RecordingException Wrong(string what) => new(FormattableString.Invariant($"{file}:{line}: {what}"));
+}

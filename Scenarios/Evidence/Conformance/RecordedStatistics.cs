@@ -1,0 +1,76 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Specs;
+
+namespace FlowSim.Scenarios.Evidence.Conformance;
+
+/// <summary>Compares a recording whose random draws are independent of FlowSim's, by the statistics of the run.
+/// </summary>
+/// <remarks>flow-go's run is one sample. A statistic agrees if it lies in the 99.9 % prediction interval from ten seeds
+/// of the same scenario, widened by the rounding of the recorded value. One outside the interval is reported. It is a
+/// mismatch unless it is within the metric's equivalence margin, below which no verdict of FlowSim tells sets apart.
+/// </remarks>
+internal static class RecordedStatistics
+{
+    private const int Seeds = 10;
+    private const ulong WarmupViews = 100;
+
+    /// <summary>The 99.95th percentile of Student's t with nine degrees of freedom.</summary>
+    private const double StudentsT = 4.781;
+
+    /// <summary>The columns; the one without a metric is the standard deviation of block intervals.</summary>
+    private static readonly (string Column, MetricDefinition? Metric)[] Statistics =
+    [
+        ("local_timeouts_per_1000", ViewTimes.LocalTimeouts),
+        ("wait_to_finality_p50", ArrivalObserver.FinalP50),
+        ("wait_to_finality_p99", ArrivalObserver.FinalP99),
+        ("block_interval_sd", null),
+    ];
+
+    /// <summary>flow-go's row for a case, from a table beside its folder; null if there is none.</summary>
+    public static RecordedRow? Find(string folder) =>
+        Directory.GetFiles(Path.GetDirectoryName(folder)!, "*.csv").Order(StringComparer.Ordinal)
+            .SelectMany(RecordedRow.Read).FirstOrDefault(row => row.Text("program") is "flow-go"
+                && row.Text("scenario").Equals(Path.GetFileName(folder), StringComparison.Ordinal));
+
+    public static void Compare(PlannedRun run, RecordedRow recorded, Comparison comparison)
+    {
+        double[][] samples = [.. Enumerable.Range(1, Seeds).Select(seed => Sample(run, (ulong)seed))];
+        for (int i = 0; i < Statistics.Length; i++)
+        {
+            double[] values = [.. samples.Select(sample => sample[i])];
+            (string column, MetricDefinition? metric) = Statistics[i];
+            (decimal expected, decimal mean) = (recorded.Required(column), (decimal)values.Average());
+            decimal rounding = new(5, 0, 0, isNegative: false, (byte)(expected.Scale + 1));
+            decimal halfWidth =
+                rounding + (decimal)(StudentsT * StandardDeviation(values)!.Value * Math.Sqrt(1 + (1.0 / Seeds)));
+            decimal margin = (decimal)(metric?.Criterion.Margin.InUnit((double)expected) ?? 0);
+            comparison.Near(column, expected, mean, Math.Max(halfWidth, margin));
+            if (Math.Abs(mean - expected) is var deviation && deviation > halfWidth && deviation <= margin)
+            {
+                comparison.Remark(FormattableString.Invariant(
+                    $"{column} is {mean:0.000} vs flow-go's {expected}: significant, but within the margin {margin}"));
+            }
+        }
+    }
+
+    private static double[] Sample(PlannedRun run, ulong seed)
+    {
+        RunSpec spec = run.Spec with { Seed = seed };
+        var metrics = new RunObserver(run.Key, spec, WarmupViews);
+        var log = new ViewLog();
+        Measurement measured = metrics.Measure(Simulation.Run(spec, [metrics, log], ConsensusRecordings.AsRecorded));
+        return Array.ConvertAll(Statistics, statistic =>
+            (statistic.Metric is { } metric ? measured[metric.Name]
+                : StandardDeviation(log.BlockIntervals(WarmupViews + 1)))
+            ?? throw new RecordingException($"the run is too short to measure {statistic.Column}"));
+    }
+
+    private static double? StandardDeviation(double[] values)
+    {
+        if (values.Length < 2) return null;
+        double mean = values.Average();
+        return Math.Sqrt(values.Sum(value => (value - mean) * (value - mean)) / (values.Length - 1));
+    }
+}
