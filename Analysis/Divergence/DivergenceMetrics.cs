@@ -284,8 +284,12 @@ public static class Sensitivity
     private const double Billion = 1_000_000_000;
 
     /// <summary>The chance that a chunk comes out otherwise under one behaviour than under the other.</summary>
-    public static double Between(Behaviour a, Behaviour b) =>
-        a.Key == b.Key ? 0 : 1 - (1 - ChanceOf(a)) * (1 - ChanceOf(b));
+    public static double Between(Behaviour a, Behaviour b) => Between(a, b, _ => true);
+
+    /// <summary>The same by some of the parts that only one of the two has.</summary>
+    internal static double Between(Behaviour a, Behaviour b, Func<Behaviour, bool> counts) =>
+        1 - a.Parts.Concat(b.Parts).GroupBy(part => part.Key).Where(same => same.Count() == 1)
+            .Select(same => same.First()).Where(counts).Aggregate(1d, (none, part) => none * (1 - ChanceOf(part)));
 
     /// <summary>1 − (1 − s)^k, exact also where s is far below the spacing of numbers near 1.</summary>
     /// <param name="perChunk">s.</param>
@@ -323,6 +327,5 @@ public static class Sensitivity
         _ => double.NegativeInfinity,
     };
 
-    private static double ChanceOf(Behaviour behaviour) =>
-        behaviour.Key == 0 ? 0 : behaviour.SensitivityPerBillion / Billion;
+    private static double ChanceOf(Behaviour behaviour) => behaviour.SensitivityPerBillion / Billion;
 }

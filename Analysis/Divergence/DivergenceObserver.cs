@@ -118,7 +118,8 @@ public sealed class DivergenceObserver : IMeter
     }
 
     public void Report(MetricSheet sheet, SimTime end, RunResult? result) => DivergenceMetrics.Report(sheet, this,
-        new Denominators(starts.Processed, scene.Passed, nodeSeconds / 3_600), end);
+        new Denominators(starts.Processed, scene.Changes().Count(change => change.PassedAt is not null),
+            nodeSeconds / 3_600), end);
 
     private void Take(int node, Notice notice, SimTime at)
     {
@@ -212,6 +213,7 @@ public sealed class DivergenceObserver : IMeter
 
     private void Executed(int node, ExecutionResult result, SimTime at)
     {
+        scene.Specification.Reached(result.Height, at);
         ResultFacts facts = FactsOf(result);
         bool isSealed = seals.TryGetValue(result.BlockId, out (ResultId, Commitment End) seal);
         if (!facts.Executors.Contains(node)) facts.Executors.Add(node);

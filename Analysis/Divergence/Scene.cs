@@ -78,7 +78,8 @@ public sealed class Scene
     /// <summary>When which change was announced and took effect.</summary>
     public IReadOnlyList<RuleChange> Changes() =>
     [
-        .. specification.Changes.Select(change => new RuleChange(Run.Upgrade!.Images[change.Image].Name,
+        .. specification.Changes.Where(specification.IsActivation).Select(change => new RuleChange(
+            Run.Upgrade!.Images[change.Image].Name,
             FirstOf(change)?.Value, ProgressOf(change).Emitted, ProgressOf(change).Sealed, ProgressOf(change).Passed)),
     ];
 

@@ -19,6 +19,9 @@ public sealed class Specification
     /// <summary>Null where the changes are written.</summary>
     private readonly GrantedVersions? granted;
 
+    /// <summary>Null unless compiled-in forks decide the changes.</summary>
+    private readonly CompiledForks? forks;
+
     /// <summary>The version that each boundary in force demands, by its change.</summary>
     private readonly Dictionary<SpecifiedChange, string> minimums = [];
 
@@ -30,13 +33,19 @@ public sealed class Specification
 
     private Height? sporked;
 
-    private Specification(UpgradeSpec upgrade, ProtocolSpec? protocol)
+    private Specification(UpgradeSpec upgrade, ProtocolSpec? protocol, CompiledForks? forks)
     {
-        (images, strategy) = (upgrade.Images, upgrade.Strategy);
+        (images, strategy, this.forks) = (upgrade.Images, upgrade.Strategy, forks);
         if (upgrade.Specified.Count > 0)
         {
             Possible = Changes = upgrade.Specified;
             Stand(upgrade.Specified);
+            return;
+        }
+
+        if (forks is not null)
+        {
+            Stand(Possible = Changes = forks.Changes);
             return;
         }
 
@@ -59,7 +68,7 @@ public sealed class Specification
 
     /// <summary>What a run's upgrade is meant to be.</summary>
     /// <param name="run">A run with an upgrade.</param>
-    public static Specification Of(RunSpec run) => new(run.Upgrade!, run.Protocol);
+    public static Specification Of(RunSpec run) => new(run.Upgrade!, run.Protocol, CompiledForks.Of(run));
 
     /// <summary>Whether the contract or the protocol state has refused a change for good.</summary>
     public bool IsRefused(SpecifiedChange change) => !standing.Contains(change) || granted?.HasLapsed(change) == true;
@@ -68,10 +77,13 @@ public sealed class Specification
     /// <param name="height">The block's height.</param>
     /// <param name="state">The protocol state that it commits to; null in worlds without one.</param>
     public Behaviour Of(Height height, CommittedState? state) =>
-        BehaviourOf(ImageFor(height, state), height, state);
+        forks?.Schedule.BehaviourAt(ImageFor(height, state), height, SimTime.Zero)
+        ?? BehaviourOf(ImageFor(height, state), height, state);
 
     /// <summary>The behaviour by which every node should execute the block of a result.</summary>
-    public Behaviour Of(ExecutionResult result) => BehaviourOf(ImageFor(result), result);
+    public Behaviour Of(ExecutionResult result) =>
+        forks?.Schedule.BehaviourAt(ImageFor(result), result.Height, result.Timestamp)
+        ?? BehaviourOf(ImageFor(result), result);
 
     /// <summary>The number of the image that executes a block without a timestamp as everybody should.</summary>
     public int ImageFor(Height height, CommittedState? state) => ImageFor(height, state, SimTime.Zero);
@@ -131,6 +143,7 @@ public sealed class Specification
     /// boundary, or one that is at least as new and handles its version.</summary>
     public bool IsNewFor(SpecifiedChange change, int image)
     {
+        if (forks is not null) return forks.Schedule.IsReadyFor(change, image);
         if (image == change.Image) return true;
         if (minimums.TryGetValue(change, out string? minimum)) return images[image].Meets(minimum);
         return images[image].Version is { } own && images[change.Image].Version is { } due && own.CompareTo(due) >= 0
@@ -168,6 +181,15 @@ public sealed class Specification
     {
         if (granted?.Executed(result) == true) Follow(granted);
     }
+
+    /// <summary>A node has executed a height; call it before the result is judged.</summary>
+    internal void Reached(Height height, SimTime at)
+    {
+        if (forks?.Reach(height, at) == true) Stand(Changes = forks.Changes);
+    }
+
+    /// <summary>Whether rules change there, and not only a fork was due that a release postponed or withdrew.</summary>
+    internal bool IsActivation(SpecifiedChange change) => forks?.Schedule.Activations.Contains(change) != false;
 
     private bool IsNewer(int image, SpecifiedChange change) =>
         minimums.ContainsKey(change) && images[image].Version?.CompareTo(images[change.Image].Version) > 0;

@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Timeline;
 internal sealed class ActivationText(RunSpec spec)
 {
     private readonly SpecifiedChange.FromTime[] changes = spec.Upgrade is { } upgrade && spec.HasTimestamps
-        ? [.. upgrade.Strategy.Changes(upgrade.Images, []).OfType<SpecifiedChange.FromTime>()]
+        ? [.. ForkSchedule.Of(upgrade, _ => 0)!.Activations.OfType<SpecifiedChange.FromTime>()]
         : [];
 
     private int passed;

@@ -11,25 +11,16 @@ public sealed record CompiledTimeUpgrade : Strategy
 {
     public override IBehaviours BehavioursOf(Image image, SealedBeacons known) => new ByTimestamp(image);
 
-    /// <remarks>The newest version has the times that are meant: moving one takes another image.</remarks>
+    /// <remarks>As if every release came in time; a run goes by its <see cref="ForkSchedule"/>.</remarks>
     public override IReadOnlyList<SpecifiedChange> Changes(
-        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> asked)
-    {
-        SortedList<SimTime, SpecifiedChange> changes = [];
-        foreach (ImageBehaviour meant in images.MaxBy(image => image.Version)!.Behaviours)
-        {
-            if (meant.FromTime is { } time)
-                changes[time] = new SpecifiedChange.FromTime(time, CompiledHeightUpgrade.FirstWith(meant, images));
-        }
-
-        return [.. changes.Values];
-    }
+        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> asked) =>
+        new ForkSchedule(images, isByTime: true, _ => 0).Activations;
 
     private sealed class ByTimestamp(Image image) : IBehaviours
     {
         public Behaviour Of(Height height, CommittedState? state) => Of(height, state, SimTime.Zero);
 
         public Behaviour Of(Height height, CommittedState? state, SimTime timestamp) =>
-            image.FirstOf(entry => entry.FromTime is not { } from || timestamp >= from);
+            image.SumOf(entry => entry.FromTime is not { } from || timestamp >= from);
     }
 }

@@ -7,8 +7,8 @@ namespace FlowSim.Upgrades;
 /// <param name="Name">Unique in a run; names draws about it.</param>
 /// <param name="Version">The version that it was built as; null when it has none, and then no beacon binds it.</param>
 /// <param name="Protocol">The versions of the protocol state that it reads and makes.</param>
-/// <param name="Behaviours">How it executes; of two entries that fit the first counts. Where none fits it executes as
-/// specified.</param>
+/// <param name="Behaviours">How it executes; of two entries that fit the first counts, but compiled-in forks add up.
+/// Where none fits it executes as specified.</param>
 /// <param name="Schema">The layout of its database: it starts on its own or an older one only.</param>
 public sealed record Image(string Name, SemanticVersion? Version, VersionSupport Protocol,
     IReadOnlyList<ImageBehaviour> Behaviours, int Schema = 0)
@@ -59,6 +59,19 @@ public sealed record Image(string Name, SemanticVersion? Version, VersionSupport
         }
 
         return Behaviour.Specified;
+    }
+
+    /// <summary>How it executes a block by all its behaviours that apply there, as flow-go's EVM forks add up
+    /// (fvm/evm/emulator/config.go).</summary>
+    internal Behaviour SumOf(Predicate<ImageBehaviour> applies)
+    {
+        Behaviour sum = Behaviour.Specified;
+        foreach (ImageBehaviour entry in Behaviours)
+        {
+            if (applies(entry)) sum = sum.Plus(entry.Behaviour);
+        }
+
+        return sum;
     }
 
     private MessageFormat? FormatOf(MessageKind kind)

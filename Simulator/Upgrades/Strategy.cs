@@ -189,32 +189,15 @@ public sealed record CompiledHeightUpgrade : Strategy
 {
     public override IBehaviours BehavioursOf(Image image, SealedBeacons known) => new ByHeight(image);
 
-    /// <remarks>The newest version has the heights that are meant: who moves one builds another image.</remarks>
+    /// <remarks>As if every release came in time; a run goes by its <see cref="ForkSchedule"/>.</remarks>
     public override IReadOnlyList<SpecifiedChange> Changes(
-        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> asked)
-    {
-        SortedList<Height, SpecifiedChange> changes = [];
-        foreach (ImageBehaviour meant in images.MaxBy(image => image.Version)!.Behaviours)
-        {
-            if (meant.FromHeight is { } height)
-                changes[height] = new SpecifiedChange.FromHeight(height, FirstWith(meant, images));
-        }
-
-        return [.. changes.Values];
-    }
-
-    /// <summary>The first image that has it too: those who run it are not late.</summary>
-    internal static int FirstWith(ImageBehaviour meant, IReadOnlyList<Image> images)
-    {
-        int first = 0;
-        while (!images[first].Behaviours.Contains(meant)) first++;
-        return first;
-    }
+        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> asked) =>
+        new ForkSchedule(images, isByTime: false, _ => 0).Activations;
 
     private sealed class ByHeight(Image image) : IBehaviours
     {
         public Behaviour Of(Height height, CommittedState? state) =>
-            image.FirstOf(entry => entry.FromHeight is not { } from || height >= from);
+            image.SumOf(entry => entry.FromHeight is not { } from || height >= from);
     }
 }
 

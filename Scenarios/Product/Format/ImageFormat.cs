@@ -103,8 +103,8 @@ public static class ImageFormat
     private static readonly Field<IReadOnlyList<WrittenImageBehaviour>> Behaviours = new("behaviours",
         new ListShape<WrittenImageBehaviour>("a list of behaviours", new Section<WrittenImageBehaviour>(
             "an image behaviour", [BehaviourName, Sensitivity, .. Conditions], Behaviour), 0, 100),
-        "How the image executes and verifies chunks. The first matching entry applies; without one, the image behaves "
-        + "as specified.");
+        "How the image executes and verifies chunks. The first matching entry applies, but under compiled-height and "
+        + "compiled-time all do. Without one, the image keeps the original rules.");
 
     private static readonly Field<IReadOnlyList<WrittenBug>> Bugs = new("bugs",
         new ListShape<WrittenBug>("a list of bugs", BugFormat.Section, 0, 100),
@@ -145,7 +145,7 @@ public static class ImageFormat
         VersionSupport support = at.Or(Protocol, VersionSupport.FlowGo);
         IReadOnlyList<WrittenImageBehaviour> behaviours = at.Or(Behaviours, []);
         VersionSupport execution = at.Or(Execution, default);
-        for (int i = 0; i < behaviours.Count; i++) RefuseUnused(i, behaviours, support, execution);
+        foreach (WrittenImageBehaviour entry in behaviours) RefuseUnused(entry, support, execution);
         IReadOnlyList<WrittenBug> bugs = at.Or(Bugs, []);
         return new WrittenImage(new Image(at.Get(Name), at.Get(Version), support,
             [.. behaviours.Select(entry => entry.Value)], (int)at.Or(Schema, 0))
@@ -169,10 +169,8 @@ public static class ImageFormat
         SemanticVersion.Parse(Regex.Replace(Keyboard.Typed(text).Split("@sha256:")[0], "^(.*:)?[vV]?(?=[0-9])", ""));
 
     /// <summary>An entry that no block can ever meet is a slip of the pen.</summary>
-    private static void RefuseUnused(int entry, IReadOnlyList<WrittenImageBehaviour> all, VersionSupport support,
-        VersionSupport execution)
+    private static void RefuseUnused(WrittenImageBehaviour text, VersionSupport support, VersionSupport execution)
     {
-        WrittenImageBehaviour text = all[entry];
         if (text.Value.ProtocolVersion is { } version && !support.Reads(version))
             throw text.ConditionAt.Error("the image does not support protocol state version "
                 + FormattableString.Invariant($"{version} and exits at such a block; allowed: {support.Oldest} to ")
@@ -181,12 +179,6 @@ public static class ImageFormat
             throw text.ConditionAt.Error("the image does not support execution version "
                 + FormattableString.Invariant($"{executed} and exits at such a block; allowed: {execution.Oldest} to ")
                 + FormattableString.Invariant($"{execution.NewestRead} (see execution-versions)"));
-        for (int i = 0; i < entry; i++)
-        {
-            if (!all[i].Value.Covers(text.Value)) continue;
-            throw text.Name.At.Error("this behaviour never applies: the first matching entry wins, and the one in line "
-                + FormattableString.Invariant($"{all[i].Name.At.Line} matches the same blocks; reorder or remove one"));
-        }
     }
 
     private static VersionSupport Support(IReadOnlyList<long> range, YamlNode node) => range[0] <= range[1]

@@ -33,7 +33,8 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
         (".upgrade.rollouts[]", [NothingNew]), (".upgrade.mistakes[]", [NothingNew]),
         (".upgrade.releases[]", [NothingNew, Habits]), (".upgrade.recovery[]", [Habits, Metrics]),
         (".upgrade.initial[]", [NothingNew, "ImageRules.First"]), (".upgrade.operators", []),
-        (".upgrade.specified", [Boundaries, Versions]), (".images[].behaviours[]", ["StrategyRules.HeightInImage"]),
+        (".upgrade.specified", [Boundaries, Versions]),
+        (".images[].behaviours[]", ["StrategyRules.HeightInImage", "StrategyRules.TimeInImage"]),
         (".images[].bugs[]", []), (".images[].messages", []), (".images[].parameters", []),
     ];
 
@@ -42,7 +43,7 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
     private static readonly (string Rule, string[] Rules)[] Skippable =
     [
         ("StrategyRules.Awaited", NeedGovernance), ("StrategyRules.HeightInImage", []), ("ImageRules.First", []),
-        ("ImageRules.BesideBehaviours", []), ("ParameterRules.NoStart", []),
+        ("ImageRules.BesideBehaviours", []), ("ParameterRules.NoStart", []), ("StrategyRules.TimeInImage", []),
         ("ProtocolRules.ShortEpochs", ["ImageRules.Behaviours", "ImageRules.Bugs", "ImageRules.Specified",
             "OperatorRules.Recoveries", "OperatorRules.AbsentNodes", "MemberRules.ThinEpochs", Metrics]),
     ];

@@ -49,10 +49,12 @@ internal static class BehaviourRules
         foreach (int index in ImageRules.Given(upgrade, node => Executes(run.Spec.Nodes[node].Role)))
         {
             (Image image, WrittenImage written) = (upgrade.Images[index], text.ImageTexts[index]);
-            Behaviour own = AtFirst(image, run);
+            (Behaviour own, Behaviour due) = upgrade.Strategy is CompiledHeightUpgrade or CompiledTimeUpgrade
+                ? (UntiedOnlyIn(image, upgrade.Images[0]), UntiedOnlyIn(upgrade.Images[0], image))
+                : (AtFirst(image, run), AtFirst(upgrade.Images[0], run));
             (string tie, string handles) = Tie(run, condition.Key, image);
             int entry = image.Behaviours.ToList().FindIndex(one => one.Behaviour == own);
-            if (Differ(own, AtFirst(upgrade.Images[0], run)) && upgrade.Images.Take(index).All(
+            if (Differ(own, due) && upgrade.Images.Take(index).All(
                 earlier => earlier.Behaviours.All(one => one.Behaviour != own)))
             {
                 int line = (entry < 0 ? written.Name : written.Behaviours[entry].Name).At.Line;
@@ -136,6 +138,10 @@ internal static class BehaviourRules
     private static Behaviour AtFirst(Image image, PlannedRun run) => image.FirstOf(entry =>
         entry is { ExecutionVersion: null or 0, FromHeight: null, FromTime: null, FromVersion: null }
         && (entry.ProtocolVersion is null || entry.ProtocolVersion == run.Spec.Protocol?.Version));
+
+    /// <summary>Where behaviours add up: the first one without a condition that another image lacks as such.</summary>
+    private static Behaviour UntiedOnlyIn(Image image, Image other) =>
+        image.FirstOf(entry => entry is { FromHeight: null, FromTime: null } && !other.Behaviours.Contains(entry));
 
     private static ulong[] VersionsAsked<T>(PlannedRun run)
         where T : ServiceEvent.Activation =>

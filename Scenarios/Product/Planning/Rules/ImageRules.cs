@@ -27,6 +27,11 @@ internal static class ImageRules
             {
                 WrittenImageBehaviour entry = image.Behaviours[i];
                 RefuseIdleBehaviour(plan, entry, i);
+                if (plan.Spec.Strategy is not (CompiledHeightUpgrade or CompiledTimeUpgrade)
+                    && image.Behaviours.Take(i).FirstOrDefault(one => one.Value.Covers(entry.Value)) is { } earlier)
+                    throw entry.Name.At.Error("this behaviour never applies: the first matching entry wins, and the "
+                        + FormattableString.Invariant($"one in line {earlier.Name.At.Line} matches the same blocks; ")
+                        + "reorder or remove one");
                 if (known.TryAdd(entry.Name.Text, entry)) continue;
                 WrittenImageBehaviour first = known[entry.Name.Text];
                 if (entry.Value.Behaviour == first.Value.Behaviour) continue;

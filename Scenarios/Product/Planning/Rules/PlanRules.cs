@@ -88,6 +88,8 @@ internal static class PlanRules
         new Noted<PlannedRun>(BehaviourRules.Untied),
         new Noted<PlannedRun>(BehaviourRules.Unspecified),
         new Noted<PlannedRun>(BehaviourRules.StopsLate),
+        new Noted<PlannedRun>(ForkRules.Revised),
+        new Noted<PlannedRun>(ForkRules.SameVersion),
         new Noted<PlannedRun>(TimingRules.TooLate),
         new Noted<PlannedRun>(ActivationRules.Stranded),
         new Noted<PlannedRun>(GovernanceRules.ConsensusStops),

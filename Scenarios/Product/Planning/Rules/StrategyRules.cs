@@ -8,26 +8,21 @@ internal static class StrategyRules
 {
     private const long Million = 1_000_000;
 
-    /// <summary>The heights that the newest image has are those that are meant.</summary>
+    /// <summary>Some release has a fork at a height of the run, even if a later one postpones it.</summary>
     public static void HeightInImage(PlannedUpgrade plan)
     {
         if (plan.Spec.Strategy is not CompiledHeightUpgrade) return;
-        SpecifiedChange? first = plan.Spec.Strategy.Changes(plan.Spec.Images, []).FirstOrDefault();
-        if (first is not SpecifiedChange.FromHeight { Height.Value: var height })
-            throw plan.Text.WrittenStrategy.At.Error("the newest image has no behaviour with 'from-height', so there "
-                + "is no activation height; add one, or use the strategy 'rolling'");
-        plan.PlannedLength.Refuse(plan.Text.WrittenStrategy.At, "height in the newest image", height);
+        (WrittenImageBehaviour first, bool isOfNewest) = ForkRules.Earliest(plan, "from-height", "height");
+        plan.PlannedLength.Refuse(plan.Text.WrittenStrategy.At,
+            isOfNewest ? "height in the newest image" : "first activation height", first.Value.FromHeight!.Value.Value);
     }
 
-    /// <summary>The times that the newest image has are those that are meant.</summary>
+    /// <summary>Some release has a fork at a time of the run, even if a later one postpones it.</summary>
     public static void TimeInImage(PlannedUpgrade plan)
     {
         if (plan.Spec.Strategy is not CompiledTimeUpgrade) return;
-        if (plan.Spec.Strategy.Changes(plan.Spec.Images, []) is not [SpecifiedChange.FromTime first, ..])
-            throw plan.Text.WrittenStrategy.At.Error("the newest image has no behaviour with 'from-time', so there is "
-                + "no activation time; add one, or use the strategy 'rolling'");
-        plan.PlannedLength.Refuse(plan.Text.ImageTexts[first.Image].Behaviours
-            .First(entry => entry.Value.FromTime == first.Time).ConditionAt, first.Time);
+        WrittenImageBehaviour first = ForkRules.Earliest(plan, "from-time", "time").Entry;
+        plan.PlannedLength.Refuse(first.ConditionAt, first.Value.FromTime!.Value);
     }
 
     /// <summary>A spork that no run comes to, or beside which governance changes the software too.</summary>

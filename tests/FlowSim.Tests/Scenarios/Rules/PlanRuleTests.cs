@@ -109,6 +109,8 @@ public sealed class PlanRuleTests
                 "0.42.0", "0.42.0, protocol-versions: [0, 3], "
                     + "behaviours: [ { name: fees, sensitivity: 1, protocol-version: 3 } ]", StringComparison.Ordinal)
                 + " }"), "stops only after the first block of protocol version 3"),
+        ["ForkRules.Revised"] = (Forks("0.42.0"), "'fork' still activates at 20s"),
+        ["ForkRules.SameVersion"] = (Forks("0.41.0"), "give it a higher version"),
         ["TimingRules.TooLate"] = (AtHeight("height: 80, version", "height: 35, version"),
             "the contract will reject the boundary"),
         ["ActivationRules.Stranded"] = (ActivationRuleTests.Hcu(""), "will exit as outdated"),
@@ -144,6 +146,10 @@ public sealed class PlanRuleTests
     private static string AtHeight(string from, string to) => Contradictory.Edited(Contradictory.AtHeight, from, to);
 
     private static string ByVersion(string from, string to) => Contradictory.Edited(Contradictory.ByVersion, from, to);
+
+    private static string Forks(string version) => World("upgrade: { strategy: { name: compiled-time }, images: [ "
+        + "{ name: old, version: 0.41.0, behaviours: [ { name: fork, sensitivity: 1, from-time: 20s } ] }, "
+        + $"{{ name: new, version: {version} }} ] }}");
 
     private static string Newer(string key) => AtHeight("version: 0.43.0", $"version: 0.43.0, {key}");
 

@@ -1,0 +1,58 @@
+using FlowSim.Specs;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Analysis.Divergence;
+
+/// <summary>The schedule of a run's compiled-in forks, as far as the run has shown.</summary>
+/// <remarks>Whether a release comes before a height depends on the block rate. The target rate stands in for it until
+/// the height is executed or the release is out.</remarks>
+internal sealed class CompiledForks
+{
+    private readonly RunSpec run;
+
+    /// <summary>When each height, from 1 on, was first executed.</summary>
+    private readonly List<SimTime> executed = [];
+
+    private CompiledForks(RunSpec run)
+    {
+        this.run = run;
+        Schedule = ForkSchedule.Of(run.Upgrade!, HeightAt)!;
+    }
+
+    public ForkSchedule Schedule { get; private set; }
+
+    /// <summary>The schedule's changes without those that are planned for after the run, unless all are.</summary>
+    public IReadOnlyList<SpecifiedChange> Changes =>
+        [.. Schedule.Changes.Where((change, place) => place == 0 || IsInRun(change))];
+
+    private double ViewSeconds => run.Epochs[0].TargetViewTimeSeconds;
+
+    /// <summary>Null if the strategy has no such forks, or the scenario says what is specified.</summary>
+    public static CompiledForks? Of(RunSpec run) =>
+        run.Upgrade is { Strategy: CompiledHeightUpgrade or CompiledTimeUpgrade, Specified.Count: 0 }
+            ? new CompiledForks(run)
+            : null;
+
+    /// <summary>A node executes a block. Returns whether the schedule may have changed.</summary>
+    public bool Reach(Height height, SimTime at)
+    {
+        if (run.HasTimestamps || Schedule.Revisions.Count == 0 || height.Value <= (ulong)executed.Count) return false;
+        while ((ulong)executed.Count < height.Value) executed.Add(at);
+        Schedule = ForkSchedule.Of(run.Upgrade!, HeightAt)!;
+        return true;
+    }
+
+    private long HeightAt(SimTime time) => executed.Count > 0 && time <= executed[^1]
+        ? executed.FindIndex(at => at >= time)
+        : long.Max(executed.Count, (long)(time.TotalSeconds / ViewSeconds));
+
+    private bool IsInRun(SpecifiedChange change)
+    {
+        long position = ForkSchedule.PositionOf(change);
+        (View last, SimTime end) = run.Stop;
+        double seconds = end == SimTime.Never ? last.Value * ViewSeconds : end.TotalSeconds;
+        return run.HasTimestamps ? new SimTime(position).TotalSeconds < seconds
+            : run.Parameters.CruiseControl.Enabled ? position * ViewSeconds <= seconds
+            : (ulong)position <= last.Value;
+    }
+}

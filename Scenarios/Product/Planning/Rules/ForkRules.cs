@@ -1,0 +1,81 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Upgrades;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>What releases do to each other's compiled-in forks.</summary>
+internal static class ForkRules
+{
+    /// <summary>The entry with the earliest fork of all releases, and whether the newest release has it.</summary>
+    /// <param name="plan">An upgrade with compiled-in forks.</param>
+    /// <param name="key">The key that its strategy reads.</param>
+    /// <param name="what">What that key gives.</param>
+    /// <exception cref="ScenarioException">No release has a fork.</exception>
+    public static (WrittenImageBehaviour Entry, bool IsOfNewest) Earliest(PlannedUpgrade plan, string key, string what)
+    {
+        ForkSchedule schedule = ForkSchedule.Of(plan.Spec, _ => 0)!;
+        IReadOnlyList<WrittenImage> images = plan.Text.ImageTexts;
+        if (schedule.Releases.Reverse().SelectMany(release => images[release].Behaviours).Where(IsFork)
+            .MinBy(entry => schedule.PositionOf(entry.Value)) is { } first)
+            return (first, images[schedule.Releases[^1]].Behaviours.Contains(first));
+        if (images.FirstOrDefault(image => image.Behaviours.Any(IsFork)) is { } twin)
+            throw twin.Name.At.Error($"only the first image of version {twin.Image.Version} defines the activation "
+                + $"{what}, and it has no behaviour with '{key}'; give this image a higher version");
+        throw plan.Text.WrittenStrategy.At.Error($"the newest image has no behaviour with '{key}', so there is no "
+            + $"activation {what}; add one, or use the strategy 'rolling'");
+
+        bool IsFork(WrittenImageBehaviour entry) => schedule.PositionOf(entry.Value) is not null;
+    }
+
+    /// <summary>A release comes too late to move a fork, or may have dropped one by mistake.</summary>
+    public static IEnumerable<Note> Revised(PlannedRun run)
+    {
+        if (run.Spec.Upgrade is not { Specified.Count: 0 } upgrade
+            || ForkSchedule.Of(upgrade, at => (long)PlannedLength.ViewAt(at, run.Set)) is not { } schedule) yield break;
+        IReadOnlyList<WrittenImage> images = run.Met.Upgrade!.ImageTexts;
+        foreach ((int release, Behaviour fork, long from, long? to, bool isInTime) in schedule.Revisions)
+        {
+            string image = images[release].Name.Text;
+            string name = images.SelectMany(one => one.Behaviours)
+                .First(entry => entry.Value.Behaviour.Key == fork.Key).Name.Text;
+            string line = Invariant($"line {images[release].Name.At.Line}: ");
+            if (!isInTime && schedule.ActivationOf(fork) == from)
+            {
+                yield return new Note($"late release {image} {name}", line
+                    + $"'{image}' {(to is { } moved ? $"moves '{name}' to {TextOf(moved)}" : $"lacks '{name}'")}, but "
+                    + $"no node is planned to get that image before {TextOf(long.Min(from, to ?? from))}. So '{name}' "
+                    + $"still activates at {TextOf(from)}, and a node that runs '{image}' has the wrong rules "
+                    + (to is { } other
+                        ? $"from {TextOf(long.Min(from, other))} until {TextOf(long.Max(from, other))}; "
+                        : "from then on; list the fork in that image too, or ")
+                    + "roll the image out earlier");
+            }
+            else if (isInTime && schedule.ActivationOf(fork) is null && images[release].Behaviours.Count > 0)
+            {
+                yield return new Note($"withdrawn {image} {name}", line + $"'{image}' lacks '{name}' and so withdraws "
+                    + $"it: a node that activates it at {TextOf(from)} has the wrong rules. Forks add up; to keep this "
+                    + $"one, list it in '{image}' too");
+            }
+        }
+
+        string TextOf(long position) =>
+            run.Spec.HasTimestamps ? PlannedLength.Format(new SimTime(position)) : Invariant($"height {position}");
+    }
+
+    /// <summary>An image is no later release than another of its version, and so moves no fork.</summary>
+    public static IEnumerable<Note> SameVersion(PlannedRun run)
+    {
+        if (run.Spec.Upgrade is not { Specified.Count: 0 } upgrade
+            || ForkSchedule.Of(upgrade, _ => 0) is not { } schedule) return [];
+        return from image in upgrade.Images
+               let first = upgrade.Images.First(one => one.Version?.CompareTo(image.Version) is null or 0)
+               where !ForksOf(image).SetEquals(ForksOf(first))
+               select new Note($"same version {image.Name}", $"'{image.Name}' has other forks than '{first.Name}' but "
+                   + $"the same version, so only those of '{first.Name}' count as correct; if it is a later release, "
+                   + "give it a higher version");
+
+        HashSet<ImageBehaviour> ForksOf(Image image) =>
+            [.. image.Behaviours.Where(entry => schedule.PositionOf(entry) is not null)];
+    }
+}

@@ -1,0 +1,159 @@
+namespace FlowSim.Upgrades;
+
+/// <summary>When each compiled-in fork is meant to activate, as the releases of a run decide it between them.</summary>
+/// <remarks>
+/// Releases count in the order of their versions; of images with one version the first does. A release adds the forks
+/// that are new in it. It moves or withdraws an earlier release's fork only if it reaches a node before both the old
+/// and the new activation, because it cannot change the rules of blocks that are executed already. A position is a
+/// height, or a timestamp in nanoseconds. Only recorders and plans read this; nodes go by their own image.
+/// </remarks>
+public sealed class ForkSchedule
+{
+    private readonly IReadOnlyList<Image> images;
+    private readonly bool isByTime;
+    private readonly SortedList<ulong, (Behaviour Fork, long At, int Image)> forks = [];
+    private readonly List<ForkRevision> revisions = [];
+
+    /// <param name="images">The images of the run.</param>
+    /// <param name="isByTime">Whether forks activate at timestamps, or else at heights.</param>
+    /// <param name="outAt">The position at which the first node gets an image; the largest for never.</param>
+    internal ForkSchedule(IReadOnlyList<Image> images, bool isByTime, Func<int, long> outAt)
+    {
+        (this.images, this.isByTime) = (images, isByTime);
+        Releases = [.. Enumerable.Range(0, images.Count).DistinctBy(image => images[image].Version?.ToString(),
+            StringComparer.Ordinal).OrderBy(image => images[image].Version)];
+        foreach (int release in Releases) Take(release, outAt);
+        SortedList<long, SpecifiedChange> changes = [];
+        foreach ((_, long at, int image) in forks.Values)
+            changes[at] = ChangeAt(at, Enumerable.Range(0, images.Count).FirstOrDefault(Agrees(at), image));
+        Activations = [.. changes.Values];
+        foreach (ForkRevision revision in revisions)
+        {
+            if (revision.IsInTime && !(ActivationOf(revision.Fork) <= revision.From))
+                changes.TryAdd(revision.From, ChangeAt(revision.From, revision.Image));
+        }
+
+        Changes = [.. changes.Values];
+    }
+
+    /// <summary>The numbers of the images that count, the oldest first.</summary>
+    public IReadOnlyList<int> Releases { get; }
+
+    /// <summary>Where forks activate, in order.</summary>
+    public IReadOnlyList<SpecifiedChange> Activations { get; }
+
+    /// <summary>Where a node needs a newer image: at activations, and where a fork was due before a release postponed
+    /// or withdrew it.</summary>
+    public IReadOnlyList<SpecifiedChange> Changes { get; }
+
+    /// <summary>Each attempt of a release to move or withdraw a fork.</summary>
+    public IReadOnlyList<ForkRevision> Revisions => revisions;
+
+    /// <summary>The schedule of an upgrade; null if its strategy has no compiled-in forks.</summary>
+    /// <param name="upgrade">The upgrade.</param>
+    /// <param name="heightAt">The highest height that is executed before a time.</param>
+    public static ForkSchedule? Of(UpgradeSpec upgrade, Func<SimTime, long> heightAt)
+    {
+        if (upgrade.Strategy is not (CompiledHeightUpgrade or CompiledTimeUpgrade)) return null;
+        bool isByTime = upgrade.Strategy is CompiledTimeUpgrade;
+        return new ForkSchedule(upgrade.Images, isByTime, image => FirstGiven(upgrade, image) is not { } at
+            ? long.MaxValue
+            : isByTime ? at.Nanoseconds : heightAt(at));
+    }
+
+    /// <summary>The position of a change at a height or a time.</summary>
+    public static long PositionOf(SpecifiedChange change) => change is SpecifiedChange.FromTime from
+        ? from.Time.Nanoseconds
+        : (long)((SpecifiedChange.FromHeight)change).Height.Value;
+
+    /// <summary>The position from which an entry of an image applies; null if it always does.</summary>
+    public long? PositionOf(ImageBehaviour entry) =>
+        isByTime ? entry.FromTime?.Nanoseconds : (long?)entry.FromHeight?.Value;
+
+    /// <summary>Where a fork activates; null if it is withdrawn.</summary>
+    public long? ActivationOf(Behaviour fork) => forks.TryGetValue(fork.Key, out var known) ? known.At : null;
+
+    /// <summary>The rules that a block is meant to be executed by.</summary>
+    /// <param name="image">The specified image, whose entries without a condition apply too.</param>
+    /// <param name="height">The block's height.</param>
+    /// <param name="timestamp">Its timestamp.</param>
+    public Behaviour BehaviourAt(int image, Height height, SimTime timestamp)
+    {
+        long at = isByTime ? timestamp.Nanoseconds : (long)height.Value;
+        Behaviour sum = images[image].SumOf(entry => PositionOf(entry) is null);
+        foreach ((Behaviour fork, long from, _) in forks.Values)
+        {
+            if (at >= from) sum = sum.Plus(fork);
+        }
+
+        return sum;
+    }
+
+    /// <summary>Whether an image has the forks that are active at a change, and no others there.</summary>
+    public bool IsReadyFor(SpecifiedChange change, int image) => IsRightAt(PositionOf(change), image);
+
+    private static SimTime? FirstGiven(UpgradeSpec upgrade, int image)
+    {
+        if (upgrade.Initial.DefaultIfEmpty().Contains(image)) return SimTime.Zero;
+        IEnumerable<SimTime> times =
+        [
+            .. upgrade.Rollouts.Where(one => one.Image == image || (one.WrongPerMillion > 0 && one.WrongImage == image))
+                .Select(one => one.From),
+            .. upgrade.Releases.Where(one => one.Image == image).Select(one => one.At),
+            .. upgrade.Acts.Where(act => ImageOf(act) == image).Select(act => act.At),
+        ];
+        return times.Min(time => (SimTime?)time);
+
+        static int? ImageOf(OperatorAct act) => (act as OperatorAct.Swap)?.Image ?? (act as OperatorAct.Stage)?.Image
+            ?? (act as OperatorAct.Restore)?.Image ?? (act as OperatorAct.CopyDisk)?.Image;
+    }
+
+    private void Take(int release, Func<int, long> outAt)
+    {
+        foreach ((Behaviour fork, long from, _) in forks.Values.ToArray())
+        {
+            long? to = PositionIn(release, fork);
+            // A later release may drop the condition of a fork that it takes for granted.
+            if (to == from || to == 0) continue;
+            long announced = Enumerable.Range(0, images.Count).Where(one => PositionIn(one, fork) == from).Min(outAt);
+            // A position that no node had in time has not come into force.
+            bool isInTime = outAt(release) < long.Min(from, to ?? from)
+                || (announced >= from && outAt(release) <= announced);
+            revisions.Add(new ForkRevision(release, fork, from, to, isInTime));
+            if (!isInTime) continue;
+            if (to is { } moved) forks[fork.Key] = (fork, moved, release);
+            else forks.Remove(fork.Key);
+        }
+
+        foreach (ImageBehaviour entry in images[release].Behaviours)
+        {
+            if (PositionIn(release, entry.Behaviour) is > 0 and long at)
+                forks.TryAdd(entry.Behaviour.Key, (entry.Behaviour, at, release));
+        }
+    }
+
+    /// <summary>From where an image applies a fork: 0 if always, null if never.</summary>
+    private long? PositionIn(int image, Behaviour fork) => images[image].Behaviours
+        .Where(entry => entry.Behaviour.Key == fork.Key).Min(entry => (long?)(PositionOf(entry) ?? 0));
+
+    /// <summary>Whether an image executes all blocks up to a position as meant.</summary>
+    private Func<int, bool> Agrees(long upTo) => image =>
+        images[image].Behaviours.Select(PositionOf).OfType<long>().Concat(forks.Values.Select(fork => fork.At))
+            .All(at => at > upTo || IsRightAt(at, image));
+
+    private bool IsRightAt(long at, int image) =>
+        forks.Values.All(one => (one.At <= at) == (PositionIn(image, one.Fork) <= at))
+        && images[image].Behaviours.All(entry => !(PositionOf(entry) <= at) || forks.ContainsKey(entry.Behaviour.Key));
+
+    private SpecifiedChange ChangeAt(long at, int image) => isByTime
+        ? new SpecifiedChange.FromTime(new SimTime(at), image)
+        : new SpecifiedChange.FromHeight(new Height((ulong)at), image);
+}
+
+/// <summary>A release has an earlier release's fork at another position, or lacks it.</summary>
+/// <param name="Image">The number of the release.</param>
+/// <param name="Fork">The fork.</param>
+/// <param name="From">The position until then.</param>
+/// <param name="To">The release's position; null if it withdraws the fork.</param>
+/// <param name="IsInTime">Whether it reaches a node early enough to count.</param>
+public sealed record ForkRevision(int Image, Behaviour Fork, long From, long? To, bool IsInTime);
