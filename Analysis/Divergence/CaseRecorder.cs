@@ -170,7 +170,7 @@ internal sealed class CaseRecorder
         final = block.Height;
         foreach (Seal seal in (block.Payload as Payload.Main)?.Seals ?? [])
         {
-            if (scene.Lineage.EndOf(seal.BlockId) is { } correct && correct != seal.Result.End) wrongSealAt ??= at;
+            if (scene.Lineage.IsWrong(seal.Result)) wrongSealAt ??= at;
         }
 
         if (rejectedBy.Remove(block.Id, out List<int>? rejecting))

@@ -331,9 +331,9 @@ public sealed class LaterProcessing(RunSpec run, Scene scene)
         (bool isWrong, bool isSeen) = (false, false);
         foreach (Chunk chunk in result.Chunks)
         {
-            Commitment end = own.Execute(sensitivity, chunk.Start, chunk.Content);
-            isWrong |= end != specified.Execute(sensitivity, chunk.Start, chunk.Content);
-            isSeen |= end != chunk.End;
+            ChunkOutcome outcome = own.Outcome(sensitivity, chunk.Start, chunk.Content);
+            isWrong |= !outcome.Matches(specified.Outcome(sensitivity, chunk.Start, chunk.Content));
+            isSeen |= !outcome.Matches(chunk.Outcome);
         }
 
         return (isWrong, isSeen);

@@ -17,14 +17,14 @@ public readonly record struct ExecutedBlock(
 /// <param name="Node">The node.</param>
 /// <param name="Facts">The result.</param>
 /// <param name="Chunk">The chunk's place.</param>
-/// <param name="IsApproved">Whether it approves; else it came to another end.</param>
+/// <param name="IsApproved">Whether it approves; else it reports a chunk fault.</param>
 /// <param name="At">When.</param>
 /// <param name="IsExposed">Whether the node's behaviour for the block is not the specified one.</param>
 public readonly record struct ChunkVerdict(
     int Node, ResultFacts Facts, int Chunk, bool IsApproved, SimTime At, bool IsExposed)
 {
     /// <summary>Whether a node that behaves as specified would have judged otherwise.</summary>
-    public bool IsWrong => IsApproved == Facts.IsWrongChunk(Chunk);
+    public bool IsWrong => IsApproved == (Facts.IsWrongChunk(Chunk) && !Facts.Unverifiable.Contains(Chunk));
 }
 
 /// <summary>Counts one way in which an upgrade goes wrong, in one run.</summary>

@@ -225,7 +225,7 @@ public sealed class Specification
 /// <summary>One result of a block: who came to it, what it should have been, and how it was judged.</summary>
 /// <param name="result">The result.</param>
 /// <param name="specified">By which behaviour the block should be executed.</param>
-/// <param name="isWrong">Whether its end is not the one that all history executed as specified comes to.</param>
+/// <param name="isWrong">Whether it is not the one that all history executed as specified comes to.</param>
 /// <param name="isHeir">Whether that holds of the result that it builds on already.</param>
 /// <param name="wrongChunks">Which of its chunks do not follow from their own start as specified.</param>
 public sealed class ResultFacts(
@@ -256,6 +256,10 @@ public sealed class ResultFacts(
 
     /// <summary>The first verification node that found a wrong chunk of it; null as long as none did.</summary>
     public int? Finder { get; set; }
+
+    /// <summary>Wrong chunks that a verifier with the specified rules approves, as their data lacks a register.
+    /// </summary>
+    internal IReadOnlyList<int> Unverifiable { get; init; } = [];
 
     public bool IsWrongChunk(int chunk) => wrongChunks[chunk];
 }
@@ -289,9 +293,17 @@ public sealed class Lineage(Specification specification, Luck.Purpose sensitivit
     private readonly Dictionary<BlockId, Commitment> specified = [];
     private readonly Dictionary<ResultId, (BlockId Block, bool IsWrong)> known = [];
 
+    /// <summary>Results with wrong events, and all that build on one: their ids differ although their states may not.
+    /// </summary>
+    private readonly HashSet<ResultId> ofWrongEvents = [];
+
     /// <summary>The specified end of a block; null when nobody has executed it.</summary>
     public Commitment? EndOf(BlockId block) =>
         specified.TryGetValue(block, out Commitment end) ? end : null;
+
+    /// <summary>Whether a result is known to be wrong, in its state or in the events of its history.</summary>
+    internal bool IsWrong(ExecutionResult result) =>
+        (EndOf(result.BlockId) ?? result.End) != result.End || ofWrongEvents.Contains(result.Id);
 
     /// <summary>What a script comes to at the end of a block when all is executed as specified.</summary>
     public Commitment Answer(ExecutionResult at, ulong content) => specification.Of(at)
@@ -309,16 +321,22 @@ public sealed class Lineage(Specification specification, Luck.Purpose sensitivit
             ? (specified[previous.Block], previous.IsWrong)
             : (result.Start, false);
         bool[] wrong = new bool[result.Chunks.Count];
+        bool hasWrongEvents = ofWrongEvents.Contains(result.PreviousId);
+        int[] unverifiable = [];
         for (int i = 0; i < wrong.Length; i++)
         {
             Chunk chunk = result.Chunks[i];
             end = behaviour.Execute(sensitivity, end, chunk.Content);
-            wrong[i] = behaviour.Execute(sensitivity, chunk.Start, chunk.Content) != chunk.End;
+            ChunkOutcome right = behaviour.Outcome(sensitivity, chunk.Start, chunk.Content);
+            wrong[i] = !right.Matches(chunk.Outcome);
+            hasWrongEvents |= right.Events != chunk.Events;
+            if (wrong[i] && right.Approves(chunk.Outcome)) unverifiable = [.. unverifiable, i];
         }
 
         specified[result.BlockId] = end;
-        bool isWrong = end != result.End;
+        if (hasWrongEvents) ofWrongEvents.Add(result.Id);
+        bool isWrong = IsWrong(result);
         known[result.Id] = (result.BlockId, isWrong);
-        return new ResultFacts(result, behaviour, isWrong, isHeir, wrong);
+        return new ResultFacts(result, behaviour, isWrong, isHeir, wrong) { Unverifiable = unverifiable };
     }
 }

@@ -181,8 +181,10 @@ public sealed class StartRecorder(Scene scene)
         { IsNew = facts.Before is null };
     }
 
+    /// <remarks>Rules that differ in registers cannot mislead a verifier: with or without them it approves.</remarks>
     private double ChanceOf(int node, ResultFacts facts) =>
-        Sensitivity.Between(scene.BehaviourOf(node, facts.Result), facts.Specified);
+        Sensitivity.Between(scene.BehaviourOf(node, facts.Result), facts.Specified,
+            part => part.Difference != Difference.Register || scene.RoleOf(node) != Role.Verification);
 
     /// <summary>A node's wrong state is found, with which its present process may have begun.</summary>
     private void Found(int node, Detector by, int finder, SimTime at)

@@ -254,7 +254,7 @@ public sealed class MissingApproval : IOutcome
     public void End(Scene scene, SimTime at) => Count = rejected.Values.Count(since => since + Patience <= at);
 }
 
-/// <summary>A verification node approves a wrong chunk, as it is wrong in the same way.</summary>
+/// <summary>A verification node approves a wrong chunk: it is wrong in the same way, or lacks a register.</summary>
 public sealed class WrongApproval : IOutcome
 {
     public static readonly OutcomeKind Kind = new("wrong-approvals", "approvals",
@@ -265,7 +265,7 @@ public sealed class WrongApproval : IOutcome
     public long Count { get; private set; }
 
     public void Judged(Scene scene, in ChunkVerdict verdict) =>
-        Count += verdict is { IsApproved: true, IsWrong: true } ? 1 : 0;
+        Count += verdict.IsApproved && verdict.Facts.IsWrongChunk(verdict.Chunk) ? 1 : 0;
 }
 
 /// <summary>Forks disagree about an activation: a block goes back to a version that one of an earlier view has left.

@@ -100,7 +100,7 @@ public static class PipelineMetrics
     public static readonly MetricDefinition SealPoolCrashes = new("seal-pool-crashes", "nodes",
         "Consensus nodes that crashed because more than 44,200 candidate seals waited behind a sealing stall, over the "
         + "whole run.", NoneIsBest, Unfinished.Nothing, 2)
-    { IsOccasional = true, Label = "nodes crashed by a full seal pool" };
+    { IsOccasional = true, Label = "crashes from full seal pools" };
 
     public static readonly MetricDefinition DivergedExecutors = new("diverged-executors", "nodes",
         "Execution nodes that detected that their state differs from the sealed state, over the whole run.",

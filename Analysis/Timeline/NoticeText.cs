@@ -116,7 +116,7 @@ internal static class PipelineNotices
             $"approves chunk {approval.Chunk} of result {Id(approval.ResultId.Value)}"),
         Notice.ChunkFault fault => FormattableString.Invariant(
             $"reports a chunk fault for chunk {fault.Chunk.Index} of result {Id(fault.ResultId.Value)}: ")
-            + "it computes a different end state",
+            + (fault.Own == fault.Chunk.End ? "it computes different events" : "it computes a different end state"),
         Notice.SealReady { Seal: var seal } => FormattableString.Invariant(
             $"can seal height {seal.Height.Value}: result {Id(seal.Result.Id.Value)} has enough approvals"),
         Notice.ExecutionFork fork => FormattableString.Invariant(

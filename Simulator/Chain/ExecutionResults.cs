@@ -7,6 +7,15 @@ namespace FlowSim.Chain;
 /// <param name="End">State after.</param>
 public readonly record struct Chunk(int Index, ulong Content, Commitment Start, Commitment End)
 {
+    /// <summary>Names its events, as <see cref="ChunkOutcome.Events"/> does.</summary>
+    public ulong Events { get; init; }
+
+    /// <summary>Names the registers in its chunk data, as <see cref="ChunkOutcome.Registers"/> does.</summary>
+    public ulong Registers { get; init; }
+
+    /// <summary>What it claims.</summary>
+    public ChunkOutcome Outcome => new(End, Events, Registers);
+
     /// <summary>What a chunk of a block executes.</summary>
     /// <param name="block">The block.</param>
     /// <param name="index">The chunk's place.</param>
@@ -40,7 +49,12 @@ public sealed record ExecutionResult(
         IReadOnlyList<ServiceEvent>? events = null, ContractState? contracts = null)
     {
         ulong key = Mix64.Then(Mix64.Then(32, block.Id.Value), previous.Value);
-        foreach (Chunk chunk in chunks.Items()) key = Mix64.Then(key, chunk.End.Value);
+        foreach (Chunk chunk in chunks.Items())
+        {
+            key = Mix64.Then(key, chunk.End.Value);
+            if (chunk.Events != 0) key = Mix64.Then(key, chunk.Events);
+        }
+
         foreach (ServiceEvent emitted in events.Items()) key = Mix64.Then(key, emitted.Key);
         return new ExecutionResult(new ResultId(key), block.Id, block.Height, previous, chunks, events ?? [],
             contracts, (block.Payload as Payload.Main)?.State)

@@ -213,7 +213,7 @@ public sealed class ExecutionEngine : IEngine
 
 /// <summary>What executing a block comes to: a chunk per collection, then the system chunk.</summary>
 /// <remarks>
-/// flow-go engine/execution/computation/computer. A behaviour alters commitments, never what the system contracts say.
+/// flow-go engine/execution/computation/computer. A behaviour alters chunks, never what the system contracts say.
 /// </remarks>
 internal static class BlockExecution
 {
@@ -233,9 +233,9 @@ internal static class BlockExecution
         {
             CollectionId collection = i < guarantees.Length ? guarantees[i].CollectionId : default;
             ulong content = Chunk.ContentOf(planned.Block.Id, i, collection);
-            if (machine.Execute(planned.Block.Height, planned.Block.State, planned.Block.Timestamp, state, content)
-                is not { } end) return null;
-            chunks[i] = new Chunk(i, content, state, end);
+            if (machine.Outcome(planned.Block.Height, planned.Block.State, planned.Block.Timestamp, state, content)
+                is not (Commitment end, ulong emitted, ulong registers)) return null;
+            chunks[i] = new Chunk(i, content, state, end) { Events = emitted, Registers = registers };
             state = end;
         }
 

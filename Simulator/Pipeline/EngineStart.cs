@@ -95,14 +95,20 @@ public sealed class VirtualMachine(IBehaviours rules, Luck.Purpose chance)
         Execute(height, state, SimTime.Zero, start, content);
 
     /// <summary>The same for a block with a timestamp.</summary>
-    public Commitment? Execute(Height height, CommittedState? state, SimTime timestamp, Commitment start, ulong content)
+    public Commitment? Execute(
+        Height height, CommittedState? state, SimTime timestamp, Commitment start, ulong content) =>
+        Outcome(height, state, timestamp, start, content)?.End;
+
+    /// <summary>The same with the chunk's events and registers.</summary>
+    internal ChunkOutcome? Outcome(
+        Height height, CommittedState? state, SimTime timestamp, Commitment start, ulong content)
     {
-        Commitment? end = rules.Of(height, state, timestamp).Execute(chance, start, content);
-        for (int i = 0; i < Bugs.Count && end is { } right; i++)
+        ChunkOutcome? outcome = rules.Of(height, state, timestamp).Outcome(chance, start, content);
+        for (int i = 0; i < Bugs.Count && outcome is { } right; i++)
         {
-            if (Bugs[i].Strikes(chance, height, state, content)) end = Bugs[i].EndOf(right, Process);
+            if (Bugs[i].Strikes(chance, height, state, content)) outcome = Bugs[i].OutcomeOf(right, Process);
         }
 
-        return end;
+        return outcome;
     }
 }

@@ -135,6 +135,9 @@ public abstract record Bug(ulong Key, long ChancePerBillion)
     /// <summary>The first height where it is there no more; null for never.</summary>
     public Height? Below { get; init; }
 
+    /// <summary>How the outcome of a chunk that it strikes differs.</summary>
+    public Difference Difference { get; init; }
+
     /// <summary>Whether it strikes a chunk of a block: the same chunks at every node.</summary>
     /// <param name="chance">The draws of the run that decide on chunks.</param>
     /// <param name="height">The block's height.</param>
@@ -149,6 +152,12 @@ public abstract record Bug(ulong Key, long ChancePerBillion)
     /// <param name="right">The state by the image's rules.</param>
     /// <param name="process">Names the process.</param>
     public abstract Commitment? EndOf(Commitment right, ulong process);
+
+    /// <summary>The same with the chunk's events and registers.</summary>
+    internal ChunkOutcome? OutcomeOf(ChunkOutcome right, ulong process) =>
+        EndOf(right.End, process) is not { } wrong ? null
+        : Difference == Difference.State ? right with { End = wrong }
+        : right.Altered(Difference, EndOf(default, process)!.Value.Value);
 
     /// <summary>All nodes with the image come to the same wrong state.</summary>
     public sealed record WrongResult(ulong Key, long ChancePerBillion) : Bug(Key, ChancePerBillion)

@@ -135,7 +135,7 @@ public sealed class VerificationEngine : IEngine
         if (job is not Job.Verify verify || queue.Find(verify.Result.Id, verify.Chunk) is not { } done) return;
         ExecutionResult result = verify.Result;
         Chunk chunk = result.Chunks[verify.Chunk];
-        if (machine.Execute(result.Height, result.State, result.Timestamp, chunk.Start, chunk.Content) is not { } end)
+        if (machine.Outcome(result.Height, result.State, result.Timestamp, chunk.Start, chunk.Content) is not { } own)
         {
             // The chunk stays in the queue on disk, so the next process takes it up again.
             into.Report(new Notice.ChunkCrashed(result.BlockId, result.Height));
@@ -144,7 +144,7 @@ public sealed class VerificationEngine : IEngine
         }
 
         queue.Remove(done);
-        Judge(result, chunk, end, into);
+        Judge(result, chunk, own, into);
         TakeUp(now, into);
     }
 
@@ -221,16 +221,16 @@ public sealed class VerificationEngine : IEngine
 
     /// <param name="result">The result.</param>
     /// <param name="chunk">Its chunk.</param>
-    /// <param name="end">What the node itself came to.</param>
+    /// <param name="own">What the node itself came to.</param>
     /// <param name="into">Takes the verdict.</param>
-    private void Judge(ExecutionResult result, Chunk chunk, Commitment end, Effects into)
+    private void Judge(ExecutionResult result, Chunk chunk, ChunkOutcome own, Effects into)
     {
         ResultFile? file = files.Find(result.Id);
-        if (end != chunk.End)
+        if (!own.Approves(chunk.Outcome))
         {
             if (file is not null) file.HasFault = true;
             faults++;
-            into.Report(new Notice.ChunkFault(result.BlockId, result.Id, chunk, end));
+            into.Report(new Notice.ChunkFault(result.BlockId, result.Id, chunk, own.End));
             return;
         }
 

@@ -253,7 +253,7 @@ public sealed record ScenarioGrid(WrittenGrid Text)
             Images = [.. text.Images.Select(image => image with
             {
                 Behaviours = [.. image.Behaviours.Select(entry => perBillion is { } instead
-                    ? entry with { Behaviour = new Behaviour(entry.Behaviour.Key, instead) }
+                    ? entry with { Behaviour = entry.Behaviour with { SensitivityPerBillion = instead } }
                     : entry)],
                 Bugs = [.. image.Bugs.Select(bug =>
                     bug with { ChancePerBillion = bugsPerBillion ?? bug.ChancePerBillion })],

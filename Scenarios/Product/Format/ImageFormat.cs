@@ -102,7 +102,8 @@ public static class ImageFormat
 
     private static readonly Field<IReadOnlyList<WrittenImageBehaviour>> Behaviours = new("behaviours",
         new ListShape<WrittenImageBehaviour>("a list of behaviours", new Section<WrittenImageBehaviour>(
-            "an image behaviour", [BehaviourName, Sensitivity, .. Conditions], Behaviour), 0, 100),
+            "an image behaviour", [BehaviourName, Sensitivity, DifferenceFormat.Key, .. Conditions], Behaviour),
+            0, 100),
         "How the image executes and verifies chunks. The first matching entry applies, but under compiled-height and "
         + "compiled-time all do. Without one, the image keeps the original rules.");
 
@@ -193,7 +194,10 @@ public static class ImageFormat
                 conditions[1]);
         Field? condition = conditions.FirstOrDefault();
         var behaviour = new ImageBehaviour(at.Has(ForVersion) ? (ulong)at.Get(ForVersion) : null,
-            new Behaviour(Mix64.OfText(at.Get(BehaviourName)), (long)Math.Round(at.Get(Sensitivity) * Billion)))
+            new Behaviour(Mix64.OfText(at.Get(BehaviourName)), (long)Math.Round(at.Get(Sensitivity) * Billion))
+            {
+                Difference = at.Or(DifferenceFormat.Key, default),
+            })
         {
             ExecutionVersion = at.Has(ForExecution) ? (ulong)at.Get(ForExecution) : null,
             FromHeight = at.Has(FromHeight) ? new Height((ulong)at.Get(FromHeight)) : null,
@@ -272,7 +276,7 @@ public static class BugFormat
         "The first height that is no longer affected. Default none.");
 
     public static readonly Section<WrittenBug> Section = new("an image bug",
-        [Name, Chance, Effect, Version, From, Below], Build);
+        [Name, Chance, Effect, DifferenceFormat.Key, Version, From, Below], Build);
 
     private static WrittenBug Build(Values at)
     {
@@ -281,8 +285,10 @@ public static class BugFormat
         Func<ulong, long, Bug> make = at.Or(Effect, (key, chance) => new Bug.WrongResult(key, chance));
         // A behaviour may have the same name, and fails on other chunks.
         ulong key = Mix64.OfText($"bug {at.Get(Name)}");
-        return new WrittenBug(make(key, (long)Math.Round(at.Get(Chance) * Billion)) with
+        Bug bug = make(key, (long)Math.Round(at.Get(Chance) * Billion));
+        return new WrittenBug(bug with
         {
+            Difference = DifferenceFormat.OfBug(at, bug is Bug.Crash),
             ProtocolVersion = at.Has(Version) ? (ulong)at.Get(Version) : null,
             From = new Height((ulong)at.Or(From, 0)),
             Below = at.Has(Below) ? new Height((ulong)at.Get(Below)) : null,

@@ -24,8 +24,11 @@ public sealed record WrittenPipeline(PipelineSpec Spec, IReadOnlyList<WrittenBeh
 /// <param name="Written">The choice as it is written.</param>
 public sealed record WrittenBehaviour(string Name, WrittenChoice Of, long SensitivityPerBillion, YamlNode Written)
 {
+    /// <summary>How an affected chunk differs.</summary>
+    public Difference Difference { get; init; }
+
     /// <summary>The behaviour as the simulator knows it.</summary>
-    public Behaviour Behaviour => new(Mix64.OfText(Name), SensitivityPerBillion);
+    public Behaviour Behaviour => new(Mix64.OfText(Name), SensitivityPerBillion) { Difference = Difference };
 }
 
 /// <summary>The <c>pipeline</c> section: transactions from clients to seals.</summary>
@@ -53,8 +56,9 @@ public static class PipelineFormat
 
     private static readonly Field<IReadOnlyList<WrittenBehaviour>> Behaviours = new("behaviours",
         new ListShape<WrittenBehaviour>("a list of behaviours", new Section<WrittenBehaviour>(
-            "a behaviour", [Name, Of, Sensitivity], at => new WrittenBehaviour(
-                at.Get(Name), at.Get(Of), (long)Math.Round(at.Get(Sensitivity) * Billion), at.Node(Of)!)), 0, 100),
+            "a behaviour", [Name, Of, Sensitivity, DifferenceFormat.Key], at => new WrittenBehaviour(
+                at.Get(Name), at.Get(Of), (long)Math.Round(at.Get(Sensitivity) * Billion), at.Node(Of)!)
+            { Difference = at.Or(DifferenceFormat.Key, default) }), 0, 100),
         "Nodes that execute or verify differently from the specification. If two entries select a node, the first "
         + "applies.");
 

@@ -75,7 +75,7 @@ internal sealed record StrategySetup(string Name)
     /// <summary>Keys of the new image after its name and version.</summary>
     public string NewImage(PlannedChange change) => Invariant(
         $"{NewSupport}, behaviours: [ {{ name: new-rules, sensitivity: {change.ChunksAffected:0.#########}")
-        + $"{Condition(change)} }} ]";
+        + $"{DifferenceFormat.Yaml(change.Difference)}{Condition(change)} }} ]";
 
     private static string Boundary(PlannedChange change) => Invariant(
         $"{Freeze}, {{ {Announced}, version-boundary: {{ height: {change.Activation}, version: {change.Version} }} }}");
@@ -91,4 +91,7 @@ internal sealed record PlannedChange(string Version, long Activation, double Chu
 {
     /// <summary>When that height or view is planned: the first block timestamp under the new rules.</summary>
     public SimDuration Time { get; init; }
+
+    /// <summary>How an affected chunk differs.</summary>
+    public Difference Difference { get; init; }
 }

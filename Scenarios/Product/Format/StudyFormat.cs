@@ -29,11 +29,15 @@ internal sealed record StudyChange(long ChunksAffected, StudyBug? Bug)
 {
     /// <summary>The new image's processing costs and start-up time.</summary>
     public ReleaseCosts Costs { get; init; } = ReleaseCosts.None;
+
+    /// <summary>How an affected chunk differs.</summary>
+    public Difference Difference { get; init; }
 }
 
 /// <param name="ChunksAffected">The share of chunks that trigger it.</param>
 /// <param name="Effect">Its effect, as the <c>bugs</c> of an image name it.</param>
-internal sealed record StudyBug(long ChunksAffected, string Effect);
+/// <param name="Difference">How an affected chunk differs.</param>
+internal sealed record StudyBug(long ChunksAffected, string Effect, Difference Difference);
 
 /// <param name="Due">The cumulative share of each role after each wave; the last is 100%.</param>
 /// <param name="Over">The time for all waves, and where it is written; null for the default.</param>
@@ -103,12 +107,17 @@ internal static class StudyFormat
             + "each node. crash: the process exits. Default wrong-result.");
 
     private static readonly Field<StudyBug> Bug = new("bug", new Section<StudyBug>("a bug in the release",
-        [Triggered, Effect], at => new StudyBug(at.Get(Triggered), at.Or(Effect, BugFormat.EffectNames[0]))),
+        [Triggered, Effect, DifferenceFormat.Key], at => new StudyBug(at.Get(Triggered),
+            at.Or(Effect, BugFormat.EffectNames[0]), DifferenceFormat.OfBug(at, at.Or(Effect, "") is "crash"))),
         "A bug in the new image. Default none.");
 
     private static readonly Field<StudyChange> Change = new("change", new Section<StudyChange>("the change",
-        [Changed, Bug, .. ReleaseCosts.Keys],
-        at => new StudyChange(at.Or(Changed, Percent), at.Or(Bug, null!)) { Costs = ReleaseCosts.Of(at) })
+        [Changed, DifferenceFormat.Key, Bug, .. ReleaseCosts.Keys],
+        at => new StudyChange(at.Or(Changed, Percent), at.Or(Bug, null!))
+        {
+            Costs = ReleaseCosts.Of(at),
+            Difference = at.Or(DifferenceFormat.Key, default),
+        })
     { Advice = KeyHints.Empty },
         "What the release changes.");
 

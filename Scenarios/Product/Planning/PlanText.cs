@@ -135,8 +135,8 @@ public static class PlanText
     private static void WriteBehaviour(TextWriter to, WrittenBehaviour behaviour)
     {
         decimal share = behaviour.SensitivityPerBillion / 1e9m;
-        to.Write(Line(
-            $"  behaviour: {behaviour.Name} on {share:0.#########} of chunks, of {FlowText.Of(behaviour.Written)}"));
+        (string kind, string who) = (DifferenceFormat.Text(behaviour.Difference), FlowText.Of(behaviour.Written));
+        to.Write(Line($"  behaviour: {behaviour.Name} on {share:0.#########} of chunks{kind}, of {who}"));
     }
 
     private static void WriteUpgrade(TextWriter to, WrittenUpgrade upgrade)
@@ -147,6 +147,10 @@ public static class PlanText
                 + (text.Parameters is null ? "" : ", with parameters of its own")
                 + string.Concat(text.Image.Behaviours.Select(entry => entry.FromTime).OfType<SimTime>().Order()
                     .Select(time => $", new rules from block timestamp {PlannedLength.Format(time)}"))
+                + string.Concat(text.Behaviours.Select(entry => (entry.Name, entry.Value.Behaviour.Difference))
+                    .Concat(text.Bugs.Select(bug => (bug.Name, bug.Value.Difference)))
+                    .Where(one => one.Difference != Difference.State)
+                    .Select(one => $", {one.Name.Text}{DifferenceFormat.Text(one.Difference)}"))
                 + (text.StartUp is null ? "" : $", start-up {ImageCosts.TextOf(text.StartUp)}")
                 + (text.Costs is null ? "" : $", processing: {text.Costs.Text}");
             to.Write(Line($"  image: {text.Image.Name}, version {text.Image.Version}{more}"));

@@ -53,18 +53,22 @@ internal static class DivergenceEvaluation
     /// <summary>Rates scale with the share of chunks that images differ on, so the answer states it.</summary>
     private static string[] AssumptionsOf(Image[] images)
     {
-        string? rules = Percents(images.SelectMany(image => image.Behaviours)
-            .Select(entry => entry.Behaviour.SensitivityPerBillion));
-        string? bugs = Percents(images.SelectMany(image => image.Bugs).Select(bug => bug.ChancePerBillion));
+        string? rules = Shares(images.SelectMany(image => image.Behaviours)
+            .Select(entry => (entry.Behaviour.SensitivityPerBillion, entry.Behaviour.Difference)));
+        string? bugs = Shares(
+            images.SelectMany(image => image.Bugs).Select(bug => (bug.ChancePerBillion, bug.Difference)));
         return rules is null && bugs is null
             ? ["No image has other rules or a bug."]
-            : [(rules is null ? "Assumes unchanged rules" : $"Assumes rules that change {rules} of chunks")
-                + (bugs is null ? ", and no bug." : $", and bugs that affect {bugs} of chunks.")];
+            : [(rules is null ? "Assumes unchanged rules" : $"Assumes rules that change {rules}")
+                + (bugs is null ? ", and no bug." : $", and bugs that affect {bugs}.")];
 
-        static string? Percents(IEnumerable<long> perBillion) => perBillion.Any()
-            ? string.Join(" or ", perBillion.Distinct().OrderDescending()
-                .Select(share => FormattableString.Invariant($"{share / 1e7:0.#######}%")))
+        static string? Shares(IEnumerable<(long PerBillion, Difference Kind)> all) => all.Any()
+            ? string.Join(" or ", all.GroupBy(one => one.Kind, one => one.PerBillion).OrderBy(kind => kind.Key)
+                .Select(kind => $"{Percents(kind)} of chunks{DifferenceFormat.Text(kind.Key)}"))
             : null;
+
+        static string Percents(IEnumerable<long> perBillion) => string.Join(" or ", perBillion.Distinct()
+            .OrderDescending().Select(share => FormattableString.Invariant($"{share / 1e7:0.#######}%")));
     }
 
     private static string? DrawbackOf(PlannedRun run) =>

@@ -35,8 +35,11 @@ internal static class ImageRules
                 if (known.TryAdd(entry.Name.Text, entry)) continue;
                 WrittenImageBehaviour first = known[entry.Name.Text];
                 if (entry.Value.Behaviour == first.Value.Behaviour) continue;
+                string what = entry.Value.Behaviour.Difference == first.Value.Behaviour.Difference
+                    ? "a different sensitivity"
+                    : "another 'difference'";
                 throw entry.Name.At.Error(
-                    FormattableString.Invariant($"'{entry.Name.Text}' has a different sensitivity in line ")
+                    FormattableString.Invariant($"'{entry.Name.Text}' has {what} in line ")
                     + FormattableString.Invariant($"{first.Name.At.Line}, but behaviours with the same ")
                     + "name affect the same chunks; rename one, or make them equal");
             }
@@ -76,6 +79,9 @@ internal static class ImageRules
                 RefuseIdleBug(plan, image, bug);
                 if (known.TryAdd(bug.Name.Text, bug)) continue;
                 WrittenBug first = known[bug.Name.Text];
+                if (bug.Value.Difference != first.Value.Difference)
+                    throw bug.Name.At.Error($"'{bug.Name.Text}' has another 'difference' in line "
+                        + FormattableString.Invariant($"{first.Name.At.Line}; rename one, or make them equal"));
                 if (bug.Value.ChancePerBillion == first.Value.ChancePerBillion
                     && bug.Value.GetType() == first.Value.GetType()) continue;
                 throw bug.Name.At.Error(FormattableString.Invariant($"'{bug.Name.Text}' has a different chance or ")

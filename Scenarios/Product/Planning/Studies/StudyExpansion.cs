@@ -180,10 +180,12 @@ internal sealed class StudyExpansion
         PlannedChange change = new(NewVersion, schedule.Activation, study.Change.ChunksAffected / 1e6)
         {
             Time = StudySchedule.Seconds(schedule.ActivationTime),
+            Difference = study.Change.Difference,
         };
         string bugs = study.Change.Bug is { } bug
             ? FormattableString.Invariant(
-                $", bugs: [ {{ name: bug, chance: {bug.ChunksAffected / 1e6:0.######}, effect: {bug.Effect} }} ]")
+                $", bugs: [ {{ name: bug, chance: {bug.ChunksAffected / 1e6:0.######}, effect: {bug.Effect}")
+                + $"{DifferenceFormat.Yaml(bug.Difference)} }} ]"
             : "";
         IEnumerable<string> rollouts = NodesFormat.Roles.Select(role => role.Role).Except(setup.StopsAtActivation)
             .Select(role => waves.RolloutOf(role, schedule.WavesFrom));

@@ -39,8 +39,9 @@ internal static class StudyText
         yield return FormattableString.Invariant(
             $"Assumes {rate:0.###} transaction{(rate == 1 ? "" : "s")} per second.");
         yield return $"The release changes {Share(study.Change.ChunksAffected)} of chunks"
-            + (study.Change.Bug is { } bug
-                ? $"; its bug ({bug.Effect}) affects {Share(bug.ChunksAffected)} of chunks."
+            + DifferenceFormat.Text(study.Change.Difference) + (study.Change.Bug is { } bug
+                ? $"; its bug ({bug.Effect}) affects {Share(bug.ChunksAffected)} of chunks"
+                    + $"{DifferenceFormat.Text(bug.Difference)}."
                 : " and has no bug.");
         foreach (string cost in study.Change.Costs.Assumptions) yield return cost;
         List<string> perNode = [];

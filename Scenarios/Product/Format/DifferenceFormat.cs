@@ -1,0 +1,41 @@
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>The key <c>difference</c> of behaviours and bugs.</summary>
+public static class DifferenceFormat
+{
+    /// <summary>Its values; the first is the default.</summary>
+    public static readonly IReadOnlyList<(string Name, Difference Value)> Kinds =
+        [("state", Difference.State), ("events", Difference.Events), ("register", Difference.Register)];
+
+    internal static readonly Field<Difference> Key = new("difference", Choices.Of("a kind of difference", Kinds),
+        "How an affected chunk differs. state: another end state. events: other events and the same end state, which "
+        + "is no execution fork. register: another end state, and a verifier with other rules touches a register that "
+        + "the chunk data lacks, so it approves. Default state.")
+    {
+        Synonyms = ["differs", "differs-in", "divergence"],
+    };
+
+    /// <summary>The key's value in a bug.</summary>
+    /// <param name="at">The bug's keys.</param>
+    /// <param name="crashes">Whether its effect is a crash.</param>
+    internal static Difference OfBug(Values at, bool crashes) => crashes && at.Or(Key, default) != Difference.State
+        ? throw at.Error("a crash produces no result that could differ; remove 'difference', or choose another "
+            + "'effect'", Key)
+        : at.Or(Key, default);
+
+    /// <summary>The key as it follows others in a flow mapping; nothing for the default.</summary>
+    internal static string Yaml(Difference difference) => difference == Difference.State
+        ? ""
+        : $", {Key.Key}: {Kinds.First(kind => kind.Value == difference).Name}";
+
+    /// <summary>What follows "of chunks" in a sentence; nothing for the default.</summary>
+    internal static string Text(Difference difference) => difference switch
+    {
+        Difference.State => "",
+        Difference.Events => " (events only, same state)",
+        Difference.Register => " (other registers, so verifiers approve either result)",
+        _ => throw new ArgumentOutOfRangeException(nameof(difference)),
+    };
+}
