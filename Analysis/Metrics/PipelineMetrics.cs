@@ -108,8 +108,8 @@ public static class PipelineMetrics
     { IsOccasional = true, Label = "execution nodes that detected divergence" };
 
     public static readonly MetricDefinition ChunkFaults = new("chunk-faults", "chunks",
-        "Chunks for which a verification node computed a different end state than the execution result claims, over "
-        + "the whole run. A chunk counts once per verification node.",
+        "Chunks for which a verification node computed another end state or other events than the execution result "
+        + "claims, over the whole run. A chunk counts once per verification node.",
         NoneIsBest, Unfinished.Nothing, 2)
     { IsOccasional = true, Label = "chunk faults" };
 

@@ -4,7 +4,7 @@ using static FlowSim.Tests.Upgrades.SmallUpgrade;
 namespace FlowSim.Tests.Upgrades;
 
 /// <summary>Results that differ only in their events, and rules that touch other registers.</summary>
-/// <remarks>The network has four execution nodes. Rules differ on every chunk, and bugs on those of height 20.</remarks>
+/// <remarks>There are four execution nodes. Rules differ on every chunk, and bugs on those of height 20.</remarks>
 public sealed class DifferenceTests
 {
     private const string Two = "nodes: [execution-001, execution-002]";
@@ -23,7 +23,8 @@ public sealed class DifferenceTests
             Assert.That((results.Length, results.DistinctBy(result => result.End).Count()), Is.EqualTo((2, 1)));
             Assert.That((measured["execution-forks"], measured["diverged-executors"]), Is.EqualTo((0, 0)));
             Assert.That(measured.UnsealedSince ?? measured.Divergence!.WrongSealAt, Is.Null);
-            Assert.That(Diverged(measured).Select(one => (one.Node, one.Divergence!.DetectedBy, one.Divergence.RepairedAt)),
+            Assert.That(
+                Diverged(measured).Select(one => (one.Node, one.Divergence!.DetectedBy, one.Divergence.RepairedAt)),
                 Is.EquivalentTo(new (string, Detector?, SimTime?)[]
                 {
                     ("execution-001", Detector.ChunkFault, null), ("execution-002", Detector.ChunkFault, null),
@@ -46,7 +47,7 @@ public sealed class DifferenceTests
     }
 
     [Test]
-    public void Verifiers_approve_an_incorrect_chunk_whose_data_lacks_a_register([ValueSource(nameof(Causes))] string by)
+    public void Verifiers_approve_a_wrong_chunk_whose_data_lacks_a_register([ValueSource(nameof(Causes))] string by)
     {
         Measurement measured = Measured(Of(by, "register", Executors));
         Assert.Multiple(() =>
@@ -54,7 +55,7 @@ public sealed class DifferenceTests
             Assert.That(measured.Divergence!.WrongSealAt, Is.Not.Null);
             Assert.That(measured["chunk-faults"], Is.Zero);
             Assert.That(measured["wrong-approvals"], Is.Positive);
-            Assert.That(Diverged(measured).Select(one => one.Role), Has.Exactly(4).Items.And.All.EqualTo(Role.Execution),
+            Assert.That(Diverged(measured).Select(one => one.Role), Is.EqualTo(Enumerable.Repeat(Role.Execution, 4)),
                 "the verifiers did what the correct rules make them do");
         });
     }

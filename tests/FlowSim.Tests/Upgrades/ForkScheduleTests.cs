@@ -113,8 +113,8 @@ public sealed class ForkScheduleTests(string strategy)
     public void The_real_block_rate_decides_whether_a_release_is_in_time()
     {
         string text = Of("rollouts: [ { image: r1, from: 15s, of: { nodes: [execution-003] } } ]", "a@20", "")
-            .Replace("name: base", "name: base, parameters: { cruise-ctl-enabled: false, "
-                + "cruise-ctl-fallback-proposal-duration: 300ms }", StringComparison.Ordinal);
+            .Replace("name: base", "name: base, cruise-ctl-enabled: false, "
+                + "cruise-ctl-fallback-proposal-duration: 300ms", StringComparison.Ordinal);
         string[] diverged = [.. Measured(text).Divergence!.Cases
             .Where(one => one is { Divergence: not null, Role: Role.Execution }).Select(one => one.Node)];
         string[] expected = IsByTime ? ["execution-001", "execution-002"] : ["execution-003"];
