@@ -19,6 +19,7 @@ public static class ConformCommand
     private static readonly IRunRecordings[] Networks =
     [
         new ConsensusRecordings(),
+        new SealingRecordings(),
     ];
 
     /// <summary>Replays a folder of families, one family's folder, or one recorded network.</summary>

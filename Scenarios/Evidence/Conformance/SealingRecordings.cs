@@ -1,0 +1,154 @@
+using FlowSim.Analysis.Divergence;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Specs;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Scenarios.Evidence.Conformance;
+
+/// <summary>Networks of flow-go's sealing and verification engines after a divergence: a scenario for each situation,
+/// and a row for each of its seeds.</summary>
+/// <remarks>The layout and the columns are described in tests/vectors/README.md.</remarks>
+internal sealed class SealingRecordings : IRunRecordings
+{
+    private const string ScenariosName = "situations.yaml";
+    private const string RowsName = "situations.csv";
+
+    /// <summary>The height whose chunk is affected.</summary>
+    private const ulong Affected = 40;
+
+    /// <summary>The two programs draw leaders and verifiers independently, so heights agree within some blocks.
+    /// </summary>
+    private const decimal Blocks = 3;
+
+    public string Name => "sealing";
+
+    public bool IsIn(string folder) =>
+        File.Exists(Path.Combine(folder, ScenariosName)) || File.Exists(Path.Combine(folder, RowsName));
+
+    public void Replay(string folder, Comparison comparison)
+    {
+        foreach (string name in (string[])[ScenariosName, RowsName])
+        {
+            if (!File.Exists(Path.Combine(folder, name))) throw new RecordingException($"{name} is missing");
+        }
+
+        ILookup<string, PlannedRun> planned = Plan.Of(ScenarioFile.Load(Path.Combine(folder, ScenariosName)))
+            .ToLookup(run => run.Key.Scenario, StringComparer.Ordinal);
+        foreach (IGrouping<string, RecordedRow> rows in RecordedRow.Read(Path.Combine(folder, RowsName))
+            .GroupBy(row => row.Text("situation"), StringComparer.Ordinal))
+        {
+            comparison.Case(rows.Key, () =>
+            {
+                foreach (RecordedRow row in rows) Compare(row, [.. planned[rows.Key]], comparison);
+            }, steps: "seed");
+        }
+    }
+
+    private static void Compare(RecordedRow row, PlannedRun[] planned, Comparison comparison)
+    {
+        ulong seed = (ulong)row.Required("seed");
+        comparison.Step((int)seed);
+        RunSpec spec = (Array.Find(planned, run => run.Key.Seed == seed) ?? planned.FirstOrDefault())?.Spec
+            ?? throw new RecordingException($"{ScenariosName} has no scenario of this name");
+        spec = WithDifference(spec with { Seed = seed }, row.Text("difference"));
+        var log = new SealLog(spec);
+        _ = Simulation.Run(spec, [log]);
+
+        string outcome = log.Exited.Count > 0 ? "fork-exit" : log.Sealed < Affected ? "stall" : "sealing";
+        comparison.Same("outcome", row.Text("outcome"), outcome);
+        comparison.Same("sealed_result", row.Text("sealed_result"),
+            log.IsSealWrong is not { } isWrong ? "none" : isWrong ? "incorrect" : "correct");
+        if (row.Text("outcome") is "sealing")
+        {
+            comparison.Near("last_finalized - last_sealed",
+                row.Required("last_finalized") - row.Required("last_sealed"), log.Finalized - log.Sealed, Blocks);
+        }
+        else
+        {
+            comparison.Near("last_sealed", row.Required("last_sealed"), log.Sealed, Blocks);
+            comparison.Near("last_finalized", row.Required("last_finalized"), log.Finalized, Blocks);
+        }
+
+        comparison.Near("fork_height", row.Number("fork_height"), log.FirstExit?.Fork, Blocks);
+        comparison.Near("first_exit_block", row.Number("first_exit_block"), log.FirstExit?.Due, Blocks);
+        int all = spec.Nodes.Count(node => node.Role == Role.Consensus);
+        comparison.Same("nodes_exited", WhoExits(row.Required("nodes_exited")), WhoExits(log.Exited.Count));
+
+        string WhoExits(decimal count) => count == 0 ? "none" : count < all ? "only leaders" : "all";
+    }
+
+    /// <summary>The run with the recorded kind of divergence in all its bugs and behaviours.</summary>
+    private static RunSpec WithDifference(RunSpec spec, string name)
+    {
+        if (spec.Pipeline is not { } pipeline) throw new RecordingException("the scenario has no 'pipeline'");
+        (string? known, Difference difference) =
+            DifferenceFormat.Kinds.FirstOrDefault(kind => kind.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
+        if (known is null) throw new RecordingException($"difference is '{name}', not state, events or register");
+        return spec with
+        {
+            Pipeline = pipeline with
+            {
+                Deviations = [.. pipeline.Deviations.Select(one => one with { Behaviour = OfKind(one.Behaviour) })],
+            },
+            Upgrade = spec.Upgrade is not { } upgrade ? null : upgrade with
+            {
+                Images = [.. upgrade.Images.Select(image => image with
+                {
+                    Bugs = [.. image.Bugs.Select(bug => bug with { Difference = difference })],
+                    Behaviours = [.. image.Behaviours.Select(one => one with { Behaviour = OfKind(one.Behaviour) })],
+                })],
+            },
+        };
+
+        Behaviour OfKind(Behaviour behaviour) => behaviour with { Difference = difference };
+    }
+
+    /// <summary>How far a run got, what it sealed at the affected height, and who exited on an execution fork.
+    /// </summary>
+    private sealed class SealLog(RunSpec spec) : IProbe
+    {
+        /// <summary>In a run without images, the original rules are the correct ones.</summary>
+        private readonly Lineage lineage = new Scene(spec with
+        {
+            Upgrade = spec.Upgrade ?? new UpgradeSpec { Images = [new Image("original", null, default, [])] },
+        }).Lineage;
+
+        private readonly Dictionary<ResultId, bool> isWrong = [];
+        private ulong built;
+
+        public ulong Finalized { get; private set; }
+
+        public ulong Sealed { get; private set; }
+
+        /// <summary>Null as long as the affected height has no finalized seal.</summary>
+        public bool? IsSealWrong { get; private set; }
+
+        public HashSet<NodeId> Exited { get; } = [];
+
+        /// <summary>The height of the first conflict found, and that of the block that was due then.</summary>
+        public (ulong Fork, ulong Due)? FirstExit { get; private set; }
+
+        public void On(in TraceEvent entry)
+        {
+            switch (entry.Notice)
+            {
+                case Notice.Built { Block.Height.Value: var height }:
+                    built = Math.Max(built, height);
+                    break;
+                case Notice.Executed { Result: { Height.Value: <= Affected } result }:
+                    isWrong[result.Id] = lineage.Hold(result).IsWrong;
+                    break;
+                case Notice.Finalized { Block: { Payload: Payload.Main payload } block }
+                    when block.Height.Value > Finalized:
+                    (Finalized, Sealed) = (block.Height.Value, payload.LastSeal.Height.Value);
+                    if (payload.Seals.FirstOrDefault(seal => seal.Height.Value == Affected) is { } found)
+                        IsSealWrong = isWrong[found.Result.Id];
+                    break;
+                case Notice.ExecutionFork fork when Exited.Add(entry.Node):
+                    FirstExit ??= (fork.Seal.Height.Value, built + 1);
+                    break;
+            }
+        }
+    }
+}
