@@ -3,11 +3,12 @@
 format: 2
 scenarios:
   # A staged upgrade: three waves across an epoch switchover, under three strategies, with restarts, restores and
-  # joiners. A small network runs enough seeds for rates. The keys are explained in docs/divergence-study.md.
+  # joiners. It keeps mainnet's 7 execution and 19 verification nodes, and shrinks the other roles to afford enough
+  # seeds. The keys are explained in docs/divergence-study.md.
   - name: staged-upgrade
     question: How often do rolling or rejoining nodes diverge?
-    profile: mainnet-2025
-    nodes: { consensus: 8, collection: 2, execution: 6, verification: 5, access: 2 }
+    profile: mainnet-2026
+    nodes: { consensus: 8, collection: 2, access: 2 }
     seeds: 1..20
     upgrade-study: &staged
       strategies: [hcu, protocol-version, rolling]
@@ -17,7 +18,7 @@ scenarios:
       restores: { every: 15m, backup-age: 1m..4m }
       joiners: { share: 10%, on-old-image: 50% }
 
-  # The same study with mainnet's 409 nodes in five roles. One seed gives counts, not rates.
+  # The same study with the 409 nodes that mainnet had in 2025. One seed gives counts, not rates.
   - name: staged-upgrade-mainnet
     question: How many of mainnet's nodes diverge in the same upgrade?
     profile: mainnet-2025

@@ -139,6 +139,7 @@ internal sealed class Engines
         : spec.BehaviourOf(node), sensitivity)
     {
         Bugs = start.Image?.Bugs ?? [],
+        DrawsChunksByHeight = run.Upgrade?.DrawsChunksByHeight ?? false,
         Process = Mix64.Then(start.Key, start.Disk.Finalized.Id.Value),
     };
 

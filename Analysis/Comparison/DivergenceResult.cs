@@ -103,6 +103,13 @@ public sealed record DivergenceArm
     /// <summary>Runs that sealed their first one later.</summary>
     public required int LateWrongSeals { get; init; }
 
+    /// <summary>For each run whose sealed chain adopted new rules at a height that nobody chose, that height.</summary>
+    public IReadOnlyList<ulong> UnplannedChanges { get; init; } = [];
+
+    /// <summary>Those runs as a rate.</summary>
+    public Frequency RunsWithUnplannedChange =>
+        Frequency.OfRuns(Enumerable.Range(0, Runs).Select(run => run < UnplannedChanges.Count));
+
     /// <summary>Whether nodes used wrong rules that could have changed a result.</summary>
     public required bool HasHarmfulExposure { get; init; }
 
@@ -154,14 +161,18 @@ public sealed record DivergenceArm
             RunsHalted = Frequency.OfRuns(runs.Select(run => RunHalt.Of(run, window) is { IsInWindow: true })),
             RunsInFallback = Frequency.OfRuns(runs.Select(run => run.Divergence!.FallbackAt <= window.Until)),
             LateFallbacks = runs.Count(run => run.Divergence!.FallbackAt > window.Until),
-            RunsWithWrongSeal = Frequency.OfRuns(runs.Select(run => run.Divergence!.WrongSealAt <= window.Until)),
-            LateWrongSeals = runs.Count(run => run.Divergence!.WrongSealAt > window.Until),
+            RunsWithWrongSeal = Frequency.OfRuns(runs.Select(run => window.HasIncorrectSeal(run.Divergence!))),
+            LateWrongSeals = runs.Count(run =>
+                run.Divergence!.WrongSealAt is not null && !window.HasIncorrectSeal(run.Divergence)),
+            UnplannedChanges = [.. runs.Select(run => run.Divergence!.Heights?.UnplannedChange).OfType<ulong>()
+                .Where(height => !(height > window.LastHeight))],
             HasHarmfulExposure = runs.Any(run => run.Starts.Any(start => start.IsExposed && start.ManifestChance > 0)),
             RunsNotActivated = runs.Count(run =>
                 run.Halted is null && run.Upgrade!.Changes.Any(change => change.PassedAt is null)),
             Switchovers = runs.Select(run => run.Divergence!.Switchovers
                 .Count(at => at >= window.From && at <= window.Until)).DefaultIfEmpty().Max(),
-            EndedEarlyAt = runs.Where(run => run.Halted is null && run.Upgrade!.End < window.Until)
+            EndedEarlyAt = runs.Where(run => window.Outlasts(run)
+                    && (window.LastHeight is null ? run.Halted is null : RunHalt.Of(run, window) is null))
                 .Min(run => (SimTime?)run.Upgrade!.End),
             Stalls = [.. runs.SelectMany(run => run.Upgrade!.Layers)
                 .GroupBy(layer => layer.Name, StringComparer.Ordinal)

@@ -12,12 +12,12 @@ public sealed record ImpactPeriods(SimTime BeforeFrom, SimTime BeforeUntil, SimT
 
     private static readonly SimDuration LongestBefore = SimDuration.FromSeconds(300);
 
-    /// <summary>The last minutes before the first planned change of an image, and the last minute of the window.
+    /// <summary>The last minutes before the first planned change of an image, and the last minute that is observed.
     /// </summary>
     /// <remarks>The first half of the time before the change is left out, as cruise control settles in it.</remarks>
     public static ImpactPeriods Of(SimTime firstChange, DivergenceWindow window)
     {
-        (SimTime before, SimTime after) = (Floor(firstChange), Floor(window.Until));
+        (SimTime before, SimTime after) = (Floor(firstChange), Floor(window.ObservedUntil));
         SimTime settled = Floor(new SimTime(before.Nanoseconds / 2));
         return new ImpactPeriods(SimTime.Max(settled, before - LongestBefore), before,
             SimTime.Max(SimTime.Zero, after - DivergenceWindow.FollowUp), after);

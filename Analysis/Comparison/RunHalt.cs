@@ -36,15 +36,17 @@ public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
     /// </summary>
     private static readonly SimDuration Shortest = DivergenceWindow.FollowUp.Times(1, 2);
 
-    /// <summary>Whether the halt was established when the window closed. Only those count in the rate of halts, which
-    /// so does not depend on the duration.</summary>
+    /// <summary>Whether the halt was established when the window closed, or left its last block unsealed. Only those
+    /// count in the rate of halts, which so does not depend on the duration.</summary>
     public bool IsInWindow { get; private init; }
 
     internal static RunHalt? Of(Measurement run, DivergenceWindow window)
     {
         UpgradeCourse course = run.Upgrade!;
         RunHalt? atEnd = AtEnd(run);
-        SimTime? atClose = course.End < window.Until ? atEnd?.Since : HaltedSince(course, window.Until);
+        SimTime? atClose = window.LastHeight is { } last && run.Divergence!.Heights is { } heights
+            ? heights.Sealed < last ? atEnd?.Since ?? HaltedSince(course, course.End) : null
+            : course.End < window.Until ? atEnd?.Since : HaltedSince(course, window.Until);
         if (atClose is not { } since) return atEnd;
         HaltKind kind = HaltedSince(course, course.End) is null ? HaltKind.Resumed : HaltKind.Sealing;
         return (atEnd ?? new RunHalt(run.Key.Seed, kind, since)) with { IsInWindow = true };

@@ -44,7 +44,12 @@ public sealed record TimeCompression(int Factor)
     {
         Compression = this,
         PlannedActivation = RealTime(result.PlannedActivation),
-        Window = new DivergenceWindow(RealTime(result.Window.From), RealTime(result.Window.Until)) { Factor = Factor },
+        Window = result.Window with
+        {
+            From = Rounded(RealTime(result.Window.From)),
+            Until = Rounded(RealTime(result.Window.Until)),
+            Factor = Factor,
+        },
         Arms =
         [
             .. result.Arms.Select(arm => arm with
@@ -56,6 +61,10 @@ public sealed record TimeCompression(int Factor)
             }),
         ],
     };
+
+    /// <summary>To milliseconds, which restores a real time that was divided by the factor.</summary>
+    private static SimTime Rounded(SimTime real) => SimTime.Zero + SimDuration.FromMilliseconds(
+        (real.Nanoseconds + SimDuration.NanosecondsPerMillisecond / 2) / SimDuration.NanosecondsPerMillisecond);
 
     /// <remarks>Detection is the protocol's work, so it keeps its distance from the divergence.</remarks>
     private WindowedCase InRealTime(WindowedCase one) => one with

@@ -50,33 +50,38 @@ public sealed record WindowedCase(
         : new Bounded(((divergence.DetectedAt ?? divergence.RepairedAt ?? RunEnd) - divergence.At).TotalSeconds,
             divergence.DetectedAt is null ? Bound.AtLeast : Bound.None);
 
-    /// <summary>The cases of a run with an upgrade. Nothing after the window's end changes an outcome.</summary>
+    /// <summary>The cases of a run with an upgrade. Nothing after the window's end, or its last block, changes an
+    /// outcome.</summary>
     internal static IEnumerable<WindowedCase> Of(Measurement run, DivergenceWindow window)
     {
         UpgradeCourse course = run.Upgrade!;
-        SimTime close = SimTime.Min(window.Until, course.End);
-        SimTime? cut = RunHalt.CutSince(course, close) ?? (close < window.Until ? close : null);
+        SimTime close = window.LastHeight is null ? SimTime.Min(window.Until, course.End) : course.End;
+        bool endedEarly = window.Outlasts(run);
+        SimTime? cut = window.LastHeight is not null && !endedEarly ? null
+            : RunHalt.CutSince(course, close) ?? (endedEarly ? close : null);
         foreach (DivergenceCase one in run.Divergence!.Cases)
         {
-            bool hasDiverged = one.Divergence?.At is { } at && at >= window.From && at <= close;
+            bool hasDiverged = one.Divergence is { At: var at, Height: var height } && at >= window.From
+                && (window.LastHeight is { } last ? height <= last && !window.Precedes(one) : at <= close);
             yield return new WindowedCase(run.Key, one, OutcomeOf(one, hasDiverged), hasDiverged, course.End);
         }
 
         CaseOutcome OutcomeOf(DivergenceCase one, bool hasDiverged)
         {
             bool isEarly = one.BeganAt < window.From;
-            bool isLate = one.BeganAt > window.LastEntry;
+            bool isLate = window.LastHeight is null && one.BeganAt > window.LastEntry;
             // Recurring events need a full follow-up. The steps of the upgrade itself are censored instead.
             bool recurs = one.Kind is CaseKind.Restart or CaseKind.Restore or CaseKind.Copy;
-            if (isEarly || one.BeganAt > window.Until || (isLate && recurs)) return CaseOutcome.OutsideWindow;
+            if (isEarly || window.Precedes(one) || (isLate && recurs)) return CaseOutcome.OutsideWindow;
             if (one.WasDiverged) return CaseOutcome.AlreadyDiverged;
             if (hasDiverged) return CaseOutcome.Diverged;
             if (one.IsStuck && one.Idle?.From <= close) return CaseOutcome.Stuck;
             bool isOpen = !(one.EndedAt <= (cut ?? close));
             if (isOpen && !(one.ObservedAt <= close))
                 return cut is null ? CaseOutcome.Censored : CaseOutcome.NotObserved;
-            bool isExposed = one.Exposure is { } exposure && exposure.From <= close && !(exposure.Until <= close);
-            bool isIdle = one.Idle is { } idle && idle.From <= close && !(idle.Until <= close);
+            SimTime until = SimTime.Min(window.Until, close);
+            bool isExposed = one.Exposure is { } exposure && exposure.From <= until && !(exposure.Until <= until);
+            bool isIdle = one.Idle is { } idle && idle.From <= until && !(idle.Until <= close);
             return isExposed || (isOpen && (cut is not null || isLate || isIdle))
                 ? CaseOutcome.Censored
                 : CaseOutcome.NotDiverged;

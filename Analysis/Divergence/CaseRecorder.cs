@@ -24,7 +24,7 @@ internal sealed class CaseRecorder
     private Height final;
     private ulong epoch;
     private SimTime? fallbackAt;
-    private SimTime? wrongSealAt;
+    private (SimTime At, ulong Height)? wrongSeal;
 
     /// <param name="scene">What is known of the run.</param>
     /// <param name="starts">Hears of each notice first.</param>
@@ -51,7 +51,13 @@ internal sealed class CaseRecorder
         return new DivergenceLog([.. cases.Select(one => one.Divergence is { } divergence
             ? one with { Divergence = Detected(one.Node, divergence, detections[one.Node]) }
             : one)], switchovers, fallbackAt)
-        { WrongSealAt = wrongSealAt, Phases = schedule.Phases, Waves = schedule.Waves };
+        {
+            WrongSealAt = wrongSeal?.At,
+            Heights = new ChainHeights(scene.Executed.Value, scene.Sealed.Value, wrongSeal?.Height,
+                scene.Specification.Network?.FirstSealedChange?.Value),
+            Phases = schedule.Phases,
+            Waves = schedule.Waves,
+        };
     }
 
     /// <summary>A node states something; the scene has the image of its previous process still.</summary>
@@ -170,7 +176,7 @@ internal sealed class CaseRecorder
         final = block.Height;
         foreach (Seal seal in (block.Payload as Payload.Main)?.Seals ?? [])
         {
-            if (scene.Lineage.IsWrong(seal.Result)) wrongSealAt ??= at;
+            if (scene.Lineage.IsWrong(seal.Result)) wrongSeal ??= (at, seal.Height.Value);
         }
 
         if (rejectedBy.Remove(block.Id, out List<int>? rejecting))

@@ -88,7 +88,7 @@ public static class OutcomeCatalogue
         ProposalsRefused.Kind, ReplicaLeftBehind.Kind, FollowerStopped.Kind, OutdatedStop.Kind,
         ConsensusQuorumLoss.Kind, ClusterQuorumLoss.Kind, ExecutionStall.Kind, SealingHaltToFallback.Kind,
         RefusedStarts.Kind, LateUpgrade.Kind, IgnorantJoiner.Kind, VersionFork.Kind,
-        ChunkCrash.Kind, UnreadableMessage.Kind, NoticedIncident.Kind,
+        ChunkCrash.Kind, UnreadableMessage.Kind, NoticedIncident.Kind, UnplannedRuleChange.Kind,
     ];
 }
 

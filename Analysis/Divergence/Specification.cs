@@ -33,13 +33,15 @@ public sealed class Specification
 
     private Height? sporked;
 
-    private Specification(UpgradeSpec upgrade, ProtocolSpec? protocol, CompiledForks? forks)
+    private Specification(RunSpec run)
     {
-        (images, strategy, this.forks) = (upgrade.Images, upgrade.Strategy, forks);
-        if (upgrade.Specified.Count > 0)
+        UpgradeSpec upgrade = run.Upgrade!;
+        (images, strategy, forks) = (upgrade.Images, upgrade.Strategy, CompiledForks.Of(run));
+        if (upgrade.HasNetworkReference) Network = new NetworkReference(run);
+        if (Network is not null || upgrade.Specified.Count > 0)
         {
-            Possible = Changes = upgrade.Specified;
-            Stand(upgrade.Specified);
+            Possible = Changes = Network?.Changes ?? upgrade.Specified;
+            Stand(Changes);
             return;
         }
 
@@ -49,7 +51,7 @@ public sealed class Specification
             return;
         }
 
-        granted = new GrantedVersions(protocol);
+        granted = new GrantedVersions(run.Protocol);
         Possible =
         [
             .. strategy.Changes(images, granted.Asked).Union(
@@ -66,9 +68,12 @@ public sealed class Specification
     /// <summary>Every change that may ever be among <see cref="Changes"/>.</summary>
     internal IReadOnlyList<SpecifiedChange> Possible { get; }
 
+    /// <summary>Decides where the changes apply, if the network's own results are the reference; else null.</summary>
+    internal NetworkReference? Network { get; }
+
     /// <summary>What a run's upgrade is meant to be.</summary>
     /// <param name="run">A run with an upgrade.</param>
-    public static Specification Of(RunSpec run) => new(run.Upgrade!, run.Protocol, CompiledForks.Of(run));
+    public static Specification Of(RunSpec run) => new(run);
 
     /// <summary>Whether the contract or the protocol state has refused a change for good.</summary>
     public bool IsRefused(SpecifiedChange change) => !standing.Contains(change) || granted?.HasLapsed(change) == true;

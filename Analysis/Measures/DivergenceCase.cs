@@ -98,6 +98,9 @@ public sealed record DivergenceLog(
     /// <summary>When the first seal of an incorrect result was finalized; null if none was.</summary>
     public SimTime? WrongSealAt { get; init; }
 
+    /// <summary>Null in records of releases before 0.3.0.</summary>
+    public ChainHeights? Heights { get; init; }
+
     /// <summary>Finalization time and sealing lag over the run; null unless an image has costs of its own.</summary>
     public IReadOnlyList<PerformanceBin>? Performance { get; init; }
 

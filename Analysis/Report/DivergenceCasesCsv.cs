@@ -55,7 +55,8 @@ public static class DivergenceRatesCsv
         new("set", "The parameter set; in a map or a grid the cell.", row => row.Arm.Set),
         new("label", "Its heading in the table, such as the strategy.", row => row.Arm.Name),
         new("measure", "`cases` or `nodes` that diverged, `nodes-exposed`, `runs-diverged`, `runs-with-wrong-seal`, "
-            + "`runs-halted` or `runs-in-fallback`.", row => row.Measure),
+            + "`runs-halted`, `runs-in-fallback`, or `runs-with-unplanned-change` if any set has one.",
+            row => row.Measure),
         new("role", "The role; empty for runs.", row => row.Role is { } role ? DivergenceText.NameOf(role) : null),
         new("kind", "The kind of case; empty for nodes and runs.",
             row => row.Kind is { } of ? DivergenceText.NameOf(of.Kind) : null),
@@ -84,6 +85,9 @@ public static class DivergenceRatesCsv
             new(result, arm, "runs-with-wrong-seal", arm.RunsWithWrongSeal),
             new(result, arm, "runs-halted", arm.RunsHalted),
             new(result, arm, "runs-in-fallback", arm.RunsInFallback),
+            .. result.Arms.Any(one => one.UnplannedChanges.Count > 0)
+                ? (RateRow[])[new(result, arm, "runs-with-unplanned-change", arm.RunsWithUnplannedChange)]
+                : [],
         ]));
 
     /// <summary>One rate of one arm.</summary>

@@ -17,6 +17,8 @@ internal static class DivergenceFailures
             (count, arm) => OfRuns(count, arm.Runs + count)),
         new("SEALED", "Incorrect results were sealed", arm => arm.RunsWithWrongSeal.Events + arm.LateWrongSeals,
             (count, arm) => OfRuns(count, arm.Runs) + Late(arm.LateWrongSeals)),
+        new("UNPLANNED CHANGE", "The rules changed at a height that nobody chose", arm => arm.UnplannedChanges.Count,
+            (count, arm) => OfRuns(count, arm.Runs)),
         new("EXPOSED", "Nodes ran the wrong rules, and only chance kept them from diverging", Unharmed,
             (count, _) => Count(count, "node")),
         new("EFM", "The network entered epoch fallback mode", arm => arm.RunsInFallback.Events + arm.LateFallbacks,

@@ -89,6 +89,8 @@ public static class DivergenceTable
         Row("runs: any divergence", arm => Cell(result, arm.RunsWithDivergence));
         if (arms.Any(arm => arm.RunsWithWrongSeal.Events > 0))
             Row("runs: incorrect seal" + Mark(TimedFigure.IncorrectSeals), arm => Cell(result, arm.RunsWithWrongSeal));
+        if (isWhole && arms.Any(arm => arm.UnplannedChanges.Count > 0))
+            Row("runs: unplanned change", arm => Cell(result, arm.RunsWithUnplannedChange));
         Row("runs: halted", arm => Cell(result, arm.RunsHalted));
         Row("runs: epoch fallback" + Mark(TimedFigure.EpochFallback), arm => Cell(result, arm.RunsInFallback));
         foreach (string layer in arms.SelectMany(arm => arm.Stalls).Where(IsStalled).Select(stalls => stalls.Name)

@@ -110,12 +110,14 @@ public static class DivergenceText
                 + "restore at the very end of the window. Distinct nodes and runs count all.";
         }
 
-        yield return $"Window: {CompressionText.Range(window.From, window.Until)}, for restarts and restores to "
-            + $"{CompressionText.Time(window.LastEntry)}. Their rates depend on it.";
+        yield return $"Window: {CompressionText.Range(window.From, window.Until)}" + (window.LastHeight is null
+            ? $", for restarts and restores to {CompressionText.Time(window.LastEntry)}. Their rates depend on it."
+            : ". Its blocks count whenever they are executed. Rates of restarts, restores and bugs depend on it.");
         if (result.Arms.Min(arm => arm.EndedEarlyAt) is { } end)
         {
-            yield return $"Runs ended at {Seconds(end)} s, before the window did, so rates may still change. Set "
-                + $"the duration to {Seconds(window.Until)} s, or shorten divergence-window.";
+            yield return $"Runs ended at {Seconds(end)} s, before the window did, so rates may still change. "
+                + (window.LastHeight is null ? $"Set the duration to {Seconds(window.Until)} s" : "Raise the duration")
+                + ", or shorten divergence-window.";
         }
 
         if (LacksLateRestores(result))

@@ -20,7 +20,10 @@ public static class RunsCsv
     /// <summary>Metrics whose columns follow all others, so that released columns keep their positions. A new metric
     /// goes at the end of this list.</summary>
     private static readonly MetricDefinition[] Appended =
-        [DivergenceMetrics.DivergedNodes, SkippedActions.Count, PipelineMetrics.SealPoolCrashes];
+    [
+        DivergenceMetrics.DivergedNodes, SkippedActions.Count, PipelineMetrics.SealPoolCrashes,
+        UnplannedRuleChange.Kind.Metric,
+    ];
 
     public static readonly IReadOnlyList<Column<Measurement>> Columns =
     [

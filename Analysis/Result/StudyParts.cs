@@ -63,13 +63,19 @@ public sealed record DivergenceRates(double FromSeconds, double UntilSeconds, IR
             {
                 LateFallbacks = arm.LateFallbacks,
                 LateIncorrectSeals = arm.LateWrongSeals,
+                RunsWithUnplannedChange = RateResult.Of(arm.RunsWithUnplannedChange),
+                UnplannedChangeHeights = arm.UnplannedChanges,
                 NodesOutsideWindow = arm.NodesOutsideWindow,
                 RunsNotActivated = arm.RunsNotActivated,
                 SkippedActions = arm.SkippedActions,
                 Drawback = arm.Drawback,
                 Impact = ImpactResult.Of(arm.Impact),
             }),
-        ]);
+        ])
+    { LastHeight = result.Window.LastHeight };
+
+    /// <summary>The last block of the window; null if divergence counts by its time.</summary>
+    public ulong? LastHeight { get; init; }
 }
 
 /// <summary>The rates of one strategy, cell or parameter set, within the window.</summary>
@@ -104,6 +110,12 @@ public sealed record ArmRates(string Name, string Set, RateResult RunsWithDiverg
 
     /// <summary>What speaks against it whatever its runs show, for people.</summary>
     public string? Drawback { get; init; }
+
+    /// <summary>Runs whose sealed chain adopted new rules at a height that nobody chose.</summary>
+    public RateResult? RunsWithUnplannedChange { get; init; }
+
+    /// <summary>That height in each of them.</summary>
+    public IReadOnlyList<ulong> UnplannedChangeHeights { get; init; } = [];
 }
 
 /// <summary>The rates of one role.</summary>

@@ -4,7 +4,7 @@ scenarios:
   - name: divergence
     question: How often do rolling or rejoining nodes diverge?
     profile: mainnet-2026
-    nodes: { consensus: 8, collection: 2, execution: 6, verification: 5, access: 2 }   # remove for mainnet's size
+    nodes: { consensus: 8, collection: 2, access: 2 }   # keeps mainnet's 7 execution and 19 verification nodes
     seeds: 1..15
     upgrade-study:                                    # 'flowsim schema' describes all keys
       strategies: [hcu, protocol-version, rolling]

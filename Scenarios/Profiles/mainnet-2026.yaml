@@ -18,6 +18,7 @@ nodes:
   execution: 7          # [carried] onflow/flow nodelist.json, 2021-2022
   access: 115           # [carried] access-node-setup example on developers.flow.com, 2025-04
   weight: 100           # [code] model/flow/identity.go; all nodes of a role have the same weight
+assumed-counts: [collection, verification]
 
 # Applies only if a scenario says 'outages: ordinary'. [carried] Fitted on 2023 to 2025; see mainnet-2024.
 outages: { of: { role: consensus }, every: 20h, for: 1m }

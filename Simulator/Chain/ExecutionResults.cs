@@ -22,6 +22,9 @@ public readonly record struct Chunk(int Index, ulong Content, Commitment Start, 
     /// <param name="collection">The collection; none for the system chunk.</param>
     public static ulong ContentOf(BlockId block, int index, CollectionId collection) =>
         Mix64.Then(Mix64.Then(Mix64.Then(31, block.Value), (ulong)index), collection.Value);
+
+    /// <summary>The same where only the chunk's position in the chain counts.</summary>
+    internal static ulong ContentAt(Height height, int index) => Mix64.Then(Mix64.Then(31, height.Value), (ulong)index);
 }
 
 /// <summary>What executing a block came to: a chunk per collection and the system chunk.</summary>

@@ -232,7 +232,9 @@ internal static class BlockExecution
         for (int i = 0; i < chunks.Length; i++)
         {
             CollectionId collection = i < guarantees.Length ? guarantees[i].CollectionId : default;
-            ulong content = Chunk.ContentOf(planned.Block.Id, i, collection);
+            ulong content = machine.DrawsChunksByHeight
+                ? Chunk.ContentAt(planned.Block.Height, i)
+                : Chunk.ContentOf(planned.Block.Id, i, collection);
             if (machine.Outcome(planned.Block.Height, planned.Block.State, planned.Block.Timestamp, state, content)
                 is not (Commitment end, ulong emitted, ulong registers)) return null;
             chunks[i] = new Chunk(i, content, state, end) { Events = emitted, Registers = registers };

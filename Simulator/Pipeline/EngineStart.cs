@@ -86,6 +86,9 @@ public sealed class VirtualMachine(IBehaviours rules, Luck.Purpose chance)
     /// <summary>Names the process, for what comes out otherwise in each.</summary>
     public ulong Process { get; init; }
 
+    /// <inheritdoc cref="UpgradeSpec.DrawsChunksByHeight"/>
+    internal bool DrawsChunksByHeight { get; init; }
+
     /// <summary>The state after a chunk; null if the process dies over it.</summary>
     /// <param name="height">The block's height.</param>
     /// <param name="state">The protocol state that the block commits to; null in worlds without one.</param>

@@ -100,7 +100,16 @@ public sealed record RunSpec
 /// <param name="View">Once any consensus node enters this view.</param>
 /// <param name="Time">At this instant. If it is never, a run ends early only when its chain stands still for good.
 /// </param>
-public sealed record StopCondition(View View, SimTime Time);
+public sealed record StopCondition(View View, SimTime Time)
+{
+    /// <summary>Blocks for whose execution the run goes on beyond its time; null for none.</summary>
+    public AwaitedBlocks? Awaited { get; init; }
+}
+
+/// <summary>The blocks that a run of a fixed time waits for.</summary>
+/// <param name="Last">The height of the last one.</param>
+/// <param name="FollowUp">How long the run goes on after any node first executed one of them.</param>
+public sealed record AwaitedBlocks(Height Last, SimDuration FollowUp);
 
 /// <summary>Everything that decides the transaction pipeline of a run.</summary>
 public sealed record PipelineSpec

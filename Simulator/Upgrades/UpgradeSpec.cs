@@ -41,6 +41,14 @@ public sealed record UpgradeSpec
     /// <remarks>Recorders alone read it. Where it is empty they take it from what governance does.</remarks>
     public IReadOnlyList<SpecifiedChange> Specified { get; init; } = [];
 
+    /// <summary>Whether the network's own results say which rules are correct at each height, instead of
+    /// <see cref="Specified"/>. Recorders alone read it.</summary>
+    public bool HasNetworkReference { get; init; }
+
+    /// <summary>Whether a chunk's height and index alone decide which rules and bugs affect it, so that runs with other
+    /// blocks meet the same affected chunks.</summary>
+    public bool DrawsChunksByHeight { get; init; }
+
     /// <summary>Whether every image reads a kind of message from every other.</summary>
     internal bool AllImagesRead(MessageKind kind) =>
         Images.All(reader => Images.All(sender => reader.Reads(kind, sender)));

@@ -9,18 +9,34 @@ internal static class DivergenceWindowFormat
 {
     private static readonly string FollowUp = GoDuration.Format(DivergenceWindow.FollowUp);
 
-    public static readonly Field<DivergenceWindow> Key = new("divergence-window",
-        new MappedShape<Window, DivergenceWindow>(WindowFormat.Shape, Checked),
-        $"The period in which divergence is counted, such as 0s..10m. Restarts and restores in its last {FollowUp} "
-            + "are not counted. Default: around the planned steps of the upgrade, whatever the duration.");
+    private static readonly Field<Window> During = new("during", WindowFormat.Shape,
+        "The period in which counted cases begin.", true);
 
-    private static DivergenceWindow Checked(Window window, YamlNode written)
-    {
-        if (window.Until == SimTime.Never)
-            throw written.At.Error("the window needs an end, or rates would depend on the duration; write the end "
-                + "after '..', or remove the key to get the default window");
-        if (window.Until - window.From <= DivergenceWindow.FollowUp)
-            throw written.At.Error($"the window must be longer than {FollowUp}, the follow-up time of its last case");
-        return new DivergenceWindow(window.From, window.Until);
-    }
+    private static readonly Field<long> LastHeight = new("last-height", Scalars.Whole(1, 1_000_000_000_000),
+        "The last block whose result counts, whenever it is executed. A run of a fixed time goes on until "
+            + $"{FollowUp} after the last progress on these blocks.", true);
+
+    public static readonly Field<DivergenceWindow> Key = new("divergence-window",
+        new EitherShape<DivergenceWindow>(WindowFormat.Shape.Expected,
+            new MappedShape<Window, DivergenceWindow>(WindowFormat.Shape, OfTimes), null,
+            new Section<DivergenceWindow>("a window of blocks", [During, LastHeight], at =>
+                Closed(at.Get(During), at.Node(During)!) with { LastHeight = (ulong)at.Get(LastHeight) })),
+        $"The period in which divergence is counted, such as 0s..10m. Restarts and restores in its last {FollowUp} "
+            + "are not counted, unless it has a 'last-height', which an 'upgrade-study' derives. Default: around the "
+            + "planned steps of the upgrade, whatever the duration.");
+
+    /// <summary>The value of <see cref="Key"/> for a window of blocks.</summary>
+    public static string TextOf(DivergenceWindow window) => FormattableString.Invariant(
+        $"{{ {During.Key}: {WindowFormat.Format(new Window(window.From, window.Until))}, ")
+        + FormattableString.Invariant($"{LastHeight.Key}: {window.LastHeight} }}");
+
+    private static DivergenceWindow OfTimes(Window window, YamlNode written) =>
+        window.Until == SimTime.Never || window.Until - window.From > DivergenceWindow.FollowUp
+            ? Closed(window, written)
+            : throw written.At.Error($"the window must be longer than {FollowUp}, the follow-up time of its last case");
+
+    private static DivergenceWindow Closed(Window window, YamlNode written) => window.Until == SimTime.Never
+        ? throw written.At.Error("the window needs an end, or rates would depend on the duration; write the end "
+            + "after '..', or remove the key to get the default window")
+        : new DivergenceWindow(window.From, window.Until);
 }

@@ -28,9 +28,9 @@ internal sealed record StrategySetup(string Name)
         Condition = _ => ", protocol-version: 3",
     };
 
-    public static readonly StrategySetup Rolling = new("rolling") { NeedsSpecified = true };
+    public static readonly StrategySetup Rolling = new("rolling") { HasActivation = false };
 
-    /// <summary>The strategies whose new rules apply from a chosen height, view or time.</summary>
+    /// <summary>The strategies that a study can plan.</summary>
     public static readonly IReadOnlyList<StrategySetup> All =
     [
         Hcu, ProtocolVersion, Rolling,
@@ -64,9 +64,9 @@ internal sealed record StrategySetup(string Name)
     /// <summary>Roles that must keep the old image until they stop at the activation height.</summary>
     public IReadOnlyList<Role> StopsAtActivation { get; private init; } = [];
 
-    /// <summary>Whether only the key <c>specified</c> can say from which height the new rules are the right ones.
+    /// <summary>Whether somebody chooses where the rules change. Else the network's own results are the reference.
     /// </summary>
-    public bool NeedsSpecified { get; private init; }
+    public bool HasActivation { get; private init; } = true;
 
     private string NewSupport { get; init; } = "";
 

@@ -6,8 +6,9 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="Scenario">The scenario without the study, with the keys that it stands for.</param>
 /// <param name="Assumptions">What the study assumes, in sentences.</param>
 /// <param name="Notes">Where the network could not follow the study to the letter.</param>
+/// <param name="Activation">When the new rules are planned to take effect, in simulated time.</param>
 internal sealed record ExpandedStudy(
-    YamlMapping Scenario, IReadOnlyList<string> Assumptions, IReadOnlyList<string> Notes);
+    YamlMapping Scenario, IReadOnlyList<string> Assumptions, IReadOnlyList<string> Notes, SimTime Activation);
 
 /// <summary>Keys of a scenario that an <c>upgrade-study</c> would have to override or ignore.</summary>
 internal static class StudyConflicts
@@ -40,6 +41,8 @@ internal static class StudyConflicts
             + $"to the rollout, and takes only 'target-view-time' here, not '{key}'; {Advice}");
         Refuse(scenario.Find("protocol"), DerivedProtocol.Contains,
             key => $"'upgrade-study' derives '{key}' from its rollout, joiners and strategies; {Advice}");
+        Refuse(scenario.Find(DivergenceWindowFormat.Key.Key), _ => true,
+            _ => "'upgrade-study' derives the window's last height; write only the period, such as 0s..10m");
         Refuse(scenario.Find("pipeline"), key => key is "behaviours",
             _ => "in an 'upgrade-study' the images determine how nodes execute; remove 'behaviours', and write the "
                 + "share of chunks under 'change'");

@@ -21,6 +21,9 @@ internal sealed record WrittenStudy(
 
     /// <summary>The factor of <c>time-compression</c>, and where it is written; null for <c>auto</c>.</summary>
     public (int Factor, Place At)? Compression { get; init; }
+
+    /// <summary>Whether the old image handles the first block of a new protocol version, as in flow-go.</summary>
+    public bool StopsLate { get; init; }
 }
 
 /// <param name="ChunksAffected">The share of chunks whose result the new rules change.</param>
@@ -197,9 +200,15 @@ internal static class StudyFormat
         },
         "Operator response times.");
 
+    private static readonly Field<bool> OldImageStops = new("old-image-stops",
+        Choices.Of("a stop", [("at-activation", false), ("one-block-later", true)]),
+        "Under protocol-version. at-activation: the old image stops before the first block of the new version. "
+            + "one-block-later: as in flow-go, it can still execute that block, under the old rules. Default "
+            + "at-activation.");
+
     public static readonly Field<WrittenStudy> Key = new("upgrade-study", new Section<WrittenStudy>("an upgrade study",
         [Strategies, Change, Rollout, Restarts, Restores, Joiners, Operators, CompressionFormat.InStudy,
-            RareCauseFormat.Key], Build)
+            RareCauseFormat.Key, OldImageStops], Build)
     {
         Advice = KeyHints.Empty,
         KeyAdvice = KeyHints.InStudy,
@@ -218,6 +227,7 @@ internal static class StudyFormat
             at.Or(Restarts, null), at.Or(Restores, null), at.Or(Joiners, null), operators)
         {
             RareCause = at.Or(RareCauseFormat.Key, null!),
+            StopsLate = at.Or(OldImageStops, false),
             Compression = at.Or(CompressionFormat.InStudy, null) is { } factor
                 ? ((int)factor, at.Node(CompressionFormat.InStudy)!.At)
                 : null,

@@ -57,6 +57,17 @@ public static class UpgradeFormat
         + "before that, the first image does. Default the upgrades that the chain accepts from governance, or else the "
         + "first image throughout.");
 
+    private static readonly Field<bool> Reference = new("reference",
+        Choices.Of("a reference", [("specified", false), ("network", true)]),
+        "What defines the correct result. specified: the rules under 'specified'. network, under 'rolling' only: the "
+        + "rules of the sealed result, or of the largest group of execution nodes at a height that is never sealed. "
+        + "Default specified.");
+
+    private static readonly Field<bool> AffectedChunks = new("affected-chunks",
+        Choices.Of("a way to draw chunks", [("by-block", false), ("by-height", true)]),
+        "How the chunks that behaviours and bugs affect are drawn. by-block: by the block's ID. by-height: by height "
+        + "and chunk index, so that all sets of a seed meet the same ones. Default by-block.");
+
     public static readonly Section<WrittenUpgrade> Section = SectionOf(StrategyFormat.Kinds);
 
     /// <summary>The software in a format with these strategies.</summary>
@@ -65,7 +76,10 @@ public static class UpgradeFormat
         Field<WrittenStrategy> strategy = new("strategy", StrategyFormat.SectionOf(strategies),
             "How the upgrade is coordinated.");
         return new Section<WrittenUpgrade>("upgrade",
-            [Images, strategy, Initial, Releases, Rollouts, Mistakes, Recovery, Operators, Specified],
+            [
+                Images, strategy, Initial, Releases, Rollouts, Mistakes, Recovery, Operators, Specified, Reference,
+                AffectedChunks,
+            ],
             at => Build(at, at.Or(strategy, StrategyFormat.Default(at.At))))
         {
             KeyAdvice = KeyHints.InUpgrade,
@@ -87,7 +101,15 @@ public static class UpgradeFormat
             at.Or(Operators, new WrittenOperator(OperatorSpec.Assumed, [], null, null)), at.Or(Specified, []))
         {
             Recoveries = at.Or(Recovery, []),
+            HasNetworkReference = at.Or(Reference, false),
+            DrawsChunksByHeight = at.Or(AffectedChunks, false),
         };
+        if (text.HasNetworkReference && text.Strategy is not RollingUpgrade)
+            throw at.Error($"under '{strategy.Name}' the plan says where the rules change; 'reference: network' is for "
+                + "'rolling' only, so remove it", Reference);
+        if (text.HasNetworkReference && text.Specified.Count > 0)
+            throw at.Error("'reference: network' and 'specified' both define the correct result; remove one",
+                Reference, Specified);
         if (text.Strategy.Spork is not null && text.Rollouts.Count + text.Releases.Count > 0)
             throw at.Error("a spork upgrades all nodes at once; remove 'rollouts' and 'releases'", Rollouts,
                 Releases);
@@ -121,6 +143,12 @@ public sealed record WrittenUpgrade(
 {
     /// <summary>What operators do about incidents.</summary>
     public IReadOnlyList<WrittenRecovery> Recoveries { get; init; } = [];
+
+    /// <inheritdoc cref="UpgradeSpec.HasNetworkReference"/>
+    internal bool HasNetworkReference { get; init; }
+
+    /// <inheritdoc cref="UpgradeSpec.DrawsChunksByHeight"/>
+    internal bool DrawsChunksByHeight { get; init; }
 
     /// <summary>The images as runs have them: as written, but for the sensitivity in a grid.</summary>
     public IReadOnlyList<Image> Images { get; init; } = [.. ImageTexts.Select(text => text.Image)];

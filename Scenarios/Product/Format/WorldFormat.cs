@@ -49,6 +49,9 @@ public sealed record Profile(string Name, YamlMapping World, IReadOnlyList<Calib
     /// <summary>The outages of an ordinary week there; null where nobody knows them.</summary>
     public WrittenOutage? Outages { get; init; }
 
+    /// <summary>The roles whose number of nodes has no source.</summary>
+    internal IReadOnlyList<Role> AssumedCounts { get; init; } = [];
+
     /// <summary>Worlds that come with FlowSim: the files of the folder Profiles.</summary>
     public static readonly IReadOnlyList<string> BuiltIn = InputFile.BuiltInNames("Profiles", ".yaml");
 
@@ -73,8 +76,15 @@ public static class ProfileFormat
     private static readonly Field<WrittenOutage> Outages = new("outages", OutageFormat.Section,
         "The outages of a typical week, used by scenarios with 'outages: ordinary'.");
 
+    private static readonly Field<IReadOnlyList<Role>> AssumedCounts = new("assumed-counts",
+        new ListShape<Role>("a list of roles", Choices.Of("a role", NodesFormat.Roles), 0, NodesFormat.Roles.Count),
+        "The roles whose number of nodes is an assumption. Upgrade studies say so.");
+
     public static readonly Section<Profile> Section = new("a profile",
-        [Version, Name, Description, .. WorldFormat.Fields, CalibrationField, AssumptionFormat.Assumed, Outages],
+        [
+            Version, Name, Description, .. WorldFormat.Fields, CalibrationField, AssumptionFormat.Assumed, Outages,
+            AssumedCounts,
+        ],
         Build);
 
     private static Profile Build(Values at)
@@ -93,6 +103,7 @@ public static class ProfileFormat
         return new Profile(at.Get(Name), world, calibrations, at.Or(AssumptionFormat.Assumed, []))
         {
             Outages = at.Or(Outages, null!),
+            AssumedCounts = at.Or(AssumedCounts, []),
         };
     }
 }

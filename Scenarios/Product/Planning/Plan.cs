@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
@@ -170,7 +171,9 @@ public static class Plan
         ImageParameters = SettingParameters.OfImages(scenario.Upgrade, set.Parameters),
         ImageProcessing = ImageCosts.OfImages(scenario.Upgrade, scenario.Processing),
         AgreedParameters = SettingParameters.OfGovernance(scenario.Protocol, set.Parameters),
-        Stop = set.Timeline.Stop,
+        Stop = scenario.DivergenceWindow?.LastHeight is { } last
+            ? set.Timeline.Stop with { Awaited = new AwaitedBlocks(new Height(last), DivergenceWindow.FollowUp) }
+            : set.Timeline.Stop,
         LinkFaults = resolved.LinkFaults,
         NodeFaults = resolved.NodeFaults,
         Outages = resolved.Outages,

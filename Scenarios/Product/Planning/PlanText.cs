@@ -157,6 +157,7 @@ public static class PlanText
         }
 
         to.Write(Line($"  strategy: {upgrade.WrittenStrategy.Name}"));
+        if (upgrade.HasNetworkReference) to.Write("  reference: the network's own results\n");
         if (upgrade.Strategy.Spork is { } spork)
             to.Write(Line($"  spork: after {spork.At.TotalSeconds:0.###} s, to {upgrade.Images[spork.Image].Name}"));
         string acts = Words.Count(upgrade.Acts.Count, "operator action");

@@ -67,8 +67,8 @@ internal static class PlannedWindow
         SimDuration.Min(rate.OldestBackup, SimDuration.FromSeconds(600));
 
     /// <summary>When the last change of the rules is planned.</summary>
-    public static SimTime ActivationOf(PlannedRun run) =>
-        PlannedLength.TimeOf(Activations(run).DefaultIfEmpty().Max(), run.Set);
+    public static SimTime ActivationOf(PlannedRun run) => run.Scenario.StudyActivation
+        ?? PlannedLength.TimeOf(Activations(run).DefaultIfEmpty().Max(), run.Set);
 
     /// <summary>Each planned step, from its beginning until the nodes that it restarts process blocks again.</summary>
     private static IEnumerable<Window> StepsOf(PlannedRun run)
@@ -117,6 +117,9 @@ internal static class PlannedWindow
 
         foreach (SpecifiedChange.FromTime change in Specification.Of(spec).Changes.OfType<SpecifiedChange.FromTime>())
             yield return new Window(change.Time, change.Time + restores);
+        // The network adopts new rules at some time in their rollout.
+        foreach (Rollout rollout in upgrade.HasNetworkReference ? upgrade.Rollouts : [])
+            yield return new Window(rollout.From, rollout.From + LengthOf(rollout, spec) + restores);
         foreach (Bug bug in upgrade.Images.SelectMany(image => image.Bugs).Where(bug => bug.From.Value > 0))
             yield return new Window(PlannedLength.TimeOf(bug.From.Value, run.Set), LateTimeOf(bug.From.Value, run));
         foreach (int epoch in spec.Nodes.Select(node => node.FirstEpoch).Where(epoch => epoch > 0).Distinct())

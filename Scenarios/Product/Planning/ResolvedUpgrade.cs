@@ -66,6 +66,8 @@ internal sealed class ResolvedUpgrade(
             Recoveries = [.. text.Recoveries.Select(RecoveryOf)],
             Operators = text.WrittenOperator.Spec with { Restores = RestoresOf(text.WrittenOperator.Restores) },
             Specified = [.. text.Specified.Select(entry => entry.Of(IndexOf(entry.Image)))],
+            HasNetworkReference = text.HasNetworkReference,
+            DrawsChunksByHeight = text.DrawsChunksByHeight,
         };
         PlannedUpgrade plan = new(scenario, text, spec, starters, nodes, isOfOneSeed);
         if (!isOfOneSeed) PlanRules.Refuse(new UpgradeOfAnySeed(plan));

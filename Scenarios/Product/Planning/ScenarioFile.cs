@@ -183,6 +183,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             ],
             StudyAssumptions = text.Expanded?.Assumptions ?? [],
             Expansion = text.Expanded?.Scenario,
+            StudyActivation = text.Expanded?.Activation,
             Network = network.Over(matrix),
             Written = world.Written,
             Processing = world.Processing(),

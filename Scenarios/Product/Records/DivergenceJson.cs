@@ -15,6 +15,7 @@ internal static class DivergenceJson
     private const string Performance = "performance";
     private const string Phases = "phases";
     private const string Waves = "waves";
+    private const string Heights = "heights";
 
     /// <summary>Cells of a case that was neither exposed nor diverged.</summary>
     private const int Plain = 8;
@@ -32,6 +33,9 @@ internal static class DivergenceJson
             new JsonArray(one.Epoch, (int)one.Phase, one.At.Nanoseconds))]),
         [Waves] = new JsonArray([.. log.Waves.Select(one =>
             new JsonArray(one.Rollout, one.Wave, one.From.Nanoseconds, one.Until?.Nanoseconds))]),
+        [Heights] = log.Heights is { } heights
+            ? new JsonArray(heights.Executed, heights.Sealed, heights.FirstIncorrectSeal, heights.UnplannedChange)
+            : null,
     });
 
     public static DivergenceLog? Log(JsonElement? stored) => stored is not { } log ? null : new DivergenceLog(
@@ -48,10 +52,15 @@ internal static class DivergenceJson
             new PhaseStart(row[0].GetUInt64(), (EpochPhase)row[1].GetByte(), Time(row[2])!.Value))],
         Waves = [.. Rows(log, Waves).Select(row =>
             new WavePeriod(row[0].GetInt32(), row[1].GetInt32(), Time(row[2])!.Value, Time(row[3])))],
+        Heights = Rows(log, Heights) is [var executed, var lastSealed, var incorrect, var unplanned]
+            ? new ChainHeights(executed.GetUInt64(), lastSealed.GetUInt64(), Height(incorrect), Height(unplanned))
+            : null,
     };
 
     private static JsonElement[] Rows(JsonElement log, string name) =>
-        log.TryGetProperty(name, out JsonElement rows) ? [.. rows.EnumerateArray()] : [];
+        log.TryGetProperty(name, out JsonElement rows) && rows.ValueKind == JsonValueKind.Array
+            ? [.. rows.EnumerateArray()]
+            : [];
 
     private static DivergenceCase[] CasesOf(JsonElement log)
     {
@@ -113,13 +122,15 @@ internal static class DivergenceJson
 
     private static DivergenceCase WithState(DivergenceCase one, JsonElement row) => one with
     {
-        StateHeight = row[0].ValueKind == JsonValueKind.Null ? null : row[0].GetUInt64(),
+        StateHeight = Height(row[0]),
         Group = Flag(row[1]) is { } isImageNew ? new CaseGroup(isImageNew, Flag(row[2])) : null,
         Idle = row.GetArrayLength() > NeverIdle ? new Outage(Time(row[3])!.Value, Time(row[4])) : null,
         IsStuck = row.GetArrayLength() > NeverIdle && Flag(row[5]) == true,
     };
 
     private static bool? Flag(JsonElement value) => value.ValueKind == JsonValueKind.Null ? null : value.GetByte() != 0;
+
+    private static ulong? Height(JsonElement value) => value.ValueKind == JsonValueKind.Null ? null : value.GetUInt64();
 
     private static SimTime? Time(JsonElement value) =>
         value.ValueKind == JsonValueKind.Null ? null : new SimTime(value.GetInt64());

@@ -1,3 +1,4 @@
+using System.Threading;
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
@@ -9,35 +10,56 @@ namespace FlowSim.Scenarios.Replaying;
 /// <summary>Adds a line to a timeline where a node diverges, and repeats all of them at its end.</summary>
 internal sealed class DivergenceMarks : IProbe
 {
+    private readonly TextWriter text;
+    private readonly RunSpec spec;
+    private readonly ViewRange range;
     private readonly DivergenceObserver? observer;
+    private readonly Queue<DivergenceCase> due = new();
     private readonly List<(View View, DivergenceCase Case)> marks = [];
+    private readonly ulong? unplannedChange;
     private View highest;
 
     /// <param name="text">Gets the timeline.</param>
     /// <param name="spec">The run.</param>
     /// <param name="range">The views that the timeline shows.</param>
     /// <param name="node">The node that it shows; null for all.</param>
-    public DivergenceMarks(TextWriter text, RunSpec spec, ViewRange range, string? node)
+    /// <param name="cancel">Stops soon.</param>
+    public DivergenceMarks(TextWriter text, RunSpec spec, ViewRange range, string? node, CancellationToken cancel)
     {
-        observer = spec.Upgrade is null ? null : new DivergenceObserver(spec, []) { Diverged = Mark };
-
-        void Mark(DivergenceCase one)
+        (this.text, this.spec, this.range) = (text, spec, range);
+        if (spec.Upgrade is null) return;
+        observer = new DivergenceObserver(spec, [])
         {
-            if (node is not null && !string.Equals(node, one.Node, StringComparison.Ordinal)) return;
-            marks.Add((highest, one));
-            if (range.Contains(highest)) RunTimeline.Write(text, one.Divergence!.At, highest, Line(one));
-        }
+            Diverged = one =>
+            {
+                if (node is null || string.Equals(node, one.Node, StringComparison.Ordinal)) due.Enqueue(one);
+            },
+        };
+        if (!spec.Upgrade.HasNetworkReference) return;
+        // The network's own reference is known only afterwards, so the marks come from a first simulation.
+        Simulation.Run(spec, [new Relay(observer)], cancel: cancel);
+        (unplannedChange, observer) = (observer.Log.Heights!.UnplannedChange, null);
     }
 
     public void On(in TraceEvent entry)
     {
         if (entry.Notice is Notice.EnteredView { View: var entered }) highest = View.Max(highest, entered);
         observer?.On(in entry);
+        while (due.TryPeek(out DivergenceCase? one) && (observer is not null || one.Divergence!.At < entry.At
+            || (one.Divergence.At == entry.At
+                && string.Equals(one.Node, spec.Nodes[entry.Node.Index].Name, StringComparison.Ordinal))))
+        {
+            marks.Add((highest, due.Dequeue()));
+            if (range.Contains(highest)) RunTimeline.Write(text, one.Divergence!.At, highest, Line(one));
+        }
     }
 
     /// <summary>Lists the divergences of the whole run, as a timeline has thousands of lines.</summary>
-    public void Recap(TextWriter text)
+    public void Recap()
     {
+        if (unplannedChange is { } height)
+            text.Write(FormattableString.Invariant(
+                $"the sealed chain follows the new rules from height {height}, which nobody chose\n"));
         if (marks.Count == 0) return;
         text.Write("divergences in the whole run:\n");
         foreach ((View view, DivergenceCase one) in marks) RunTimeline.Write(text, one.Divergence!.At, view, Line(one));
@@ -47,4 +69,11 @@ internal sealed class DivergenceMarks : IProbe
         $"DIVERGED {one.Node}: first incorrect result at height {one.Divergence!.Height} ")
         + FormattableString.Invariant(
         $"(case: {DivergenceText.NameOf(one.Kind)} at {one.BeganAt.TotalSeconds:0.#} s, image {one.Image})");
+
+    private sealed class Relay(DivergenceObserver observer) : IProbe
+    {
+        public void On(in TraceEvent entry) => observer.On(in entry);
+
+        public void End(SimTime at) => observer.End(at);
+    }
 }

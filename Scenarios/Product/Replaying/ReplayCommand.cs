@@ -28,7 +28,7 @@ public sealed class ReplayCommand(OneRun one, TextWriter output, TextWriter erro
         ViewRange range = views is null ? ViewRange.All : Range(views);
         int index = node is null ? -1 : IndexOf(node);
         output.Write($"replay of {one.Run.Name}{(node is null ? "" : $", as seen by {node}")}\n{one.Clock}");
-        DivergenceMarks marks = new(output, one.Run.Spec, range, node);
+        DivergenceMarks marks = new(output, one.Run.Spec, range, node, cancel);
         View highest;
         string digest;
         if (node is null)
@@ -45,7 +45,7 @@ public sealed class ReplayCommand(OneRun one, TextWriter output, TextWriter erro
         }
 
         if (range.First > highest || range.Last < directory.FirstView) throw Outside(range.First, directory, highest);
-        marks.Recap(output);
+        marks.Recap();
         output.Write($"{digest}\n");
         return ExitCode.Ok;
     }

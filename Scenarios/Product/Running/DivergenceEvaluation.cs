@@ -37,7 +37,7 @@ internal static class DivergenceEvaluation
         {
             MainRole = scenario.Grid?.Text.Role ?? Role.Execution,
             ComparesStrategies = parts is [0],
-            PlannedActivation = scenario.StudyAssumptions.Count > 0 ? PlannedWindow.ActivationOf(planned[0]) : null,
+            PlannedActivation = scenario.StudyActivation,
             Assumptions = scenario.StudyAssumptions.Count > 0 ? scenario.StudyAssumptions
                 : AssumptionsOf([.. sets.SelectMany(set => set.First().Run is var run && scenario.Compression is null
                     ? run.Spec.Upgrade!.Images

@@ -78,7 +78,7 @@ internal static class BehaviourRules
     /// <summary>Under <c>rolling</c> nothing says from where on the new rules are the right ones.</summary>
     public static IEnumerable<Note> Unspecified(PlannedRun run)
     {
-        if (run.Spec.Upgrade is not { Strategy: RollingUpgrade } upgrade) yield break;
+        if (run.Spec.Upgrade is not { Strategy: RollingUpgrade, HasNetworkReference: false } upgrade) yield break;
         Image[] specified = [upgrade.Images[0], .. ChangesOf(run).Select(change => upgrade.Images[change.Image])];
         foreach (Rollout rollout in upgrade.Rollouts.Where(rollout => RolesIn(rollout, run).Length > 0)
             .OrderBy(rollout => rollout.From).DistinctBy(rollout => rollout.Image))
@@ -88,7 +88,8 @@ internal static class BehaviourRules
             yield return new Note($"unspecified {image.Name}",
                 $"'{image.Name}' changes the execution rules, but under 'rolling' nothing defines the height from "
                 + "which they are correct, so every node with this image counts as diverged on the affected chunks; "
-                + $"write for instance 'specified: [ {{ image: {image.Name}, "
+                + "write 'reference: network' to compare nodes with the sealed chain, or "
+                + $"for instance 'specified: [ {{ image: {image.Name}, "
                 + Invariant($"from-height: {PlannedLength.ViewAt(rollout.From, run.Set) + 1} }} ]', or put an ")
                 + "unintended change under the image's 'bugs'");
         }
@@ -99,6 +100,8 @@ internal static class BehaviourRules
     public static IEnumerable<Note> StopsLate(PlannedRun run)
     {
         if (run.Spec.Upgrade is not { Strategy: ProtocolVersionUpgrade } upgrade) yield break;
+        // A study has this stop only on request, and its assumptions say so.
+        if (run.Scenario.Expansion is not null) yield break;
         Image[] left = [.. Enumerable.Range(0, run.Spec.Nodes.Count).Where(node => Executes(run.Spec.Nodes[node].Role)
                 && !upgrade.Rollouts.Any(rollout => rollout.Nodes.Contains(node) && rollout.NeverPerMillion == 0))
             .Select(upgrade.FirstOf).Distinct()];

@@ -9,14 +9,15 @@ namespace FlowSim.Scenarios.Planning;
 /// <param name="Waves">Its waves.</param>
 /// <param name="Simulated">The schedule of its runs.</param>
 /// <param name="Clock">Converts between the two.</param>
-internal sealed record RealStudy(
-    WrittenStudy Study, StudyWorld World, StudyWaves Waves, StudySchedule Simulated, StudyClock Clock)
+/// <param name="Period">What its runs observe.</param>
+internal sealed record RealStudy(WrittenStudy Study, StudyWorld World, StudyWaves Waves, StudySchedule Simulated,
+    StudyClock Clock, StudyPeriod Period)
 {
-    public SimDuration WavesFrom => Clock.Real(Simulated.WavesFrom);
+    public SimDuration WavesFrom => StudySchedule.Seconds(Clock.Real(Simulated.WavesFrom));
 
     public SimDuration ActivationTime => Clock.Real(Simulated.ActivationTime);
 
-    public SimDuration WindowUntil => Clock.Real(Simulated.WindowUntil);
+    public SimDuration WindowUntil => StudySchedule.Seconds(Clock.Real(Period.Window.Until - SimTime.Zero));
 
     public RestoreRate? Restores => Study.Restores is { } written ? RestoreFormat.Section.Read(written).Rate : null;
 }

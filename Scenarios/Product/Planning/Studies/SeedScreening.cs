@@ -90,8 +90,7 @@ internal static class SeedScreening
         if (screen.Nodes == 0)
             throw cause.At.Error($"the network has no {NodesFormat.NameOf(cause.Role)} nodes; write another 'role'");
         if (screen.ExpectedEvents == 0)
-            throw cause.At.Error($"no {KeyOf(cause)} can occur in 'divergence-window' before its last 60 s; write a "
-                + "longer window");
+            throw cause.At.Error($"no {KeyOf(cause)} can occur in 'divergence-window'; write a longer window");
         if (written.Max() >= Stride)
             throw cause.At.Error(Invariant($"with 'rare-cause', 'seeds' must be below {Stride:N0}; to repeat one ")
                 + "screened run, pass its seed to --seed");

@@ -60,6 +60,14 @@ internal sealed class StudyClock
     /// follows them to their end, and DKG phases grow towards their real length.</summary>
     public bool HasRealDurations { get; }
 
+    /// <summary>The real length of the rollout, if the rule allows compressing one that long; else null. The schedule
+    /// then consists of shares of it, so that its real times are the same at every allowed factor.</summary>
+    public SimDuration? CompressibleRollout =>
+        waves.Length >= DivergenceWindow.FollowUp.Times(2 * Separation) ? waves.Length : null;
+
+    /// <summary>How long before activation the new image is staged, in real time; zero if it is not.</summary>
+    public SimDuration Staged => study.Rollout.Staged ?? SimDuration.Zero;
+
     /// <summary>Null at factor 1.</summary>
     public TimeCompression? Compression => Factor == 1 ? null : new TimeCompression(Factor)
     {
@@ -104,6 +112,9 @@ internal sealed class StudyClock
     /// <summary>The simulated length of a real duration, in whole milliseconds.</summary>
     public SimDuration Simulated(SimDuration real) => Factor == 1 ? real : Milliseconds(real.Times(1, Factor));
 
+    /// <summary>The same to the nanosecond, for times that reports convert back.</summary>
+    public SimDuration Exact(SimDuration real) => real.Times(1, Factor);
+
     /// <summary>The real length of a simulated duration.</summary>
     public SimDuration Real(SimDuration simulated) => simulated.Times(Factor);
 
@@ -142,7 +153,8 @@ internal sealed class StudyClock
         };
     }
 
-    private static SimDuration Milliseconds(SimDuration time) =>
+    /// <summary>Rounded down to whole milliseconds.</summary>
+    public static SimDuration Milliseconds(SimDuration time) =>
         SimDuration.FromMilliseconds(time.Nanoseconds / SimDuration.NanosecondsPerMillisecond);
 
     private static SimDuration Median(Quantiles time) => Milliseconds(

@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Comparison;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
 
@@ -12,11 +11,12 @@ internal sealed class StudyExpansion
 
     private readonly StudyClock clock;
 
-    /// <summary>In simulated time, like the next three.</summary>
+    /// <summary>In simulated time, like the next four.</summary>
     private readonly WrittenStudy study;
     private readonly StudyWorld world;
     private readonly StudyWaves waves;
     private readonly StudySchedule schedule;
+    private readonly StudyPeriod period;
 
     private StudyExpansion(WrittenScenario text, StudyClock clock, Profile profile, Closure files)
     {
@@ -25,6 +25,7 @@ internal sealed class StudyExpansion
         world = new StudyWorld(text, study, profile, files);
         waves = new StudyWaves(study, world);
         schedule = new StudySchedule(study, world, waves, clock);
+        period = new StudyPeriod(text, study.At, schedule, clock);
     }
 
     /// <summary>The scenario that a study stands for.</summary>
@@ -35,15 +36,17 @@ internal sealed class StudyExpansion
         StudyWaves waves = new(study, world);
         StudyClock clock = new(text, study, world, waves);
         StudyExpansion expansion = new(text, clock, profile, files);
-        RealStudy real = new(study, world, waves, expansion.schedule, clock);
+        RealStudy real = new(study, world, waves, expansion.schedule, clock, expansion.period);
         YamlMapping expanded = StudyNetwork.WithGossip(expansion.Over(text), profile, study.At);
         return ScenarioFormat.Section.Read(expanded) with
         {
             Expanded = new ExpandedStudy(expanded, StudyText.Assumptions(real),
                 [
-                    .. clock.Notes, .. world.Notes, .. waves.Notes, .. StudyNotes.OldBackups(real),
-                    .. StudyNotes.FewAffectedChunks(real),
-                ]),
+                    .. clock.Notes, .. world.Notes, .. waves.Notes, .. expansion.period.Notes,
+                    .. StudyNotes.OldBackups(real), .. StudyNotes.FewAffectedChunks(real),
+                    .. StudyNotes.IdleStop(study),
+                ],
+                SimTime.Zero + expansion.schedule.ActivationTime),
         };
     }
 
@@ -65,64 +68,20 @@ internal sealed class StudyExpansion
     private YamlMapping Over(WrittenScenario text)
     {
         YamlMapping written = text.Source!;
-        SimDuration end = SimDuration.Max(schedule.WindowUntil,
-            clock.Simulated((text.DivergenceWindow?.Until ?? SimTime.Zero) - SimTime.Zero));
-        if (written.Find("duration") is { } duration) RefuseShorter(text.Length, duration.At, end);
         if (clock.Compression is { } compression)
-            written = Compressed(written, text)
-                .With(CompressionFormat.Key.Key, Parse(study.At, CompressionFormat.TextOf(compression)));
-        (string Key, YamlNode Value)[] defaults =
-        [
-            (DivergenceWindowFormat.Key.Key,
-                Parse($"{StudyText.Of(schedule.WindowFrom)}..{StudyText.Of(schedule.WindowUntil)}")),
-            ("duration", Parse($"{{ time: {StudyText.Of(end)} }}")),
-            ("may-halt", Parse($"true")),
-        ];
-        YamlMapping all = written.With(StudyFormat.Key.Key, null)
+            written = written.With(CompressionFormat.Key.Key, Parse(study.At, CompressionFormat.TextOf(compression)));
+        Place windowAt = written.Find(DivergenceWindowFormat.Key.Key)?.At ?? study.At;
+        return written.With(StudyFormat.Key.Key, null)
             .With(WorldFormat.Pipeline.Key, world.Pipeline)
             .With(WorldFormat.Epoch.Key, Epoch() with { At = written.Find(WorldFormat.Epoch.Key)?.At ?? study.At })
             .With("state", schedule.FirstEpochViews == 0 ? null : FirstEpoch())
             .With(WorldFormat.Protocol.Key,
                 Layers.Merged(ProtocolFormat.Section, study.At, Protocol(), written.Find(WorldFormat.Protocol.Key)))
             .With("upgrade", Upgrade())
-            .With("grid", Parse($"{{ strategies: [ {string.Join(", ", study.Strategies.Select(Strategy))} ] }}"));
-        return defaults.Aggregate(all, (mapping, one) => mapping.With(one.Key, mapping.Find(one.Key) ?? one.Value));
-    }
-
-    /// <summary>The scenario with its own window and duration in simulated time.</summary>
-    private YamlMapping Compressed(YamlMapping written, WrittenScenario text)
-    {
-        if (text.DivergenceWindow is { } window)
-        {
-            Place at = written.Find(DivergenceWindowFormat.Key.Key)!.At;
-            SimDuration from = clock.Simulated(window.From - SimTime.Zero);
-            SimDuration until = clock.Simulated(window.Until - SimTime.Zero);
-            if (until - from <= DivergenceWindow.FollowUp)
-                throw at.Error(FormattableString.Invariant($"with time compressed by {clock.Factor}, the window must ")
-                    + $"be longer than {StudyText.Of(clock.Real(DivergenceWindow.FollowUp))}; write a longer one, or "
-                    + "a smaller 'time-compression'");
-            written = written.With(DivergenceWindowFormat.Key.Key,
-                Parse(at, $"{StudyText.Of(from)}..{StudyText.Of(until)}"));
-        }
-
-        return text.Length switch
-        {
-            { Time: { } time } =>
-                written.With("duration", Parse($"{{ time: {StudyText.Of(clock.Simulated(time))} }}")),
-            { Views: { } views } => written.With("duration", Parse($"{{ views: {views / clock.Factor} }}")),
-            _ => written,
-        };
-    }
-
-    private void RefuseShorter(RunLength length, Place at, SimDuration simulatedEnd)
-    {
-        SimDuration end = clock.Real(simulatedEnd);
-        long first = schedule.FirstEpochViews > 0 ? schedule.FirstEpochViews : schedule.EpochViews;
-        long views = clock.Factor
-            * (length.Views / clock.Factor ?? first + ((length.Epochs ?? 1) - 1) * schedule.EpochViews);
-        if (length.Time is { } time ? time < end : (Int128)views * world.TargetView.Nanoseconds < end.Nanoseconds)
-            throw at.Error($"this study needs {StudyText.Of(end)} to follow the upgrade to its end; remove 'duration', "
-                + $"or write 'duration: {{ time: {StudyText.Of(end)} }}' or longer");
+            .With("grid", Parse($"{{ strategies: [ {string.Join(", ", study.Strategies.Select(Strategy))} ] }}"))
+            .With(DivergenceWindowFormat.Key.Key, Parse(windowAt, DivergenceWindowFormat.TextOf(period.Window)))
+            .With("duration", period.Duration)
+            .With("may-halt", written.Find("may-halt") ?? Parse($"true"));
     }
 
     private YamlNode FirstEpoch() => Parse(
@@ -172,7 +131,8 @@ internal sealed class StudyExpansion
         return new YamlMapping(study.At, [])
             .With("initial", onNew == 0 ? null
                 : Parse($"[ {{ image: new, of: {{ nodes: {joiners} }}, chance: {Scalars.Percent.TextOf(onNew)} }} ]"))
-            .With("operators", operators.With("restores", study.Restores));
+            .With("operators", operators.With("restores", study.Restores))
+            .With("affected-chunks", Parse($"by-height"));
     }
 
     private string Strategy(StrategySetup setup)
@@ -185,7 +145,8 @@ internal sealed class StudyExpansion
         string bugs = study.Change.Bug is { } bug
             ? FormattableString.Invariant(
                 $", bugs: [ {{ name: bug, chance: {bug.ChunksAffected / 1e6:0.######}, effect: {bug.Effect}")
-                + $"{DifferenceFormat.Yaml(bug.Difference)} }} ]"
+                + DifferenceFormat.Yaml(bug.Difference)
+                + FormattableString.Invariant($", below-height: {period.LastBugHeight + 1} }} ]")
             : "";
         IEnumerable<string> rollouts = NodesFormat.Roles.Select(role => role.Role).Except(setup.StopsAtActivation)
             .Select(role => waves.RolloutOf(role, schedule.WavesFrom));
@@ -195,12 +156,10 @@ internal sealed class StudyExpansion
         return $"{{ name: {setup.Name}, "
             + (governance.Length > 0 ? $"protocol: {{ governance: [ {governance} ] }}, " : "")
             + $"upgrade: {{ strategy: {{ name: {setup.Name}{setup.Options} }}, "
-            + $"images: [ {{ name: old, version: {OldVersion}{setup.OldSupport} }}, "
+            + $"images: [ {{ name: old, version: {OldVersion}{(study.StopsLate ? "" : setup.OldSupport)} }}, "
             + $"{{ name: new, version: {NewVersion}{setup.NewImage(change)}{bugs}{study.Change.Costs.OfImage} }} ], "
             + (governance.Length > 0 ? "releases: [ { image: new, at: 0s } ], " : "")
-            + (setup.NeedsSpecified
-                ? FormattableString.Invariant($"specified: [ {{ image: new, from-height: {change.Activation} }} ], ")
-                : "")
+            + (setup.HasActivation ? "" : "reference: network, ")
             + $"rollouts: [ {string.Join(", ", rollouts)} ] }} }}";
     }
 }

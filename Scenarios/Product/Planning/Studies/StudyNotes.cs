@@ -28,11 +28,17 @@ internal static class StudyNotes
         }
     }
 
+    public static IEnumerable<string> IdleStop(WrittenStudy study)
+    {
+        if (study.StopsLate && !study.Strategies.Contains(StrategySetup.ProtocolVersion))
+            yield return "'old-image-stops' applies only to protocol-version, which is not among the 'strategies'";
+    }
+
     /// <summary>A node with the wrong rules diverges only at an affected chunk.</summary>
     /// <remarks>A change is exposed during the rollout, a bug until the window ends.</remarks>
     public static IEnumerable<string> FewAffectedChunks(RealStudy real)
     {
-        (WrittenStudy study, StudyWorld world, StudyWaves waves, _, StudyClock clock) = real;
+        (WrittenStudy study, StudyWorld world, StudyWaves waves, _, StudyClock clock, _) = real;
         // At real durations a small risk is the answer, unless it is too small for any usual number of seeds.
         double enough = clock.HasRealDurations ? 0.05 : 1;
         // An upper bound: every view has a block with its system chunk, and every transaction its own collection.

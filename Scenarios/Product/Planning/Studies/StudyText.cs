@@ -30,17 +30,20 @@ internal static class StudyText
     };
 
     public static IReadOnlyList<string> Assumptions(RealStudy real) =>
-        [string.Join(' ', Events(real)), string.Join(' ', Timing(real)), .. Clock(real)];
+        [
+            string.Join(' ', Events(real)), string.Join(' ', Timing(real)), .. Strategies(real.Study),
+            Counts(real.World), .. Clock(real),
+        ];
 
     private static IEnumerable<string> Events(RealStudy real)
     {
-        (WrittenStudy study, StudyWorld world, _, _, _) = real;
+        (WrittenStudy study, StudyWorld world, _, _, _, _) = real;
         decimal rate = world.PipelineSpec.Workload.CallsPerThousandSeconds / 1_000m;
         yield return FormattableString.Invariant(
             $"Assumes {rate:0.###} transaction{(rate == 1 ? "" : "s")} per second.");
         yield return $"The release changes {Share(study.Change.ChunksAffected)} of chunks"
             + DifferenceFormat.Text(study.Change.Difference) + (study.Change.Bug is { } bug
-                ? $"; its bug ({bug.Effect}) affects {Share(bug.ChunksAffected)} of chunks"
+                ? $"; its bug ({bug.Effect}) affects {Share(bug.ChunksAffected)} of chunks in the window"
                     + $"{DifferenceFormat.Text(bug.Difference)}."
                 : " and has no bug.");
         foreach (string cost in study.Change.Costs.Assumptions) yield return cost;
@@ -57,35 +60,73 @@ internal static class StudyText
 
     private static IEnumerable<string> Timing(RealStudy real)
     {
-        (WrittenStudy study, StudyWorld world, StudyWaves waves, StudySchedule schedule, StudyClock clock) = real;
+        (WrittenStudy study, StudyWorld world, StudyWaves waves, StudySchedule schedule, StudyClock clock, _) = real;
         SimDuration end = real.WavesFrom + waves.Length;
         yield return $"Rollout: {Words.Count(study.Rollout.Due.Count, "wave")} from " + (end < CompressionText.HoursFrom
                 ? $"{Span(real.WavesFrom)} to {Span(end)}"
                 : CompressionText.Range(SimTime.Zero + real.WavesFrom, SimTime.Zero + end))
             + (study.Rollout.CrossesSwitchover ? ", across an epoch switchover" : "")
             + (study.Rollout.Never > 0 ? $"; {Share(study.Rollout.Never)} of nodes miss their wave." : ".");
-        yield return $"Activation: {(clock.Factor > 1 ? "simulated " : "")}height or view "
-            + FormattableString.Invariant($"{schedule.Activation}, planned for ")
-            + $"{Span(StudySchedule.Seconds(real.ActivationTime))}.";
-        if (study.Rollout.Staged is { } staged)
-            yield return $"The new image is on all disks {Interval(staged)} before that.";
+        bool hasActivation = study.Strategies.Any(one => one.HasActivation);
+        string activation = hasActivation ? "activation" : "the rollout ends";
+        if (hasActivation)
+            yield return $"Activation: {(clock.Factor > 1 ? "simulated " : "")}height or view "
+                + FormattableString.Invariant($"{schedule.Activation}, planned for ")
+                + $"{Span(StudySchedule.Seconds(real.ActivationTime))}.";
+        if (clock.CompressibleRollout?.Times(1, 2) is { } half && !real.Period.IsWritten)
+            yield return $"The window ends {Interval(SimDuration.Max(half, clock.RestoreTail))} after {activation} ("
+                + (clock.RestoreTail > half ? "for restores of older backups)." : "half the rollout).");
+        yield return study.Rollout.Staged is { } staged
+            ? $"The new image is on all disks {Interval(staged)} before {activation}."
+            : "The new image reaches a node's disk only at its upgrade, so no restart starts it early; "
+                + "rollout.staged changes that.";
         string TimeOf(string key, SimDuration constant) =>
             study.Operators.Find(key) is YamlMapping distribution ? FlowText.Of(distribution)
             : Span(constant - world.StartUp);
         yield return $"Downtime {TimeOf("downtime", world.Downtime)}, "
             + $"swap delay {TimeOf("swap-delay", world.SwapDelay)}.";
+    }
+
+    private static IEnumerable<string> Strategies(WrittenStudy study)
+    {
+        List<string> sentences = [];
         if (study.Strategies.Contains(StrategySetup.Hcu))
-            yield return "Under hcu, verification nodes also stop at the height, unlike in flow-go.";
+            sentences.Add("Under hcu, verification nodes also stop at the height, unlike in flow-go.");
         if (study.Strategies.Contains(StrategySetup.ProtocolVersion))
-            yield return "Under protocol-version, the old image stops before the first block of the new version; "
-                + "flow-go stops one block later.";
+            sentences.Add("Under protocol-version, the old image stops " + (study.StopsLate
+                ? "after the first block of the new version, as in flow-go."
+                : "before the first block of the new version; flow-go stops one block later."));
+        if (study.Strategies.Contains(StrategySetup.Rolling))
+            sentences.Add("Under rolling, nodes are compared with the sealed chain, or with the largest group where "
+                + "nothing was sealed.");
+        return sentences.Count == 0 ? [] : [string.Join(' ', sentences)];
+    }
+
+    /// <summary>Each chunk has a fixed number of verifiers, and a seal needs two receipts, whatever the counts.
+    /// </summary>
+    private static string Counts(StudyWorld world)
+    {
+        Role[] roles = [Role.Execution, Role.Verification];
+        int[] own = [.. roles.Select(role => world.Nodes.Count(node => node.Role == role))];
+        int[] usual = [.. roles.Select(world.CountInProfile).OfType<int>()];
+        string counts = FormattableString.Invariant($"{own[0]} execution and {own[1]} verification nodes ")
+            + $"({Words.Count(world.PipelineSpec.Verification.PerChunk, "verifier")} per chunk)";
+        if (!own.SequenceEqual(usual))
+            return $"Rates hold only for {counts}" + (usual is [var execution, var verification]
+                ? FormattableString.Invariant($"; {world.Profile.Name} has {execution} and {verification}.")
+                : ".");
+        string[] assumed = [.. roles.Zip(own).Where(role => world.Profile.AssumedCounts.Contains(role.First))
+            .Select(role => FormattableString.Invariant($"the {role.Second}"))];
+        return $"{counts}, as in {world.Profile.Name}" + (assumed.Length == 0 ? "."
+            : $"; {Words.List(assumed)} {(assumed.Length == 1 ? "is an assumption" : "are assumptions")}.");
     }
 
     private static IEnumerable<string> Clock(RealStudy real)
     {
         if (real.Clock.Sentence is not { } sentence) yield break;
         yield return real.Clock.Factor == 1 ? sentence
-            : $"{sentence} A run covers {Span(real.WindowUntil)} in {Span(real.Simulated.WindowUntil)}. "
+            : $"{sentence} A run covers {Span(real.WindowUntil)} in "
+                + $"{Span(StudySchedule.Seconds(real.Period.Window.Until - SimTime.Zero))}. "
                 + $"{real.Clock.Downtimes} Replays, timelines and runs.csv show simulated time.";
     }
 

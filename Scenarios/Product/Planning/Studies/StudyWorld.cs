@@ -52,6 +52,8 @@ internal sealed class StudyWorld
         (Downtime, SwapDelay) = (Long(operators.Downtime) + StartUp, Long(operators.SwapDelay) + StartUp);
     }
 
+    public Profile Profile => profile;
+
     public IReadOnlyList<NodeSpec> Nodes { get; }
 
     /// <summary>The nodes that are not members of the first epoch.</summary>
@@ -84,6 +86,12 @@ internal sealed class StudyWorld
 
     /// <summary>The members of a role in the first epoch.</summary>
     public NodeSpec[] Founders(Role role) => [.. Nodes.Where(node => node.Role == role).Except(Joiners)];
+
+    /// <summary>How many nodes of a role the profile has; null if it gives no counts.</summary>
+    public int? CountInProfile(Role role) => profile.World.Find(WorldFormat.Nodes.Key) is { } nodes
+        && NodesFormat.Shape.Read(nodes) is { List: null, Counts: var counts }
+            ? counts.Where(one => one.Role == role).Sum(one => one.Count)
+            : null;
 
     /// <summary>The 99th percentile of a duration, rounded up to milliseconds.</summary>
     public static SimDuration Long(Quantiles time) => SimDuration.FromMilliseconds(

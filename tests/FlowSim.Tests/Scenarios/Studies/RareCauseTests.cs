@@ -109,7 +109,7 @@ public sealed class RareCauseTests
         Assert.That(tiny.Call("replay", "--set", attributed[1], "--seed", attributed[2]).Output,
             Does.Contain("DIVERGED"));
         string risks = File.ReadAllText(Path.Combine(folder, "rare-cause.csv"));
-        Assert.That(tiny.Run("--seed", "77").Output, Does.Match(@"(HALT|SEALED)  \[not screened\]"));
+        Assert.That(tiny.Run("--seed", "77").Output, Does.Match(@"(HALT|UNPLANNED CHANGE)  \[not screened\]"));
         Assert.That(File.ReadAllText(Path.Combine(folder, "rare-cause.csv")), Is.EqualTo(risks));
         Assert.That(tiny.Call("compare", "--workers", "1").Output,
             Does.Match(Anyway).And.Contain("0 runs simulated"));
@@ -122,8 +122,7 @@ public sealed class RareCauseTests
         Scenario scenario = Runs("rollout: { waves: 1, over: 4h }, restores: { every: 8000h, backup-age: 4h }, "
             + $"time-compression: {factor}, rare-cause: {{ event: restore }}", "divergence-window: 2h..12h")[0]
             .Scenario;
-        double hours = 10 - (factor / 60.0);
-        Assert.That(scenario.Strata!.Probability, Is.EqualTo(1 - Math.Exp(-4 * hours / 8000)).Within(0.01).Percent);
+        Assert.That(scenario.Strata!.Probability, Is.EqualTo(1 - Math.Exp(-4 * 10d / 8000)).Within(0.01).Percent);
     }
 
     [Test]
@@ -174,9 +173,14 @@ public sealed class RareCauseTests
     [TestCase("restores: {}, rare-cause: { event: restore }", "divergence-window: 0s..60s", "window")]
     [TestCase("restarts: { every: 1m }, rare-cause: { event: restart }", "seeds: [1]", "not rare")]
     [TestCase("restores: { every: 80000h }, rare-cause: { event: restore }", "seeds: 1..5000", "take too long")]
-    [TestCase("restores: { every: 80000h }, rare-cause: { event: restore }", "divergence-window: 0s..65s", "limit")]
     public void What_cannot_be_screened_is_refused(string study, string key, string reason) =>
         Assert.That(() => Runs(study, key), Throws.TypeOf<ScenarioException>().With.Message.Contain(reason));
+
+    [Test]
+    public void A_cause_beyond_the_limit_of_screening_is_refused() => Assert.That(
+        () => Runs("restores: { every: 80000h }, rare-cause: { event: restore, role: access }",
+            "divergence-window: 0s..65s", Small.Replace("access: 2", "access: 1", StringComparison.Ordinal)),
+        Throws.TypeOf<ScenarioException>().With.Message.Contain("limit"));
 
     [Test]
     public void An_expansion_would_lose_the_weights_and_is_refused()

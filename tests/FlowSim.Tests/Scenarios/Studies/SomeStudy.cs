@@ -38,10 +38,9 @@ internal static class SomeStudy
         }
     }
 
-    /// <summary>The first height or view under the new rules.</summary>
+    /// <summary>The first height or view under the new rules; under rolling, about that of the others.</summary>
     public static ulong ActivationOf(PlannedRun run) =>
         run.Set.Protocol!.Governance.Max(act => act.NewSoftwareFrom)
-        ?? run.Set.Upgrade!.Specified.Select(change => change.Height)
-            .Concat(run.Spec.Upgrade!.Images[1].Behaviours.Select(behaviour => behaviour.FromHeight))
-            .Max()!.Value.Value;
+        ?? run.Spec.Upgrade!.Images[1].Behaviours.Max(behaviour => behaviour.FromHeight)?.Value
+        ?? PlannedLength.ViewAt(run.Scenario.StudyActivation!.Value, run.Set);
 }

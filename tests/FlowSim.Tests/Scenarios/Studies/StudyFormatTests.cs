@@ -111,10 +111,11 @@ public sealed class StudyFormatTests
         using StringWriter plan = new();
         PlanText.Write(plan, Runs(string.Join(", ", Keys[2..]) + ", change: { bug: { chunks-affected: 0.3% } }"));
         Assert.That(plan.ToString(), Does.Contain("Assumes 0.5 transactions per second. The release changes 1% of "
-            + "chunks; its bug (wrong-result) affects 0.3% of chunks. On average a node restarts every 30 min and is "
+            + "chunks; its bug (wrong-result) affects 0.3% of chunks in the window. "
+            + "On average a node restarts every 30 min and is "
             + "restored every 1 h. Backups are 1 min to 6 min old, but no older than the run. 5 nodes join, with a 50% "
             + "chance of the old image.\n  Rollout: 3 waves from 130 s to 310 s, across an epoch switchover. "
-            + "Activation: height or view 413, planned for 331 s. Downtime 10 s, swap delay 20 s. Under hcu"));
+            + "Activation: height or view 413, planned for 331 s.").And.Contain("Downtime 10 s, swap delay 20 s."));
         Assert.That(plan.ToString(), Does.Contain(", 1 cluster\n").And.Contain("3 strategies × 1 case\n"));
     }
 

@@ -32,6 +32,7 @@ public sealed class StudyPlanTests
             PlannedRun rolling = same.Single(run => StrategyOf(run) is "rolling");
             CheckWaves(rolling, study.Contains("epoch-switchover", StringComparison.Ordinal));
             foreach (PlannedRun run in same) CheckSameEvents(run, rolling);
+            Assert.That(same.Where(run => run != rolling).Select(ActivationOf).Distinct().Count(), Is.EqualTo(1));
         }
     }
 
@@ -56,7 +57,7 @@ public sealed class StudyPlanTests
         foreach ((PlannedRun usual, PlannedRun longer) in Runs(Study).Zip(Runs(Study, "duration: { time: 3h }")))
         {
             Assert.That(longer.Scenario.DivergenceWindow, Is.EqualTo(usual.Scenario.DivergenceWindow));
-            Assert.That(usual.Spec.Stop.Time, Is.EqualTo(usual.Scenario.DivergenceWindow!.Until));
+            Assert.That(usual.Spec.Stop.Time, Is.EqualTo(usual.Scenario.DivergenceWindow!.ObservedUntil));
             Assert.That(longer.Spec.Epochs.Take(usual.Spec.Epochs.Count), Is.EqualTo(usual.Spec.Epochs));
             Assert.That(RunId.Asked(longer.Spec with { Stop = usual.Spec.Stop, Epochs = usual.Spec.Epochs }, 0),
                 Is.EqualTo(RunId.Asked(usual.Spec, 0)));
@@ -77,8 +78,7 @@ public sealed class StudyPlanTests
         SimTime activation = PlannedLength.TimeOf(ActivationOf(run), run.Set);
         Assert.That(steps.Max(step => step.Back), Is.LessThan(activation));
         Assert.That(steps.Min(step => step.Down), Is.GreaterThan(run.Scenario.DivergenceWindow!.From));
-        Assert.That(activation + DivergenceWindow.FollowUp,
-            Is.LessThan(run.Scenario.DivergenceWindow.Until));
+        Assert.That(activation, Is.LessThan(run.Scenario.DivergenceWindow.Until));
         SimTime switchover = PlannedLength.TimeOf(run.Set.Epoch.FirstViewOf(1), run.Set);
         SimTime first = run.Spec.Upgrade!.Rollouts.Min(rollout => rollout.From);
         if (crosses) Assert.That(switchover, Is.LessThan(activation));
@@ -87,7 +87,6 @@ public sealed class StudyPlanTests
 
     private static void CheckSameEvents(PlannedRun run, PlannedRun rolling)
     {
-        Assert.That(ActivationOf(run), Is.EqualTo(ActivationOf(rolling)));
         Assert.That(run.Spec.Nodes, Is.EqualTo(rolling.Spec.Nodes));
         Assert.That(run.Spec.Upgrade!.Initial, Is.EqualTo(rolling.Spec.Upgrade!.Initial));
         Assert.That(CanonicalForm.Json(run.Spec.Upgrade.Operators),

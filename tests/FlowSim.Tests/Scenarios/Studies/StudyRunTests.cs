@@ -44,7 +44,7 @@ public sealed class StudyRunTests
             joiners.Select(node => (node.Index, run.Spec.Upgrade!.Initial[node.Index], node.Item.FirstEpoch == 2))));
         Assert.That(trace.Joins.Select(join => (join.Image, join.At > activation)).Distinct().Count(), Is.EqualTo(4));
         Assert.That(trace.Joins.Select(join => join.At), Has.All.InRange(run.Scenario.DivergenceWindow!.From,
-            run.Scenario.DivergenceWindow.Until - DivergenceWindow.FollowUp));
+            run.Scenario.DivergenceWindow.Until));
         SimTime[] restarts = [.. Steps(run.Spec).Select(step => step.Down)];
         Assert.That(trace.Epochs.Keys, Is.EqualTo([0, 1, 2]));
         Assert.That(trace.Epochs[1], Is.InRange(restarts.Min(), restarts.Max()));

@@ -107,7 +107,8 @@ public sealed class TimeCompressionTests
             SimTime staged = upgrade.Rollouts.First(rollout => !rollout.Restarts).From;
             Assert.That(staged - SimTime.Zero, Is.AtLeast(restores.OldestBackup), "the history of a backup");
             Assert.That(window.From, Is.AtMost(staged));
-            Assert.That(window.LastEntry, Is.AtLeast(activation + restores.OldestBackup));
+            Assert.That(window.LastEntry, Is.AtLeast(
+                PlannedLength.TimeOf(ActivationOf(run) - 1, run.Set) + restores.OldestBackup));
             double lead = (activation - staged).TotalSeconds;
             return
             [
@@ -160,9 +161,12 @@ public sealed class TimeCompressionTests
         const string Study = "rollout: { over: 2d }, time-compression: 24";
         PlannedRun run = Runs(Study, "divergence-window: 12h..72h", "duration: 4d")[0];
         Assert.That(run.Scenario.DivergenceWindow,
-            Is.EqualTo(new DivergenceWindow(SimTime.FromSeconds(1_800), SimTime.FromSeconds(10_800))));
+            Is.EqualTo(new DivergenceWindow(SimTime.FromSeconds(1_800), SimTime.FromSeconds(10_800))
+            {
+                LastHeight = 13_500,
+            }));
         Assert.That(run.Spec.Stop.Time, Is.EqualTo(SimTime.FromSeconds(14_400)));
-        Assert.That(Mistake(Study, "duration: 1d"), Does.Contain("this study needs 49h"));
+        Assert.That(Mistake(Study, "duration: 1d"), Does.Contain("this study needs 77h"));
     }
 
     [Test]
@@ -212,7 +216,7 @@ public sealed class TimeCompressionTests
             .GetProperty("scenarios")[0];
         Assert.That(result.GetProperty("timeCompression").GetProperty("withheld")[0].GetString(), Is.EqualTo("stalls"));
         Assert.That(result.GetProperty("divergenceRates").GetProperty("untilSeconds").GetDouble(),
-            Is.EqualTo(Factor * run.Scenario.DivergenceWindow!.Until.TotalSeconds));
+            Is.EqualTo(Factor * run.Scenario.DivergenceWindow!.Until.TotalSeconds).Within(1e-3));
 
         // A staged image starts early, which only a restart can cause under hcu.
         DivergenceCase early = log.Cases.First(one => one.Divergence?.DetectedAt is not null);

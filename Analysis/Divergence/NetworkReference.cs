@@ -1,0 +1,171 @@
+using FlowSim.Specs;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Analysis.Divergence;
+
+/// <summary>Finds which image's rules the network itself applied at each height of a rolling upgrade.</summary>
+/// <remarks>
+/// <para>The reference result of a height is the sealed one. At a height that is never sealed, it is that of the
+/// largest group of execution nodes, among the results that extend the previous reference: no other could be sealed.
+/// Only the rules are taken from it, so a bug's result stays incorrect.</para>
+/// <para>A height is decided by its seal or by the end of the run. Trace events wait here until every height that they
+/// can concern is decided.</para>
+/// </remarks>
+internal sealed class NetworkReference
+{
+    private readonly Luck.Purpose chance;
+    private readonly IBehaviours[] behaviours;
+
+    /// <summary>For each image, the first of the consecutive images that have its rules.</summary>
+    private readonly int[] rulesOf;
+    private readonly int[] running;
+
+    /// <summary>The rules at each decided height, from the root on.</summary>
+    private readonly List<int> rulesAt = [0];
+    private readonly Dictionary<ulong, List<Group>> undecided = [];
+    private readonly Dictionary<ulong, BlockId> finalized = [];
+    private readonly Queue<(TraceEvent Entry, ulong Awaits)> waiting = new();
+    private ResultId? previous;
+    private ulong highestFinalized;
+    private ulong highest;
+
+    public NetworkReference(RunSpec run)
+    {
+        UpgradeSpec upgrade = run.Upgrade!;
+        chance = new Luck(run.Seed).For("sensitive chunk");
+        behaviours = [.. upgrade.Images.Select(image => upgrade.Strategy.BehavioursOf(image, new SealedBeacons()))];
+        running = new int[run.Nodes.Count];
+        rulesOf = new int[upgrade.Images.Count];
+        for (int i = 1; i < rulesOf.Length; i++)
+        {
+            bool isSame = upgrade.Images[i].Behaviours.SequenceEqual(upgrade.Images[i - 1].Behaviours);
+            rulesOf[i] = isSame ? rulesOf[i - 1] : i;
+        }
+
+        Changes = [.. rulesOf.Distinct().Skip(1).Select(image => new Adoption(image, this))];
+    }
+
+    /// <summary>One change for each image with new rules.</summary>
+    public IReadOnlyList<SpecifiedChange> Changes { get; }
+
+    /// <summary>The first height whose sealed result differs from that of the first image's rules.</summary>
+    public Height? FirstSealedChange { get; private set; }
+
+    private ulong Decided => (ulong)rulesAt.Count - 1;
+
+    /// <summary>Takes the next event of the run.</summary>
+    public void Add(in TraceEvent entry)
+    {
+        switch (entry.Notice)
+        {
+            case Notice.Runs runs:
+                running[entry.Node.Index] = rulesOf[runs.Image];
+                break;
+            case Notice.Executed { Result: var result } when result.Height.Value > Decided:
+                GroupOf(result).Members[entry.Node.Index] = running[entry.Node.Index];
+                highest = ulong.Max(highest, result.Height.Value);
+                break;
+            case Notice.Finalized { Block: var block } when block.Height.Value > highestFinalized:
+                highestFinalized = block.Height.Value;
+                highest = ulong.Max(highest, highestFinalized);
+                finalized[highestFinalized] = block.Id;
+                foreach (Seal seal in (block.Payload as Payload.Main)?.Seals ?? []) Sealed(seal);
+                break;
+        }
+
+        waiting.Enqueue((entry, highest));
+    }
+
+    /// <summary>The run is over: decides the heights that were never sealed.</summary>
+    public void End()
+    {
+        while (Decided < highest) Decide(Largest(Decided + 1));
+    }
+
+    /// <summary>Gives the oldest waiting event, once it can be judged.</summary>
+    public bool TryTake(out TraceEvent entry)
+    {
+        bool isDue = waiting.TryPeek(out (TraceEvent Entry, ulong Awaits) oldest) && oldest.Awaits <= Decided;
+        entry = isDue ? waiting.Dequeue().Entry : default;
+        return isDue;
+    }
+
+    private void Sealed(Seal seal)
+    {
+        Decide(GroupOf(seal.Result));
+        if (FirstSealedChange is null && Differ(0, rulesAt[^1], seal.Result)) FirstSealedChange = seal.Height;
+    }
+
+    private Group GroupOf(ExecutionResult result)
+    {
+        if (!undecided.TryGetValue(result.Height.Value, out List<Group>? groups))
+            undecided.Add(result.Height.Value, groups = []);
+        foreach (Group known in groups)
+        {
+            if (known.Result.Id == result.Id) return known;
+        }
+
+        groups.Add(new Group(result));
+        return groups[^1];
+    }
+
+    /// <summary>Of equally large groups, the one with the oldest rules. A bug's result comes last.</summary>
+    private Group? Largest(ulong height) => undecided.GetValueOrDefault(height)?
+        .Where(group => (previous is null || group.Result.PreviousId == previous)
+            && finalized.GetValueOrDefault(height, group.Result.BlockId) == group.Result.BlockId)
+        .MinBy(group => (HasBug(group), -group.Members.Count, group.Rules));
+
+    /// <remarks>Most blocks have the same result under old and new rules. There the network's rules are those that most
+    /// of the group runs, but they do not revert just because an upgraded node is offline.</remarks>
+    private void Decide(Group? reference)
+    {
+        int before = rulesAt[^1];
+        int rules = reference is { Members.Count: > 0 } ? reference.Rules : before;
+        if (rules < before && reference!.Members.ContainsValue(before) && !Differ(before, rules, reference.Result))
+            rules = before;
+        rulesAt.Add(rules);
+        previous = reference?.Result.Id ?? previous;
+        undecided.Remove(Decided);
+        finalized.Remove(Decided);
+    }
+
+    private bool Differ(int one, int other, ExecutionResult result) => one != other && result.Chunks.Any(chunk =>
+        !OutcomeOf(one, result, chunk).Matches(OutcomeOf(other, result, chunk)));
+
+    private bool HasBug(Group group) =>
+        group.Result.Chunks.Any(chunk => !OutcomeOf(group.Rules, group.Result, chunk).Matches(chunk.Outcome));
+
+    private ChunkOutcome OutcomeOf(int image, ExecutionResult result, Chunk chunk) =>
+        behaviours[image].Of(result.Height, result.State, result.Timestamp).Outcome(chance, chunk.Start, chunk.Content);
+
+    /// <summary>The execution nodes that computed one result.</summary>
+    private sealed record Group(ExecutionResult Result)
+    {
+        /// <summary>The rules that each of them used, by node.</summary>
+        public SortedList<int, int> Members { get; } = [];
+
+        /// <summary>The rules that most of them used; on a tie, the older ones.</summary>
+        public int Rules => Members.Values.CountBy(rules => rules).MinBy(same => (-same.Value, same.Key)).Key;
+    }
+
+    /// <summary>The heights at which the network applied an image's rules, or newer ones.</summary>
+    private sealed record Adoption(int Image, NetworkReference Network) : SpecifiedChange(Image)
+    {
+        public override bool Applies(Height height, CommittedState? state, Height? sporked) =>
+            Network.rulesAt[(int)ulong.Min(height.Value, Network.Decided)] >= Image;
+    }
+}
+
+/// <summary>The sealed chain of a rolling upgrade applies new rules, from a height that nobody chose.</summary>
+internal sealed class UnplannedRuleChange : IOutcome
+{
+    public static readonly OutcomeKind Kind = new("unplanned-rule-changes", "times",
+        "1 if the rules changed at a height that nobody chose: under `reference: network`, a sealed result differs "
+        + "from that of the first image's rules.",
+        () => new UnplannedRuleChange())
+    { Frequent = [] };
+
+    public long Count { get; private set; }
+
+    public void End(Scene scene, SimTime at) => Count = scene.Specification.Network?.FirstSealedChange is null ? 0 : 1;
+}

@@ -1,0 +1,9 @@
+namespace FlowSim.Analysis.Measures;
+
+/// <summary>How far the chain of a run with an upgrade got, and where its seals left the first rules.</summary>
+/// <param name="Executed">The highest height that any node executed.</param>
+/// <param name="Sealed">The highest height with a finalized seal.</param>
+/// <param name="FirstIncorrectSeal">The first height sealed with an incorrect result; null if none was.</param>
+/// <param name="UnplannedChange">The first sealed height whose result shows new rules, if nobody chose that height.
+/// </param>
+public sealed record ChainHeights(ulong Executed, ulong Sealed, ulong? FirstIncorrectSeal, ulong? UnplannedChange);

@@ -1,0 +1,58 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>The divergence window and the duration of an upgrade study, in simulated time: its schedule's, or those
+/// that the scenario gives in real time.</summary>
+internal sealed class StudyPeriod
+{
+    /// <exception cref="ScenarioException">The scenario's duration is too short for the upgrade.</exception>
+    public StudyPeriod(WrittenScenario text, Place at, StudySchedule schedule, StudyClock clock)
+    {
+        DivergenceWindow usual = schedule.WindowOf(schedule.WindowFrom, schedule.WindowUntil);
+        IsWritten = text.DivergenceWindow is not null;
+        Window = text.DivergenceWindow is { } real
+            ? schedule.WindowOf(clock.Exact(real.From - SimTime.Zero), clock.Exact(real.Until - SimTime.Zero))
+            : usual;
+        LastBugHeight = ulong.Max(usual.LastHeight!.Value, Window.LastHeight!.Value);
+        SimDuration until = Window.Until - SimTime.Zero;
+        SimDuration end = SimDuration.Max(schedule.End, StudySchedule.Seconds(until + DivergenceWindow.FollowUp));
+        Duration = TimeOf(end, at);
+        if (text.Source!.Find("duration") is not { } written) return;
+
+        SimDuration length = LengthOf(text.Length, schedule, clock);
+        string needed = StudyText.Of(clock.Real(end));
+        if (length < (clock.CompressibleRollout is { } rollout ? clock.Exact(rollout) : schedule.End))
+            throw written.At.Error($"this study needs {needed} to follow the upgrade to its end; remove 'duration', "
+                + $"or write 'duration: {{ time: {needed} }}' or longer");
+        if (length >= end) Duration = TimeOf(length, written.At);
+        else Notes = [$"runs last {needed} instead of the 'duration', to follow the divergence window to its end"];
+    }
+
+    public DivergenceWindow Window { get; }
+
+    /// <summary>Whether the window is the scenario's own.</summary>
+    public bool IsWritten { get; }
+
+    /// <summary>The last block that the release's bug can affect. Later blocks only give nodes time to finish, and the
+    /// real time that they stand for depends on the compression. A shorter window of the scenario's keeps the runs.
+    /// </summary>
+    public ulong LastBugHeight { get; }
+
+    /// <summary>The value of <c>duration</c>. It is always a time, as only such a run waits for blocks.</summary>
+    public YamlNode Duration { get; }
+
+    public IReadOnlyList<string> Notes { get; } = [];
+
+    private static YamlNode TimeOf(SimDuration time, Place at) =>
+        StudyExpansion.Parse(at, $"{{ time: {StudyText.Of(time)} }}");
+
+    private static SimDuration LengthOf(RunLength length, StudySchedule schedule, StudyClock clock)
+    {
+        long first = schedule.FirstEpochViews > 0 ? schedule.FirstEpochViews : schedule.EpochViews;
+        return length.Time is { } time ? clock.Simulated(time)
+            : schedule.TimeOf(length.Views / clock.Factor ?? first + ((length.Epochs ?? 1) - 1) * schedule.EpochViews);
+    }
+}

@@ -1,0 +1,175 @@
+using FlowSim.Tests.Scenarios;
+using FlowSim.Tests.Scenarios.Studies;
+using static System.FormattableString;
+
+namespace FlowSim.Tests.Divergence;
+
+/// <summary>Under <c>reference: network</c>, nodes are compared with the sealed chain or with their largest group.
+/// </summary>
+public sealed class NetworkReferenceTests
+{
+    private const string NewRules = "behaviours: [ { name: new-rules, sensitivity: 1 } ]";
+    private const string Bug = "bugs: [ { name: bug, chance: 1 } ]";
+
+    private const string Rolling = "change: { chunks-affected: 1% }, rollout: { waves: 2, over: 80s }, "
+        + "restores: { every: 10m, backup-age: 10s..40s }";
+
+    private const string Network = "nodes: { consensus: 4, collection: 1, execution: 4, verification: 3, access: 1 }";
+
+    /// <summary>A letter per node: o has the old image and n the new one. In the answer, x marks a diverged node.
+    /// </summary>
+    [TestCase("oonnn", "ooo", "--xxx ---", null, TestName = "The sealed result outranks a larger group")]
+    [TestCase("ooonn", "nnn", "xxx-- ---", 1, TestName = "A minority can change the rules")]
+    [TestCase("nnn", "nnn", "--- ---", 1, TestName = "Nodes that all agree have not diverged")]
+    [TestCase("nnn", "nno", "--- --x", 1, TestName = "A verifier is compared with the sealed result")]
+    [TestCase("onn", "ooo", "x-- xxx", null, TestName = "Without a seal the largest group is the reference")]
+    [TestCase("no", "ooo", "x- ---", null, TestName = "A tie goes to the old rules")]
+    public void Reference(string executors, string verifiers, string diverged, int? changedAt)
+    {
+        DivergenceLog log = LogOf(Text(executors, verifiers, NewRules));
+        Assert.That(Marks(log, executors.Length, verifiers.Length), Is.EqualTo(diverged));
+        Assert.That((log.Heights!.UnplannedChange, log.WrongSealAt), Is.EqualTo(((ulong?)changedAt, (SimTime?)null)));
+    }
+
+    [Test]
+    public void Results_that_differ_only_in_events_are_compared_too()
+    {
+        DivergenceLog log = LogOf(Text("onn", "nnn", NewRules.Replace(" }", ", difference: events }",
+            StringComparison.Ordinal)));
+        Assert.That((Marks(log, 3, 3), log.Heights!.UnplannedChange), Is.EqualTo(("x-- ---", 1)));
+    }
+
+    [Test]
+    public void A_sealed_bug_stays_incorrect()
+    {
+        DivergenceLog log = LogOf(Text("onn", "nnn", Bug));
+        Assert.That(Marks(log, 3, 3), Is.EqualTo("-xx xxx"));
+        Assert.That((log.Heights!.FirstIncorrectSeal, log.Heights.UnplannedChange), Is.EqualTo((1, (ulong?)null)));
+    }
+
+    [Test]
+    public void A_larger_group_with_a_bug_does_not_set_the_rules() =>
+        Assert.That(Marks(LogOf(Text("onn", "ooo", $"{NewRules}, {Bug}")), 3, 3), Is.EqualTo("-xx ---"));
+
+    [TestCase("strategy: { name: compiled-height }", "'rolling' only")]
+    [TestCase("specified: [ { image: new, from-height: 5 } ]", "remove one")]
+    public void A_second_definition_of_the_correct_result_is_refused(string key, string words) => Assert.That(
+        () => Plan.Of(ScenarioFile.Of("s.yaml", $"{Text("on", "ooo", Bug)}\n      {key}")),
+        Throws.InstanceOf<ScenarioException>().With.Message.Contain(words));
+
+    [Test]
+    public void Every_format_reports_the_unplanned_change_and_replay_marks_the_divergence_in_its_place()
+    {
+        using Tiny tiny = new(Text("onn", "nnn", NewRules));
+        Assert.That(tiny.Run().Output, Does.Contain("The rules changed at a height that nobody chose: 1 of 1 run"));
+        Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "divergence-rates.csv")),
+            Does.Contain("runs-with-unplanned-change,,,1,1,"));
+        Assert.That(tiny.Run("--json").Output, Does.Match(@"""unplannedChangeHeights"":\s*\[\s*1\s*\]"));
+        string[] lines = tiny.Call("replay").Output.Split('\n');
+        int mark = Array.FindIndex(lines, line => line.Contains("DIVERGED execution-001", StringComparison.Ordinal));
+        Assert.That(mark, Is.InRange(1, lines.Length / 4), "the node diverges at the first block");
+        Assert.That(lines, Has.Some.Contain("new rules from height 1, which nobody chose"));
+    }
+
+    /// <summary>The recount uses only the results and seals of the trace.</summary>
+    [Test]
+    [Long]
+    public void In_a_study_exactly_the_nodes_that_contradict_the_sealed_chain_diverge()
+    {
+        (int unanimous, int split) = (0, 0);
+        foreach (PlannedRun run in SomeStudy.Runs($"strategies: rolling, {Rolling}", Network, "seeds: 1..40"))
+        {
+            RunObserver observer = new(run.Key, run.Spec, 0);
+            Results trace = new();
+            DivergenceLog log = observer.Measure(Simulation.Run(run.Spec, [observer, trace])).Divergence!;
+            DivergenceCase[] diverged =
+                [.. log.Cases.Where(one => one is { Role: Role.Execution, Divergence: not null })];
+            Assert.That(log.WrongSealAt, Is.Null, run.Name);
+            if (trace.Executed.GroupBy(one => one.Result.BlockId)
+                .All(block => block.DistinctBy(one => one.Result.Id).Count() == 1))
+            {
+                Assert.That(diverged, Is.Empty, run.Name);
+                unanimous += log.Heights!.UnplannedChange is null ? 0 : 1;
+            }
+
+            string[] contradicting = [.. trace.Executed
+                .Where(one => trace.Sealed.TryGetValue(one.Result.BlockId, out ResultId id) && id != one.Result.Id)
+                .Select(one => run.Spec.Nodes[one.Node].Name).Distinct(StringComparer.Ordinal)];
+            Assert.That(diverged.Where(one => one.Divergence!.Height <= log.Heights!.Sealed).Select(one => one.Node)
+                .Distinct(StringComparer.Ordinal), Is.EquivalentTo(contradicting), run.Name);
+            split += contradicting.Length > 0 ? 1 : 0;
+        }
+
+        Assert.That((int[])[unanimous, split], Has.All.AtLeast(3), "the seeds cover both situations");
+    }
+
+    [Test]
+    [Long]
+    public void The_order_of_strategies_changes_no_rate()
+    {
+        static string[] Rates(string strategies)
+        {
+            using Tiny tiny = new(SomeStudy.Text($"strategies: [{strategies}], {Rolling}", Network, "seeds: 1..4")
+                .Replace("name: study", "name: tiny", StringComparison.Ordinal));
+            Assert.That(tiny.Run().Code, Is.Zero);
+            return File.ReadAllLines(Path.Combine(tiny.Derived, "divergence-rates.csv"));
+        }
+
+        string[] rates = Rates("hcu, compiled-time, rolling");
+        Assert.That(rates, Has.Some.Match("rolling,nodes,execution,,[1-9]"));
+        Assert.That(Rates("rolling, compiled-time, hcu"), Is.EquivalentTo(rates));
+    }
+
+    private static string Text(string executors, string verifiers, string newImage)
+    {
+        IEnumerable<string> On(string role, string images) =>
+            images.Index().Where(one => one.Item == 'n').Select(one => Invariant($"{role}-{one.Index + 1:000}"));
+        string nodes = string.Join(", ", On("execution", executors).Concat(On("verification", verifiers)));
+        return Invariant($$"""
+            format: 2
+            scenarios:
+              - name: tiny
+                question: Who diverges?
+                profile: mainnet-2026
+                nodes: { consensus: 4, collection: 1, execution: {{executors.Length}}, verification: 3, access: 1 }
+                pipeline: { workload: { rate: 0.5 } }
+                epoch: { views: 1000, target-view-time: 800ms }
+                seeds: [1]
+                duration: { time: 40s }
+                may-halt: true
+                upgrade:
+                  reference: network
+                  images: [ { name: old, version: 0.41.0 }, { name: new, version: 0.42.0, {{newImage}} } ]
+                  initial: [ { image: new, of: { nodes: [{{nodes}}] } } ]
+            """);
+    }
+
+    private static DivergenceLog LogOf(string text)
+    {
+        PlannedRun run = Plan.Of(ScenarioFile.Of("s.yaml", text))[0];
+        RunObserver observer = new(run.Key, run.Spec, 0);
+        return observer.Measure(Simulation.Run(run.Spec, [observer])).Divergence!;
+    }
+
+    private static string Marks(DivergenceLog log, int executors, int verifiers)
+    {
+        string Of(string role, int count) => string.Concat(Enumerable.Range(1, count).Select(node => log.Cases.Any(
+            one => one.Divergence is not null && one.Node.Equals(Invariant($"{role}-{node:000}"),
+                StringComparison.Ordinal)) ? 'x' : '-'));
+        return $"{Of("execution", executors)} {Of("verification", verifiers)}";
+    }
+
+    private sealed class Results : IProbe
+    {
+        public List<(int Node, ExecutionResult Result)> Executed { get; } = [];
+
+        public Dictionary<BlockId, ResultId> Sealed { get; } = [];
+
+        public void On(in TraceEvent entry)
+        {
+            if (entry.Notice is Notice.Executed { Result: var result }) Executed.Add((entry.Node.Index, result));
+            if (entry.Notice is not Notice.Finalized { Block.Payload: Payload.Main payload }) return;
+            foreach (Seal seal in payload.Seals) Sealed[seal.BlockId] = seal.Result.Id;
+        }
+    }
+}
