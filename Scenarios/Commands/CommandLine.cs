@@ -303,7 +303,7 @@ public sealed class CommandLine
         };
         Command verb = new("conform", """
             Test FlowSim's protocol rules and whole runs against recordings from flow-go.
-            The recordings are not installed with FlowSim; they are in tests/vectors of its source code. To compare
+            The recordings are not installed with FlowSim; they come with its source code. To compare
             simulations with measurements of real networks, use 'validate'.
             """)
         {

@@ -49,7 +49,7 @@ internal static class CommandGuide
         new("Test FlowSim itself",
         [
             ("validate", [""]),
-            ("conform", ["tests/vectors"]),
+            ("conform", ["vectors"]),
             ("audit", ["compare.yaml --studies 100 --seeds 20"]),
             ("bench", ["--json bench.json"]),
         ]),

@@ -64,7 +64,8 @@ public sealed class DivergenceOutputTests
     [Test]
     public void The_halt_comes_before_the_answer_in_every_format()
     {
-        const string halt = "HALT  rolling: finalization stopped in 2 of 3 runs";
+        int stopped = tiny.Problems().First(problem => problem.Kind is "halt").Runs;
+        string halt = FormattableString.Invariant($"HALT  rolling: finalization stopped in {stopped} of 3 runs");
         const string answer = "No node diverged under protocol-version (not in flow-go).";
         Assert.That(code, Is.Zero);
         foreach (string text in (string[])[output, Text("divergence.md"), Text("grid.md")])
@@ -81,7 +82,8 @@ public sealed class DivergenceOutputTests
         Assert.That((string?)page["answer"]![0], Does.StartWith(answer));
         string[] halted = [.. Rows("divergence-rates.csv").Where(row => row["measure"] is "runs-halted")
             .Select(row => row["events"])];
-        Assert.That(string.Join(' ', halted), Does.Match("^0 0 [23]$"), "a third run may stop only sealing");
+        Assert.That(string.Join(' ', halted), Does.Match(FormattableString.Invariant($"^0 0 [{stopped}-3]$")),
+            "other runs may stop only sealing");
         Assert.That(Text("divergence.svg"), Does.Contain($"rolling (halted in {halted[2]}/3 runs)"));
     }
 

@@ -5,8 +5,8 @@ using System.Text.RegularExpressions;
 namespace FlowSim.Tests.Released;
 
 /// <summary>Repeats the commands that produced the archive of f6adba19 and compares the output, cell by cell.</summary>
-/// <remarks>Two scenarios have followers, which that release served among the committee. Their times are corrected, so
-/// only their structure is compared.</remarks>
+/// <remarks>That release charged no disk write for a view change, so the times of all its scenarios are corrected, and
+/// only their structure is compared. Without that write, the runs without followers still have their digests.</remarks>
 public sealed class ThirdReleaseTests
 {
     private const string ReleasedBuild = "f2f027fa3871";
@@ -57,36 +57,40 @@ public sealed class ThirdReleaseTests
         Release.Offered(Release.Third, "file").Where(name => !File.Exists(then.PathOf($"now/{name}"))), Is.Empty);
 
     [TestCaseSource(nameof(CsvNames))]
-    public void Csv_cells_keep_their_positions_and_values(string name) =>
+    public void Csv_cells_keep_their_positions_and_words(string name) =>
         Assert.That(Kept.CsvChanges(Comparable("results", name), Comparable("now", name)).Take(10), Is.Empty);
 
     [Test]
-    public void A_check_against_the_released_baseline_has_the_released_fields_and_values()
+    public void A_check_against_the_released_baseline_has_the_released_fields()
     {
         JsonNode today = Json("now/nightly/check.json");
         Assert.That((string?)today["file"], Is.EqualTo(then.PathOf("nightly.yaml")));
         Assert.That(Kept.JsonChanges(Json("results/nightly/check.json"), today, "file", "program", "answer")
-            .Select(change => change.Split(':')[0]), Is.EqualTo((string[])
-            [".unchanged", ".runs[31].state", ".runs[31].digest", ".runs[32].state", ".runs[32].digest"]));
+                .Select(change => Regex.Replace(change.Split(':')[0], @"\[\d+\]", "")).Distinct(StringComparer.Ordinal),
+            Is.EquivalentTo((string[])[".unchanged", ".runs.state", ".runs.digest"]));
     }
 
     [Test]
-    public void Run_records_keep_their_fields_and_values()
+    public void Run_records_keep_their_fields()
     {
-        ILookup<string, JsonNode> today = Records("now").Select(Json).ToLookup(Digest, StringComparer.Ordinal);
+        JsonNode[] today = [.. Records("now").Select(Json)];
         Assert.That(Records("results"), Is.Not.Empty);
         foreach (JsonNode released in Records("results").Select(Json))
         {
-            // Runs with different parameters can share a digest.
-            bool isCorrected = released["upgrade"] is not null;
-            string[][] changes = [.. (isCorrected ? today.SelectMany(runs => runs) : today[Digest(released)])
-                .Select(run => Kept.JsonChanges(released, run, "format", "id", "build", "check")
-                    .Where(change => !isCorrected || change.EndsWith(" is missing", StringComparison.Ordinal))
-                    .Take(10).ToArray())];
-            Assert.That(changes.MinBy(list => list.Length) ?? ["no run has this digest"], Is.Empty, Digest(released));
+            Assert.That(today.Any(run => !Kept.JsonChanges(released, run, "format", "id", "build", "check")
+                .Any(change => change.EndsWith(" is missing", StringComparison.Ordinal))), (string)released["digest"]!);
         }
+    }
 
-        static string Digest(JsonNode run) => (string)run["digest"]!;
+    [Test]
+    public void Without_the_write_at_a_view_change_runs_keep_their_digests()
+    {
+        Seams asReleased = Seams.Default with { HasFreeViewChanges = true };
+        string[] today = [.. Plan.Of(ScenarioFile.Load(then.PathOf("nightly.yaml")))
+            .Where(run => run.Key.Scenario is "pace").Select(run => Simulation.Run(run.Spec, [], asReleased).Digest)];
+        Assert.That(today, Has.Length.EqualTo(30));
+        Assert.That(today.Except(Records("results").Select(file => (string)Json(file)["digest"]!),
+            StringComparer.Ordinal), Is.Empty);
     }
 
     [Test]
@@ -147,7 +151,10 @@ public sealed class ThirdReleaseTests
         JsonNode released = Json(Violation("results"));
         Assert.That(then.Call("records", "--out", then.PathOf("results"), "--program", ReleasedBuild).Output,
             Does.Contain((string)released["violation"]!));
-        Assert.That(Kept.JsonChanges(released, Json(Violation("now")), "id", "build", "replay"), Is.Empty);
+        JsonNode today = Json(Violation("now"));
+        Assert.That(Kept.JsonChanges(released, today, "id", "build", "replay", "digest", "violation"), Is.Empty);
+        Assert.That(Masked((string)today["violation"]!, isOfBuild: false),
+            Is.EqualTo(Masked((string)released["violation"]!, isOfBuild: false)));
 
         string Violation(string folder) => Directory.GetFiles(
             then.PathOf($"{folder}/records"), "*.violation.json", SearchOption.AllDirectories).Single();
@@ -178,8 +185,10 @@ public sealed class ThirdReleaseTests
     /// <summary>A CSV file without the rows of assumptions added since, and with corrected numbers masked.</summary>
     private string Comparable(string folder, string name) => string.Join('\n', Text($"{folder}/{name}").Split('\n')
         .Where(row => !Regex.IsMatch(row, "[,\"](broadcast|gossip-hop)[,=]"))
-        .Select((row, line) => line > 0 && Regex.IsMatch($"{name} {row}", @"\b(restored|starts)[/,]")
-            ? Masked(row, isOfBuild: folder is "now")
+        .Select((row, line) => line > 0 ? Masked(row, isOfBuild: folder is "now") : row)
+        // Whether a node has left the last view by the end of a run depends on the times too.
+        .Select(row => name.EndsWith("/views.csv", StringComparison.Ordinal)
+            ? row.Replace("#", "", StringComparison.Ordinal)
             : row));
 
     private static string Masked(string row, bool isOfBuild) => string.Join(',', row.Split(',').Select(cell =>
