@@ -4,6 +4,7 @@ using FlowSim.Scenarios.Exporting;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
 using FlowSim.Scenarios.Running;
+using FlowSim.Scenarios.Upkeep;
 
 namespace FlowSim.Scenarios.Commands;
 
@@ -44,6 +45,10 @@ internal static class ExportVerb
             Description = "With openmetrics: the start time of the runs, in UTC, as in \"2027-01-13 14:00\", to "
                 + "align them with real data (default: 2026-01-01 00:00).",
         };
+        Option<string?> program = new("--program")
+        {
+            Description = "With parquet: export the cached runs of this other build, as 'flowsim records' lists it.",
+        };
         Command verb = new("export", """
             Export runs as Parquet tables, Prometheus metrics or a Perfetto trace.
             FORMAT is one of:
@@ -52,7 +57,7 @@ internal static class ExportVerb
               perfetto      One run, as a trace.
             """)
         {
-            format, file, which.Scenario, which.Set, which.Seed, to, node, every, at, making.Results,
+            format, file, which.Scenario, which.Set, which.Seed, to, node, every, at, program, making.Results,
         };
         verb.SetAction(parsed =>
         {
@@ -68,7 +73,10 @@ internal static class ExportVerb
                 OpenMetrics => ".openmetrics",
                 _ => ".pftrace",
             };
-            string target = parsed.GetValue(to) ?? name + ending;
+            string? build = parsed.GetValue(program);
+            if (build is not null && wanted is not Parquet)
+                throw new ScenarioException($"--program works only with {Parquet}; {wanted} simulates the runs again");
+            string target = parsed.GetValue(to) ?? (build is null ? name : $"{name}-{build}") + ending;
             if (wanted is not Parquet)
             {
                 NewFile.EnsureWritable(to.Name, target);
@@ -77,11 +85,13 @@ internal static class ExportVerb
 
             SimDuration pause = EveryOf(parsed.GetValue(every));
             DateTime begin = Clock.Read(at.Name, parsed.GetValue(at)) ?? SomeDay;
+            string results = parsed.GetRequiredValue(making.Results);
             ExportCommand command = new(
-                new RunOptions(scenarios, which.Of(parsed), parsed.GetRequiredValue(making.Results), 1, false, true),
-                target, output, error);
+                new RunOptions(scenarios, which.Of(parsed), results, 1, false, true), target, output, error);
             return Interruption.Guard(error, cancel => wanted switch
             {
+                Parquet when build is not null => command.Parquet(
+                    build, new RecordsCommand(results, [], output, error) { Source = scenarios }.RunsOf(build), cancel),
                 Parquet => command.Parquet(cancel),
                 OpenMetrics => command.OpenMetrics(parsed.GetValue(node), pause, begin, cancel),
                 _ => command.Perfetto(parsed.GetValue(node), cancel),

@@ -22,17 +22,24 @@ internal static class UpkeepVerbs
         {
             Description = "Compare and write reports for the cached runs of this build, as listed.",
         };
+        Option<string?> file = new("--file")
+        {
+            Description = "With --program: the scenario file of runs that have no report (default: the files beside "
+                + "the results folder and in the current folder).",
+        };
         Command verb = new("records", """
             List or prune the cached runs in the results folder.
             Runs are cached per FlowSim build, because the simulated rules may change between builds. The runs
             of another build can be shown, but are not reused.
             """)
         {
-            results, prune, keep, program,
+            results, prune, keep, program, file,
         };
         verb.SetAction(parsed => new RecordsCommand(parsed.GetRequiredValue(results),
             CommandLine.Words("--keep", parsed.GetValue(keep)) ?? [], output, error)
-            .Run(parsed.GetValue(prune), parsed.GetValue(program)));
+        {
+            Source = parsed.GetValue(file),
+        }.Run(parsed.GetValue(prune), parsed.GetValue(program)));
         return verb;
     }
 

@@ -269,6 +269,15 @@ public sealed record RunLine(RunKey Key, string Asked, string Digest, IReadOnlyL
     /// <summary>Whether an earlier version took the fingerprint, of something else than today's.</summary>
     public bool IsDigestOld { get; init; }
 
+    /// <summary>Begins the line of <see cref="Plan"/> that has a hash of the scenario as it is written.</summary>
+    internal const string WrittenMark = "as written: ";
+
+    /// <summary>That line; null in baselines of 0.2.0 or earlier.</summary>
+    internal string? Written => Plan.FirstOrDefault(line => line.StartsWith(WrittenMark, StringComparison.Ordinal));
+
+    /// <summary>Whether it is a current run whose inputs FlowSim derives from an <c>upgrade-study</c>.</summary>
+    internal bool IsOfStudy => Planned?.Scenario.StudyAssumptions.Count > 0;
+
     /// <summary>The run as it is planned now; null for a line that was read from a file.</summary>
     private PlannedRun? Planned { get; init; }
 

@@ -100,6 +100,10 @@ internal static class Incomplete
 public sealed record ComparedRun(
     RunLine? Before, RunLine? Now, IReadOnlyList<string> Recounted, bool IsAskedOtherwise)
 {
+    /// <summary>Whether it is of a study that is expanded differently than in the baseline's release, so that an edit
+    /// of the file can be neither shown nor ruled out.</summary>
+    internal bool IsCauseUnknown { get; init; }
+
     /// <summary>Which run it is.</summary>
     public RunKey Key => (Now ?? Before)!.Key;
 
@@ -151,8 +155,14 @@ public sealed record ComparedRun(
                 if (before is not null) gone.Remove(before);
             }
 
+            bool mayBeEdited = before is not null && !isSameFile && !before.HasInputsOf(now)
+                && !(before.Written is { } written && Same(written, now.Written ?? ""));
+            bool isUnknown = mayBeEdited && before!.Written is null && now.IsOfStudy;
             compared.Add(new ComparedRun(before, now, before is null ? [] : Differing(before, now, known),
-                before is not null && !isSameFile && !before.HasInputsOf(now)));
+                mayBeEdited && !isUnknown)
+            {
+                IsCauseUnknown = isUnknown,
+            });
         }
 
         return [.. compared, .. gone.Select(run => new ComparedRun(run, null, [], IsAskedOtherwise: false))];

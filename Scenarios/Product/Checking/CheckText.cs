@@ -141,6 +141,9 @@ public static class CheckText
 
         if (changed.FirstOrDefault(run => run.IsAskedOtherwise) is { } asked)
             yield return PlanChange(asked.Before!.Plan, asked.Now!.Plan);
+        if (changed.Any(run => run.IsCauseUnknown))
+            yield return "the baseline is from an earlier release, which expanded 'upgrade-study' differently; whether "
+                + "the study was also edited is unknown";
         foreach ((string word, int count) in Counted(changed.SelectMany(run => run.NewlyWrong)))
             yield return Wrong(word, count) + (changed.All(run => run.Before is null) ? "" : ", not in the baseline");
         foreach ((string word, int count) in Counted(changed.SelectMany(run => run.NoLongerWrong)))
@@ -160,6 +163,7 @@ public static class CheckText
         string[] came = [.. Words(now).Except(Words(before), StringComparer.Ordinal)];
         return (came.Length, gone.Length) switch
         {
+            (0, 0) when !before.Any(IsHash) => "their inputs changed, in the file or in this release of FlowSim",
             (0, 0) => "their inputs in the file changed",
             (0, _) => $"removed from the file: {string.Join(", ", gone)}",
             (_, 0) => $"added to the file: {string.Join(", ", came)}",
@@ -168,8 +172,10 @@ public static class CheckText
 
         // A line of flags differs in a few of them. Notes on calibration are the profile's prose, not the file's.
         static IEnumerable<string> Words(IEnumerable<string> plan) => plan
-            .Where(line => !line.StartsWith("calibrated: ", StringComparison.Ordinal))
+            .Where(line => !line.StartsWith("calibrated: ", StringComparison.Ordinal) && !IsHash(line))
             .SelectMany(line => line.StartsWith("--", StringComparison.Ordinal) ? line.Split(' ') : [line]);
+
+        static bool IsHash(string line) => line.StartsWith(RunLine.WrittenMark, StringComparison.Ordinal);
     }
 
     /// <summary>What is wrong with some runs.</summary>

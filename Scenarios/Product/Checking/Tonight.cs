@@ -26,6 +26,7 @@ internal sealed class Tonight(
     private readonly Dictionary<RunKey, IReadOnlyList<string>> missed = [];
     private readonly List<(string Key, string Line)> turned = [];
     private readonly List<string> searches = [];
+    private readonly Dictionary<string, string> written = new(StringComparer.Ordinal);
     private readonly string files = HashOf(file.Files.Pack());
     private IReadOnlyList<PlannedRun> asked = [];
     private Nights? nights;
@@ -151,8 +152,18 @@ internal sealed class Tonight(
         return Build.ShortOf(Convert.ToHexStringLower(hash.GetHashAndReset()));
     }
 
-    private static IReadOnlyList<string> PlanOf(PlannedRun planned) =>
-        PlanText.Of(planned.Scenario.In(planned.Set), planned.Set);
+    /// <remarks>The hash tells an edit of the scenario from a build that plans it differently. Comments and other
+    /// scenarios do not count.</remarks>
+    private IReadOnlyList<string> PlanOf(PlannedRun planned)
+    {
+        string name = planned.Scenario.NameInFile;
+        if (!written.TryGetValue(name, out string? hash))
+            written.Add(name, hash = HashOf(file.Files.Pack() with
+            {
+                Root = Encoding.UTF8.GetBytes(BlockText.Of(LoneScenario.Of(file.Files.Root, name))),
+            }));
+        return [.. PlanText.Of(planned.Scenario.In(planned.Set), planned.Set), RunLine.WrittenMark + hash];
+    }
 
     private void Take(OnRecord on)
     {

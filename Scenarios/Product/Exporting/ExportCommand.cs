@@ -45,7 +45,7 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
     /// <summary>The same, until the token is cancelled. An earlier export is replaced whole or not at all.</summary>
     public int Parquet(CancellationToken cancel)
     {
-        if (File.Exists(to)) throw new ScenarioException($"--to: '{to}' is a file; name a folder");
+        RefuseFile();
         var store = RecordStore.In(options.Out, line => error.Write(line + "\n"));
         IReadOnlyList<PlannedRun> plan = WithProposals(Planned);
         IReadOnlyList<PlannedRun> runs = options.Selection.Of(plan);
@@ -54,26 +54,50 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
         string simulate = $"flowsim run {CommandHint.Arguments(options)}";
         if (known.Length == 0)
             throw new ScenarioException(
-                $"{options.Out} has no runs of {options.File} by this build. Simulate them first: {simulate}");
-        Directory.CreateDirectory(to);
-        IEnumerable<Measurement> measured =
-            Until(known, cancel).Select(store.Find).OfType<RunRecord>().Select(run => run.Measurement);
-        (long rows, long views) = (0, 0);
-        NewFile.ReplaceAll(
-            (Path.Combine(to, "runs.parquet"), stream => rows = Table(stream, RunTables.Runs, measured, cancel)),
-            (Path.Combine(to, "views.parquet"),
-                stream => views = Table(stream, RunTables.Views, ViewsCsv.Rows(measured), cancel)),
-            (Path.Combine(to, "dictionary.csv"), WriteDictionary));
+                $"{options.Out} has no runs of {options.File} by this build. Simulate them first: {simulate}"
+                + string.Concat(store.Files().Where(one => one.Kind == Stored.Run).Select(one => one.Build)
+                    .Except([Build.Hash], StringComparer.Ordinal).Order(StringComparer.Ordinal)
+                    .Select(other => $"; for those of another build, add --program {Build.ShortOf(other)}").Take(1)));
+        (long rows, long views) = WriteTables(
+            Until(known, cancel).Select(store.Find).OfType<RunRecord>().Select(run => run.Measurement), cancel);
         output.Write(FormattableString.Invariant($"{to}: runs.parquet with {rows:N0} of {runs.Count:N0} runs, ")
             + FormattableString.Invariant($"views.parquet with {views:N0} views, and dictionary.csv\n"));
         foreach (Scenario screened in known.Select(run => run.Scenario).Distinct().Where(one => one.Strata is not null))
-            output.Write($"{screened.Name}: seeds are screened; weight its runs by {RareCauseCsv.RunsFile}\n");
+            output.Write(Screened(screened));
         if (known.Length < runs.Count)
             output.Write($"not cached: {Lacking([.. runs.Except(known)])}. To simulate them: {simulate}\n");
         foreach ((Scenario scenario, SavedSearch? search) in Searches.Where(_ => options.Selection.Set is null))
             output.Write(search is null
                 ? $"{SavedSearch.Missing(options.Out, file, scenario)}\n"
                 : $"{scenario.Name}: includes the sets that 'tune' proposed, but not the trials of its search\n");
+        return ExitCode.Ok;
+    }
+
+    /// <summary>Writes the selected runs of another build as tables.</summary>
+    /// <param name="build">What the user called that build.</param>
+    /// <param name="runs">All its runs whose names are known.</param>
+    /// <param name="cancel">Stops soon.</param>
+    /// <returns>One of <see cref="ExitCode"/>.</returns>
+    /// <exception cref="ScenarioException">None of them is selected; nothing was written.</exception>
+    public int Parquet(string build, IReadOnlyList<Measurement> runs, CancellationToken cancel)
+    {
+        RefuseFile();
+        (string? scenario, string? set, ulong? seed) = options.Selection;
+        string[] names = scenario is null ? [.. file.Scenarios.Select(one => one.Name)] : [scenario];
+        Measurement[] selected = [.. runs.Where(run => (seed ?? run.Key.Seed) == run.Key.Seed
+                && (set is null || set.Equals(run.Key.Set, StringComparison.Ordinal))
+                && names.Intersect([run.Key.Scenario, OtherWorlds.Parts(run.Key.Scenario).Scenario],
+                    StringComparer.Ordinal).Any())
+            .OrderBy(run => run.Key.Scenario, StringComparer.Ordinal)];
+        if (selected.Length == 0)
+            throw new ScenarioException($"{options.Out} has no selected run of {options.File} by build {build}. To see "
+                + $"what it has: flowsim records --out {Quote.Shell(options.Out)} --program {build}");
+        (long rows, long views) = WriteTables(selected, cancel);
+        output.Write(FormattableString.Invariant($"{to}: runs.parquet with {rows:N0} runs of build {build}, ")
+            + FormattableString.Invariant($"views.parquet with {views:N0} views, and dictionary.csv\n"));
+        foreach (Scenario screened in file.Scenarios.Where(one => one.Strata is not null
+            && selected.Any(run => run.Key.Scenario.Equals(one.Name, StringComparison.Ordinal))))
+            output.Write(Screened(screened));
         return ExitCode.Ok;
     }
 
@@ -124,6 +148,26 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
             + $"ui.perfetto.dev, which does not upload it\n{digest}\n");
         return ExitCode.Ok;
     }
+
+    private void RefuseFile()
+    {
+        if (File.Exists(to)) throw new ScenarioException($"--to: '{to}' is a file; name a folder");
+    }
+
+    private (long Runs, long Views) WriteTables(IEnumerable<Measurement> measured, CancellationToken cancel)
+    {
+        Directory.CreateDirectory(to);
+        (long rows, long views) = (0, 0);
+        NewFile.ReplaceAll(
+            (Path.Combine(to, "runs.parquet"), stream => rows = Table(stream, RunTables.Runs, measured, cancel)),
+            (Path.Combine(to, "views.parquet"),
+                stream => views = Table(stream, RunTables.Views, ViewsCsv.Rows(measured), cancel)),
+            (Path.Combine(to, "dictionary.csv"), WriteDictionary));
+        return (rows, views);
+    }
+
+    private static string Screened(Scenario scenario) =>
+        $"{scenario.Name}: seeds are screened; weight its runs by {RareCauseCsv.RunsFile}\n";
 
     private IReadOnlyList<PlannedRun> WithProposals(IReadOnlyList<PlannedRun> plan) =>
         [.. plan.Concat(Searches.SelectMany(one => one.Search?.Runs ?? [])).DistinctBy(run => run.Key)];

@@ -21,6 +21,7 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
     private const string Latency = "latency_ms";
     private const string Divergence = "divergence";
     private const string Gossip = "gossip";
+    private const string Names = "names";
 
     /// <summary>The bytes of a run.</summary>
     public byte[] Write(RunRecord record)
@@ -30,8 +31,13 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
         return packed.ToArray();
     }
 
-    /// <summary>Whether some bytes hold just this run.</summary>
-    public bool Holds(byte[] packed, RunRecord record) => Unpacked(packed).AsSpan().SequenceEqual(TextOf(record));
+    /// <summary>Whether some bytes hold just this run, under whatever names.</summary>
+    public bool Holds(byte[] packed, RunRecord record)
+    {
+        byte[] text = Unpacked(packed);
+        using JsonDocument document = JsonDocument.Parse(text);
+        return text.AsSpan().SequenceEqual(TextOf(record with { Names = NamesIn(document.RootElement) }));
+    }
 
     /// <summary>The run that some bytes hold.</summary>
     /// <param name="id">Its name on record.</param>
@@ -67,6 +73,7 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
             course[2]!.Value, course[3]!.Value, run)
         {
             IsPacked = true,
+            Names = NamesIn(root),
         };
     }
 
@@ -90,8 +97,16 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
         if (run.LatencyQuantiles.Count > 0)
             text[Latency] = new JsonArray([.. run.LatencyQuantiles.Select(quantile => (JsonNode)quantile)]);
         if (GossipJson.Of(run) is { } gossip) text[Gossip] = gossip;
+        if (record.Names.Count > 0)
+            text[Names] = new JsonArray(
+                [.. record.Names.Select(key => new JsonArray(key.Scenario, key.Set, key.Seed))]);
         return JsonSerializer.SerializeToUtf8Bytes(text, RecordJson.Default.JsonNode);
     }
+
+    private static RunKey[] NamesIn(JsonElement root) => root.TryGetProperty(Names, out JsonElement names)
+        ? [.. names.EnumerateArray().Select(key =>
+            new RunKey(key[0].GetString()!, key[1].GetString()!, key[2].GetUInt64()))]
+        : [];
 
     private static byte[] Unpacked(byte[] packed)
     {

@@ -21,6 +21,7 @@ public sealed class RecordStore(string folder, Action<string> damaged, Shard? sh
     private const string ViolationEnding = "violation.json";
 
     private readonly ShardFiles packed = new(folder, damaged);
+    private ILookup<string, RunKey>? names;
 
     /// <summary>Where the records are.</summary>
     public string Folder => folder;
@@ -93,6 +94,10 @@ public sealed class RecordStore(string folder, Action<string> damaged, Shard? sh
         return packed.Find(id)?.Read(key);
     }
 
+    /// <summary>Gives a shard the names of its runs, which it stores with each one for later builds.</summary>
+    internal void NameShardRuns(IEnumerable<PlannedRun> runs) =>
+        names = runs.ToLookup(run => run.Id, run => run.Key, StringComparer.Ordinal);
+
     /// <inheritdoc cref="Publish(string, byte[])"/>
     public void Publish(RunRecord record) => Publish(record.Id, RecordText.Write(record));
 
@@ -108,7 +113,7 @@ public sealed class RecordStore(string folder, Action<string> damaged, Shard? sh
                 + "differs from what was just simulated");
         if (shard is { } part)
         {
-            if (known is null) packed.Add(part, RecordText.Read(bytes, default));
+            if (known is null) packed.Add(part, RecordText.Read(bytes, default) with { Names = [.. names?[id] ?? []] });
             return;
         }
 

@@ -28,6 +28,10 @@ public sealed record RunRecord(
     /// <summary>Whether it comes from a part of a study, and has no course of views and no histogram.</summary>
     public bool IsPacked { get; init; }
 
+    /// <summary>The names under which a shard simulated it; none for other records, and in shards of 0.2.0 or earlier.
+    /// </summary>
+    internal IReadOnlyList<RunKey> Names { get; init; } = [];
+
     /// <summary>Puts together what a run came to.</summary>
     public static RunRecord Of(PlannedRun run, RunResult result, RunObserver observer) =>
         RunRecorder.RecordOf(run.Id, result, observer);

@@ -20,6 +20,10 @@ public sealed partial record ShardFile(string Path, int Count, string Build)
     private const string Ending = ".shard";
     private const int CheckLength = 16;
 
+    /// <summary>The part whose runs it has.</summary>
+    internal Shard Shard =>
+        new(int.Parse(System.IO.Path.GetFileName(Path).Split('-')[0], CultureInfo.InvariantCulture), Count);
+
     /// <summary>The files of a folder, in the order of their names. Those of later formats are left alone.</summary>
     public static IEnumerable<ShardFile> In(string folder) => Directory.Exists(folder)
         ? Directory.EnumerateFiles(folder, $"*{Ending}").Order(StringComparer.Ordinal).Select(At).OfType<ShardFile>()

@@ -110,6 +110,8 @@ public sealed class Batch(
         TimeSpan before = Environment.CpuUsage.TotalTime;
         try
         {
+            if (options.Shard is null) KeepNames(runs);
+            else folder.Records.NameShardRuns(runs);
             Execution execution = new(folder.Records, file, options.Workers, options.IsFresh, options.IsWatched,
                 options.Engine);
             // Whoever repeats a part of a study need not see its runs break again.
@@ -160,6 +162,14 @@ public sealed class Batch(
                 + $"({InputFile.Reason(failed, options.Out, options.Out)}); cached runs are kept\n");
             return ExitCode.InputOutputFailure;
         }
+    }
+
+    /// <summary>Stores the names of all planned runs in the scenarios of some.</summary>
+    private void KeepNames(IReadOnlyList<PlannedRun> runs)
+    {
+        ILookup<string, PlannedRun> planned = Plan.ToLookup(run => run.Scenario.Name, StringComparer.Ordinal);
+        foreach (string scenario in runs.Select(run => run.Scenario.Name).Distinct(StringComparer.Ordinal))
+            new NameFiles(options.Out).Write(scenario, planned[scenario]);
     }
 
     private List<FinishedRun> Execute(

@@ -1,6 +1,7 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
+using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Records;
 using FlowSim.Scenarios.Running;
 
@@ -15,21 +16,20 @@ public sealed class OlderRuns(string results, TextWriter output, TextWriter erro
 {
     private const string Unnamed = "unnamed";
 
+    /// <summary>The scenario file of runs that have no report; null to look for it.</summary>
+    internal string? Source { get; init; }
+
     /// <summary>Shows the runs of a program, scenario by scenario, and writes their figures as files.</summary>
     /// <param name="build">The program's fingerprint.</param>
     /// <param name="files">What it has left.</param>
     public int Show(string build, IReadOnlyList<StoredFile> files)
     {
         string program = $"flowsim build {Build.ShortOf(build)}";
-        OlderNames names = new(results, build);
-        // A run may be in a shard too; its own record has the views.
-        RunRecord[] records = [.. files.Where(file => file.Kind == Stored.Run).SelectMany(Read)
-            .OrderBy(record => record.IsPacked).DistinctBy(record => record.Id, StringComparer.Ordinal)];
-        Measurement[] runs = [.. records
-            .SelectMany(names.Of, (record, key) => record.Measurement with { Key = key })
-            .OrderBy(run => names.PositionOf(run.Key)).ThenBy(run => run.Key.Seed).DistinctBy(run => run.Key)];
+        OlderNames names = NamesOf(build, files);
+        (IReadOnlyList<RunRecord> records, IReadOnlyList<Measurement> runs) = (names.Records, names.Named);
         string folder = Path.Combine(results, $"by-{Build.ShortOf(build)}");
-        output.Write($"{results}: {Count(records.Length, "cached run")} by {program}\n");
+        output.Write($"{results}: {Count(records.Count, "cached run")} by {program}\n");
+        TellInferred(names);
         foreach (IGrouping<string, Measurement> scenario in runs
             .GroupBy(run => run.Key.Scenario, StringComparer.Ordinal)
             .OrderBy(scenario => scenario.Key, StringComparer.Ordinal))
@@ -49,11 +49,30 @@ public sealed class OlderRuns(string results, TextWriter output, TextWriter erro
                 + $"  to reproduce with that build: {said.RootElement.GetProperty("replay").GetString()}\n");
         }
 
-        if (records.Length > 0) output.Write($"\nReports and CSV files: {folder}\n");
+        if (records.Count > 0) output.Write($"\nReports and CSV files: {folder}\n");
         return ExitCode.Ok;
     }
 
-    private IEnumerable<RunRecord> Read(StoredFile file)
+    /// <summary>The runs of a program whose names are known.</summary>
+    internal IReadOnlyList<Measurement> Named(string build, IReadOnlyList<StoredFile> files)
+    {
+        OlderNames names = NamesOf(build, files);
+        TellInferred(names);
+        return names.Named;
+    }
+
+    private OlderNames NamesOf(string build, IReadOnlyList<StoredFile> files) => new(results, build,
+        [.. files.Where(file => file.Kind == Stored.Run).Select(file => (file, Read(file)))],
+        Source is null ? null : ScenarioFile.Load(Source));
+
+    private void TellInferred(OlderNames names)
+    {
+        if (names.InferredFrom.Count > 0)
+            output.Write($"Runs without a report were matched to {Words.List(names.InferredFrom)} by their rollout "
+                + "times, strategy and shard. This assumes that they were simulated from that file, unedited.\n");
+    }
+
+    private RunRecord[] Read(StoredFile file)
     {
         try
         {
@@ -104,7 +123,8 @@ public sealed class OlderRuns(string results, TextWriter output, TextWriter erro
             CsvFormat.Write(text, Anonymous(ViewsCsv.Columns, row => row.Run), ViewsCsv.Rows(runs)));
         foreach (string stale in (string[])["summary.md", "compare.csv"]) File.Delete(reports.PathOf(stale));
         output.Write($"\n{Count(runs.Length, "run")} not compared: no runs.csv, baseline file or scenario file here "
-            + "gives the scenario, set and seed (trials of a 'tune' search have none). "
+            + "gives the scenario, set and seed (trials of a 'tune' search have none). Name their scenario file "
+            + "with --file, or first write their report with the build that simulated them. "
             + $"Metrics by record id: {reports.PathOf("runs.csv")}\n");
         foreach (string warning in reports.Warnings) error.Write(warning + "\n");
     }

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
@@ -16,6 +17,20 @@ public sealed class RecordsCommand(
     /// <summary>Another job may still need what was used since.</summary>
     private static readonly TimeSpan Recently = TimeSpan.FromDays(1);
 
+    /// <summary>The scenario file of another build's runs that have no report; null to look for it.</summary>
+    public string? Source { get; init; }
+
+    /// <summary>The runs of a build whose names are known.</summary>
+    /// <param name="program">The beginning of its fingerprint.</param>
+    /// <exception cref="ScenarioException">There is no such build.</exception>
+    public IReadOnlyList<Measurement> RunsOf(string program)
+    {
+        ProgramRecords[] programs = Programs();
+        if (programs.Length == 0) throw new ScenarioException($"{results} has no cached runs");
+        ProgramRecords one = Called(program, programs);
+        return Older.Named(one.Build, one.Files);
+    }
+
     /// <summary>Lists the records, and deletes those that may go if that is asked.</summary>
     /// <param name="isPruned">Whether it is.</param>
     /// <param name="shown">The beginning of the fingerprint of the program whose runs are shown instead; null for none.
@@ -24,13 +39,8 @@ public sealed class RecordsCommand(
     /// <exception cref="ScenarioException">A program that is named is not there; nothing was deleted.</exception>
     public int Run(bool isPruned, string? shown = null)
     {
-        StoredFile[] files = [.. RecordStore.In(results, _ => { }).Files()];
-        ProgramRecords[] programs =
-        [
-            .. files.GroupBy(file => file.Build, StringComparer.Ordinal)
-                .Select(group => new ProgramRecords(group.Key, [.. group])).OrderByDescending(group => group.UsedAt)
-                .ThenBy(group => group.Build, StringComparer.Ordinal),
-        ];
+        if (Source is not null && shown is null) throw new ScenarioException("--file requires --program");
+        ProgramRecords[] programs = Programs();
         if (programs.Length == 0)
         {
             output.Write($"{results} has no cached runs\n");
@@ -40,9 +50,8 @@ public sealed class RecordsCommand(
         foreach (string name in keep) RefuseUnknown("--keep", name, programs);
         if (shown is not null)
         {
-            RefuseUnknown("--program", shown, programs);
-            ProgramRecords one = programs.First(program => program.IsNamed(shown));
-            return new OlderRuns(results, output, error).Show(one.Build, one.Files);
+            ProgramRecords one = Called(shown, programs);
+            return Older.Show(one.Build, one.Files);
         }
 
         DateTime recent = DateTime.UtcNow - Recently;
@@ -52,9 +61,27 @@ public sealed class RecordsCommand(
         // Counting reads shard files, so it comes before they are deleted.
         Dictionary<StoredFile, UInt128[]> ids = pruned.ToDictionary(file => file, file => file.ShortIds.ToArray());
         if (isPruned) pruned = [.. pruned.Where(file => file.Delete())];
+        foreach (ProgramRecords gone in going.Where(one => isPruned && one.Build.Length > 0
+            && !one.Files.Any(file => File.Exists(file.Path))))
+            new NameFiles(results).Delete(gone.Build);
         output.Write(pruned.Length == 0 ? "\nnothing to prune\n"
             : $"\n{(isPruned ? "deleted" : "--prune would delete")}: {Sum(pruned, file => ids[file])}\n");
         return ExitCode.Ok;
+    }
+
+    private OlderRuns Older => new(results, output, error) { Source = Source };
+
+    private ProgramRecords[] Programs() =>
+    [
+        .. RecordStore.In(results, _ => { }).Files().GroupBy(file => file.Build, StringComparer.Ordinal)
+            .Select(group => new ProgramRecords(group.Key, [.. group])).OrderByDescending(group => group.UsedAt)
+            .ThenBy(group => group.Build, StringComparer.Ordinal),
+    ];
+
+    private static ProgramRecords Called(string name, ProgramRecords[] programs)
+    {
+        RefuseUnknown("--program", name, programs);
+        return programs.First(program => program.IsNamed(name));
     }
 
     private SummaryTable Table(ProgramRecords[] programs, DateTime recent) => new(

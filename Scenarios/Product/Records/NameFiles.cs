@@ -1,0 +1,71 @@
+using System.Security.Cryptography;
+using System.Text;
+using FlowSim.Analysis.Measures;
+using FlowSim.Scenarios.Planning;
+
+namespace FlowSim.Scenarios.Records;
+
+/// <summary>The scenario, set and seed of cached runs, in one file per build and scenario under <c>.names</c>.
+/// </summary>
+/// <remarks>A record has no names, and a later build may plan the same scenario file differently. The files are written
+/// before the runs are simulated, so they also cover runs that no report lists.</remarks>
+/// <param name="results">The results folder.</param>
+internal sealed class NameFiles(string results)
+{
+    private const string Format = "flowsim-names/1";
+    private const string Ending = ".names";
+
+    private readonly string folder = Path.Combine(results, Ending);
+
+    /// <summary>Stores the names of a scenario's runs. Those of other seeds and sets stay, unless the scenario was
+    /// edited: runs of two versions must not end up in one comparison.</summary>
+    /// <exception cref="IOException">The disk failed or is full.</exception>
+    public void Write(string scenario, IEnumerable<PlannedRun> runs)
+    {
+        string hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(scenario)));
+        string path = Path.Combine(folder, $"{Build.ShortOf(Build.Hash)}-{Build.ShortOf(hash)}{Ending}");
+        Dictionary<RunKey, UInt128> ids = [];
+        foreach ((UInt128 id, RunKey key) in Read(path)) ids[key] = id;
+        (UInt128 Id, RunKey Key)[] planned = [.. runs.Select(run => (RunId.Short(run.Id), run.Key))];
+        (UInt128 Id, RunKey Key)[] known = [.. planned.Where(run => ids.ContainsKey(run.Key))];
+        if (known.Length == 0 || known.Any(run => ids[run.Key] != run.Id)) ids.Clear();
+        else if (known.Length == planned.Length) return;
+        foreach ((UInt128 id, RunKey key) in planned) ids[key] = id;
+        Directory.CreateDirectory(folder);
+        NewFile.RemoveLeftovers(folder, SearchOption.TopDirectoryOnly);
+        NewFile.Replace(path, stream =>
+        {
+            using StreamWriter text = new(stream, Encoding.ASCII, leaveOpen: true);
+            text.Write($"{Format} {Uri.EscapeDataString(scenario)}\n");
+            foreach ((RunKey key, UInt128 id) in ids.OrderBy(run => run.Key.Set, StringComparer.Ordinal)
+                .ThenBy(run => run.Key.Seed))
+                text.Write(FormattableString.Invariant($"{id:x32} {key.Seed} {Uri.EscapeDataString(key.Set)}\n"));
+        });
+    }
+
+    /// <summary>All names of a build's runs, by <see cref="RunId.Short"/>.</summary>
+    public IEnumerable<(UInt128 Id, RunKey Key)> Of(string build) => PathsOf(build).SelectMany(Read);
+
+    /// <summary>Deletes the names of a build whose runs are gone.</summary>
+    public void Delete(string build)
+    {
+        foreach (string path in PathsOf(build)) File.Delete(path);
+    }
+
+    private string[] PathsOf(string build) => Directory.Exists(folder)
+        ? [.. Directory.GetFiles(folder, $"{Build.ShortOf(build)}-*{Ending}").Order(StringComparer.Ordinal)]
+        : [];
+
+    private static IEnumerable<(UInt128 Id, RunKey Key)> Read(string path)
+    {
+        if (!File.Exists(path)) yield break;
+        string? scenario = null;
+        foreach (string[] words in File.ReadLines(path).Select(line => line.Split(' ')))
+        {
+            if (words is [Format, var name]) scenario = Uri.UnescapeDataString(name);
+            else if (scenario is not null && words is [var id, var number, var set]
+                && ulong.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out ulong seed))
+                yield return (RunId.Short(id), new RunKey(scenario, Uri.UnescapeDataString(set), seed));
+        }
+    }
+}
