@@ -52,6 +52,14 @@ internal static class Kept
         };
     }
 
+    /// <summary>Some columns of each row of a CSV text, joined by commas.</summary>
+    public static string[] Cells(string text, params string[] columns)
+    {
+        string[][] rows = Rows(text);
+        int[] places = [.. columns.Select(column => Array.IndexOf(rows[0], column))];
+        return [.. rows.Skip(1).Select(row => string.Join(',', places.Select(place => row[place])))];
+    }
+
     private static string[][] Rows(string text)
     {
         using CsvParser csv = new(new StringReader(text), CultureInfo.InvariantCulture);

@@ -11,6 +11,9 @@ public sealed class Release : IDisposable
     public static readonly string Second = "19dbc6b9";
     public static readonly string Third = "f6adba19";
 
+    /// <summary>Version 0.2.0.</summary>
+    public static readonly string Fourth = "59b6fc07";
+
     private readonly Written folder = new();
 
     public Release(string commit) => ZipFile.ExtractToDirectory(ArchiveOf(commit), PathOf("."), overwriteFiles: true);

@@ -8,7 +8,7 @@ namespace FlowSim.Tests.Released;
 /// <summary>What was released works on, and what was stored opens.</summary>
 public sealed class ReleasedTests
 {
-    private static readonly string[] Commits = [Release.First, Release.Second, Release.Third];
+    private static readonly string[] Commits = [Release.First, Release.Second, Release.Third, Release.Fourth];
 
     [TestCaseSource(nameof(Commits))]
     public void Every_command_flag_and_exit_code_is_there(string commit)
@@ -29,6 +29,15 @@ public sealed class ReleasedTests
         Assert.That(Release.Offered(commit, "key").Except(keys), Is.Empty);
         Assert.That(Release.Offered(commit, "value").Except(values), Is.Empty);
         Assert.That(Release.Offered(commit, "key"), Has.Count.GreaterThan(1_000));
+    }
+
+    [Test]
+    public void Every_released_name_remains(
+        [Values("f6adba19", "59b6fc07")] string commit, [Values("choice", "metric", "word")] string kind)
+    {
+        string[] released = [.. Release.Offered(commit, kind).Select(line => $"{kind} {line}")];
+        Assert.That(released, Is.Not.Empty);
+        Assert.That(released.Except(Surface.Lines(), StringComparer.Ordinal), Is.Empty);
     }
 
     [Test]

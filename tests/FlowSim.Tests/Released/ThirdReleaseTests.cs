@@ -29,16 +29,6 @@ public sealed class ThirdReleaseTests
     [OneTimeTearDown]
     public void Delete() => then.Dispose();
 
-    [TestCase("choice")]
-    [TestCase("metric")]
-    [TestCase("word")]
-    public void Every_released_name_remains(string kind)
-    {
-        string[] released = [.. Release.Offered(Release.Third, kind).Select(line => $"{kind} {line}")];
-        Assert.That(released, Is.Not.Empty);
-        Assert.That(released.Except(Surface.Lines(), StringComparer.Ordinal), Is.Empty);
-    }
-
     [Test]
     public void Commands_end_with_the_released_exit_codes()
     {

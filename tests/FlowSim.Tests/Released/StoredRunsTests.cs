@@ -1,0 +1,248 @@
+using System.Text.Json.Nodes;
+using FlowSim.Tests.Scenarios;
+
+namespace FlowSim.Tests.Released;
+
+/// <summary>What 0.2.0 stored opens with its names and values, however this build plans and simulates its scenarios.
+/// </summary>
+public sealed class StoredRunsTests
+{
+    private const string Released = "ec39e3";
+    private static readonly string[] Identity = ["scenario", "set", "seed", "digest"];
+
+    [Test]
+    public void A_results_folder_has_all_names_and_values()
+    {
+        using Release then = new(Release.Fourth);
+        string folder = Shown(then, "results");
+        Assert.That(Runs(folder, "unnamed"), Is.Empty);
+        Assert.That(Runs(folder, "pace@crash"), Has.Length.EqualTo(12), "no report lists these");
+        foreach (string name in Release.Offered(Release.Fourth, "file")
+            .Where(name => name.EndsWith("/runs.csv", StringComparison.Ordinal)))
+        {
+            string released = File.ReadAllText(then.PathOf($"results/{name}"));
+            string[] columns =
+                [.. released.Split('\n')[0].Split(',').Except(["file", "program"], StringComparer.Ordinal)];
+            Assert.That(Kept.Cells(File.ReadAllText(Path.Combine(folder, name.Split('/', 2)[1])), columns),
+                Is.EqualTo(Kept.Cells(released, columns)), name);
+        }
+    }
+
+    [Test]
+    public void Records_open_whole()
+    {
+        using Release then = new(Release.Fourth);
+        string[] files = Directory.GetFiles(then.PathOf("results/records"), "*.json", SearchOption.AllDirectories);
+        Assert.That(files, Is.Not.Empty);
+        foreach (byte[] stored in files.Select(File.ReadAllBytes))
+            Assert.That(Kept.JsonChanges(JsonNode.Parse(stored),
+                JsonNode.Parse(RecordText.Write(RecordText.Read(stored, default))), "format", "check"), Is.Empty);
+    }
+
+    [TestCase("protocol")]
+    [TestCase("upgrade")]
+    [TestCase("study")]
+    public void A_bundle_has_its_names(string name)
+    {
+        using Release then = new(Release.Fourth);
+        Assert.That(then.Call("unpack", then.PathOf($"{name}.zip"), "--to", then.PathOf("un")).Code, Is.Zero);
+        Assert.That(Runs(Shown(then, "un/results"), name), Is.EqualTo(Listed(then, $"results/{name}/{name}/runs.csv")));
+    }
+
+    [Test]
+    public void A_bundle_with_a_search_has_the_names_of_its_proposals()
+    {
+        using Release then = new(Release.Fourth);
+        Assert.That(then.Call("unpack", then.PathOf("search.zip"), "--to", then.PathOf("un")).Code, Is.Zero);
+        Assert.That(Runs(Shown(then, "un/results"), "search"), Is.EquivalentTo(Listed(then, "un/results/.names.csv"))
+            .And.Some.StartsWith("search,tuned-1,"));
+    }
+
+    /// <summary>These are golden ids: a new input, or a changed default of an old one, must not alter them.</summary>
+    [TestCase("59b6fc07", "protocol")]
+    [TestCase("59b6fc07", "upgrade")]
+    [TestCase("f6adba19", "nightly")]
+    public void The_runs_of_a_baseline_are_recognized_by_their_inputs(string commit, string name)
+    {
+        using Release then = new(commit);
+        bool isThird = commit is "f6adba19";
+        Assert.That(Plan.Of(ScenarioFile.Load(then.PathOf($"{name}.yaml")))
+                .Select(run => (run.Key, Build.ShortOf(isThird ? run.AskedByAnyRelease.Last() : run.Asked))),
+            Is.EqualTo(Nights.RunsOf(then.PathOf($"{name}.baseline")).Select(run => (run.Key, run.Asked))));
+    }
+
+    [TestCase("plain")]
+    [TestCase("rollout")]
+    public void Shards_without_a_report_have_their_names(string name)
+    {
+        using Release then = new(Release.Fourth);
+        ChangeExpansion(then);
+        Assert.That(Runs(Shown(then, "parts/results"), name), Is.EqualTo(Listed(then, $"parts/{name}-runs.csv")));
+    }
+
+    [Test]
+    public void A_scenario_file_in_another_folder_can_be_named()
+    {
+        using Release then = new(Release.Fourth);
+        ChangeExpansion(then);
+        File.Move(then.PathOf("parts/rollout.yaml"), then.PathOf("moved.yaml"));
+        Assert.That(Runs(Shown(then, "parts/results"), "unnamed"), Has.Length.EqualTo(40));
+        Assert.That(Runs(Shown(then, "parts/results", "--file", then.PathOf("moved.yaml")), "rollout"),
+            Is.EqualTo(Listed(then, "parts/rollout-runs.csv")));
+    }
+
+    /// <summary>Records do not tell protocol-version from component-versions; hcu and rolling they do.</summary>
+    [TestCase(1, 20)]
+    [TestCase(2, 20)]
+    [TestCase(3, 15)]
+    public void Runs_that_were_stored_in_another_order_or_are_missing_get_no_wrong_name(int seed, int kept)
+    {
+        using Release then = new(Release.Fourth);
+        ChangeExpansion(then);
+        Random random = new(seed);
+        foreach (string path in Directory.GetFiles(then.PathOf("parts/results/records"), "*-of-2-2.shard"))
+        {
+            string[] lines = File.ReadAllLines(path);
+            random.Shuffle(lines.AsSpan(1));
+            File.WriteAllLines(path, lines[..(1 + kept)]);
+        }
+
+        string[] named = Runs(Shown(then, "parts/results"), "rollout");
+        Assert.That(named, Is.SubsetOf(Listed(then, "parts/rollout-runs.csv")));
+        Assert.That(named, Has.Length.InRange(2 * kept - 20, 20));
+    }
+
+    [TestCase("seeds: 1..10", "seeds: 11..20")]
+    [TestCase("seeds: 1..10", "seeds: 2..11")]
+    [TestCase("hcu, protocol-version, component-versions, rolling", "rolling, hcu")]
+    public void An_edited_study_gives_no_wrong_name(string old, string now)
+    {
+        using Release then = new(Release.Fourth);
+        ChangeExpansion(then);
+        Edit(then.PathOf("parts/rollout.yaml"), old, now);
+        Assert.That(Runs(Shown(then, "parts/results"), "rollout"), Is.SubsetOf(Listed(then, "parts/rollout-runs.csv")));
+    }
+
+    [Test]
+    public void Two_studies_that_fit_the_same_shards_name_nothing()
+    {
+        using Release then = new(Release.Fourth);
+        ChangeExpansion(then);
+        File.Copy(then.PathOf("parts/rollout.yaml"), then.PathOf("parts/other.yaml"));
+        Edit(then.PathOf("parts/other.yaml"), "name: rollout", "name: other");
+        Assert.That(Runs(Shown(then, "parts/results"), "unnamed"), Has.Length.EqualTo(40));
+    }
+
+    [Test]
+    public void The_runs_of_a_study_are_exported_with_their_names()
+    {
+        using Release then = new(Release.Fourth);
+        string[] export = ["export", "parquet", then.PathOf("study.yaml"), "--out", then.PathOf("results"),
+            "--to", then.PathOf("tables")];
+        Assert.That(then.Call(export).Error, Does.Contain($"--program {Released}"));
+        Assert.That(then.Call([.. export, "--program", Released]).Code, Is.Zero);
+        using DuckDB.NET.Data.DuckDBConnection database = new("DataSource=:memory:");
+        database.Open();
+        using DuckDB.NET.Data.DuckDBCommand query = database.CreateCommand();
+        query.CommandText =
+            "select string_agg(concat_ws(',', scenario, \"set\", seed, digest), ' ') from read_parquet(?)";
+        query.Parameters.Add(new DuckDB.NET.Data.DuckDBParameter(then.PathOf("tables/runs.parquet")));
+        Assert.That(((string)query.ExecuteScalar()!).Split(' '),
+            Is.EquivalentTo(Listed(then, "results/study/study/runs.csv")));
+    }
+
+    [Long]
+    [TestCase("protocol")]
+    [TestCase("study")]
+    public void A_check_does_not_blame_a_file_for_a_comment(string name)
+    {
+        using Release then = new(Release.Fourth);
+        File.AppendAllText(then.PathOf($"{name}.yaml"), "# a comment\n");
+        (int code, _, string error) =
+            then.Call("check", then.PathOf($"{name}.yaml"), "--out", then.PathOf("now"), "--workers", "1");
+        Assert.That(code, Is.AnyOf(ExitCode.Ok, ExitCode.ExpectationMissed), error);
+        Assert.That(error, Does.Not.Contain("the file"));
+        Assert.That(JsonNode.Parse(File.ReadAllText(then.PathOf($"now/{name}/check.json")))!["runs"]!.AsArray()
+            .Select(run => (string?)run!["before"]), Is.EqualTo(
+            Nights.RunsOf(then.PathOf($"{name}.baseline")).Select(run => run.Digest)));
+    }
+
+    /// <summary>A later build may plan an unchanged scenario differently, which gives its runs other ids.</summary>
+    [Test]
+    public void A_baseline_of_this_build_tells_an_edit_from_another_plan()
+    {
+        using Tiny tiny = new();
+        tiny.Call("check", "--accept", "first", "--workers", "1");
+        string baseline = Baseline.PathOf(tiny.Scenario);
+        RunLine run = Nights.RunsOf(baseline)[0];
+        Edit(baseline, run.Asked, new string('0', run.Asked.Length));
+        Edit(baseline, run.Digest, new string('0', run.Digest.Length));
+        File.AppendAllText(tiny.Scenario, "\n# a comment\n");
+        Assert.That(tiny.Call("check", "--workers", "1").Error,
+            Does.Contain("traces differ").And.Not.Contain("in the file"));
+        Edit(tiny.Scenario, "warmup-views: 5", "warmup-views: 6");
+        Assert.That(tiny.Call("check", "--workers", "1").Error, Does.Contain("the file has"));
+    }
+
+    [TestCase(true)]
+    [TestCase(false)]
+    public void Runs_of_this_build_keep_their_names_without_file_or_report(bool isSharded)
+    {
+        using Tiny tiny = new();
+        foreach (string[] words in isSharded ? (string[][])[["--shard", "1/2"], ["--shard", "2/2"]] : [[]])
+            tiny.Run(words);
+        Assert.That(Orphaned(tiny).Select(run => run[..run.LastIndexOf(',')]),
+            Is.EqualTo(["tiny,base,1", "tiny,base,2", "tiny,slow,1", "tiny,slow,2"]));
+    }
+
+    [Test]
+    public void Runs_of_two_versions_of_a_scenario_are_not_mixed()
+    {
+        using Tiny tiny = new();
+        tiny.Run();
+        Edit(tiny.Scenario, "consensus: 5", "consensus: 4");
+        Edit(tiny.Scenario, "seeds: 1..2", "seeds: 1..1");
+        tiny.Run();
+        string[] latest = Kept.Cells(File.ReadAllText(Path.Combine(tiny.Derived, "runs.csv")), Identity);
+        Assert.That(Orphaned(tiny), Is.EqualTo(latest).And.Length.EqualTo(2));
+    }
+
+    /// <summary>The named runs after the scenario file and its reports are deleted.</summary>
+    private static string[] Orphaned(Tiny tiny)
+    {
+        File.Delete(tiny.Scenario);
+        foreach (string table in Directory.GetFiles(tiny.Results, "runs.csv", SearchOption.AllDirectories))
+            File.Delete(table);
+        Assert.That(CommandLine.Run(["records", "--out", tiny.Results, "--program", Build.Hash], TextWriter.Null,
+            TextWriter.Null), Is.Zero);
+        return Runs(Path.Combine(tiny.Results, $"by-{Build.ShortOf(Build.Hash)}"), "tiny");
+    }
+
+    /// <summary>Gives the study another schedule and other ids, as any change of the expansion may.</summary>
+    private static void ChangeExpansion(Release then) =>
+        Edit(then.PathOf("parts/rollout.yaml"), "over: 10m", "over: 12m");
+
+    private static void Edit(string path, string old, string now)
+    {
+        string text = File.ReadAllText(path);
+        Assert.That(text, Does.Contain(old));
+        File.WriteAllText(path, text.Replace(old, now, StringComparison.Ordinal));
+    }
+
+    /// <summary>Runs <c>records</c> and returns the folder of its reports.</summary>
+    private static string Shown(Release then, string results, params string[] more)
+    {
+        (int code, _, string error) =
+            then.Call(["records", "--out", then.PathOf(results), "--program", Released, .. more]);
+        Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
+        return Directory.GetDirectories(then.PathOf(results), "by-*").Single();
+    }
+
+    private static string[] Runs(string folder, string scenario) =>
+        Path.Combine(folder, scenario, "runs.csv") is var table && File.Exists(table)
+            ? Kept.Cells(File.ReadAllText(table), Identity)
+            : [];
+
+    private static string[] Listed(Release then, string table) =>
+        Kept.Cells(File.ReadAllText(then.PathOf(table)), Identity);
+}
