@@ -56,8 +56,8 @@ internal sealed class RecoverSheet(RecoverOrder order, Outlook outlook)
     }
 
     private SheetPart Arguments() => new("What do you submit?",
-        $"The recoverEpoch transaction, for an epoch of {Number(recovery.Views)} views with a staking phase of "
-        + $"{Number(recovery.StakingViews)} views.")
+        $"The recoverEpoch transaction (recover_epoch.cdc), for an epoch of {Number(recovery.Views)} views with a "
+        + $"staking phase of {Number(recovery.StakingViews)} views.")
     {
         Table =
         [
@@ -67,9 +67,11 @@ internal sealed class RecoverSheet(RecoverOrder order, Outlook outlook)
         Points =
         [
             ("Arguments", ArgumentsOf(recovery)),
-            ("Generate them", "The transaction also needs members, clusters and keys. Run flow-go's 'util epochs "
-                + $"efm-recover-tx-args' with {FlagsOf(recovery)} and your node configuration, and compare its output "
-                + "with the arguments above."),
+            ("Generate them", "The transaction also needs members, clusters and keys. Run flow-go's "
+                + $"{CommandOf(recovery)}, and compare its output with the arguments above. Fill in the capitals: "
+                + (order.Counter is null ? $"N is {RecoveryCounter}, " : "")
+                + "FILE and DIR have the configuration and keys of the internal nodes. For an access node without TLS, "
+                + "give --insecure instead of its key."),
             ("Checked", "The views satisfy the contract's isValidPhaseConfiguration, follow the current final view, "
                 + "and leave time for the DKG before the commit deadline. " + MembersChecked()),
         ],
@@ -88,11 +90,15 @@ internal sealed class RecoverSheet(RecoverOrder order, Outlook outlook)
         + (order.KnowsTargetEnd ? FormattableString.Invariant($", targetEndTime {epoch.TargetEnd}.")
             : ", targetEndTime unknown (give --target-end or --snapshot).");
 
-    private string FlagsOf(RecoveryEpoch epoch) => (order.Counter is null ? "" : $"--epoch-counter {RecoveryCounter} ")
+    /// <summary>flow-go's tool with every flag that it needs; values that only the operator knows are in capitals.
+    /// </summary>
+    private string CommandOf(RecoveryEpoch epoch) =>
+        $"'util epochs efm-recover-tx-args --recovery-epoch-counter {(order.Counter is null ? "N" : RecoveryCounter)} "
         + FormattableString.Invariant($"--epoch-length {epoch.Views} --epoch-staking-phase-length ")
-        + FormattableString.Invariant($"{epoch.StakingViews} --epoch-timing-duration {epoch.Seconds}")
-        + (order.Snapshot?.Clusters is { } clusters ? $" --collection-clusters {Plain((ulong)clusters)}" : "")
-        + (order.Snapshot?.ChainId is { } chain ? $" --root-chain-id {chain}" : "");
+        + FormattableString.Invariant($"{epoch.StakingViews} --epoch-timing-recovery-duration {epoch.Seconds} ")
+        + $"--collection-clusters {(order.Snapshot?.Clusters is { } clusters ? Plain((ulong)clusters) : "CLUSTERS")} "
+        + $"--root-chain-id {order.Snapshot?.ChainId ?? "CHAIN"} --access-address HOST:PORT --access-network-key KEY "
+        + "--config FILE --internal-priv-dir DIR'";
 
     private string[] Row(string name, FallbackState state, RecoveryEpoch epoch) =>
     [
@@ -106,7 +112,8 @@ internal sealed class RecoverSheet(RecoverOrder order, Outlook outlook)
         if (outlook.Held is { } held)
         {
             points.Add(("Limit the block rate", "Set cruise-ctl-min-view-duration to "
-                + $"{GoDuration.FormatFlag(outlook.Steps[0])} on all consensus nodes; no restart is needed. The "
+                + $"{GoDuration.FormatFlag(outlook.Steps[0])} on all consensus nodes. The admin command set-config "
+                + "does this without a restart, until the next one. The "
                 + FormattableString.Invariant($"rate is then at most {outlook.RateLimit:0.0} blocks/s")
                 + (recovery.AheadOfSchedule(at) != 0 && outlook.RateLimit - held.Fastest >= 0.1
                     ? FormattableString.Invariant($", and about {held.Fastest:0.0} with the timing config updated.")
@@ -127,10 +134,10 @@ internal sealed class RecoverSheet(RecoverOrder order, Outlook outlook)
         if (ahead != 0)
         {
             points.Add(("Update the timing config", "Once the phase is committed, and before view "
-                + $"{Number(recovery.StakingEndView)}, {When(recovery.StakingEndView)}, call updateEpochTimingConfig "
-                + $"with {TimingOf(recovery)}. Otherwise later epochs get target end times "
-                + $"{Words.Time(Math.Abs(ahead))} too {(ahead > 0 ? "early" : "late")}. If the config now has another "
-                + "duration, keep that one."));
+                + $"{Number(recovery.StakingEndView)}, {When(recovery.StakingEndView)}, submit "
+                + $"update_epoch_timing_config.cdc with {TimingOf(recovery)}. Otherwise later epochs get target end "
+                + $"times {Words.Time(Math.Abs(ahead))} too {(ahead > 0 ? "early" : "late")}. If the config now has "
+                + "another duration, keep that one."));
         }
 
         if (outlook.Held is { Lowered: [var first, ..] })
@@ -163,7 +170,7 @@ internal sealed class RecoverSheet(RecoverOrder order, Outlook outlook)
                     + $"{Number(at.Lengths.ExtensionViews)} views to the epoch. Nodes then reject the old startView."),
                 ("New deadline", $"Once the final view is {Number(extended.FinalView)}, submit before view "
                     + $"{Number(extended.LastToSubmit)}, {When(extended.LastToSubmit)}."),
-                ("New arguments", $"{ArgumentsOf(later)} Generate them with {FlagsOf(later)}."),
+                ("New arguments", $"{ArgumentsOf(later)} Generate them with {CommandOf(later)}."),
                 ("New timing config", $"Use {TimingOf(later)}."),
             ],
         };

@@ -58,7 +58,7 @@ public sealed class FourthReleaseTests
     public void Csv_cells_keep_their_positions_and_values(string name) =>
         Assert.That(Kept.CsvChanges(Exact("results", name), Exact("now", name)).Take(10), Is.Empty);
 
-    [TestCaseSource(nameof(Files), ["/runs.csv"])]
+    [TestCaseSource(nameof(Files), ["runs.csv"])]
     public void Runs_keep_their_names(string name) =>
         Assert.That(Kept.Cells(Text($"now/{name}"), "scenario", "set", "seed"),
             Is.EqualTo(Kept.Cells(Text($"results/{name}"), "scenario", "set", "seed")).And.Not.Empty);

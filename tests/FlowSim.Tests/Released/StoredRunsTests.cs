@@ -18,7 +18,7 @@ public sealed class StoredRunsTests
         Assert.That(Runs(folder, "unnamed"), Is.Empty);
         Assert.That(Runs(folder, "pace@crash"), Has.Length.EqualTo(12), "no report lists these");
         foreach (string name in Release.Offered(Release.Fourth, "file")
-            .Where(name => name.EndsWith("/runs.csv", StringComparison.Ordinal)))
+            .Where(name => name.EndsWith("runs.csv", StringComparison.Ordinal)))
         {
             string released = File.ReadAllText(then.PathOf($"results/{name}"));
             string[] columns =

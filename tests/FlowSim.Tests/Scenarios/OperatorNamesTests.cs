@@ -1,0 +1,207 @@
+using System.Text.RegularExpressions;
+
+namespace FlowSim.Tests.Scenarios;
+
+/// <summary>Every command, flag, metric and transaction that operators are told to use exists.</summary>
+/// <remarks>Look a new name up in its source before you list it. The sources are flow-go dd885b28 and the
+/// flow-core-contracts of its go.mod, v1.10.4.</remarks>
+public sealed class OperatorNamesTests
+{
+    private const string RecoverTool = "cmd/util/cmd/epochs/cmd/recover.go";
+    private const string RollbackTool = "cmd/util/cmd/rollback-executed-height/cmd/rollback_executed_height.go";
+    private const string Consensus = "cmd/consensus/main.go";
+    private const string Cruise = "consensus/hotstuff/cruisectl/config.go";
+    private const string Epoch = "flow-core-contracts contracts/epochs/FlowEpoch.cdc";
+    private const string Recovery = "flow-core-contracts transactions/epoch/admin/recover_epoch.cdc";
+    private const string Timing = "flow-core-contracts transactions/epoch/admin/update_epoch_timing_config.cdc";
+
+    private static readonly (string Name, string File, int Line)[] OfRecover =
+    [
+        ("util epochs efm-recover-tx-args", RecoverTool, 29), ("--access-address", RecoverTool, 68),
+        ("--root-chain-id", RecoverTool, 69), ("--access-network-key", RecoverTool, 70),
+        ("--insecure", RecoverTool, 71), ("--collection-clusters", RecoverTool, 72), ("--config", RecoverTool, 77),
+        ("--internal-priv-dir", RecoverTool, 79), ("--epoch-length", RecoverTool, 81),
+        ("--epoch-staking-phase-length", RecoverTool, 82), ("--epoch-timing-recovery-duration", RecoverTool, 83),
+        ("--unsafe-overwrite-epoch-data", RecoverTool, 88), ("--recovery-epoch-counter", RecoverTool, 89),
+        ("recover_epoch.cdc", Recovery, 16), ("recoverEpoch", Recovery, 5), ("recoveryEpochCounter", Recovery, 16),
+        ("startView", Recovery, 17), ("stakingEndView", Recovery, 18), ("endView", Recovery, 19),
+        ("targetDuration", Recovery, 20), ("targetEndTime", Recovery, 21), ("unsafeAllowOverwrite", Recovery, 28),
+        ("update_epoch_timing_config.cdc", Timing, 3), ("refCounter", Timing, 3), ("refTimestamp", Timing, 3),
+        ("FlowEpoch", Epoch, 43), ("currentEpochCounter", Epoch, 449), ("isValidPhaseConfiguration", Epoch, 1156),
+        ("EpochRecover", "model/flow/epoch.go", 270), ("admin command set-config", "cmd/scaffold.go", 2016),
+        ("cruise-ctl-min-view-duration", Consensus, 746),
+        ("consensus_hotstuff_cur_view", "module/metrics/hotstuff.go", 84),
+        ("consensus_compliance_current_epoch_counter", "module/metrics/compliance.go", 40),
+        ("consensus_compliance_current_epoch_final_view", "module/metrics/compliance.go", 61),
+    ];
+
+    private static readonly (string Name, string File, int Line)[] OfBrief =
+    [
+        ("util rollback-executed-height", RollbackTool, 27), ("--height", RollbackTool, 35),
+        ("--chunk_data_pack_dir", RollbackTool, 41), ("--datadir", "cmd/util/cmd/common/flags.go", 11),
+        ("util remove-execution-fork", "cmd/util/cmd/remove-execution-fork/cmd/root.go", 19),
+        ("without-netgo-without-adx", "Makefile", 23),
+    ];
+
+    private static readonly (string Name, string File, int Line)[] NodeFlags =
+    [
+        ("hotstuff-min-timeout", Consensus, 153), ("hotstuff-timeout-adjustment-factor", Consensus, 154),
+        ("hotstuff-happy-path-max-round-failures", Consensus, 155),
+        ("cruise-ctl-fallback-proposal-duration", Consensus, 156), ("cruise-ctl-min-view-duration", Consensus, 157),
+        ("cruise-ctl-max-view-duration", Consensus, 158), ("cruise-ctl-enabled", Consensus, 159),
+    ];
+
+    /// <summary>Values without a flag. The last three are FlowSim's keys for what the cited code fixes.</summary>
+    private static readonly (string Name, string File, int Line)[] Constants =
+    [
+        ("KP", Cruise, 80), ("KI", Cruise, 80), ("KD", Cruise, 80), ("N_ewma", Cruise, 67), ("N_itg", Cruise, 74),
+        ("observe-own-block", "consensus/hotstuff/cruisectl/block_time_controller.go", 159),
+        ("max-timeout", "consensus/hotstuff/pacemaker/timeout/config.go", 21),
+        ("max-rebroadcast-interval", "consensus/hotstuff/pacemaker/timeout/config.go", 29),
+    ];
+
+    /// <summary>What a tool does not run without. It marks most as required (recover.go:93 to 117,
+    /// rollback_executed_height.go:37 and 43), and fails without the key and the two paths
+    /// (module/grpcclient/flow_client.go:42, cmd/util/cmd/common/node_info.go:129 and 136).</summary>
+    private static readonly Dictionary<string, string[]> Required = new(StringComparer.Ordinal)
+    {
+        ["util epochs efm-recover-tx-args"] =
+        [
+            "--access-address", "--epoch-length", "--epoch-staking-phase-length", "--collection-clusters",
+            "--epoch-timing-recovery-duration", "--root-chain-id", "--recovery-epoch-counter", "--access-network-key",
+            "--config", "--internal-priv-dir",
+        ],
+        ["util rollback-executed-height"] = ["--height", "--chunk_data_pack_dir"],
+    };
+
+    [Test, Long]
+    public void Recover_names_what_exists()
+    {
+        SomeSnapshot small = SomeSnapshot.Small;
+        using Written files = new Written().With("now.json", small.Json)
+            .With("late.json", (small with { ViewsLeft = 60, SecondsBehind = 21_600 }).Json);
+        string[] byHand = ["--view", "137142984", "--final-view", "137220565"];
+        string text = string.Concat(((string[][])
+        [
+            ["--snapshot", files.PathOf("now.json")], ["--snapshot", files.PathOf("late.json")], byHand,
+            [.. byHand, "--counter", "3277", "--extensions", "3"],
+        ]).Select(input => Output(files, ["recover", .. input, "--seeds", "1", "--workers", "1", "--out",
+            files.PathOf("results")]) + File.ReadAllText(files.PathOf("results/recover/recover.md"))));
+        Assert.That(text, Does.Contain("too late for the current extension").And.Contain("Lift the limit"));
+        // The manual says from which metrics to read the options.
+        string metrics = string.Concat(File.ReadLines(Path.Combine(SchemaTests.Repository(), "docs", "recover.md"))
+            .Where(line => line.StartsWith("| `--", StringComparison.Ordinal)));
+        AssertListed(text + metrics + Output(files, "recover", "--help"), "recover", OfRecover);
+    }
+
+    [Test, Long]
+    public void Brief_names_what_exists()
+    {
+        using Written files = new();
+        using StringWriter text = new();
+        DateTime noon = new(2999, 1, 13, 12, 0, 0);
+        EpochAhead keys = new(noon.AddMinutes(2), noon.AddHours(2), noon.AddHours(8));
+        string list = File.ReadAllText(Path.Combine(SchemaTests.Repository(), "docs", "examples", "nodes.csv"))
+            .Replace("-without-adx", "-without-netgo-without-adx", StringComparison.Ordinal);
+        foreach ((Playbook playbook, string nodes, long window, EpochAhead? epoch) in
+            from playbook in Playbook.All
+            from nodes in (string[])[list, Regex.Replace(list, @"(?<=execution-1,.*)0\.49\.0", "0.50.0")]
+            from epoch in (EpochAhead?[])[null, keys, keys with { IsFallback = true }]
+            from window in epoch is null ? (long[])[600, 2 * 86_400] : [600]
+            select (playbook, nodes, window, epoch))
+        {
+            var inventory = Inventory.Read(files.With("nodes.csv", nodes).PathOf("nodes.csv"), "0.50.0");
+            BriefOrder order = new(inventory, playbook.For(inventory), SimDuration.FromSeconds(window), noon, epoch,
+                "mainnet-2025", 1);
+            SheetText.Write(text, new BriefSheet(order, [], new Dictionary<string, Outcome>(StringComparer.Ordinal))
+                .Make());
+        }
+
+        Assert.That(text.ToString(), Does.Contain("Upgraded too early").And.Contain("runs no DKG"));
+        AssertListed(text.ToString(), "brief", OfBrief);
+    }
+
+    [Test]
+    public void Watch_names_what_exists()
+    {
+        using Tiny tiny = new(Tiny.Text.Replace("- name: base", "- { name: base, constants: { N_ewma: 6, N_itg: 60, "
+            + "observe-own-block: at-construction, max-timeout: 9s, max-rebroadcast-interval: 4s } }",
+            StringComparison.Ordinal));
+        string[] lines = ParameterControls.FlagsOf(ScenarioFile.Load(tiny.Scenario).Scenarios[0].Sets[0]).Split('\n');
+        AssertListed(lines[0], "watch", [.. NodeFlags.Select(flag => flag with { Name = $"--{flag.Name}" })]);
+        Assert.That(Regex.Matches(lines[1], @"([\w-]+)=").Select(match => match.Groups[1].Value),
+            Is.EquivalentTo(Constants.Select(constant => constant.Name)));
+    }
+
+    /// <summary>It can propose any parameter, and names those that it changes.</summary>
+    [Test, Long]
+    public void Tune_names_what_exists()
+    {
+        Assert.That(ParameterFormat.FlagSettings.Concat(ParameterFormat.ConstantSettings).Select(one => one.Field.Key),
+            Is.EquivalentTo(NodeFlags.Concat(Constants).Select(one => one.Name)));
+        using Written files = new Written().With("s.yaml", """
+            format: 2
+            scenarios:
+              - name: search
+                question: Which values give the lowest finality latency?
+                profile: mainnet-2024
+                nodes: { consensus: 4, collection: 0, execution: 0, verification: 0, access: 0 }
+                epoch: { views: 20, target-view-time: 800ms }
+                duration: { epochs: 1 }
+                seeds: 1..2
+                sets: [ { name: shipped } ]
+                tune: { runs: 800, ranges: { cruise-ctl-max-view-duration: 500ms..1s, KI: 0.01..1 } }
+                decides: [wait-to-finality-p50]
+            """);
+        string[] names = NamesIn(
+            Output(files, "run", files.PathOf("s.yaml"), "--workers", "1", "--out", files.PathOf("results")), "run");
+        Assert.That(names.Select(name => name.TrimStart('-')),
+            Is.SubsetOf(NodeFlags.Concat(Constants).Select(one => one.Name))
+                .And.Contain("cruise-ctl-max-view-duration"));
+    }
+
+    [TestCase("Run it with --epoch-counter 3.", "--epoch-counter")]
+    [TestCase("Run 'util epoch efm-recover-tx-args'.", "util epoch efm-recover-tx-args")]
+    [TestCase("Use the admin command set-delay.", "admin command set-delay")]
+    [TestCase("Set hotstuff-block-rate-delay.", "hotstuff-block-rate-delay")]
+    [TestCase("Watch consensus_view.", "consensus_view")]
+    [TestCase("Call resetEpoch, and give --snapshot.", "resetEpoch")]
+    public void Each_kind_of_name_is_found(string text, string name) =>
+        Assert.That(NamesIn(text, "recover"), Is.EqualTo([name]));
+
+    /// <summary>The text has all listed names and no others, and each command line has the flags that it needs.
+    /// </summary>
+    private static void AssertListed(string text, string verb, (string Name, string File, int Line)[] listed)
+    {
+        Assert.That(NamesIn(text, verb).Except(listed.Select(one => one.Name), StringComparer.Ordinal), Is.Empty);
+        foreach ((string name, string file, int line) in listed)
+            Assert.That(Unescaped(text), Does.Contain(name), $"{file}:{line} is listed, but not printed");
+        foreach ((string tool, string[] flags) in Required)
+        {
+            foreach (Match call in Regex.Matches(Unescaped(text), $"{tool}[^']*"))
+                Assert.That(call.Value.Split(' '), Is.SupersetOf(flags), call.Value);
+        }
+    }
+
+    /// <summary>What looks like a command, flag, setting, metric or identifier, without FlowSim's own.</summary>
+    private static string[] NamesIn(string text, string verb) =>
+    [
+        .. Regex.Matches(Unescaped(text), @"\butil( [a-z][a-z-]*)+|admin command [\w-]+|(?<![\w-])--[a-z][\w-]*"
+                + @"|\b[a-z]+(-[a-z]\w*){2,}|\b[A-Za-z]+_\w+(\.cdc)?|\b[A-Za-z][a-z]+([A-Z][a-z]+)+\b|\bK[PID]\b")
+            .Select(match => match.Value).Except(
+            [
+                .. CommandLine.Verbs.Subcommands.Single(one => one.Name.Equals(verb, StringComparison.Ordinal)).Options
+                    .Select(option => option.Name),
+                .. MetricCatalogue.All.Select(metric => metric.Name), "FlowSim",
+            ], StringComparer.Ordinal),
+    ];
+
+    private static string Unescaped(string markdown) => markdown.Replace("\\", "", StringComparison.Ordinal);
+
+    private static string Output(Written files, params string[] words)
+    {
+        using StringWriter output = new(), error = new();
+        Assert.That(CommandLine.Run(words, output, error), Is.Zero, error.ToString());
+        return Regex.Replace(output.ToString(), Regex.Escape(files.Root) + @"\S*", "");
+    }
+}
