@@ -154,7 +154,7 @@ internal sealed record ExecutionDisk(
             (Entry own, ExecutionResult? right) = (Blocks[i], seals.GetValueOrDefault(Blocks[i].Block.Id));
             entries[i] = own with
             {
-                Result = i == 0 ? right ?? own.Result : right?.End == own.Result?.End ? right : null,
+                Result = i == 0 ? right ?? own.Result : right?.Id == own.Result?.Id ? right : null,
             };
         }
 

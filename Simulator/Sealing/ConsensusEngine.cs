@@ -173,7 +173,7 @@ public sealed class ConsensusEngine : IEngine, IPayloads
     {
         TreeBlock below = tree.Find(parent.Id)!;
         if (LookForFork(incorporated => incorporated.Block.Height > below.LastSeal.Height
-            && PayloadRules.MaySeal(incorporated, below), into)) return null;
+            && PayloadRules.MaySeal(incorporated, below), null, into)) return null;
         if (evidence is not null && spec.AfterFork == AfterFork.ExitsAgain) return null;
         return builder.Build(below, seals: evidence is null);
     }
@@ -221,7 +221,8 @@ public sealed class ConsensusEngine : IEngine, IPayloads
         if (core.Suppressor.IsIdle || tree.FinalAt(tree.SealedHeight.Next) is not { } next) return;
         bool isOverdue = spec.EmergencySealing && lag > spec.EmergencyAfterFinalized + 1;
         LookForFork(incorporated => incorporated.Of.Result.BlockId == next.Block.Id && (isOverdue
-            || incorporated.Block.Height.Value + spec.ApprovalRequestThreshold <= tree.Finalized.Height.Value), into);
+            || incorporated.Block.Height.Value + spec.ApprovalRequestThreshold <= tree.Finalized.Height.Value),
+            next.Height, into);
     }
 
     private bool HasReceipts(Block block)
@@ -234,10 +235,10 @@ public sealed class ConsensusEngine : IEngine, IPayloads
         return false;
     }
 
-    private bool LookForFork(System.Predicate<IncorporatedResult> isAskedFor, Effects into)
+    private bool LookForFork(System.Predicate<IncorporatedResult> isAskedFor, Height? height, Effects into)
     {
         if (evidence is not null || core.Suppressor.IsIdle) return false;
-        evidence = core.Suppressor.Find(isAskedFor, tree.LastFinalSeal);
+        evidence = core.Suppressor.Find(isAskedFor, tree.LastFinalSeal, height);
         if (evidence is not null) Stop(evidence, into);
         return evidence is not null;
     }

@@ -213,6 +213,12 @@ internal sealed class ForkSuppressor(SealingSpec spec, ResultTree results)
 {
     private readonly List<(KnownResult One, KnownResult Other)> contested = [];
 
+    /// <summary>The same by height: in a long stall, a scan at every finalized block would take quadratic time.
+    /// </summary>
+    private readonly Dictionary<Height, List<(KnownResult One, KnownResult Other)>> byHeight = [];
+
+    private Height pruned;
+
     /// <summary>Whether there is anything to look at.</summary>
     public bool IsIdle => contested.Count == 0;
 
@@ -221,17 +227,21 @@ internal sealed class ForkSuppressor(SealingSpec spec, ResultTree results)
     {
         foreach (KnownResult other in results.At(candidate.Height).Items())
         {
-            if (other != candidate && other.IsCandidate && Contradict(candidate.Result, other.Result))
-                contested.Add((other, candidate));
+            if (other == candidate || !other.IsCandidate || !Contradict(candidate.Result, other.Result)) continue;
+            contested.Add((other, candidate));
+            if (!byHeight.TryAdd(candidate.Height, [(other, candidate)]))
+                byHeight[candidate.Height].Add((other, candidate));
         }
     }
 
     /// <summary>The first contradiction among the seals that somebody asks for; null if there is none.</summary>
     /// <param name="isAskedFor">Which incorporated results are looked up.</param>
     /// <param name="lastFinal">The last final seal.</param>
-    public ExecutionForkEvidence? Find(Predicate<IncorporatedResult> isAskedFor, Seal lastFinal)
+    /// <param name="height">The only height of those results; null if they may have any.</param>
+    public ExecutionForkEvidence? Find(Predicate<IncorporatedResult> isAskedFor, Seal lastFinal, Height? height)
     {
-        foreach ((KnownResult one, KnownResult other) in contested)
+        foreach ((KnownResult one, KnownResult other) in
+            (height is { } only ? byHeight.GetValueOrDefault(only) : contested).Items())
         {
             if (!IsGrounded(one, lastFinal) || !IsGrounded(other, lastFinal)) continue;
             if ((IsOffered(one, isAskedFor) && Counts(other)) || (IsOffered(other, isAskedFor) && Counts(one)))
@@ -244,8 +254,14 @@ internal sealed class ForkSuppressor(SealingSpec spec, ResultTree results)
     /// <summary>Forgets blocks below a sealed height: a conflict at that height can still be found.</summary>
     public void Prune(Height lastSealed)
     {
+        if (lastSealed == pruned) return;
+        pruned = lastSealed;
         for (int i = contested.Count - 1; i >= 0; i--)
-            if (contested[i].One.Height < lastSealed) contested.RemoveAt(i);
+        {
+            if (contested[i].One.Height >= lastSealed) continue;
+            byHeight.Remove(contested[i].One.Height);
+            contested.RemoveAt(i);
+        }
     }
 
     private bool IsOffered(KnownResult result, Predicate<IncorporatedResult> isAskedFor)

@@ -147,10 +147,9 @@ public static class PlanText
                 + (text.Parameters is null ? "" : ", with parameters of its own")
                 + string.Concat(text.Image.Behaviours.Select(entry => entry.FromTime).OfType<SimTime>().Order()
                     .Select(time => $", new rules from block timestamp {PlannedLength.Format(time)}"))
-                + string.Concat(text.Behaviours.Select(entry => (entry.Name, entry.Value.Behaviour.Difference))
-                    .Concat(text.Bugs.Select(bug => (bug.Name, bug.Value.Difference)))
-                    .Where(one => one.Difference != Difference.State)
-                    .Select(one => $", {one.Name.Text}{DifferenceFormat.Text(one.Difference)}"))
+                + string.Concat(text.Behaviours.Select(entry =>
+                    KindOf("behaviour", entry.Name.Text, entry.Value.Behaviour.Difference)))
+                + string.Concat(text.Bugs.Select(bug => KindOf("bug", bug.Name.Text, bug.Value.Difference)))
                 + (text.StartUp is null ? "" : $", start-up {ImageCosts.TextOf(text.StartUp)}")
                 + (text.Costs is null ? "" : $", processing: {text.Costs.Text}");
             to.Write(Line($"  image: {text.Image.Name}, version {text.Image.Version}{more}"));
@@ -168,6 +167,9 @@ public static class PlanText
             to.Write(Line($"  recovery: after {string.Join(", ", upgrade.Recoveries.Select(AlarmOf))}"));
         to.Write("  operators: all response times are assumptions; no measurements are published\n");
     }
+
+    private static string KindOf(string what, string name, Difference difference) =>
+        difference == Difference.State ? "" : $", {what} '{name}'{DifferenceFormat.Text(difference)}";
 
     private static string AlarmOf(WrittenRecovery recovery) => recovery.Plan.When == Alarm.NodeFailure
         ? "a node failure"
