@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Statistics;
+using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Comparison;
 
@@ -36,7 +37,8 @@ public sealed record DivergenceResult(
         string scenario, DivergenceWindow window, IReadOnlyList<NodeSpec> nodes, IReadOnlyList<ArmRuns> arms)
     {
         HashSet<Role> needFirstStarts = [.. arms.SelectMany(arm => arm.Runs).SelectMany(run => run.Divergence!.Cases)
-            .Where(one => one is { Kind: CaseKind.FirstStart, Divergence: not null }).Select(one => one.Role)];
+            .Where(one => one is { Kind: CaseKind.FirstStart } and ({ Divergence: not null } or { IsStuck: true }))
+            .Select(one => one.Role)];
         Role[] roles = [.. arms.SelectMany(arm => arm.Nodes ?? nodes).Select(node => node.Role).Distinct().Order()];
         return new DivergenceResult(scenario, window, nodes.Count, [.. arms.Select(arm => DivergenceArm.Of(arm, window,
             [.. roles.Select(role => (role, (arm.Nodes ?? nodes).Count(node => node.Role == role)))],
@@ -53,6 +55,9 @@ public sealed record ArmRuns(string Name, IReadOnlyList<Measurement> Runs, int P
 {
     /// <summary>Its network, if a condition changes the scenario's.</summary>
     public IReadOnlyList<NodeSpec>? Nodes { get; init; }
+
+    /// <summary>The inputs of its runs. Without them, no zero is said to hold by construction.</summary>
+    public IReadOnlyList<RunSpec> Plans { get; init; } = [];
 }
 
 /// <summary>How often nodes diverged under one strategy, cell or parameter set.</summary>
@@ -136,6 +141,10 @@ public sealed record DivergenceArm
     public int NodesOutsideWindow => Cases.Where(one => one.Case.Divergence is not null)
         .GroupBy(one => (one.Run, one.Case.Node)).Count(node => !node.Any(one => one.DivergedInWindow));
 
+    /// <summary>Nodes that were stuck at the end of a run, also if that began after the window, over all runs.
+    /// </summary>
+    public int StuckNodes => Cases.Where(one => one.Case.IsStuck).DistinctBy(one => (one.Run, one.Case.Node)).Count();
+
     /// <summary>A role's part; null if the network lacks the role.</summary>
     public RoleDivergence? Of(Role role) => Roles.FirstOrDefault(one => one.Role == role);
 
@@ -155,7 +164,7 @@ public sealed record DivergenceArm
             ForkedRuns = arm.Runs.Count - runs.Length,
             Drawback = arm.Drawback,
             Cases = [.. cases.SelectMany(run => run)],
-            Roles = [.. roles.Select(role => RoleDivergence.Of(role.Role, role.Nodes, cases, window))],
+            Roles = [.. roles.Select(role => RoleDivergence.Of(role.Role, role.Nodes, cases, window, arm.Plans))],
             RunsWithDivergence = Frequency.OfRuns(cases.Select(run => run.Any(one => one.DivergedInWindow))),
             Halts = [.. runs.Select(run => RunHalt.Of(run, window)).OfType<RunHalt>()],
             RunsHalted = Frequency.OfRuns(runs.Select(run => RunHalt.Of(run, window) is { IsInWindow: true })),
@@ -194,14 +203,6 @@ public sealed record Frequency(int Events, int Total, Estimate? Rate)
     internal static Frequency OfRuns(IEnumerable<bool> runs) => Of([.. runs.Select(isSo => (isSo ? 1 : 0, 1))]);
 }
 
-/// <summary>How often cases of one kind diverged.</summary>
-/// <param name="Kind">The kind.</param>
-/// <param name="Diverged">Diverged cases of all counted ones.</param>
-/// <param name="Censored">Counted cases that might still have diverged. With any, the rate is a lower bound.</param>
-/// <param name="Uncounted">Events in the window that the rate leaves out: the node had diverged before, or processed no
-/// block.</param>
-public sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored, int Uncounted);
-
 /// <summary>How often the nodes of one role diverged.</summary>
 /// <param name="Role">The role.</param>
 /// <param name="Nodes">Distinct nodes that diverged in the window, of all nodes of the role, summed over runs.</param>
@@ -211,33 +212,34 @@ public sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored, i
 public sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Exposed, IReadOnlyList<KindRate> Kinds,
     IReadOnlyList<Bounded> TimesToDetection)
 {
+    /// <summary>Distinct nodes that were stuck when the window closed; null for records of 0.2.0.</summary>
+    public Frequency? Stuck { get; init; }
+
+    /// <summary>Why none of its nodes could diverge; null if the plan does not rule it out.</summary>
+    public StructuralZero? ByConstruction { get; init; }
+
     /// <summary>The Kaplan-Meier median in seconds; null without a divergence.</summary>
     public Bounded? MedianTimeToDetection => TimesToDetection.Count == 0 ? null : KaplanMeier.Median(TimesToDetection);
 
     /// <summary>A kind's rate; null if it did not occur in the window.</summary>
     public KindRate? Of(CaseKind kind) => Kinds.FirstOrDefault(one => one.Kind == kind);
 
-    internal static RoleDivergence Of(Role role, int nodes, WindowedCase[][] all, DivergenceWindow window)
+    internal static RoleDivergence Of(
+        Role role, int nodes, WindowedCase[][] all, DivergenceWindow window, IReadOnlyList<RunSpec> plans)
     {
         WindowedCase[][] runs = [.. all.Select(run => run.Where(one => one.Case.Role == role).ToArray())];
+        WindowedCase[] cases = [.. runs.SelectMany(run => run)];
         return new RoleDivergence(role, NodesWith(one => one.DivergedInWindow),
             NodesWith(one => one.Case.Exposure is { } time && time.From <= window.Until && !(time.Until < window.From)),
-            [.. Enum.GetValues<CaseKind>().Select(RateOf).Where(rate => rate.Diverged.Total + rate.Uncounted > 0)],
-            [.. runs.SelectMany(run => run).Where(one => one.DivergedInWindow)
-                .Select(one => one.TimeToDetection!.Value)]);
+            [.. Enum.GetValues<CaseKind>().Select(kind => KindRate.Of(role, kind, cases, plans))
+                .Where(rate => rate.HasCases)],
+            [.. cases.Where(one => one.DivergedInWindow).Select(one => one.TimeToDetection!.Value)])
+        {
+            Stuck = cases.All(one => one.Case.Group is not null) ? NodesWith(one => one.StuckInWindow) : null,
+            ByConstruction = KindRate.Confirmed(StructuralZeros.Of(plans, role, null, null), cases),
+        };
 
         Frequency NodesWith(Func<WindowedCase, bool> isSo) => Frequency.Of([.. runs.Select(run =>
             (run.Where(isSo).DistinctBy(one => one.Case.Node, StringComparer.Ordinal).Count(), nodes))]);
-
-        KindRate RateOf(CaseKind kind)
-        {
-            CaseOutcome[][] counted = [.. runs.Select(run =>
-                run.Where(one => one.Case.Kind == kind && one.IsCounted).Select(one => one.Outcome).ToArray())];
-            return new KindRate(kind,
-                Frequency.Of([.. counted.Select(run => (run.Count(one => one == CaseOutcome.Diverged), run.Length))]),
-                counted.Sum(run => run.Count(one => one == CaseOutcome.Censored)),
-                runs.Sum(run => run.Count(one => one.Case.Kind == kind
-                    && one.Outcome is CaseOutcome.AlreadyDiverged or CaseOutcome.NotObserved)));
-        }
     }
 }

@@ -63,6 +63,9 @@ public sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureI
     /// Its value is then censored: a lower bound while it grows, an upper bound while it shrinks.</summary>
     public double? LagTrend { get; init; }
 
+    /// <summary>Compared runs in which the sealing lag still grew after the rollout.</summary>
+    public int GrowingRuns { get; init; }
+
     /// <summary>Compares the periods; null if the runs have no images with costs of their own.</summary>
     public static RolloutImpact? Of(IReadOnlyList<Measurement> runs, ImpactPeriods periods)
     {
@@ -79,8 +82,9 @@ public sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureI
         Measurement[] live = [.. whole.Where(run => early(run).Timed > 0 && late(run).Timed > 0)];
         Measurement[] sealing = [.. live.Where(run =>
             before(run).Finalized > 0 && early(run).Finalized > 0 && late(run).Finalized > 0)];
-        double? trend = TrendOf([.. sealing.Select(run =>
-            (late(run).Lag - early(run).Lag) * 60 / (middle - periods.AfterFrom).TotalSeconds)]);
+        double[] trends = [.. sealing.Select(run =>
+            (late(run).Lag - early(run).Lag) * 60 / (middle - periods.AfterFrom).TotalSeconds)];
+        double? trend = TrendOf(trends);
         MeasureImpact?[] measures =
         [
             Compared(Finality, "s", [.. live.Select(run => (before(run).Seconds, after(run).Seconds, Bound.None))]),
@@ -96,6 +100,7 @@ public sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<MeasureI
             ShortRuns = all.Length - whole.Length,
             DivergedRuns = live.Count(run => run.Divergence!.Cases.Any(one => one.Divergence?.At < periods.AfterUntil)),
             LagTrend = trend,
+            GrowingRuns = trends.Count(one => one >= LeastTrend),
         };
     }
 

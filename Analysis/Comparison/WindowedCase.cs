@@ -15,7 +15,8 @@ public enum CaseOutcome : byte
     /// <summary>It had not yet when a halt, the end of the run or the end of the window cut the case short.</summary>
     Censored,
 
-    /// <summary>A halt or the end of the run came before the node had processed a block.</summary>
+    /// <summary>A halt or the end of the run came before the node had processed a block, or it was stuck before.
+    /// </summary>
     NotObserved,
 
     /// <summary>The node had diverged before.</summary>
@@ -40,6 +41,9 @@ public sealed record WindowedCase(
     /// <summary>Whether it is in the denominator of a rate.</summary>
     public bool IsCounted => Outcome <= CaseOutcome.Censored;
 
+    /// <summary>Whether its node was stuck when the window closed, whenever the case itself began.</summary>
+    public bool StuckInWindow { get; init; }
+
     /// <summary>The same on the simulated clock, if this one is on the real clock of a compressed scenario.</summary>
     internal WindowedCase? Simulated { get; init; }
 
@@ -59,12 +63,17 @@ public sealed record WindowedCase(
         bool endedEarly = window.Outlasts(run);
         SimTime? cut = window.LastHeight is not null && !endedEarly ? null
             : RunHalt.CutSince(course, close) ?? (endedEarly ? close : null);
+        HashSet<string> stuck = new(StringComparer.Ordinal);
         foreach (DivergenceCase one in run.Divergence!.Cases)
         {
             bool hasDiverged = one.Divergence is { At: var at, Height: var height } && at >= window.From
                 && (window.LastHeight is { } last ? height <= last && !window.Precedes(one) : at <= close);
-            yield return new WindowedCase(run.Key, one, OutcomeOf(one, hasDiverged), hasDiverged, course.End);
+            yield return new WindowedCase(run.Key, one, OutcomeOf(one, hasDiverged), hasDiverged, course.End)
+            { StuckInWindow = IsStuck(one) };
         }
+
+        bool IsStuck(DivergenceCase one) => one.IsStuck
+            && (one.Idle?.From <= window.Until || (one.ObservedAt is null && !window.Precedes(one)));
 
         CaseOutcome OutcomeOf(DivergenceCase one, bool hasDiverged)
         {
@@ -75,7 +84,7 @@ public sealed record WindowedCase(
             if (isEarly || window.Precedes(one) || (isLate && recurs)) return CaseOutcome.OutsideWindow;
             if (one.WasDiverged) return CaseOutcome.AlreadyDiverged;
             if (hasDiverged) return CaseOutcome.Diverged;
-            if (one.IsStuck && one.Idle?.From <= close) return CaseOutcome.Stuck;
+            if (IsStuck(one)) return stuck.Add(one.Node) ? CaseOutcome.Stuck : CaseOutcome.NotObserved;
             bool isOpen = !(one.EndedAt <= (cut ?? close));
             if (isOpen && !(one.ObservedAt <= close))
                 return cut is null ? CaseOutcome.Censored : CaseOutcome.NotObserved;

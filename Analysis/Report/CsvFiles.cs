@@ -56,6 +56,19 @@ public static class CsvFormat
                 .. (text as ReportText)?.Clock<TRow>() ?? [],
             ], rows);
 
+    /// <summary>The same for a table that gained columns after <c>time-compression</c> was released.</summary>
+    /// <param name="text">Gets it.</param>
+    /// <param name="columns">All columns.</param>
+    /// <param name="released">How many of them precede <c>file</c>.</param>
+    /// <param name="rows">The rows.</param>
+    internal static void WriteExtended<TRow>(
+        TextWriter text, IReadOnlyList<Column<TRow>> columns, int released, IEnumerable<TRow> rows) =>
+        WriteBare(text,
+            [
+                .. columns.Take(released), .. (text as ReportText)?.Origin<TRow>() ?? [],
+                .. (text as ReportText)?.Clock<TRow>() ?? [], .. columns.Skip(released),
+            ], rows);
+
     /// <summary>Writes these columns and no others.</summary>
     public static void WriteBare<TRow>(TextWriter text, IReadOnlyList<Column<TRow>> columns, IEnumerable<TRow> rows)
     {
@@ -161,7 +174,7 @@ public sealed class ReportText(Stream stream, string file, string program)
     internal IReadOnlyList<Column<TRow>> Origin<TRow>() =>
         [new("file", "", _ => file), new("program", "", _ => program)];
 
-    /// <summary>The very last column, which only the tables of a compressed scenario have.</summary>
+    /// <summary>The column that only the tables of a compressed scenario have.</summary>
     internal IReadOnlyList<Column<TRow>> Clock<TRow>() =>
         Compression is { Factor: var factor } ? [new("time-compression", "", _ => (long)factor)] : [];
 }

@@ -7,6 +7,9 @@ namespace FlowSim.Analysis.Report;
 /// <summary><c>divergence-cases.csv</c>: a row per case, from which every rate can be recounted.</summary>
 public static class DivergenceCasesCsv
 {
+    /// <summary>The columns of 0.2.0.</summary>
+    private const int Released = 18;
+
     public static readonly IReadOnlyList<Column<WindowedCase>> Columns =
     [
         .. Column<WindowedCase>.OfRun(row => row.Run),
@@ -36,10 +39,30 @@ public static class DivergenceCasesCsv
         new("repaired-at [s]", "When the node was correct again.",
             row => row.Case.Divergence?.RepairedAt?.TotalSeconds),
         new("run-end [s]", "When the run ended, which censors the two times before.", row => row.RunEnd.TotalSeconds),
+        new("state-height", "The height from which the node resumed, on the simulated chain.",
+            row => row.Case.StateHeight?.ToString(CultureInfo.InvariantCulture)),
+        .. GroupColumns<WindowedCase>(row => row.Case.Group),
+        new("stuck", "1 if the node was stuck when the window closed, even if the case began outside the window.",
+            row => row.StuckInWindow),
+        new("idle-from [s]", "Since when the node had exited by itself, or ran without working; empty if neither.",
+            row => row.Case.Idle?.From.TotalSeconds),
+        new("idle-until [s]", "When it worked again.", row => row.Case.Idle?.Until?.TotalSeconds),
     ];
 
     public static void Write(TextWriter text, DivergenceResult result) =>
-        CsvFormat.Write(text, Columns, result.Arms.SelectMany(arm => arm.Cases));
+        Write(text, result.Arms.SelectMany(arm => arm.Cases));
+
+    internal static void Write(TextWriter text, IEnumerable<WindowedCase> cases) =>
+        CsvFormat.WriteExtended(text, Columns, Released, cases);
+
+    internal static Column<TRow>[] GroupColumns<TRow>(Func<TRow, CaseGroup?> group) =>
+    [
+        new("image-group", "`new` if the image has the new rules, otherwise `old`.",
+            row => group(row) is { } known ? known.IsImageNew ? "new" : "old" : null),
+        new("state-group", "`old` if the node had yet to process a block from before activation, otherwise `new`; "
+            + "empty if no activation is planned.",
+            row => group(row)?.IsStateOld is { } isOld ? isOld ? "old" : "new" : null),
+    ];
 
     private static string Names<T>()
         where T : struct, Enum =>
@@ -49,6 +72,13 @@ public static class DivergenceCasesCsv
 /// <summary><c>divergence-rates.csv</c>: a row per rate of a divergence result.</summary>
 public static class DivergenceRatesCsv
 {
+    /// <summary>The rates by image and state. They have a file of their own, so that no script counts them twice.
+    /// </summary>
+    public const string GroupsFile = "divergence-groups.csv";
+
+    /// <summary>The columns of 0.2.0.</summary>
+    private const int Released = 16;
+
     public static readonly IReadOnlyList<Column<RateRow>> Columns =
     [
         new("scenario", "The scenario.", row => row.Arm.Scenario),
@@ -72,10 +102,30 @@ public static class DivergenceRatesCsv
         new("runs", "Runs that contribute to the denominator.", row => row.Frequency.Rate?.N ?? 0),
         new("window-from [s]", "When the window opens.", row => row.Result.Window.From.TotalSeconds),
         new("window-until [s]", "When it closes.", row => row.Result.Window.Until.TotalSeconds),
+        new("stuck", "For `cases`, those whose outcome is `stuck`; for `nodes`, the distinct stuck nodes.",
+            row => row.OfNodes?.Stuck is { } nodes ? (row.Kind?.Stuck ?? nodes.Events)
+                .ToString(CultureInfo.InvariantCulture) : null),
+        new("by-construction", "Why the rate [must be zero](../divergence.md#zeros-by-construction); empty if it is "
+            + "measured.", row => (row.Kind is { } of ? of.ByConstruction : row.OfNodes?.ByConstruction) is { } reason
+                ? DivergenceText.NameOf(reason) : null),
+        new("repeats-upgrades", "1 for `old-version` cases that only led to swaps, which `upgrade` counts too.",
+            row => row.Kind?.RepeatsUpgrades == true),
     ];
 
+    /// <summary>What <see cref="GroupsFile"/> has after those.</summary>
+    public static readonly IReadOnlyList<Column<RateRow>> GroupColumns =
+        DivergenceCasesCsv.GroupColumns<RateRow>(row => row.Kind!.Group);
+
+    public static void WriteGroups(TextWriter text, DivergenceResult result) =>
+        CsvFormat.WriteExtended(text, [.. Columns, .. GroupColumns], Released,
+            from arm in result.Arms
+            from role in arm.Roles
+            from kind in role.Kinds
+            from part in kind.Groups
+            select new RateRow(result, arm, "cases", part.Diverged, role.Role, part));
+
     public static void Write(TextWriter text, DivergenceResult result) =>
-        CsvFormat.Write(text, Columns, result.Arms.SelectMany(arm => (RateRow[])
+        CsvFormat.WriteExtended(text, Columns, Released, result.Arms.SelectMany(arm => (RateRow[])
         [
             .. arm.Roles.SelectMany(role => role.Kinds
                 .Select(kind => new RateRow(result, arm, "cases", kind.Diverged, role.Role, kind))
@@ -92,5 +142,9 @@ public static class DivergenceRatesCsv
 
     /// <summary>One rate of one arm.</summary>
     public sealed record RateRow(DivergenceResult Result, DivergenceArm Arm, string Measure, Frequency Frequency,
-        Role? Role = null, KindRate? Kind = null);
+        Role? Role = null, KindRate? Kind = null)
+    {
+        /// <summary>The role's rates, for the rows of its cases and diverged nodes.</summary>
+        internal RoleDivergence? OfNodes => Measure is "cases" or "nodes" ? Arm.Of(Role!.Value) : null;
+    }
 }

@@ -21,6 +21,8 @@ internal static class DivergenceFailures
             (count, arm) => OfRuns(count, arm.Runs)),
         new("EXPOSED", "Nodes ran the wrong rules, and only chance kept them from diverging", Unharmed,
             (count, _) => Count(count, "node")),
+        new("STUCK", "Nodes never worked again, although the network did", arm => arm.StuckNodes,
+            (count, arm) => StuckNodes(arm) + Late(count - arm.Roles.Sum(role => role.Stuck?.Events ?? 0))),
         new("EFM", "The network entered epoch fallback mode", arm => arm.RunsInFallback.Events + arm.LateFallbacks,
             (count, arm) => OfRuns(count, arm.Runs) + Late(arm.LateFallbacks)),
         new("NOT ACTIVATED", "The new rules never took effect", arm => arm.RunsNotActivated,
@@ -94,6 +96,10 @@ internal static class DivergenceFailures
             HaltKind.Resumed => $"the chain halted {when}, and resumed after the window.",
             _ => throw new InvalidOperationException($"{halts.Key} has no text"),
         };
+
+    private static string StuckNodes(DivergenceArm arm) => Joined(arm.Cases.Where(one => one.Case.IsStuck)
+        .DistinctBy(one => (one.Run, one.Case.Node)).CountBy(one => one.Case.Role).OrderBy(role => role.Key)
+        .Select(role => Count(role.Value, $"{NameOf(role.Key)} node")), "and");
 
     private static string HaltedRuns(DivergenceResult result) =>
         OfRuns(result.Arms.Sum(arm => arm.Halts.Count), result.Arms.Sum(arm => arm.Runs));

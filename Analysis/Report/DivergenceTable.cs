@@ -20,6 +20,8 @@ public static class DivergenceTable
     private const string Legend =
         "A case is one such event at one node; distinct nodes count once.";
 
+    private const string OldState = " A node with old state has yet to process blocks from before activation.";
+
     /// <summary>The table of the answer: the main role in full, and other roles where they diverged.</summary>
     public static SummaryTable Of(DivergenceResult result) =>
         IsByArm(result) ? ByArm(result) : ByKind(result, result.Arms, isWhole: false);
@@ -43,15 +45,6 @@ public static class DivergenceTable
     /// <summary>Whether there are enough runs to print rates beside the counts.</summary>
     internal static bool HasRates(DivergenceResult result) => result.Arms.Max(arm => arm.Runs) >= FewestRuns;
 
-    /// <summary>The roles and kinds that the answer shows, the main role first.</summary>
-    internal static IEnumerable<(Role Role, CaseKind[] Kinds)> Shown(
-        DivergenceResult result, IReadOnlyList<DivergenceArm> arms, bool isWhole) =>
-        from role in arms[0].Roles.Select(one => one.Role).OrderBy(role => role != result.MainRole)
-        let isFull = isWhole || role == result.MainRole
-        where isFull || arms.Any(arm => arm.Of(role)!.Nodes.Events > 0)
-        select (role, Enum.GetValues<CaseKind>().Where(kind => arms.Any(arm =>
-            arm.Of(role)!.Of(kind) is { } rate && (isFull || rate.Diverged.Events > 0))).ToArray());
-
     /// <summary>A kind as a row's label.</summary>
     internal static string Label(CaseKind kind) => DivergenceText.NameOf(kind).Replace('-', ' ');
 
@@ -63,22 +56,24 @@ public static class DivergenceTable
     {
         List<IReadOnlyList<string>> rows = [];
         List<string> notes = [];
-        (Role Role, CaseKind[] Kinds)[] shown = [.. Shown(result, arms, isWhole)];
-        foreach ((Role role, CaseKind[] kinds) in shown)
+        (Role Role, CaseRow[] Rows)[] shown = [.. DivergenceRows.Of(result, arms, isWhole)];
+        foreach ((Role role, CaseRow[] cases) in shown)
         {
             string group = DivergenceText.NodesOf(role) + PlainTable.GroupMark;
-            foreach (CaseKind kind in kinds)
+            foreach (CaseRow row in cases)
             {
-                string mark = (role, kind) is (Role.Verification, CaseKind.Restore)
+                string mark = role is Role.Verification && row.Kinds.Contains(CaseKind.Restore)
                     ? Mark(TimedFigure.VerifierRestores)
                     : "";
-                Row(group + Label(kind) + mark, arm => Cell(result, arm.Of(role)!.Of(kind)));
+                Row(group + row.Label.Insert(row.KindLabel.Length, mark), arm => Cell(result, row, row.In(arm)));
             }
 
-            Row(group + "distinct nodes", arm => Cell(result, arm.Of(role)!.Nodes));
+            if (!IsClean(role)) Row(group + "distinct nodes", arm => Cell(result, arm.Of(role)!));
+            if (arms.Any(arm => arm.Of(role)!.Stuck?.Events > 0))
+                Row(group + "stuck nodes", arm => arm.Of(role)!.Stuck is { } stuck ? Cell(result, stuck) : None);
             if (!isWhole && role != result.MainRole) continue;
             if (arms.Any(arm => arm.Of(role)!.Exposed.Events > 0))
-                Row(group + "ran wrong rules", arm => Cell(result, arm.Of(role)!.Exposed));
+                Row(group + "ran wrong rules", arm => Exposed(result, arm.Of(role)!));
             if (arms.Any(arm => arm.Of(role)!.Nodes.Events > 0))
                 Row(group + "time to detection" + Mark(TimedFigure.Detection),
                     arm => Detection(arm.Of(role)!));
@@ -96,14 +91,18 @@ public static class DivergenceTable
         foreach (string layer in arms.SelectMany(arm => arm.Stalls).Where(IsStalled).Select(stalls => stalls.Name)
             .Distinct(StringComparer.Ordinal).Where(layer => isWhole || IsNews(layer, arms)))
             Row($"runs: {layer} stalled{Mark(TimedFigure.Stalls)}", arm => Stalled(StallsOf(arm, layer), isWhole));
-        if (!isWhole) notes.Add(Legend);
+        CaseRow[] all = [.. shown.SelectMany(role => role.Rows)];
+        if (!isWhole)
+            notes.Add(Legend + (all.Any(row => row.Groups.Any(one => one.IsStateOld is not null)) ? OldState : ""));
+        if (DivergenceRows.Reasons(all, arms, namesArms: result.Arms.Count > 1).ToArray() is [_, ..] reasons)
+            notes.Add($"Zero {DivergenceRows.ByConstruction}: {string.Join(' ', reasons)}");
         if (result.Compression is { } compression) notes.AddRange(CompressionText.Notes(compression));
-        if (rows.Any(row => row.Any(cell => cell.EndsWith('*'))))
+        if (rows.Any(row => row.Any(cell => cell.Contains('*', StringComparison.Ordinal))))
         {
             notes.Add("Rates with * are lower bounds: a halt, or the end of the run or window, censored some cases.");
         }
 
-        Role[] clean = [.. arms[0].Roles.Select(one => one.Role).Except(shown.Select(one => one.Role))];
+        Role[] clean = [.. arms[0].Roles.Select(one => one.Role).Where(IsClean)];
         if (clean.Length > 0)
         {
             notes.Add($"No {DivergenceText.Joined(clean.Select(DivergenceText.NameOf), "or")} node diverged"
@@ -112,6 +111,9 @@ public static class DivergenceTable
 
         return new SummaryTable(Title(result), ["", .. arms.Select(arm => arm.Name)], rows, notes);
 
+        bool IsClean(Role role) =>
+            !isWhole && role != result.MainRole && arms.All(arm => arm.Of(role)!.Nodes.Events == 0);
+
         string Mark(TimedFigure figure) => CompressionText.MarkOf(result, figure);
 
         void Row(string label, Func<DivergenceArm, string> cell) => rows.Add([label, .. arms.Select(cell)]);
@@ -119,18 +121,45 @@ public static class DivergenceTable
 
     private static SummaryTable ByArm(DivergenceResult result) => new(
         HasRates(result) ? "Distinct nodes that diverged, rate (95% CI in %, clustered by run)" : "Nodes that diverged",
-        ["", DivergenceText.NodesOf(result.MainRole), "others", "runs with any", "halted"],
+        [
+            "", DivergenceText.NodesOf(result.MainRole), "others", "runs with any", "halted",
+            .. IfStuck(result, "stuck nodes"),
+        ],
         [
             .. result.Arms.Select(arm => (string[])
             [
-                arm.Name, arm.Of(result.MainRole) is { } main ? Cell(result, main.Nodes) : None,
+                arm.Name, arm.Of(result.MainRole) is { } main ? Cell(result, main) : None,
                 Invariant($"{arm.Roles.Where(role => role.Role != result.MainRole).Sum(role => role.Nodes.Events)}"),
                 Counts(arm.RunsWithDivergence), Counts(arm.RunsHalted),
+                .. IfStuck(result, Invariant($"{arm.Roles.Sum(role => role.Stuck?.Events)}")),
             ]),
         ], ["Rates by role and kind of case are in divergence.md."]);
 
-    private static string Cell(DivergenceResult result, KindRate? rate) =>
-        rate is null ? None : Cell(result, rate.Diverged) + (rate.Censored > 0 ? "*" : "");
+    private static string[] IfStuck(DivergenceResult result, string cell) =>
+        result.Arms.Any(arm => arm.Roles.Any(role => role.Stuck?.Events > 0)) ? [cell] : [];
+
+    private static string Cell(DivergenceResult result, RoleDivergence role) =>
+        role is { ByConstruction: not null, Nodes.Total: > 0 } ? Structural(role.Nodes) : Cell(result, role.Nodes);
+
+    private static string Exposed(DivergenceResult result, RoleDivergence role) =>
+        role is { ByConstruction: not (null or StructuralZero.SameRules), Exposed.Total: > 0 }
+            ? Structural(role.Exposed)
+            : Cell(result, role.Exposed);
+
+    /// <remarks>A row leaves its stuck cases to the rows of its groups.</remarks>
+    private static string Cell(DivergenceResult result, CaseRow row, KindRate? rate)
+    {
+        if (rate is null) return None;
+        if (rate.Stuck > 0 && (rate.Diverged.Total == 0 || rate.RepeatsUpgrades)) return Stuck(rate);
+        if (rate.RepeatsUpgrades) return DivergenceRows.SeeUpgrade;
+        return (rate is { ByConstruction: not null, Diverged.Total: > 0 } ? Structural(rate.Diverged)
+                : Cell(result, rate.Diverged) + (rate.Censored > 0 ? "*" : ""))
+            + (rate.Stuck > 0 && !row.IsSplit ? $", {Stuck(rate)}" : "");
+    }
+
+    private static string Structural(Frequency zero) => $"{Counts(zero)} {DivergenceRows.ByConstruction}";
+
+    internal static string Stuck(KindRate rate) => Invariant($"{rate.Stuck} stuck");
 
     private static string Cell(DivergenceResult result, Frequency frequency) =>
         frequency.Rate is not { } rate ? None

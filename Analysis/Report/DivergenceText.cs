@@ -50,8 +50,10 @@ public static class DivergenceText
         clean = [.. clean.Except(lucky)];
         if (diverged.Length == 0)
         {
-            return counted.Length == 1 ? $"{none} in {Count(clean[0].Runs, "run")}."
-                : $"{none} under {(counted.Length == 2 ? "either" : "any")} of the {Arms(result, counted.Length)}.";
+            int stuck = counted.Sum(arm => arm.StuckNodes);
+            return (counted.Length == 1 ? $"{none} in {Count(clean[0].Runs, "run")}"
+                    : $"{none} under {(counted.Length == 2 ? "either" : "any")} of the {Arms(result, counted.Length)}")
+                + (stuck > 0 ? $", but {Count(stuck, "node")} got stuck." : ".");
         }
 
         if (result.Arms is [var only])
@@ -98,10 +100,12 @@ public static class DivergenceText
         string[] uncounted = [.. result.Arms.Select(arm => Uncounted(result, arm)).OfType<string>()];
         if (uncounted.Length > 0 && !DivergenceTable.IsByArm(result))
         {
-            yield return $"Not counted, as the {NameOf(result.MainRole)} node had already diverged or the case came "
-                + $"too late for it to process a block: {string.Join("; ", uncounted)}.";
+            yield return $"Not counted, as the {NameOf(result.MainRole)} node had already diverged or processed no "
+                + $"block: {string.Join("; ", uncounted)}.";
         }
 
+        if (result.Arms.Any(arm => arm.Roles.Any(role => role.Stuck is null)))
+            yield return "Runs recorded by FlowSim 0.2.0 lack the split by image and state, and show no stuck nodes.";
         int unlisted = result.Arms.SelectMany(arm => arm.Cases)
             .Count(one => one is { DivergedInWindow: true, IsCounted: false });
         if (unlisted > 0)

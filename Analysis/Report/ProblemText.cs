@@ -39,7 +39,8 @@ public static class ProblemText
 
     /// <summary>The kinds of problem in a word each.</summary>
     internal static IEnumerable<string> Labels(ScenarioResult result) =>
-        Own(result).Select(problem => Label(problem.Kind))
+        Own(result).Union(result.Problems.Where(problem => problem.Kind == ProblemKind.Overload))
+            .Select(problem => Label(problem.Kind))
             .Concat(result.RareCause is null ? [] : RareCauseText.Labels(result.RareCause))
             .Distinct(StringComparer.Ordinal);
 
@@ -81,6 +82,7 @@ public static class ProblemText
             ProblemKind.EpochsUsedUp => $"the epochs were used up before the duration {runs}; write longer epochs",
             ProblemKind.FaultNotReached => $"a fault never began {runs}{detail}",
             ProblemKind.VerdictReversed => problem.Detail!.TrimEnd('.'),
+            ProblemKind.Overload when problem.Metric is null => $"{problem.Detail}, {runs}",
             ProblemKind.Overload => Invariant($"{problem.Metric} is {100 * problem.Value:0.#}%, so latencies behind ")
                 + "that stage grow with the length of the run and are marked ≥",
             ProblemKind.MessageTooLarge => $"messages were not sent {runs}, {From(problem)}{detail}",

@@ -57,7 +57,7 @@ public static class RareCauseCsv
 
     /// <summary>Writes <c>divergence-cases.csv</c> with the cases of all strata.</summary>
     public static void WriteCases(TextWriter text, RareCauseResult result) =>
-        CsvFormat.Write(text, DivergenceCasesCsv.Columns, result.Samples.SelectMany(CasesOf));
+        DivergenceCasesCsv.Write(text, result.Samples.SelectMany(CasesOf));
 
     private static IEnumerable<WindowedCase> CasesOf(StratumSample sample) =>
         sample.Result.Arms.SelectMany(arm => arm.Cases);

@@ -2,6 +2,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 
@@ -14,7 +15,7 @@ public static partial class ResultJson
     {
         // It is never embedded in HTML, and people read it too.
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
-        Converters = { new Names(), new Optional<Claim>(), new Optional<Stratum>() },
+        Converters = { new Names(), new Optional<Claim>(), new Optional<Stratum>(), new Optional<StructuralZero>() },
     };
 
     /// <summary>The document, which ends with a line break.</summary>

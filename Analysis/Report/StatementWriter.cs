@@ -142,10 +142,18 @@ internal static class PlainTable
     private static List<(string[], Tone)> Lines(SummaryTable table)
     {
         List<(string[], Tone)> lines = [([.. table.Header], Tone.Plain)];
-        string? group = null;
+        string? group = null, whole = null;
         foreach ((int i, IReadOnlyList<string> row) in table.Rows.Index())
         {
+            // A row that extends the label of a grouped row is a part of that row.
+            if (whole is not null && row[0].StartsWith(whole, StringComparison.Ordinal))
+            {
+                lines.Add(([$"    {row[0][whole.Length..]}", .. row.Skip(1)], table.ToneOf(i)));
+                continue;
+            }
+
             string[] label = row[0].Split(GroupMark, 2);
+            whole = label.Length > 1 ? row[0] + GroupMark : null;
             if (label is [var own, _] && !string.Equals(own, group, StringComparison.Ordinal))
                 lines.Add(([group = own, .. row.Skip(1).Select(_ => "")], Tone.Plain));
             lines.Add(([label.Length > 1 ? $"  {label[1]}" : row[0], .. row.Skip(1)], table.ToneOf(i)));

@@ -90,7 +90,8 @@ public sealed record ResultProblem(ProblemKind Kind, int Runs, int OfRuns)
     /// <summary>The cause, the place in the file or the fix, for people.</summary>
     public string? Detail { get; init; }
 
-    /// <summary>Whether the divergence result holds the same halt, so that reports print it once.</summary>
+    /// <summary>Whether the divergence result holds the same halt or overload, so that reports print it once.
+    /// </summary>
     [JsonIgnore]
     public bool IsInDivergence { get; init; }
 

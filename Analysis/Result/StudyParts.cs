@@ -68,6 +68,7 @@ public sealed record DivergenceRates(double FromSeconds, double UntilSeconds, IR
                 NodesOutsideWindow = arm.NodesOutsideWindow,
                 RunsNotActivated = arm.RunsNotActivated,
                 SkippedActions = arm.SkippedActions,
+                StuckNodes = arm.StuckNodes,
                 Drawback = arm.Drawback,
                 Impact = ImpactResult.Of(arm.Impact),
             }),
@@ -104,6 +105,9 @@ public sealed record ArmRates(string Name, string Set, RateResult RunsWithDiverg
     /// <summary>Planned operator actions that were not carried out.</summary>
     public int SkippedActions { get; init; }
 
+    /// <summary>Nodes of all roles that were stuck at the end of a run, also if that began after the window.</summary>
+    public int StuckNodes { get; init; }
+
     /// <summary>What the release cost; null unless an image has processing costs or a start-up time of its own.
     /// </summary>
     public ImpactResult? Impact { get; init; }
@@ -128,14 +132,52 @@ public sealed record ArmRates(string Name, string Set, RateResult RunsWithDiverg
 public sealed record RoleRates(Role Role, RateResult Diverged, RateResult Exposed, IReadOnlyList<CaseRate> Cases,
     double? SecondsToDetection, Bound Censoring)
 {
+    /// <summary>Distinct nodes that were stuck when the window closed; null for records of 0.2.0.</summary>
+    public RateResult? Stuck { get; init; }
+
+    /// <summary>Why none of its nodes could diverge; null if the plan does not rule it out.</summary>
+    public StructuralZero? ByConstruction { get; init; }
+
     internal static RoleRates Of(RoleDivergence role) => new(
-        role.Role, RateResult.Of(role.Nodes), RateResult.Of(role.Exposed),
-        [
-            .. role.Kinds.Select(kind =>
-                new CaseRate(kind.Kind, RateResult.Of(kind.Diverged) with { Censored = kind.Censored })),
-        ],
-        IntervalEstimate.Finite(role.MedianTimeToDetection?.Value), role.MedianTimeToDetection?.Bound ?? Bound.None);
+        role.Role, RateResult.Of(role.Nodes), RateResult.Of(role.Exposed), [.. role.Kinds.Select(CaseRate.Of)],
+        IntervalEstimate.Finite(role.MedianTimeToDetection?.Value), role.MedianTimeToDetection?.Bound ?? Bound.None)
+    {
+        Stuck = role.Stuck is { } stuck ? RateResult.Of(stuck) : null,
+        ByConstruction = role.ByConstruction,
+    };
 }
 
 /// <summary>How often upgrades, restarts, restores or joins diverged.</summary>
-public sealed record CaseRate(CaseKind Kind, RateResult Diverged);
+public sealed record CaseRate(CaseKind Kind, RateResult Diverged)
+{
+    /// <inheritdoc cref="KindRate.Stuck"/>
+    public int Stuck { get; init; }
+
+    /// <inheritdoc cref="KindRate.ByConstruction"/>
+    public StructuralZero? ByConstruction { get; init; }
+
+    /// <inheritdoc cref="KindRate.RepeatsUpgrades"/>
+    public bool RepeatsUpgrades { get; init; }
+
+    /// <inheritdoc cref="KindRate.Groups"/>
+    public IReadOnlyList<GroupRate> Groups { get; init; } = [];
+
+    internal static CaseRate Of(KindRate rate) => new(rate.Kind, DivergedOf(rate))
+    {
+        Stuck = rate.Stuck,
+        ByConstruction = rate.ByConstruction,
+        RepeatsUpgrades = rate.RepeatsUpgrades,
+        Groups =
+        [
+            .. rate.Groups.Select(part => new GroupRate(part.Group!.Value.IsImageNew, part.Group.Value.IsStateOld,
+                DivergedOf(part), part.Stuck, part.ByConstruction)),
+        ],
+    };
+
+    private static RateResult DivergedOf(KindRate rate) =>
+        RateResult.Of(rate.Diverged) with { Censored = rate.Censored };
+}
+
+/// <summary>The part of a <see cref="CaseRate"/> that is in one <see cref="CaseGroup"/>.</summary>
+public sealed record GroupRate(
+    bool IsImageNew, bool? IsStateOld, RateResult Diverged, int Stuck, StructuralZero? ByConstruction);

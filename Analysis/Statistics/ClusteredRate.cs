@@ -22,10 +22,14 @@ internal static class ClusteredRate
             [.. runs.Where(run => run.Cases > 0).Select(run => ((double)run.Events, (double)run.Cases))];
         if (sample.Length == 0) return null;
         double rate = sample.Sum(run => run.Events) / sample.Sum(run => run.Cases);
-        // Runs that fail may also have more cases, so the worst case is as large as the largest run.
-        double size = sample.Max(run => run.Cases);
-        return new Estimate(rate, rate == 0 ? 0 : Quantile([.. sample, (0, size)], Tail),
-            rate == 1 ? 1 : Quantile([.. sample, (size, size)], 1 - Tail), "share", sample.Length);
+        (double mean, double largest) = (sample.Average(run => run.Cases), sample.Max(run => run.Cases));
+        // A sample can miss rare failing runs that also have more cases. So no bound is tighter than it would be if all
+        // cases went one way and the added run were the largest. Without that, coverage falls to 77%.
+        double low = rate == 0 ? 0 : Math.Min(Quantile([.. sample, (0, mean)], Tail),
+            Quantile([.. sample.Select(run => (run.Cases, run.Cases)), (0, largest)], Tail));
+        double high = rate == 1 ? 1 : Math.Max(Quantile([.. sample, (mean, mean)], 1 - Tail),
+            Quantile([.. sample.Select(run => (0.0, run.Cases)), (largest, largest)], 1 - Tail));
+        return new Estimate(rate, low, high, "share", sample.Length);
     }
 
     private static double Quantile((double Events, double Cases)[] runs, double probability)

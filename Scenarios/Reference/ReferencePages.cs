@@ -287,6 +287,8 @@ internal static class FilesPage
         Write("divergence-cases.csv", "One row per [case](../divergence.md#cases) of a scenario with an upgrade.",
             DivergenceCasesCsv.Columns);
         Write("divergence-rates.csv", "One row per divergence rate.", DivergenceRatesCsv.Columns);
+        Write(DivergenceRatesCsv.GroupsFile, "The rates of restarts, restores, copies and joins by image and state. It "
+            + "has the columns of `divergence-rates.csv`, and then these.", DivergenceRatesCsv.GroupColumns);
         Write(RareCauseCsv.RisksFile, "One row per strategy, stratum and outcome of a study with a "
             + "[rare cause](../rare-causes.md).", RareCauseCsv.RiskColumns);
         Write(RareCauseCsv.RunsFile, "One row per run of such a study.", RareCauseCsv.RunColumns);

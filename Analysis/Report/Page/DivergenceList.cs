@@ -9,7 +9,8 @@ namespace FlowSim.Analysis.Report.Page;
 /// <param name="Arm">The index of the arm.</param>
 /// <param name="Role">The role; null for all.</param>
 /// <param name="Kind">The kind of case, of which only counted cases are listed; null for all.</param>
-internal sealed record CaseFilter(int Arm, string? Role, string? Kind);
+/// <param name="Group">The image and state; null for all.</param>
+internal sealed record CaseFilter(int Arm, string? Role, string? Kind, string? Group = null);
 
 /// <summary>The divergences in the window, by arm: the way from a rate to a run, a node and a block. Times
 /// are simulated ones, like those of the timeline.</summary>
@@ -56,13 +57,17 @@ internal sealed record ListedCase(ulong Seed, bool IsCounted, DrawnDivergence Di
 internal sealed record DrawnDivergence(string Node, string Role, string Kind, double Began, double At, ulong Height,
     double? Detected, string? By, double? Repaired)
 {
+    /// <summary>The image and state with which the case began.</summary>
+    public string? Group { get; private init; }
+
     public static DrawnDivergence Of(DivergenceCase one)
     {
         NodeDivergence divergence = one.Divergence!;
         return new DrawnDivergence(one.Node, DivergenceText.NameOf(one.Role), DivergenceTable.Label(one.Kind),
             Short(one.BeganAt)!.Value, Short(divergence.At)!.Value, divergence.Height, Short(divergence.DetectedAt),
             divergence.DetectedAt is null ? null : DivergenceCsv.NameOf(divergence.DetectedBy),
-            Short(divergence.RepairedAt));
+            Short(divergence.RepairedAt))
+        { Group = one.Group is { } group ? DivergenceRows.Label(group) : null };
     }
 }
 

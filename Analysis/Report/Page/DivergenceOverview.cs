@@ -34,12 +34,15 @@ internal sealed class DivergenceOverview(DivergenceResult result)
                 [
                     arm.Halts.Count > 0 ? Invariant($"halted in {arm.Halts.Count} of {Count(arm.Runs, "run")}") : null,
                     unharmed > 0 ? $"{Count(unharmed, "node")} ran the wrong rules" : null,
-                    Interval(role.Nodes) ?? $"in {Count(arm.Runs, "run")}",
+                    arm.StuckNodes > 0 ? $"{Count(arm.StuckNodes, "node")} stuck" : null,
+                    role.ByConstruction is not null ? DivergenceRows.ByConstruction
+                        : Interval(role.Nodes) ?? $"in {Count(arm.Runs, "run")}",
                 ]).OfType<string>()))
             {
                 Change = HasRates && role.Nodes.Rate is { } rate ? $"{DivergenceTable.Percent(rate.Value)}%" : "",
                 Tone = role.Nodes.Events > 0 ? Tone.Bad
-                    : arm.Halts.Count + unharmed + arm.NodesOutsideWindow + arm.RunsNotActivated > 0 ? Tone.Plain
+                    : arm.Halts.Count + unharmed + arm.NodesOutsideWindow + arm.RunsNotActivated + arm.StuckNodes > 0
+                        ? Tone.Plain
                     : Tone.Good,
             };
         }
@@ -140,24 +143,53 @@ internal sealed class DivergenceOverview(DivergenceResult result)
 
     private IEnumerable<ChartRow> Rows(DivergenceArm arm, int index)
     {
-        foreach ((Role role, CaseKind[] kinds) in DivergenceTable.Shown(result, result.Arms, isWhole: false))
+        foreach ((Role role, CaseRow[] rows) in DivergenceRows.Of(result, result.Arms, isWhole: false))
         {
             bool isMain = role == result.MainRole;
-            foreach (CaseKind kind in isMain ? kinds : [])
-            {
-                KindRate? rate = arm.Of(role)!.Of(kind);
-                string label = DivergenceTable.Label(kind);
-                yield return Row(index, label, rate?.Diverged, $"{label} cases of {NodesOf(role)}", role, kind,
-                    rate?.Censored > 0);
-            }
-
-            yield return Row(index, $"all {NodesOf(role)}", arm.Of(role)!.Nodes, NodesOf(role), role) with
-            {
-                IsTotal = isMain,
-            };
+            // The first screen has no room for the groups in which nothing happened.
+            foreach (CaseRow row in rows.Where(row => isMain
+                && (row.Groups.Length == 0 || DivergenceRows.IsNotable(row, result.Arms))))
+                yield return Row(index, row);
+            RoleDivergence nodes = arm.Of(role)!;
+            yield return Qualified(Row(index, $"all {NodesOf(role)}", nodes.Nodes, NodesOf(role), role),
+                nodes.ByConstruction, nodes.Stuck?.Events ?? 0) with { IsTotal = isMain };
         }
 
         if (result.Arms.Any(one => one.RunsHalted.Events > 0)) yield return Halts(arm, index, "runs that halted");
+    }
+
+    private ChartRow Row(int index, CaseRow row)
+    {
+        KindRate? rate = row.In(result.Arms[index]);
+        if (rate is { RepeatsUpgrades: true })
+            return Qualified(new ChartRow(row.Label, "", []) { Badge = DivergenceRows.SeeUpgrade }, null, rate.Stuck);
+        string what = $"{row.KindLabel} cases of {NodesOf(row.Role)}" + (row.GroupLabel is { } of ? $" ({of})" : "");
+        return Qualified(Row(index, row.Label, rate?.Diverged, what, row.Role, row,
+            rate is { Censored: > 0, ByConstruction: null }), rate?.ByConstruction, row.IsSplit ? 0 : rate?.Stuck ?? 0);
+    }
+
+    /// <summary>A zero by construction has no interval, and stuck nodes take the place of the counts.</summary>
+    private static ChartRow Qualified(ChartRow row, StructuralZero? reason, int stuck)
+    {
+        if (reason is { } why && row.Marks is [var zero])
+        {
+            string story = $"{zero.Story.Split(" (95%")[0].TrimEnd('.')}. This holds {DivergenceRows.ByConstruction}: "
+                + $"{DivergenceRows.Explained(why)}.";
+            row = row with
+            {
+                Text = "0",
+                Badge = DivergenceRows.ByConstruction,
+                Marks = [zero with { Low = null, High = null, Story = story }],
+            };
+        }
+
+        string count = Invariant($"{stuck} stuck");
+        return stuck == 0 ? row : row with
+        {
+            Badge = count,
+            Tone = Tone.Bad,
+            Marks = [.. row.Marks.Select(mark => mark with { Story = $"{mark.Story} Besides, {count}." })],
+        };
     }
 
     private ChartRow Halts(DivergenceArm arm, int index, string label)
@@ -174,7 +206,7 @@ internal sealed class DivergenceOverview(DivergenceResult result)
     }
 
     private ChartRow Row(int index, string label, Frequency? frequency, string what, Role? role = null,
-        CaseKind? kind = null, bool isCensored = false)
+        CaseRow? cases = null, bool isCensored = false)
     {
         if (frequency?.Rate is not { } rate) return new ChartRow(label, "", []) { Badge = "no cases" };
         DivergenceArm arm = result.Arms[index];
@@ -189,7 +221,7 @@ internal sealed class DivergenceOverview(DivergenceResult result)
             Set = arm.Set,
             Scenario = arm.Scenario,
             Opens = frequency.Events == 0 ? null : new CaseFilter(index, role is { } one ? NameOf(one) : null,
-                kind is { } cause ? DivergenceTable.Label(cause) : null),
+                cases?.KindLabel, cases?.GroupLabel),
         };
         return HasRates
             ? new ChartRow(label, $"{least}{DivergenceTable.Percent(rate.Value)}%", [mark])

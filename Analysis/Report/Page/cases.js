@@ -2,12 +2,12 @@
 
 /**
  * @typedef {{ node: string, role: string, kind: string, began: number, at: number, height: number,
- *   detected: number | null, by: string | null, repaired: number | null }} Divergence
+ *   detected: number | null, by: string | null, repaired: number | null, group: string | null }} Divergence
  * @typedef {{ seed: number, isCounted: boolean, divergence: Divergence }} ListedCase
  * @typedef {{ name: string, scenario: string, set: string, isCut: boolean, cases: ListedCase[] }} ListedArm
  * @typedef {{ from: number, until: number, factor: number, withholdsStalls: boolean,
  *   arms: ListedArm[] }} DivergenceList
- * @typedef {{ arm: number, role: string | null, kind: string | null }} CaseFilter
+ * @typedef {{ arm: number, role: string | null, kind: string | null, group: string | null }} CaseFilter
  *
  * @typedef {object} TimelineState What the reader has chosen in the node timeline.
  * @property {string} [set]
@@ -44,7 +44,8 @@ const divergenceText = one => `${one.node} diverged (${one.kind} at ${secondsTex
  */
 const casesOf = (arm, filter) => arm.cases.filter(({ isCounted, divergence }) =>
   (!filter?.role || divergence.role === filter.role)
-    && (!filter?.kind || (isCounted && divergence.kind === filter.kind)));
+    && (!filter?.kind || (isCounted && divergence.kind === filter.kind))
+    && (!filter?.group || divergence.group === filter.group));
 
 /**
  * Chooses a divergence with its run and node, and tells it.
@@ -86,7 +87,8 @@ const caseList = (scenario, set) => {
   const index = arms.findIndex(one => one.set === set && one.scenario === (state.scenario ?? scenario.name));
   if (index < 0 || arms[index].cases.length === 0) return [];
   const arm = arms[index], filter = state.filter?.arm === index ? state.filter : undefined;
-  const cases = casesOf(arm, filter), which = [arm.name, filter?.role, filter?.kind].filter(Boolean).join(', ');
+  const cases = casesOf(arm, filter);
+  const which = [arm.name, filter?.role, filter?.kind, filter?.group].filter(Boolean).join(', ');
   /** @param {ListedCase} one */
   const isChosen = ({ seed, divergence }) =>
     seed === state.seed && divergence.node === state.divergence?.node && divergence.at === state.divergence.at;

@@ -14,9 +14,12 @@ public sealed record DivergencePlot(DivergenceResult Result) : Picture
     private const float TextSize = 22;
     private const float MarkerSize = 17;
     private const double CountsAt = 104;
-    private const double RightEdge = 120;
 
     private readonly Band[] bands = [.. BandsOf(Result)];
+
+    /// <summary>Leaves room for the longest counts.</summary>
+    private double RightEdge => CountsAt + Math.Max(16, 1.5 * bands.SelectMany(band => band.Points)
+        .Max(point => point?.Counts.Length ?? 0));
 
     public override int Height => Math.Max(600, 330 + (int)(30 * bands.Sum(band => band.Height)));
 
@@ -57,25 +60,36 @@ public sealed record DivergencePlot(DivergenceResult Result) : Picture
         if (DivergenceTable.IsByArm(result))
         {
             return arms.Select(arm => new Band(
-                $"{Labelled(arm)}, {DivergenceText.NodesOf(result.MainRole)}", [Of(arm.Of(result.MainRole)?.Nodes)]));
+                $"{Labelled(arm)}, {DivergenceText.NodesOf(result.MainRole)}", [OfNodes(arm.Of(result.MainRole))]));
         }
 
         return
         [
-            .. DivergenceTable.Shown(result, arms, isWhole: false).SelectMany(shown => shown.Kinds
-                .Select(kind => new Band($"{DivergenceText.NameOf(shown.Role)}: {DivergenceTable.Label(kind)}",
-                    [.. arms.Select(arm => arm.Of(shown.Role)!.Of(kind) is { } rate
-                        ? Of(rate.Diverged, rate.Censored > 0) : null)]))
+            .. DivergenceRows.Of(result, arms, isWhole: false).SelectMany(shown => shown.Rows
+                .Select(row => new Band(row.GroupLabel is null ? $"{DivergenceText.NameOf(row.Role)}: {row.Label}"
+                    : $"{DivergenceText.NameOf(row.Role)}: {row.KindLabel}\n({row.GroupLabel})",
+                    [.. arms.Select(arm => row.In(arm) is { } rate ? OfCases(rate) : null)]))
                 .Append(new Band($"{DivergenceText.NameOf(shown.Role)}: distinct nodes",
-                    [.. arms.Select(arm => Of(arm.Of(shown.Role)!.Nodes))]))),
+                    [.. arms.Select(arm => OfNodes(arm.Of(shown.Role)))]))),
             new(arms is [var only] && only.Halts.Count > 0
                 ? $"runs with any divergence\n({HaltsOf(only)})"
                 : "runs with any divergence", [.. arms.Select(arm => Of(arm.RunsWithDivergence))]),
         ];
 
-        static Point? Of(Frequency? frequency, bool isCensored = false) => frequency?.Rate is { } rate
-            ? new Point(rate, DivergenceTable.Counts(frequency), isCensored)
-            : null;
+        static Point? OfCases(KindRate rate) => Of(rate.RepeatsUpgrades ? null : rate.Diverged,
+            rate is { Censored: > 0, ByConstruction: null }, rate.ByConstruction is not null, rate.Stuck);
+
+        static Point? OfNodes(RoleDivergence? role) =>
+            Of(role?.Nodes, isStructural: role?.ByConstruction is not null, stuck: role?.Stuck?.Events ?? 0);
+    }
+
+    private static Point? Of(Frequency? frequency, bool isCensored = false, bool isStructural = false, int stuck = 0)
+    {
+        string[] stuckText = stuck > 0 ? [FormattableString.Invariant($"{stuck} stuck")] : [];
+        if (frequency?.Rate is not { } rate) return stuck > 0 ? new Point(null, stuckText[0], false, false) : null;
+        return new Point(rate,
+            string.Join(", ", [DivergenceTable.Counts(frequency) + (isCensored ? "*" : ""), .. stuckText]), isCensored,
+            isStructural);
     }
 
     private static string HaltsOf(DivergenceArm arm) =>
@@ -84,7 +98,7 @@ public sealed record DivergencePlot(DivergenceResult Result) : Picture
     private static string Labelled(DivergenceArm arm) =>
         arm.Halts.Count > 0 ? $"{arm.Name} ({HaltsOf(arm)})" : arm.Name;
 
-    private static void Shade(Plot plot, double top, double bottom)
+    private void Shade(Plot plot, double top, double bottom)
     {
         Rectangle shade = plot.Add.Rectangle(-2, RightEdge, bottom, top);
         shade.FillColor = Colors.Black.WithAlpha(0.05);
@@ -93,15 +107,29 @@ public sealed record DivergencePlot(DivergenceResult Result) : Picture
 
     private static void Draw(Plot plot, Point point, SetStyle style, double y)
     {
-        LinePlot interval = plot.Add.Line(100 * point.Rate.Low, y, 100 * point.Rate.High, y);
-        interval.LineColor = style.Color;
-        interval.LineWidth = 3;
-        plot.Add.Marker(100 * point.Rate.Value, y, style.Marker, MarkerSize, style.Color).MarkerLineWidth = 3;
-        Text counts = plot.Add.Text(point.Counts + (point.IsCensored ? "*" : ""), CountsAt, y);
-        counts.LabelFontSize = TextSize;
-        counts.LabelFontName = EmbeddedFont.Family;
-        counts.LabelFontColor = Colors.Black;
-        counts.LabelAlignment = Alignment.MiddleLeft;
+        Write(plot, point.Counts, CountsAt, y);
+        if (point.Rate is not { } rate) return;
+        if (point.IsStructural)
+        {
+            Write(plot, DivergenceRows.ByConstruction, 2, y);
+        }
+        else
+        {
+            LinePlot interval = plot.Add.Line(100 * rate.Low, y, 100 * rate.High, y);
+            interval.LineColor = style.Color;
+            interval.LineWidth = 3;
+        }
+
+        plot.Add.Marker(100 * rate.Value, y, style.Marker, MarkerSize, style.Color).MarkerLineWidth = 3;
+    }
+
+    private static void Write(Plot plot, string words, double x, double y)
+    {
+        Text text = plot.Add.Text(words, x, y);
+        text.LabelFontSize = TextSize;
+        text.LabelFontName = EmbeddedFont.Family;
+        text.LabelFontColor = Colors.Black;
+        text.LabelAlignment = Alignment.MiddleLeft;
     }
 
     private void AddLegend(Plot plot)
@@ -131,5 +159,5 @@ public sealed record DivergencePlot(DivergenceResult Result) : Picture
         public double Height => Points.Length + 0.6;
     }
 
-    private sealed record Point(Estimate Rate, string Counts, bool IsCensored);
+    private sealed record Point(Estimate? Rate, string Counts, bool IsCensored, bool IsStructural);
 }

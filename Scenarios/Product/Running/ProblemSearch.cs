@@ -10,7 +10,8 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>Finds halts, forks, failed runs, early ends and missed expectations in the runs of a scenario.</summary>
+/// <summary>Finds halts, forks, failed runs, early ends, overloads and missed expectations in a scenario's runs.
+/// </summary>
 /// <remarks>All cached runs are searched, but only those that the command asked for affect its exit code.</remarks>
 internal static class ProblemSearch
 {
@@ -106,6 +107,7 @@ internal static class ProblemSearch
         [
             .. OfFailures(records), .. OfEarlyEnds(records), .. arms.SelectMany(arm => OfArm(records, arm)),
             .. OfGossip(records),
+            .. OverloadSearch.Of(records, arms),
             .. chains.Where(problem => problem.Kind is ProblemKind.ProtocolViolation or ProblemKind.Fork
                 || !arms.Any(arm => problem.Set is null || Same(arm.Set, problem.Set))),
         ];

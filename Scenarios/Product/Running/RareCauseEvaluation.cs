@@ -13,7 +13,7 @@ internal static class RareCauseEvaluation
     private static readonly string[] Unweighted =
     [
         "grid.md", "grid.csv", "scoreboard.csv", "divergence.csv", "divergence-rates.csv", "divergence.png",
-        "divergence.svg", "rollout-impact.csv",
+        "divergence.svg", "rollout-impact.csv", DivergenceRatesCsv.GroupsFile,
     ];
 
     /// <summary>The result with the risks and problems by stratum; the same result without a rare cause.</summary>

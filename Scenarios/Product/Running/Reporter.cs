@@ -89,7 +89,8 @@ internal sealed class Reporter(Batch batch, RunOptions options, TextWriter outpu
         if (on.Costs is { Count: > 0 } costs) folder.Write(options.File, costs, judged.Shortlist);
     }
 
-    /// <summary>Says where the files are, and how to replay the first run that diverged or halted.</summary>
+    /// <summary>Says where the files are, and how to replay the first run that diverged, halted or got stuck.
+    /// </summary>
     /// <param name="on">The runs.</param>
     /// <param name="derived">The scenario's folder.</param>
     /// <param name="report">The Markdown report of its kind.</param>
@@ -101,7 +102,8 @@ internal sealed class Reporter(Batch batch, RunOptions options, TextWriter outpu
         RunKey? telling = on.Divergence?.Arms.SelectMany(arm => arm.Cases)
                 .FirstOrDefault(one => one.Case.Divergence is not null)?.Run
             ?? on.Others.Prepend(on).SelectMany(there => there.Measured)
-                .FirstOrDefault(run => (run.Halted?.Since ?? run.UnsealedSince ?? run.ForkedSince) is not null)?.Key;
+                .FirstOrDefault(run => (run.Halted?.Since ?? run.UnsealedSince ?? run.ForkedSince) is not null)?.Key
+            ?? on.Divergence?.Arms.SelectMany(arm => arm.Cases).FirstOrDefault(one => one.Case.IsStuck)?.Run;
         batch.WriteReplay(batch.Plan.FirstOrDefault(run => run.Key == telling, on.Runs[0].Run));
     }
 

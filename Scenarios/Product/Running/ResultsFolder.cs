@@ -292,6 +292,7 @@ public sealed class ResultsFolder
             };
             reports.Text("divergence-cases.csv", text => DivergenceCasesCsv.Write(text, result));
             reports.Text("divergence-rates.csv", text => DivergenceRatesCsv.Write(text, result));
+            reports.Text(DivergenceRatesCsv.GroupsFile, text => DivergenceRatesCsv.WriteGroups(text, result));
             if (ImpactCsv.HasRows(result)) reports.Text("rollout-impact.csv", text => ImpactCsv.Write(text, result));
             else File.Delete(reports.PathOf("rollout-impact.csv"));
             reports.Figure("divergence", () => new DivergencePlot(result));

@@ -17,6 +17,15 @@ public sealed class CoverageTests
             ? (cases, cases)
             : (0, cases),
         ["larger runs fail"] = random => random.NextDouble() < 0.1 ? (6, 6) : (0, random.Next(1, 4)),
+        ["slightly larger runs fail"] = random => random.NextDouble() < 0.1 ? (4, 4) : (0, random.Next(1, 4)),
+        ["any case can fail its run"] = random => Geometric(random, 0.7) + 1 is var cases
+            && random.NextDouble() > Math.Pow(0.97, cases) ? (cases, cases) : (0, cases),
+        ["small group, independent"] = random => Geometric(random, 0.35) is var cases
+            ? (Enumerable.Range(0, cases).Count(_ => random.NextDouble() < 0.55), cases)
+            : default,
+        ["small group, all or none"] = random => Geometric(random, 0.35) is var cases && random.NextDouble() < 0.5
+            ? (cases, cases)
+            : (0, cases),
     };
 
     private static IEnumerable<string> Names => Pools.Keys.Order(StringComparer.Ordinal);
@@ -28,6 +37,8 @@ public sealed class CoverageTests
         Random random = new(seeds);
         Assert.That(Coverage([.. Enumerable.Range(0, 200).Select(_ => Pools[name](random))], seeds), Is.AtLeast(0.93));
     }
+
+    private static int Geometric(Random random, double more) => (int)Math.Log(1 - random.NextDouble(), more);
 
     /// <summary>The share of samples from a pool whose interval contains the pool's rate.</summary>
     internal static double Coverage((int Diverged, int Cases)[] pool, int seeds)
@@ -51,6 +62,18 @@ public sealed class CoverageTests
         Estimate rate = ClusteredRate.Of(Enumerable.Range(0, 20).Select(run => (run < failed ? cases : 0, cases)))!;
         Estimate exact = Proportion.Exact(failed, 20);
         Assert.That((double[])[rate.Low, rate.High], Is.EqualTo((double[])[exact.Low, exact.High]).Within(1e-9));
+    }
+
+    [Test]
+    public void One_large_run_widens_a_zero_but_hardly_a_common_rate()
+    {
+        Assert.That(Widening(events: 0), Is.GreaterThan(1.5));
+        Assert.That(Widening(events: 1), Is.LessThan(1.2));
+
+        static double Widening(int events) => Width([.. Enumerable.Repeat((events, 2), 19), (4 * events, 8)])
+            / Width(Enumerable.Repeat((events, 2), 20));
+
+        static double Width(IEnumerable<(int, int)> runs) => ClusteredRate.Of(runs)!.High - ClusteredRate.Of(runs)!.Low;
     }
 
     [Test]

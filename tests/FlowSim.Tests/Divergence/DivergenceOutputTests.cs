@@ -33,16 +33,35 @@ public sealed class DivergenceOutputTests
     {
         string[] table = [.. output.Split('\n').SkipWhile(line => line is not "execution nodes").Skip(1)
             .TakeWhile(line => !line.Contains("distinct nodes", StringComparison.Ordinal))];
-        Assert.That(table, Has.Length.EqualTo(5));
-        foreach (string[] cells in table.Select(line => Regex.Split(line.Trim(), @" {3,}(?=\d+/|-)")))
+        string[] kinds = [];
+        List<string> shown = [];
+        foreach (string line in table)
         {
+            string[] cells = Regex.Split(line.Trim(), @" {2,}(?=\d+/|-|see)");
+            bool isGroup = line.StartsWith("    ", StringComparison.Ordinal);
+            if (!isGroup) shown.AddRange(kinds = [.. cells[0].Split(", ").Select(kind => kind.Replace(' ', '-'))]);
+            if (cells[0] is "others") continue;
             Assert.That(cells.Skip(1).Select(cell => cell.Split(' ')[0]), Is.EqualTo(Strategies.Select(strategy =>
-                Recount(strategy, "execution", cells[0].Replace(' ', '-')) is var count and not "0/0" ? count : "-")));
+                kinds is ["old-version"] && strategy is not "rolling" ? "see"
+                : Recount(strategy, "execution", kinds, isGroup ? cells[0] : null) is var count and not "0/0" ? count
+                : "-")), line);
         }
 
+        Assert.That(shown, Is.SupersetOf((string[])["upgrade", "restart", "restore", "join"]));
+        Assert.That(table, Has.Some.StartWith("    new image, old state"));
         Dictionary<string, string>[] rates = [.. Rows("divergence-rates.csv").Where(row => row["measure"] is "cases")];
         Assert.That(rates.Select(row => $"{row["events"]}/{row["total"]}"),
-            Is.Not.Empty.And.EqualTo(rates.Select(row => Recount(row["label"], row["role"], row["kind"]))));
+            Is.Not.Empty.And.EqualTo(rates.Select(row => Recount(row["label"], row["role"], [row["kind"]]))));
+        Dictionary<string, string>[] groups = Rows("divergence-groups.csv");
+        Assert.That(groups.Select(row => $"{row["events"]}/{row["total"]}"), Is.Not.Empty.And.EqualTo(
+            groups.Select(row => Recount(row["label"], row["role"], [row["kind"]], GroupOf(row)))));
+    }
+
+    [Test]
+    public void New_columns_follow_those_of_release_0_2_0()
+    {
+        Assert.That(Text("divergence-cases.csv"), Does.Contain(",run-end [s],file,program,state-height,"));
+        Assert.That(Text("divergence-rates.csv"), Does.Contain(",window-until [s],file,program,stuck,"));
     }
 
     [Test]
@@ -50,7 +69,7 @@ public sealed class DivergenceOutputTests
     {
         Assert.That(cases.Where(row => IsOf(row, "hcu") && row["diverged"] is "1").Select(row => row["kind"]),
             Is.Not.Empty.And.All.EqualTo("restore"));
-        Assert.That(Recount("hcu", "execution", "restart"), Does.Match("^0/[1-9]"));
+        Assert.That(Recount("hcu", "execution", ["restart"]), Does.Match("^0/[1-9]"));
         Assert.That(cases.Where(row => IsOf(row, "protocol-version")).Select(row => row["diverged"]),
             Is.All.EqualTo("0"));
     }
@@ -150,10 +169,14 @@ public sealed class DivergenceOutputTests
     private static bool IsOf(Dictionary<string, string> row, string strategy) =>
         row["set"].StartsWith(strategy + "+", StringComparison.Ordinal);
 
-    private string Recount(string strategy, string role, string kind)
+    private static string GroupOf(Dictionary<string, string> row) =>
+        $"{row["image-group"]} image, {row["state-group"]} state";
+
+    private string Recount(string strategy, string role, string[] kinds, string? group = null)
     {
         Dictionary<string, string>[] counted = [.. cases.Where(row => IsOf(row, strategy)
-            && (row["role"], row["kind"], row["counted"]) == (role, kind, "1"))];
+            && (row["role"], row["counted"], GroupOf(row)) == (role, "1", group ?? GroupOf(row))
+            && kinds.Contains(row["kind"], StringComparer.Ordinal))];
         return FormattableString.Invariant($"{counted.Count(row => row["diverged"] is "1")}/{counted.Length}");
     }
 

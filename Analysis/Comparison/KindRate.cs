@@ -1,0 +1,85 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>How often cases of one kind diverged.</summary>
+/// <param name="Kind">The kind.</param>
+/// <param name="Diverged">Diverged cases of all counted ones.</param>
+/// <param name="Censored">Counted cases that might still have diverged. With any, the rate is a lower bound.</param>
+/// <param name="Uncounted">Events in the window that the rate leaves out: the node had diverged before, or processed no
+/// block.</param>
+public sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored, int Uncounted)
+{
+    /// <summary>Cases whose node is stuck. The rate leaves them out too.</summary>
+    public int Stuck { get; init; }
+
+    /// <summary>Why none of the cases could diverge; null if the plan does not rule it out.</summary>
+    public StructuralZero? ByConstruction { get; init; }
+
+    /// <summary>The group that it is restricted to; null for all cases of the kind.</summary>
+    public CaseGroup? Group { get; init; }
+
+    /// <summary>The same cases by image and state. Empty unless they are restarts, restores, copies or joins, and for
+    /// records of 0.2.0.</summary>
+    public IReadOnlyList<KindRate> Groups { get; init; } = [];
+
+    /// <summary>Whether they are old-version cases that only led to upgrades, so that both rates count the same swaps.
+    /// </summary>
+    public bool RepeatsUpgrades { get; init; }
+
+    internal bool HasCases => Diverged.Total + Uncounted + Stuck > 0;
+
+    /// <summary>The rate of a kind, with its groups.</summary>
+    /// <param name="role">The role.</param>
+    /// <param name="kind">The kind.</param>
+    /// <param name="ofRole">All cases of the role, each run's in the order in which they began.</param>
+    /// <param name="plans">The inputs of the runs.</param>
+    internal static KindRate Of(Role role, CaseKind kind, WindowedCase[] ofRole, IReadOnlyList<RunSpec> plans)
+    {
+        WindowedCase[] cases = [.. ofRole.Where(one => one.Case.Kind == kind)];
+        bool isSplit = kind is CaseKind.Restart or CaseKind.Restore or CaseKind.Copy or CaseKind.Join
+            && cases.All(one => one.Case.Group is not null);
+        return Rate(cases, null) with
+        {
+            Groups = !isSplit ? [] : [.. cases.GroupBy(one => one.Case.Group!.Value).OrderBy(same => Rank(same.Key))
+                .Select(same => Rate([.. same], same.Key)).Where(rate => rate.HasCases)],
+            RepeatsUpgrades = kind == CaseKind.OldVersion && !cases.Any(WentWrong)
+                && ofRole.GroupBy(one => (one.Run, one.Case.Node)).Any(node =>
+                    node.SkipWhile(one => one.Case.Kind != kind).Any(one => one.Case.Kind == CaseKind.Upgrade
+                        && one.IsCounted)),
+        };
+
+        KindRate Rate(WindowedCase[] some, CaseGroup? group) => Pooled(kind, some) with
+        {
+            Group = group,
+            ByConstruction = Confirmed(StructuralZeros.Of(plans, role, kind, group), some),
+        };
+    }
+
+    /// <summary>The rate of any cases.</summary>
+    internal static KindRate Pooled(CaseKind kind, IReadOnlyList<WindowedCase> cases) => new(kind,
+        Frequency.Of([.. cases.Where(one => one.IsCounted).GroupBy(one => one.Run)
+            .Select(run => (run.Count(one => one.Outcome == CaseOutcome.Diverged), run.Count()))]),
+        cases.Count(one => one.Outcome == CaseOutcome.Censored),
+        cases.Count(one => one.Outcome is CaseOutcome.AlreadyDiverged or CaseOutcome.NotObserved))
+    { Stuck = cases.Count(one => one.Outcome == CaseOutcome.Stuck) };
+
+    /// <summary>The reason, unless a case refutes it: the plan cannot tell whether a boundary is announced in time.
+    /// </summary>
+    internal static StructuralZero? Confirmed(StructuralZero? reason, IEnumerable<WindowedCase> cases) =>
+        cases.Any(one => reason == StructuralZero.SameRules ? one.Case.Divergence is not null : WentWrong(one))
+            ? null
+            : reason;
+
+    /// <summary>The order of groups: those whose image does not fit the state come first.</summary>
+    internal static int Rank(CaseGroup group) => group switch
+    {
+        (true, not false) => 0,
+        (false, false) => 1,
+        (false, _) => 2,
+        (true, _) => 3,
+    };
+
+    private static bool WentWrong(WindowedCase one) => one.Case is not { Divergence: null, Exposure: null };
+}

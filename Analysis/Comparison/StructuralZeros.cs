@@ -1,0 +1,140 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Faults;
+using FlowSim.Specs;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>Why no case of some sort can diverge, whatever the seed.</summary>
+public enum StructuralZero : byte
+{
+    /// <summary>No image changes the result of any chunk.</summary>
+    SameRules,
+
+    /// <summary>The new image applies the rules of each block's version, and the old one stops before the new version.
+    /// </summary>
+    RulesFollowVersion,
+
+    /// <summary>The new image applies the old rules to old blocks.</summary>
+    NewImageHasBothRules,
+
+    /// <summary>A node gets the new image only after it has stopped at the version boundary.</summary>
+    SwapAtBoundary,
+
+    /// <summary>No image is on a disk before its swap, so a restart keeps the node's image.</summary>
+    NotStaged,
+
+    /// <summary>The old image stops at the boundary, and the new image has no old block left to process.</summary>
+    ImageFitsState,
+}
+
+/// <summary>Derives from a run's plan and its strategy's rules which rates are zero by construction.</summary>
+/// <remarks>The conditions are sufficient, not necessary. They cover execution and verification nodes. An execution
+/// node can also inherit a wrong state from a backup, a peer or a seal, so its restores, copies and joins are safe only
+/// where no node can diverge at all.</remarks>
+internal sealed class StructuralZeros
+{
+    private readonly RunSpec run;
+    private readonly UpgradeSpec upgrade;
+    private readonly Role role;
+
+    private StructuralZeros(RunSpec run, Role role) => (this.run, upgrade, this.role) = (run, run.Upgrade!, role);
+
+    /// <summary>The reason that holds in all runs; null if there is none.</summary>
+    /// <param name="runs">The plans.</param>
+    /// <param name="role">The role.</param>
+    /// <param name="kind">The kind of case; null for all cases of the role.</param>
+    /// <param name="group">The group; null for all cases of the kind.</param>
+    public static StructuralZero? Of(IReadOnlyList<RunSpec> runs, Role role, CaseKind? kind, CaseGroup? group) =>
+        role is Role.Execution or Role.Verification
+        && runs.Select(run => new StructuralZeros(run, role).Of(kind, group)).Distinct().Take(2).ToArray() is [var one]
+            ? one
+            : null;
+
+    private Image Old => upgrade.Images[0];
+
+    /// <summary>Whether one image with new rules follows one without, and the strategy says when they apply.</summary>
+    private bool IsOneStep => upgrade is { Images: [{ Behaviours.Count: 0 }, _], Specified.Count: 0 };
+
+    private bool HasBothRules => IsOneStep && upgrade.Images[1].Behaviours.All(entry => upgrade.Strategy switch
+    {
+        ProtocolVersionUpgrade or WhenReadyUpgrade => entry.ProtocolVersion is not null,
+        ComponentVersionUpgrade => entry.ExecutionVersion is not null,
+        CompiledHeightUpgrade => entry.FromHeight is not null,
+        CompiledTimeUpgrade => entry.FromTime is not null,
+        BeaconFlagUpgrade { Flip: FlagFlip.AtHeight } => entry.FromVersion is not null,
+        _ => false,
+    });
+
+    private bool StopsBeforeVersion => upgrade.Images[1].Behaviours.All(entry => upgrade.Strategy switch
+    {
+        ProtocolVersionUpgrade or WhenReadyUpgrade =>
+            entry.ProtocolVersion > ulong.Max(Old.Protocol.NewestRead, Old.Protocol.NewestMade),
+        ComponentVersionUpgrade => entry.ExecutionVersion > Old.Execution.NewestRead,
+        _ => false,
+    });
+
+    private bool StopsAtBoundary => IsOneStep && Old.Version is not null && !LosesDisk
+        && upgrade.Strategy is HeightCoordinatedUpgrade hcu && (hcu.Learning != BeaconKnowledge.MemoryOnly || !Joins)
+        && (role == Role.Execution || hcu is { VerifierFlag: null, Others.Verification: { First: 0, Last: 0 } });
+
+    private bool IsStaged => upgrade.Acts.Any(act => act is OperatorAct.Stage or OperatorAct.ForgetMigration
+            && Has(act.Nodes))
+        || upgrade.Rollouts.Any(one => (!one.Restarts || one.Lead > SimDuration.Zero) && Has(one.Nodes));
+
+    /// <summary>Whether operators restart a node with an image that it has not stopped for.</summary>
+    private bool IsSwappedByPlan => upgrade.Rollouts.Any(one => one.Restarts && Has(one.Nodes))
+        || upgrade.Acts.Any(act => act is OperatorAct.Swap && Has(act.Nodes));
+
+    private bool IsRecovered => upgrade.Recoveries.Any(plan => plan.Steps.Any(step => Has(step.Nodes)));
+
+    private bool IsRewound => (upgrade.Operators.Restores is { } restores && Has(restores.Nodes))
+        || upgrade.Acts.Any(act => act is OperatorAct.Restore or OperatorAct.CopyDisk && Has(act.Nodes));
+
+    private bool LosesDisk => run.NodeFaults.Any(one => one.Effect.Loses == DiskLoss.Everything && Has(one.Nodes));
+
+    private bool Joins => run.Nodes.Any(node => node.Role == role && node.FirstEpoch > 0);
+
+    private bool StartsOnNewImage => upgrade.Initial.Index().Any(one => one.Item > 0 && IsOfRole(one.Index));
+
+    private bool IsDowngraded => upgrade.Releases.Any(one => one.Image == 0)
+        || upgrade.Rollouts.Any(one => one.Image == 0 || one is { WrongPerMillion: > 0, WrongImage: 0 })
+        || upgrade.Acts.Any(act => act is OperatorAct.Swap { Image: 0 } or OperatorAct.Stage { Image: 0 }
+            or OperatorAct.ForgetMigration);
+
+    private StructuralZero? Of(CaseKind? kind, CaseGroup? group)
+    {
+        if (upgrade.Images.Any(image => image.Bugs.Any(bug => bug.ChancePerBillion > 0))) return null;
+        if (upgrade.Images.All(image => image.Behaviours.All(entry => entry.Behaviour.SensitivityPerBillion == 0)))
+            return StructuralZero.SameRules;
+        if (HasBothRules && StopsBeforeVersion) return StructuralZero.RulesFollowVersion;
+        if (IsRecovered) return null;
+        bool swapsAtBoundary = StopsAtBoundary && !IsSwappedByPlan;
+        return kind switch
+        {
+            _ when swapsAtBoundary && !(IsStaged || IsRewound || Joins || StartsOnNewImage) =>
+                StructuralZero.SwapAtBoundary,
+            // An image that is staged while its node is offline makes the next start an upgrade.
+            CaseKind.Upgrade when swapsAtBoundary && !IsStaged => StructuralZero.SwapAtBoundary,
+            CaseKind.OldVersion when swapsAtBoundary => StructuralZero.SwapAtBoundary,
+            CaseKind.Restart when !IsStaged && !LosesDisk => StructuralZero.NotStaged,
+            CaseKind.Upgrade or CaseKind.Restart when HasBothRules && !IsDowngraded && !LosesDisk =>
+                StructuralZero.NewImageHasBothRules,
+            _ when StopsAtBoundary && group is { IsImageNew: false } or { IsStateOld: false }
+                && (kind == CaseKind.Restart || role == Role.Verification) => StructuralZero.ImageFitsState,
+            _ => null,
+        };
+    }
+
+    private bool Has(NodeSet nodes)
+    {
+        foreach (int node in nodes.Members)
+        {
+            if (IsOfRole(node)) return true;
+        }
+
+        return false;
+    }
+
+    private bool IsOfRole(int node) => run.Nodes[node].Role == role;
+}

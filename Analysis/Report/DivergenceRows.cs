@@ -1,0 +1,122 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>A row of case rates, as tables, charts and plots show it.</summary>
+/// <param name="Role">The role.</param>
+/// <param name="Kinds">Its kinds; several only if none of them has a divergence or a stuck node.</param>
+/// <param name="Groups">The groups of its one kind that it covers; empty for all cases.</param>
+internal sealed record CaseRow(Role Role, CaseKind[] Kinds, CaseGroup[] Groups)
+{
+    /// <summary>Whether the rows of its groups follow.</summary>
+    public bool IsSplit { get; init; }
+
+    public string KindLabel => string.Join(", ", Kinds.Select(DivergenceTable.Label));
+
+    /// <summary>Null for a row of all groups.</summary>
+    public string? GroupLabel => Groups switch
+    {
+        [] => null,
+        [var only] => DivergenceRows.Label(only),
+        _ => "others",
+    };
+
+    /// <summary>For instance <c>restore: new image, old state</c>.</summary>
+    public string Label => GroupLabel is { } group ? KindLabel + PlainTable.GroupMark + group : KindLabel;
+
+    /// <summary>The rates that it sums up in an arm.</summary>
+    public KindRate[] PartsIn(DivergenceArm arm) =>
+    [
+        .. Kinds.Select(arm.Of(Role)!.Of).OfType<KindRate>().SelectMany(rate => Groups.Length == 0 ? [rate]
+            : rate.Groups.Where(part => Groups.Contains(part.Group!.Value))),
+    ];
+
+    /// <summary>Its rate in an arm; null without cases.</summary>
+    public KindRate? In(DivergenceArm arm) => PartsIn(arm) switch
+    {
+        [] => null,
+        [var only] => only,
+        var parts => KindRate.Pooled(Kinds[0], [.. arm.Cases.Where(one => one.Case.Role == Role
+            && Kinds.Contains(one.Case.Kind) && (Groups.Length == 0 || Groups.Contains(one.Case.Group!.Value)))]) with
+        {
+            ByConstruction = parts.All(part => part.ByConstruction is not null) ? parts[0].ByConstruction : null,
+        },
+    };
+}
+
+/// <summary>Chooses the rows of case rates, and words their groups and zeros.</summary>
+internal static class DivergenceRows
+{
+    public const string ByConstruction = "by construction";
+
+    /// <summary>What stands for old-version cases that the row of upgrades counts too.</summary>
+    public const string SeeUpgrade = "see upgrade";
+
+    /// <summary>The roles and their rows, the main role first. The answer has other roles only where a node diverged or
+    /// is stuck.</summary>
+    public static IEnumerable<(Role Role, CaseRow[] Rows)> Of(
+        DivergenceResult result, IReadOnlyList<DivergenceArm> arms, bool isWhole) =>
+        from role in arms[0].Roles.Select(one => one.Role).OrderBy(role => role != result.MainRole)
+        where isWhole || role == result.MainRole
+            || arms.Any(arm => arm.Of(role) is { Nodes.Events: > 0 } or { Stuck.Events: > 0 })
+        let kinds = Enum.GetValues<CaseKind>().Select(kind => new CaseRow(role, [kind], []))
+            .Where(row => arms.Any(arm => row.In(arm) is { RepeatsUpgrades: false } or { Stuck: > 0 })).ToArray()
+        select (role, isWhole ? kinds.SelectMany(row => Split(row, arms, isWhole)).ToArray()
+            : role == result.MainRole ? [.. Shared(kinds, arms).SelectMany(row => Split(row, arms, isWhole))]
+            : [.. kinds.Where(row => arms.Any(arm => row.In(arm)?.Diverged.Events > 0))]);
+
+    /// <summary>For instance <c>new image, old state</c>.</summary>
+    public static string Label(CaseGroup group) => $"{(group.IsImageNew ? "new" : "old")} image"
+        + (group.IsStateOld is { } isOld ? $", {(isOld ? "old" : "new")} state" : "");
+
+    /// <summary>Why the zeros in some rows hold by construction, in a sentence for each reason.</summary>
+    public static IEnumerable<string> Reasons(
+        IReadOnlyList<CaseRow> rows, IReadOnlyList<DivergenceArm> arms, bool namesArms) =>
+        from one in arms.SelectMany(arm => rows
+            .Where(row => row.In(arm) is { ByConstruction: not null, RepeatsUpgrades: false, Diverged.Total: > 0 })
+            .SelectMany(row => row.PartsIn(arm)), (arm, part) => (arm.Name, Reason: part.ByConstruction!.Value))
+        group one.Name by one.Reason into names
+        orderby names.Key
+        select (namesArms
+            ? $"Under {DivergenceText.Joined(names.Distinct(StringComparer.Ordinal), "and")}, "
+                + Explained(names.Key)
+            : Digits.Capitalized(Explained(names.Key))) + ".";
+
+    public static string Explained(StructuralZero reason) => reason switch
+    {
+        StructuralZero.SameRules => "the release changes no result",
+        StructuralZero.RulesFollowVersion => "each block's version decides its rules, and the old image stops in time",
+        StructuralZero.NewImageHasBothRules => "the new image applies the old rules to old blocks",
+        StructuralZero.SwapAtBoundary => "nodes swap images only at the boundary",
+        StructuralZero.NotStaged => "a restart keeps the image, as none is staged",
+        StructuralZero.ImageFitsState => "only the new image with old state can apply the wrong rules",
+        _ => throw new ArgumentOutOfRangeException(nameof(reason)),
+    };
+
+    /// <summary>Whether a row has a divergence or a stuck node in any arm.</summary>
+    public static bool IsNotable(CaseRow row, IReadOnlyList<DivergenceArm> arms) =>
+        arms.Any(arm => row.In(arm) is { Diverged.Events: > 0 } or { Stuck: > 0 });
+
+    /// <remarks>Measured zeros never share a row with those that hold by construction.</remarks>
+    private static IEnumerable<CaseRow> Shared(CaseRow[] rows, IReadOnlyList<DivergenceArm> arms) => rows
+        .GroupBy(row => IsNotable(row, arms) || row.Kinds is [CaseKind.OldVersion] ? row.KindLabel
+            : string.Concat(arms.Select(arm => row.In(arm)?.ByConstruction is null ? '0' : '1')),
+            StringComparer.Ordinal)
+        .Select(same => same.First() with { Kinds = [.. same.SelectMany(row => row.Kinds)] });
+
+    private static CaseRow[] Split(CaseRow row, IReadOnlyList<DivergenceArm> arms, bool isWhole)
+    {
+        bool isWanted = IsNotable(row, arms) || (isWhole && row.Role is not (Role.Consensus or Role.Collection));
+        CaseRow[] groups = !isWanted ? [] : [.. arms.SelectMany(arm => row.In(arm)?.Groups ?? [])
+            .Where(rate => rate.Diverged.Total + rate.Stuck > 0).Select(rate => rate.Group!.Value).Distinct()
+            .OrderBy(KindRate.Rank).Select(group => row with { Groups = [group] })];
+        CaseRow[] own = [.. groups.Where(group => isWhole || IsNotable(group, arms))];
+        CaseGroup[] others = [.. groups.Except(own).SelectMany(group => group.Groups)];
+        return
+        [
+            row with { IsSplit = groups.Length > 0 }, .. own,
+            .. others.Length > 0 ? [row with { Groups = others }] : (CaseRow[])[],
+        ];
+    }
+}

@@ -1,0 +1,46 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>Finds the overloads that no comparison of sets reports. None of them affects the exit code.</summary>
+internal static class OverloadSearch
+{
+    /// <summary>Arms whose sealing lag still grows after the rollout, and other cells with an overloaded stage.
+    /// </summary>
+    public static IEnumerable<ResultProblem> Of(OnRecord records, IReadOnlyList<DivergenceArm> arms)
+    {
+        ResultProblem[] trends =
+        [
+            .. from arm in arms
+               where arm.Impact?.LagTrend > 0
+               select new ResultProblem(ProblemKind.Overload, arm.Impact!.GrowingRuns,
+                   arm.Impact.Of(RolloutImpact.SealingLag)!.After.N)
+               {
+                   Set = arm.Set,
+                   Detail = FormattableString.Invariant(
+                       $"sealing does not keep up: its lag still grows by {arm.Impact.LagTrend:0} blocks a minute"),
+                   // The report of a rare cause has no impact.
+                   IsInDivergence = records.Scenario.Strata is null,
+               },
+        ];
+        return records.Scenario is { Map: null, Grid: null } ? trends : trends.Concat(OfStages(records)
+            .Where(stage => !trends.Any(trend => string.Equals(trend.Set, stage.Set, StringComparison.Ordinal))));
+    }
+
+    private static IEnumerable<ResultProblem> OfStages(OnRecord records) =>
+        from cell in records.Measured.Where(run => run.ForkedSince is null)
+            .GroupBy(run => run.Key.Set, StringComparer.Ordinal)
+        from stage in StageLoads.All
+        let loads = cell.Select(run => run[stage.Name]).OfType<double>().ToArray()
+        let median = Median.Of(loads, stage.Unit)?.Value
+        where median > 1
+        select new ResultProblem(ProblemKind.Overload, loads.Count(load => load > 1), loads.Length)
+        {
+            Set = cell.Key,
+            Metric = stage.Name,
+            Value = median,
+        };
+}

@@ -1,0 +1,45 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using FlowSim.Tests.Answers;
+using FlowSim.Tests.Scenarios;
+
+namespace FlowSim.Tests.Divergence;
+
+/// <summary>An overload is a problem in the JSON and in the closing summary, and leaves the exit code alone.</summary>
+public sealed class OverloadTests
+{
+    private const string Text = """
+        format: 2
+        scenarios:
+          - name: slower
+            question: Does the release keep up?
+            profile: mainnet-2026
+            nodes: { consensus: 4, collection: 1, execution: 2, verification: 3, access: 1 }
+            seeds: 1
+            upgrade-study: { strategies: [hcu], change: { chunks-affected: 0%, processing: { execute-block: 1s } } }
+          - name: grid
+            question: Does the network keep up?
+            profile: mainnet-2026
+            nodes: { consensus: 4, collection: 1, execution: 2, verification: 3, access: 1 }
+            pipeline: { clusters: 1, workload: { rate: 0.1 } }
+            processing: { execute-block: 1s }
+            upgrade: { images: [ { name: old, version: 0.41.0 } ] }
+            grid: { strategies: [ { name: rolling, upgrade: { strategy: { name: rolling } } } ] }
+            seeds: 1
+            duration: { time: 60s }
+        """;
+
+    [Test, Long]
+    public void A_study_and_a_grid_report_it_once()
+    {
+        using Tiny tiny = new(Text);
+        (int code, string json, string error) = tiny.Call("run", "--workers", "1", "--json");
+        Assert.That(code, Is.Zero, error);
+        Assert.That(JsonDocument.Parse(json).RootElement.All("scenarios").Select(scenario => string.Join(' ',
+                scenario.All("problems").Select(one => $"{one.Text("kind")}:{one.Text("metric")}"))),
+            Is.EqualTo((string[])["overload:", "overload:execution-load"]));
+        string output = tiny.Run().Output;
+        Assert.That(Regex.Count(output, "^OVERLOAD", RegexOptions.Multiline), Is.EqualTo(2));
+        Assert.That(output.TrimEnd().Split('\n')[^2..], Has.All.Match(@"^\w+ +OVERLOAD; No node diverged"));
+    }
+}
