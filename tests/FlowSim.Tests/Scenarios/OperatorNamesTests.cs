@@ -88,6 +88,7 @@ public sealed class OperatorNamesTests
         ]).Select(input => Output(files, ["recover", .. input, "--seeds", "1", "--workers", "1", "--out",
             files.PathOf("results")]) + File.ReadAllText(files.PathOf("results/recover/recover.md"))));
         Assert.That(text, Does.Contain("too late for the current extension").And.Contain("Lift the limit"));
+        text = text.Replace(Path.GetFileName(files.Root), "", StringComparison.Ordinal);
         // The manual says from which metrics to read the options.
         string metrics = string.Concat(File.ReadLines(Path.Combine(SchemaTests.Repository(), "docs", "recover.md"))
             .Where(line => line.StartsWith("| `--", StringComparison.Ordinal)));
