@@ -15,6 +15,8 @@ public sealed class FourthReleaseTests
         "defaults", "study",
         // Restarts and catch-up follow flow-go, which changes the runs under the condition 'crash'.
         "sample/pace/conditions.csv", "sample/pace/result.json",
+        // The intervals of divergence rates are computed differently.
+        "upgrade/upgrade/divergence-rates.csv", "upgrade/upgrade/result.json",
     ];
 
     private readonly List<(string[] Words, int Code, string Error)> calls = [];
