@@ -45,7 +45,7 @@ public sealed class StudyAssumptionTests
     {
         var file = ScenarioFile.Of("s.yaml", Text("strategies: rolling"));
         string plain = Regex.Replace(ExpandedFile.TextOf(file, file.Scenarios),
-            @"(,\s*|\n *)(affected-chunks: by-height|reference: network)", "");
+            "(affected-chunks: by-height|reference: network),?", "");
         Assert.That(Plan.Of(file)[0].Spec.Upgrade,
             Has.Property(nameof(UpgradeSpec.DrawsChunksByHeight)).True
                 .And.Property(nameof(UpgradeSpec.HasNetworkReference)).True);
