@@ -44,29 +44,22 @@ public static class CsvFormat
     /// <summary>Writes a header and a line for each row, and leaves the text open. In a report each line ends with
     /// the names of the scenario file and the program.</summary>
     public static void Write<TRow>(TextWriter text, IReadOnlyList<Column<TRow>> columns, IEnumerable<TRow> rows) =>
-        Write(text, columns, [], rows);
+        Write(text, columns, columns.Count, columns.Count, rows);
 
-    /// <summary>The same, with columns that were added after a release. They follow <c>file</c> and <c>program</c>, so
-    /// that every released column keeps its position.</summary>
-    internal static void Write<TRow>(TextWriter text, IEnumerable<Column<TRow>> released,
-        IEnumerable<Column<TRow>> added, IEnumerable<TRow> rows) =>
-        WriteBare(text,
-            [
-                .. released, .. (text as ReportText)?.Origin<TRow>() ?? [], .. added,
-                .. (text as ReportText)?.Clock<TRow>() ?? [],
-            ], rows);
-
-    /// <summary>The same for a table that gained columns after <c>time-compression</c> was released.</summary>
+    /// <summary>The same for a table that gained columns after a release, whose columns all keep their positions.
+    /// </summary>
     /// <param name="text">Gets it.</param>
     /// <param name="columns">All columns.</param>
-    /// <param name="released">How many of them precede <c>file</c>.</param>
+    /// <param name="beforeOrigin">How many of them precede <c>file</c> and <c>program</c>.</param>
+    /// <param name="beforeClock">How many precede <c>time-compression</c>: those that 0.2.0 had.</param>
     /// <param name="rows">The rows.</param>
-    internal static void WriteExtended<TRow>(
-        TextWriter text, IReadOnlyList<Column<TRow>> columns, int released, IEnumerable<TRow> rows) =>
+    internal static void Write<TRow>(TextWriter text, IReadOnlyList<Column<TRow>> columns, int beforeOrigin,
+        int beforeClock, IEnumerable<TRow> rows) =>
         WriteBare(text,
             [
-                .. columns.Take(released), .. (text as ReportText)?.Origin<TRow>() ?? [],
-                .. (text as ReportText)?.Clock<TRow>() ?? [], .. columns.Skip(released),
+                .. columns.Take(beforeOrigin), .. (text as ReportText)?.Origin<TRow>() ?? [],
+                .. columns.Take(beforeOrigin..beforeClock), .. (text as ReportText)?.Clock<TRow>() ?? [],
+                .. columns.Skip(beforeClock),
             ], rows);
 
     /// <summary>Writes these columns and no others.</summary>

@@ -53,7 +53,7 @@ public static class DivergenceCasesCsv
         Write(text, result.Arms.SelectMany(arm => arm.Cases));
 
     internal static void Write(TextWriter text, IEnumerable<WindowedCase> cases) =>
-        CsvFormat.WriteExtended(text, Columns, Released, cases);
+        CsvFormat.Write(text, Columns, Released, Released, cases);
 
     internal static Column<TRow>[] GroupColumns<TRow>(Func<TRow, CaseGroup?> group) =>
     [
@@ -117,7 +117,7 @@ public static class DivergenceRatesCsv
         DivergenceCasesCsv.GroupColumns<RateRow>(row => row.Kind!.Group);
 
     public static void WriteGroups(TextWriter text, DivergenceResult result) =>
-        CsvFormat.WriteExtended(text, [.. Columns, .. GroupColumns], Released,
+        CsvFormat.Write(text, [.. Columns, .. GroupColumns], Released, Released,
             from arm in result.Arms
             from role in arm.Roles
             from kind in role.Kinds
@@ -125,7 +125,7 @@ public static class DivergenceRatesCsv
             select new RateRow(result, arm, "cases", part.Diverged, role.Role, part));
 
     public static void Write(TextWriter text, DivergenceResult result) =>
-        CsvFormat.WriteExtended(text, Columns, Released, result.Arms.SelectMany(arm => (RateRow[])
+        CsvFormat.Write(text, Columns, Released, Released, result.Arms.SelectMany(arm => (RateRow[])
         [
             .. arm.Roles.SelectMany(role => role.Kinds
                 .Select(kind => new RateRow(result, arm, "cases", kind.Diverged, role.Role, kind))

@@ -36,8 +36,12 @@ public static class RunsCsv
     private static readonly int Released = 1 + Columns.ToList().FindIndex(column =>
         column.Name.StartsWith("finality-lag-max ", StringComparison.Ordinal));
 
+    /// <summary>How many of the columns 0.2.0 had. What a table adds to them comes before all newer metrics.</summary>
+    public static readonly int ColumnsOf020 = 1 + Columns.ToList().FindIndex(column =>
+        column.Name.Equals(SkippedActions.Count.Heading, StringComparison.Ordinal));
+
     public static void Write(TextWriter text, IReadOnlyList<Measurement> runs) =>
-        CsvFormat.Write(text, Columns.Take(Released), Columns.Skip(Released), runs);
+        CsvFormat.Write(text, Columns, Released, ColumnsOf020, runs);
 }
 
 /// <summary>Every figure of every run, a line each with its set's verdict: the form that plotting and statistics tools

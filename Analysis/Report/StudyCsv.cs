@@ -54,7 +54,7 @@ public static class CompareCsv
     ];
 
     public static void Write(TextWriter text, JudgedStudy judged) => CsvFormat.Write(text,
-        Columns.Take(Released), Columns.Skip(Released),
+        Columns, Released, Columns.Count,
         from metric in judged.Metrics
         from set in metric.Others.Prepend(null)
         select (judged.Study, metric, set?.Figure ?? metric.Baseline, set));

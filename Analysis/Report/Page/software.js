@@ -33,7 +33,7 @@ const timelineKeys = run => {
 const timelineEvents = (run, windowEnd, x, top, bottom) => {
   const events = [
     ...run.changes.map(change =>
-      ({ at: change.passed, text: `activation at height ${change.height}`, kind: 'change' })),
+      ({ at: change.passed, text: `new rules at height ${change.height}`, kind: 'change' })),
     ...(run.events?.switchovers ?? []).map(at => ({ at, text: 'switchover', kind: 'switchover' })),
     ...run.changes.map(change => ({ at: change.announced, text: 'announced', kind: 'change' })),
     { at: windowEnd !== undefined && windowEnd < 0.98 * run.seconds ? windowEnd : null, text: 'window ends',
@@ -44,8 +44,10 @@ const timelineEvents = (run, windowEnd, x, top, bottom) => {
   return events.flatMap(({ at, text, kind }) => {
     if (at === null) return [];
     const wide = widthOf(text, 12), here = x.at(at);
-    const from = [Math.min(x.to - wide, here - wide / 2), here - wide + 2, here - 2].find(one =>
+    const free = [Math.min(x.to - wide, here - wide / 2), here - wide - 4, here + 4].filter(one =>
       one + wide <= x.to && taken.every(([start, end]) => one > end + 6 || one + wide < start - 6));
+    const others = events.flatMap(other => other.at === null || other.text === text ? [] : [x.at(other.at)]);
+    const from = free.find(one => others.every(other => other < one || other > one + wide)) ?? free.at(0);
     if (from !== undefined) taken.push([from, from + wide]);
     return [shape('path', { d: `M${here} ${top - 3}V${bottom}`, class: kind }, shape('title', {}, text)),
       ...(from === undefined ? [] : [shape('text', { x: from, y: top - 6, class: 'label small' }, text)])];

@@ -8,12 +8,13 @@ namespace FlowSim.Scenarios.Exporting;
 /// <summary>Runs and their views as tables: the CSV files, with the world in a column of its own.</summary>
 public static class RunTables
 {
-    /// <summary>A row for each run. A bound is a figure here, and the last column names it.</summary>
+    /// <summary>A row for each run. A bound is a figure here, and the column <c>bounds</c> names it.</summary>
     public static readonly ParquetTable<Measurement> Runs = new("runs",
     [
-        .. WithWorld(RunsCsv.Columns, run => run.Key),
+        .. WithWorld([.. RunsCsv.Columns.Take(RunsCsv.ColumnsOf020)], run => run.Key),
         new("bounds", "The censored columns of this row (the run ended first): the true value is "
             + "at least (>=) or at most (<=) the one given, or unknown (?).", BoundsOf),
+        .. RunsCsv.Columns.Skip(RunsCsv.ColumnsOf020),
     ]);
 
     /// <summary>A row for each view of a run.</summary>

@@ -147,7 +147,7 @@ public sealed class ThirdReleaseTests
             Is.EqualTo(Masked((string)released["violation"]!, isOfBuild: false)));
 
         string Violation(string folder) => Directory.GetFiles(
-            then.PathOf($"{folder}/records"), "*.violation.json", SearchOption.AllDirectories).Single();
+            then.PathOf(Path.Combine(folder, "records")), "*.violation.json", SearchOption.AllDirectories).Single();
     }
 
     [TestCase("a,b,c\n1,2,3\n", true)]
