@@ -53,7 +53,7 @@ calibration:
   constant: check-signature
   cost: 6.6ms
   fitted-on: mainnet-2024 (1.5 ms), times 4.4 for the signature library of 2023; no data of this network
-  predicts: protocol runtime 1,047 ms (n=10), 27 % more than the 827 ms published for April and May 2023. The
+  predicts: protocol runtime 1,051 ms (n=10), 27 % more than the 827 ms published for April and May 2023. The
     committee size at that time is not published   # Scenarios/Evidence/Validation/protocol-runtime.yaml
 
 epoch:

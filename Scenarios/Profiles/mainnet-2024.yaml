@@ -71,9 +71,9 @@ calibration:
   constant: check-signature
   cost: 1.5ms
   fitted-on: protocol runtime at 94 nodes, measured 218 ms since February 2024 (working group, 2024-03-28) and a derived
-    530 ms before. The model gives 203 ms (-7 %) and 537 ms (+1 %; n=10)
+    530 ms before. The model gives 207 ms (-5 %) and 541 ms (+2 %; n=10)
   # Repeat the fit with Scenarios/Evidence/Validation/fit-mainnet-2024.yaml in FlowSim's source code.
-  predicts: protocol runtime 100 ms at 7 nodes and 343 ms at 202, with no published value to compare (n=10); see
+  predicts: protocol runtime 104 ms at 7 nodes and 347 ms at 202, with no published value to compare (n=10); see
     mainnet-2023 for one   # Scenarios/Evidence/Validation/protocol-runtime.yaml
 
 epoch:

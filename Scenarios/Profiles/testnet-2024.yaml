@@ -42,7 +42,7 @@ calibration:
   constant: check-signature
   cost: 1.5ms
   fitted-on: mainnet-2024; no data of this network
-  predicts: protocol runtime 42 ms (n=10); none is published   # Scenarios/Evidence/Validation/protocol-runtime.yaml
+  predicts: protocol runtime 46 ms (n=10); none is published   # Scenarios/Evidence/Validation/protocol-runtime.yaml
 
 epoch:
   # [source] The heights at which testnet's sporks of August 2024 to February 2026 began (onflow/flow sporks.json) give
