@@ -177,7 +177,7 @@ public sealed class ThirdReleaseTests
         .Where(row => !Regex.IsMatch(row, "[,\"](broadcast|gossip-hop)[,=]"))
         .Select((row, line) => line > 0 ? Masked(row, isOfBuild: folder is "now") : row)
         // Whether a node has left the last view by the end of a run depends on the times too.
-        .Select(row => name.EndsWith("/views.csv", StringComparison.Ordinal)
+        .Select(row => name.EndsWith("views.csv", StringComparison.Ordinal)
             ? row.Replace("#", "", StringComparison.Ordinal)
             : row));
 
