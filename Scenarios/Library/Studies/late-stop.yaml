@@ -1,0 +1,14 @@
+# What flow-go's stop, one block after the activation, would cost under protocol-version. The worst case: the release
+# changes every chunk. With 'at-activation', no node can diverge. Results: docs/findings.md.
+format: 2
+scenarios:
+  - name: late-stop
+    question: How often do nodes diverge if the old image stops one block late?
+    profile: mainnet-2026
+    nodes: { consensus: 8, collection: 2, access: 2 }
+    seeds: 1..20
+    upgrade-study:
+      strategies: [protocol-version]
+      old-image-stops: one-block-later
+      change: { chunks-affected: 100% }
+      rollout: { never: 10% }
