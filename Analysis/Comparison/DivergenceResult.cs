@@ -230,7 +230,8 @@ public sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Expose
         WindowedCase[][] runs = [.. all.Select(run => run.Where(one => one.Case.Role == role).ToArray())];
         WindowedCase[] cases = [.. runs.SelectMany(run => run)];
         return new RoleDivergence(role, NodesWith(one => one.DivergedInWindow),
-            NodesWith(one => one.Case.Exposure is { } time && time.From <= window.Until && !(time.Until < window.From)),
+            NodesWith(one => one.Case.Exposure is { } time
+                && (one.DivergedInWindow || (time.From <= window.Until && !(time.Until < window.From)))),
             [.. Enum.GetValues<CaseKind>().Select(kind => KindRate.Of(role, kind, cases, plans))
                 .Where(rate => rate.HasCases)],
             [.. cases.Where(one => one.DivergedInWindow).Select(one => one.TimeToDetection!.Value)])

@@ -45,7 +45,11 @@ internal sealed class CaseRecorder
         ILookup<string, Detection> detections = starts.Closed()
             .SelectMany(start => start.Detections.Select(found => (start.Node, Found: found)))
             .ToLookup(one => one.Node, one => one.Found, StringComparer.Ordinal);
-        Trigger[] triggers = [.. scene.Triggers().OrderBy(trigger => trigger.Height?.Value ?? ulong.MaxValue)];
+        // A network can return to the old rules, so a state is old until the last time that it leaves them.
+        Trigger[] triggers = [.. scene.Triggers().Select(trigger => scene.Specification.Network is { } network
+                ? trigger with { Height = network.KeptFrom(trigger.Change) }
+                : trigger)
+            .OrderBy(trigger => trigger.Height?.Value ?? ulong.MaxValue)];
         DivergenceCase[] cases = [.. all.Select(one => one with { Group = GroupOf(one, triggers) })];
         idle.Mark(cases);
         return new DivergenceLog([.. cases.Select(one => one.Divergence is { } divergence

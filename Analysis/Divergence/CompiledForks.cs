@@ -4,8 +4,8 @@ using FlowSim.Upgrades;
 namespace FlowSim.Analysis.Divergence;
 
 /// <summary>The schedule of a run's compiled-in forks, as far as the run has shown.</summary>
-/// <remarks>Whether a release comes before a height depends on the block rate. The target rate stands in for it until
-/// the height is executed or the release is out.</remarks>
+/// <remarks>Whether a node runs a release before a fork depends on the rollout's draws and on the block rate. The plan
+/// stands in for both until the fork's block is executed or a node runs the release.</remarks>
 internal sealed class CompiledForks
 {
     private readonly RunSpec run;
@@ -13,9 +13,12 @@ internal sealed class CompiledForks
     /// <summary>When each height, from 1 on, was first executed.</summary>
     private readonly List<SimTime> executed = [];
 
+    /// <summary>When a node first ran each image.</summary>
+    private readonly SimTime?[] firstRuns;
+
     private CompiledForks(RunSpec run)
     {
-        this.run = run;
+        (this.run, firstRuns) = (run, new SimTime?[run.Upgrade!.Images.Count]);
         Schedule = ForkSchedule.Of(run.Upgrade!, HeightAt)!;
     }
 
@@ -33,12 +36,16 @@ internal sealed class CompiledForks
             ? new CompiledForks(run)
             : null;
 
+    /// <summary>An execution or verification node starts with an image.</summary>
+    public void Runs(int image, SimTime at) => firstRuns[image] ??= at;
+
     /// <summary>A node executes a block. Returns whether the schedule may have changed.</summary>
     public bool Reach(Height height, SimTime at)
     {
-        if (run.HasTimestamps || Schedule.Revisions.Count == 0 || height.Value <= (ulong)executed.Count) return false;
+        if (Schedule.Revisions.Count == 0 || height.Value <= (ulong)executed.Count) return false;
         while ((ulong)executed.Count < height.Value) executed.Add(at);
-        Schedule = ForkSchedule.Of(run.Upgrade!, HeightAt)!;
+        Schedule = ForkSchedule.Of(run.Upgrade!, HeightAt,
+            (image, planned) => firstRuns[image] ?? SimTime.Max(planned, at + new SimDuration(1)))!;
         return true;
     }
 

@@ -152,6 +152,9 @@ public sealed class DivergenceObserver : IMeter
                 scene.Up(node);
                 upSince[node] = at;
                 break;
+            case Notice.Runs { Image: var image } when scene.RoleOf(node) is Role.Execution or Role.Verification:
+                scene.Specification.Runs(image, at);
+                break;
             case Notice.Stopped:
                 scene.Down(node);
                 Down(node, at);

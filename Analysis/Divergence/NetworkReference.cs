@@ -82,6 +82,10 @@ internal sealed class NetworkReference
         while (Decided < highest) Decide(Largest(Decided + 1));
     }
 
+    /// <summary>The height from which the network kept to a change; null if it never did.</summary>
+    public Height? KeptFrom(SpecifiedChange change) =>
+        rulesAt[^1] < change.Image ? null : new Height((ulong)rulesAt.FindLastIndex(rules => rules < change.Image) + 1);
+
     /// <summary>Gives the oldest waiting event, once it can be judged.</summary>
     public bool TryTake(out TraceEvent entry)
     {

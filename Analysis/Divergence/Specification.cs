@@ -187,6 +187,9 @@ public sealed class Specification
         if (granted?.Executed(result) == true) Follow(granted);
     }
 
+    /// <summary>An execution or verification node starts with an image.</summary>
+    internal void Runs(int image, SimTime at) => forks?.Runs(image, at);
+
     /// <summary>A node has executed a height; call it before the result is judged.</summary>
     internal void Reached(Height height, SimTime at)
     {

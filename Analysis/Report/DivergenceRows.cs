@@ -89,7 +89,7 @@ internal static class DivergenceRows
         StructuralZero.RulesFollowVersion => "each block's version decides its rules, and the old image stops in time",
         StructuralZero.NewImageHasBothRules => "the new image applies the old rules to old blocks",
         StructuralZero.SwapAtBoundary => "nodes swap images only at the boundary",
-        StructuralZero.NotStaged => "a restart keeps the image, as none is staged",
+        StructuralZero.NotStaged => "no image is staged, so a restart adds no risk to the node's other cases",
         StructuralZero.ImageFitsState => "only the new image with old state can apply the wrong rules",
         _ => throw new ArgumentOutOfRangeException(nameof(reason)),
     };

@@ -110,13 +110,14 @@ public static class DivergenceText
             .Count(one => one is { DivergedInWindow: true, IsCounted: false });
         if (unlisted > 0)
         {
-            yield return $"The rows of kinds lack {Count(unlisted, "divergence")} whose case is not counted, such as a "
-                + "restore at the very end of the window. Distinct nodes and runs count all.";
+            yield return $"The rows of kinds lack {Count(unlisted, "divergence")} whose case is not counted: it began "
+                + "outside the window, or at a node that had already diverged. Distinct nodes and runs count all.";
         }
 
         yield return $"Window: {CompressionText.Range(window.From, window.Until)}" + (window.LastHeight is null
             ? $", for restarts and restores to {CompressionText.Time(window.LastEntry)}. Their rates depend on it."
-            : ". Its blocks count whenever they are executed. Rates of restarts, restores and bugs depend on it.");
+            : (result.PlannedActivation is null ? Invariant($", to height {window.LastHeight}") : "")
+                + ". Its blocks count whenever they are executed. Rates of restarts, restores and bugs depend on it.");
         if (result.Arms.Min(arm => arm.EndedEarlyAt) is { } end)
         {
             yield return $"Runs ended at {Seconds(end)} s, before the window did, so rates may still change. "

@@ -20,8 +20,9 @@ public sealed class ForkSchedule
     internal ForkSchedule(IReadOnlyList<Image> images, bool isByTime, Func<int, long> outAt)
     {
         (this.images, this.isByTime) = (images, isByTime);
-        Releases = [.. Enumerable.Range(0, images.Count).DistinctBy(image => images[image].Version?.ToString(),
-            StringComparer.Ordinal).OrderBy(image => images[image].Version)];
+        Releases = [.. Enumerable.Range(0, images.Count).Where(image => images.Take(image).All(earlier =>
+            Comparer<SemanticVersion>.Default.Compare(earlier.Version, images[image].Version) != 0))
+            .OrderBy(image => images[image].Version)];
         foreach (int release in Releases) Take(release, outAt);
         SortedList<long, SpecifiedChange> changes = [];
         foreach ((_, long at, int image) in forks.Values)
@@ -52,13 +53,19 @@ public sealed class ForkSchedule
     /// <summary>The schedule of an upgrade; null if its strategy has no compiled-in forks.</summary>
     /// <param name="upgrade">The upgrade.</param>
     /// <param name="heightAt">The highest height that is executed before a time.</param>
-    public static ForkSchedule? Of(UpgradeSpec upgrade, Func<SimTime, long> heightAt)
+    /// <param name="firstRun">When a node first runs an image, given when the plan first hands it out; null to go by
+    /// the plan.</param>
+    public static ForkSchedule? Of(
+        UpgradeSpec upgrade, Func<SimTime, long> heightAt, Func<int, SimTime, SimTime>? firstRun = null)
     {
         if (upgrade.Strategy is not (CompiledHeightUpgrade or CompiledTimeUpgrade)) return null;
         bool isByTime = upgrade.Strategy is CompiledTimeUpgrade;
-        return new ForkSchedule(upgrade.Images, isByTime, image => FirstGiven(upgrade, image) is not { } at
-            ? long.MaxValue
-            : isByTime ? at.Nanoseconds : heightAt(at));
+        return new ForkSchedule(upgrade.Images, isByTime, image =>
+        {
+            if (FirstGiven(upgrade, image) is not { } planned) return long.MaxValue;
+            SimTime at = firstRun?.Invoke(image, planned) ?? planned;
+            return isByTime ? at.Nanoseconds : heightAt(at);
+        });
     }
 
     /// <summary>The position of a change at a height or a time.</summary>

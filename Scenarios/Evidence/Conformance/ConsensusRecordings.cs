@@ -13,6 +13,9 @@ internal sealed class ConsensusRecordings : IRunRecordings
     /// <summary>Recorded times are rounded to 1 ns.</summary>
     private const decimal Microsecond = 0.000_001m;
 
+    /// <summary>A view has a write at its beginning, one for the vote and one for the proposal.</summary>
+    private const int WritesPerView = 3;
+
     /// <summary>The stand-in for flow-go's storage took time only for safety data.</summary>
     internal static Seams AsRecorded { get; } = Seams.Default with { HasFreeViewChanges = true };
 
@@ -42,12 +45,13 @@ internal sealed class ConsensusRecordings : IRunRecordings
         else throw new RecordingException($"{ViewsName} is missing, and no table beside the case has its statistics");
     }
 
-    /// <remarks>Where disk writes take time, FlowSim's times are known to differ; all else must still agree.</remarks>
+    /// <remarks>Where disk writes take time, FlowSim's times are known to differ by up to a view's writes; all else
+    /// must still agree.</remarks>
     private static void CompareViews(RunSpec spec, List<RecordedRow> rows, Comparison comparison)
     {
         var log = new ViewLog();
         _ = Simulation.Run(spec, [log], AsRecorded);
-        bool hasWrites = spec.Processing.Persist.Tail[^1] > 0;
+        decimal known = WritesPerView * spec.Processing.Persist.Tail[^1] / 1e9m;
         List<decimal> deviations = [];
         foreach (RecordedRow row in rows)
         {
@@ -72,7 +76,7 @@ internal sealed class ConsensusRecordings : IRunRecordings
             decimal Time(string column, decimal? seconds)
             {
                 decimal? recorded = row.Number(column);
-                if (hasWrites && recorded - seconds is { } deviation) return Math.Abs(deviation);
+                if (recorded - seconds is { } deviation && Math.Abs(deviation) <= known) return Math.Abs(deviation);
                 comparison.Near(column, recorded, seconds, Microsecond);
                 return 0;
             }

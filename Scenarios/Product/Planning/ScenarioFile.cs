@@ -219,6 +219,9 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             Unchecked = skipped,
         };
         PlanRules.Refuse(scenario);
+        if (text.DivergenceWindow?.LastHeight is { } last
+            && text.Source?.Find(DivergenceWindowFormat.Key.Key) is { } window)
+            PlannedLength.Of(scenario).Refuse(window.At, "last height", last);
         ParameterSet[] alike = [.. scenario.Sets.Where(set => scenario.Grid is null && set.Protocol is null)];
         if (alike.Length > 0) RefuseWorld(scenario with { Sets = alike });
         foreach (ParameterSet set in scenario.Sets)

@@ -16,7 +16,8 @@ internal sealed class DivergenceMarks : IProbe
     private readonly DivergenceObserver? observer;
     private readonly Queue<DivergenceCase> due = new();
     private readonly List<(View View, DivergenceCase Case)> marks = [];
-    private readonly ulong? unplannedChange;
+    private readonly string? node;
+    private DivergenceLog? log;
     private View highest;
 
     /// <param name="text">Gets the timeline.</param>
@@ -26,19 +27,19 @@ internal sealed class DivergenceMarks : IProbe
     /// <param name="cancel">Stops soon.</param>
     public DivergenceMarks(TextWriter text, RunSpec spec, ViewRange range, string? node, CancellationToken cancel)
     {
-        (this.text, this.spec, this.range) = (text, spec, range);
+        (this.text, this.spec, this.range, this.node) = (text, spec, range, node);
         if (spec.Upgrade is null) return;
         observer = new DivergenceObserver(spec, [])
         {
             Diverged = one =>
             {
-                if (node is null || string.Equals(node, one.Node, StringComparison.Ordinal)) due.Enqueue(one);
+                if (IsShown(one)) due.Enqueue(one);
             },
         };
         if (!spec.Upgrade.HasNetworkReference) return;
         // The network's own reference is known only afterwards, so the marks come from a first simulation.
         Simulation.Run(spec, [new Relay(observer)], cancel: cancel);
-        (unplannedChange, observer) = (observer.Log.Heights!.UnplannedChange, null);
+        (log, observer) = (observer.Log, null);
     }
 
     public void On(in TraceEvent entry)
@@ -54,12 +55,25 @@ internal sealed class DivergenceMarks : IProbe
         }
     }
 
-    /// <summary>Lists the divergences of the whole run, as a timeline has thousands of lines.</summary>
+    public void End(SimTime at)
+    {
+        observer?.End(at);
+        log ??= observer?.Log;
+    }
+
+    /// <summary>Lists the divergences and stuck nodes of the whole run, as a timeline has thousands of lines.</summary>
     public void Recap()
     {
-        if (unplannedChange is { } height)
+        if (log?.Heights?.UnplannedChange is { } height)
             text.Write(FormattableString.Invariant(
                 $"the sealed chain follows the new rules from height {height}, which nobody chose\n"));
+        foreach (DivergenceCase one in (log?.Cases ?? []).Where(one => one.IsStuck && IsShown(one))
+            .DistinctBy(one => one.Node, StringComparer.Ordinal))
+        {
+            text.Write(FormattableString.Invariant(
+                $"STUCK {one.Node}: no work since {one.Idle!.Value.From.TotalSeconds:0.#} s {CaseOf(one)}\n"));
+        }
+
         if (marks.Count == 0) return;
         text.Write("divergences in the whole run:\n");
         foreach ((View view, DivergenceCase one) in marks) RunTimeline.Write(text, one.Divergence!.At, view, Line(one));
@@ -67,7 +81,11 @@ internal sealed class DivergenceMarks : IProbe
 
     private static string Line(DivergenceCase one) => FormattableString.Invariant(
         $"DIVERGED {one.Node}: first incorrect result at height {one.Divergence!.Height} ")
-        + FormattableString.Invariant(
+        + CaseOf(one);
+
+    private bool IsShown(DivergenceCase one) => node is null || string.Equals(node, one.Node, StringComparison.Ordinal);
+
+    private static string CaseOf(DivergenceCase one) => FormattableString.Invariant(
         $"(case: {DivergenceText.NameOf(one.Kind)} at {one.BeganAt.TotalSeconds:0.#} s, image {one.Image})");
 
     private sealed class Relay(DivergenceObserver observer) : IProbe

@@ -36,6 +36,16 @@ public sealed class ConsensusRecordingTests
             + "196 views, by up to 1.2 ms.").And.EndWith("1 cases, 0 mismatches, 1 with a known difference\n"));
     }
 
+    [Test]
+    public void More_than_a_views_writes_is_a_mismatch()
+    {
+        using RecordedFiles files = new RecordedFiles().With("consensus")
+            .Altered("consensus", Path.Combine("differs-persist", "flow-go.csv"), ",1.889308571,", ",1.899308571,");
+        (int code, string output) = Conform(CaseOf(files, "differs-persist"));
+        Assert.That(code, Is.EqualTo(1));
+        Assert.That(output, Does.Contain("field finality"));
+    }
+
     [TestCase("jitter-94-ki-default-1")]
     [TestCase("jitter-94-ki-default-2")]
     [TestCase("jitter-94-ki-low-1")]

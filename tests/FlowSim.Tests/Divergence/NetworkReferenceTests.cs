@@ -97,6 +97,8 @@ public sealed class NetworkReferenceTests
                 .Select(one => run.Spec.Nodes[one.Node].Name).Distinct(StringComparer.Ordinal)];
             Assert.That(diverged.Where(one => one.Divergence!.Height <= log.Heights!.Sealed).Select(one => one.Node)
                 .Distinct(StringComparer.Ordinal), Is.EquivalentTo(contradicting), run.Name);
+            Assert.That(diverged.Where(one => one is { Kind: CaseKind.Restore, Group.IsImageNew: true })
+                .Select(one => one.Group!.Value.IsStateOld), Has.All.True, run.Name);
             split += contradicting.Length > 0 ? 1 : 0;
         }
 

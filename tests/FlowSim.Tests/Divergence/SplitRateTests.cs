@@ -121,6 +121,8 @@ public sealed class SplitRateTests
         Assert.That((string[])[output, Text("divergence.md"), tiny.Html().GetRawText()],
             Has.All.Contain("STUCK").And.All.Contain(cell));
         Assert.That(Text("divergence.svg"), Does.Contain(cell));
+        Assert.That(tiny.Call("replay", "--seed", "1", "--views", "5").Output,
+            Does.Match(@"STUCK execution-\d+: no work since .*\(case: join at "));
         Assert.That(Text("divergence-cases.csv").Split('\n').Where(row => row.Contains(",stuck,0,0,",
             StringComparison.Ordinal)), Has.Exactly(stuck).Items.And.All.Contain(",execution,join,old,"));
         Assert.That(Text("divergence-groups.csv"),

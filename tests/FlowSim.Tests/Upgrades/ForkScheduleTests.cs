@@ -49,6 +49,32 @@ public sealed class ForkScheduleTests(string strategy)
         Assert.That(measured.Divergence.WrongSealAt, Is.Null);
     }
 
+    /// <summary>The rollout begins in time, but the node is offline until after the fork.</summary>
+    [Test]
+    public void A_release_that_no_node_runs_in_time_moves_nothing()
+    {
+        string text = Of("rollouts: [ { image: r1, of: { nodes: [execution-003] }, from: 15s, window: 0s } ]",
+            "a@20", "a@35").Replace("downtime: 2s", "downtime: 8s", StringComparison.Ordinal);
+        DivergenceLog log = Measured(text).Divergence!;
+        Assert.That(log.Cases.Where(one => one.Divergence is not null).Select(one => one.Node),
+            Is.EqualTo(["execution-003"]));
+        Assert.That(log.WrongSealAt, Is.Null);
+    }
+
+    [TestCase("rollouts: [ { image: r1, of: { role: collection }, from: 2s, window: 2s } ]")]
+    [TestCase("rollouts: [ { image: r1, from: 2s, restart: false } ]")]
+    public void A_release_that_nobody_executes_with_moves_nothing(string rollout) =>
+        Assert.That(Measured(Of(rollout, "a@20", "a@35"))["diverged-nodes"], Is.Zero);
+
+    [Test]
+    public void Build_metadata_makes_no_later_release()
+    {
+        string text = Of("initial: [ { image: r1, of: { nodes: [execution-003] } } ]", "a@20", "a@35")
+            .Replace("0.42.1", "0.42.0+b", StringComparison.Ordinal);
+        Assert.That(Measured(text).Divergence!.Cases.Where(one => one.Divergence is not null).Select(one => one.Node),
+            Is.EqualTo(["execution-003"]));
+    }
+
     [TestCase("a@15 small@25")]
     [TestCase("small@25 a@15")]
     public void A_node_that_lacks_only_a_small_fork_is_exposed_to_that_one_alone(string second)

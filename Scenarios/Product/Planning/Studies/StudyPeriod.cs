@@ -8,6 +8,8 @@ namespace FlowSim.Scenarios.Planning;
 /// that the scenario gives in real time.</summary>
 internal sealed class StudyPeriod
 {
+    private readonly List<string> notes = [];
+
     /// <exception cref="ScenarioException">The scenario's duration is too short for the upgrade.</exception>
     public StudyPeriod(WrittenScenario text, Place at, StudySchedule schedule, StudyClock clock)
     {
@@ -20,6 +22,10 @@ internal sealed class StudyPeriod
         SimDuration until = Window.Until - SimTime.Zero;
         SimDuration end = SimDuration.Max(schedule.End, StudySchedule.Seconds(until + DivergenceWindow.FollowUp));
         Duration = TimeOf(end, at);
+        if (until < schedule.ActivationTime)
+            notes.Add("'divergence-window' ends before the upgrade does, at "
+                + $"{StudyText.Span(StudySchedule.Seconds(clock.Real(schedule.ActivationTime)))}, so the rates miss "
+                + "part of it; remove the key to observe all of it");
         if (text.Source!.Find("duration") is not { } written) return;
 
         SimDuration length = LengthOf(text.Length, schedule, clock);
@@ -28,7 +34,7 @@ internal sealed class StudyPeriod
             throw written.At.Error($"this study needs {needed} to follow the upgrade to its end; remove 'duration', "
                 + $"or write 'duration: {{ time: {needed} }}' or longer");
         if (length >= end) Duration = TimeOf(length, written.At);
-        else Notes = [$"runs last {needed} instead of the 'duration', to follow the divergence window to its end"];
+        else notes.Add($"runs last {needed} instead of the 'duration', to follow the divergence window to its end");
     }
 
     public DivergenceWindow Window { get; }
@@ -44,7 +50,7 @@ internal sealed class StudyPeriod
     /// <summary>The value of <c>duration</c>. It is always a time, as only such a run waits for blocks.</summary>
     public YamlNode Duration { get; }
 
-    public IReadOnlyList<string> Notes { get; } = [];
+    public IReadOnlyList<string> Notes => notes;
 
     private static YamlNode TimeOf(SimDuration time, Place at) =>
         StudyExpansion.Parse(at, $"{{ time: {StudyText.Of(time)} }}");

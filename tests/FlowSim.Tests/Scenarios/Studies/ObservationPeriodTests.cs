@@ -51,6 +51,20 @@ public sealed class ObservationPeriodTests
         Assert.That(Warnings(runs).Single(), Does.Contain("instead of the 'duration'"));
     }
 
+    [Test]
+    public void A_window_that_ends_before_the_activation_has_a_note() => Assert.That(
+        Warnings(Runs("rollout: { over: 1d }", "divergence-window: 0s..20h")).Single(), Does.Contain("at 26.4"));
+
+    [Test]
+    public void A_last_height_beyond_the_duration_is_refused()
+    {
+        var file = ScenarioFile.Of("s.yaml", Text("strategies: hcu"));
+        string text = ExpandedFile.TextOf(file, file.Scenarios)
+            .Replace("last-height: ", "last-height: 9", StringComparison.Ordinal);
+        Assert.That(() => ScenarioFile.Of("e.yaml", text),
+            Throws.InstanceOf<ScenarioException>().With.Message.Contain("the last height must not be greater"));
+    }
+
     /// <summary>The release executes a block in twice the block time, so it ends the window far behind.</summary>
     [Test]
     public void A_run_goes_on_until_the_blocks_of_the_window_are_executed()
