@@ -21,7 +21,7 @@ scenarios:
       dkg-phase-views: 20
       safety-threshold: 20
       extension-views: 100
-      governance: [ { at: 80s, protocol-version: { version: 3, view: 160 } } ]
+      governance: [ { at: 2s, protocol-version: { version: 3, view: 160 } } ]
     upgrade:
       images:
         - { name: old, version: 0.41.0, protocol-versions: [0, 2] }

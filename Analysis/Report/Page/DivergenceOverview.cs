@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static System.FormattableString;
@@ -152,7 +151,8 @@ internal sealed class DivergenceOverview(DivergenceResult result)
                 yield return Row(index, row);
             RoleDivergence nodes = arm.Of(role)!;
             yield return Qualified(Row(index, $"all {NodesOf(role)}", nodes.Nodes, NodesOf(role), role),
-                nodes.ByConstruction, nodes.Stuck?.Events ?? 0) with { IsTotal = isMain };
+                nodes.ByConstruction, nodes.Stuck?.Events ?? 0) with
+            { IsTotal = isMain };
         }
 
         if (result.Arms.Any(one => one.RunsHalted.Events > 0)) yield return Halts(arm, index, "runs that halted");

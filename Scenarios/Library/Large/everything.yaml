@@ -12,7 +12,7 @@
 # ms on mainnet). The results do not carry over to a week-long epoch.
 #
 # Scale: mainnet's roles, but 40 consensus nodes; epochs of 2,000 views; one seed.
-# Digest (checked in CI): 0cbd12df3887243e791c543b0e6ec928
+# Digest (checked in CI): 010c99a907e6a844f8717ef1c58370a8
 format: 2
 scenarios:
   - name: everything

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using FlowSim.Tests.Answers;
 using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Divergence;

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using FlowSim.Tests.Answers;
 using FlowSim.Tests.Scenarios;
 using FlowSim.Tests.Scenarios.Studies;
 using static FlowSim.Tests.Divergence.MadeUpRuns;

@@ -396,6 +396,23 @@ scenarios:
     duration: { time: 15s }
     sets: [ { name: base } ]
 
+  - name: unplanned
+    question: Why?
+    profile: mainnet-2025
+    nodes: { consensus: 5, collection: 3, execution: 4, verification: 4, access: 2 }
+    pipeline: { clusters: 1, workload: { rate: 1 }, switches: { ledger: service } }
+    upgrade:
+      reference: network
+      affected-chunks: by-height
+      images:
+        - { name: old, version: 0.41.0 }
+        - { name: new, version: 0.42.0, behaviours: [ { name: metering, sensitivity: 0.5 } ] }
+      initial: [ { image: new, of: { nodes: [execution-001] } } ]
+    divergence-window: { during: 0s..4s, last-height: 5 }
+    seeds: 1
+    duration: { time: 15s }
+    sets: [ { name: base } ]
+
   - name: timed
     question: Why?
     profile: mainnet-2025

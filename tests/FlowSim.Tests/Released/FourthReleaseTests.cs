@@ -56,16 +56,16 @@ public sealed class FourthReleaseTests
         Files("").Except(Corrected.Select(name => $"{name}/accepted.yaml"), StringComparer.Ordinal)
             .Where(name => !File.Exists(then.PathOf($"now/{name}"))), Is.Empty);
 
-    [TestCaseSource(nameof(Files), [".csv"])]
+    [TestCaseSource(nameof(CsvFiles))]
     public void Csv_cells_keep_their_positions_and_values(string name) =>
         Assert.That(Kept.CsvChanges(Exact("results", name), Exact("now", name)).Take(10), Is.Empty);
 
-    [TestCaseSource(nameof(Files), ["runs.csv"])]
+    [TestCaseSource(nameof(RunsFiles))]
     public void Runs_keep_their_names(string name) =>
         Assert.That(Kept.Cells(Text($"now/{name}"), "scenario", "set", "seed"),
             Is.EqualTo(Kept.Cells(Text($"results/{name}"), "scenario", "set", "seed")).And.Not.Empty);
 
-    [TestCaseSource(nameof(Files), [".json"])]
+    [TestCaseSource(nameof(JsonFiles))]
     public void Json_files_keep_their_fields_and_values(string name)
     {
         (JsonNode released, JsonNode today) = (Json($"results/{name}"), Json($"now/{name}"));
@@ -77,6 +77,12 @@ public sealed class FourthReleaseTests
             .Where(change => !isCorrected || change.EndsWith(" is missing", StringComparison.Ordinal)).Take(10),
             Is.Empty);
     }
+
+    private static IEnumerable<string> CsvFiles => Files(".csv");
+
+    private static IEnumerable<string> RunsFiles => Files("runs.csv");
+
+    private static IEnumerable<string> JsonFiles => Files(".json");
 
     private static IEnumerable<string> Files(string ending) =>
         Release.Offered(Release.Fourth, "file").Where(name => name.EndsWith(ending, StringComparison.Ordinal));

@@ -22,6 +22,7 @@ public sealed class DecidingKeysTests
         "scenarios[]/grid/cases[]/name", "scenarios[]/grid/cases[]/class", "scenarios[]/grid/cases[]/of",
         "scenarios[]/grid/scoreboard", "scenarios[]/tune", "scenarios[]/upgrade-study/rare-cause/seeds-without",
         "scenarios[]/compressed/downtimes", "scenarios[]/compressed/beyond-rule",
+        "scenarios[]/divergence-window/during",
     ];
 
     /// <summary>Keys that have only one value, some as long as the worlds name no other file.</summary>

@@ -26,6 +26,7 @@ public sealed class OperatorsPageTests
         """;
 
     /// <summary>The three miss this one too. Nobody replaces the new version, they get it, and it is over.</summary>
+    /// <remarks>Sealing stalls only if an affected chunk is assigned to exactly those three, as in most runs.</remarks>
     [Test, Long]
     public void What_it_says_of_refusing_verifiers_brings_seals_back()
     {
@@ -33,7 +34,7 @@ public sealed class OperatorsPageTests
         using StringWriter output = new();
         using StringWriter error = new();
         int code = CommandLine.Run(["brief", files.PathOf("nodes.csv"), "--to", "0.50.0", "--strategy", "hcu",
-            "--window", "2m", "--seeds", "1", "--workers", "1", "--out", files.PathOf("results"),
+            "--window", "2m", "--seeds", "3", "--workers", "1", "--out", files.PathOf("results"),
             "--height", "1500", "--at", "2999-01-13 14:00", "--call", "Grace", "--announced", "the forum"],
             output, error);
         Assert.That((code, error.ToString()), Is.EqualTo((ExitCode.Ok, "")));

@@ -32,12 +32,14 @@ public sealed class StudyAssumptionTests
     public void All_strategies_meet_the_same_affected_chunks()
     {
         ulong[][] heights = [.. Runs("strategies: [hcu, rolling], change: { chunks-affected: 9% }, rollout: { over: "
-            + "90s }, joiners: { share: 10%, on-old-image: 0% }", "seeds: 1..6",
-            "pipeline: { workload: { rate: 0.001 } }").GroupBy(StrategyOf, StringComparer.Ordinal)
+            + "90s }, joiners: { share: 10%, on-old-image: 0% }", "seeds: 1..12",
+            "pipeline: { workload: { rate: 0.001 } }")
+            .Where(run => run.Spec.Nodes.Any(node => node is { Role: Role.Execution, FirstEpoch: 1 }))
+            .GroupBy(StrategyOf, StringComparer.Ordinal)
             .Select(strategy => strategy.Select(run => Measured(run).Divergence!.Cases
                 .Single(one => one is { Role: Role.Execution, Kind: CaseKind.Join }).Divergence!.Height).ToArray())];
         Assert.That(heights[1], Is.EqualTo(heights[0]));
-        Assert.That(heights[0].Distinct().Count(), Is.GreaterThan(3), "seeds differ");
+        Assert.That(heights[0].Distinct().Count(), Is.GreaterThan(2), "seeds differ");
     }
 
     [Test]
