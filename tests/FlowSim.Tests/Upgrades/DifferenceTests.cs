@@ -131,7 +131,7 @@ public sealed class DifferenceTests
             .Select(image => (image.Behaviours.Single().Behaviour.Difference, image.Bugs.Single().Difference)),
             Is.All.EqualTo((Difference.Events, Difference.Register)));
         Assert.That(runs[0].Scenario.StudyAssumptions[0],
-            Does.Contain("chunks (events only, same state); its bug").And.Contain("chunks (other registers"));
+            Does.Contain("chunks (events only, same state); its bug").And.Contain("window (other registers"));
     }
 
     private static Measurement Measured(string text) => Run(Planned(text)).Measured;

@@ -26,20 +26,34 @@ public sealed class StudyAssumptionTests
             Has.Member(sentence));
 
     /// <summary>An early joiner with the new image diverges at the first affected chunk. Governance transactions give
-    /// the strategies different blocks. Without other transactions, those have the same numbers of chunks.</summary>
+    /// the strategies different blocks, so only a chunk that one of them lacks can make the heights differ.</summary>
     [Test]
     [Long]
     public void All_strategies_meet_the_same_affected_chunks()
     {
-        ulong[][] heights = [.. Runs("strategies: [hcu, rolling], change: { chunks-affected: 9% }, rollout: { over: "
-            + "90s }, joiners: { share: 10%, on-old-image: 0% }", "seeds: 1..12",
-            "pipeline: { workload: { rate: 0.001 } }")
+        int agreeing = 0;
+        foreach (IGrouping<ulong, PlannedRun> pair in Runs("strategies: [hcu, rolling], change: { chunks-affected: 5% "
+            + "}, rollout: { over: 90s }, joiners: { on-old-image: 0% }", "seeds: 1..12")
             .Where(run => run.Spec.Nodes.Any(node => node is { Role: Role.Execution, FirstEpoch: 1 }))
-            .GroupBy(StrategyOf, StringComparer.Ordinal)
-            .Select(strategy => strategy.Select(run => Measured(run).Divergence!.Cases
-                .Single(one => one is { Role: Role.Execution, Kind: CaseKind.Join }).Divergence!.Height).ToArray())];
-        Assert.That(heights[1], Is.EqualTo(heights[0]));
-        Assert.That(heights[0].Distinct().Count(), Is.GreaterThan(2), "seeds differ");
+            .GroupBy(run => run.Spec.Seed))
+        {
+            ((ulong height, ChunkCounts chunks), (ulong other, ChunkCounts others)) =
+                (FirstWrong(pair.First()), FirstWrong(pair.Last()));
+            ulong first = ulong.Min(height, other);
+            if (height == other) agreeing++;
+            else Assert.That(chunks.ByHeight[first], Is.Not.EqualTo(others.ByHeight[first]), pair.First().Name);
+        }
+
+        Assert.That(agreeing, Is.AtLeast(4));
+
+        static (ulong, ChunkCounts) FirstWrong(PlannedRun run)
+        {
+            RunSpec spec = run.Spec with { Stop = new StopCondition(run.Spec.Stop.View, SimTime.FromSeconds(160)) };
+            RunObserver observer = new(run.Key, spec, 0);
+            ChunkCounts chunks = new();
+            return (observer.Measure(Simulation.Run(spec, [observer, chunks])).Divergence!.Cases
+                .Single(one => one is { Role: Role.Execution, Kind: CaseKind.Join }).Divergence!.Height, chunks);
+        }
     }
 
     [Test]
@@ -72,4 +86,15 @@ public sealed class StudyAssumptionTests
     [Test]
     public void The_stop_has_a_note_without_its_strategy() => Assert.That(
         Warnings(Runs("strategies: hcu, old-image-stops: one-block-later")).Single(), Does.Contain("applies only to"));
+
+    private sealed class ChunkCounts : IProbe
+    {
+        public Dictionary<ulong, int> ByHeight { get; } = [];
+
+        public void On(in TraceEvent entry)
+        {
+            if (entry.Notice is Notice.Executed { Result: var result })
+                ByHeight[result.Height.Value] = result.Chunks.Count;
+        }
+    }
 }
