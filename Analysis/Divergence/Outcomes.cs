@@ -88,7 +88,8 @@ public static class OutcomeCatalogue
         ProposalsRefused.Kind, ReplicaLeftBehind.Kind, FollowerStopped.Kind, OutdatedStop.Kind,
         ConsensusQuorumLoss.Kind, ClusterQuorumLoss.Kind, ExecutionStall.Kind, SealingHaltToFallback.Kind,
         RefusedStarts.Kind, LateUpgrade.Kind, IgnorantJoiner.Kind, VersionFork.Kind,
-        ChunkCrash.Kind, UnreadableMessage.Kind, NoticedIncident.Kind, UnplannedRuleChange.Kind,
+        ChunkCrash.Kind, UnreadableMessage.Kind, NoticedIncident.Kind,
+        UnplannedRuleChange.Kind,
     ];
 }
 
