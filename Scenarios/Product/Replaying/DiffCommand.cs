@@ -51,6 +51,8 @@ public sealed record OlderProgram(string Name, string Path)
     /// <summary>The build of release 19dbc6b9.</summary>
     private const string BuildWithOldDigests = "ffec01a75119";
 
+    private static readonly string[] Executables = ["flowsim", "flowsim.exe"];
+
     /// <summary>Whether its digests also cover timeout objects that change nothing, so that they differ from today's
     /// for the same run.</summary>
     internal bool HasOldDigests { get; init; }
@@ -77,8 +79,10 @@ public sealed record OlderProgram(string Name, string Path)
             ? own
             : In(path, SearchOption.TopDirectoryOnly) ?? Directory.EnumerateDirectories(path)
                 .Select(folder => In(folder, SearchOption.TopDirectoryOnly)).FirstOrDefault(own => own is not null)
-                ?? throw new ScenarioException(
-                $"--older: {path} has no {Library}; build it there with 'dotnet build -c Release Scenarios'"));
+                ?? Executables.Select(name => System.IO.Path.GetFullPath(name, System.IO.Path.GetFullPath(path)))
+                    .FirstOrDefault(own => File.Exists(own) && !IsScript(own))
+                ?? throw new ScenarioException($"--older: {path} has no {Library} or native program; build it there "
+                    + "with 'dotnet build -c Release Scenarios'"));
     }
 
     /// <summary>Has it make a run.</summary>
@@ -92,6 +96,10 @@ public sealed record OlderProgram(string Name, string Path)
         return new OlderAnswer(this, [Trail.Verb, file, "--scenario", run.Scenario.Name, "--set", run.Set.Name,
             "--seed", seed, .. view is null ? [] : (string[])["--view", $"{view}"]]);
     }
+
+    /// <remarks>A checkout has a script of that name, which builds the program first.</remarks>
+    private static bool IsScript(string path) => Directory.Exists(
+        System.IO.Path.Combine(System.IO.Path.GetDirectoryName(path)!, "Scenarios"));
 
     /// <remarks>Only beside its settings is a library a program.</remarks>
     private static string? In(string folder, SearchOption depth) => Directory.EnumerateFiles(folder, Library, depth)
@@ -195,7 +203,7 @@ public sealed record Parting(PlannedRun Run, View? View, IReadOnlyList<ChangedFi
         }
 
         if (record is null) return null;
-        IReadOnlyList<ChangedFigure> figures = ChangedFigure.Between(answer.Next()!, RecordText.Write(record));
+        IReadOnlyList<ChangedFigure> figures = ChangedFigure.KnownToBoth(answer.Next()!, RecordText.Write(record));
         return figures.Count == 0 ? null : new Parting(run, null, figures);
     }
 
@@ -216,7 +224,7 @@ public sealed record Parting(PlannedRun Run, View? View, IReadOnlyList<ChangedFi
         string? before = told.GetAwaiter().GetResult() is [.., ['{', ..] last] ? last : null;
         ChangedFigure[] figures = before is null || record is null
             ? [new("outcome", Outcome(before), Outcome(record))]
-            : [.. ChangedFigure.Between(before, RecordText.Write(record))
+            : [.. ChangedFigure.KnownToBoth(before, RecordText.Write(record))
                 .Where(figure => figure is { Older: not null, Name: not ("deliveries" or "events") })];
         return figures.Length == 0 || (before is null && record is null)
             ? null
@@ -235,53 +243,4 @@ public sealed record Parting(PlannedRun Run, View? View, IReadOnlyList<ChangedFi
         ViewStory newer = new Trail(Run).Within(view, cancel);
         return newer.Since(ViewStory.Of(told.GetAwaiter().GetResult()));
     }
-}
-
-/// <summary>A figure of a run's record that two programs measure differently.</summary>
-/// <param name="Name">Its place in the record; a metric's name.</param>
-/// <param name="Older">What the older program has; null for nothing.</param>
-/// <param name="Newer">What this one has; null for nothing.</param>
-public sealed record ChangedFigure(string Name, string? Older, string? Newer)
-{
-    private const string Metrics = "metrics";
-
-    /// <summary>What names the program and the run, or follows from all the rest.</summary>
-    private static readonly string[] NoFigures = ["format", "id", "build", "digest", "checkpoints", "check"];
-
-    /// <summary>What differs between two records, in their order; of a column the first value.</summary>
-    public static IReadOnlyList<ChangedFigure> Between(string older, byte[] newer)
-    {
-        using JsonDocument before = JsonDocument.Parse(older);
-        using JsonDocument after = JsonDocument.Parse(newer);
-        return [.. Between("", before.RootElement, after.RootElement)];
-    }
-
-    /// <summary>The figure as a line.</summary>
-    public override string ToString() =>
-        $"{Name}: {Older ?? "none"} in the older build, {Newer ?? "none"} in this one";
-
-    private static IEnumerable<ChangedFigure> Between(string name, JsonElement? older, JsonElement? newer) =>
-        (older?.ValueKind, newer?.ValueKind) switch
-        {
-            (JsonValueKind.Object, JsonValueKind.Object) => Members(older!.Value, newer!.Value)
-                .SelectMany(member => Between(Below(name, member), Member(older.Value, member),
-                    Member(newer.Value, member))),
-            (JsonValueKind.Array, JsonValueKind.Array) => Enumerable
-                .Range(0, Math.Max(older!.Value.GetArrayLength(), newer!.Value.GetArrayLength()))
-                .SelectMany(i => Between(FormattableString.Invariant($"{name}[{i}]"), Item(older.Value, i),
-                    Item(newer.Value, i))).Take(1),
-            _ when string.Equals(older?.GetRawText(), newer?.GetRawText(), StringComparison.Ordinal) => [],
-            _ => [new ChangedFigure(name, older?.GetRawText(), newer?.GetRawText())],
-        };
-
-    private static IEnumerable<string> Members(JsonElement older, JsonElement newer) =>
-        older.EnumerateObject().Concat(newer.EnumerateObject()).Select(member => member.Name)
-            .Distinct(StringComparer.Ordinal).Except(NoFigures, StringComparer.Ordinal);
-
-    private static string Below(string name, string member) => name is "" or Metrics ? member : $"{name}.{member}";
-
-    private static JsonElement? Member(JsonElement of, string name) =>
-        of.TryGetProperty(name, out JsonElement member) ? member : null;
-
-    private static JsonElement? Item(JsonElement of, int i) => i < of.GetArrayLength() ? of[i] : null;
 }

@@ -57,6 +57,21 @@ public sealed class DiffTests
                 "finality.perMillisecond[1]: 2 in the older build, 5 in this one"]));
 
     [Test]
+    public void A_field_that_the_older_build_lacks_is_no_difference_but_a_new_halt_is() => Assert.That(
+        ChangedFigure.KnownToBoth("""{"metrics":{"same":1},"starts":[{"at":1},{"at":2}]}""",
+            """
+            {"metrics":{"same":1,"new":5},"starts":[{"at":1,"by":7},{"at":3}],"latency_ms":[1],"haltedSince_ns":9}
+            """u8.ToArray()).Select(figure => figure.Name), Is.EqualTo(["starts[1].at", "haltedSince_ns"]));
+
+    [Test]
+    public void The_folder_of_a_native_program_is_that_program()
+    {
+        using Written files = new Written().With("flowsim", "");
+        Assert.That(OlderProgram.At(Path.GetDirectoryName(files.PathOf("flowsim"))!).Path,
+            Is.EqualTo(files.PathOf("flowsim")));
+    }
+
+    [Test]
     public void A_view_is_told_from_its_first_entry_to_the_next_ones()
     {
         using Tiny tiny = new();
@@ -94,7 +109,8 @@ public sealed class DiffTests
         Assert.That(Diff(tiny, "nowhere"), Is.EqualTo((ExitCode.BadInput, "",
             "--older: 'nowhere' not found\n")));
         Assert.That(Diff(tiny, folder), Is.EqualTo((ExitCode.BadInput, "",
-            $"--older: {folder} has no flowsim.dll; build it there with 'dotnet build -c Release Scenarios'\n")));
+            $"--older: {folder} has no flowsim.dll or native program; build it there with "
+                + "'dotnet build -c Release Scenarios'\n")));
     }
 
     [TestCase("echo \"flowsim: unknown verb 'trail'; allowed: run\" >&2; exit 2", ExitCode.BadInput,

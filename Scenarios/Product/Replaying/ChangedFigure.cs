@@ -1,0 +1,63 @@
+namespace FlowSim.Scenarios.Replaying;
+
+/// <summary>A figure of a run's record that two programs measure differently.</summary>
+/// <param name="Name">Its place in the record; a metric's name.</param>
+/// <param name="Older">What the older program has; null for nothing.</param>
+/// <param name="Newer">What this one has; null for nothing.</param>
+public sealed record ChangedFigure(string Name, string? Older, string? Newer)
+{
+    private const string Metrics = "metrics";
+
+    /// <summary>What names the program and the run, or follows from all the rest.</summary>
+    private static readonly string[] NoFigures = ["format", "id", "build", "digest", "checkpoints", "check"];
+
+    /// <summary>Members that every build writes only for the runs in which they happened.</summary>
+    private static readonly string[] Occasional =
+        ["haltedSince_ns", "awaitedTimeout_ns", "unsealedSince_ns", "forkedSince_ns"];
+
+    /// <summary>What differs between two records, in their order; of a column the first value.</summary>
+    public static IReadOnlyList<ChangedFigure> Between(string older, byte[] newer) =>
+        Between(older, newer, _ => true);
+
+    /// <summary>The same without the members that the older build does not write.</summary>
+    internal static IReadOnlyList<ChangedFigure> KnownToBoth(string older, byte[] newer) =>
+        Between(older, newer, member => Occasional.Contains(member, StringComparer.Ordinal));
+
+    /// <summary>The figure as a line.</summary>
+    public override string ToString() =>
+        $"{Name}: {Older ?? "none"} in the older build, {Newer ?? "none"} in this one";
+
+    /// <summary>What differs between two records.</summary>
+    /// <param name="countsIfNew">Whether a member that only the newer record has is a difference.</param>
+    private static ChangedFigure[] Between(string olderText, byte[] newerText, Func<string, bool> countsIfNew)
+    {
+        using JsonDocument before = JsonDocument.Parse(olderText);
+        using JsonDocument after = JsonDocument.Parse(newerText);
+        return [.. In("", before.RootElement, after.RootElement)];
+
+        IEnumerable<ChangedFigure> In(string name, JsonElement? older, JsonElement? newer) =>
+            (older?.ValueKind, newer?.ValueKind) switch
+            {
+                (JsonValueKind.Object, JsonValueKind.Object) => Names(older!.Value)
+                    .Union(Names(newer!.Value).Where(countsIfNew), StringComparer.Ordinal)
+                    .SelectMany(member =>
+                        In(Below(name, member), Member(older.Value, member), Member(newer.Value, member))),
+                (JsonValueKind.Array, JsonValueKind.Array) => Enumerable
+                    .Range(0, Math.Max(older!.Value.GetArrayLength(), newer!.Value.GetArrayLength()))
+                    .SelectMany(i => In(FormattableString.Invariant($"{name}[{i}]"), Item(older.Value, i),
+                        Item(newer.Value, i))).Take(1),
+                _ when string.Equals(older?.GetRawText(), newer?.GetRawText(), StringComparison.Ordinal) => [],
+                _ => [new ChangedFigure(name, older?.GetRawText(), newer?.GetRawText())],
+            };
+    }
+
+    private static IEnumerable<string> Names(JsonElement of) =>
+        of.EnumerateObject().Select(member => member.Name).Except(NoFigures, StringComparer.Ordinal);
+
+    private static string Below(string name, string member) => name is "" or Metrics ? member : $"{name}.{member}";
+
+    private static JsonElement? Member(JsonElement of, string name) =>
+        of.TryGetProperty(name, out JsonElement member) ? member : null;
+
+    private static JsonElement? Item(JsonElement of, int i) => i < of.GetArrayLength() ? of[i] : null;
+}
