@@ -145,4 +145,8 @@ public sealed record RecoverOrder(
 /// <param name="Assumed">From the profile or from defaults.</param>
 /// <param name="Conflicts">Where snapshot and profile differ.</param>
 internal sealed record RecoverSources(IReadOnlyList<string> Read, IReadOnlyList<string> Given,
-    IReadOnlyList<string> Assumed, IReadOnlyList<string> Conflicts);
+    IReadOnlyList<string> Assumed, IReadOnlyList<string> Conflicts)
+{
+    /// <summary>How a view or a time was completed from the snapshot; null if neither was.</summary>
+    public string? Note { get; init; }
+}

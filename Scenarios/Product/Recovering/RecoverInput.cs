@@ -90,10 +90,9 @@ public sealed record RecoverInput
 
     private FallbackState StateOf(ProtocolSnapshot? saved, EpochLengths lengths, string profile)
     {
-        if (saved is not null) RequireOneReading(saved);
         ulong view = View ?? saved?.View ?? throw Missing("--view");
         ulong final = FinalView ?? saved?.Timing.FinalView.Value ?? throw Missing("--final-view");
-        long? clock = At ?? saved?.Seconds;
+        long? clock = saved is null ? At : ClockOf(saved, lengths).Seconds;
         if (clock is null && (TargetEnd ?? End) is not null)
             throw new ScenarioException("--target-end and --end require --at, the time when the view was read");
         // Without a clock only differences are shown, so any origin will do.
@@ -128,19 +127,29 @@ public sealed record RecoverInput
         static ScenarioException Missing(string name) => new($"{name} is missing; give it, or a --snapshot");
     }
 
-    /// <summary>Deadlines count from a view and its time, so both must come from the same reading.</summary>
-    private void RequireOneReading(ProtocolSnapshot saved)
+    /// <summary>The time of the view from which deadlines count, and a note if the options give only one of the two.
+    /// </summary>
+    private (long Seconds, string? Note) ClockOf(ProtocolSnapshot saved, EpochLengths lengths)
     {
         const string Metric = "consensus_hotstuff_cur_view";
-        string own = FormattableString.Invariant(
-            $"the snapshot's view {saved.View} at {DateTime.UnixEpoch.AddSeconds(saved.Seconds):yyyy-MM-dd HH:mm:ss}");
-        // The snapshot's own time, cut to the minute, is the same reading.
-        if (View is null && At is { } at && saved.Seconds - at is < 0 or >= 60)
-            throw new ScenarioException($"--at requires --view: add the view at that time ({Metric}), or omit --at "
-                + $"to count from {own} UTC");
-        if (At is null && View is { } view && view != saved.View)
-            throw new ScenarioException("with a snapshot, --view requires --at: add the time when you read the view, "
-                + $"as in --at \"2026-11-25 20:00\", or omit --view to count from {own} UTC");
+        string own = FormattableString.Invariant($"the snapshot's view {saved.View} at ")
+            + FormattableString.Invariant($"{DateTime.UnixEpoch.AddSeconds(saved.Seconds):yyyy-MM-dd HH:mm:ss} UTC");
+        switch (View, At)
+        {
+            // The snapshot's own time, cut to the minute, is the same reading.
+            case (null, { } at) when saved.Seconds - at >= 60:
+                throw new ScenarioException($"--at is before {own}; omit it, or add the view at that time ({Metric})");
+            case (null, { } at) when at > saved.Seconds:
+                return (saved.Seconds, $"All times count from {own}, {Words.Time(at - saved.Seconds)} before --at. "
+                    + $"That much less time is left. To count from --at, add --view ({Metric}).");
+            case ({ } view, null) when view < saved.View:
+                throw new ScenarioException($"--view is before {own}; omit it, or add the time of that view with --at");
+            case ({ } view, null) when view > saved.View:
+                return (saved.Seconds + (long)lengths.SecondsOf(ulong.Min(view - saved.View, int.MaxValue)),
+                    $"The time of --view is estimated from {own} and the target view time. Add --at to give it.");
+            default:
+                return (At ?? saved.Seconds, null);
+        }
     }
 
     private RecoverSources SourcesOf(ProtocolSnapshot? saved, SnapshotLayer? layer, EpochLengths lengths)
@@ -157,7 +166,8 @@ public sealed record RecoverInput
         {
             return new RecoverSources(
                 [SnapshotLayer.Position(saved), Words.Count(saved.Extensions.Count, "extension"), .. layer.Read],
-                given, [.. layer.Assumed, Schedule], layer.Conflicts);
+                given, [.. layer.Assumed, Schedule], layer.Conflicts)
+            { Note = ClockOf(saved, lengths).Note };
         }
 
         List<string> assumed =

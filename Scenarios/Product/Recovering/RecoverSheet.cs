@@ -236,6 +236,7 @@ internal sealed class RecoverSheet(RecoverOrder order, Outlook outlook)
         if (sources.Given.Count > 0)
             points.Add(("Given as options", string.Join(", ", sources.Given)
                 + (sources.Read.Count > 0 ? "; these override the snapshot." : ".")));
+        if (sources.Note is { } note) points.Add(("Note", note));
         if (sources.Assumed.Count > 0) points.Add(($"Assumed, with profile {order.Profile}", Joined(sources.Assumed)));
         if (sources.Conflicts.Count > 0)
             points.Add(("Conflicts with the profile",

@@ -32,15 +32,21 @@ public sealed class RecoverRunbookTests
     }
 
     [Test]
-    public void A_view_and_its_time_must_come_from_the_same_reading()
+    public void A_view_or_a_time_alone_is_completed_from_the_snapshot()
     {
         SomeSnapshot saved = SomeSnapshot.Testnet;
         using Written files = new Written().With("snapshot.json", saved.Json);
         RecoverInput input = new() { Snapshot = files.PathOf("snapshot.json") };
-        Assert.That(() => (input with { At = saved.Now + 600 }).ToOrder(),
-            Throws.TypeOf<ScenarioException>().With.Message.Contains("--at requires --view"));
-        Assert.That(() => (input with { View = saved.View + 1_200 }).ToOrder(),
-            Throws.TypeOf<ScenarioException>().With.Message.Contains("--view requires --at"));
+        RecoverOrder later = (input with { At = saved.Now + 20 }).ToOrder();
+        Assert.That(later.Asked, Is.EqualTo(saved.Now));
+        Assert.That(later.Sources.Note, Does.Contain("20 s before --at"));
+        RecoverOrder estimated = (input with { View = saved.View + 1_200 }).ToOrder();
+        Assert.That(estimated.Asked, Is.EqualTo(saved.Now + estimated.Observed!.Lengths.SecondsOf(1_200)));
+        Assert.That(estimated.Sources.Note, Does.Contain("is estimated"));
+        Assert.That(() => (input with { At = saved.Now - 60 }).ToOrder(),
+            Throws.TypeOf<ScenarioException>().With.Message.Contains("--at is before"));
+        Assert.That(() => (input with { View = saved.View - 1 }).ToOrder(),
+            Throws.TypeOf<ScenarioException>().With.Message.Contains("--view is before"));
         Assert.That((input with { At = saved.Now + 600, View = saved.View + 1_200 }).ToOrder().Asked,
             Is.EqualTo(saved.Now + 600));
         Assert.That((input with { At = saved.Now }).ToOrder().Asked, Is.EqualTo(saved.Now));
