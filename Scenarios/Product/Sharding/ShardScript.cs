@@ -17,7 +17,7 @@ public sealed record ShardScript(string Name, Func<ShardedStudy, string> Text)
     private static string Slurm(ShardedStudy study) => $"""
         #!/bin/bash
         # {study.Title}
-        # Submit it from this folder, which all nodes must share.
+        # Submit it from this folder, which all nodes must share.{ArrayLimit(study)}
         #   submit:          sbatch THIS_FILE
         #   list missing:    flowsim shards missing {study.Words} --parts {study.Parts}
         #   resubmit those:  sbatch --array=LIST THIS_FILE
@@ -31,6 +31,10 @@ public sealed record ShardScript(string Name, Func<ShardedStudy, string> Text)
         exec {study.Command("$SLURM_ARRAY_TASK_ID")}
 
         """;
+
+    private static string ArrayLimit(ShardedStudy study) => !study.ExceedsUsualArray ? ""
+        : "\n# Note: Slurm's MaxArraySize usually ends an array at index 1000; "
+            + "check 'scontrol show config', or lower --parts.";
 
     /// <remarks>The commands are parallel's input, not its template: in a template it replaces <c>{}</c> and
     /// <c>{#}</c>, also in paths and in <c>--workdir</c>.</remarks>

@@ -36,6 +36,9 @@ public sealed class ShardedStudy
     /// <summary>How many parts there are.</summary>
     public int Parts { get; }
 
+    /// <summary>Whether a Slurm array of that size needs a raised limit.</summary>
+    internal bool ExceedsUsualArray => Parts > UsualMost;
+
     /// <summary>All runs, each once.</summary>
     /// <remarks>This plans the whole study in memory, which no command does.</remarks>
     public IReadOnlyList<PlannedRun> Runs => field ??= [.. Distinct.Select(one => one.Run)];

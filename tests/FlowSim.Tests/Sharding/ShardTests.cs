@@ -150,6 +150,15 @@ public sealed class ShardTests
         }
     }
 
+    [TestCase("1000", false)]
+    [TestCase("1001", true)]
+    public void The_Slurm_script_notes_an_array_beyond_the_default_limit(string parts, bool isNoted)
+    {
+        using Tiny tiny = new();
+        (int code, string script, _) = Shards(tiny, "slurm", "--parts", parts);
+        Assert.That((code, script.Contains("MaxArraySize", StringComparison.Ordinal)), Is.EqualTo((0, isNoted)));
+    }
+
     private static string Make(Tiny tiny, int part, int parts)
     {
         (int code, string output, string error) = tiny.Run("--shard", $"{part}/{parts}");
