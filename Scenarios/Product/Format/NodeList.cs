@@ -37,19 +37,44 @@ public sealed record NodeList(IReadOnlyList<ListedNode> Nodes, IReadOnlyList<str
     private static readonly string[] Letters = ["LN", "SN", "EN", "VN", "AN"];
 
     /// <summary>Reads a node list.</summary>
-    public static NodeList Read(InputFile file)
+    public static NodeList Read(InputFile file) => Read(file, null);
+
+    /// <summary>The same for a scenario. If that names a cell with its <c> # text</c>, the list has no comments.
+    /// </summary>
+    internal static NodeList Read(InputFile file, YamlNode? scenario)
     {
         if (SnapshotReader.IsSnapshot(file)) return OfSnapshot(file);
         TableText sheet = TableText.Read(file);
+        if (sheet.Commented.Any(cell => Names(scenario, cell.Text))) sheet = TableText.Read(file, hasComments: false);
         int header = 0;
         while (header < sheet.Rows.Count && !IsHeader(sheet.Rows[header])) header++;
         if (header == sheet.Rows.Count)
             throw sheet.Rows[0][0].At.Error(
                 "the header is missing; the first line must be id,role,weight,region,operator");
         IReadOnlyList<YamlScalar> names = sheet.Rows[header];
-        return new Reader(file, names,
+        NodeList list = new Reader(file, names,
             [.. sheet.Rows.Skip(header + 1).TakeWhile(row => !IsHeader(row) || IsRepeated(row, names))]).Read();
+        HashSet<Place> named = [.. list.Nodes.SelectMany(node => (Place[])[node.Id.At, node.Operator.At])];
+        string[] cut = [.. sheet.Commented.Where(cell => named.Contains(cell.At))
+            .Select(cell => FormattableString.Invariant($"'{cell.Text}' (line {cell.At.Line})"))];
+        return cut.Length == 0 ? list : list with
+        {
+            Notes =
+            [
+                .. list.Notes,
+                $"{file.Name}: the text from ' # ' on is read as a comment in {string.Join(", ", cut)}; put the cell "
+                    + "in quotes if that is part of the name",
+            ],
+        };
     }
+
+    private static bool Names(YamlNode? node, string name) => node switch
+    {
+        YamlScalar scalar => Nearest.IsSame(name, scalar.Text) && scalar.Text.Contains('#', StringComparison.Ordinal),
+        YamlList list => list.Items.Any(item => Names(item, name)),
+        YamlMapping mapping => mapping.Entries.Any(entry => Names(entry.Value, name)),
+        _ => false,
+    };
 
     /// <summary>The current epoch's participants that are not ejected.</summary>
     private static NodeList OfSnapshot(InputFile file)

@@ -157,7 +157,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         bool isOwn = MatrixName.IsPath(network.Rtt.Text);
         RttMatrix matrix = Population.MatrixOf(network, files);
         WrittenNodes who = world.Read(NodesFormat.Shape, WorldFormat.Nodes);
-        NodeList? list = who.List is { } path ? NodeList.Read(files.Include(path)) : null;
+        NodeList? list = who.List is { } path ? NodeList.Read(files.Include(path), text.Source) : null;
         IReadOnlyList<NodeSpec> nodes = Population.Of(who, list, network, matrix, files);
         if (!isOwn)
             matrix = matrix.UpTo(text.Liars.Select(liar => liar.TwinRegion).OfType<YamlScalar>().Select(matrix.IndexOf)

@@ -21,10 +21,17 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
     private static readonly Regex Quoted = new(
         """(?<comment>^ *#[^\r\n]*)|(?<![^,;\t| \u00A0\r\n])(?>"[^"]*")+""", RegexOptions.Multiline);
 
+    /// <summary>The cells that ended in a comment, as they are written.</summary>
+    internal IReadOnlyList<YamlScalar> Commented { get; private init; } = [];
+
     /// <summary>Reads a file.</summary>
     /// <exception cref="ScenarioException">It has nothing, or a quote is missing.</exception>
-    public static TableText Read(InputFile file)
+    public static TableText Read(InputFile file) => Read(file, hasComments: true);
+
+    /// <summary>The same for a file in which <c> # text</c> after the last cell may be part of that cell.</summary>
+    internal static TableText Read(InputFile file, bool hasComments)
     {
+        List<YamlScalar> commented = [];
         List<List<YamlScalar>> rows;
         string separator = "";
         if (file.Text.AsSpan().TrimStart() is ['[' or '{', ..]) rows = JsonRows.Of(file);
@@ -32,13 +39,13 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
         else
         {
             separator = SeparatorOf(file.Text);
-            rows = new Reader(file, separator).Rows();
+            rows = new Reader(file, separator, hasComments ? commented : null).Rows();
         }
 
         if (rows.Count == 0)
             throw new Place(file.Name, 1, 1).Error("the file is empty; it must begin with a header");
         // An array, as parts of it are read again and again.
-        return new TableText(rows.ToArray<IReadOnlyList<YamlScalar>>(), separator);
+        return new TableText(rows.ToArray<IReadOnlyList<YamlScalar>>(), separator) { Commented = commented };
     }
 
     /// <summary>Which sign numbers in some cells have before their decimals; unknown if none shows it.</summary>
@@ -74,7 +81,8 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
     }
 
     /// <summary>Splits text into cells.</summary>
-    private sealed class Reader(InputFile file, string separator)
+    /// <param name="commented">Gets the cells that end in a comment; null if none can.</param>
+    private sealed class Reader(InputFile file, string separator, List<YamlScalar>? commented)
     {
         private static readonly SearchValues<char> LineEnds = SearchValues.Create('\r', '\n');
 
@@ -140,8 +148,9 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
             at = EndOfCell(start);
             string cell = text[start..at];
             int comment = cell.IndexOf(" # ", StringComparison.Ordinal);
-            bool isCommented = comment > 0 && !text.AsSpan(at).StartsWith(separator)
+            bool isCommented = commented is not null && comment > 0 && !text.AsSpan(at).StartsWith(separator)
                 && cell.AsSpan(comment + 2).TrimStart() is not [>= '0' and <= '9', ..];
+            if (isCommented) commented!.Add(Cell(start, cell));
             return Cell(start, isCommented ? cell[..comment] : cell);
         }
 

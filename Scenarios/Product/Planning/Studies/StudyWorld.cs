@@ -24,8 +24,8 @@ internal sealed class StudyWorld
         (this.text, this.profile) = (text, profile);
         WrittenNetwork network = Read(NetworkFormat.Section, WorldFormat.Network);
         WrittenNodes who = Read(NodesFormat.Shape, WorldFormat.Nodes);
-        Nodes = Population.Of(who, who.List is { } path ? NodeList.Read(files.Include(path)) : null, network,
-            Population.MatrixOf(network, files), files);
+        Nodes = Population.Of(who, who.List is { } path ? NodeList.Read(files.Include(path), text.Source) : null,
+            network, Population.MatrixOf(network, files), files);
         TargetView = Read(EpochFormat.Section, WorldFormat.Epoch).TargetView;
 
         DkgPhase = TargetView.Times(
