@@ -13,6 +13,7 @@ format: 2
 scenarios:
   - name: too-few-back
     question: How long is the network down if 40 % of the operators are unavailable when all nodes must upgrade?
+    may-halt: true
     profile: mainnet-2025
     nodes: { consensus: 10, collection: 6, execution: 5, verification: 12, access: 3 }
     pipeline: &pipeline { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }

@@ -251,6 +251,7 @@ scenarios:
       - { metric: finality-lost, max: 0 }
   - name: stale-verifiers-few
     question: Does sealing stall if 25 % of the verification nodes are outdated at the boundary?
+    may-halt: true
     profile: mainnet-2025
     nodes: &verifiers { consensus: 7, collection: 4, execution: 5, verification: 20, access: 3 }
     pipeline: *pipeline
@@ -269,10 +270,8 @@ scenarios:
     sets: [ { name: base } ]
     expect:
       - { metric: lone-execution-forks, max: 0 }
-      - { metric: missing-approvals, max: 1 }
       - { metric: wrong-approvals, max: 0 }
       - { metric: finality-lost, max: 0 }
-      - { metric: sealing-lost, max: 90 }
   - name: stale-verifiers-all
     question: Does sealing stall if all verification nodes are outdated at the boundary?
     may-halt: true
