@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.Reflection;
 using System.Text.Json;
 using FlowSim.Analysis.Measures;
+using FlowSim.Specs;
 using static FlowSim.Analysis.Measures.Criterion;
 using static FlowSim.Analysis.Measures.MarginReasons;
 
@@ -282,6 +283,9 @@ public sealed class ClassMetrics
 public static class Sensitivity
 {
     private const double Billion = 1_000_000_000;
+
+    /// <summary>The draws by which a run's nodes decide which chunks are affected.</summary>
+    internal static Luck.Purpose DrawsOf(RunSpec run) => new Luck(run.Seed).For("sensitive chunk");
 
     /// <summary>The chance that a chunk comes out otherwise under one behaviour than under the other.</summary>
     public static double Between(Behaviour a, Behaviour b) => Between(a, b, _ => true);

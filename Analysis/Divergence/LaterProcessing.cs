@@ -14,7 +14,7 @@ namespace FlowSim.Analysis.Divergence;
 public sealed class LaterProcessing(RunSpec run, Scene scene)
 {
     private readonly IReadOnlyList<Image> images = run.Upgrade!.Images;
-    private readonly Luck.Purpose sensitivity = new Luck(run.Seed).For("sensitive chunk");
+    private readonly Luck.Purpose sensitivity = Sensitivity.DrawsOf(run);
     private readonly List<SealedBlock> blocks = [];
     private bool isBeyondAll;
 

@@ -32,7 +32,7 @@ internal sealed class NetworkReference
     public NetworkReference(RunSpec run)
     {
         UpgradeSpec upgrade = run.Upgrade!;
-        chance = new Luck(run.Seed).For("sensitive chunk");
+        chance = Sensitivity.DrawsOf(run);
         behaviours = [.. upgrade.Images.Select(image => upgrade.Strategy.BehavioursOf(image, new SealedBeacons()))];
         running = new int[run.Nodes.Count];
         rulesOf = new int[upgrade.Images.Count];

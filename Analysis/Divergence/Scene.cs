@@ -24,7 +24,7 @@ public sealed class Scene
         for (int node = 0; node < images.Length && node < run.Upgrade!.Initial.Count; node++)
             images[node] = run.Upgrade.Initial[node];
         Beacons = new KnownBeacons(run);
-        Lineage = new Lineage(specification, new Luck(run.Seed).For("sensitive chunk"));
+        Lineage = new Lineage(specification, Sensitivity.DrawsOf(run));
         Availability = new Availability(run.Nodes.Count) { HasPipeline = run.Pipeline is not null };
     }
 
