@@ -78,6 +78,24 @@ public sealed record JudgedMetric(MetricDefinition Metric, Criterion Criterion, 
 {
     /// <summary>The other sets against the baseline.</summary>
     public IReadOnlyList<Judged> Others => Against[0];
+
+    /// <summary>1 if a set is shown to be better than another, -1 if it is shown to be worse, and 0 if neither is.
+    /// </summary>
+    internal int Lead(int set, int other) => set == other ? 0
+        : set > other ? -Lead(other, set)
+        : ClaimOf(set, other) switch
+        {
+            Claim.Worse => 1,
+            Claim.Better => -1,
+            Claim.NotMeasured or Claim.Incomplete or Claim.Undecided or Claim.Identical or Claim.Equivalent
+                or Claim.Differs => 0,
+            var claim => throw new InvalidOperationException($"{claim} has no order"),
+        };
+
+    /// <summary>The verdict on a later set against an earlier one. A metric that does not decide is tested against the
+    /// baseline only, so its other pairs are undecided.</summary>
+    internal Claim ClaimOf(int set, int later) =>
+        set < Against.Count ? Against[set][later - set - 1].Claim : Claim.Undecided;
 }
 
 /// <summary>A study whose differences are judged; the first set is the baseline.</summary>
@@ -87,7 +105,7 @@ public sealed record JudgedMetric(MetricDefinition Metric, Criterion Criterion, 
 /// <param name="Claims">Differences that are tested.</param>
 /// <param name="FewestSeeds">Fewer seeds cannot show a difference in what decides, or else in anything.</param>
 /// <param name="Broken">In how many runs of each set the chain did not go on.</param>
-public sealed record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric> Metrics, int Decisive, int Claims,
+public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric> Metrics, int Decisive, int Claims,
     int FewestSeeds, IReadOnlyList<BrokenRuns> Broken)
 {
     /// <summary>Judges the sets of one scenario.</summary>
@@ -152,27 +170,6 @@ public sealed record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric> Metric
 
     /// <summary>The same sets under each condition.</summary>
     public IReadOnlyList<JudgedThere> Conditions { get; init; } = [];
-
-    /// <summary>The same runs, with another set as the baseline.</summary>
-    public JudgedStudy HeldAgainst(string set)
-    {
-        bool IsIt(string name) => string.Equals(name, set, StringComparison.Ordinal);
-        return IsIt(Study.Sets[0]) ? this : Of([.. Runs.OrderBy(run => IsIt(run.Key.Set) ? 0 : 1)], Criteria);
-    }
-
-    /// <summary>The set that is ahead by the metric that decides first, and whether no other is shown to be as good, or
-    /// all that may be are shown to be equal; null if
-    /// that has no good direction or fewer than two sets can be held against each other.</summary>
-    public (SetFigure Set, bool IsShown)? Ahead
-    {
-        get
-        {
-            if (Decisive == 0 || Ranking.Of(this, Metrics[0]) is not { Groups: [var first, ..] groups } ranking
-                || groups.Sum(group => group.Sets.Count) < 2) return null;
-            return (ranking.Front(Metrics[0].Criterion)[0],
-                first.Claims.All(claim => claim is Claim.Equivalent or Claim.Identical));
-        }
-    }
 
     /// <summary>The sets that keep to the limits; null without limits.</summary>
     public Shortlist? Shortlist { get; init; }

@@ -9,23 +9,11 @@ namespace FlowSim.Analysis.Comparison;
 /// <param name="Metric">By what the sets are held against each other.</param>
 /// <param name="Worlds">The worlds; the first is calm, and as assumed.</param>
 /// <param name="Sets">The sets.</param>
-public sealed record RobustnessStudy(
+public sealed partial record RobustnessStudy(
     string Scenario, MetricDefinition Metric, IReadOnlyList<JudgedThere> Worlds, IReadOnlyList<SetInWorlds> Sets)
 {
     /// <summary>Distinct seeds.</summary>
     public int Seeds => Worlds[0].Judged.Study.Seeds;
-
-    /// <summary>By how much a set is at most behind another in one world, so far.</summary>
-    public double FarthestBehind(SetInWorlds set)
-    {
-        int sign = Metric.Criterion.IsHigherGood is true ? -1 : 1;
-        return Worlds.Max(world => Sets.Max(other => sign * (ValueOf(set, world) - ValueOf(other, world))) ?? 0);
-
-        double? ValueOf(SetInWorlds one, JudgedThere world) =>
-            one.There.FirstOrDefault(there => there.World == world)?.Figure.Estimate is { } figure
-                ? Metric.Criterion.Compared(new Bounded(figure.Value)).Value
-                : null;
-    }
 
     /// <summary>Follows each set through the worlds.</summary>
     /// <param name="metric">One of the metrics that decide.</param>
@@ -74,7 +62,7 @@ public sealed record SetThere(
         BrokenRuns broken = world.Judged.Broken[at];
         int sign = metric.Criterion.IsHigherGood is true ? -1 : 1;
         SetFigure? better = figures.Where((figure, other) => world.Judged.Broken[other].All == 0
-                && figure.Estimate is not null && (broken.All > 0 || Ranking.Lead(judged, other, at) > 0))
+                && figure.Estimate is not null && (broken.All > 0 || judged.Lead(other, at) > 0))
             .MinBy(figure => sign * metric.Criterion.Compared(new Bounded(figure.Estimate!.Value)).Value);
         return new SetThere(world, figures[at], broken, better, world.Out.Contains(set, StringComparer.Ordinal));
     }

@@ -6,14 +6,8 @@ using FlowSim.Analysis.Statistics;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>The table beside the answer of a judged study.</summary>
-public static class AnswerTable
+public static partial class AnswerTable
 {
-    /// <summary>The first table of the study's statement.</summary>
-    /// <param name="judged">The study.</param>
-    /// <param name="named">Metrics that the scenario names beside those that decide.</param>
-    public static SummaryTable Of(JudgedStudy judged, IReadOnlySet<string> named) =>
-        ResultTables.Of(SetEvaluation.Of(judged, named), isShort: true)[0];
-
     /// <summary>The metrics that it shows of two sets: what decides, and what they differ in most.</summary>
     public static IReadOnlyList<JudgedMetric> Shown(JudgedStudy judged, IReadOnlySet<string> named) =>
         [.. SetEvaluation.InOrder(judged, named).Take(ResultTables.MostRows)];

@@ -49,7 +49,7 @@ public static class CostTable
                     set.Calm.Set, Text(set.Calm.Estimate, isDifference: false),
                     .. set.There.Select(there => Text(there?.Cost, isDifference: true)),
                     .. shortlist is null ? (string[])[]
-                        : [ShortlistText.Reason(StandingOf(shortlist, set), isShort)],
+                        : [LimitText.Cell(StandingOf(shortlist, set), isShort)],
                 ]),
             ],
             [

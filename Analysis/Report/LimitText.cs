@@ -94,4 +94,6 @@ internal static class LimitText
         static string Where(LimitResult limit) =>
             limit.Condition is JudgedThere.Calm ? "" : $" under {limit.Condition}";
     }
+
+    public static string Cell(SetStanding set, bool isShort) => Cell([.. LimitResult.Of(set)], isShort);
 }

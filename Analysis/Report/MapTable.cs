@@ -78,10 +78,3 @@ public static class MapTable
 
     private static string Whole(int value) => value.ToString(CultureInfo.InvariantCulture);
 }
-
-/// <summary>What a map says before its table.</summary>
-public static class MapAnswer
-{
-    /// <summary>The first sentence of the map's statement.</summary>
-    public static string Of(MapStudy map) => MapText.Of(MapResult.Of(map)).Answer;
-}

@@ -5,7 +5,7 @@ using FlowSim.Analysis.Result;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>Every set in every world, as tables and as a file.</summary>
-public static class RobustnessTable
+public static partial class RobustnessTable
 {
     public static readonly IReadOnlyList<Column<(RobustnessStudy Study, string Set, SetThere There)>> Columns =
     [
@@ -28,16 +28,6 @@ public static class RobustnessTable
         new("limits", "`out` if the set breaks a limit there.", row => row.There.IsOut ? "out" : null),
     ];
 
-    /// <summary>A row per set: the base case and its worst case.</summary>
-    public static SummaryTable OfSets(RobustnessStudy study)
-    {
-        RobustnessResult result = RobustnessText.ResultOf(study, null);
-        return RobustnessStatement.Tables(result with
-        {
-            WorstCases = [.. study.Sets.Select(set => WorstCase.Of(set, study.Metric))],
-        }).First();
-    }
-
     /// <summary>A row per combination of condition and model variant.</summary>
     public static SummaryTable OfWorlds(RobustnessStudy study) =>
         RobustnessStatement.Cases(RobustnessText.ResultOf(study, null));
@@ -48,20 +38,8 @@ public static class RobustnessTable
 }
 
 /// <summary>The sentences of a robustness study.</summary>
-public static class RobustnessText
+public static partial class RobustnessText
 {
-    /// <summary>Whether a set is robust.</summary>
-    /// <param name="study">The study.</param>
-    /// <param name="ahead">The set to test; null for the best sets under the assumed model.</param>
-    public static IReadOnlyList<string> Of(RobustnessStudy study, string? ahead) =>
-        [RobustnessStatement.Answer(ResultOf(study, ahead), DecisionOf(study), study.Seeds)];
-
-    /// <summary>The cases that a set loses, for a message; null for none.</summary>
-    public static string? Turned(RobustnessStudy study, string? ahead) =>
-        ahead is not null && ResultOf(study, ahead) is { Robust.Count: 0 } result
-            ? $"{study.Scenario}: {ahead} {Losses(result, ahead)}"
-            : null;
-
     /// <summary>How many cases a set loses, and why it loses the first. It must lose one.</summary>
     public static string Losses(RobustnessResult result, string set) => RobustnessStatement.Losses(result, set);
 

@@ -6,12 +6,8 @@ using FlowSim.Analysis.Statistics;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>The sentences of a sensitivity analysis.</summary>
-public static class SensitivityText
+public static partial class SensitivityText
 {
-    /// <summary>A sentence for every answer.</summary>
-    public static IEnumerable<string> Of(SensitivityStudy study) => SensitivityResult.Of(study).Answers
-        .Select(answer => SensitivityStatement.Answer(answer, study.Answers.Count > 1));
-
     /// <summary>A line for every verdict that a model variant reverses or may reverse.</summary>
     public static IEnumerable<string> Turns(string scenario, IEnumerable<VariedAnswer> answers) =>
         from answer in answers
@@ -25,19 +21,6 @@ public static class SensitivityText
         string format = "F" + answer.Question.Metric.Decimals.ToString(CultureInfo.InvariantCulture);
         string sign = answer.Question.Baseline is not null && figure.Value > 0 ? "+" : "";
         return Bounded.Sign(figure.Bound) + sign + figure.Value.ToString(format, CultureInfo.InvariantCulture);
-    }
-}
-
-/// <summary>The table of a sensitivity analysis.</summary>
-public static class SensitivityTable
-{
-    /// <summary>The sentences of all answers, and the model variants of the first.</summary>
-    /// <param name="study">The study.</param>
-    /// <param name="notes">Notes below the table.</param>
-    public static SummaryTable Of(SensitivityStudy study, IReadOnlyList<string> notes)
-    {
-        SummaryTable table = SensitivityStatement.Table(SensitivityAnswer.Of(study.Answers[0]));
-        return table with { Title = string.Join('\n', SensitivityText.Of(study).Append(table.Title)), Notes = notes };
     }
 }
 

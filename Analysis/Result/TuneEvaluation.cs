@@ -38,14 +38,6 @@ public static class TuneEvaluation
         Drawbacks = [.. tune.Chosen.SelectMany(one => Drawback.Of(judged.Worlds, one.Set, tune.Today))],
     };
 
-    /// <summary>The same for sets whose parameters are not known.</summary>
-    internal static ScenarioResult OfNames(JudgedStudy judged)
-    {
-        judged = judged.WithDefaultMetric();
-        return With(SetEvaluation.Of(judged), judged,
-            Of(judged, [.. judged.Study.Sets.Skip(1).Select(set => new ProposedSet(set, []))], searchedFlags: false));
-    }
-
     private static bool Harms(JudgedStudy judged, string set) =>
         Drawback.Of(judged.Worlds, set, judged.Study.Sets[0]).Any(one => one.IsHarm);
 

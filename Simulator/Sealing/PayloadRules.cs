@@ -251,8 +251,6 @@ internal sealed class GuaranteePool(int capacity)
     private readonly LinkedList<Guarantee> byArrival = new();
     private IdMap<LinkedListNode<Guarantee>> places = new();
 
-    public int Count => places.Count;
-
     /// <summary>The oldest; the others follow it.</summary>
     public LinkedListNode<Guarantee>? First => byArrival.First;
 

@@ -203,8 +203,6 @@ internal sealed class ApprovalsCache(int capacity)
     private IdMap<ResultApproval> kept = new();
     private IdMap<List<ResultApproval>> byResult = new();
 
-    public int Count => kept.Count;
-
     public bool Contains(ResultApproval approval) => kept.Contains(approval.Key);
 
     public void Add(ResultApproval approval)

@@ -14,7 +14,7 @@ namespace FlowSim.Analysis.Report.Page;
 /// <param name="Repeat">What commands that repeat a run have in common.</param>
 /// <param name="Pictures">What there is to choose from.</param>
 /// <param name="Beside">The tab of all metrics; null for none.</param>
-public sealed record PageScenario(string Name, string Question, IReadOnlyList<string> Answer,
+public sealed partial record PageScenario(string Name, string Question, IReadOnlyList<string> Answer,
     string? Against, IReadOnlyList<string> Sets, PageCommand Repeat, IReadOnlyList<Panel> Pictures,
     Panel? Beside)
 {
@@ -84,25 +84,13 @@ public sealed record PageScenario(string Name, string Question, IReadOnlyList<st
         };
     }
 
-    /// <summary>A scenario whose sets are compared, or that has one only.</summary>
-    /// <param name="question">What it asks.</param>
+    /// <summary>The charts of a scenario with parameter sets.</summary>
     /// <param name="judged">Its verdicts.</param>
     /// <param name="runs">Its runs, the baseline's first.</param>
-    /// <param name="costs">What it comes to under its conditions; null without any.</param>
-    /// <param name="named">Metrics that the scenario names beside those that decide.</param>
-    /// <param name="repeat">How to repeat a run.</param>
-    public static PageScenario Of(string question, JudgedStudy judged, IReadOnlyList<Measurement> runs,
-        Costs? costs, IReadOnlySet<string> named, PageCommand repeat)
-    {
-        var answer = Report.Answer.Of(judged);
-        return new PageScenario(judged.Study.Scenario, question,
-            answer.Sentences, answer.Against, judged.Study.Sets, repeat,
-            [
-                .. ((Panel?[])[Software.Of(runs, ["set"], set => [set]), costs, Lanes.Of(runs),
-                    Journey.Of(judged.Study)]).OfType<Panel>(),
-            ],
-            Margins.Of(judged, named));
-    }
+    /// <param name="costs">The chart of its conditions; null without any.</param>
+    public static IReadOnlyList<Panel> PicturesOf(JudgedStudy judged, IReadOnlyList<Measurement> runs, Costs? costs) =>
+        [.. ((Panel?[])[Software.Of(runs, ["set"], set => [set]), costs, Lanes.Of(runs), Journey.Of(judged.Study)])
+            .OfType<Panel>()];
 }
 
 /// <summary>A statement in full, without its answer.</summary>

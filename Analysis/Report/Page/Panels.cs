@@ -214,7 +214,7 @@ public sealed record CostsBy(string Metric, string Unit, IReadOnlyList<CostsOfSe
         return new CostsBy(metric.Called, metric.Unit,
         [
             .. CostTable.InOrder(study, shortlist).Select(set => new CostsOfSet(set.Calm.Set,
-                shortlist is null ? null : ShortlistText.Reason(CostTable.StandingOf(shortlist, set), isShort: true),
+                shortlist is null ? null : LimitText.Cell(CostTable.StandingOf(shortlist, set), isShort: true),
                 [
                     CostPlace.Of(set.Calm, null, metric, most) with { Range = RangeOf(set.Calm.Set, study.Here) },
                     .. set.There.Select((there, i) => CostPlace.Of(there?.Figure, there?.Cost, metric, most) with

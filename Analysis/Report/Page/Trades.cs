@@ -9,15 +9,9 @@ namespace FlowSim.Analysis.Report.Page;
 /// <param name="Margins">What counts as equal by each of them; null for nothing.</param>
 /// <param name="Conditions">Calm and the conditions.</param>
 /// <param name="Points">The sets.</param>
-public sealed record Trades(IReadOnlyList<string> Metrics, IReadOnlyList<double?> Margins,
+public sealed partial record Trades(IReadOnlyList<string> Metrics, IReadOnlyList<double?> Margins,
     IReadOnlyList<string> Conditions, IReadOnlyList<TradePoint> Points) : Panel
 {
-    /// <summary>The sets that a search found; null if only one metric decides, which trades nothing.</summary>
-    /// <param name="study">The sets.</param>
-    /// <param name="told">What a set is.</param>
-    public static Trades? Of(TuneStudy study, Func<string, string> told) =>
-        Of(study.Worlds[0].Judged, TuneEvaluation.OfNames(study.Worlds[0].Judged).Tune!, told);
-
     /// <summary>The same, with the parameter values of each set.</summary>
     /// <param name="judged">The sets.</param>
     /// <param name="tune">What the search found.</param>

@@ -94,15 +94,15 @@ public sealed class BriefCommand(
             TellsPage = false,
             IsContinued = isContinued,
         };
-        int code = batch.Make(batch.Plan, (on, folder) =>
+        foreach (OnRecord on in batch.Simulate(batch.Plan, cancel))
         {
-            results = folder;
+            results = batch.Folder;
             Rehearsal rehearsal = rehearsals.First(one => one.Name.Equals(on.Scenario.Name, StringComparison.Ordinal));
             outcomes[rehearsal.Name] = new Outcome(rehearsal, on.Measured);
-            batch.Page.Add(on, on.Judged);
-            return [];
-        }, cancel);
-        return new Made(code, outcomes, results, batch.PageFile);
+            batch.Page.Add(Evaluation.Of(on));
+        }
+
+        return new Made(batch.Finish(), outcomes, results, batch.PageFile);
     }
 
     /// <summary>What the runs of a file came to.</summary>

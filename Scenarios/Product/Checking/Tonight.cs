@@ -69,9 +69,9 @@ internal sealed class Tonight(
         Page = batch.NewPage();
         IReadOnlyList<PlannedRun> chosen = run.Selection.Of(batch.Plan);
         asked = [.. chosen, .. OtherWorlds.Of(chosen, batch.Plan)];
-        int code = batch.Make(chosen, (on, folder) =>
+        foreach (OnRecord on in batch.Simulate(chosen, cancel))
         {
-            nights = new Nights(Path.Combine(folder.FolderOf(run.File), "nights"));
+            nights = new Nights(Path.Combine(batch.Folder.FolderOf(run.File), "nights"));
             foreach (OnRecord world in on.Others.Prepend(on)) Take(world.OfAsked);
             if (on.Scenario.Challenge.Count > 0)
             {
@@ -80,18 +80,19 @@ internal sealed class Tonight(
             }
 
             if (SavedSearch.Find(run.Out, file, on.Scenario) is { } search
-                && search.Runs.Any(one => folder.Records.Has(one.Id)))
+                && search.Runs.Any(one => batch.Folder.Records.Has(one.Id)))
             {
-                Page.Add(search, folder.Records);
+                Page.Add(Evaluation.Of(search.In(batch.Folder.Records)), search);
                 searches.Add($"{search.Name}: only the sets in the file are checked; the report keeps the result of "
                     + "the last 'tune' search");
-                return [];
+                continue;
             }
 
-            Page.Add(on);
+            Page.Add(Evaluation.Of(on));
             if (on.Scenario.Tune is not null) searches.Add(SavedSearch.Missing(run.Out, file, on.Scenario));
-            return [];
-        }, cancel);
+        }
+
+        int code = batch.Finish();
         Failed = batch.Failed;
         foreach (FinishedRun done in batch.Broken)
             made[done.Run.Key] = RunLine.OfBroken(done.Run, done.Failure!, PlanOf(done.Run));
@@ -220,7 +221,8 @@ internal sealed class NewSeeds(
             IsKnownToBreak = planned => IsKnown(planned, WrongRun.Broken),
         };
         PlannedRun[] chosen = [.. run.Selection.Of(batch.Plan).Where(planned => seeds.Contains(planned.Spec.Seed))];
-        int code = batch.Make(chosen, (_, _) => [], cancel);
+        batch.Simulate(chosen, cancel);
+        int code = batch.Finish();
         // Also if the time was up before the last of them: nobody tries these seeds again.
         RecordStore records = new(Path.Combine(run.Out, RecordStore.Name), line => error.Write(line + "\n"));
         foreach (PlannedRun planned in chosen)

@@ -21,13 +21,12 @@ public static class Simulate
     public static FileResult Yaml(string yaml, string name = "scenario.yaml", CancellationToken cancel = default)
     {
         var file = ScenarioFile.Of(name, yaml);
-        IReadOnlyList<PlannedRun> plan = Plan.Of(file);
         return new FileResult(name, Build.Name,
         [
-            .. plan.Select(run => run.Scenario).Where(scenario => scenario.World is null).Distinct()
-                .Select(scenario => ResultText.WithAnswer(scenario.Tune is null
-                    ? Evaluation.Of(RunsInMemory.Of(scenario, plan, cancel))
-                    : SearchEvaluation.InMemory(file, scenario, cancel))),
+            .. Plan.Of(file).Select(run => run.Scenario).Where(scenario => scenario.World is null).Distinct()
+                .Select(scenario => ResultText.WithAnswer((scenario.Tune is null
+                    ? Evaluation.Of(OnRecord.Of(file, scenario, new MemoryRuns(), cancel))
+                    : SearchEvaluation.InMemory(file, scenario, cancel)).Result)),
         ]);
     }
 }

@@ -114,14 +114,15 @@ internal sealed class CandidateWorlds(
         Dictionary<(string, string), Candidate> made = [];
         foreach (PlannedRun run in chosen)
             made.TryAdd((run.Scenario.Name, run.Set.Name), new Candidate(run.Set.Name, run.Scenario, []));
-        int code = !needsRuns ? ExitCode.Ok : batch.Make(chosen, (on, _) =>
+        if (!needsRuns) return (made, ExitCode.Ok);
+        foreach (OnRecord on in batch.Simulate(chosen, cancel))
         {
             foreach (IGrouping<string, Measurement> set in on.Runs.GroupBy(
                 run => run.Run.Set.Name, run => run.Record.Measurement, StringComparer.Ordinal))
                 made[(on.Scenario.Name, set.Key)] = new Candidate(set.Key, on.Scenario, [.. set]);
-            return [];
-        }, cancel);
-        return (made, code);
+        }
+
+        return (made, batch.Finish());
     }
 
     /// <summary>Writes and loads a scenario file with its profile. Scenarios without sets are left out.</summary>

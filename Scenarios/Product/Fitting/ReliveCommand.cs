@@ -64,22 +64,23 @@ public sealed class ReliveCommand(IReadOnlyList<string> files, (string Name, Inp
         Batch batch = new(ScenarioFile.Load(options.File), options, output, error, columns) { TellsPage = false };
         Measurement[] runs = [];
         IReadOnlyList<string> difference = [];
-        int code = batch.Make(batch.Plan, (on, folder) =>
+        foreach (OnRecord on in batch.Simulate(batch.Plan, cancel))
         {
             runs = on.Measured;
             text.Write(output, runs);
-            batch.Head(on);
-            JudgedStudy judged = on.Judged;
+            batch.Terminal.Head(Evaluation.Framed(on, StudyKind.Single).Result);
+            ScenarioOutcome outcome = Evaluation.Of(on);
             if (flags is not null)
             {
-                batch.ShowAnswer(on, judged, folder);
-                Statement said = ResultText.Of(SetEvaluation.Of(judged, on.ExpectedMetrics));
+                Statement said = ResultText.Of(SetEvaluation.Of(outcome.Judged!, on.ExpectedMetrics));
+                StatementWriter.WriteTerminal(output, said with { Title = "", Size = "" }, columns);
                 difference = [said.Answer, .. said.Details, .. said.Drawbacks];
             }
 
-            batch.Page.Add(on, judged);
-            return [];
-        }, cancel);
+            batch.Page.Add(outcome);
+        }
+
+        int code = batch.Finish();
         if (runs.Length == 0) return code;
         string names = string.Join(", ", files.Select(Path.GetFileName));
         Sheet page = text.Page($"Re-simulation of {names}", runs, difference, notes, data.Use);

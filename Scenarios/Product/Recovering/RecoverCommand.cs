@@ -35,7 +35,7 @@ public sealed class RecoverCommand(
         RecoveryRules.Enforce(order.At.Extended, order.Later);
         string file = Path.Combine(options.Out, options.File);
         // The folder says what is wrong with it before anything is written there.
-        _ = new ResultsFolder(options.Out, line => error.Write(line + "\n"), hasFigures: false);
+        ResultsFolder results = new(options.Out, line => error.Write(line + "\n"), hasFigures: false);
         CruiseControlConfig config = Written([]).Scenarios[0].Sets[0].Parameters.CruiseControl;
         if (!config.Enabled)
             throw new ScenarioException($"--profile: {order.Profile} disables the block-time controller, which the "
@@ -46,11 +46,9 @@ public sealed class RecoverCommand(
             // It is for those who look further, and told last.
             TellsPage = false,
         };
-        ResultsFolder? results = null;
         Dictionary<(string Set, bool IsAway), double> viewSeconds = [];
-        int code = batch.Make(batch.Plan, (on, folder) =>
+        foreach (OnRecord on in batch.Simulate(batch.Plan, cancel))
         {
-            results = folder;
             bool isAway = on.Scenario.World is not null;
             foreach (IGrouping<string, Measurement> set in on.Measured.GroupBy(
                 run => run.Key.Set, StringComparer.Ordinal))
@@ -60,11 +58,12 @@ public sealed class RecoverCommand(
                 else if (isAway) viewSeconds[(set.Key, isAway)] = double.PositiveInfinity;
             }
 
-            if (!isAway) batch.Page.Add(on, on.Judged);
-            return [];
-        }, cancel);
-        if (results is null || batch.Plan.Any(
-            run => !viewSeconds.ContainsKey((run.Set.Name, run.Scenario.World is not null)))) return code;
+            if (!isAway) batch.Page.Add(Evaluation.Of(on));
+        }
+
+        int code = batch.Finish();
+        if (batch.Plan.Any(run => !viewSeconds.ContainsKey((run.Set.Name, run.Scenario.World is not null))))
+            return code;
         Outlook = new Outlook(order, config, viewSeconds);
         Sheet sheet = new RecoverSheet(order, Outlook).Make();
         results.Write(file, "recover.html", stream => SheetHtml.Write(stream, sheet));

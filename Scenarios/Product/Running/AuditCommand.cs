@@ -23,19 +23,22 @@ public sealed class AuditCommand(
     public int Run(CancellationToken cancel)
     {
         Batch batch = new(ScenarioFile.Load(options.File, options.Selection), options, output, error, columns);
-        return batch.Make(options.Selection.Of(batch.Plan), (on, folder) => Report(batch, on, folder, cancel), cancel);
-    }
+        List<string> broken = [];
+        foreach (OnRecord on in batch.Simulate(options.Selection.Of(batch.Plan), cancel))
+        {
+            if (on.Scenario is not { Map: null, Grid: null, Sets.Count: > 1 })
+                throw new ScenarioException(
+                    $"scenario {on.Scenario.Name} has no sets to compare; choose another with --scenario");
+            batch.Attempt(() =>
+            {
+                var audit = Audit.Of(on.Comparable, on.Scenario.Criteria, studies, mostSeeds, cancel);
+                SummaryTable table = AuditTable.Of(audit);
+                batch.Terminal.Show(table);
+                output.Write($"\n{batch.Folder.Write(options.File, on.Scenario.Name, table)}\n\n");
+                broken.AddRange(AuditTable.Broken(audit));
+            });
+        }
 
-    private IReadOnlyList<string> Report(
-        Batch batch, OnRecord on, ResultsFolder folder, CancellationToken cancel)
-    {
-        if (on.Scenario is not { Map: null, Grid: null, Sets.Count: > 1 })
-            throw new ScenarioException(
-                $"scenario {on.Scenario.Name} has no sets to compare; choose another with --scenario");
-        var audit = Audit.Of(on.Comparable, on.Scenario.Criteria, studies, mostSeeds, cancel);
-        SummaryTable table = AuditTable.Of(audit);
-        batch.Show(table);
-        output.Write($"\n{folder.Write(options.File, on.Scenario.Name, table)}\n\n");
-        return [.. AuditTable.Broken(audit)];
+        return batch.Finish(broken);
     }
 }

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Threading;
-using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Report.Page;
@@ -12,20 +11,36 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>Makes runs of a file and has what is on record reported, scenario by scenario.</summary>
+/// <summary>The runs of one command. It calls <see cref="Simulate"/>, evaluates each scenario, passes the outcomes to
+/// <see cref="Export"/>, and ends with <see cref="Finish"/>.</summary>
 /// <param name="file">The file.</param>
 /// <param name="options">What was asked of it.</param>
 /// <param name="output">Gets progress and results.</param>
 /// <param name="error">Gets everything that is wrong; synchronized.</param>
 /// <param name="columns">Width of the terminal; null if output goes elsewhere.</param>
-public sealed class Batch(
+public sealed partial class Batch(
     ScenarioFile file, RunOptions options, TextWriter output, TextWriter error, int? columns)
 {
-    private readonly List<FinishedRun> broken = [];
-    private readonly Dictionary<string, OnRecord> reported = new(StringComparer.Ordinal);
+    private readonly List<FinishedRun> finished = [];
+    private readonly List<string> complaints = [];
+    private readonly long begun = Stopwatch.GetTimestamp();
+    private readonly TimeSpan cpuBefore = Environment.CpuUsage.TotalTime;
+    private IReadOnlyList<PlannedRun> runs = [];
+    private TimeSpan cpuBeside;
 
-    /// <summary>Prints and stores the results.</summary>
-    internal Reporter Reporter => field ??= new Reporter(this, options, output, columns);
+    /// <summary>The exit code, if it was interrupted or could not write.</summary>
+    private int? stopped;
+
+    internal TerminalExporter Terminal { get; } = new(output, columns);
+
+    internal FolderExporter Files => field ??= new FolderExporter(Folder, options, output);
+
+    internal ResultsFolder Folder => field ??= new ResultsFolder(options.Out, line => error.Write(line + "\n"),
+        options.HasFigures || file.Scenarios.Any(one => one.Format.HasFigures), options.Shard)
+    {
+        FilesOf = name => file.Scenarios.First(one => one.Name.Equals(name, StringComparison.Ordinal)) is var one
+            ? one.Format.CsvFiles(one) : null!,
+    };
 
     /// <summary>All runs of the file, under the names that watched or unwatched runs have.</summary>
     /// <remarks>A shard is given its own runs instead.</remarks>
@@ -39,9 +54,6 @@ public sealed class Batch(
 
         internal init;
     }
-
-    /// <summary>The file as its user wrote it.</summary>
-    public string File => options.File;
 
     /// <summary>The other worlds that are wanted; null for all that the file names.</summary>
     public IReadOnlyList<string>? Worlds { get; init; }
@@ -65,10 +77,10 @@ public sealed class Batch(
     public Predicate<PlannedRun> IsKnownToBreak { get; init; } = _ => false;
 
     /// <summary>Runs in which the protocol broke, as more nodes are at fault than it tolerates.</summary>
-    public IReadOnlyList<FinishedRun> Broken => broken;
+    public IReadOnlyList<FinishedRun> Broken => [.. finished.Where(done => done.Failure is { IsResult: true })];
 
     /// <summary>Runs that have no result, as a worker was lost or FlowSim made a mistake.</summary>
-    public IReadOnlyList<FinishedRun> Failed { get; private set; } = [];
+    public IReadOnlyList<FinishedRun> Failed => [.. finished.Where(done => done.Failure is { IsResult: false })];
 
     /// <summary>Whether notes on the plan and runs on record were told before.</summary>
     public bool IsContinued { get; init; }
@@ -82,115 +94,114 @@ public sealed class Batch(
     /// <summary>Whether a scenario whose runs all failed gets a result too.</summary>
     internal bool PublishesFailures { get; init; }
 
-    /// <summary>Notes what is likely not meant, makes what is missing, reports, and tells what failed.</summary>
+    /// <summary>Simulates the runs that are not cached, at once; then loads them, one scenario at a time.</summary>
     /// <param name="chosen">The runs that are asked for. What the plan has of them in other worlds is made too.</param>
-    /// <param name="report">Tells of one scenario, and returns a line for every missed expectation.</param>
     /// <param name="cancel">Stops soon; finished runs stay.</param>
-    /// <returns>One of <see cref="ExitCode"/>.</returns>
-    public int Make(IReadOnlyList<PlannedRun> chosen, Func<OnRecord, ResultsFolder, IReadOnlyList<string>> report,
-        CancellationToken cancel)
+    /// <returns>The scenarios that have runs; none if it was stopped.</returns>
+    internal IEnumerable<OnRecord> Simulate(IReadOnlyList<PlannedRun> chosen, CancellationToken cancel)
     {
         IReadOnlyList<PlannedRun> elsewhere = [.. OtherWorlds.Of(chosen, Plan).Where(run =>
             Worlds?.Contains(run.Scenario.World, StringComparer.Ordinal) ?? true)];
-        IReadOnlyList<PlannedRun> runs = [.. chosen, .. elsewhere];
+        runs = [.. chosen, .. elsewhere];
         if (!IsContinued)
         {
             RecordStore.TellOthers(options.Out, runs.Select(run => run.Id), output);
             PlanNotes.Tell(runs, error);
         }
 
-        ILookup<string, Scenario> scenarios = file.Scenarios.ToLookup(one => one.Name, StringComparer.Ordinal);
-        var folder = new ResultsFolder(options.Out, line => error.Write(line + "\n"),
-            options.HasFigures || file.Scenarios.Any(one => one.Format.HasFigures), options.Shard)
-        {
-            FilesOf = name => scenarios[name].First() is var one ? one.Format.CsvFiles(one) : null!,
-            RunsOf = reported.GetValueOrDefault,
-        };
-        long begun = Stopwatch.GetTimestamp();
-        TimeSpan before = Environment.CpuUsage.TotalTime;
+        return Attempt(() => Execute(Folder.Records, cancel)) && IsReported ? Load(chosen, elsewhere) : [];
+    }
+
+    /// <summary>Has every exporter write an outcome, and counts it towards the exit code.</summary>
+    internal void Export(ScenarioOutcome outcome)
+    {
+        foreach (IExporter exporter in (IExporter[])[Terminal, Files, Page]) exporter.Export(outcome);
+        complaints.AddRange(outcome.Complaints);
+    }
+
+    /// <summary>Writes the HTML report, and tells what failed.</summary>
+    /// <param name="missed">More lines that fail the command.</param>
+    /// <returns>One of <see cref="ExitCode"/>.</returns>
+    internal int Finish(params IReadOnlyList<string> missed)
+    {
+        complaints.AddRange(missed);
+        if (!Page.IsEmpty && Attempt(() => PageFile = Folder.Write(PageOf ?? options.File, Page)) && TellsPage)
+            output.Write($"Report: {PageFile}\n");
+        if (stopped is { } early) return early;
+        int code = Conclude();
+        if (options.TellsCost)
+            output.Write(Cost.Line(finished, Environment.CpuUsage.TotalTime - cpuBefore, cpuBeside,
+                Stopwatch.GetElapsedTime(begun)));
+        if (HasSummary) Terminal.Summarize();
+        return code;
+    }
+
+    /// <summary>Does a step unless the batch has stopped. An interruption or a failed write stops it.</summary>
+    /// <returns>Whether the step was completed.</returns>
+    internal bool Attempt(Action step)
+    {
         try
         {
-            if (options.Shard is null) KeepNames(runs);
-            else folder.Records.NameShardRuns(runs);
-            Execution execution = new(folder.Records, file, options.Workers, options.IsFresh, options.IsWatched,
-                options.Engine);
-            // Whoever repeats a part of a study need not see its runs break again.
-            bool takesBroken = options.Shard is null || options.IsFresh;
-            List<FinishedRun> finished = Execute(execution,
-                [.. runs.Where(run => takesBroken || !folder.Records.HasViolation(run.Id))], folder, cancel);
-            broken.AddRange(finished.Where(done => done.Failure is { IsResult: true }));
-            Failed = [.. finished.Where(done => done.Failure is { IsResult: false })];
-            List<string> missed = [];
-            HashSet<RunKey> asked = [.. runs.Select(run => run.Key)];
-            ILookup<string, Scenario> others = elsewhere.Select(run => run.Scenario).Distinct()
-                .ToLookup(scenario => scenario.NameInFile, StringComparer.Ordinal);
-            foreach (Scenario scenario in chosen.Select(run => run.Scenario).Distinct().Where(_ => IsReported))
-            {
-                OnRecord records =
-                    OnRecord.Of(scenario, others[scenario.Name], Plan, folder.Records.Find, finished, asked);
-                reported.Clear();
-                reported.Add(scenario.Name, records);
-                if (records.Runs.Count > 0) missed.AddRange(report(records, folder));
-                else if (PublishesFailures && records.Failures.Count > 0) Reporter.PublishFailure(records, folder);
-                else if (records.Violated.Count > 0) Head(records);
-            }
-
-            if (!Page.IsEmpty)
-            {
-                PageFile = folder.Write(PageOf ?? options.File, Page);
-                if (TellsPage) output.Write($"Report: {PageFile}\n");
-            }
-
-            int code = Conclude(finished, missed, folder);
-            if (options.TellsCost)
-                output.Write(Cost.Line(finished, Environment.CpuUsage.TotalTime - before, execution.CpuBeside,
-                    Stopwatch.GetElapsedTime(begun)));
-            if (HasSummary) FileSummary.Write(output, Reporter.Results);
-            return code;
+            if (stopped is null) step();
         }
         catch (OperationCanceledException)
         {
-            int known = runs.Count(run => folder.Records.Has(run.Id));
+            int known = runs.Count(run => Folder.Records.Has(run.Id));
             error.Write(FormattableString.Invariant(
                 $"interrupted: {known} of {runs.Count} runs are cached in {options.Out}; ")
                 + "run the same command again to resume\n");
-            return ExitCode.Interrupted;
+            stopped = ExitCode.Interrupted;
         }
         catch (Exception failed) when (failed is IOException or UnauthorizedAccessException)
         {
             error.Write($"{options.Out}: results could not be written "
                 + $"({InputFile.Reason(failed, options.Out, options.Out)}); cached runs are kept\n");
-            return ExitCode.InputOutputFailure;
+            stopped = ExitCode.InputOutputFailure;
+        }
+
+        return stopped is null;
+    }
+
+    private void Execute(RecordStore store, CancellationToken cancel)
+    {
+        if (options.Shard is not null) store.NameShardRuns(runs);
+        ILookup<string, PlannedRun> planned = Plan.ToLookup(run => run.Scenario.Name, StringComparer.Ordinal);
+        foreach (string scenario in runs.Select(run => run.Scenario.Name).Distinct(StringComparer.Ordinal))
+        {
+            if (options.Shard is null) new NameFiles(options.Out).Write(scenario, planned[scenario]);
+        }
+
+        // Whoever repeats a part of a study need not see its runs break again.
+        PlannedRun[] due = [.. runs.Where(run =>
+            options.Shard is null || options.IsFresh || !store.HasViolation(run.Id))];
+        using var progress = new Progress(due.Length, output, columns is not null, options.Workers, Progressed);
+        CachedRuns source = new(store, options, progress);
+        source.Simulate(file, due, done =>
+        {
+            if (ViolationOf(done) is { } violation) store.Publish(violation);
+            finished.Add(done);
+        }, cancel);
+        cpuBeside = source.CpuBeside;
+    }
+
+    private IEnumerable<OnRecord> Load(IReadOnlyList<PlannedRun> chosen, IReadOnlyList<PlannedRun> elsewhere)
+    {
+        HashSet<RunKey> asked = [.. runs.Select(run => run.Key)];
+        ILookup<string, Scenario> others = elsewhere.Select(run => run.Scenario).Distinct()
+            .ToLookup(scenario => scenario.NameInFile, StringComparer.Ordinal);
+        foreach (Scenario scenario in chosen.Select(run => run.Scenario).Distinct().TakeWhile(_ => stopped is null))
+        {
+            var on = OnRecord.Of(scenario, others[scenario.Name], Plan, Folder.Records.Find, finished, asked);
+            if (on.Runs.Count > 0 || (PublishesFailures && on.Failures.Count > 0)) yield return on;
+            else if (on.Violated.Count > 0) Terminal.Head(Evaluation.Framed(on, StudyKind.Single).Result);
         }
     }
 
-    /// <summary>Stores the names of all planned runs in the scenarios of some.</summary>
-    private void KeepNames(IReadOnlyList<PlannedRun> runs)
-    {
-        ILookup<string, PlannedRun> planned = Plan.ToLookup(run => run.Scenario.Name, StringComparer.Ordinal);
-        foreach (string scenario in runs.Select(run => run.Scenario.Name).Distinct(StringComparer.Ordinal))
-            new NameFiles(options.Out).Write(scenario, planned[scenario]);
-    }
-
-    private List<FinishedRun> Execute(
-        Execution execution, IReadOnlyList<PlannedRun> runs, ResultsFolder folder, CancellationToken cancel)
-    {
-        List<FinishedRun> finished = [];
-        using var progress = new Progress(runs.Count, output, columns is not null, options.Workers, Progressed);
-        execution.Run(runs, done =>
-        {
-            if (ViolationOf(done) is { } violation) folder.Records.Publish(violation);
-            finished.Add(done);
-            progress.Finished(done);
-        }, progress.Within, cancel);
-        return finished;
-    }
-
-    private int Conclude(List<FinishedRun> finished, List<string> missed, ResultsFolder folder)
+    private int Conclude()
     {
         foreach (FinishedRun done in finished)
         {
-            if (!broken.Contains(done) || !IsKnownToBreak(done.Run)) Tell(done, folder);
+            if (done.Failure is not { IsResult: true } || !IsKnownToBreak(done.Run)) Tell(done);
         }
 
         if (options.Engine != QueueKind.Wheel)
@@ -200,20 +211,20 @@ public sealed class Batch(
                 $"\n{agree} of {finished.Count} runs have the same digests on {options.Engine}\n"));
         }
 
-        foreach (string line in missed) error.Write(line + "\n");
+        foreach (string line in complaints) error.Write(line + "\n");
         // Reports read the records again: what somebody deleted or damaged meanwhile they know nothing of.
-        int gone = finished.Count(done => done.Failure is null && !folder.Records.Has(done.Run.Id));
+        int gone = finished.Count(done => done.Failure is null && !Folder.Records.Has(done.Run.Id));
         if (gone > 0)
             error.Write(FormattableString.Invariant($"{options.Out}: {gone} cached runs were deleted or damaged ")
                 + "meanwhile; run the same command again\n");
         // Commands without a typed result, such as audit and check, report their own failures.
         ResultStatus own = Failed.Any(done => !done.Failure!.IsLost) ? ResultStatus.InternalError
-            : Failed.Count > 0 || gone > 0 || folder.HasFailed ? ResultStatus.Incomplete
-            : missed.Count > 0 ? ResultStatus.CheckFailed : ResultStatus.Ok;
-        return FileResult.ExitCodeOf(Reporter.Results.Select(result => result.Status).Append(own).Max());
+            : Failed.Count > 0 || gone > 0 || Folder.HasFailed ? ResultStatus.Incomplete
+            : complaints.Count > 0 ? ResultStatus.CheckFailed : ResultStatus.Ok;
+        return FileResult.ExitCodeOf(Terminal.Results.Select(result => result.Status).Append(own).Max());
     }
 
-    private void Tell(FinishedRun done, ResultsFolder folder)
+    private void Tell(FinishedRun done)
     {
         if (done.Failure is not { } failure) return;
         error.Write(failure.Line + "\n");
@@ -226,84 +237,28 @@ public sealed class Batch(
         if (ViolationOf(done) is not null)
         {
             error.Write($"  minimal scenario: {ShrinkLine(done.Run)}\n");
-            error.Write($"  saved in: {folder.Records.ViolationPathOf(done.Run.Id)}\n");
+            error.Write($"  saved in: {Folder.Records.ViolationPathOf(done.Run.Id)}\n");
         }
 
         error.Write(failure.Trace);
     }
 
     /// <summary>A page of the file that has nothing yet.</summary>
-    public PageReport NewPage() => new(Plan, new PageCommand(Quote.Shell(options.File),
-        options.Out is ResultsFolder.Usual ? "" : $" --out {Quote.Shell(options.Out)}"));
-
-    /// <summary>Begins what is said of a scenario: with what makes its runs others than were asked for.</summary>
-    /// <returns>Puts the same before a table that goes to a file.</returns>
-    public Func<SummaryTable, SummaryTable> Head(OnRecord on) => Reporter.Head(on);
-
-    /// <summary>Prints a result, writes it to result.json, and counts it towards the exit code.</summary>
-    /// <returns>Puts its statement before a table that goes to a Markdown file.</returns>
-    internal Func<SummaryTable, SummaryTable> Publish(ScenarioResult result, ResultsFolder folder) =>
-        Reporter.Publish(result, folder);
-
-    /// <summary>Shows a table as its width allows.</summary>
-    /// <param name="table">The table.</param>
-    /// <param name="list">What a terminal that is too narrow for it gets as a list; null for the same.</param>
-    public void Show(SummaryTable table, SummaryTable? list = null)
-    {
-        if (table.Width > columns) (list ?? table).WriteList(output);
-        else table.WriteText(output);
-    }
-
-    /// <summary>Shows what a study answers, and the few figures beside it.</summary>
-    /// <param name="on">Its runs.</param>
-    /// <param name="judged">The study.</param>
-    /// <param name="folder">Where what conditions cost is written.</param>
-    public void ShowAnswer(OnRecord on, JudgedStudy judged, ResultsFolder folder)
-    {
-        StatementWriter.WriteTerminal(output,
-            ResultText.Of(SetEvaluation.Of(judged, on.ExpectedMetrics)) with { Title = "", Size = "" }, columns);
-        Reporter.WriteCosts(on, judged, folder);
-    }
-
-    /// <summary>Writes and shows what a scenario's conditions cost, and which sets keep to its limits.</summary>
-    /// <returns>Whether it has conditions or limits.</returns>
-    public bool ReportCosts(OnRecord on, Shortlist? shortlist, ResultsFolder folder)
-    {
-        IReadOnlyList<CostStudy> costs = on.Costs;
-        if (costs.Count == 0) return false;
-        foreach (CostStudy cost in costs) Show(CostTable.Of(cost, shortlist, isShort: true));
-        folder.Write(options.File, costs, shortlist);
-        return true;
-    }
-
-    /// <summary>Writes and shows the map of a scenario that is one.</summary>
-    public void ReportMap(OnRecord on, ScenarioMap map, ResultsFolder folder) => Reporter.Map(on, map, folder);
-
-    /// <summary>Writes and shows the grid of a scenario that is one.</summary>
-    public void ReportGrid(OnRecord on, ScenarioGrid grid, ResultsFolder folder) => Reporter.Grid(on, grid, folder);
-
-    /// <summary>How to see one of the runs again.</summary>
-    public void WriteReplay(PlannedRun run) => output.Write($"Timeline of one run: {TimelineLine(run)}\n");
+    public PageReport NewPage() =>
+        new(Plan, new PageCommand(Quote.Shell(options.File), CommandHint.Options(null, options.Out)));
 
     /// <summary>What a failed run leaves behind, if the simulation itself found the fault.</summary>
     private Violation? ViolationOf(FinishedRun done) => done.Failure is { Digest: { } digest }
         ? new Violation(done.Run.Id, done.Run.Key, done.Failure.Line, digest, ReplayLine(done.Run))
         : null;
 
-    private string ReplayLine(PlannedRun run) => $"flowsim run {Words(run)} --fresh"
+    private string ReplayLine(PlannedRun run) => $"flowsim run {CommandHint.OfRun(options, run.Key)} --fresh"
         + (options.Engine == QueueKind.Wheel ? "" : $" --engine {options.Engine.ToString().ToLowerInvariant()}");
 
     /// <summary>The command that makes a failing run small.</summary>
-    public string ShrinkLine(PlannedRun run) => $"flowsim shrink {Which(run)}";
+    public string ShrinkLine(PlannedRun run) =>
+        $"flowsim shrink {CommandHint.OfRun(options, run.Key, hasFolder: false)}";
 
     /// <summary>The command that shows a run as a timeline.</summary>
-    public string TimelineLine(PlannedRun run) => $"flowsim replay {Words(run)}";
-
-    private string Words(PlannedRun run) => $"{Which(run)} --out {Quote.Shell(options.Out)}";
-
-    private string Which(PlannedRun run) => $"{Quote.Shell(options.File)} --scenario {Quote.Shell(run.Scenario.Name)} "
-        + FormattableString.Invariant($"--set {Quote.Shell(run.Set.Name)} --seed {run.Spec.Seed}");
-
-    /// <summary>A word as a shell takes it.</summary>
-    public static string Quoted(string word) => Quote.Shell(word);
+    public string TimelineLine(PlannedRun run) => $"flowsim replay {CommandHint.OfRun(options, run.Key)}";
 }

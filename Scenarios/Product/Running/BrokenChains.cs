@@ -34,7 +34,7 @@ public static class BrokenChains
 /// set may meet a fault that another never does. A run given as epochs or views that ends because its chain stands
 /// still for good is none of these: what it came to is the answer.
 /// </remarks>
-public static class CutShort
+public static partial class CutShort
 {
     /// <summary>Whether a run tells nothing of the cell that it is of: it is cut short, or has figures of two chains.
     /// </summary>
@@ -55,10 +55,6 @@ public static class CutShort
     public static bool Met(WrittenFault fault, RunRecord record) =>
         fault.During.From.Nanoseconds < record.EndedAtNanoseconds
         && !(record.Measurement.Halted?.Since <= fault.During.From);
-
-    /// <summary>A line for each fault that runs ended before, and one for epochs that were used up.</summary>
-    public static IEnumerable<string> Lines(OnRecord on) =>
-        ProblemSearch.OfEarlyEnds(on).Select(problem => ProblemText.Line(problem, on.Scenario.Sets.Count > 1));
 
     internal static bool UsedUp(PlannedRun run, RunRecord record) =>
         run.Scenario.Length.Time is not null && record.HighestView >= run.Spec.Stop.View.Value;

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Planning;
 
@@ -15,6 +16,11 @@ internal static class CommandHint
         Option("--scenario", selection?.Scenario) + Option("--set", selection?.Set)
         + Option("--seed", selection?.Seed?.ToString(CultureInfo.InvariantCulture))
         + Option("--out", results is ResultsFolder.Usual ? null : results);
+
+    /// <summary>The arguments that select one run.</summary>
+    public static string OfRun(RunOptions options, RunKey run, bool hasFolder = true) => Quote.Shell(options.File)
+        + Options(new Selection(run.Scenario, run.Set, run.Seed), ResultsFolder.Usual)
+        + Option("--out", hasFolder ? options.Out : null);
 
     private static string Option(string name, string? value) => value is null ? "" : $" {name} {Quote.Shell(value)}";
 }

@@ -3,7 +3,6 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report;
-using FlowSim.Analysis.Report.Plots;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
@@ -42,7 +41,7 @@ public sealed class CompareCommand(
     {
         foreach (string metric in metrics ?? []) RefuseUnknown(metric);
         var file = ScenarioFile.Load(run.File, run.Selection);
-        if (compare.MostSeeds is not { } most) return Make(file, run.Selection, _ => null, cancel);
+        if (compare.MostSeeds is null) return Make(file, run.Selection, cancel).Code;
         int code = ExitCode.Ok;
         Scenario[] scenarios = [.. run.Selection.Of(Plan.Of(file)).Select(of => of.Scenario).Distinct()];
         if (Array.Find(scenarios, one => one.Criteria.Decides.Count == 0) is { } silent)
@@ -50,7 +49,7 @@ public sealed class CompareCommand(
                 + "add for instance 'decides: [wait-to-finality-p50]', or pick another with --scenario");
         foreach (Scenario scenario in scenarios)
         {
-            code = Math.Max(code, UntilDecided(file, scenario, most, cancel));
+            code = Math.Max(code, UntilDecided(file, scenario, cancel));
             if (code > ExitCode.ExpectationMissed) return code;
         }
 
@@ -58,23 +57,18 @@ public sealed class CompareCommand(
     }
 
     /// <summary>Adds seeds until what decides is decided. Verdicts hold however often one looks.</summary>
-    private int UntilDecided(ScenarioFile file, Scenario scenario, int most, CancellationToken cancel)
+    private int UntilDecided(ScenarioFile file, Scenario scenario, CancellationToken cancel)
     {
         while (true)
         {
-            int? seeds = null;
-            int code = Make(file, run.Selection with { Scenario = scenario.Name },
-                judged => seeds = judged.NextSeeds(most), cancel);
+            (int code, int? seeds) = Make(file, run.Selection with { Scenario = scenario.Name }, cancel);
             if (seeds is not { } next || code > ExitCode.ExpectationMissed) return code;
             file = file.WithSeeds(next);
         }
     }
 
-    /// <param name="file">The file.</param>
-    /// <param name="selection">Which of its runs.</param>
-    /// <param name="more">Says with how many seeds to go on instead of reporting; null to report.</param>
-    /// <param name="cancel">Stops soon; finished runs stay.</param>
-    private int Make(ScenarioFile file, Selection selection, Func<JudgedStudy, int?> more, CancellationToken cancel)
+    /// <returns>The exit code, and the seeds to go on with if the comparison is not decided yet.</returns>
+    private (int Code, int? Seeds) Make(ScenarioFile file, Selection selection, CancellationToken cancel)
     {
         Batch batch = new(file, run, output, error, columns)
         {
@@ -95,83 +89,56 @@ public sealed class CompareCommand(
         PlannedRun[] runs = [.. chosen.Where(planned =>
             sets.TryGetValue(planned.Scenario, out IReadOnlyList<string>? names)
             && names.Contains(planned.Set.Name, StringComparer.Ordinal))];
-        return batch.Make(runs, (on, folder) => Report(batch, sets[on.Scenario], on, folder, more), cancel);
+        int? next = null;
+        foreach (OnRecord all in batch.Simulate(runs, cancel))
+        {
+            IReadOnlyList<string> names = sets[all.Scenario];
+            if (all.Runs.Count > 0 && Ordered(all, names).Runs.Count == 0) continue;
+            ScenarioOutcome outcome = Evaluation.Of(all, _ => Compared(all, Ordered(all, names)));
+            next = compare.MostSeeds is { } most ? outcome.Judged?.NextSeeds(most) : null;
+            if (next is not null)
+            {
+                output.Write(FormattableString.Invariant(
+                    $"{outcome.Result.Seeds} seeds: {ResultText.Of(outcome.Result).Answer} Continuing with {next} ")
+                    + "seeds.\n");
+                continue;
+            }
+
+            if (compare.Sets is not null && outcome.Judged is not null) TellLeftOut(all.Scenario, names);
+            batch.Export(outcome);
+        }
+
+        return (batch.Finish(), next);
     }
 
-    private IReadOnlyList<string> Report(Batch batch, IReadOnlyList<string> sets, OnRecord all, ResultsFolder folder,
-        Func<JudgedStudy, int?> more)
+    private void TellLeftOut(Scenario scenario, IReadOnlyList<string> sets)
     {
-        if (all.Scenario.Map is { } map)
-        {
-            batch.ReportMap(all, map, folder);
-            return Expected.Missed(all.Scenario, all.OfAsked.Measured);
-        }
+        foreach (string than in scenario.Limits.Select(limit => limit.AsSetLimit.Than).OfType<string>()
+            .Except(sets, StringComparer.Ordinal))
+            error.Write($"note: a limit compares with set {than} and cannot be checked; add it to --sets\n");
+        error.Write("note: verdicts are adjusted for these sets only. Choosing sets after seeing the results "
+            + "raises the false-positive rate\n");
+    }
 
-        if (all.Scenario.Grid is { } grid)
-        {
-            batch.ReportGrid(all, grid, folder);
-            return [];
-        }
-
-        OnRecord on = Ordered(all, sets);
-        if (on.Runs.Count == 0) return [];
+    /// <param name="all">The runs of all sets.</param>
+    /// <param name="on">Those of the compared sets.</param>
+    private ScenarioOutcome Compared(OnRecord all, OnRecord on)
+    {
         JudgedStudy judged = on.Judged;
-        if (more(judged) is { } seeds)
+        HashSet<MetricDefinition> listed = ReportFiles.Listed(judged);
+        string state = judged.IsHopeless
+            ? "More seeds cannot decide, as the metric is censored or not measured in some runs."
+            : judged.Open.Count > 0 ? "Not all verdicts are final." : "All verdicts are final.";
+        return Evaluation.OfSets(on, judged, metrics) with
         {
-            output.Write(FormattableString.Invariant($"{judged.Study.Seeds} seeds: ")
-                + ResultText.Of(SetEvaluation.Of(judged)).Answer
-                + FormattableString.Invariant($" Continuing with {seeds} seeds.\n"));
-            return [];
-        }
-
-        if (compare.Sets is not null)
-        {
-            foreach (string than in on.Scenario.Limits.Select(limit => limit.AsSetLimit.Than).OfType<string>()
-                .Except(sets, StringComparer.Ordinal))
-                error.Write($"note: a limit compares with set {than} and cannot be checked; add it to --sets\n");
-            error.Write("note: verdicts are adjusted for these sets only. Choosing sets after seeing the results "
-                + "raises the false-positive rate\n");
-        }
-
-        HashSet<MetricDefinition> listed = [.. judged.Study.Metrics.Where(SummaryTable.IsListed)
-            .Select(comparison => comparison.Metric)];
-        bool IsShown(MetricDefinition metric) => metrics?.Contains(metric.Name, StringComparer.Ordinal)
-            ?? ((compare.IsAll || metric.IsHeadline) && listed.Contains(metric));
-        ScenarioResult result = Evaluation.Of(on, judged, metrics);
-        bool isUsual = compare is { Metrics: null, IsAll: false };
-        Func<SummaryTable, SummaryTable> headed = batch.Reporter.Publish(result, folder, hasTables: isUsual);
-        SummaryTable whole = headed(on.WithLength(CompareTable.Of(judged, listed.Contains)));
-        if (isUsual)
-        {
-            batch.Reporter.WriteCosts(on, judged, folder);
-        }
-        else
-        {
-            batch.ReportCosts(on, judged.Shortlist, folder);
-            batch.Show(
-                on.WithLength(StackedTable.Of(judged, IsShown)), on.WithLength(CompareTable.Of(judged, IsShown)));
-            output.Write("\n");
-        }
-
-        HashSet<MetricDefinition> drawn = isUsual
-            ? [.. AnswerTable.Shown(judged, on.ExpectedMetrics).Select(metric => metric.Metric)]
-            : [.. listed.Where(IsShown)];
-        string derived = folder.Write(run.File, judged, whole,
-            () => ForestPlot.Of(judged, drawn.Contains, on.Measured), on.Measured);
-        batch.Page.Add(on, judged, result);
-        if (compare.MostSeeds is not null)
-        {
-            string state = judged.IsHopeless
-                ? "More seeds cannot decide, as the metric is censored or not measured in some runs. "
-                : judged.Open.Count > 0 ? "Not all verdicts are final. "
-                : "All verdicts are final. ";
-            output.Write(FormattableString.Invariant(
-                $"{state}Used {judged.Study.Seeds} seeds, up to seed {all.Scenario.Seeds.Max()}; ")
-                + "write them under 'seeds' to keep them.\n");
-        }
-
-        batch.Reporter.WriteFiles(on, derived, "compare.md");
-        return Evaluation.Complaints(on, judged);
+            Report = ReportKind.Compare,
+            Rates = Evaluation.Framed(all, StudyKind.Divergence).Rates,
+            Shown = compare is { Metrics: null, IsAll: false } ? null
+                : metric => metrics?.Contains(metric.Name, StringComparer.Ordinal) ?? listed.Contains(metric),
+            Remark = compare.MostSeeds is null ? "" : FormattableString.Invariant(
+                $"{state} Used {judged.Study.Seeds} seeds, up to seed {all.Scenario.Seeds.Max()}; ")
+                + "write them under 'seeds' to keep them.\n",
+        };
     }
 
     /// <summary>The runs of the sets compared, baseline first.</summary>

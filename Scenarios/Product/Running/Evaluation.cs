@@ -6,53 +6,96 @@ using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>From the runs of a scenario to its result. Pure: it reads no file and prints nothing.</summary>
+/// <summary>From the runs of a scenario to its outcome. Pure: it reads no file and prints nothing.</summary>
 internal static class Evaluation
 {
-    /// <summary>The result of a scenario of any kind but a search.</summary>
-    public static ScenarioResult Of(OnRecord on) =>
-        on.Runs.Count == 0 ? Frame(on, KindOf(on))
-        : on.Scenario.Map is { } map ? Of(on, MapReport.Of(on, map))
-        : on.Scenario.Grid is { } grid ? Of(on, GridReport.Of(on, grid))
-        : Of(on, on.Judged);
+    /// <summary>The outcome of a scenario of any kind but a search. This is the one place that chooses the kind.
+    /// </summary>
+    /// <param name="on">The runs.</param>
+    /// <param name="ofSets">Evaluates parameter sets; null for <see cref="OfSets"/>.</param>
+    public static ScenarioOutcome Of(OnRecord on, Func<OnRecord, ScenarioOutcome>? ofSets = null)
+    {
+        bool hasRuns = on.Runs.Count > 0;
+        switch (on.Scenario)
+        {
+            case { Map: { } map }:
+                return hasRuns ? Of(on, MapReport.Of(on, map)) : Framed(on, StudyKind.Map, ReportKind.Map);
+            case { Grid: { } grid }:
+                return hasRuns ? Of(on, GridReport.Of(on, grid)) : OfGrid(on);
+            case var _ when hasRuns:
+                return ofSets?.Invoke(on) ?? OfSets(on, on.Judged);
+            default:
+                return Framed(on, on.Scenario.Sets.Count > 1 ? StudyKind.Comparison : StudyKind.Single);
+        }
+    }
 
-    /// <summary>The result of one or more parameter sets.</summary>
+    /// <summary>The outcome of one or more parameter sets.</summary>
     /// <param name="on">The runs.</param>
     /// <param name="judged">Their verdicts.</param>
     /// <param name="metrics">Metrics to include besides the usual ones.</param>
-    public static ScenarioResult Of(OnRecord on, JudgedStudy judged, IEnumerable<string>? metrics = null)
+    public static ScenarioOutcome OfSets(OnRecord on, JudgedStudy judged, IEnumerable<string>? metrics = null)
     {
         ScenarioResult sets = SetEvaluation.Of(judged, [.. on.ExpectedMetrics, .. metrics ?? []]);
-        ScenarioResult frame = Frame(on, sets.Kind);
-        return sets with
+        ScenarioOutcome framed = Framed(on, sets.Kind);
+        ScenarioResult frame = framed.Result;
+        return framed with
         {
-            Question = frame.Question,
-            Nodes = frame.Nodes,
-            PlannedRuns = frame.PlannedRuns,
-            Expectations = frame.Expectations,
-            Divergence = frame.Divergence,
-            TimeCompression = frame.TimeCompression,
-            Problems = [.. frame.Problems, .. Reversals(on.Scenario.Name, judged), .. sets.Problems],
+            Result = sets with
+            {
+                Question = frame.Question,
+                Nodes = frame.Nodes,
+                PlannedRuns = frame.PlannedRuns,
+                Expectations = frame.Expectations,
+                Divergence = frame.Divergence,
+                TimeCompression = frame.TimeCompression,
+                Problems = [.. frame.Problems, .. Reversals(on.Scenario.Name, judged), .. sets.Problems],
+            },
+            Judged = judged,
+            Costs = on.Costs,
+            Complaints = [.. framed.Complaints, .. SensitivityText.Turns(on.Scenario.Name, judged.Challenged)],
         };
     }
 
-    public static ScenarioResult Of(OnRecord on, MapStudy map) => Frame(on, StudyKind.Map) with
+    /// <summary>The outcome of runs whose plan is unknown, such as those of another build.</summary>
+    public static ScenarioOutcome OfStored(IReadOnlyList<Measurement> runs, Criteria criteria)
     {
-        Map = MapResult.Of(map) with
-        {
-            IsXSets = on.Scenario.Map!.Text.X.IsSets,
-            IsYSets = on.Scenario.Map.Text.Y.IsSets,
-        },
-    };
+        var judged = JudgedStudy.Of(runs, criteria);
+        return new ScenarioOutcome(SetEvaluation.Of(judged), ReportKind.Summary, runs) { Judged = judged };
+    }
 
-    public static ScenarioResult Of(OnRecord on, GridStudy grid) => Frame(on, KindOf(on)) with
+    public static ScenarioOutcome Of(OnRecord on, MapStudy map)
     {
-        Scoreboard = [.. grid.Scoreboard.Select(score =>
-            new ScoreResult(score.Criterion, score.Strategy, score.Verdict, score.Met, score.Seeds))],
-    };
+        ScenarioOutcome framed = Framed(on, StudyKind.Map, ReportKind.Map);
+        WrittenMap text = on.Scenario.Map!.Text;
+        MapResult cells = MapResult.Of(map) with { IsXSets = text.X.IsSets, IsYSets = text.Y.IsSets };
+        return framed with { Result = framed.Result with { Map = cells }, Map = map };
+    }
+
+    public static ScenarioOutcome Of(OnRecord on, GridStudy grid)
+    {
+        ScenarioOutcome framed = OfGrid(on);
+        ScoreResult[] scores = [.. grid.Scoreboard.Select(score =>
+            new ScoreResult(score.Criterion, score.Strategy, score.Verdict, score.Met, score.Seeds))];
+        return framed with { Result = framed.Result with { Scoreboard = scores }, Grid = grid, Complaints = [] };
+    }
+
+    /// <summary>What every kind of outcome has.</summary>
+    public static ScenarioOutcome Framed(OnRecord on, StudyKind kind, ReportKind report = ReportKind.Summary)
+    {
+        ScenarioResult frame = Frame(on, kind);
+        Measurement[] runs = on.Measured;
+        return new ScenarioOutcome(frame, frame.RareCause is null ? report : ReportKind.Divergence, runs)
+        {
+            On = on,
+            Rates = (on.Divergence is null ? null : frame with { Kind = StudyKind.Divergence }, runs),
+            Complaints = Expected.Missed(on.Scenario, on.OfAsked.Measured),
+            Example = (frame.RareCause is { } risks ? risks.ExampleRun() : FirstTroubled(on))
+                ?? runs.FirstOrDefault()?.Key,
+        };
+    }
 
     /// <summary>What every kind of result has: the size of the study, its problems and its divergence rates.</summary>
-    public static ScenarioResult Frame(OnRecord on, StudyKind kind)
+    private static ScenarioResult Frame(OnRecord on, StudyKind kind)
     {
         Scenario scenario = on.Scenario;
         OnRecord[] worlds = [on, .. on.In(scenario.Conditions)];
@@ -81,26 +124,20 @@ internal static class Evaluation
         Problems = [.. result.Problems.Select(one => one.Kind == kind ? one with { Status = ResultStatus.Ok } : one)],
     };
 
-    /// <summary>What standard error gets: a line for each run that misses an expectation, and for each reversed
-    /// verdict.</summary>
-    public static IReadOnlyList<string> Complaints(OnRecord on, JudgedStudy judged) =>
-    [
-        .. Expected.Missed(on.Scenario, on.OfAsked.Measured),
-        .. SensitivityText.Turns(on.Scenario.Name, judged.Challenged),
-    ];
+    private static ScenarioOutcome OfGrid(OnRecord on) =>
+        Framed(on, on.IsStudy ? StudyKind.Divergence : StudyKind.Grid, ReportKind.Grid);
+
+    /// <summary>The first run that diverged, halted or got stuck; null for none.</summary>
+    private static RunKey? FirstTroubled(OnRecord on) =>
+        on.Divergence?.Arms.SelectMany(arm => arm.Cases).FirstOrDefault(one => one.Case.Divergence is not null)?.Run
+        ?? on.Others.Prepend(on).SelectMany(there => there.Measured)
+            .FirstOrDefault(run => (run.Halted?.Since ?? run.UnsealedSince ?? run.ForkedSince) is not null)?.Key
+        ?? on.Divergence?.Arms.SelectMany(arm => arm.Cases).FirstOrDefault(one => one.Case.IsStuck)?.Run;
 
     private static ExpectationResult Checked(Scenario scenario, Expectation expectation, Measurement[] runs) => new(
         expectation.Metric, expectation.Set, expectation.Min, expectation.Max,
         runs.Count(run => string.Equals(expectation.Set ?? run.Key.Set, run.Key.Set, StringComparison.Ordinal)),
         runs.Count(run => !Expected.IsMet(scenario, expectation, run)));
-
-    private static StudyKind KindOf(OnRecord on) => on.Scenario switch
-    {
-        { Map: not null } => StudyKind.Map,
-        { Grid: not null } => on.IsStudy ? StudyKind.Divergence : StudyKind.Grid,
-        { Sets.Count: > 1 } => StudyKind.Comparison,
-        _ => StudyKind.Single,
-    };
 
     private static IEnumerable<ResultProblem> Reversals(string scenario, JudgedStudy judged) =>
         from answer in judged.Challenged

@@ -6,7 +6,7 @@ using FlowSim.Scenarios.Format;
 namespace FlowSim.Scenarios.Running;
 
 /// <summary>Holds what a scenario expects against what its runs came to.</summary>
-public static class Expected
+public static partial class Expected
 {
     /// <summary>A line for every run that misses an expectation; none when all hold.</summary>
     /// <remarks>Where the chain may halt, a number of cases is expected of the time until then: nothing more happens.
@@ -22,15 +22,6 @@ public static class Expected
     /// <summary>The expectations that a run misses.</summary>
     public static IEnumerable<Expectation> MissedBy(Scenario scenario, Measurement run) =>
         scenario.Expectations.Where(expectation => !IsMet(scenario, expectation, run));
-
-    /// <summary>How many of a scenario's expectations all of its runs meet; null if it has none.</summary>
-    public static string? Tally(Scenario scenario, IReadOnlyList<Measurement> runs)
-    {
-        int all = scenario.Expectations.Count;
-        if (all == 0) return null;
-        int met = scenario.Expectations.Count(one => runs.All(run => IsMet(scenario, one, run)));
-        return FormattableString.Invariant($"{met} of {all} expectations hold in all runs");
-    }
 
     /// <summary>Whether a run meets an expectation; so does one of another set.</summary>
     public static bool IsMet(Scenario scenario, Expectation expectation, Measurement run)

@@ -1,3 +1,4 @@
+using System.Threading;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
@@ -23,6 +24,17 @@ public sealed record OnRecord(
     public static OnRecord Of(
         Scenario scenario, IReadOnlyList<PlannedRun> plan, RecordStore store, bool isWhole = true) =>
         Of(scenario, plan, store.Find, isWhole);
+
+    /// <summary>All runs of a scenario, in the base case and in its variants; those that are missing are simulated.
+    /// </summary>
+    internal static OnRecord Of(ScenarioFile file, Scenario scenario, IRunSource source, CancellationToken cancel)
+    {
+        IReadOnlyList<PlannedRun> plan = Plan.Of(file);
+        PlannedRun[] own = [.. plan.Where(run => run.Scenario == scenario)];
+        IReadOnlyList<PlannedRun> elsewhere = OtherWorlds.Of(own, plan);
+        return Of(scenario, elsewhere.Select(run => run.Scenario).Distinct(), plan, source.Find,
+            source.Simulate(file, [.. own, .. elsewhere], cancel), asked: null);
+    }
 
     /// <summary>A scenario's runs in the base case and in some variants, wherever their records are.</summary>
     /// <param name="scenario">The scenario.</param>
@@ -53,7 +65,7 @@ public sealed record OnRecord(
         foreach (PlannedRun run in planned)
         {
             if (find(run) is { } record)
-                runs.Add((run, isWhole && scenario is { Map: null, Grid: null } ? record : record.Compact()));
+                runs.Add((run, isWhole && ShowsViews(scenario) ? record : record.Compact()));
         }
 
         // The course of some views would be taken for that of all.
@@ -63,6 +75,9 @@ public sealed record OnRecord(
             Divergence = scenario.Strata is null ? DivergenceEvaluation.Of(planned, runs) : null,
         };
     }
+
+    /// <summary>Whether a scenario's reports need the course of views.</summary>
+    internal static bool ShowsViews(Scenario scenario) => scenario is { Map: null, Grid: null };
 
     /// <summary>The runs of a study under some seeds, with their own divergence result.</summary>
     internal OnRecord OfSeeds(Func<ulong, bool> isWanted)

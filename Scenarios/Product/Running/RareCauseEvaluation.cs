@@ -1,6 +1,5 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Planning;
 
@@ -9,13 +8,6 @@ namespace FlowSim.Scenarios.Running;
 /// <summary>From screened runs to risks and problems. Strata are evaluated apart and never pooled.</summary>
 internal static class RareCauseEvaluation
 {
-    /// <summary>Reports of plain seeds, which must not stay beside those of screened seeds.</summary>
-    private static readonly string[] Unweighted =
-    [
-        "grid.md", "grid.csv", "scoreboard.csv", "divergence.csv", "divergence-rates.csv", "divergence.png",
-        "divergence.svg", "rollout-impact.csv", DivergenceRatesCsv.GroupsFile,
-    ];
-
     /// <summary>The result with the risks and problems by stratum; the same result without a rare cause.</summary>
     public static ScenarioResult Over(OnRecord on, ScenarioResult frame)
     {
@@ -37,28 +29,6 @@ internal static class RareCauseEvaluation
                     IsTruncated = ExceedsWindow(cause.Event, on.Runs[0].Run),
                 },
         };
-    }
-
-    /// <summary>Writes the reports besides runs.csv and result.json.</summary>
-    public static void Write(ReportFolder reports, ScenarioResult result)
-    {
-        RareCauseResult risks = result.RareCause!;
-        reports.Text("divergence.md", text =>
-        {
-            text.Write(StatementWriter.Markdown(ResultText.Of(result, isShort: false)).TrimEnd() + "\n");
-            text.Sign(result.Scenario);
-        });
-        reports.Text(RareCauseCsv.RisksFile, text => RareCauseCsv.WriteRisks(text, risks));
-        reports.Text(RareCauseCsv.RunsFile, text => RareCauseCsv.WriteRuns(text, risks));
-        reports.Text("divergence-cases.csv", text => RareCauseCsv.WriteCases(text, risks));
-        foreach (string name in Unweighted) File.Delete(reports.PathOf(name));
-    }
-
-    /// <summary>Deletes the risks and weights of an earlier study with a rare cause.</summary>
-    public static void DeleteReports(ReportFolder reports)
-    {
-        File.Delete(reports.PathOf(RareCauseCsv.RisksFile));
-        File.Delete(reports.PathOf(RareCauseCsv.RunsFile));
     }
 
     /// <summary>Whether the event is dangerous outside the period too. It is so from the first change of an image

@@ -168,6 +168,12 @@ public sealed class ReportFolder(string path, string file, string scenario, bool
     /// <summary>The time compression of the scenario; null for none.</summary>
     internal TimeCompression? Compression { get; init; }
 
+    /// <summary>The CSV files that the scenario's format promises.</summary>
+    internal CsvFiles Csv { get; init; } = CsvFiles.Today;
+
+    /// <summary>The name of the scenario file.</summary>
+    internal string Source => file;
+
     /// <summary>A line for each reason why files could not be written.</summary>
     public IEnumerable<string> Warnings => failed.Select(reason =>
         $"{path}: not written: {string.Join(", ", reason.Value)} ({reason.Key})");
@@ -179,8 +185,12 @@ public sealed class ReportFolder(string path, string file, string scenario, bool
     public string PathOf(string name) => Path.Combine(path, name);
 
     /// <summary>Writes a page of tables.</summary>
-    public void Page(string name, params IReadOnlyList<SummaryTable> tables) => Text(name, text =>
+    public void Page(string name, params IReadOnlyList<SummaryTable> tables) => Page(name, "", tables);
+
+    /// <summary>Writes Markdown paragraphs, and then tables.</summary>
+    internal void Page(string name, string head, IReadOnlyList<SummaryTable> tables) => Text(name, text =>
     {
+        text.Write(tables.Count == 0 && head.Length > 0 ? head.TrimEnd() + "\n" : head);
         foreach (SummaryTable table in tables)
         {
             if (table != tables[0]) text.Write("\n");
@@ -196,6 +206,12 @@ public sealed class ReportFolder(string path, string file, string scenario, bool
         using ReportText text = new(stream, file, Program) { Compression = Compression };
         write(text);
     });
+
+    /// <summary>Deletes reports of earlier runs.</summary>
+    internal void Delete(params IReadOnlyList<string> names)
+    {
+        foreach (string name in names) File.Delete(PathOf(name));
+    }
 
     /// <summary>Writes a file as it is given.</summary>
     internal void Bytes(string name, byte[] content) => Attempt(name, stream => stream.Write(content));

@@ -1,10 +1,7 @@
 using System.Text;
-using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Report.Page;
-using FlowSim.Analysis.Report.Plots;
-using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
@@ -12,14 +9,10 @@ using FlowSim.Scenarios.Records;
 namespace FlowSim.Scenarios.Running;
 
 /// <summary>A folder of results: records, and per scenario what derives from them.</summary>
-public sealed class ResultsFolder
+public sealed partial class ResultsFolder
 {
     /// <summary>The folder that is meant if none is named.</summary>
     public const string Usual = "results";
-
-    /// <summary>Reports of process starts. They depend on the length of a run, so a compressed scenario has none.
-    /// </summary>
-    private static readonly string[] OfStarts = ["grid.md", "grid.csv", "divergence.csv"];
 
     private readonly string root;
     private readonly Action<string> tell;
@@ -48,124 +41,23 @@ public sealed class ResultsFolder
     /// <summary>The CSV files that a scenario was promised.</summary>
     public Func<string, CsvFiles> FilesOf { get; init; } = _ => CsvFiles.Today;
 
-    /// <summary>The runs of the scenario that is being reported, by its name; null for any other.</summary>
-    internal Func<string, OnRecord?> RunsOf { get; init; } = _ => null;
-
     /// <summary>Whether a report could not be written.</summary>
     public bool HasFailed { get; private set; }
 
-    /// <summary>Writes tables, files and figures of one scenario.</summary>
+    /// <summary>Has some exporters write an outcome.</summary>
     /// <returns>The scenario's folder.</returns>
-    public string Write(
-        string scenarioFile, JudgedStudy judged, SummaryTable summary, IReadOnlyList<Measurement> runs) =>
-        Write(scenarioFile, judged.Study.Scenario, reports =>
+    internal string Write(string scenarioFile, ScenarioOutcome outcome,
+        params IReadOnlyList<Action<ScenarioOutcome, ReportFolder>> exporters) =>
+        Write(scenarioFile, outcome.Result.Scenario, reports =>
         {
-            CsvFiles files = FilesOf(judged.Study.Scenario);
-            WriteRuns(reports, files, runs);
-            reports.Text("views.csv", text => files.Views(text, runs));
-            reports.Page("summary.md", summary);
-            WriteDivergence(reports, files, runs);
-            reports.Figure("decides", () => DecidesPlot.Of(judged, runs));
-            reports.Figure("view-duration", () => ScenarioPlots.ViewDuration(runs));
-            reports.Figure("controller-error", () => ScenarioPlots.ControllerError(runs));
-            reports.Figure("finality", () => ScenarioPlots.Finality(runs));
-        });
-
-    /// <summary>Writes what a comparison of one scenario came to.</summary>
-    /// <returns>The scenario's folder.</returns>
-    public string Write(string scenarioFile, JudgedStudy judged, SummaryTable table, Func<Picture> differences,
-        IReadOnlyList<Measurement> runs) =>
-        Write(scenarioFile, judged.Study.Scenario, reports =>
-        {
-            reports.Page("compare.md", table);
-            reports.Text("compare.csv", text => FilesOf(judged.Study.Scenario).Compare(text, judged, runs));
-            reports.Figure("decides", () => DecidesPlot.Of(judged, runs));
-            WriteDivergence(reports, FilesOf(judged.Study.Scenario), RunsOf(judged.Study.Scenario)?.Measured ?? []);
-            reports.Figure("compare", differences);
-        });
-
-    /// <summary>Writes what conditions cost, and which sets keep to the limits.</summary>
-    /// <returns>The scenario's folder.</returns>
-    public string Write(string scenarioFile, IReadOnlyList<CostStudy> costs, Shortlist? shortlist) =>
-        Write(scenarioFile, costs[0].Scenario, reports =>
-        {
-            reports.Page("conditions.md", [.. costs.Select(cost => CostTable.Of(cost, shortlist, isShort: false))]);
-            reports.Text("conditions.csv", text => CostTable.WriteCsv(text, costs));
-        });
-
-    /// <summary>Writes what an answer hangs on.</summary>
-    /// <returns>The scenario's folder.</returns>
-    public string Write(string scenarioFile, SensitivityStudy study, SummaryTable table) =>
-        Write(scenarioFile, study.Scenario, reports =>
-        {
-            reports.Page("sensitivity.md", table);
-            reports.Text("sensitivity.csv", text => SensitivityCsv.Write(text, study));
-        });
-
-    /// <summary>Writes the sets in all worlds.</summary>
-    /// <returns>The scenario's folder.</returns>
-    public string Write(string scenarioFile, RobustnessStudy study, SummaryTable sets) =>
-        Write(scenarioFile, study.Scenario, reports =>
-        {
-            reports.Page("robustness.md", sets, RobustnessTable.OfWorlds(study));
-            reports.Text("robustness.csv", text => RobustnessTable.WriteCsv(text, study));
-        });
-
-    /// <summary>Writes result.json.</summary>
-    /// <returns>The scenario's folder.</returns>
-    internal string Write(string scenarioFile, ScenarioResult result) =>
-        Write(scenarioFile, result.Scenario, reports => reports.Bytes("result.json", Encoding.UTF8.GetBytes(
-            ResultJson.Of(new FileResult(Path.GetFileName(scenarioFile), Build.Name, [result])))));
-
-    /// <summary>Writes the reports of a study with a rare cause.</summary>
-    /// <returns>The scenario's folder.</returns>
-    internal string Write(string scenarioFile, ScenarioResult risks, IReadOnlyList<Measurement> runs) =>
-        Write(scenarioFile, risks.Scenario, reports =>
-        {
-            WriteRuns(reports, FilesOf(risks.Scenario), runs);
-            RareCauseEvaluation.Write(reports, risks);
-        });
-
-    /// <summary>Replaces a Markdown report by the statement of a result that has no runs.</summary>
-    internal void WriteStatement(string scenarioFile, ScenarioResult result, string name) =>
-        Write(scenarioFile, result.Scenario, reports =>
-            reports.Text(name, text => text.Write(StatementWriter.Markdown(ResultText.Of(result, isShort: false)))));
+            if (outcome.HasRunsFile) names.Keep(reports.PathOf("runs.csv"));
+            foreach (Action<ScenarioOutcome, ReportFolder> export in exporters) export(outcome, reports);
+        }, outcome.On?.Scenario);
 
     /// <summary>Writes an audit.</summary>
     /// <returns>The scenario's folder.</returns>
     public string Write(string scenarioFile, string scenario, SummaryTable audit) =>
         Write(scenarioFile, scenario, reports => reports.Page("audit.md", audit));
-
-    /// <summary>Writes what a map came to.</summary>
-    /// <returns>The scenario's folder.</returns>
-    public string Write(string scenarioFile, MapStudy map, SummaryTable table, IReadOnlyList<Measurement> runs) =>
-        Write(scenarioFile, map.Scenario, reports =>
-        {
-            CsvFiles files = FilesOf(map.Scenario);
-            WriteRuns(reports, files, runs);
-            reports.Text("map.csv", text => files.Map(text, map));
-            reports.Page("map.md", table);
-            WriteDivergence(reports, files, runs);
-            reports.Figure("map", () => new HeatMap(map));
-        });
-
-    /// <summary>Writes what a grid came to.</summary>
-    /// <returns>The scenario's folder.</returns>
-    public string Write(
-        string scenarioFile, GridStudy grid, IReadOnlyList<SummaryTable> tables, IReadOnlyList<Measurement> runs) =>
-        Write(scenarioFile, grid.Scenario, reports =>
-        {
-            CsvFiles files = FilesOf(grid.Scenario);
-            WriteRuns(reports, files, runs);
-            reports.Text("scoreboard.csv", text => files.Scores(text, grid));
-            if (reports.Compression is null)
-            {
-                reports.Text("grid.csv", text => files.Cells(text, grid));
-                reports.Page("grid.md", tables);
-            }
-
-            WriteDivergence(reports, files, runs);
-        });
 
     /// <summary>Writes the page of a scenario file beside the folder of its reports, and all figures as a table.
     /// </summary>
@@ -235,7 +127,7 @@ public sealed class ResultsFolder
         }
     }
 
-    private string Write(string scenarioFile, string scenario, Action<ReportFolder> write)
+    private string Write(string scenarioFile, string scenario, Action<ReportFolder> write, Scenario? planned = null)
     {
         try
         {
@@ -245,7 +137,8 @@ public sealed class ResultsFolder
             NewFile.RemoveLeftovers(folder, SearchOption.TopDirectoryOnly);
             ReportFolder reports = new(folder, Path.GetFileName(scenarioFile), scenario, hasFigures)
             {
-                Compression = RunsOf(scenario)?.Scenario.Compression,
+                Compression = planned?.Compression,
+                Csv = planned?.Format.CsvFiles(planned) ?? FilesOf(scenario),
             };
             write(reports);
             foreach (string warning in reports.Warnings) tell(warning);
@@ -268,38 +161,6 @@ public sealed class ResultsFolder
 
     /// <summary>The folder that a scenario file has from earlier calls; null for none.</summary>
     public static string? Find(string root, string scenarioFile) => ReportPlace.Find(root, scenarioFile)?.Own;
-
-    private void WriteRuns(ReportFolder reports, CsvFiles files, IReadOnlyList<Measurement> runs)
-    {
-        names.Keep(reports.PathOf("runs.csv"));
-        reports.Text("runs.csv", text => files.Runs(text, runs));
-    }
-
-    /// <remarks>The files of starts only where processes started again, or first ones were exposed.</remarks>
-    private void WriteDivergence(ReportFolder reports, CsvFiles files, IReadOnlyList<Measurement> runs)
-    {
-        SummaryTable[] tables = reports.Compression is null && RatesTable.Of(runs) is { } starts ? [starts] : [];
-        foreach (string name in reports.Compression is null ? [] : OfStarts) File.Delete(reports.PathOf(name));
-        RareCauseEvaluation.DeleteReports(reports);
-        if (tables.Length > 0) reports.Text("divergence.csv", text => files.Divergence(text, runs));
-        if (runs.Count > 0 && RunsOf(runs[0].Key.Scenario) is { Divergence: { } result } on)
-        {
-            tables = [.. DivergenceTable.Details(result), .. on.IsStudy ? [] : tables.Select(DivergenceTable.OfStarts)];
-            tables[0] = tables[0] with
-            {
-                Title = StatementWriter.Markdown(
-                    ResultText.Of(Evaluation.Frame(on, StudyKind.Divergence), isShort: false)) + tables[0].Title,
-            };
-            reports.Text("divergence-cases.csv", text => DivergenceCasesCsv.Write(text, result));
-            reports.Text("divergence-rates.csv", text => DivergenceRatesCsv.Write(text, result));
-            reports.Text(DivergenceRatesCsv.GroupsFile, text => DivergenceRatesCsv.WriteGroups(text, result));
-            if (ImpactCsv.HasRows(result)) reports.Text("rollout-impact.csv", text => ImpactCsv.Write(text, result));
-            else File.Delete(reports.PathOf("rollout-impact.csv"));
-            reports.Figure("divergence", () => new DivergencePlot(result));
-        }
-
-        if (tables.Length > 0) reports.Page("divergence.md", tables);
-    }
 
     private void EnsureWritable()
     {

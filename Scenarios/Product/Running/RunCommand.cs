@@ -1,8 +1,5 @@
 using System.Runtime.InteropServices;
 using System.Threading;
-using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
@@ -47,7 +44,11 @@ public sealed class RunCommand(RunOptions options, TextWriter output, TextWriter
         PlannedRun[] runs = [.. chosen[false]];
         int code = ExitCode.Ok;
         if (runs.Length > 0)
-            code = batch.Make(runs, (on, folder) => Report(batch, on, folder), cancel);
+        {
+            foreach (OnRecord on in batch.Simulate(runs, cancel)) batch.Export(Evaluation.Of(on));
+            code = batch.Finish();
+        }
+
         PageFile = batch.PageFile;
         foreach (Scenario scenario in chosen[true].Select(run => run.Scenario).Distinct())
         {
@@ -64,48 +65,15 @@ public sealed class RunCommand(RunOptions options, TextWriter output, TextWriter
         IndexedPlan plan = new(file, options.Selection, options.IsWatched);
         Shard.RefuseSearches(plan.Sample);
         PlannedRun[][] runs = plan.Of(shard);
-        return new Batch(file, options, output, error, columns)
+        Batch batch = new(file, options, output, error, columns)
         {
             Plan = [.. runs.SelectMany(variants => variants)],
             Progressed = Progressed,
             IsReported = false,
             IsContinued = true,
-        }.Make([.. runs.Select(variants => variants[0])], (_, _) => [], cancel);
-    }
-
-    private IReadOnlyList<string> Report(Batch batch, OnRecord on, ResultsFolder folder)
-    {
-        Scenario scenario = on.Scenario;
-        Measurement[] measured = on.Measured;
-        if (scenario.Map is { } map)
-        {
-            batch.ReportMap(on, map, folder);
-            return Expected.Missed(scenario, on.OfAsked.Measured);
-        }
-
-        if (scenario.Grid is { } grid)
-        {
-            batch.ReportGrid(on, grid, folder);
-            return [];
-        }
-
-        JudgedStudy judged = on.Judged;
-        ScenarioResult result = Evaluation.Of(on, judged);
-        Func<SummaryTable, SummaryTable> headed = batch.Publish(result, folder);
-        batch.Reporter.WriteCosts(on, judged, folder);
-        string derived = folder.Write(options.File, judged, headed(on.WithLength(TableOf(judged))), measured);
-        batch.Page.Add(on, judged, result);
-        batch.Reporter.WriteFiles(on, derived, "summary.md");
-        return Evaluation.Complaints(on, judged);
-    }
-
-    /// <summary>Several sets are judged as <c>compare</c> judges them, so that both say the same.</summary>
-    internal static SummaryTable TableOf(JudgedStudy judged)
-    {
-        if (judged.Study.Sets.Count == 1) return SummaryTable.Of(judged.Study);
-        HashSet<MetricDefinition> listed =
-            [.. judged.Study.Metrics.Where(SummaryTable.IsListed).Select(comparison => comparison.Metric)];
-        return CompareTable.Of(judged, listed.Contains);
+        };
+        batch.Simulate([.. runs.Select(variants => variants[0])], cancel);
+        return batch.Finish();
     }
 }
 

@@ -1,8 +1,6 @@
 using System.Threading;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
-using FlowSim.Analysis.Report;
-using FlowSim.Analysis.Report.Page;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
@@ -57,38 +55,26 @@ public sealed class SensitivityCommand(RunOptions options, TextWriter output, Te
         if (!worlds.Names.Any())
             throw new ScenarioException($"scenario {scenario.Name}: it sets all assumed values itself, so nothing "
                 + "varies; add other assumptions under 'assumed'");
-        int code = Make(isContinued: false, (_, on, _) =>
-        {
-            worlds.AddExtremes(worlds.StudyOf(on));
-            return [];
-        });
-        return code > ExitCode.ExpectationMissed
-            ? code
-            : Make(isContinued: true, (batch, on, folder) => Report(batch, on, folder, worlds));
+        int code = Make(isLast: false);
+        return code > ExitCode.ExpectationMissed ? code : Make(isLast: true);
 
-        int Make(bool isContinued, Func<Batch, OnRecord, ResultsFolder, IReadOnlyList<string>> report)
+        int Make(bool isLast)
         {
             Batch batch = new(file.With(scenario, worlds.Names), options, output, error, columns)
             {
-                IsContinued = isContinued,
-                PublishesFailures = isContinued,
+                IsContinued = isLast,
+                PublishesFailures = isLast,
                 Worlds = [.. worlds.Names],
             };
             PlannedRun[] runs = [.. batch.Plan.Where(run => run.Scenario.Name.Equals(scenario.Name, Ordinal))];
-            return batch.Make(runs, (on, folder) => report(batch, on, folder), cancel);
-        }
-    }
+            foreach (OnRecord on in batch.Simulate(runs, cancel))
+            {
+                if (isLast) batch.Export(Evaluation.Of(on, _ => VariantEvaluation.Sensitivity(on, worlds)));
+                else worlds.AddExtremes(worlds.StudyOf(on));
+            }
 
-    private IReadOnlyList<string> Report(Batch batch, OnRecord on, ResultsFolder folder, VariedWorlds worlds)
-    {
-        SensitivityStudy study = worlds.StudyOf(on);
-        JudgedStudy judged = on.Judged;
-        ScenarioResult result = VariantEvaluation.Sensitivity(on, judged, study, worlds);
-        string derived = folder.Write(options.File, study, batch.Publish(result, folder)(
-            SummaryTable.Of(judged.Study) with { Title = "All metrics under the assumed model" }));
-        batch.Page.Add(on, judged, result);
-        output.Write($"Results: {derived} (sensitivity.md, sensitivity.csv, result.json)\n");
-        return [.. SensitivityText.Turns(study.Scenario, study.Answers)];
+            return batch.Finish();
+        }
     }
 }
 
@@ -155,20 +141,9 @@ public sealed class RobustnessCommand(RunOptions options, TextWriter output, Tex
         if (missing.Length > 0)
             output.Write(FormattableString.Invariant($"{scenario.Name}: {missing.Length} runs in {worlds.Length + 1} ")
                 + $"cases, {LikelyTime.Text(missing, options.Workers)}\n");
-        return batch.Make(runs, (on, folder) => Report(batch, on, folder, varied), cancel);
-    }
-
-    private IReadOnlyList<string> Report(Batch batch, OnRecord on, ResultsFolder folder, VariedWorlds varied)
-    {
-        JudgedStudy judged = on.Judged;
-        RobustnessStudy study = on.Robustness;
-        ScenarioResult result = VariantEvaluation.Robustness(on, judged, study, varied);
-        string derived = folder.Write(options.File, study, batch.Publish(result, folder)(
-            SummaryTable.Of(judged.Study) with { Title = "All metrics in the base case, under the assumed model" }));
-        batch.Page.Add(on, judged, result, costs: Costs.Of(on.CostsOf([study.Metric]), judged.Shortlist, study));
-        output.Write($"Results: {derived} (robustness.md, robustness.csv, result.json)\n");
-        return [.. result.Problems.Where(problem => problem.Kind is ProblemKind.VerdictReversed)
-            .Select(problem => $"{result.Scenario}: {problem.Set} {problem.Detail}")];
+        foreach (OnRecord on in batch.Simulate(runs, cancel))
+            batch.Export(Evaluation.Of(on, _ => VariantEvaluation.Robustness(on, varied)));
+        return batch.Finish();
     }
 }
 

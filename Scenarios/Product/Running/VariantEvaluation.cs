@@ -8,62 +8,79 @@ namespace FlowSim.Scenarios.Running;
 /// </summary>
 internal static class VariantEvaluation
 {
-    public static ScenarioResult Sensitivity(
-        OnRecord on, JudgedStudy judged, SensitivityStudy study, VariedWorlds varied)
+    public static ScenarioOutcome Sensitivity(OnRecord on, VariedWorlds varied)
     {
-        ScenarioResult result = Assumed(on, judged with { Challenged = study.Answers }, StudyKind.Sensitivity);
+        SensitivityStudy study = varied.StudyOf(on);
+        ScenarioOutcome assumed = Assumed(on, study.Answers, StudyKind.Sensitivity);
         IEnumerable<JudgedThere> variants = on.Robustness.Worlds.Skip(1);
-        return result with
+        SensitivityResult effects = SensitivityResult.Of(study) with
         {
-            Sensitivity = SensitivityResult.Of(study) with
+            Decisions = assumed.Result.Decision is null ? [] :
+            [
+                .. from world in variants
+                   let decision = Decision.Of([world])
+                   select new VariantDecision(world.Name, decision.Outcome, decision.Winners),
+            ],
+            NotVaried = varied.NotVaried,
+            Combined = varied.Combined,
+        };
+        return assumed with
+        {
+            Result = assumed.Result with { Sensitivity = effects },
+            Report = ReportKind.Sensitivity,
+            Sensitivity = study,
+            Complaints = [.. SensitivityText.Turns(study.Scenario, study.Answers)],
+        };
+    }
+
+    public static ScenarioOutcome Robustness(OnRecord on, VariedWorlds varied)
+    {
+        RobustnessStudy study = on.Robustness;
+        ScenarioOutcome assumed = Assumed(on, [], StudyKind.Robustness);
+        ScenarioResult result = assumed.Result;
+        RobustnessResult robustness =
+            RobustnessResult.Of(study.Worlds, result.Decision) with { NotVaried = varied.NotVaried };
+        ResultProblem[] reversals =
+        [
+            // A single set has no verdict to reverse.
+            .. from set in robustness.Tested
+               where robustness.Robust.Count == 0 && result.Decision is not null
+               // Nor does a halt of all sets reverse one; whether it fails the run is up to the scenario.
+               where !robustness.Tested.Any(one => robustness.LossesOf(one).All(lost =>
+                   lost.Case.Losses.Count(loss => loss.Place is SetPlace.Halts) == result.Sets.Count))
+               select new ResultProblem(ProblemKind.VerdictReversed, 0, 0)
+               {
+                   Set = set,
+                   Status = ResultStatus.CheckFailed,
+                   Detail = RobustnessText.Losses(robustness, set),
+               },
+        ];
+        return assumed with
+        {
+            Result = result with { Robustness = robustness, Problems = [.. result.Problems, .. reversals] },
+            Report = ReportKind.Robustness,
+            Robustness = study,
+            Costs = on.CostsOf([study.Metric]),
+            Complaints = [.. reversals.Select(problem => $"{result.Scenario}: {problem.Set} {problem.Detail}")],
+        };
+    }
+
+    /// <summary>The outcome under the assumed model, with the problems and the runs of all variants.</summary>
+    private static ScenarioOutcome Assumed(OnRecord on, IReadOnlyList<VariedAnswer> challenged, StudyKind kind)
+    {
+        JudgedStudy judged = on.Judged;
+        ScenarioOutcome outcome = Evaluation.OfSets(on, (judged with { Challenged = challenged }).WithDefaultMetric());
+        return outcome with
+        {
+            Judged = judged,
+            Result = Evaluation.Tolerating(outcome.Result, ProblemKind.ExpectationMissed) with
             {
-                Decisions = result.Decision is null ? [] :
-                [
-                    .. from world in variants
-                       let decision = Decision.Of([world])
-                       select new VariantDecision(world.Name, decision.Outcome, decision.Winners),
-                ],
-                NotVaried = varied.NotVaried,
-                Combined = varied.Combined,
+                Kind = kind,
+                HasDefaultMetric = judged.Decisive == 0,
+                Challenges = [],
+                Runs = on.Others.Append(on).Sum(there => there.Runs.Count),
+                PlannedRuns = on.Others.Append(on).Sum(there => there.Planned),
             },
         };
     }
-
-    public static ScenarioResult Robustness(OnRecord on, JudgedStudy judged, RobustnessStudy study, VariedWorlds varied)
-    {
-        ScenarioResult result = Assumed(on, judged with { Challenged = [] }, StudyKind.Robustness);
-        RobustnessResult robustness =
-            RobustnessResult.Of(study.Worlds, result.Decision) with { NotVaried = varied.NotVaried };
-        return result with
-        {
-            Robustness = robustness,
-            Problems =
-            [
-                .. result.Problems,
-                // A single set has no verdict to reverse.
-                .. from set in robustness.Tested
-                   where robustness.Robust.Count == 0 && result.Decision is not null
-                   // Nor does a halt of all sets reverse one; whether it fails the run is up to the scenario.
-                   where !robustness.Tested.Any(one => robustness.LossesOf(one).All(lost =>
-                       lost.Case.Losses.Count(loss => loss.Place is SetPlace.Halts) == result.Sets.Count))
-                   select new ResultProblem(ProblemKind.VerdictReversed, 0, 0)
-                   {
-                       Set = set,
-                       Status = ResultStatus.CheckFailed,
-                       Detail = RobustnessText.Losses(robustness, set),
-                   },
-            ],
-        };
-    }
-
-    /// <summary>The result under the assumed model, with the problems and the runs of all variants.</summary>
-    private static ScenarioResult Assumed(OnRecord on, JudgedStudy judged, StudyKind kind) =>
-        Evaluation.Tolerating(Evaluation.Of(on, judged.WithDefaultMetric()), ProblemKind.ExpectationMissed) with
-        {
-            Kind = kind,
-            HasDefaultMetric = judged.Decisive == 0,
-            Challenges = [],
-            Runs = on.Others.Append(on).Sum(there => there.Runs.Count),
-            PlannedRuns = on.Others.Append(on).Sum(there => there.Planned),
-        };
 }

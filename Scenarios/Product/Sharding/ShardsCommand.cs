@@ -66,7 +66,8 @@ public sealed class ShardsCommand(RunOptions options, ShardedStudy study, TextWr
         Batch batch = new(ScenarioFile.Load(options.File, options.Selection), options with { IsFresh = true }, output,
             error, columns: null)
         { Plan = some, Worlds = [], IsReported = false, IsContinued = true };
-        int code = batch.Make(some, (_, _) => [], cancel);
+        batch.Simulate(some, cancel);
+        int code = batch.Finish();
         if (code == ExitCode.Ok)
             output.Write(FormattableString.Invariant($"{some.Length:N0} repeated runs match their cached results\n"));
         return code;

@@ -5,7 +5,6 @@ using FlowSim.HotStuff;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
-using FlowSim.Scenarios.Records;
 using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Tuning;
@@ -17,31 +16,42 @@ namespace FlowSim.Scenarios.Tuning;
 /// <param name="found">The proposals.</param>
 /// <param name="source">Supplies the runs of the tests.</param>
 /// <param name="isWatched">Whether the oracles watch them.</param>
+/// <param name="cancel">Stops soon.</param>
 internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposals,
-    IReadOnlyList<(string Name, Point Set)> found, RunSource source, bool isWatched)
+    IReadOnlyList<(string Name, Point Set)> found, IRunSource source, bool isWatched, CancellationToken cancel)
 {
     /// <summary>Searches, confirms and evaluates without reading or writing a file.</summary>
     /// <exception cref="ScenarioException">The search cannot be run as written.</exception>
-    public static ScenarioResult InMemory(ScenarioFile file, Scenario scenario, CancellationToken cancel)
+    public static ScenarioOutcome InMemory(ScenarioFile file, Scenario scenario, CancellationToken cancel)
     {
         new TuneBudget(scenario).Refuse();
         TunedScenario tuned = new(file, scenario);
-        RunSource source = RunSources.InMemory(cancel);
+        MemoryRuns source = new();
         IReadOnlyList<(string Name, Point Set)> found =
-            new Proposer(tuned, new TrialRuns(tuned, source, isWatched: true)).Find();
+            new Proposer(tuned, new TrialRuns(tuned, source, isWatched: true, cancel)).Find();
         ScenarioFile proposals = tuned.WithProposals(found);
-        OnRecord on = RunsInMemory.Of(proposals.Scenarios[0], Plan.Of(proposals), cancel);
-        return on.Runs.Count == 0 ? Evaluation.Frame(on, StudyKind.Tune)
-            : new SearchEvaluation(tuned, proposals, found, source, isWatched: true).Of(on, on.Judged);
+        var on = OnRecord.Of(proposals, proposals.Scenarios[0], source, cancel);
+        return on.Runs.Count == 0 ? Evaluation.Framed(on, StudyKind.Tune)
+            : new SearchEvaluation(tuned, proposals, found, source, isWatched: true, cancel).Of(on);
     }
 
-    /// <param name="on">The confirmation runs.</param>
-    /// <param name="judged">Their verdicts.</param>
-    public ScenarioResult Of(OnRecord on, JudgedStudy judged)
+    /// <summary>The outcome of the confirmation runs. A reversed verdict does not fail a search.</summary>
+    public ScenarioOutcome Of(OnRecord on)
+    {
+        JudgedStudy judged = on.Judged;
+        ScenarioOutcome outcome = Evaluation.OfSets(on, judged.WithDefaultMetric());
+        return outcome with
+        {
+            Result = Of(on, judged, outcome.Result),
+            Judged = judged,
+            Complaints = Expected.Missed(on.Scenario, on.OfAsked.Measured),
+        };
+    }
+
+    private ScenarioResult Of(OnRecord on, JudgedStudy judged, ScenarioResult result)
     {
         bool hasDefault = judged.Decisive == 0;
         judged = judged.WithDefaultMetric();
-        ScenarioResult result = Evaluation.Of(on, judged);
         ParameterSet today = on.Scenario.Sets[0];
         // Without a run of today's set there is nothing to compare with; the problems say why.
         if (!Same(judged.Study.Sets[0], today.Name)) return result with { Kind = StudyKind.Tune };
@@ -101,9 +111,9 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
             (run.Scenario.World is not { } world || variants.Contains(world, StringComparer.Ordinal))
             && sets.Contains(run.Set.Name, StringComparer.Ordinal)
             && scenario.Seeds.Take(TuneBudget.WorldSeeds).Contains(run.Spec.Seed))];
-        Func<PlannedRun, RunRecord?> find = source(file, runs, out IReadOnlyList<FinishedRun> broken);
+        FinishedRun[] broken = TrialRuns.Violated(source.Simulate(file, runs, cancel));
         Scenario[] worlds = [.. runs.Select(run => run.Scenario).Distinct()];
-        OnRecord on = OnRecord.Of(worlds[0], worlds[1..], runs, find, broken, asked: null);
+        OnRecord on = OnRecord.Of(worlds[0], worlds[1..], runs, source.Find, broken, asked: null);
         return on.Runs.Count == 0 ? [] : on.Robustness.Worlds;
     }
 
@@ -115,7 +125,8 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
             [.. tuned.Steps(set).Where(step => !step.Set.Equals(tuned.Space.Home))];
         if (steps.Length == 0) return null;
         const int Seeds = TuneBudget.StepSeeds;
-        Trial[][] all = [.. new TrialRuns(tuned, source, isWatched).Make([.. steps.Select(one => one.Set).Prepend(set)
+        TrialRuns runs = new(tuned, source, isWatched, cancel);
+        Trial[][] all = [.. runs.Make([.. steps.Select(one => one.Set).Prepend(set)
             .SelectMany(one => Enumerable.Range(0, Seeds).Select(seed => (one, seed)))]).Chunk(Seeds)];
         return (
             from i in Enumerable.Range(0, steps.Length)

@@ -12,13 +12,14 @@ namespace FlowSim.Scenarios.Tuning;
 
 /// <summary>Makes the trials of a search as ordinary runs, in calm and under every condition.</summary>
 /// <remarks>Runs on record are not made again, so that an interrupted search goes on where it was.</remarks>
-public sealed class TrialRuns
+public sealed partial class TrialRuns
 {
     /// <summary>What a run counts, in margins, whose chain did not go on.</summary>
     private const double Broken = 1_000;
 
     private readonly TunedScenario tuned;
-    private readonly RunSource source;
+    private readonly IRunSource source;
+    private readonly CancellationToken cancel;
     private readonly bool isWatched;
     private readonly ulong firstSeed;
     private readonly MetricDefinition[] aims;
@@ -32,14 +33,12 @@ public sealed class TrialRuns
     /// <param name="cancel">Stops soon; finished runs stay.</param>
     public TrialRuns(
         TunedScenario tuned, RunOptions options, ulong firstSeed, Progress progress, CancellationToken cancel)
-        : this(tuned, RunSources.Cached(options, progress, cancel), options.IsWatched) => this.firstSeed = firstSeed;
+        : this(tuned, Cached(options, progress), options.IsWatched, cancel) => this.firstSeed = firstSeed;
 
     /// <summary>Trials on the seeds after the scenario's own, which stay fresh for the confirmation.</summary>
-    internal TrialRuns(TunedScenario tuned, RunSource source, bool isWatched)
+    internal TrialRuns(TunedScenario tuned, IRunSource source, bool isWatched, CancellationToken cancel)
     {
-        this.tuned = tuned;
-        this.source = source;
-        this.isWatched = isWatched;
+        (this.tuned, this.source, this.isWatched, this.cancel) = (tuned, source, isWatched, cancel);
         firstSeed = tuned.Scenario.Seeds.Max() + 1;
         aims = [.. tuned.Scenario.Criteria.Deciding.Decides.Select(MetricCatalogue.Named)];
     }
@@ -55,14 +54,6 @@ public sealed class TrialRuns
         (Point, int)[] missing = [.. asked.Where(one => !known.ContainsKey(one)).Distinct()];
         foreach (((Point, int) one, Trial trial) in missing.Zip(Make(missing, TrialOf))) known.Add(one, trial);
         return [.. asked.Select(one => known[one])];
-    }
-
-    /// <summary>Whether runs under one seed come out the same, event by event, with others in a set's place.</summary>
-    public IReadOnlyList<bool> AreSame(Point set, IReadOnlyList<Point> others)
-    {
-        string[] digests = [.. Make([(set, 0), .. others.Select(other => (other, 0))],
-            (worlds, _) => string.Join(' ', worlds.Select(run => made[run.Id]?.Digest)))];
-        return [.. digests.Skip(1).Select(one => string.Equals(one, digests[0], StringComparison.Ordinal))];
     }
 
     private IReadOnlyList<T> Make<T>(IReadOnlyList<(Point Set, int Seed)> asked,
@@ -90,14 +81,25 @@ public sealed class TrialRuns
         string NameOf(int set) => file.Scenarios[0].Sets[own + set].Name;
     }
 
+    /// <summary>Caches the runs of a search in the results folder, so that an interrupted one resumes.</summary>
+    internal static CachedRuns Cached(RunOptions options, Progress? progress) =>
+        new(RecordStore.In(options.Out, _ => { }), options with { Engine = QueueKind.Wheel }, progress);
+
+    /// <summary>The runs in which more nodes were faulty than the protocol tolerates.</summary>
+    /// <exception cref="WorkFailedException">FlowSim made a mistake, or lost a worker.</exception>
+    internal static FinishedRun[] Violated(IReadOnlyList<FinishedRun> finished) =>
+        finished.FirstOrDefault(done => done.Failure is { IsResult: false }) is { } failed
+            ? throw new WorkFailedException(failed.Failure!)
+            : [.. finished.Where(done => done.Failure is not null)];
+
     private ulong SeedOf(int seed) => firstSeed + (ulong)seed;
 
     private void Simulate(ScenarioFile file, PlannedRun[] runs)
     {
         if (runs.Length == 0) return;
-        Func<PlannedRun, RunRecord?> find = source(file, runs, out _);
+        Violated(source.Simulate(file, runs, cancel));
         foreach (PlannedRun run in runs)
-            made.Add(run.Id, find(run) is { } record ? (record.Digest, record.Compact().Measurement) : null);
+            made.Add(run.Id, source.Find(run) is { } record ? (record.Digest, record.Compact().Measurement) : null);
     }
 
     /// <summary>A set under a seed: by each aim its mean over calm and all conditions.</summary>

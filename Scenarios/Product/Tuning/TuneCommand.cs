@@ -1,11 +1,8 @@
 using System.Text;
 using System.Threading;
-using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report;
-using FlowSim.Analysis.Report.Page;
-using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Running;
@@ -64,9 +61,11 @@ public sealed class TuneCommand(RunOptions options, TextWriter output, TextWrite
             PageOf = options.File,
             PublishesFailures = true,
         };
-        int code = batch.Make([.. batch.Plan.Where(run => run.Scenario.World is null)],
-            (on, to) => Report(batch, on, to, new SearchEvaluation(tuned, proposals, found,
-                RunSources.Cached(options, null, cancel), options.IsWatched)), cancel);
+        SearchEvaluation evaluation =
+            new(tuned, proposals, found, TrialRuns.Cached(options, null), options.IsWatched, cancel);
+        foreach (OnRecord on in batch.Simulate([.. batch.Plan.Where(run => run.Scenario.World is null)], cancel))
+            batch.Attempt(() => Report(batch, Evaluation.Of(on, evaluation.Of), path));
+        int code = batch.Finish();
         PageFile = batch.PageFile;
         return code;
     }
@@ -77,7 +76,7 @@ public sealed class TuneCommand(RunOptions options, TextWriter output, TextWrite
         Scenario scenario = tuned.Scenario;
         using Progress progress =
             new(budget.Trials * budget.Worlds, output, columns is not null, options.Workers, Progressed);
-        TrialRuns runs = new(tuned, RunSources.Cached(options, progress, cancel), options.IsWatched);
+        TrialRuns runs = new(tuned, TrialRuns.Cached(options, progress), options.IsWatched, cancel);
         return new Proposer(tuned, runs) { Leading = Tell }.Find();
 
         void Tell(Point best, IReadOnlyList<double> margins)
@@ -99,18 +98,14 @@ public sealed class TuneCommand(RunOptions options, TextWriter output, TextWrite
         }
     }
 
-    private IReadOnlyList<string> Report(Batch batch, OnRecord on, ResultsFolder folder, SearchEvaluation evaluation)
+    private void Report(Batch batch, ScenarioOutcome outcome, string proposals)
     {
-        JudgedStudy judged = on.Judged;
-        ScenarioResult result = evaluation.Of(on, judged);
-        string derived = folder.Write(batch.File, judged,
-            batch.Publish(result, folder)(on.WithLength(RunCommand.TableOf(judged))), on.Measured);
-        batch.Reporter.WriteCosts(on, judged, folder);
+        batch.Export(outcome);
+        if (outcome.Runs.Count == 0) return;
         // Commands on the proposals overwrite their reports, so the search's own folder gets the result too.
-        folder.WriteStatement(options.File, result, "summary.md");
-        output.Write($"Results: {folder.Write(options.File, result)} (summary.md, result.json); all runs: {derived}\n");
-        output.Write($"Proposals as a scenario file: {batch.File}\n");
-        batch.Page.Add(on, judged, result, result.Tune is null ? null : Trades.Of(judged, result.Tune));
-        return [.. Expected.Missed(on.Scenario, on.OfAsked.Measured)];
+        string own = batch.Folder.Write(
+            options.File, outcome with { Runs = [] }, ReportFiles.Markdown, ReportFiles.Json);
+        output.Write($"Results: {own} (summary.md, result.json); all runs: {batch.Files.Last}\n"
+            + $"Proposals as a scenario file: {proposals}\n");
     }
 }

@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Tuning;
 
 /// <summary>A scenario with a search, written out as scenarios with other sets.</summary>
 /// <remarks>So every stage of a search is an ordinary file, and what it finds can be run by all commands.</remarks>
-public sealed class TunedScenario
+public sealed partial class TunedScenario
 {
     /// <summary>What a search has no use for: it is asked of the sets that are found.</summary>
     private static readonly string[] OfReports = ["challenge", "expect", "sweep"];
@@ -59,17 +59,10 @@ public sealed class TunedScenario
            select $"{NameOf(at)} {ValueOf(set, at)} (now {ValueOf(Space.Home, at)})",
     ];
 
-    /// <summary>Values of a set at an end of their range, beyond which there may be better ones.</summary>
-    public IReadOnlyList<string> AtEnds(Point set) => [.. Ends(set).Select(at => $"{NameOf(at)} {ValueOf(set, at)}")];
-
     /// <summary>The names of those parameters.</summary>
     internal IReadOnlyList<string> NamesAtEnds(Point set) => [.. Ends(set).Select(NameOf)];
 
     /// <summary>Sets that are one step off in one parameter; in one flag if the set changes no constant.</summary>
-    public IEnumerable<(string Change, Point Set)> Beside(Point set) =>
-        Steps(set).Select(step => ($"{step.Parameter} {step.Value}", step.Set));
-
-    /// <inheritdoc cref="Beside"/>
     internal IEnumerable<(string Parameter, string Value, Point Set)> Steps(Point set) =>
         from at in NeedsRelease(set) ? Enumerable.Range(0, parameters.Count) : Flags
         from step in (int[])[-1, 1]
@@ -111,18 +104,6 @@ public sealed class TunedScenario
     public IEnumerable<string> NamesOf(string kind) => Enumerable.Range(1, int.MaxValue)
         .Select(number => FormattableString.Invariant($"{kind}-{number}"))
         .Except(Scenario.Sets.Select(set => set.Name), StringComparer.Ordinal);
-
-    /// <summary>A set with each of its changes taken back alone.</summary>
-    public IEnumerable<Point> WithoutEach(Point set) =>
-        from at in Enumerable.Range(0, parameters.Count)
-        where set.Levels[at] != Space.Home.Levels[at]
-        let other = Without(set, [at])
-        where IsAllowed(other)
-        select other;
-
-    /// <summary>A set with some parameters as they are at home.</summary>
-    public Point Without(Point set, IReadOnlyCollection<int> changes) =>
-        new([.. set.Levels.Select((level, at) => changes.Contains(at) ? Space.Home.Levels[at] : level)]);
 
     /// <summary>Whether a set changes a constant.</summary>
     internal bool NeedsRelease(Point set) =>

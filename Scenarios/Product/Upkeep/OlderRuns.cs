@@ -87,22 +87,16 @@ public sealed class OlderRuns(string results, TextWriter output, TextWriter erro
 
     private void Show(ReportFolder reports, Measurement[] runs, Criteria? criteria)
     {
-        var judged = JudgedStudy.Of(runs, criteria ?? Criteria.Usual);
-        bool isComparison = judged.Study.Sets.Count > 1;
-        SummaryTable table = !isComparison ? SummaryTable.Of(judged.Study)
-            : CompareTable.Of(judged, metric => judged.Study.Metrics
-                .Any(comparison => comparison.Metric == metric && SummaryTable.IsListed(comparison)));
+        ScenarioOutcome outcome = Evaluation.OfStored(runs, criteria ?? Criteria.Usual);
+        bool isComparison = outcome.Result.Sets.Count > 1;
+        SummaryTable table = ReportFiles.TableOf(outcome.Judged!);
         const string Defaults = "the scenario file was not found, so the verdicts use default margins and no primary "
             + "metric; they may differ from the original report";
         if (isComparison && criteria is null) table = table with { Notes = [Defaults, .. table.Notes] };
         output.Write("\n");
         table.WriteText(output);
-        reports.Text("runs.csv", text => CsvFiles.Today.Runs(text, runs));
-        reports.Text("views.csv", text => CsvFiles.Today.Views(text, runs));
-        reports.Page("summary.md", table);
-        if (isComparison) reports.Text("compare.csv", text => CsvFiles.Today.Compare(text, judged, runs));
-        if (RatesTable.Of(runs) is not null)
-            reports.Text("divergence.csv", text => CsvFiles.Today.Divergence(text, runs));
+        ReportFiles.Markdown(outcome with { Tables = [table] }, reports);
+        ReportFiles.Csv(outcome, reports);
         foreach (string warning in reports.Warnings) error.Write(warning + "\n");
     }
 
@@ -121,7 +115,7 @@ public sealed class OlderRuns(string results, TextWriter output, TextWriter erro
         reports.Text("runs.csv", text => CsvFormat.Write(text, Anonymous(RunsCsv.Columns, run => run), runs));
         reports.Text("views.csv", text =>
             CsvFormat.Write(text, Anonymous(ViewsCsv.Columns, row => row.Run), ViewsCsv.Rows(runs)));
-        foreach (string stale in (string[])["summary.md", "compare.csv"]) File.Delete(reports.PathOf(stale));
+        reports.Delete("summary.md", "compare.csv");
         output.Write($"\n{Count(runs.Length, "run")} not compared: no runs.csv, baseline file or scenario file here "
             + "gives the scenario, set and seed (trials of a 'tune' search have none). Name their scenario file "
             + "with --file, or first write their report with the build that simulated them. "

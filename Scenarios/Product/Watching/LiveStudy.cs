@@ -7,6 +7,7 @@ using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Report.Page;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Records;
 using FlowSim.Scenarios.Running;
 using FlowSim.Scenarios.Workers;
 
@@ -34,11 +35,11 @@ internal sealed record LiveProgress(double Share, int LaterHalts);
 /// <param name="draft">What the controls made of it.</param>
 /// <param name="records">Finished runs.</param>
 /// <param name="options">The command's options.</param>
-internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, LiveRecords records, RunOptions options)
+internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRuns records, RunOptions options)
 {
     private readonly PlannedRun[][] seeds =
         [.. draft.Plan.GroupBy(run => run.Spec.Seed).Select(runs => runs.ToArray())];
-    private readonly ConcurrentDictionary<RunKey, LiveOutcome> finished = new();
+    private readonly ConcurrentDictionary<RunKey, (RunRecord? Record, Failure? Failure)> finished = new();
     private readonly ConcurrentBag<ulong> haltedSeeds = [];
     private int simulated;
     private int complete;
@@ -91,8 +92,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, LiveReco
         try
         {
             // Methods are optimized in the background once they have been called often.
-            foreach (PlannedRun run in draft.Plan.Take(3))
-                Reply.Of(new RunWork([run], run.IsWatched), RunWork.Piece(run), limit.Token);
+            new MemoryRuns().Simulate(draft.File, [.. draft.Plan.Take(3)], _ => { }, limit.Token);
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
@@ -105,36 +105,18 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, LiveReco
     private void Simulate(PlannedRun[] runs, Action told, CancellationToken cancel)
     {
         if (runs.Length == 0) return;
-        if (draft.IsOriginal)
+        IRunSource source = !draft.IsOriginal ? records : new CachedRuns(records.Store!,
+            options with { IsFresh = false, IsWatched = runs[0].IsWatched, Engine = QueueKind.Wheel });
+        source.Simulate(draft.File, runs, done =>
         {
-            new Execution(records.Store, draft.File, options.Workers, isFresh: false, runs[0].IsWatched).Run(runs,
-                done =>
-                {
-                    if (done.Failure is not null) records.Keep(done.Run.Id, [], done.Failure);
-                    Finish(done.Run);
-                }, _ => { }, cancel);
-            return;
-        }
-
-        // Two sets may have the same run.
-        ConcurrentDictionary<string, Lock> busy = new(StringComparer.Ordinal);
-        WorkerPool.Share(new int[options.Workers], runs.Length, (_, i, stop) =>
-        {
-            lock (busy.GetOrAdd(runs[i].Id, _ => new Lock()))
-            {
-                if (Load(runs[i], stop)) return true;
-                records.Simulate(runs[i], scenario.Has(runs[i]), stop);
-                Finish(runs[i]);
-                return true;
-            }
-        }, cancel);
-
-        void Finish(PlannedRun run)
-        {
-            if (!Load(run, cancel)) throw new IOException($"the record of {run.Name} was deleted meanwhile");
-            Interlocked.Increment(ref simulated);
+            if (done.Failure is { IsLost: true }) throw new WorkFailedException(done.Failure);
+            if (done.Failure is not null) records.Keep(done.Run, done.Failure);
+            // Candidates stay in memory, so that moving a slider does not fill the disk.
+            if (scenario.Has(done.Run)) records.Cache(done.Run);
+            if (!Load(done.Run, cancel)) throw new IOException($"the record of {done.Run.Name} was deleted meanwhile");
+            if (!done.IsReused) Interlocked.Increment(ref simulated);
             told();
-        }
+        }, cancel);
     }
 
     /// <returns>Whether the run has finished.</returns>
@@ -142,9 +124,10 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, LiveReco
     {
         cancel.ThrowIfCancellationRequested();
         if (finished.ContainsKey(run.Key)) return true;
-        if (records.Find(run) is not { } outcome) return false;
-        if (finished.TryAdd(run.Key, outcome)
-            && outcome.Record?.Measurement is not { Halted: null, UnsealedSince: null, ForkedSince: null })
+        (RunRecord? record, Failure? failure) = (records.Find(run), records.FailureOf(run));
+        if (record is null && failure is null) return false;
+        if (finished.TryAdd(run.Key, (OnRecord.ShowsViews(run.Scenario) ? record : record?.Compact(), failure))
+            && record?.Measurement is not { Halted: null, UnsealedSince: null, ForkedSince: null })
             haltedSeeds.Add(run.Spec.Seed);
         return true;
     }
@@ -162,26 +145,14 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, LiveReco
             run => keys.Contains(run.Key) ? finished[run.Key].Record : null,
             [.. runs.Select(run => new FinishedRun(run, 0, finished[run.Key].Failure, false, TimeSpan.Zero))], null);
         PageReport page = new(draft.Plan, draft.IsOriginal
-            ? new PageCommand(Quote.Shell(options.File),
-                options.Out is ResultsFolder.Usual ? "" : $" --out {Quote.Shell(options.Out)}")
+            ? new PageCommand(Quote.Shell(options.File), CommandHint.Options(null, options.Out))
             : new PageCommand(Quote.Shell(scenario.FileName), ""))
         {
             // Whoever moves a slider wants that set's numbers, even if another set leads.
             Subject = ReferenceEquals(draft.Now.Set, draft.Scenario.Sets[0]) ? null : draft.Now.Set.Name,
         };
-        ScenarioResult result;
-        if (on is { Runs.Count: > 0, Scenario: { Map: null, Grid: null } })
-        {
-            var judged = on.Judged;
-            page.Add(on, judged, result = Evaluation.Of(on, judged));
-        }
-        else
-        {
-            result = Evaluation.Of(on);
-            if (on.Runs.Count == 0) page.Add(on, result);
-            else page.Add(on);
-        }
-
-        return new LiveScreen(result, ResultPage.Data(page.Beside([])), shown, seeds.Length);
+        ScenarioOutcome outcome = Evaluation.Of(on);
+        page.Add(outcome);
+        return new LiveScreen(outcome.Result, ResultPage.Data(page.Beside([])), shown, seeds.Length);
     }
 }

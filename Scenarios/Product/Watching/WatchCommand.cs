@@ -54,7 +54,7 @@ public sealed class WatchCommand(RunOptions options, int? port, TextWriter outpu
     /// <summary>For each change: first the screen, then the results folder.</summary>
     private void Work(LiveSession session, PageServer server, CancellationToken end)
     {
-        LiveRecords records = new(RecordStore.In(options.Out, line => error.Write(line + "\n")));
+        MemoryRuns records = new(options.Workers, RecordStore.In(options.Out, line => error.Write(line + "\n")));
         HashSet<string> warm = new(StringComparer.Ordinal);
         FileReports? reports = null;
         Task writing = Task.CompletedTask;

@@ -42,7 +42,7 @@ public sealed class RankingTests
     {
         JudgedStudy judged = Judged("lost-views", Runs("a", 1), Runs("b", 2), Runs("c", 3));
         JudgedMetric other = judged.Metrics.First(one => one.Metric.Name is Decides);
-        Assert.That((Ranking.Lead(other, 1, 2), Ranking.Lead(other, 2, 1)), Is.EqualTo((0, 0)));
+        Assert.That((other.Lead(1, 2), other.Lead(2, 1)), Is.EqualTo((0, 0)));
         Assert.That(Ranking.Of(judged, other)!.Groups[^1].Claims, Has.Member(Claim.Undecided));
     }
 

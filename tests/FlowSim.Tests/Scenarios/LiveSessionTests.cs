@@ -235,7 +235,7 @@ public sealed class LiveSessionTests
     {
         using Tiny tiny = new(With("conditions: [ { name: late, epoch: { behind-schedule: 5s } } ]"));
         using LiveSession session = Open(File.ReadAllText(tiny.Scenario));
-        LiveRecords records = RecordsOf(tiny);
+        MemoryRuns records = RecordsOf(tiny);
         session.Set("KI", "0.2");
         Assert.That(Show(session, records, tiny)[^1].IsInterim, Is.False);
         Assert.That((records.Simulated, tiny.Records().Count), Is.EqualTo((12, 6)), "only the file's runs are stored");
@@ -265,7 +265,7 @@ public sealed class LiveSessionTests
     {
         using Tiny tiny = new();
         using LiveSession session = Open(With(""));
-        LiveRecords records = RecordsOf(tiny);
+        MemoryRuns records = RecordsOf(tiny);
         LiveScreen screen = Show(session, records, tiny)[^1];
         Assert.That(session.State.IsCurrent);
         session.Set("KI", "0.2");
@@ -366,12 +366,13 @@ public sealed class LiveSessionTests
     private static string Values(LiveSession session) =>
         string.Join('|', session.State.Scenario!.Controls.Select(control => control.Read(Valid(session).Now)));
 
-    private static LiveRecords RecordsOf(Tiny tiny) => new(RecordStore.In(tiny.Results, Assert.Fail));
+    private static MemoryRuns RecordsOf(Tiny tiny) =>
+        new(OptionsOf(tiny).Workers, RecordStore.In(tiny.Results, Assert.Fail));
 
     private static RunOptions OptionsOf(Tiny tiny) =>
         new(tiny.Scenario, All, tiny.Results, 1, IsFresh: false, IsWatched: true);
 
-    private static List<LiveScreen> Show(LiveSession session, LiveRecords records, Tiny tiny)
+    private static List<LiveScreen> Show(LiveSession session, MemoryRuns records, Tiny tiny)
     {
         LiveState state = session.State;
         List<LiveScreen> screens = [];

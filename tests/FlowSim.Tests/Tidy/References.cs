@@ -39,11 +39,13 @@ internal static class References
         foreach (LocalVariableInfo local in body.LocalVariables) Add(local.LocalType, into);
         foreach (ExceptionHandlingClause clause in body.ExceptionHandlingClauses)
             if (clause.Flags == ExceptionHandlingClauseOptions.Clause) Add(clause.CatchType, into);
-        AddTokens(method, body.GetILAsByteArray()!, into);
+        foreach (MemberInfo member in MembersOf(method)) AddMember(member, into);
     }
 
-    private static void AddTokens(MethodBase method, byte[] code, HashSet<Type> into)
+    /// <summary>The types, methods and fields that a method's instructions name.</summary>
+    public static IEnumerable<MemberInfo> MembersOf(MethodBase method)
     {
+        byte[] code = method.GetMethodBody()?.GetILAsByteArray() ?? [];
         Type[]? ofType = method.DeclaringType is { IsGenericType: true } type ? type.GetGenericArguments() : null;
         Type[]? ofMethod = method.IsGenericMethod ? method.GetGenericArguments() : null;
         for (int at = 0; at < code.Length;)
@@ -53,7 +55,7 @@ internal static class References
             OperandType operand = OpCodesByValue[value].OperandType;
             if (operand is OperandType.InlineMethod or OperandType.InlineField or OperandType.InlineType
                 or OperandType.InlineTok)
-                AddMember(method.Module.ResolveMember(BitConverter.ToInt32(code, at), ofType, ofMethod), into);
+                yield return method.Module.ResolveMember(BitConverter.ToInt32(code, at), ofType, ofMethod)!;
             at += Size(operand, code, at);
         }
     }

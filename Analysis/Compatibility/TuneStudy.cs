@@ -45,8 +45,17 @@ public sealed record TuneStudy(IReadOnlyList<JudgedThere> Worlds, IReadOnlyList<
         }
     }
 
+    /// <summary>The result of a search with sets whose parameters are not known.</summary>
+    internal static ScenarioResult OfNames(JudgedStudy judged)
+    {
+        judged = judged.WithDefaultMetric();
+        ProposedSet[] sets = [.. judged.Study.Sets.Skip(1).Select(set => new ProposedSet(set, []))];
+        return TuneEvaluation.With(SetEvaluation.Of(judged), judged,
+            TuneEvaluation.Of(judged, sets, searchedFlags: false));
+    }
+
     private FoundSet? Advised(TuneAdvice advice) =>
-        TuneEvaluation.OfNames(Worlds[0].Judged).Tune!.Overall is var choice && choice.Advice == advice
+        OfNames(Worlds[0].Judged).Tune!.Overall is var choice && choice.Advice == advice
             ? Sets.FirstOrDefault(set => set.Set.Equals(choice.Set, StringComparison.Ordinal))
             : null;
 

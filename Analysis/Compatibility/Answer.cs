@@ -1,0 +1,142 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+// All of this file is replaced by the Statement that ResultText.Of makes of a ScenarioResult.
+
+/// <summary>The sentences of a study's <see cref="Statement"/>, without its failures and tables.</summary>
+/// <param name="Sentences">The answer, then its details; none if the scenario has no primary metric or limit.</param>
+/// <param name="Against">The drawbacks; null for none.</param>
+public sealed record Answer(IReadOnlyList<string> Sentences, string? Against)
+{
+    /// <summary>The set that it is about; null for none.</summary>
+    public string? Set { get; init; }
+
+    /// <summary>The same as lines of text.</summary>
+    public IEnumerable<string> Lines => Against is null ? Sentences : [.. Sentences, Against];
+
+    /// <summary>The answer of a judged study.</summary>
+    public static Answer Of(JudgedStudy judged)
+    {
+        if (judged is { Decisive: 0, Shortlist: null }) return new Answer([], null);
+        ScenarioResult result = SetEvaluation.Of(judged);
+        Statement statement = ResultText.Of(result);
+        string[] against = [.. statement.Drawbacks, .. SensitivityText.Turns(result.Scenario, judged.Challenged)];
+        return new Answer([statement.Answer, .. statement.Details],
+            against.Length == 0 ? null : string.Join(' ', against))
+        {
+            Set = result.Decision?.Leader,
+        };
+    }
+}
+
+/// <summary>The decision between three or more sets by one metric alone.</summary>
+public static class RankingText
+{
+    /// <summary>The sentence; null for fewer than three sets, or a metric without a preferred direction.</summary>
+    /// <param name="judged">The study.</param>
+    /// <param name="metric">A primary metric.</param>
+    public static string? Of(JudgedStudy judged, JudgedMetric metric) =>
+        judged.Study.Sets.Count < 3 || metric.Criterion.IsHigherGood is null ? null
+            : Answer.Of(judged with { Metrics = [metric], Decisive = 1, Conditions = [], Shortlist = null })
+                .Sentences[0];
+}
+
+/// <summary>How the sets of a scenario relate to its limits.</summary>
+public static class ShortlistText
+{
+    /// <summary>The decision between the sets that meet the limits.</summary>
+    public static string Of(Shortlist shortlist) => shortlist.Kept is null
+        ? "No set is shown to meet the limits."
+        : Answer.Of(shortlist.Kept with { Shortlist = shortlist }).Sentences[0];
+
+    /// <summary>Whether a set meets the limits, and if not, which it breaks.</summary>
+    public static string Reason(SetStanding set, bool isShort) => LimitText.Cell(set, isShort);
+}
+
+/// <summary>The statement of a search whose sets are known by name only.</summary>
+public static class TuneAnswer
+{
+    /// <summary>The answer.</summary>
+    /// <param name="study">The study.</param>
+    public static Answer Of(TuneStudy study)
+    {
+        Statement statement = StatementOf(study);
+        return new Answer([statement.Answer, .. statement.Details],
+            statement.Drawbacks.Count == 0 ? null : string.Join(' ', statement.Drawbacks))
+        {
+            Set = study.ToTake.Set,
+        };
+    }
+
+    /// <summary>The sets by the first primary metric.</summary>
+    public static SummaryTable Table(TuneStudy study) => StatementOf(study).Tables[0];
+
+    private static Statement StatementOf(TuneStudy study) =>
+        ResultText.Of(TuneStudy.OfNames(study.Worlds[0].Judged));
+}
+
+/// <summary>What a map says before its table.</summary>
+public static class MapAnswer
+{
+    /// <summary>The first sentence of the map's statement.</summary>
+    public static string Of(MapStudy map) => MapText.Of(MapResult.Of(map)).Answer;
+}
+
+/// <summary>The table of a sensitivity analysis.</summary>
+public static class SensitivityTable
+{
+    /// <summary>The sentences of all answers, and the model variants of the first.</summary>
+    /// <param name="study">The study.</param>
+    /// <param name="notes">Notes below the table.</param>
+    public static SummaryTable Of(SensitivityStudy study, IReadOnlyList<string> notes)
+    {
+        SummaryTable table = SensitivityStatement.Table(SensitivityAnswer.Of(study.Answers[0]));
+        return table with { Title = string.Join('\n', SensitivityText.Of(study).Append(table.Title)), Notes = notes };
+    }
+}
+
+public static partial class SensitivityText
+{
+    /// <summary>A sentence for every answer.</summary>
+    public static IEnumerable<string> Of(SensitivityStudy study) => SensitivityResult.Of(study).Answers
+        .Select(answer => SensitivityStatement.Answer(answer, study.Answers.Count > 1));
+}
+
+public static partial class AnswerTable
+{
+    /// <summary>The first table of the study's statement.</summary>
+    /// <param name="judged">The study.</param>
+    /// <param name="named">Metrics that the scenario names beside those that decide.</param>
+    public static SummaryTable Of(JudgedStudy judged, IReadOnlySet<string> named) =>
+        ResultTables.Of(SetEvaluation.Of(judged, named), isShort: true)[0];
+}
+
+public static partial class RobustnessTable
+{
+    /// <summary>A row per set: the base case and its worst case.</summary>
+    public static SummaryTable OfSets(RobustnessStudy study)
+    {
+        RobustnessResult result = RobustnessText.ResultOf(study, null);
+        return RobustnessStatement.Tables(result with
+        {
+            WorstCases = [.. study.Sets.Select(set => WorstCase.Of(set, study.Metric))],
+        }).First();
+    }
+}
+
+public static partial class RobustnessText
+{
+    /// <summary>Whether a set is robust.</summary>
+    /// <param name="study">The study.</param>
+    /// <param name="ahead">The set to test; null for the best sets under the assumed model.</param>
+    public static IReadOnlyList<string> Of(RobustnessStudy study, string? ahead) =>
+        [RobustnessStatement.Answer(ResultOf(study, ahead), DecisionOf(study), study.Seeds)];
+
+    /// <summary>The cases that a set loses, for a message; null for none.</summary>
+    public static string? Turned(RobustnessStudy study, string? ahead) =>
+        ahead is not null && ResultOf(study, ahead) is { Robust.Count: 0 } result
+            ? $"{study.Scenario}: {ahead} {Losses(result, ahead)}"
+            : null;
+}

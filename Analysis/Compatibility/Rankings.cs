@@ -1,0 +1,109 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Comparison;
+
+// Replaced by Decision, which compares every pair of sets.
+public sealed partial record JudgedStudy
+{
+    /// <summary>The same runs, with another set as the baseline.</summary>
+    public JudgedStudy HeldAgainst(string set)
+    {
+        bool IsIt(string name) => string.Equals(name, set, StringComparison.Ordinal);
+        return IsIt(Study.Sets[0]) ? this : Of([.. Runs.OrderBy(run => IsIt(run.Key.Set) ? 0 : 1)], Criteria);
+    }
+
+    /// <summary>The set that is ahead by the metric that decides first, and whether no other is shown to be as good, or
+    /// all that may be are shown to be equal; null if
+    /// that has no good direction or fewer than two sets can be held against each other.</summary>
+    public (SetFigure Set, bool IsShown)? Ahead
+    {
+        get
+        {
+            if (Decisive == 0 || Ranking.Of(this, Metrics[0]) is not { Groups: [var first, ..] groups } ranking
+                || groups.Sum(group => group.Sets.Count) < 2) return null;
+            return (ranking.Front(Metrics[0].Criterion)[0],
+                first.Claims.All(claim => claim is Claim.Equivalent or Claim.Identical));
+        }
+    }
+}
+
+// Replaced by Decision.Leader and Decision.Ranking.
+public sealed partial record Shortlist
+{
+    /// <summary>Those within the limits, best first; null if there is none, or no good direction.</summary>
+    public Ranking? Order => Kept is null ? null : Ranking.Of(Kept, Kept.Metrics[0]);
+
+    /// <summary>The best of them so far; null if there is none.</summary>
+    public SetFigure? Ahead => Order is { Groups.Count: > 0 } order ? order.Front(Metric.Criterion)[0] : null;
+}
+
+// Replaced by RobustnessResult.WorstCases.
+public sealed partial record RobustnessStudy
+{
+    /// <summary>By how much a set is at most behind another in one world, so far.</summary>
+    public double FarthestBehind(SetInWorlds set)
+    {
+        int sign = Metric.Criterion.IsHigherGood is true ? -1 : 1;
+        return Worlds.Max(world => Sets.Max(other => sign * (ValueOf(set, world) - ValueOf(other, world))) ?? 0);
+
+        double? ValueOf(SetInWorlds one, JudgedThere world) =>
+            one.There.FirstOrDefault(there => there.World == world)?.Figure.Estimate is { } figure
+                ? Metric.Criterion.Compared(new Bounded(figure.Value)).Value
+                : null;
+    }
+}
+
+// Replaced by Decision.Ranking.
+/// <summary>Sets in the order that verdicts show by one metric, the best first.</summary>
+/// <remarks>Every set of a group is shown to be better than every set of a later group. Within a group some pair is
+/// open.</remarks>
+/// <param name="Groups">The groups.</param>
+/// <param name="LeftOut">Sets without a place: a chain that stopped is not fast, whatever its figures say, and a set
+/// that lacks runs may lack its worst.</param>
+public sealed record Ranking(IReadOnlyList<RankedGroup> Groups, IReadOnlyList<SetFigure> LeftOut)
+{
+    /// <summary>The sets of the first group, the best so far first.</summary>
+    public IReadOnlyList<SetFigure> Front(Criterion criterion)
+    {
+        int sign = criterion.IsHigherGood is true ? -1 : 1;
+        return [.. Groups[0].Sets.OrderBy(set => sign * criterion.Compared(new(set.Estimate!.Value)).Value)];
+    }
+
+    /// <summary>The order by a metric that decides; null if it has no good direction.</summary>
+    public static Ranking? Of(JudgedStudy judged, JudgedMetric metric)
+    {
+        if (metric.Criterion.IsHigherGood is null) return null;
+        SetFigure[] sets = [metric.Baseline, .. metric.Others.Select(other => other.Figure)];
+        int[] ranked = [.. Enumerable.Range(0, sets.Length).Where(set => judged.Broken[set].All == 0
+            && sets[set].Runs == judged.Study.Seeds && sets[set].Estimate is not null)];
+        // A set of an earlier group beats all of the later ones, so that this order never takes groups apart.
+        int[] order = [.. ranked.OrderBy(set => ranked.Sum(other => metric.Lead(other, set)))];
+        List<RankedGroup> groups = [];
+        int from = 0;
+        for (int to = 1; to <= order.Length; to++)
+        {
+            if (!order[..to].All(set => order[to..].All(later => metric.Lead(set, later) > 0))) continue;
+            int[] group = order[from..to];
+            groups.Add(new RankedGroup([.. group.Select(set => sets[set])],
+                [.. from set in @group
+                    from other in @group
+                    where set < other
+                    select metric.ClaimOf(set, other)],
+                [.. from set in @group
+                    from other in @group
+                    where metric.Lead(set, other) > 0
+                    select (sets[set].Set, sets[other].Set)]));
+            from = to;
+        }
+
+        return new Ranking(groups, [.. sets.Where((_, set) => !ranked.Contains(set))]);
+    }
+}
+
+/// <summary>Sets that are shown in no order as a whole.</summary>
+/// <param name="Sets">The sets; one has a place of its own.</param>
+/// <param name="Claims">What is shown of each pair.</param>
+/// <param name="Shown">Pairs of which the first is shown to be better.</param>
+public sealed record RankedGroup(
+    IReadOnlyList<SetFigure> Sets, IReadOnlyList<Claim> Claims, IReadOnlyList<(string Better, string Worse)> Shown);

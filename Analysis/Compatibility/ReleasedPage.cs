@@ -1,0 +1,26 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+
+namespace FlowSim.Analysis.Report.Page;
+
+public sealed partial record PageScenario
+{
+    /// <summary>A scenario with parameter sets. Replaced by <see cref="With(Result.ScenarioResult)"/>.</summary>
+    public static PageScenario Of(string question, JudgedStudy judged, IReadOnlyList<Measurement> runs,
+        Costs? costs, IReadOnlySet<string> named, PageCommand repeat)
+    {
+        var answer = Report.Answer.Of(judged);
+        return new PageScenario(judged.Study.Scenario, question, answer.Sentences, answer.Against, judged.Study.Sets,
+            repeat, PicturesOf(judged, runs, costs), Margins.Of(judged, named));
+    }
+}
+
+// Replaced by the overload that takes a TuneResult.
+public sealed partial record Trades
+{
+    /// <summary>The sets that a search found; null if only one metric decides, which trades nothing.</summary>
+    /// <param name="study">The sets.</param>
+    /// <param name="told">What a set is.</param>
+    public static Trades? Of(TuneStudy study, Func<string, string> told) =>
+        Of(study.Worlds[0].Judged, TuneStudy.OfNames(study.Worlds[0].Judged).Tune!, told);
+}

@@ -1,0 +1,91 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Records;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>From runs on record to a grid.</summary>
+public static class GridReport
+{
+    /// <summary>The grid of a scenario's runs; those that tell nothing of their cell are left out.</summary>
+    public static GridStudy Of(OnRecord on, ScenarioGrid grid)
+    {
+        WrittenGrid text = grid.Text;
+        var bySet = on.Runs.Where(run => !CutShort.TellsNothing(run.Run, run.Record))
+            .ToLookup(run => run.Run.Set.Name, run => run.Record.Measurement, StringComparer.Ordinal);
+        GridCase[] cases = [.. text.Cases.Select(one => new GridCase(
+            one.Name.Text, one.Class, one.Of is { } of ? NodeSelection.NamesOf(of, on.Scenario) : null))];
+        List<GridCell> cells = [];
+        double lowest = text.Sensitivities[^1];
+        foreach (GridLayer strategy in text.Strategies)
+        {
+            for (int i = 0; i < cases.Length; i++)
+            {
+                foreach (double sensitivity in text.Sensitivities)
+                {
+                    Measurement[] runs = RunsOf(strategy, text.Cases[i], sensitivity);
+                    Measurement[]? baseline = i == 0 ? null : RunsOf(strategy, text.Cases[0], sensitivity);
+                    cells.Add(GridCell.Of(strategy.Name.Text, cases[i], sensitivity, text.Role, runs, baseline,
+                        lowest is > 0 and < 1 ? GridCell.InAnHour(cases[i], text.Role,
+                            RunsOf(strategy, text.Cases[i], lowest), lowest, sensitivity) : null) with
+                    {
+                        Exposures = RunsOf(strategy, text.Cases[i], lowest),
+                    });
+                }
+            }
+        }
+
+        return new GridStudy(on.Scenario.Name, [.. text.Strategies.Select(strategy => strategy.Name.Text)], cases,
+            text.Sensitivities, text.Role, on.Scenario.Seeds.Count, cells, [.. Scores()]);
+
+        Measurement[] RunsOf(GridLayer strategy, GridLayer one, double sensitivity) =>
+            [.. bySet[ScenarioGrid.CellOf(strategy, one, sensitivity)]];
+
+        IEnumerable<GridScore> Scores()
+        {
+            foreach (WrittenCriterion criterion in text.Scoreboard)
+            {
+                GridCondition[] conditions =
+                    [.. criterion.All.Select(condition => new GridCondition(condition.Case.Text, condition.Outcome))];
+                foreach (GridLayer strategy in text.Strategies)
+                {
+                    yield return GridScore.Of(criterion.Name.Text, conditions, strategy.Name.Text, on.Scenario.Seeds,
+                        (one, seed) => RunsOf(strategy, LayerOf(one), text.Sensitivities[0])
+                            .FirstOrDefault(run => run.Key.Seed == seed));
+                }
+            }
+        }
+
+        GridLayer LayerOf(string one) =>
+            text.Cases.First(layer => string.Equals(layer.Name.Text, one, StringComparison.Ordinal));
+    }
+}
+
+/// <summary>From runs on record to a map.</summary>
+public static class MapReport
+{
+    /// <summary>The map of a scenario's runs.</summary>
+    public static MapStudy Of(OnRecord on, ScenarioMap map)
+    {
+        var byCell = on.Runs.ToLookup(run => run.Run.Set.Name, System.StringComparer.Ordinal);
+        List<MapCell> cells = [];
+        foreach (WrittenLevel y in map.Text.Y.Levels)
+        {
+            foreach (WrittenLevel x in map.Text.X.Levels)
+            {
+                (PlannedRun Run, RunRecord Record)[] all = [.. byCell[ScenarioMap.CellOf(x, y)]];
+                Measurement[] runs = [.. all.Where(run => !CutShort.TellsNothing(run.Run, run.Record)
+                        && MetricCatalogue.Lacking(map.Text.Outcome.Metric, run.Run.Spec) is null)
+                    .Select(run => run.Record.Measurement)];
+                cells.Add(MapCell.Of(x.Label, y.Label, map.Text.Outcome, runs, all.Length - runs.Length));
+            }
+        }
+
+        return new MapStudy(on.Scenario.Name, map.Text.X.Title, map.Text.Y.Title,
+            [.. map.Text.X.Levels.Select(level => level.Label)], [.. map.Text.Y.Levels.Select(level => level.Label)],
+            map.Text.Outcome, cells);
+    }
+}

@@ -1,0 +1,29 @@
+using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>Writes the files of a scenario, says where they are, and hands the result to the caller.</summary>
+internal sealed class FolderExporter(ResultsFolder folder, RunOptions options, TextWriter output) : IExporter
+{
+    /// <summary>The folder of the last outcome.</summary>
+    public string Last { get; private set; } = "";
+
+    public void Export(ScenarioOutcome outcome)
+    {
+        Last = folder.Write(options.File, outcome, ReportFiles.All);
+        options.OnResult?.Invoke(ResultText.WithAnswer(outcome.Result));
+        // A search names the folder of the user's file instead.
+        if (outcome.Runs.Count == 0 || outcome.Result.Kind is StudyKind.Tune) return;
+        string files = outcome switch
+        {
+            { IsOfVariants: true, ReportFile: var name } => $"{name}, {Path.ChangeExtension(name, "csv")}, result.json",
+            { Report: ReportKind.Divergence } => "divergence.md, result.json, CSV files",
+            _ => $"{(outcome.Rates.Result is null ? outcome.ReportFile : "divergence.md")}, result.json, CSV files"
+                + (options.HasFigures || outcome.On!.Scenario.Format.HasFigures ? ", plots" : "; --figures adds plots"),
+        };
+        output.Write($"Results: {Last} ({files})\n");
+        if (outcome is { IsOfVariants: false, Example: { } run })
+            output.Write($"Timeline of one run: flowsim replay {CommandHint.OfRun(options, run)}\n");
+    }
+}

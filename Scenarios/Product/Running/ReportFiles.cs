@@ -1,0 +1,153 @@
+using System.Text;
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Report.Plots;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>The exporters that write into the folder of a scenario, one for each format.</summary>
+internal static class ReportFiles
+{
+    /// <summary>Reports of process starts. They depend on the length of a run, so a compressed scenario has none.
+    /// </summary>
+    private static readonly string[] OfStarts = ["grid.md", "grid.csv", "divergence.csv"];
+
+    /// <summary>Reports of plain seeds, which must not stay beside those of screened seeds.</summary>
+    private static readonly string[] Unweighted =
+    [
+        .. OfStarts, "scoreboard.csv", "divergence-rates.csv", "divergence.png", "divergence.svg",
+        "rollout-impact.csv", DivergenceRatesCsv.GroupsFile,
+    ];
+
+    public static IReadOnlyList<Action<ScenarioOutcome, ReportFolder>> All { get; } = [Json, Markdown, Csv, Plots];
+
+    public static void Json(ScenarioOutcome outcome, ReportFolder reports) => reports.Bytes("result.json",
+        Encoding.UTF8.GetBytes(ResultJson.Of(new FileResult(reports.Source, Build.Name, [outcome.Result]))));
+
+    public static void Markdown(ScenarioOutcome outcome, ReportFolder reports)
+    {
+        string head = outcome.Tables is null ? HeadOf(outcome.Result) : "";
+        // Without runs the statement alone replaces the report of earlier ones.
+        if (outcome.Runs.Count == 0 && outcome.Tables is null)
+        {
+            reports.Text(outcome.ReportFile, text => text.Write(head));
+            return;
+        }
+
+        if (outcome.Report is not ReportKind.Grid || reports.Compression is null)
+            reports.Page(outcome.ReportFile, head, outcome.Tables ?? TablesOf(outcome));
+        if (outcome.IsOfVariants || outcome.Report is ReportKind.Divergence) return;
+        Conditions(outcome.Costs, outcome.Judged?.Shortlist, reports);
+        SummaryTable[] starts = StartsOf(outcome, reports) is { } table ? [table] : [];
+        if (outcome.Rates.Result is { Divergence: { } rates } result)
+            reports.Page("divergence.md", HeadOf(result), [.. DivergenceTable.Details(rates),
+                .. outcome.On!.IsStudy ? [] : starts.Select(DivergenceTable.OfStarts)]);
+        else if (starts.Length > 0) reports.Page("divergence.md", starts);
+    }
+
+    /// <summary>Writes conditions.md and conditions.csv, if there are conditions or limits.</summary>
+    public static void Conditions(IReadOnlyList<CostStudy> costs, Shortlist? shortlist, ReportFolder reports)
+    {
+        if (costs.Count == 0) return;
+        reports.Page("conditions.md", [.. costs.Select(cost => CostTable.Of(cost, shortlist, isShort: false))]);
+        reports.Text("conditions.csv", text => CostTable.WriteCsv(text, costs));
+    }
+
+    public static void Csv(ScenarioOutcome outcome, ReportFolder reports)
+    {
+        (CsvFiles files, IReadOnlyList<Measurement> runs) = (reports.Csv, outcome.Runs);
+        if (outcome.Sensitivity is { } varied)
+            reports.Text("sensitivity.csv", text => SensitivityCsv.Write(text, varied));
+        if (outcome.Robustness is { } tested)
+            reports.Text("robustness.csv", text => RobustnessTable.WriteCsv(text, tested));
+        if (runs.Count == 0 || outcome.IsOfVariants) return;
+        if (outcome.HasRunsFile) reports.Text("runs.csv", text => files.Runs(text, runs));
+        if (outcome.Result.RareCause is { } risks)
+        {
+            reports.Text(RareCauseCsv.RisksFile, text => RareCauseCsv.WriteRisks(text, risks));
+            reports.Text(RareCauseCsv.RunsFile, text => RareCauseCsv.WriteRuns(text, risks));
+            reports.Text("divergence-cases.csv", text => RareCauseCsv.WriteCases(text, risks));
+            reports.Delete(Unweighted);
+            return;
+        }
+
+        reports.Delete([RareCauseCsv.RisksFile, RareCauseCsv.RunsFile, .. reports.Compression is null ? [] : OfStarts]);
+        if (outcome.Report is ReportKind.Summary) reports.Text("views.csv", text => files.Views(text, runs));
+        // Runs of another build have no 'compare' command of their own.
+        if (outcome is ({ Report: ReportKind.Compare } or { On: null, Tables: null, Result.Sets.Count: > 1 })
+            and { Judged: { } judged })
+            reports.Text("compare.csv", text => files.Compare(text, judged, runs));
+        if (outcome.Map is { } map) reports.Text("map.csv", text => files.Map(text, map));
+        if (outcome.Grid is { } grid)
+        {
+            reports.Text("scoreboard.csv", text => files.Scores(text, grid));
+            if (reports.Compression is null) reports.Text("grid.csv", text => files.Cells(text, grid));
+        }
+
+        if (StartsOf(outcome, reports) is not null)
+            reports.Text("divergence.csv", text => files.Divergence(text, outcome.Rates.Runs));
+        if (outcome.Rates.Result?.Divergence is not { } rates) return;
+        reports.Text("divergence-cases.csv", text => DivergenceCasesCsv.Write(text, rates));
+        reports.Text("divergence-rates.csv", text => DivergenceRatesCsv.Write(text, rates));
+        reports.Text(DivergenceRatesCsv.GroupsFile, text => DivergenceRatesCsv.WriteGroups(text, rates));
+        if (ImpactCsv.HasRows(rates)) reports.Text("rollout-impact.csv", text => ImpactCsv.Write(text, rates));
+        else reports.Delete("rollout-impact.csv");
+    }
+
+    public static void Plots(ScenarioOutcome outcome, ReportFolder reports)
+    {
+        IReadOnlyList<Measurement> runs = outcome.Runs;
+        if (outcome.IsOfVariants) return;
+        if (outcome.Map is { } map) reports.Figure("map", () => new HeatMap(map));
+        if (outcome.Rates.Result?.Divergence is { } rates)
+            reports.Figure("divergence", () => new DivergencePlot(rates));
+        if (outcome.Judged is not { } judged) return;
+        reports.Figure("decides", () => DecidesPlot.Of(judged, runs));
+        if (outcome.Report is ReportKind.Summary)
+        {
+            reports.Figure("view-duration", () => ScenarioPlots.ViewDuration(runs));
+            reports.Figure("controller-error", () => ScenarioPlots.ControllerError(runs));
+            reports.Figure("finality", () => ScenarioPlots.Finality(runs));
+        }
+        else if (outcome is { Report: ReportKind.Compare, Tables: null })
+        {
+            HashSet<MetricDefinition> drawn = outcome.Shown is { } isShown
+                ? [.. Listed(judged).Where(isShown.Invoke)]
+                : [.. AnswerTable.Shown(judged, outcome.On!.ExpectedMetrics).Select(metric => metric.Metric)];
+            reports.Figure("compare", () => ForestPlot.Of(judged, drawn.Contains, runs));
+        }
+    }
+
+    /// <summary>The table of all metrics that some set measured.</summary>
+    public static SummaryTable TableOf(JudgedStudy judged) =>
+        judged.Study.Sets.Count == 1 ? SummaryTable.Of(judged.Study) : CompareTable.Of(judged, Listed(judged).Contains);
+
+    public static HashSet<MetricDefinition> Listed(JudgedStudy judged) =>
+        [.. judged.Study.Metrics.Where(SummaryTable.IsListed).Select(comparison => comparison.Metric)];
+
+    private static string HeadOf(ScenarioResult result) =>
+        StatementWriter.Markdown(ResultText.Of(result, isShort: false));
+
+    private static SummaryTable? StartsOf(ScenarioOutcome outcome, ReportFolder reports) =>
+        reports.Compression is null ? RatesTable.Of(outcome.Rates.Runs) : null;
+
+    private static SummaryTable[] TablesOf(ScenarioOutcome outcome) => outcome switch
+    {
+        { Report: ReportKind.Divergence } => [],
+        { Map: { } map } => [outcome.On!.WithLength(MapTable.Of(map))],
+        { Grid: { } grid } => [.. GridTables.Of(grid).Select(outcome.On!.WithLength)],
+        { Sensitivity: not null } =>
+            [SummaryTable.Of(outcome.Judged!.Study) with { Title = "All metrics under the assumed model" }],
+        { Robustness: { } study } =>
+        [
+            SummaryTable.Of(outcome.Judged!.Study) with
+            {
+                Title = "All metrics in the base case, under the assumed model",
+            },
+            RobustnessTable.OfWorlds(study),
+        ],
+        _ => [outcome.On!.WithLength(TableOf(outcome.Judged!))],
+    };
+}

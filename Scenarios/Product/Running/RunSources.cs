@@ -1,0 +1,125 @@
+using System.Collections.Concurrent;
+using System.Text;
+using System.Threading;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Records;
+using FlowSim.Scenarios.Workers;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>Supplies the runs of a scenario file.</summary>
+internal interface IRunSource
+{
+    /// <summary>Simulates the runs that it lacks, and tells of every run as it finishes.</summary>
+    /// <exception cref="OperationCanceledException">It was cancelled; finished runs stay.</exception>
+    void Simulate(
+        ScenarioFile file, IReadOnlyList<PlannedRun> runs, Action<FinishedRun> finished, CancellationToken cancel);
+
+    /// <summary>A run's record; null if it failed or was not simulated.</summary>
+    RunRecord? Find(PlannedRun run);
+
+    /// <summary>Simulates some runs, and returns how each ended.</summary>
+    IReadOnlyList<FinishedRun> Simulate(ScenarioFile file, IReadOnlyList<PlannedRun> runs, CancellationToken cancel)
+    {
+        ConcurrentQueue<FinishedRun> finished = [];
+        Simulate(file, runs, finished.Enqueue, cancel);
+        return [.. finished];
+    }
+}
+
+/// <summary>Simulates in worker processes, and caches the runs in the results folder.</summary>
+internal sealed class CachedRuns(RecordStore store, RunOptions options, Progress? progress = null) : IRunSource
+{
+    /// <summary>CPU time of the worker processes.</summary>
+    public TimeSpan CpuBeside { get; private set; }
+
+    public RunRecord? Find(PlannedRun run) => store.Find(run);
+
+    public void Simulate(
+        ScenarioFile file, IReadOnlyList<PlannedRun> runs, Action<FinishedRun> finished, CancellationToken cancel)
+    {
+        Execution execution = new(store, file, options.Workers, options.IsFresh, options.IsWatched, options.Engine);
+        execution.Run(runs, done =>
+        {
+            finished(done);
+            progress?.Finished(done);
+        }, share => progress?.Within(share), cancel);
+        CpuBeside += execution.CpuBeside;
+    }
+}
+
+/// <summary>Simulates on threads of this process, and keeps the runs in memory.</summary>
+/// <param name="threads">Runs at a time; the first thread is the caller's.</param>
+/// <param name="store">Cached runs that need no simulation; null for none.</param>
+internal sealed class MemoryRuns(int threads = 1, RecordStore? store = null) : IRunSource
+{
+    /// <summary>Beyond this, each request first drops the least recently used runs.</summary>
+    private const long MostBytes = 256 * 1024 * 1024;
+
+    private readonly ConcurrentDictionary<string, Kept> kept = new(StringComparer.Ordinal);
+    private long uses;
+    private int simulated;
+
+    public RecordStore? Store => store;
+
+    /// <summary>The runs that it has simulated.</summary>
+    public int Simulated => simulated;
+
+    public RunRecord? Find(PlannedRun run) => !kept.TryGetValue(run.Id, out Kept? known) ? store?.Find(run)
+        : Use(known).Failure is null ? RecordText.Read(known.Bytes, run.Key) : null;
+
+    /// <summary>Why a finished run has no record; null if it has one, or has not finished.</summary>
+    public Failure? FailureOf(PlannedRun run) => kept.GetValueOrDefault(run.Id)?.Failure;
+
+    /// <summary>Keeps a failure of another source, so that the run is not repeated.</summary>
+    public void Keep(PlannedRun run, Failure failure) => kept.TryAdd(run.Id, Use(new Kept([], failure)));
+
+    /// <summary>Copies a run's record to the store.</summary>
+    public void Cache(PlannedRun run)
+    {
+        if (kept.GetValueOrDefault(run.Id) is { Failure: null } known) store?.Publish(run.Id, known.Bytes);
+    }
+
+    public void Simulate(
+        ScenarioFile file, IReadOnlyList<PlannedRun> runs, Action<FinishedRun> finished, CancellationToken cancel)
+    {
+        long bytes = 0;
+        foreach ((string id, Kept known) in kept.ToArray().OrderByDescending(one => one.Value.Used))
+        {
+            if ((bytes += known.Bytes.Length) > MostBytes) kept.TryRemove(id, out _);
+        }
+
+        // Two sets may have the same run.
+        IGrouping<string, PlannedRun>[] distinct = [.. runs.GroupBy(run => run.Id, StringComparer.Ordinal)];
+        WorkerPool.Share(new int[threads], distinct.Length, (_, i, stop) =>
+        {
+            PlannedRun first = distinct[i].First();
+            bool isKnown = kept.ContainsKey(first.Id) || store?.Find(first) is not null;
+            Failure? failure = isKnown ? FailureOf(first) : Simulate(first, stop);
+            foreach (PlannedRun run in distinct[i]) finished(new FinishedRun(run, 0, failure, isKnown, TimeSpan.Zero));
+            return true;
+        }, cancel);
+    }
+
+    private Failure? Simulate(PlannedRun run, CancellationToken cancel)
+    {
+        var reply = Reply.Of(new RunWork([run], run.IsWatched), RunWork.Piece(run), cancel);
+        Interlocked.Increment(ref simulated);
+        // A lost run may succeed when it is repeated.
+        if (reply.Failure is not { IsLost: true })
+            kept[run.Id] = Use(new Kept(Encoding.ASCII.GetBytes(reply.Result + "\n"), reply.Failure));
+        return reply.Failure;
+    }
+
+    private Kept Use(Kept known)
+    {
+        known.Used = Interlocked.Increment(ref uses);
+        return known;
+    }
+
+    private sealed record Kept(byte[] Bytes, Failure? Failure)
+    {
+        public long Used { get; set; }
+    }
+}

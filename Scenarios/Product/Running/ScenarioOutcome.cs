@@ -1,0 +1,63 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>The main Markdown report of an outcome, whose file has this name in lower case.</summary>
+internal enum ReportKind { Summary, Compare, Map, Grid, Divergence, Sensitivity, Robustness }
+
+/// <summary>All that the evaluation of one scenario found. Exporters only format it.</summary>
+/// <param name="Result">The typed result.</param>
+/// <param name="Report">Which files it gets.</param>
+/// <param name="Runs">The runs behind it, the baseline's first.</param>
+internal sealed record ScenarioOutcome(ScenarioResult Result, ReportKind Report, IReadOnlyList<Measurement> Runs)
+{
+    /// <summary>The same runs with their plan; null for runs of another build.</summary>
+    public OnRecord? On { get; init; }
+
+    public JudgedStudy? Judged { get; init; }
+
+    public MapStudy? Map { get; init; }
+
+    public GridStudy? Grid { get; init; }
+
+    public SensitivityStudy? Sensitivity { get; init; }
+
+    public RobustnessStudy? Robustness { get; init; }
+
+    /// <summary>The impact of the conditions on each primary metric.</summary>
+    public IReadOnlyList<CostStudy> Costs { get; init; } = [];
+
+    /// <summary>The runs of all sets, with the result that heads divergence.md if they have an upgrade.</summary>
+    public (ScenarioResult? Result, IReadOnlyList<Measurement> Runs) Rates { get; init; } = (null, Runs);
+
+    /// <summary>The metrics that the user chose for the terminal and the plot; null for the usual ones.</summary>
+    public Predicate<MetricDefinition>? Shown { get; init; }
+
+    /// <summary>Tables that replace the statement and the tables of the main report; null for none.</summary>
+    public IReadOnlyList<SummaryTable>? Tables { get; init; }
+
+    /// <summary>A line that the terminal gets after the answer; empty for none.</summary>
+    public string Remark { get; init; } = "";
+
+    /// <summary>Lines for standard error: missed expectations and reversed verdicts. Any fails the command.</summary>
+    public IReadOnlyList<string> Complaints { get; init; } = [];
+
+    /// <summary>The run that is most worth replaying; null for none.</summary>
+    public RunKey? Example { get; init; }
+
+    public string ReportFile => $"{Report.ToString().ToLowerInvariant()}.md";
+
+    /// <summary>Whether its runs come from several model variants.</summary>
+    public bool IsOfVariants => Report is ReportKind.Sensitivity or ReportKind.Robustness;
+
+    public bool HasRunsFile => Runs.Count > 0 && Report is not ReportKind.Compare && !IsOfVariants;
+}
+
+/// <summary>Writes outcomes in one format.</summary>
+internal interface IExporter
+{
+    void Export(ScenarioOutcome outcome);
+}
