@@ -113,9 +113,10 @@ internal static class BriefVerb
                     order, Clock.Read(epochEnds.Name, parsed.GetValue(epochEnds)), parsed.GetValue(snapshot)),
             };
             RunOptions options = making.Of(parsed, list, new Selection(null, null, null));
-            order = order with
+            order = order.InNetwork(
+                parsed.GetValue(rtt) is { } path ? Path.GetRelativePath(options.Out, path).Replace('\\', '/') : null,
+                PlacementOf(parsed.GetValue(placement), regions)) with
             {
-                Network = NetworkOf(parsed.GetValue(rtt), parsed.GetValue(placement), regions, options),
                 Announced = parsed.GetValue(announced),
                 Contact = parsed.GetValue(call),
             };
@@ -127,23 +128,9 @@ internal static class BriefVerb
         return verb;
     }
 
-    /// <summary>The user's own keys of the network, as the scenario file in the results folder has them.</summary>
-    private static string? NetworkOf(string? table, string? placement, RttMatrix regions, RunOptions options)
-    {
-        List<string> keys = [];
-        if (table is not null)
-            keys.Add($"rtt: {Quote.Yaml(Path.GetRelativePath(options.Out, table).Replace('\\', '/'))}");
-        if (placement is not null)
-        {
-            IReadOnlyList<(YamlScalar Region, long Share)> places = NetworkFormat.Placement.Read(
-                YamlText.Parse(new InputFile("--placement", [], $"{{ {placement} }}")));
-            keys.Add("placement: { " + string.Join(", ", places.Select(place =>
-                Quote.Yaml(regions.Regions[regions.IndexOf(place.Region)])
-                    + FormattableString.Invariant($": {place.Share / 1e6m}"))) + " }");
-        }
-
-        return keys.Count > 0 ? string.Join(", ", keys) : null;
-    }
+    private static IEnumerable<(string, long)>? PlacementOf(string? typed, RttMatrix regions) => typed is null ? null
+        : NetworkFormat.Placement.Read(YamlText.Parse(new InputFile("--placement", [], $"{{ {typed} }}")))
+            .Select(place => (regions.Regions[regions.IndexOf(place.Region)], place.Share));
 
     private static Playbook PlaybookOf(string name) =>
         Playbook.All.FirstOrDefault(one => one.Name.Equals(name, StringComparison.Ordinal))

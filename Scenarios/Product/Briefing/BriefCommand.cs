@@ -122,12 +122,12 @@ public sealed class BriefCommand(
 /// <param name="Epoch">The epoch in which it is; null if nobody says.</param>
 /// <param name="Profile">The world that the nodes stand in.</param>
 /// <param name="Seeds">How often the planned upgrade is simulated.</param>
-public sealed record BriefOrder(
+public sealed partial record BriefOrder(
     Inventory Inventory, Playbook Playbook, SimDuration Window, DateTime? At, EpochAhead? Epoch, string Profile,
     int Seeds)
 {
     /// <summary>What of the world's network is the user's own, as keys of <c>network</c>; null for nothing.</summary>
-    public string? Network { get; init; }
+    internal YamlMapping? OwnNetwork { get; init; }
 
     /// <summary>The height on the real chain; null if it is not known yet.</summary>
     public long? Height { get; init; }
@@ -139,7 +139,7 @@ public sealed record BriefOrder(
     public string? Contact { get; init; }
 
     /// <summary>Which node starts which version, and when.</summary>
-    internal UpgradePlan Plan => Playbook.PlanFor(this);
+    internal FleetSchedule Plan => Playbook.PlanFor(this);
 
     /// <summary>The same, with the playbook that applies to the nodes' current versions.</summary>
     /// <exception cref="ScenarioException">The strategy cannot reach the target, or has nothing to do.</exception>
@@ -149,6 +149,19 @@ public sealed record BriefOrder(
         return order.Plan.Steps.Count > 0 || Playbook.HasDeadline ? order : throw new ScenarioException(
             $"{Inventory.File}: all nodes run {Inventory.To} already; name another version with --to");
     }
+
+    /// <summary>The same in the user's own network.</summary>
+    /// <param name="rtt">The file of round-trip times, from the results folder; null for the profile's.</param>
+    /// <param name="placement">The share of nodes in each region, in millionths; null for the profile's.</param>
+    public BriefOrder InNetwork(string? rtt, IEnumerable<(string Region, long Share)>? placement) => this with
+    {
+        OwnNetwork = (rtt, placement) is (null, null) ? null : Yaml.Mapping(
+            ("rtt", rtt is null ? null : Yaml.Quoted(rtt)), ("placement", placement is null ? null : Yaml.Mapping() with
+            {
+                Entries = [.. placement.Select(place => new YamlEntry(Yaml.Quoted(place.Region),
+                    Yaml.Word(FormattableString.Invariant($"{place.Share / 1e6m}"))))],
+            })),
+    };
 
     /// <summary>How often it is simulated with something otherwise.</summary>
     public int FewerSeeds => (Seeds + 1) / 2;
@@ -165,8 +178,8 @@ public sealed record BriefOrder(
 
     /// <summary>Where a simulation of some length begins in the real epoch, as keys of <c>state</c>; null if nothing of
     /// the epoch falls into it, or if it would begin while keys are made.</summary>
-    public string? StateFor(SimDuration length) => At is { } at && Epoch is { } epoch && HasUsualKeys
-        ? epoch.StateAt(at.AddSeconds(-Playbook.MomentIn(this).TotalSeconds), length, Lengths)
+    internal YamlMapping? FirstState(SimDuration length) => At is { } at && Epoch is { } epoch && HasUsualKeys
+        ? epoch.FirstState(at.AddSeconds(-Playbook.MomentIn(this).TotalSeconds), length, Lengths)
         : null;
 
     /// <summary>Whether keys are made for as long as in the simulated world. Others are not simulated.</summary>

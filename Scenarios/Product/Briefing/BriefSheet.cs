@@ -3,6 +3,7 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report.Page;
 using FlowSim.Analysis.Statistics;
 using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Briefing;
 
@@ -20,7 +21,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     private const string Blank = "________________";
 
     private readonly Inventory inventory = order.Inventory;
-    private readonly UpgradePlan plan = order.Plan;
+    private readonly FleetSchedule plan = order.Plan;
     private readonly Preparations checks = new(order, order.Clusters);
 
     /// <summary>The sheet.</summary>
@@ -66,7 +67,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
         "No node is outdated.", [new LateNodes(order, order.Clusters).Part], [.. Fleet(order.Plan)]);
 
     /// <summary>What the node list was read as.</summary>
-    public static IEnumerable<string> Fleet(UpgradePlan plan)
+    public static IEnumerable<string> Fleet(FleetSchedule plan)
     {
         Inventory inventory = plan.Inventory;
         yield return "Current versions: " + string.Join(", ", inventory.Nodes.Select(inventory.Current).Order()
@@ -337,16 +338,11 @@ internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, 
     /// <summary>The first of the runs, in which operators do what they are told; null if none stopped, or if no
     /// scenario can have that.</summary>
     public Rehearsal? Trial(BriefOrder order) =>
-        Stopped is [var (rehearsal, run), ..] && Cause.Steps(order, run) is { } steps
-            ? rehearsal with
-            {
-                Name = Cause.Name,
-                Seed = run.Key.Seed,
-                If = (rehearsal.If.Length == 0 ? "If" : $"{rehearsal.If}, and")
-                    + " operators follow the recovery steps",
-                Recovery = steps,
-                Length = rehearsal.Length + Spare,
-            }
+        Stopped is [var (rehearsal, run), ..] && Cause.Recovery(order, run) is { } steps
+            ? (rehearsal with { Seed = run.Key.Seed }).Variant(Cause.Name,
+                (rehearsal.If.Length == 0 ? "If" : $"{rehearsal.If}, and") + " operators follow the recovery steps",
+                rehearsal.Upgrade.With("recovery",
+                    Yaml.List(Yaml.Mapping(("when", "no-seal"), ("diagnosis", "1s"), ("steps", steps)))), Spare)
             : null;
 
     /// <summary>The row of a table: what is seen, what is done, and what runs showed.</summary>

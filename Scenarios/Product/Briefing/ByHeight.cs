@@ -1,6 +1,8 @@
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
 using FlowSim.Upgrades;
+using static FlowSim.Scenarios.Reading.Yaml;
 
 namespace FlowSim.Scenarios.Briefing;
 
@@ -60,7 +62,7 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
 
     /// <remarks>Nothing stops an execution node that is too new for a block, so each of those reverts first. Two stay
     /// online meanwhile where possible, as a seal needs two receipts.</remarks>
-    internal override UpgradePlan PlanFor(BriefOrder order)
+    internal override FleetSchedule PlanFor(BriefOrder order)
     {
         Inventory inventory = order.Inventory;
         if (inventory.IsDowngrade && PreviousOf(inventory, Role.Execution) is null)
@@ -71,7 +73,7 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
         NodeSpec[][] batches = [.. executors.Except(inventory.Older)
             .Chunk(Math.Max(1, executors.Count(node => node.Weight > 0) - 2))];
         SimDuration first = SimDuration.Zero - Half(order) - Slot.Times(batches.Length, 1);
-        return new UpgradePlan(inventory, previous,
+        return new FleetSchedule(inventory, previous,
         [
             .. batches.Select((batch, i) =>
                 new PlanStep(StepKind.Revert, batch, previous, first + Slot.Times(i, 1), first + Slot.Times(i, 1))),
@@ -145,52 +147,39 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
 
     public override IReadOnlyList<Rehearsal> Rehearsals(BriefOrder order)
     {
-        UpgradePlan plan = PlanFor(order);
+        FleetSchedule plan = PlanFor(order);
         SimDuration height = MomentIn(order);
-        string image = Rehearsal.ImageOf(order.Inventory.To);
         PlannedChange change = ChangeOf(order, height, Sensitivity) with { Version = plan.Boundary!.ToString() };
-        Rehearsal planned = Planned(StrategySetup.Hcu, change) with
+        UpgradePlan upgrade = StrategySetup.Hcu.PlanFor(change).With("operators", Mapping(("swap-delay", "0s"))) with
         {
+            // A brief is for today's flow-go, which lacks the strategy's options.
+            Options = Mapping(),
             Rollouts = plan.Rollouts(height),
             // A node ignores a release that is older than the last rollout that it followed.
             ReleaseAt = plan.Nodes(StepKind.Revert).Any() ? height - Half(order) : SimDuration.Zero,
-            Operators = "{ swap-delay: 0s }",
-            Length = height + Half(order) + plan.Overrun + Rest,
         };
+        var planned = Rehearsal.AsPlanned(upgrade, height + Half(order) + plan.Overrun + Rest);
         IGrouping<string, NodeSpec> largest = order.Inventory.Of(Role.Execution)
             .GroupBy(node => node.Operator, StringComparer.Ordinal).OrderByDescending(own => own.Count())
             .ThenBy(own => own.Key, StringComparer.Ordinal).First();
         return
         [
             planned with { Choice = "If a script restarts the execution nodes" },
-            planned with
-            {
-                // What the pauses booked until 2026-02-13 come to: hcu-backtest in VALIDATION.md.
-                Name = "by-hand", Operators = "{ swap-delay: { lognormal: { median: 13m, sigma: 0.6 } } }",
-                Length = planned.Length + Rest + Rest + Rest,
-                If = "If execution nodes are restarted manually and load their state, as until February 2026",
-                Choice = "If they are restarted manually and load their state",
-            },
+            // What the pauses booked until 2026-02-13 come to: hcu-backtest in VALIDATION.md.
+            (planned with { Choice = "If they are restarted manually and load their state" }).Variant("by-hand",
+                "If execution nodes are restarted manually and load their state, as until February 2026",
+                upgrade.With("operators", Slow("swap-delay", "13m", 0.6)), Rest.Times(3)),
             .. WithoutThoseBehind(order, planned, height),
-            planned with
-            {
-                Name = "slow-blocks", Processing = "{ execute-block: 500ms }",
-                If = "If a block takes 0.5 s to execute, five times as long as assumed",
-            },
-            planned with
-            {
-                Name = "too-early",
-                Mistakes = $"{{ act: swap, of: {Rehearsal.Named(largest)}, at: {Rehearsal.Text(height - Half(order))}, "
-                    + $"image: {image} }}",
-                If = $"If {largest.Key} upgrades its execution nodes {Words.Time(Half(order))} too early",
-            },
-            planned with
-            {
-                // What is never sealed makes each further minute dearer to simulate.
-                Length = height + Rest,
-                Name = "bug", New = planned.New + ", bugs: [ { name: slip, chance: 0.002, effect: random-result } ]",
-                If = $"If {order.Inventory.To} has a bug, and executes 1 chunk in 500 non-deterministically",
-            },
+            SlowBlocks(planned),
+            planned.Variant("too-early",
+                $"If {largest.Key} upgrades its execution nodes {Words.Time(Half(order))} too early",
+                upgrade.With("mistakes", List(Mapping(("act", "swap"),
+                    ("of", UpgradePlan.Named(largest.Select(node => node.Name))),
+                    ("at", Rehearsal.Text(height - Half(order))), ("image", Rehearsal.ImageOf(order.Inventory.To)))))),
+            // What is never sealed makes each further minute dearer to simulate.
+            (planned with { Length = height + Rest }).Variant("bug",
+                $"If {order.Inventory.To} has a bug, and executes 1 chunk in 500 non-deterministically",
+                upgrade.WithBug("slip", 0.002, ("effect", "random-result"))),
         ];
     }
 
@@ -200,14 +189,11 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
     {
         NodeSpec[] behind = [.. order.Inventory.LeftBehind.Where(node => node.Role == Role.Verification)];
         if (behind.Length == 0) yield break;
-        yield return planned with
-        {
-            Name = "left-behind",
-            New = StrategySetup.Hcu.NewImage(ChangeOf(order, height, 0.01)),
-            Rollouts = Rollouts(order, height, behind),
-            If = $"If {Words.Nodes(behind)} {(behind.Length == 1 ? "misses" : "miss")} this upgrade too, and the new "
+        YamlMapping rules = ChangeOf(order, height, 0.01).Rules();
+        yield return planned.Variant("left-behind",
+            $"If {Words.Nodes(behind)} {(behind.Length == 1 ? "misses" : "miss")} this upgrade too, and the new "
                 + "rules change 1 chunk in 100",
-        };
+            planned.Upgrade with { New = rules, Rollouts = PlanFor(order).Rollouts(height, behind) });
     }
 
     private static SimDuration Half(BriefOrder order) => new(order.Window.Nanoseconds / 2);

@@ -46,7 +46,7 @@ internal sealed class ByProtocolVersion() : Playbook("protocol-version", "the st
 
     /// <remarks>Canaries are needed until every role has an upgraded node, and only if some node can wait for them.
     /// Either way the main window stays, so that times do not move when the list is updated day by day.</remarks>
-    internal override UpgradePlan PlanFor(BriefOrder order)
+    internal override FleetSchedule PlanFor(BriefOrder order)
     {
         Inventory inventory = order.Inventory;
         if (inventory.Newer.Count == inventory.Nodes.Count)
@@ -57,7 +57,7 @@ internal sealed class ByProtocolVersion() : Playbook("protocol-version", "the st
         bool needsCanaries = roles.Any(role => role.Count() == inventory.Of(role.Key).Count())
             && roles.Any(role => role.Count() > 1);
         Duty main = Duties(order)[0];
-        return new UpgradePlan(inventory, inventory.Usual,
+        return new FleetSchedule(inventory, inventory.Usual,
         [
             // A gate spans one rollout, and a rollout has no limits per operator.
             .. Restarts(order, older, main.From, main.Until)
@@ -91,46 +91,24 @@ internal sealed class ByProtocolVersion() : Playbook("protocol-version", "the st
 
     public override IReadOnlyList<Rehearsal> Rehearsals(BriefOrder order)
     {
-        UpgradePlan plan = PlanFor(order);
+        FleetSchedule plan = PlanFor(order);
         PlannedChange change = ChangeOf(order, Activation(order), ByHeight.Sensitivity);
-        Rehearsal planned = Planned(StrategySetup.ProtocolVersion, change) with
-        {
-            Rollouts = plan.Rollouts(Start),
-            Length = Activation(order) + plan.Overrun + Rest,
-        };
+        UpgradePlan upgrade = StrategySetup.ProtocolVersion.PlanFor(change) with { Rollouts = plan.Rollouts(Start) };
+        var planned = Rehearsal.AsPlanned(upgrade, Activation(order) + plan.Overrun + Rest);
+        Rehearsal today = planned.Variant("today",
+            "If governance sets the view today, and no further node is upgraded before it",
+            upgrade with { Rollouts = [] });
         return
         [
             planned,
-            planned with
-            {
-                Name = "bug", New = planned.New + ", bugs: [ { name: slip, chance: 0.002, protocol-version: 2 } ]",
-                If = $"If {order.Inventory.To} has a bug, and executes 1 chunk in 500 incorrectly under the old rules",
-            },
-            planned with
-            {
-                Name = "forgotten",
-                Rollouts = [.. planned.Rollouts.Select(rollout => $"{rollout[..^2]}, never: 10% }}")],
-                If = "If 10 % of the remaining nodes are never upgraded",
-            },
-            .. WithCurrentVersions(order, planned),
-            planned with
-            {
-                Name = "slow-blocks", Processing = "{ execute-block: 500ms }",
-                If = "If a block takes 0.5 s to execute, five times as long as assumed",
-            },
+            planned.Variant("bug",
+                $"If {order.Inventory.To} has a bug, and executes 1 chunk in 500 incorrectly under the old rules",
+                upgrade.WithBug("slip", 0.002, ("protocol-version", 2))),
+            planned.Variant("forgotten", "If 10 % of the remaining nodes are never upgraded",
+                upgrade with { Rollouts = [.. upgrade.Rollouts.Select(one => one with { Never = 100_000 })] }),
+            .. order.Inventory.On(order.Inventory.To).Any() ? [today] : (Rehearsal[])[],
+            SlowBlocks(planned),
         ];
-    }
-
-    /// <summary>The activation with the fleet as it is, if that is partly upgraded.</summary>
-    private static IEnumerable<Rehearsal> WithCurrentVersions(BriefOrder order, Rehearsal planned)
-    {
-        if (order.Inventory.On(order.Inventory.To).Any())
-            yield return planned with
-            {
-                Name = "today",
-                Rollouts = [],
-                If = "If governance sets the view today, and no further node is upgraded before it",
-            };
     }
 
     /// <summary>When the new rules apply, from the start of the run.</summary>

@@ -1,3 +1,6 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+
 namespace FlowSim.Scenarios.Briefing;
 
 /// <summary>A spork: all nodes stop, and start again from a new root snapshot.</summary>
@@ -18,10 +21,10 @@ internal sealed class BySpork() : Playbook("spork", "the stop")
 
     public override IReadOnlyList<Duty> Duties(BriefOrder order) => Everybody(order.Window, order.Window);
 
-    internal override UpgradePlan PlanFor(BriefOrder order)
+    internal override FleetSchedule PlanFor(BriefOrder order)
     {
         Inventory inventory = order.Inventory;
-        return new UpgradePlan(inventory, inventory.Replaced, inventory is { IsDone: true, IsDowngrade: false } ? []
+        return new FleetSchedule(inventory, inventory.Replaced, inventory is { IsDone: true, IsDowngrade: false } ? []
             : [new PlanStep(StepKind.Spork, inventory.Nodes, inventory.To, SimDuration.Zero, order.Window)])
         {
             IsDowngrade = inventory.IsDowngrade,
@@ -45,21 +48,17 @@ internal sealed class BySpork() : Playbook("spork", "the stop")
     public override IReadOnlyList<Rehearsal> Rehearsals(BriefOrder order)
     {
         if (PlanFor(order).Steps is not [var step]) return [];
-        Rehearsal planned = new("as-planned", "")
+        UpgradePlan upgrade = new("spork")
         {
-            Strategy = $"name: spork, image: {Rehearsal.ImageOf(step.Version)}, "
-                + $"at: {Rehearsal.Text(Start + step.From)}, preparation: {Rehearsal.Text(step.Until - step.From)}",
-            Length = Start + step.Until + Rest + Rest + Rest,
+            Options = Yaml.Mapping(("image", Rehearsal.ImageOf(step.Version)),
+                ("at", Rehearsal.Text(Start + step.From)), ("preparation", Rehearsal.Text(step.Until - step.From))),
         };
+        var planned = Rehearsal.AsPlanned(upgrade, Start + step.Until + Rest.Times(3));
         return
         [
             planned,
-            planned with
-            {
-                Name = "slow-operators", Operators = "{ swap-delay: { lognormal: { median: 15m, sigma: 0.6 } } }",
-                Length = planned.Length + Rest + Rest + Rest + Rest,
-                If = "If operators take 15 min instead of 5 once the snapshot is ready",
-            },
+            planned.Variant("slow-operators", "If operators take 15 min instead of 5 once the snapshot is ready",
+                upgrade.With("operators", Slow("swap-delay", "15m", 0.6)), Rest.Times(4)),
         ];
     }
 }

@@ -1,14 +1,16 @@
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Report;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
 using FlowSim.Upgrades;
+using static FlowSim.Scenarios.Reading.Yaml;
 
 namespace FlowSim.Scenarios.Briefing;
 
 /// <summary>Why blocks or seals stop for good: how operators tell it from other causes, and what they do about it. A
 /// new one is a class and its place in the list.</summary>
 /// <param name="name">Names the scenario in which its remedy is tried.</param>
-public abstract class Cause(string name)
+public abstract partial class Cause(string name)
 {
     private const string CheckAgain = "re-verify";
     private const string CleanUp = "clean up";
@@ -54,19 +56,21 @@ public abstract class Cause(string name)
     public abstract string Remedy(BriefOrder order);
 
     /// <summary>The same as steps of a scenario's recovery; null if it takes a version that nobody has yet.</summary>
-    public abstract string? Steps(BriefOrder order, Measurement run);
+    internal virtual YamlNode[]? Recovery(BriefOrder order, Measurement run) => null;
 
-    /// <summary>Some nodes get a version.</summary>
-    protected static string Install(SemanticVersion version, IEnumerable<ProcessStart> at, string after = "0s") =>
-        $"{{ act: install, image: {Rehearsal.ImageOf(version)}, after: {after}, of: {Named(at)} }}";
+    /// <summary>The step in which some nodes get a version.</summary>
+    private protected static YamlMapping Installs(
+        SemanticVersion version, IEnumerable<ProcessStart> at, string after = "0s") =>
+        Mapping(("act", "install"), ("image", Rehearsal.ImageOf(version)), ("after", after), ("of", NodesOf(at)));
 
-    /// <summary>A choice of nodes.</summary>
-    protected static string Named(IEnumerable<ProcessStart> starts) => $"{{ nodes: [{string.Join(", ",
-        starts.Select(start => start.Node).Distinct(StringComparer.Ordinal).Select(Quote.Yaml))}] }}";
+    private protected static YamlMapping NodesOf(IEnumerable<ProcessStart> starts) =>
+        UpgradePlan.Named(starts.Select(start => start.Node).Distinct(StringComparer.Ordinal));
 
-    /// <summary>The steps of cleaning up.</summary>
-    protected const string CleaningUp =
-        "{ act: roll-back }, { act: verify-again, after: 5m }, { act: clear-fork-evidence, after: 10m }";
+    private protected static readonly YamlNode[] CleanUpSteps =
+    [
+        Mapping(("act", "roll-back")), Mapping(("act", "verify-again"), ("after", "5m")),
+        Mapping(("act", "clear-fork-evidence"), ("after", "10m")),
+    ];
 }
 
 /// <summary>Execution nodes run the new version on blocks before the height.</summary>
@@ -83,11 +87,8 @@ internal sealed class EarlyExecution() : Cause("early-execution")
     public override string Remedy(BriefOrder order) => $"Revert these nodes to {order.Plan.Previous}. {ThenClean} "
         + $"Start each with {order.Inventory.To} once it has stopped at the height.";
 
-    public override string? Steps(BriefOrder order, Measurement run)
-    {
-        IReadOnlyList<ProcessStart> early = Guilty(run);
-        return $"{Install(order.Plan.Previous, early)}, {CleaningUp}, {Install(order.Inventory.To, early, "10m")}";
-    }
+    internal override YamlNode[] Recovery(BriefOrder order, Measurement run) =>
+        [Installs(order.Plan.Previous, Guilty(run)), .. CleanUpSteps, Installs(order.Inventory.To, Guilty(run), "10m")];
 }
 
 /// <summary>Software comes to wrong results by the very rules that it is for.</summary>
@@ -107,8 +108,8 @@ internal sealed class FaultyVersion() : Cause("faulty-version")
     public override string Remedy(BriefOrder order) =>
         $"{order.Inventory.To} has a bug. {order.Playbook.InsteadOfFaulty(order)} {ThenClean}";
 
-    public override string? Steps(BriefOrder order, Measurement run) => order.Playbook.IsOldSound
-        ? $"{{ act: install, image: {Rehearsal.ImageOf(order.Plan.Previous)} }}, {CleaningUp}"
+    internal override YamlNode[]? Recovery(BriefOrder order, Measurement run) => order.Playbook.IsOldSound
+        ? [Mapping(("act", "install"), ("image", Rehearsal.ImageOf(order.Plan.Previous))), .. CleanUpSteps]
         : null;
 }
 
@@ -136,13 +137,13 @@ internal sealed class RefusingVerifiers() : Cause("refusing-verifiers")
         "Do not roll back the upgrade. The verification nodes that report the fault install the version for that "
             + $"block: {order.Inventory.To} from the height on, {order.Plan.Previous} before it. {ThenCheck}";
 
-    public override string? Steps(BriefOrder order, Measurement run)
+    internal override YamlNode[] Recovery(BriefOrder order, Measurement run)
     {
         IReadOnlyList<ProcessStart> guilty = Guilty(run);
         bool isBeforeHeight = order.Inventory.Newer.Select(one => one.Version).Append(order.Inventory.To)
             .Select(Rehearsal.ImageOf).Contains(guilty[0].Image, StringComparer.Ordinal);
         SemanticVersion right = isBeforeHeight ? order.Plan.Previous : order.Inventory.To;
-        return $"{Install(right, guilty)}, {{ act: verify-again, of: {Named(guilty)} }}";
+        return [Installs(right, guilty), Mapping(("act", "verify-again"), ("of", NodesOf(guilty)))];
     }
 }
 
@@ -162,5 +163,6 @@ internal sealed class OutdatedNodes() : Cause("outdated-nodes")
 
     public override string Remedy(BriefOrder order) => $"Start them with {order.Inventory.To}.";
 
-    public override string? Steps(BriefOrder order, Measurement run) => Install(order.Inventory.To, Guilty(run));
+    internal override YamlNode[] Recovery(BriefOrder order, Measurement run) =>
+        [Installs(order.Inventory.To, Guilty(run))];
 }

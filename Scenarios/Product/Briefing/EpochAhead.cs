@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Briefing;
 /// <param name="KeysFrom">When nodes begin to make the keys for the next epoch, UTC.</param>
 /// <param name="KeysUntil">When they have them.</param>
 /// <param name="Ends">When it ends; in fallback, when it is extended next.</param>
-public sealed record EpochAhead(DateTime KeysFrom, DateTime KeysUntil, DateTime Ends)
+public sealed partial record EpochAhead(DateTime KeysFrom, DateTime KeysUntil, DateTime Ends)
 {
     /// <summary>Whether the network is in fallback: then nobody makes keys, and the epoch is extended again and again.
     /// </summary>
@@ -25,14 +25,14 @@ public sealed record EpochAhead(DateTime KeysFrom, DateTime KeysUntil, DateTime 
 
     /// <summary>The state in which a run of some length begins, in the words of a scenario; null if nothing of the
     /// epoch falls into the run, or if it would begin after the staking phase.</summary>
-    public string? StateAt(DateTime begin, SimDuration length, EpochLengths lengths)
+    internal YamlMapping? FirstState(DateTime begin, SimDuration length, EpochLengths lengths)
     {
         DateTime over = begin.AddSeconds(length.TotalSeconds);
         ulong ViewsTo(DateTime time) => lengths.ViewsIn((long)(time - begin).TotalSeconds);
-        if (IsFallback) return Ends <= begin || Ends >= over ? null : FormattableString.Invariant(
-            $"{{ view: 0, final-view: {ViewsTo(Ends) + lengths.SafetyThreshold}, phase: fallback }}");
-        return KeysFrom <= begin.AddMinutes(1) || KeysFrom >= over ? null : FormattableString.Invariant(
-            $"{{ view: 0, final-view: {ViewsTo(Ends)}, staking-ends: {ViewsTo(KeysFrom)} }}");
+        if (IsFallback) return Ends <= begin || Ends >= over ? null
+            : Yaml.Mapping(("view", 0), ("final-view", ViewsTo(Ends) + lengths.SafetyThreshold), ("phase", "fallback"));
+        return KeysFrom <= begin.AddMinutes(1) || KeysFrom >= over ? null
+            : Yaml.Mapping(("view", 0), ("final-view", ViewsTo(Ends)), ("staking-ends", ViewsTo(KeysFrom)));
     }
 
     /// <summary>This epoch and those after it in which keys are made before some time.</summary>

@@ -1,3 +1,4 @@
+using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Briefing;
@@ -22,13 +23,13 @@ internal class NodeByNode(string name = "rolling") : Playbook(name, "the start")
 
     public override IReadOnlyList<Role> Needed => [];
 
-    internal override UpgradePlan PlanFor(BriefOrder order)
+    internal override FleetSchedule PlanFor(BriefOrder order)
     {
         Inventory inventory = order.Inventory;
         IEnumerable<NodeSpec> nodes = inventory.IsDowngrade
             ? inventory.Nodes.Where(node => inventory.Current(node).CompareTo(inventory.To) != 0)
             : inventory.Older;
-        return new UpgradePlan(inventory, inventory.Replaced,
+        return new FleetSchedule(inventory, inventory.Replaced,
             [.. Restarts(order, nodes, SimDuration.Zero, order.Window)])
         {
             IsDowngrade = inventory.IsDowngrade,
@@ -53,27 +54,16 @@ internal class NodeByNode(string name = "rolling") : Playbook(name, "the start")
 
     public override IReadOnlyList<Rehearsal> Rehearsals(BriefOrder order)
     {
-        UpgradePlan plan = PlanFor(order);
-        Rehearsal planned = new("as-planned", "")
-        {
-            Strategy = "name: rolling",
-            Rollouts = plan.Rollouts(Start),
-            Length = Start + order.Window + plan.Overrun + Rest,
-        };
+        FleetSchedule plan = PlanFor(order);
+        UpgradePlan upgrade = new(StrategySetup.Rolling.Name) { Rollouts = plan.Rollouts(Start) };
+        var planned = Rehearsal.AsPlanned(upgrade, Start + order.Window + plan.Overrun + Rest);
         return
         [
             planned,
-            planned with
-            {
-                Name = "bug", New = ", bugs: [ { name: slip, chance: 0.002 } ]",
-                If = $"If {order.Inventory.To} executes 1 chunk in 500 differently",
-            },
-            planned with
-            {
-                Name = "slow-starts", Operators = "{ downtime: { lognormal: { median: 10m, sigma: 0.5 } } }",
-                Length = planned.Length + plan.Overrun.Times(4, 1) + Rest + Rest + Rest,
-                If = "If a restart takes 10 min instead of 2",
-            },
+            planned.Variant("bug", $"If {order.Inventory.To} executes 1 chunk in 500 differently",
+                upgrade.WithBug("slip", 0.002)),
+            planned.Variant("slow-starts", "If a restart takes 10 min instead of 2",
+                upgrade.With("operators", Slow("downtime", "10m", 0.5)), plan.Overrun.Times(4, 1) + Rest.Times(3)),
         ];
     }
 }
@@ -90,14 +80,14 @@ internal sealed class AfterHeight() : NodeByNode("hcu")
     public override IReadOnlyList<Duty> Duties(BriefOrder order) =>
         [new Duty(Role.Access, SimDuration.Zero, order.Window)];
 
-    internal override UpgradePlan PlanFor(BriefOrder order)
+    internal override FleetSchedule PlanFor(BriefOrder order)
     {
         NodeSpec[] nodes = [.. order.Inventory.Older.Where(node => node.Role == Role.Access)];
         if (nodes.Length == 0 && !order.Inventory.IsDone)
             throw new ScenarioException($"{order.Inventory.File}: all execution, verification and access nodes run "
                 + $"{order.Inventory.To} or newer, and an HCU restarts no others; upgrade the rest with --strategy "
                 + "rolling");
-        return new UpgradePlan(order.Inventory,
+        return new FleetSchedule(order.Inventory,
             Inventory.MostCommon(nodes.Select(order.Inventory.Current)) ?? order.Inventory.To,
             [.. Restarts(order, nodes, SimDuration.Zero, order.Window)]);
     }

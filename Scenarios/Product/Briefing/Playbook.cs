@@ -1,4 +1,6 @@
 using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+using static FlowSim.Scenarios.Reading.Yaml;
 
 namespace FlowSim.Scenarios.Briefing;
 
@@ -26,7 +28,7 @@ public sealed record Chore(string Nodes, IReadOnlyList<Role> Roles, string What,
 /// </summary>
 /// <param name="name">The strategy's name in scenarios.</param>
 /// <param name="moment">The moment that everybody's times count from.</param>
-public abstract class Playbook(string name, string moment)
+public abstract partial class Playbook(string name, string moment)
 {
     /// <summary>Leaves time to announce the change before anybody acts.</summary>
     protected static readonly SimDuration Start = SimDuration.FromSeconds(60);
@@ -93,7 +95,7 @@ public abstract class Playbook(string name, string moment)
     /// <summary>Which node starts which version, and when. By default outdated nodes restart as their duties say.
     /// </summary>
     /// <exception cref="ScenarioException">The strategy cannot bring this fleet to the target.</exception>
-    internal virtual UpgradePlan PlanFor(BriefOrder order) => new(order.Inventory, order.Inventory.Usual,
+    internal virtual FleetSchedule PlanFor(BriefOrder order) => new(order.Inventory, order.Inventory.Usual,
     [
         .. Duties(order).Where(duty => duty.From != duty.Until).SelectMany(duty =>
             Restarts(order, order.Inventory.Older.Where(node => node.Role == duty.Role), duty.From, duty.Until)),
@@ -133,16 +135,14 @@ public abstract class Playbook(string name, string moment)
     private protected static PlannedChange ChangeOf(BriefOrder order, SimDuration at, double chunksAffected) =>
         new(order.Inventory.To.ToString(), ViewAt(order, at), chunksAffected);
 
-    /// <summary>The upgrade as planned, without its rollouts and length.</summary>
-    /// <remarks>A brief is for today's flow-go, so it leaves out the strategy's options.</remarks>
-    private protected static Rehearsal Planned(StrategySetup setup, PlannedChange change) => new("as-planned", "")
-    {
-        Governance = setup.Governance(change),
-        Old = setup.OldSupport,
-        New = setup.NewImage(change),
-        Strategy = $"name: {setup.Name}",
-        Length = SimDuration.Zero,
-    };
+    /// <summary>The upgrade as planned, with slow execution.</summary>
+    private protected static Rehearsal SlowBlocks(Rehearsal planned) =>
+        (planned with { Costs = Mapping(("execute-block", "500ms")) }).Variant(
+            "slow-blocks", "If a block takes 0.5 s to execute, five times as long as assumed", planned.Upgrade);
+
+    /// <summary>An <c>operators</c> section with one log-normal time.</summary>
+    private protected static YamlMapping Slow(string time, string median, double sigma) =>
+        Mapping((time, Mapping(("lognormal", Mapping(("median", median), ("sigma", sigma))))));
 
     /// <summary>Words that begin a cell.</summary>
     protected static string Sentence(string text) => $"{char.ToUpperInvariant(text[0])}{text[1..]}";
@@ -150,11 +150,4 @@ public abstract class Playbook(string name, string moment)
     /// <summary>All roles at the same time.</summary>
     protected static IReadOnlyList<Duty> Everybody(SimDuration from, SimDuration until) =>
         [.. NodesFormat.Roles.Select(role => new Duty(role.Role, from, until))];
-
-    /// <summary>The plan's restarts as entries of a scenario's <c>rollouts</c>.</summary>
-    /// <param name="order">The order.</param>
-    /// <param name="moment">When the moment is that their times count from.</param>
-    /// <param name="without">Nodes that are never changed.</param>
-    protected IReadOnlyList<string> Rollouts(BriefOrder order, SimDuration moment, params NodeSpec[] without) =>
-        PlanFor(order).Rollouts(moment, without);
 }

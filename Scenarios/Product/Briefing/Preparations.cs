@@ -19,7 +19,7 @@ public sealed class Preparations(BriefOrder order, int clusters)
     private const double RestartSeconds = 136;
 
     private readonly Inventory inventory = order.Inventory;
-    private readonly UpgradePlan plan = order.Plan;
+    private readonly FleetSchedule plan = order.Plan;
     private readonly Spares spares = new(order.Inventory, clusters);
     private readonly double chunksPerSecond = PerSecond(order, clusters);
 

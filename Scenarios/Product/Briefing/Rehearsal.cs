@@ -1,11 +1,12 @@
-using System.Text;
 using System.Text.RegularExpressions;
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Statistics;
+using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
 using FlowSim.Upgrades;
+using static FlowSim.Scenarios.Reading.Yaml;
 
 namespace FlowSim.Scenarios.Briefing;
 
@@ -13,137 +14,83 @@ namespace FlowSim.Scenarios.Briefing;
 /// <param name="Name">The scenario's name.</param>
 /// <param name="If">What is otherwise, as a condition: <c>If a block takes 0.5 s to execute</c>. Empty for the plan.
 /// </param>
-public sealed record Rehearsal(string Name, string If)
+public sealed partial record Rehearsal(string Name, string If)
 {
     /// <summary>What operators choose here, as a condition that the headline names; empty for nothing.</summary>
     public string Choice { get; init; } = "";
 
-    /// <summary>What governance does; empty for nothing.</summary>
-    public string Governance { get; init; } = "";
+    internal UpgradePlan Upgrade { get; init; } = new("");
 
-    /// <summary>What images can do beside their names and versions: those of today, and the new one.</summary>
-    public string Old { get; init; } = "";
-
-    /// <inheritdoc cref="Old"/>
-    public string New { get; init; } = "";
-
-    public required string Strategy { get; init; }
-
-    public IReadOnlyList<string> Rollouts { get; init; } = [];
-
-    public string? Operators { get; init; }
-
-    public string? Mistakes { get; init; }
-
-    public string? Processing { get; init; }
-
-    /// <summary>What operators do once sealing has stood still for five minutes; null for nothing.</summary>
-    public string? Recovery { get; init; }
-
-    /// <summary>From when on a node that stops as outdated gets the new version.</summary>
-    internal SimDuration ReleaseAt { get; init; }
+    /// <summary>The <c>processing</c> section; null for the profile's.</summary>
+    internal YamlNode? Costs { get; init; }
 
     /// <summary>The only seed; null for as many as the order says.</summary>
     public ulong? Seed { get; init; }
 
     public required SimDuration Length { get; init; }
 
+    internal static Rehearsal AsPlanned(UpgradePlan upgrade, SimDuration length) =>
+        new("as-planned", "") { Upgrade = upgrade, Length = length };
+
+    /// <summary>The same with another plan, and with some more time to observe it.</summary>
+    internal Rehearsal Variant(string name, string condition, UpgradePlan upgrade, SimDuration longer = default) =>
+        this with { Name = name, If = condition, Upgrade = upgrade, Length = Length + longer };
+
     /// <summary>An image's name in scenarios.</summary>
     public static string ImageOf(SemanticVersion version) =>
         "v" + Regex.Replace(version.ToString().ToLowerInvariant(), "[^a-z0-9]+", "-").Trim('-');
 
-    /// <summary>A text as YAML takes it anywhere.</summary>
-    public static string Quoted(string text) => Quote.Yaml(text);
-
     /// <summary>A length as scenarios have it.</summary>
     public static string Text(SimDuration length) => FormattableString.Invariant($"{length.TotalSeconds:0}s");
-
-    /// <summary>A choice of nodes by name.</summary>
-    public static string Named(IEnumerable<NodeSpec> nodes) =>
-        $"{{ nodes: [{string.Join(", ", nodes.Select(node => Quote.Yaml(node.Name)))}] }}";
 
     /// <summary>A scenario file with all rehearsals of an upgrade.</summary>
     /// <param name="order">The upgrade.</param>
     /// <param name="command">The command that asks for it.</param>
     /// <param name="nodes">Where the node list lies, from the folder of the file.</param>
     /// <param name="rehearsals">The rehearsals.</param>
-    public static string FileOf(
-        BriefOrder order, string command, string nodes, IReadOnlyList<Rehearsal> rehearsals)
-    {
-        StringBuilder text = new($"""
-            # Written by: {command}
-            # That command overwrites this file. To change a scenario, copy the file and use 'flowsim run'.
-            format: 2
-            scenarios:
+    public static string FileOf(BriefOrder order, string command, string nodes, IReadOnlyList<Rehearsal> rehearsals) =>
+        BlockText.OfCommand(command, "To change a scenario, copy the file and use 'flowsim run'.",
+            rehearsals.Select(rehearsal => rehearsal.Scenario(order, nodes)),
+            "protocol", "upgrade", "images", "initial", "rollouts", "recovery");
 
-            """);
-        foreach (Rehearsal rehearsal in rehearsals) rehearsal.Write(text, order, nodes);
-        return text.ToString();
-    }
-
-    private void Write(StringBuilder text, BriefOrder order, string nodes)
-    {
-        Inventory inventory = order.Inventory;
-        Line("  - name: " + Name);
-        string condition = If.Length > 0 ? $" {If}." : "";
-        Line("    question: " + Quote.Yaml($"What is the impact of the change to {inventory.To}?{condition}"));
-        Line("    profile: " + order.Profile);
-        Line("    nodes: " + Quote.Yaml(nodes));
-        if (order.Network is { } network) Line($"    network: {{ {network} }}");
-        Line($"    pipeline: {{ {(order.Clusters == 1 ? "clusters: 1, " : "")}switches: {{ ledger: service }} }}");
-        if (Processing is not null) Line($"    processing: {Processing}");
-        if (order.StateFor(Length) is { } state) Line($"    state: {state}");
-        Line("    protocol:");
-        Line(FormattableString.Invariant($"      staking-views: {order.Lengths.StakingViews}                # ")
-            + "the DKG starts after these views");
-        if (Governance.Length > 0) Line($"      governance: [ {Governance} ]");
-        Line("    upgrade:");
-        WriteImages(order.Plan, Line);
-        Line($"      strategy: {{ {Strategy} }}");
-        if (Governance.Length > 0)
-            Line($"      releases: [ {{ image: {ImageOf(inventory.To)}, at: {Text(ReleaseAt)} }} ]");
-        if (Rollouts.Count > 0) Line("      rollouts:");
-        foreach (string rollout in Rollouts) Line($"        - {rollout}");
-        if (Operators is not null) Line($"      operators: {Operators}");
-        if (Mistakes is not null) Line($"      mistakes: [ {Mistakes} ]");
-        if (Recovery is not null)
+    private YamlMapping Scenario(BriefOrder order, string nodes) => Mapping(("name", Name),
+        ("question", Yaml.Quoted(
+            $"What is the impact of the change to {order.Inventory.To}?{(If.Length > 0 ? $" {If}." : "")}")),
+        ("profile", order.Profile), ("nodes", Yaml.Quoted(nodes)), ("network", order.OwnNetwork),
+        ("pipeline",
+            Mapping(("clusters", order.Clusters == 1 ? 1 : null), ("switches", Mapping(("ledger", "service"))))),
+        ("processing", Costs), ("state", order.FirstState(Length)),
+        ("protocol", Mapping(("staking-views", Word($"{order.Lengths.StakingViews}") with
         {
-            Line("      recovery:");
-            Line($"        - {{ when: no-seal, diagnosis: 1s, steps: [ {Recovery} ] }}");
-        }
-
-        int seeds = If.Length == 0 ? order.Seeds : order.FewerSeeds;
-        Line(FormattableString.Invariant($"    seeds: {(Seed is { } one ? $"[{one}]" : $"1..{seeds}")}"));
-        Line($"    duration: {{ time: {Text(Length)} }}");
-        Line("    sets: [ { name: base } ]");
-        Line("    may-halt: true");
-
-        void Line(string line) => text.Append(line).Append('\n');
-    }
+            Comment = "                # the DKG starts after these views",
+        }), ("governance", Upgrade.Governance))),
+        ("upgrade", UpgradeOf(order.Plan)),
+        ("seeds", Seed is { } one ? List(one)
+            : FormattableString.Invariant($"1..{(If.Length == 0 ? order.Seeds : order.FewerSeeds)}")),
+        ("duration", Mapping(("time", Text(Length)))), ("sets", List(Mapping(("name", "base")))), ("may-halt", true));
 
     /// <summary>An image per version; each node starts with its current one. Flavours are the same code.</summary>
     /// <remarks>Nodes that revert have an image of their own, without the new rules: whether they diverge before that
     /// depends on how long they have run, which a list does not say.</remarks>
-    private void WriteImages(UpgradePlan plan, Action<string> line)
+    private YamlMapping UpgradeOf(FleetSchedule plan)
     {
         Inventory inventory = plan.Inventory;
         NodeSpec[] early = [.. plan.Nodes(StepKind.Revert)];
-        ILookup<string, NodeSpec> running = inventory.Nodes.ToLookup(FirstImage, StringComparer.Ordinal);
-        // The first image is the default, and the one that executes correctly before the change.
-        SemanticVersion[] versions = [.. inventory.Nodes.Except(early).Select(inventory.Current).Append(inventory.To)
-            .Order().Prepend(plan.Previous).DistinctBy(ImageOf, StringComparer.Ordinal)];
-        line("      images:");
-        foreach (SemanticVersion version in versions)
-            line($"        - {{ name: {ImageOf(version)}, version: {version}"
-                + $"{(plan.IsLikeTarget(version) ? New : Old)} }}");
-        foreach (NodeSpec node in early.DistinctBy(FirstImage, StringComparer.Ordinal))
-            line($"        - {{ name: {FirstImage(node)}, version: {inventory.Current(node)} }}    # assumed not to "
-                + "diverge before the revert");
-        IGrouping<string, NodeSpec>[] others =
-            [.. running.Where(same => !same.Key.Equals(ImageOf(plan.Previous), StringComparison.Ordinal))];
-        if (others.Length > 0) line("      initial:");
-        foreach (IGrouping<string, NodeSpec> same in others)
-            line($"        - {{ image: {same.Key}, of: {Named(same)} }}");
+        YamlNode[] images =
+        [
+            // The first image is the default, and the one that executes correctly before the change.
+            .. inventory.Nodes.Except(early).Select(inventory.Current).Append(inventory.To).Order()
+                .Prepend(plan.Previous).DistinctBy(ImageOf, StringComparer.Ordinal)
+                .Select(version => Upgrade.Image(ImageOf(version), version.ToString(), plan.IsLikeTarget(version))),
+            .. early.DistinctBy(FirstImage, StringComparer.Ordinal).Select(node =>
+                Mapping(("name", FirstImage(node)), ("version", inventory.Current(node).ToString()))
+                    with { Comment = "    # assumed not to diverge before the revert" }),
+        ];
+        return Mapping(("images", images), ("initial", inventory.Nodes
+                .GroupBy(FirstImage, node => node.Name, StringComparer.Ordinal)
+                .Where(same => !same.Key.Equals(ImageOf(plan.Previous), StringComparison.Ordinal))
+                .Select(same => Mapping(("image", same.Key), ("of", UpgradePlan.Named(same))))))
+            .With(Upgrade.Written(images, ImageOf(inventory.To), Text));
 
         string FirstImage(NodeSpec node) => ImageOf(inventory.Current(node)) + (early.Contains(node) ? "-early" : "");
     }

@@ -6,7 +6,7 @@ namespace FlowSim.Scenarios.Briefing;
 internal static class VersionChecks
 {
     /// <summary>Those that apply, the most urgent first.</summary>
-    public static IEnumerable<(string Name, string Text)> Of(BriefOrder order, UpgradePlan plan)
+    public static IEnumerable<(string Name, string Text)> Of(BriefOrder order, FleetSchedule plan)
     {
         Inventory inventory = plan.Inventory;
         if (plan.Nodes(StepKind.Revert).ToArray() is { Length: > 0 } early)

@@ -49,10 +49,8 @@ internal static class CompressionFormat
             + "in real time.");
 
     /// <summary>The value of <see cref="Key"/>.</summary>
-    public static string TextOf(TimeCompression compression) =>
-        FormattableString.Invariant($"{{ {By.Key}: {compression.Factor}")
-        + (compression.ShortensDowntimes ? $", {Downtimes.Key}: true" : "")
-        + (compression.ExceedsRule ? $", {BeyondRule.Key}: true" : "") + " }";
+    public static YamlMapping Written(TimeCompression compression) => Yaml.Mapping((By.Key, compression.Factor),
+        (Downtimes.Key, compression.ShortensDowntimes), (BeyondRule.Key, compression.ExceedsRule));
 
     /// <summary>The images with the shares of chunks that a compressed run simulates.</summary>
     public static WrittenUpgrade? Raised(WrittenUpgrade? upgrade, TimeCompression? compression) =>

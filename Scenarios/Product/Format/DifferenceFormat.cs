@@ -25,10 +25,9 @@ public static class DifferenceFormat
             + "'effect'", Key)
         : at.Or(Key, default);
 
-    /// <summary>The key as it follows others in a flow mapping; nothing for the default.</summary>
-    internal static string Yaml(Difference difference) => difference == Difference.State
-        ? ""
-        : $", {Key.Key}: {Kinds.First(kind => kind.Value == difference).Name}";
+    /// <summary>The key with its value, which is null for the default.</summary>
+    internal static (string, object?) Entry(Difference difference) =>
+        (Key.Key, difference == Difference.State ? null : Kinds.First(kind => kind.Value == difference).Name);
 
     /// <summary>What follows "of chunks" in a sentence; nothing for the default.</summary>
     internal static string Text(Difference difference) => difference switch

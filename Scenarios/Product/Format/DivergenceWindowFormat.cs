@@ -26,9 +26,8 @@ internal static class DivergenceWindowFormat
             + "planned steps of the upgrade, whatever the duration.");
 
     /// <summary>The value of <see cref="Key"/> for a window of blocks.</summary>
-    public static string TextOf(DivergenceWindow window) => FormattableString.Invariant(
-        $"{{ {During.Key}: {WindowFormat.Format(new Window(window.From, window.Until))}, ")
-        + FormattableString.Invariant($"{LastHeight.Key}: {window.LastHeight} }}");
+    public static YamlMapping Written(DivergenceWindow window) => Yaml.Mapping(
+        (During.Key, WindowFormat.Format(new Window(window.From, window.Until))), (LastHeight.Key, window.LastHeight));
 
     private static DivergenceWindow OfTimes(Window window, YamlNode written) =>
         window.Until == SimTime.Never || window.Until - window.From > DivergenceWindow.FollowUp

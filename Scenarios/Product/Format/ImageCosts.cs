@@ -57,16 +57,7 @@ internal sealed class ImageCosts
 
     /// <summary>For instance <c>validate 2x, execute-block 300ms</c>.</summary>
     public string Text =>
-        string.Join(", ", Written.Entries.Select(entry => $"{entry.Key.Text} {TextOf(entry.Value)}"));
-
-    /// <summary>A value as YAML on one line.</summary>
-    public static string TextOf(YamlNode value) => value switch
-    {
-        YamlMapping mapping =>
-            $"{{ {string.Join(", ", mapping.Entries.Select(entry => $"{entry.Key.Text}: {TextOf(entry.Value)}"))} }}",
-        YamlList list => $"[{string.Join(", ", list.Items.Select(TextOf))}]",
-        _ => FlowText.Of(value) is var text && text.Contains(',', StringComparison.Ordinal) ? $"'{text}'" : text,
-    };
+        string.Join(", ", Written.Entries.Select(entry => $"{entry.Key.Text} {FlowText.Inner(entry.Value)}"));
 
     /// <summary>The costs of each image; null if none has its own.</summary>
     public static IReadOnlyList<ProcessingSpec>? OfImages(WrittenUpgrade? upgrade, ProcessingSpec ofSet) =>

@@ -12,8 +12,8 @@ public static class LoneScenario
                 && string.Equals(Scalars.Name.Read(written), name, StringComparison.Ordinal));
 
     /// <summary>The file that has only this scenario.</summary>
-    public static string TextOf(YamlMapping scenario) => BlockText.Of(Yaml.Mapping(
-        ("format", Yaml.Word("2")), ("scenarios", Yaml.List(scenario))));
+    public static string TextOf(YamlMapping scenario) =>
+        BlockText.Of(Yaml.Mapping(("format", 2), ("scenarios", Yaml.List(scenario))));
 
     /// <summary>The same in another folder, from where it mentions other files by another path.</summary>
     /// <param name="scenario">The scenario.</param>

@@ -12,10 +12,9 @@ internal sealed record ReleaseCosts(ImageCosts? Processing, Quantiles? StartUp, 
 
     public static readonly Field[] Keys = [ImageFormat.Costs, ImageFormat.StartUp];
 
-    /// <summary>The keys as they continue the new image's mapping.</summary>
-    public string OfImage =>
-        (Processing is null ? "" : $", {ImageFormat.Costs.Key}: {ImageCosts.TextOf(Processing.Written)}")
-        + (WrittenStartUp is null ? "" : $", {ImageFormat.StartUp.Key}: {ImageCosts.TextOf(WrittenStartUp)}");
+    /// <summary>The keys of the new image.</summary>
+    public YamlMapping OfImage =>
+        Yaml.Mapping((ImageFormat.Costs.Key, Processing?.Written), (ImageFormat.StartUp.Key, WrittenStartUp));
 
     /// <summary>What the study assumes of them, in sentences.</summary>
     public IEnumerable<string> Assumptions
@@ -24,7 +23,7 @@ internal sealed record ReleaseCosts(ImageCosts? Processing, Quantiles? StartUp, 
         {
             if (Processing is not null) yield return $"Its processing times: {Processing.Text}.";
             if (WrittenStartUp is not null)
-                yield return $"Its start-up adds {ImageCosts.TextOf(WrittenStartUp)} of downtime.";
+                yield return $"Its start-up adds {FlowText.Inner(WrittenStartUp)} of downtime.";
         }
     }
 

@@ -150,7 +150,7 @@ public static class PlanText
                 + string.Concat(text.Behaviours.Select(entry =>
                     KindOf("behaviour", entry.Name.Text, entry.Value.Behaviour.Difference)))
                 + string.Concat(text.Bugs.Select(bug => KindOf("bug", bug.Name.Text, bug.Value.Difference)))
-                + (text.StartUp is null ? "" : $", start-up {ImageCosts.TextOf(text.StartUp)}")
+                + (text.StartUp is null ? "" : $", start-up {FlowText.Inner(text.StartUp)}")
                 + (text.Costs is null ? "" : $", processing: {text.Costs.Text}");
             to.Write(Line($"  image: {text.Image.Name}, version {text.Image.Version}{more}"));
         }

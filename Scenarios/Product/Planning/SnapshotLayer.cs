@@ -36,7 +36,7 @@ internal sealed class SnapshotLayer
     public Profile Profile { get; private set; }
 
     /// <summary>The node counts as the value of <c>nodes</c>; null if the profile's nodes stay.</summary>
-    public string? Nodes { get; private set; }
+    public YamlMapping? Nodes { get; private set; }
 
     /// <summary>The number of clusters to simulate; null if the profile's stays.</summary>
     public int? Clusters { get; private set; }
@@ -92,14 +92,11 @@ internal sealed class SnapshotLayer
             ("extension length", "views", snapshot.ExtensionViews),
         ];
         ulong?[] before = LengthsOf(original.World);
-        Override(WorldFormat.Epoch, EpochFormat.Section,
-            $"{{ views: {epoch.Timing.Views}, target-duration: {epoch.Timing.TargetDurationSeconds}s }}");
-        Override(WorldFormat.Protocol, ProtocolFormat.Section,
-            $"{{ staking-views: {epoch.StakingViews}, dkg-phase-views: {epoch.DkgPhaseViews} }}");
-        if (snapshot.SafetyThreshold is { } threshold)
-            Override(WorldFormat.Protocol, ProtocolFormat.Section, $"{{ safety-threshold: {threshold} }}");
-        if (snapshot.ExtensionViews is { } extension)
-            Override(WorldFormat.Protocol, ProtocolFormat.Section, $"{{ extension-views: {extension} }}");
+        Override(WorldFormat.Epoch, Yaml.Mapping(("views", epoch.Timing.Views),
+            ("target-duration", FormattableString.Invariant($"{epoch.Timing.TargetDurationSeconds}s"))));
+        Override(WorldFormat.Protocol, Yaml.Mapping(
+            ("staking-views", epoch.StakingViews), ("dkg-phase-views", epoch.DkgPhaseViews),
+            ("safety-threshold", snapshot.SafetyThreshold), ("extension-views", snapshot.ExtensionViews)));
         ulong?[] used = LengthsOf(Profile.World, own);
         for (int i = 0; i < lengths.Length; i++)
         {
@@ -145,7 +142,7 @@ internal sealed class SnapshotLayer
         bool hasOwn = own.Find(WorldFormat.Nodes.Key) is not null;
         if (!hasOwn && snapshot.Clusters is { } clusters && original.World.Find(WorldFormat.Pipeline.Key) is not null)
         {
-            Override(WorldFormat.Pipeline, PipelineFormat.Section, $"{{ clusters: {Clusters = clusters} }}");
+            Override(WorldFormat.Pipeline, Yaml.Mapping(("clusters", Clusters = clusters)));
             read.Add(Words.Count(clusters, "cluster"));
         }
 
@@ -160,9 +157,8 @@ internal sealed class SnapshotLayer
             counts[role] = least;
         }
 
-        Nodes = "{ " + string.Join(", ", NodesFormat.Roles.Select(
-            role => FormattableString.Invariant($"{role.Name}: {counts[role.Role]}"))) + " }";
-        Override(WorldFormat.Nodes, NodesFormat.Shape, $"{Nodes}");
+        Nodes = Yaml.Mapping([.. NodesFormat.Roles.Select(role => (role.Name, counts[role.Role]))]);
+        Override(WorldFormat.Nodes, Nodes);
         if (hasOwn) Compare(Section(NodesFormat.Shape, WorldFormat.Nodes, Profile.World, own), members);
         else if (usual is not null && !ByRole(usual).Equals(members, StringComparison.Ordinal))
             conflicts.Add($"members {members} vs {ByRole(usual)}");
@@ -212,15 +208,9 @@ internal sealed class SnapshotLayer
         }
     }
 
-    private void Override(Field field, Shape shape, FormattableString yaml)
+    private void Override(Field field, YamlMapping values)
     {
-        YamlNode merged = Layers.Merged(shape, at, Profile.World.Find(field.Key),
-            StudyExpansion.Parse(at, FormattableString.Invariant(yaml)));
-        YamlEntry[] others =
-            [.. Profile.World.Entries.Where(entry => !entry.Key.Text.Equals(field.Key, StringComparison.Ordinal))];
-        Profile = Profile with
-        {
-            World = Profile.World with { Entries = [.. others, new(new YamlScalar(at, field.Key, false), merged)] },
-        };
+        YamlNode merged = Layers.Merged(field.Shape, at, Profile.World.Find(field.Key), Yaml.At(at, values));
+        Profile = Profile with { World = Profile.World.With(field.Key, merged) };
     }
 }

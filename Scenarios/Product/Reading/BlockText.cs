@@ -1,4 +1,3 @@
-using System.Text;
 using System.Text.RegularExpressions;
 using FlowSim.Analysis.Report;
 
@@ -15,50 +14,54 @@ public static class BlockText
         @"^(?:[\p{L}\p{N}_./+]|-(?=[^ -]|-[^ -]))(?:[^\p{C},\[\]{}:#""'`\\]|:(?! |\z))*(?<! )\z");
 
     /// <summary>The text; read again, it is the same mapping.</summary>
-    public static string Of(YamlMapping file)
-    {
-        StringBuilder text = new();
-        Write(text, file, "", "");
-        return text.ToString();
-    }
+    public static string Of(YamlMapping file) => string.Concat(Lines(file, "", "", null));
 
-    /// <param name="text">Gets the lines.</param>
+    /// <summary>The scenario file of a command. Its layout does not depend on its values, and quotes stay.</summary>
+    /// <param name="command">The command line.</param>
+    /// <param name="advice">How to work with a file that the command overwrites.</param>
+    /// <param name="scenarios">The scenarios.</param>
+    /// <param name="blocks">The keys whose entries get a line each; <c>key[]</c> for those of a list's entries.</param>
+    internal static string OfCommand(
+        string command, string advice, IEnumerable<YamlMapping> scenarios, params string[] blocks) =>
+        $"# Written by: {command.ReplaceLineEndings(" ")}\n# That command overwrites this file. {advice}\n"
+        + string.Concat(Lines(Yaml.Mapping(("format", 2), ("scenarios", scenarios)), "", "",
+            ["scenarios", "scenarios[]", .. blocks]));
+
     /// <param name="mapping">What is written.</param>
     /// <param name="first">What stands before its first key.</param>
     /// <param name="indent">What stands before the others.</param>
-    private static void Write(StringBuilder text, YamlMapping mapping, string first, string indent)
+    /// <param name="blocks">The keys that are written as blocks; null for those whose line would be too long.</param>
+    private static IEnumerable<string> Lines(YamlMapping mapping, string first, string indent, string[]? blocks)
     {
-        foreach (YamlEntry entry in mapping.Entries)
+        return mapping.Entries.SelectMany((entry, i) =>
+            Write($"{(i == 0 ? first : indent)}{entry.Key.Text}:", entry.Key.Text, entry.Value, isItem: false));
+
+        IEnumerable<string> Write(string head, string key, YamlNode node, bool isItem)
         {
-            string key = $"{first}{entry.Key.Text}:";
-            string line = $"{key} {InLine(entry.Value)}";
-            first = indent;
-            bool isShort = entry.Value is YamlScalar || line.Length <= Width;
-            text.Append(isShort ? line : key).Append('\n');
-            if (!isShort) WriteBelow(text, entry.Value, indent + Step);
+            string line = $"{head} {InLine(node, keepsQuotes: blocks is not null)}";
+            string inner = indent + Step;
+            return (blocks?.Contains(key, StringComparer.Ordinal) ?? line.Length > Width ? node : null) switch
+            {
+                YamlMapping wide when isItem => Lines(wide, $"{head} ", inner + Step, blocks),
+                YamlMapping wide => [$"{head}\n", .. Lines(wide, inner, inner, blocks)],
+                YamlList list when !isItem =>
+                    [$"{head}\n", .. list.Items.SelectMany(item => Write($"{inner}-", $"{key}[]", item, isItem: true))],
+                _ => [$"{line}{node.Comment}\n"],
+            };
         }
     }
 
-    private static void WriteBelow(StringBuilder text, YamlNode node, string indent)
-    {
-        if (node is YamlMapping mapping) Write(text, mapping, indent, indent);
-        foreach (YamlNode item in (node as YamlList)?.Items ?? [])
-        {
-            string line = $"{indent}- {InLine(item)}";
-            if (item is YamlMapping wide && line.Length > Width) Write(text, wide, $"{indent}- ", indent + Step);
-            else text.Append(line).Append('\n');
-        }
-    }
-
-    private static string InLine(YamlNode node) => node switch
+    /// <summary>A node in flow style.</summary>
+    internal static string InLine(YamlNode node, bool keepsQuotes = true) => node switch
     {
         YamlScalar { SaysNothing: true, Text: "" or "~" } => "null",
-        YamlScalar scalar => Plain.IsMatch(scalar.Text) ? scalar.Text : Quote.Yaml(scalar.Text),
+        YamlScalar { Text: var text, IsQuoted: var isQuoted } =>
+            Plain.IsMatch(text) && !(keepsQuotes && isQuoted) ? text : Quote.Yaml(text),
         YamlList { Items: var items } when items.Any(item => item is YamlMapping) =>
-            $"[ {string.Join(", ", items.Select(InLine))} ]",
-        YamlList { Items: var items } => $"[{string.Join(", ", items.Select(InLine))}]",
-        YamlMapping { Entries: var entries } =>
-            $"{{ {string.Join(", ", entries.Select(entry => $"{entry.Key.Text}: {InLine(entry.Value)}"))} }}",
+            $"[ {string.Join(", ", items.Select(item => InLine(item, keepsQuotes)))} ]",
+        YamlList { Items: var items } => $"[{string.Join(", ", items.Select(item => InLine(item, keepsQuotes)))}]",
+        YamlMapping { Entries: var entries } => $"{{ {string.Join(", ", entries.Select(entry =>
+            $"{(keepsQuotes ? InLine(entry.Key) : entry.Key.Text)}: {InLine(entry.Value, keepsQuotes)}"))} }}",
         _ => throw new ArgumentOutOfRangeException(nameof(node)),
     };
 }
@@ -69,25 +72,15 @@ public static class FlowText
     /// <summary>The text; the outermost mapping goes without its braces.</summary>
     public static string Of(YamlNode node) => node is YamlMapping mapping ? Entries(mapping) : Inner(node);
 
-    private static string Inner(YamlNode node) => node switch
+    /// <summary>The text with all its braces.</summary>
+    internal static string Inner(YamlNode node) => node switch
     {
         YamlScalar scalar => scalar.Text,
-        YamlList list => $"[{string.Join(", ", Each(list.Items))}]",
+        YamlList list => $"[{string.Join(", ", list.Items.Select(Inner))}]",
         YamlMapping mapping => $"{{ {Entries(mapping)} }}",
         _ => "",
     };
 
-    private static string Entries(YamlMapping mapping)
-    {
-        List<string> entries = [];
-        foreach (YamlEntry entry in mapping.Entries) entries.Add($"{entry.Key.Text}: {Inner(entry.Value)}");
-        return string.Join(", ", entries);
-    }
-
-    private static List<string> Each(IReadOnlyList<YamlNode> nodes)
-    {
-        List<string> texts = [];
-        foreach (YamlNode node in nodes) texts.Add(Inner(node));
-        return texts;
-    }
+    private static string Entries(YamlMapping mapping) =>
+        string.Join(", ", mapping.Entries.Select(entry => $"{entry.Key.Text}: {Inner(entry.Value)}"));
 }

@@ -1,29 +1,60 @@
 namespace FlowSim.Scenarios.Reading;
 
 /// <summary>Pieces of a file that nobody wrote.</summary>
+/// <remarks>A value is a node, a string, a number, a duration, true, or a sequence of values. Null, false and an empty
+/// sequence leave their key or entry out.</remarks>
 internal static class Yaml
 {
     private static readonly Place Nowhere = new("flowsim", 1, 1);
 
     public static YamlScalar Word(string text) => new(Nowhere, text, false);
 
-    public static YamlList List(params IReadOnlyList<YamlNode> items) => new(Nowhere, items);
+    /// <summary>A user's text, which stays text even if it reads as null.</summary>
+    public static YamlScalar Quoted(string text) => new(Nowhere, text, true);
 
-    public static YamlMapping Mapping(params IReadOnlyList<(string Key, YamlNode Value)> entries) =>
-        new(Nowhere, [.. entries.Select(entry => new YamlEntry(Word(entry.Key), entry.Value))]);
+    public static YamlList List(params IEnumerable<object?> items) =>
+        new(Nowhere, [.. items.Select(NodeOf).OfType<YamlNode>()]);
+
+    public static YamlMapping Mapping(params IReadOnlyList<(string Key, object? Value)> entries) =>
+        entries.Aggregate(new YamlMapping(Nowhere, []), (all, entry) => all.With(entry.Key, entry.Value));
+
+    /// <summary>A value as if all of it were written at one place of the user's file, where its errors point.</summary>
+    public static YamlNode? At(Place at, object? value) => NodeOf(value) switch
+    {
+        YamlScalar scalar => new YamlScalar(at, scalar.Text, scalar.IsQuoted),
+        YamlList list => new YamlList(at, [.. list.Items.Select(item => At(at, item)!)]),
+        YamlMapping mapping => new YamlMapping(at,
+            [.. mapping.Entries.Select(entry => new YamlEntry((YamlScalar)At(at, entry.Key)!, At(at, entry.Value)!))]),
+        _ => null,
+    };
+
+    /// <summary>A mapping with the entries of another, which replace its own or follow them.</summary>
+    public static YamlMapping With(this YamlMapping mapping, YamlMapping more) =>
+        more.Entries.Aggregate(mapping, (all, entry) => all.With(entry.Key.Text, entry.Value));
 
     /// <summary>A mapping with another value under a key, or without the key.</summary>
-    public static YamlMapping With(this YamlMapping mapping, string key, YamlNode? value)
+    public static YamlMapping With(this YamlMapping mapping, string key, object? value)
     {
         bool IsIt(YamlEntry entry) => string.Equals(entry.Key.Text, key, StringComparison.Ordinal);
-        if (value is null) return mapping with { Entries = [.. mapping.Entries.Where(entry => !IsIt(entry))] };
-        return mapping.Find(key) is null
-            ? mapping with { Entries = [.. mapping.Entries, new YamlEntry(Word(key), value)] }
-            : mapping with
-            {
-                Entries = [.. mapping.Entries.Select(entry => IsIt(entry) ? entry with { Value = value } : entry)],
-            };
+        return mapping with
+        {
+            Entries = NodeOf(value) is not { } node ? [.. mapping.Entries.Where(entry => !IsIt(entry))]
+                : mapping.Find(key) is null ? [.. mapping.Entries, new YamlEntry(Word(key), node)]
+                : [.. mapping.Entries.Select(entry => IsIt(entry) ? entry with { Value = node } : entry)],
+        };
     }
+
+    private static YamlNode? NodeOf(object? value) => value switch
+    {
+        null or false => null,
+        true => Word("true"),
+        YamlNode node => node,
+        double share => Word(share.ToString("0.#########", CultureInfo.InvariantCulture)),
+        string or int or long or ulong or decimal => Word(Convert.ToString(value, CultureInfo.InvariantCulture)!),
+        SimDuration time => Word(Scalars.Short(GoDuration.Format(time))),
+        IEnumerable<object?> items => List(items) is { Items.Count: > 0 } list ? list : null,
+        _ => throw new ArgumentOutOfRangeException(nameof(value)),
+    };
 
     /// <summary>The same with other words all over.</summary>
     /// <param name="mapping">What is written.</param>

@@ -10,6 +10,9 @@ public abstract record YamlNode(Place At)
     /// <summary>How a message names what was found.</summary>
     public abstract string Found { get; }
 
+    /// <summary>What follows it on its line in a generated file, from the spaces before the # on.</summary>
+    internal string? Comment { get; init; }
+
     /// <summary>The entries of a list; of anything else itself, as one entry may stand without its brackets.</summary>
     public IReadOnlyList<YamlNode> Each => this is YamlList list ? list.Items : [this];
 

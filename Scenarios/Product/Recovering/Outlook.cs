@@ -1,9 +1,8 @@
-using System.Text;
-using FlowSim.Analysis.Report;
 using FlowSim.HotStuff;
 using FlowSim.Scenarios.Briefing;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
+using static FlowSim.Scenarios.Reading.Yaml;
 
 namespace FlowSim.Scenarios.Recovering;
 
@@ -210,31 +209,23 @@ internal static class ShortestViews
         // Short epochs are joined, so that the run stays within one and can be an hour behind in it.
         ulong joined = ulong.Min(7200 / lengths.Seconds + 1, 100_000_000 / lengths.Views);
         ulong behind = ulong.Min(3600, joined * lengths.Seconds / 2);
-        string profile = ProfileName.IsPath(order.Profile)
-            ? Quote.Yaml(Path.GetRelativePath(folder, order.Profile).Replace('\\', '/'))
-            : order.Profile;
-        StringBuilder text = new();
-        Line($"# Written by: {command.ReplaceLineEndings(" ")}");
-        Line($"# That command overwrites this file. Copy it before you edit it; 'flowsim run' runs it.");
-        Line($"format: 2\nscenarios:\n  - name: late");
-        Line($"    question: What is the block rate while the network is behind schedule?");
-        Line($"    profile: {profile}");
-        if (order.Nodes is { } nodes) Line($"    nodes: {nodes}");
-        if (order.SimulatedClusters is { } clusters) Line($"    pipeline: {{ clusters: {clusters} }}");
-        Line($"    epoch:\n      views: {joined * lengths.Views}\n      target-duration: {joined * lengths.Seconds}s");
-        Line($"      behind-schedule: {behind}s");
-        Line($"    seeds: 1..{order.Seeds}\n    duration: {{ time: 2m }}\n    decides: [block-rate]");
-        if (order.CanLoseANode)
-        {
-            Line($"    conditions:\n      - name: {Away}");
-            Line($"        faults: [ {{ crash: {{ role: consensus, count: 1 }}, during: 0s.. }} ]");
-        }
-
-        Line($"    sets:\n      - {{ name: {Usual} }}");
-        foreach (SimDuration step in steps)
-            Line($"      - {{ name: {SetOf(step)}, cruise-ctl-min-view-duration: {GoDuration.FormatFlag(step)} }}");
-        return text.ToString();
-
-        void Line(FormattableString line) => text.Append(FormattableString.Invariant(line)).Append('\n');
+        YamlMapping scenario = Mapping(("name", "late"),
+            ("question", "What is the block rate while the network is behind schedule?"),
+            ("profile", ProfileName.IsPath(order.Profile)
+                ? Quoted(Path.GetRelativePath(folder, order.Profile).Replace('\\', '/'))
+                : order.Profile),
+            ("nodes", order.Nodes),
+            ("pipeline", order.SimulatedClusters is { } clusters ? Mapping(("clusters", clusters)) : null),
+            ("epoch", Mapping(("views", joined * lengths.Views), ("target-duration", $"{joined * lengths.Seconds}s"),
+                ("behind-schedule", $"{behind}s"))),
+            ("seeds", FormattableString.Invariant($"1..{order.Seeds}")),
+            ("duration", Mapping(("time", "2m"))), ("decides", List("block-rate")),
+            ("conditions", !order.CanLoseANode ? null : List(Mapping(("name", Away), ("faults",
+                List(Mapping(("crash", Mapping(("role", "consensus"), ("count", 1))), ("during", "0s.."))))))),
+            ("sets", steps.Select(step =>
+                    Mapping(("name", SetOf(step)), ("cruise-ctl-min-view-duration", GoDuration.FormatFlag(step))))
+                .Prepend(Mapping(("name", Usual)))));
+        return BlockText.OfCommand(command, "Copy it before you edit it; 'flowsim run' runs it.", [scenario],
+            "epoch", "conditions", "conditions[]", "sets");
     }
 }

@@ -6,6 +6,7 @@ using FlowSim.Analysis.Report.Page;
 using FlowSim.HotStuff;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
 using FlowSim.Scenarios.Running;
 
@@ -123,7 +124,7 @@ public sealed record RecoverOrder(
     internal ProtocolSnapshot? Snapshot { get; init; }
 
     /// <summary>The node counts to simulate, as the value of <c>nodes</c>; null for the profile's.</summary>
-    internal string? Nodes { get; init; }
+    internal YamlMapping? Nodes { get; init; }
 
     /// <summary>The clusters to simulate; null for the profile's.</summary>
     internal int? SimulatedClusters { get; init; }

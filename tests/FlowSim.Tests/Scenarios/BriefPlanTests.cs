@@ -23,7 +23,7 @@ public sealed class BriefPlanTests
         {
             Node[] fleet = RandomFleet(random);
             BriefOrder order = OrderOf(files, fleet, Playbook.All[round % Playbook.All.Count].Name);
-            UpgradePlan plan;
+            FleetSchedule plan;
             try
             {
                 plan = order.Plan;

@@ -22,9 +22,7 @@ public static class ExpandedFile
             foreach (string sentence in study.StudyAssumptions) text.Append($"# {sentence}\n");
         }
 
-        return text + BlockText.Of(Yaml.Mapping(
-            ("format", Yaml.Word(wanted[0].Format.Number.ToString(CultureInfo.InvariantCulture))),
-            ("scenarios", Yaml.List([.. wanted.Select(scenario =>
-                scenario.Expansion ?? LoneScenario.Of(file.Files.Root, scenario.NameInFile))]))));
+        return text + BlockText.Of(Yaml.Mapping(("format", wanted[0].Format.Number), ("scenarios",
+            wanted.Select(scenario => scenario.Expansion ?? LoneScenario.Of(file.Files.Root, scenario.NameInFile)))));
     }
 }

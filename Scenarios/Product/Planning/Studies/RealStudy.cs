@@ -1,5 +1,4 @@
 using FlowSim.Scenarios.Format;
-using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
@@ -18,6 +17,4 @@ internal sealed record RealStudy(WrittenStudy Study, StudyWorld World, StudyWave
     public SimDuration ActivationTime => Clock.Real(Simulated.ActivationTime);
 
     public SimDuration WindowUntil => StudySchedule.Seconds(Clock.Real(Period.Window.Until - SimTime.Zero));
-
-    public RestoreRate? Restores => Study.Restores is { } written ? RestoreFormat.Section.Read(written).Rate : null;
 }

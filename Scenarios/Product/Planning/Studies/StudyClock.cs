@@ -107,7 +107,8 @@ internal sealed class StudyClock
         : HasRealDurations ? SimDuration.Min(rate.OldestBackup, waves.Length.Times(10))
         : PlannedWindow.RestoreTail(rate);
 
-    private RestoreRate? Restores => study.Restores is { } written ? RestoreFormat.Section.Read(written).Rate : null;
+    /// <summary>The restores in real time; null for none.</summary>
+    public RestoreRate? Restores => study.Restores is { } written ? RestoreFormat.Section.Read(written).Rate : null;
 
     /// <summary>The simulated length of a real duration, in whole milliseconds.</summary>
     public SimDuration Simulated(SimDuration real) => Factor == 1 ? real : Milliseconds(real.Times(1, Factor));
@@ -146,8 +147,8 @@ internal sealed class StudyClock
             },
             RestartsEvery = study.RestartsEvery is { } every ? Interval(every, "restarts") : null,
             Restores = Restores is not { } rate ? null : study.Restores!
-                .With("every", Scalar(StudyText.Of(Interval(rate.MeanBetween, "restores"))))
-                .With("backup-age", Scalar(
+                .With("every", Yaml.At(study.At, Interval(rate.MeanBetween, "restores")))
+                .With("backup-age", Yaml.At(study.At,
                     $"{StudyText.Of(Simulated(rate.YoungestBackup))}..{StudyText.Of(Simulated(rate.OldestBackup))}")),
             Operators = shortened,
         };
@@ -202,8 +203,8 @@ internal sealed class StudyClock
     /// <summary>A distribution with all its durations divided by the factor, or by less.</summary>
     private YamlNode Shortened(YamlNode written, Quantiles time, SimDuration least) => written switch
     {
-        YamlScalar scalar when Median(time) > least => Scalar(StudyText.Of(Milliseconds(SimDuration.Max(
-            Simulated(TypedDuration.Parse(scalar.Text)), AtLeast(TypedDuration.Parse(scalar.Text), time, least))))),
+        YamlScalar scalar when Median(time) > least => Yaml.At(study.At, Milliseconds(SimDuration.Max(
+            Simulated(TypedDuration.Parse(scalar.Text)), AtLeast(TypedDuration.Parse(scalar.Text), time, least))))!,
         YamlList list => list with { Items = [.. list.Items.Select(item => Shortened(item, time, least))] },
         YamlMapping mapping => mapping with
         {
@@ -219,8 +220,6 @@ internal sealed class StudyClock
 
     private ScenarioException TooLarge(string left) => (study.Compression?.At ?? study.At).Error(
         Invariant($"a factor of {Factor} leaves {left}; write at most {limit.Factor}, or remove 'time-compression'"));
-
-    private YamlScalar Scalar(string text) => new(study.At, text, false);
 
     /// <param name="Factor">The largest factor that an interval allows.</param>
     /// <param name="Why">Why no larger one will do.</param>

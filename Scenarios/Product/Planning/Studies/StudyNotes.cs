@@ -9,7 +9,7 @@ internal static class StudyNotes
 {
     public static IEnumerable<string> OldBackups(RealStudy real)
     {
-        if (real.Restores is not { } rate) yield break;
+        if (real.Clock.Restores is not { } rate) yield break;
         string age = $"'backup-age: {FlowText.Of(real.Study.Restores!.Find("backup-age")!)}'";
         if (real.Clock.HasRealDurations)
         {

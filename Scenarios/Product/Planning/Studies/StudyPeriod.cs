@@ -52,8 +52,7 @@ internal sealed class StudyPeriod
 
     public IReadOnlyList<string> Notes => notes;
 
-    private static YamlNode TimeOf(SimDuration time, Place at) =>
-        StudyExpansion.Parse(at, $"{{ time: {StudyText.Of(time)} }}");
+    private static YamlNode TimeOf(SimDuration time, Place at) => Yaml.At(at, Yaml.Mapping(("time", time)))!;
 
     private static SimDuration LengthOf(RunLength length, StudySchedule schedule, StudyClock clock)
     {

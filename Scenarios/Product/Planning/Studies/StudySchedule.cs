@@ -35,8 +35,9 @@ internal sealed class StudySchedule
     private readonly SimDuration transition;
 
     /// <exception cref="ScenarioException">The study would last longer than a run can.</exception>
-    public StudySchedule(WrittenStudy study, StudyWorld world, StudyWaves waves, StudyClock clock)
+    public StudySchedule(WrittenStudy study, StudyWorld world, StudyClock clock)
     {
+        StudyWaves waves = new(study, world);
         (this.study, this.world, this.clock, view) = (study, world, clock, world.TargetView);
         seal = Scaled(20);
         // The first phase also has to cover the seal of the setup event and the joiners' bootstrap.
@@ -86,6 +87,9 @@ internal sealed class StudySchedule
         if (rollout is null) WindowUntil = Seconds(last);
         End = Seconds(SimDuration.Max(last, WindowUntil) + DivergenceWindow.FollowUp);
     }
+
+    /// <summary>The network, in simulated time.</summary>
+    public StudyWorld World => world;
 
     /// <summary>Views of epoch 0; 0 if it is as long as the others and ends after the window.</summary>
     public long FirstEpochViews { get; }

@@ -11,10 +11,6 @@ internal static class StudyText
     /// <summary>A duration as users write it: <c>30m</c>, <c>5m24s</c>.</summary>
     public static string Of(SimDuration time) => Scalars.Short(GoDuration.Format(time));
 
-    /// <summary>A YAML list of the nodes' names.</summary>
-    public static string Names(IEnumerable<NodeSpec> nodes) =>
-        $"[{string.Join(", ", nodes.Select(node => Quote.Yaml(node.Name)))}]";
-
     /// <summary>A time of the run as the answer writes it: <c>716 s</c>, <c>26.5 h</c>.</summary>
     public static string Span(SimDuration time) => time < CompressionText.HoursFrom
         ? FormattableString.Invariant($"{time.TotalSeconds:0.###} s")
@@ -49,7 +45,7 @@ internal static class StudyText
         foreach (string cost in study.Change.Costs.Assumptions) yield return cost;
         List<string> perNode = [];
         if (study.RestartsEvery is { } every) perNode.Add($"restarts every {Interval(every)}");
-        RestoreRate? restores = real.Restores;
+        RestoreRate? restores = real.Clock.Restores;
         if (restores is not null) perNode.Add($"is restored every {Interval(restores.MeanBetween)}");
         if (perNode.Count > 0) yield return $"On average a node {Words.List(perNode)}.";
         if (restores is not null) yield return Backups(restores, real);

@@ -57,46 +57,31 @@ internal sealed class StudyWaves
         }
     }
 
-    /// <summary>The entry of <c>rollouts</c> for a role.</summary>
-    /// <param name="role">The role.</param>
-    /// <param name="from">When the first wave of the study begins.</param>
-    public string RolloutOf(Role role, SimDuration from)
-    {
-        (IReadOnlyList<int> used, int batches, long? limit, _) = roles[role];
-        return $"{{ image: new, of: {FoundersOf(role)}, from: {StudyText.Of(from + Slot.Times(used[0]))}, "
-            + $"window: {StudyText.Of(Slot - world.Downtime.Times(batches))}"
-            + (limit is { } share ? $", max-offline: {Scalars.Percent.TextOf(share)}" : "")
-            + (rollout.Never > 0 ? $", never: {Scalars.Percent.TextOf(rollout.Never)}" : "")
-            + (used.Count > 1
-                ? $", wave-time: {StudyText.Of(Slot)}, waves: [ {string.Join(", ", Entries(used))} ] }}"
-                // Without waves a rollout counts as done when it begins, and staging during it as pointless.
-                : rollout.Staged is null ? " }" : ", waves: [ { rest: true } ] }");
-    }
-
-    /// <summary>The entry of <c>rollouts</c> that only puts the new image on a role's disks.</summary>
-    public string StagingOf(Role role, SimDuration at) =>
-        $"{{ image: new, of: {FoundersOf(role)}, from: {StudyText.Of(at)}, restart: false }}";
-
-    private string FoundersOf(Role role)
-    {
-        NodeSpec[] joiners = [.. world.Joiners.Where(node => node.Role == role)];
-        return $"{{ role: {NodesFormat.NameOf(role)}"
-            + (joiners.Length > 0 ? $", except: {StudyText.Names(joiners)} }}" : " }");
-    }
+    /// <summary>A rollout for each role that is upgraded before activation, then those that only stage the image.
+    /// </summary>
+    public PlannedRollout[] Rollouts(StrategySetup strategy, StudySchedule schedule) =>
+    [
+        .. NodesFormat.Roles.Select(role => role.Role).Except(strategy.StopsAtActivation)
+            .Select(role => RolloutOf(role, schedule.WavesFrom)),
+        .. NodesFormat.Roles.Where(_ => schedule.StagedAt is not null)
+            .Select(role => new PlannedRollout("new", FoundersOf(role.Role), schedule.StagedAt!.Value, Window: null)),
+    ];
 
     /// <summary>A wave that adds no node of the role is left out, and its slot becomes a pause.</summary>
-    private IEnumerable<string> Entries(IReadOnlyList<int> used)
+    private PlannedRollout RolloutOf(Role role, SimDuration from)
     {
-        for (int i = 0; i + 1 < used.Count; i++)
-        {
-            long share = rollout.Due[used[i]] - (i == 0 ? 0 : rollout.Due[used[i - 1]]);
-            int skipped = used[i + 1] - used[i] - 1;
-            yield return $"{{ share: {Scalars.Percent.TextOf(share)}"
-                + (skipped > 0 ? $", soak: {StudyText.Of(Slot.Times(skipped))} }}" : " }");
-        }
+        (IReadOnlyList<int> used, int batches, long? limit, _) = roles[role];
+        return new PlannedRollout("new", FoundersOf(role), from + Slot.Times(used[0]),
+            Slot - world.Downtime.Times(batches), limit, rollout.Never, WaveTime: used.Count > 1 ? Slot : null,
+            // Without waves a rollout counts as done when it begins, and staging during it as pointless.
+            Waves: used.Count == 1 && rollout.Staged is null ? null : [.. used.SkipLast(1).Select(Wave)]);
 
-        yield return "{ rest: true }";
+        (long, SimDuration?) Wave(int wave, int i) => (rollout.Due[wave] - (i == 0 ? 0 : rollout.Due[used[i - 1]]),
+            used[i + 1] - wave - 1 is > 0 and var skipped ? Slot.Times(skipped) : null);
     }
+
+    private YamlMapping FoundersOf(Role role) => Yaml.Mapping(("role", NodesFormat.NameOf(role)),
+        ("except", world.Joiners.Where(node => node.Role == role).Select(node => Yaml.Quoted(node.Name))));
 
     private RoleWaves Planned(Role role)
     {

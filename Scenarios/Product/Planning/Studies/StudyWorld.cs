@@ -104,8 +104,8 @@ internal sealed class StudyWorld
     /// <summary>A light workload and fast restarts keep runs short. A profile of the user's own counts as written.
     /// </summary>
     private YamlNode PipelineWith(WrittenStudy study, long clusters) => Layers.Merged(PipelineFormat.Section, text.At,
-        StudyExpansion.Parse(study.At, FormattableString.Invariant(
-            $"{{ clusters: {clusters}, workload: {{ rate: 0.5 }}, switches: {{ ledger: service }} }}")),
+        Yaml.At(study.At, Yaml.Mapping(("clusters", clusters), ("workload", Yaml.Mapping(("rate", 0.5))),
+            ("switches", Yaml.Mapping(("ledger", "service"))))),
         ProfileName.IsPath(text.Profile.Text) ? profile.World.Find(WorldFormat.Pipeline.Key) : null,
         text.World.Find(WorldFormat.Pipeline.Key));
 

@@ -1,4 +1,5 @@
 using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
 using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Briefing;
@@ -48,7 +49,7 @@ internal sealed record BatchLimit(IReadOnlyList<NodeSpec> Nodes, int MostOffline
 /// <param name="Inventory">The nodes with their current versions.</param>
 /// <param name="Previous">The version to return to if the change is cancelled.</param>
 /// <param name="Steps">In the order of the table's columns. A node that is in none keeps its version.</param>
-internal sealed record UpgradePlan(Inventory Inventory, SemanticVersion Previous, IReadOnlyList<PlanStep> Steps)
+internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previous, IReadOnlyList<PlanStep> Steps)
 {
     private const long Million = 1_000_000;
 
@@ -84,48 +85,32 @@ internal sealed record UpgradePlan(Inventory Inventory, SemanticVersion Previous
     public bool IsLikeTarget(SemanticVersion version) =>
         version.CompareTo(Inventory.To) is var order && (order == 0 || (order > 0 && !IsDowngrade));
 
-    /// <summary>The steps as entries of a scenario's <c>rollouts</c>. The strategy itself carries out the others.
-    /// </summary>
+    /// <summary>The steps as rollouts. The strategy itself carries out the others.</summary>
     /// <param name="moment">When the playbook's moment is in the simulation.</param>
     /// <param name="without">Nodes whose operators do nothing.</param>
-    public IReadOnlyList<string> Rollouts(SimDuration moment, params NodeSpec[] without) =>
+    public IReadOnlyList<PlannedRollout> Rollouts(SimDuration moment, params NodeSpec[] without) =>
     [
         .. Steps.Where(step => step.Kind is StepKind.Restart or StepKind.Revert)
             .SelectMany(step => RolloutsOf(step, moment, [.. step.Nodes.Except(without)])),
     ];
 
-    private IEnumerable<string> RolloutsOf(PlanStep step, SimDuration moment, NodeSpec[] nodes)
+    private IEnumerable<PlannedRollout> RolloutsOf(PlanStep step, SimDuration moment, NodeSpec[] nodes)
     {
+        // Both waves have windows of one length, and the wave time keeps the second from starting early.
         if (step.Soak is { } soak)
-        {
-            // Both waves have windows of one length, and 'wave-time' keeps the second from starting early.
-            yield return Rollout(nodes, moment, $", wave-time: {Rehearsal.Text(step.From - soak)}, waves: "
-                + $"[ {{ canaries: 1, soak: {Rehearsal.Text(soak)} }}, {{ rest: true }} ], gate: true");
-            yield break;
-        }
+            return [Rollout(nodes, null) with { From = moment, WaveTime = step.From - soak, Canaries = soak }];
+        IEnumerable<NodeSpec> free = nodes.Except(step.Limits.SelectMany(limit => limit.Nodes));
+        return step.Roles.Select(role => (Nodes: free.Where(node => node.Role == role), Limit: (long?)null))
+            .Concat(step.Limits.Select(limit => (Nodes: limit.Nodes.Intersect(nodes), Limit: (long?)ShareOf(limit))))
+            .Where(group => group.Nodes.Any()).Select(group => Rollout([.. group.Nodes], group.Limit));
 
-        foreach (Role role in step.Roles)
-        {
-            NodeSpec[] free = [.. nodes.Where(node => node.Role == role)
-                .Except(step.Limits.SelectMany(limit => limit.Nodes))];
-            if (free.Length > 0) yield return Rollout(free, moment + step.From, "");
-        }
-
-        foreach (BatchLimit limit in step.Limits)
-        {
-            if (limit.Nodes.Intersect(nodes).ToArray() is { Length: > 0 } own)
-                yield return Rollout(own, moment + step.From,
-                    FormattableString.Invariant($", max-offline: {ShareOf(limit) / 10_000m:0.####}%"));
-        }
-
-        string Rollout(NodeSpec[] some, SimDuration from, string more) =>
-            $"{{ image: {Rehearsal.ImageOf(step.Version)}, of: {Choice(some)}, from: {Rehearsal.Text(from)}, "
-                + $"window: {Rehearsal.Text(step.Until - step.From)}{more} }}";
+        PlannedRollout Rollout(NodeSpec[] some, long? limit) =>
+            new(Rehearsal.ImageOf(step.Version), Choice(some), moment + step.From, step.Until - step.From, limit);
     }
 
-    private string Choice(NodeSpec[] nodes) => Inventory.Of(nodes[0].Role).SequenceEqual(nodes)
-        ? $"{{ role: {NodesFormat.NameOf(nodes[0].Role)} }}"
-        : Rehearsal.Named(nodes);
+    private YamlMapping Choice(NodeSpec[] nodes) => Inventory.Of(nodes[0].Role).SequenceEqual(nodes)
+        ? Yaml.Mapping(("role", NodesFormat.NameOf(nodes[0].Role)))
+        : UpgradePlan.Named(nodes.Select(node => node.Name));
 
     /// <summary>A limit as a share of the role's weight, per million: too little for one more of the lightest nodes,
     /// but enough for the heaviest.</summary>

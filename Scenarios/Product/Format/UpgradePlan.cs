@@ -1,0 +1,82 @@
+using FlowSim.Scenarios.Reading;
+using static FlowSim.Scenarios.Reading.Yaml;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>An upgrade under one strategy. Studies and briefs both write their scenarios from it.</summary>
+/// <param name="Strategy">The strategy's name in scenarios.</param>
+internal sealed record UpgradePlan(string Strategy)
+{
+    /// <summary>Keys of <c>strategy</c> after its name.</summary>
+    public YamlMapping Options { get; init; } = Mapping();
+
+    /// <summary>The entries of <c>governance</c>. Without any, no node stops as too old and needs a release.</summary>
+    public IReadOnlyList<YamlNode> Governance { get; init; } = [];
+
+    /// <summary>Keys of the old images after their name and version.</summary>
+    public YamlMapping Old { get; init; } = Mapping();
+
+    /// <summary>Keys of the new images after their name and version.</summary>
+    public YamlMapping New { get; init; } = Mapping();
+
+    /// <summary>From when on a node that stops as too old gets the new image.</summary>
+    public SimDuration ReleaseAt { get; init; }
+
+    /// <summary>Whether nodes are compared with the network's own results, as no rules are specified.</summary>
+    public bool UsesNetworkReference { get; init; }
+
+    public IReadOnlyList<PlannedRollout> Rollouts { get; init; } = [];
+
+    private YamlMapping More { get; init; } = Mapping();
+
+    /// <summary>A choice of nodes by name.</summary>
+    public static YamlMapping Named(IEnumerable<string> nodes) => Mapping(("nodes", List(nodes.Select(Quoted))));
+
+    /// <summary>The plan with a further key of <c>upgrade</c>.</summary>
+    public UpgradePlan With(string key, object? value) => this with { More = More.With(key, value) };
+
+    /// <summary>The plan with a bug in the new images, which affects a share of chunks.</summary>
+    public UpgradePlan WithBug(string name, double share, params IReadOnlyList<(string, object?)> keys) =>
+        this with { New = New.With("bugs", List(Mapping([("name", name), ("chance", share), .. keys]))) };
+
+    /// <summary>An entry of <c>images</c>.</summary>
+    public YamlMapping Image(string name, string version, bool isNew) =>
+        Mapping(("name", name), ("version", version)).With(isNew ? New : Old);
+
+    /// <summary>The <c>upgrade</c> section with some images, of which one is released.</summary>
+    public YamlMapping Written(IEnumerable<YamlNode> images, string released, Func<SimDuration, string> time) =>
+        Mapping(("strategy", Mapping(("name", Strategy)).With(Options)), ("images", images),
+            ("releases", Governance.Count > 0 ? List(Mapping(("image", released), ("at", time(ReleaseAt)))) : null),
+            ("reference", UsesNetworkReference ? "network" : null),
+            ("rollouts", Rollouts.Select(rollout => rollout.Written(time)))).With(More);
+}
+
+/// <summary>An entry of <c>rollouts</c>. Shares are in millionths.</summary>
+/// <param name="Image">The image's name.</param>
+/// <param name="Of">A choice of nodes.</param>
+/// <param name="From">When it begins.</param>
+/// <param name="Window">Within what time of its start a wave restarts; null if the image is only staged.</param>
+/// <param name="MaxOffline">The share of a role's weight that may be offline; null for no limit.</param>
+/// <param name="Never">The probability that a node misses its wave.</param>
+/// <param name="WaveTime">The least time for a wave; null for none.</param>
+/// <param name="Waves">The waves before the rest, each with the pause after it; null for no waves.</param>
+/// <param name="Canaries">Instead of these: how long one canary per role must run before the rest follows.</param>
+internal sealed record PlannedRollout(string Image, YamlMapping Of, SimDuration From, SimDuration? Window,
+    long? MaxOffline = null, long Never = 0, SimDuration? WaveTime = null,
+    IReadOnlyList<(long Share, SimDuration? Soak)>? Waves = null, SimDuration? Canaries = null)
+{
+    public YamlMapping Written(Func<SimDuration, string> time)
+    {
+        string? Time(SimDuration? length) => length is { } some ? time(some) : null;
+        string? Share(long? share) => share is { } some ? Scalars.Percent.TextOf(some) : null;
+        YamlMapping rest = Mapping(("rest", true)), never = Mapping(("never", Never > 0 ? Share(Never) : null));
+        YamlMapping start = Mapping(("image", Image), ("of", Of), ("from", time(From)), ("window", Time(Window)),
+            ("restart", Window is null ? "false" : null), ("max-offline", Share(MaxOffline)));
+        return Canaries is null
+            ? start.With(never).With("wave-time", Time(WaveTime)).With("waves",
+                Waves?.Select(wave => Mapping(("share", Share(wave.Share)), ("soak", Time(wave.Soak)))).Append(rest))
+            : start.With("wave-time", Time(WaveTime))
+                .With("waves", List(Mapping(("canaries", 1), ("soak", Time(Canaries))), rest)).With("gate", true)
+                .With(never);
+    }
+}
