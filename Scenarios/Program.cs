@@ -1,6 +1,9 @@
+using System.Runtime;
 using System.Text;
 using FlowSim.Scenarios.Commands;
 
+// No background collections: they would take a core from a worker.
+GCSettings.LatencyMode = GCLatencyMode.Batch;
 // Also where the system's own encoding is another, and output goes to a file.
 Console.OutputEncoding = new UTF8Encoding(false);
 bool isTerminal = !Console.IsOutputRedirected && Environment.GetEnvironmentVariable("TERM") is not "dumb";

@@ -35,7 +35,8 @@ public sealed class WorkerPool(WorkOrder order, IWork here, int count) : IDispos
     /// <param name="work">Has a slot do a piece; false if the slot can do no more.</param>
     /// <param name="cancel">Stops soon.</param>
     /// <exception cref="OperationCanceledException">Cancelled before the last piece was done.</exception>
-    /// <remarks>Another exception of a piece stops the others, and is thrown.</remarks>
+    /// <remarks>Another exception of a piece stops the others, and is thrown. If no slot can do more, the remaining
+    /// pieces stay undone: <paramref name="work"/> knows why.</remarks>
     public static void Share<TSlot>(
         IReadOnlyList<TSlot> slots, int pieces, Func<TSlot, int, CancellationToken, bool> work,
         CancellationToken cancel)
@@ -76,7 +77,7 @@ public sealed class WorkerPool(WorkOrder order, IWork here, int count) : IDispos
         Work(slots[0]);
         foreach (Thread thread in others) thread.Join();
         if (failed is not null) ExceptionDispatchInfo.Throw(failed);
-        if (left > 0) throw new OperationCanceledException(cancel);
+        if (left > 0) cancel.ThrowIfCancellationRequested();
     }
 }
 
@@ -204,7 +205,13 @@ public sealed class Worker : IDisposable
         string how = signal > 0
             ? FormattableString.Invariant($"ended by signal {signal}; it may have run out of memory")
             : FormattableString.Invariant($"ended with exit code {process.ExitCode}");
-        lock (said) return new WorkerLostException(how, said.ToString());
+        lock (said)
+        {
+            // With this code the worker has named the cause itself, such as a lack of memory for the plan.
+            return new WorkerLostException(
+                process.ExitCode is ExitCode.InputOutputFailure ? $"ended: {said.ToString().TrimEnd()}" : how,
+                said.ToString());
+        }
     }
 
     private void Hear(string? line)

@@ -149,6 +149,14 @@ public sealed class WorkerTests
     }
 
     [Test]
+    public void Losing_every_slot_is_no_interruption()
+    {
+        int done = 0;
+        WorkerPool.Share([0, 1], 40, (_, _, _) => Interlocked.Increment(ref done) < 0, CancellationToken.None);
+        Assert.That(done, Is.EqualTo(2));
+    }
+
+    [Test]
     public void The_first_failure_stops_the_others_and_is_told()
     {
         int done = 0;
