@@ -34,6 +34,7 @@ public sealed class PageServer : IDisposable
     internal const int LargestBody = 4_096;
 
     private const string Host = "127.0.0.1";
+    private const string HostName = "localhost";
 
     private static readonly TimeSpan BodyTimeout = TimeSpan.FromSeconds(10);
 
@@ -61,6 +62,7 @@ public sealed class PageServer : IDisposable
         int chosen = port ?? FreePort();
         Address = FormattableString.Invariant($"http://{Host}:{chosen}/");
         listener.Prefixes.Add(Address);
+        if (NeedsHostName()) listener.Prefixes.Add(FormattableString.Invariant($"http://{HostName}:{chosen}/"));
         try
         {
             listener.Start();
@@ -96,6 +98,23 @@ public sealed class PageServer : IDisposable
         using TcpListener probe = new(IPAddress.Loopback, 0);
         probe.Start();
         return ((IPEndPoint)probe.LocalEndpoint).Port;
+    }
+
+    /// <summary>Whether to register <see cref="HostName"/>, which must not open a second socket.</summary>
+    /// <remarks>On Windows the address's prefix takes any Host, and a name would listen on all interfaces. Elsewhere a
+    /// prefix takes one Host, and binds the first address of that name; Scenarios.csproj makes that an IPv4 one.
+    /// </remarks>
+    private static bool NeedsHostName()
+    {
+        try
+        {
+            return !OperatingSystem.IsWindows()
+                && IPAddress.Loopback.Equals(Dns.GetHostAddresses(HostName).FirstOrDefault());
+        }
+        catch (SocketException)
+        {
+            return false;
+        }
     }
 
     private static bool IsGone(Exception failed) =>
@@ -147,8 +166,8 @@ public sealed class PageServer : IDisposable
     private static PageResponse? Refusal(HttpListenerRequest request)
     {
         string host = request.Headers["Host"] ?? "";
-        if (host.Split(':') is not ([Host] or [Host, _]))
-            return PageResponse.Refused(HttpStatusCode.Forbidden, $"use the address {Host}");
+        if (host.Split(':') is not ([Host or HostName] or [Host or HostName, _]))
+            return PageResponse.Refused(HttpStatusCode.Forbidden, $"use the address {Host} or {HostName}");
         bool isChange = request.HttpMethod is not "GET";
         if (request.Headers["Origin"] is { } origin
             ? !origin.Equals($"http://{host}", StringComparison.Ordinal)

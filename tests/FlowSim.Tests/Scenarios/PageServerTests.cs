@@ -30,6 +30,7 @@ public sealed class PageServerTests
     [TestCase("Origin", "http://127.0.0.1:1")]
     [TestCase("Host", "other.invalid")]
     [TestCase("Host", "127.0.0.1.other.invalid")]
+    [TestCase("Host", "localhost.other.invalid")]
     public async Task Another_origin_or_host_changes_nothing(string header, string? value)
     {
         (HttpStatusCode status, bool hasChanged) = await Post(Change, request =>

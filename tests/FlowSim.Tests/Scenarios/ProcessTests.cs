@@ -1,7 +1,11 @@
 using System.Diagnostics;
+using System.Net;
+using System.Net.Http;
+using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using System.Threading;
 using System.Threading.Tasks;
+using FlowSim.Tests.Tidy;
 
 namespace FlowSim.Tests.Scenarios;
 
@@ -86,6 +90,49 @@ public sealed class ProcessTests
         Assert.That(error, Does.Contain("check incomplete"));
         Assert.That(code, Is.EqualTo(ExitCode.InputOutputFailure));
         Assert.That(tiny.PathOf("s.baseline"), Does.Not.Exist);
+    }
+
+    /// <remarks>With 16 MiB the heap reaches the end of its address range, where the runtime crashes if concurrent
+    /// collection is off.</remarks>
+    [TestCase(1)]
+    [TestCase(2)]
+    [Long]
+    public void Lack_of_memory_is_named_and_is_no_interruption(int workers)
+    {
+        using Tiny tiny = new(Repository.Text("Scenarios/Beginnings/divergence.yaml"));
+        (int code, string output, string error) = Start("export DOTNET_GCHeapHardLimit=0x1000000;",
+            $"run s.yaml --out results --seed 1 --workers {workers} --json", tiny);
+        Assert.That(code, Is.EqualTo(ExitCode.InputOutputFailure), error);
+        Assert.That(error, Does.Contain("out of memory").And.Not.Contain("interrupted"));
+        Assert.That((string?)JsonNode.Parse(output)!["status"], Is.EqualTo("incomplete"));
+    }
+
+    [Test]
+    [Long]
+    public void Watch_serves_its_page_as_localhost_too()
+    {
+        using Tiny tiny = new();
+        int port = WatchTests.FreePort();
+        HttpStatusCode? status = null;
+        Start("", FormattableString.Invariant($"watch s.yaml --out results --workers 1 --port {port}"), tiny, process =>
+        {
+            try
+            {
+                AwaitResults(process, tiny.Results);
+                using HttpClient client = new(new SocketsHttpHandler { UseProxy = false });
+                using HttpRequestMessage request = new(HttpMethod.Post,
+                    FormattableString.Invariant($"http://localhost:{port}/live/change"));
+                request.Headers.Add("Origin", request.RequestUri!.GetLeftPart(UriPartial.Authority));
+                request.Content = new StringContent("""{ "action": "reset" }""", null, "application/json");
+                using HttpResponseMessage response = client.Send(request);
+                status = response.StatusCode;
+            }
+            finally
+            {
+                Signal(process.Id, "TERM");
+            }
+        });
+        Assert.That(status, Is.EqualTo(HttpStatusCode.OK));
     }
 
     [Test]

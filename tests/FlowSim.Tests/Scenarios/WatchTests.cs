@@ -61,7 +61,7 @@ public sealed class WatchTests
         while (!isSo(await State(browser))) await Task.Delay(50, cancel);
     }
 
-    private static int FreePort()
+    internal static int FreePort()
     {
         using TcpListener probe = new(IPAddress.Loopback, 0);
         probe.Start();
