@@ -5,8 +5,8 @@
 #  - no-way-back: the old image cannot start after the migration, and the node stays offline.
 #  - way-back-with-backup: it starts from a backup, stops at the boundary again, and migrates again.
 #  - forgotten: no version check catches the node, as its image has the right version. Its check against the seals does.
-#  - forgotten-by-two: two of five nodes agree on a diverged state, so two conflicting results can each get enough
-#    receipts. The chain halts if they do.
+#  - forgotten-by-two: two of five nodes agree on a diverged state, so two conflicting results each get two receipts
+#    and consensus nodes halt on the execution fork. The two nodes notice only if a seal contradicts them before that.
 format: 2
 scenarios:
   - name: no-way-back
@@ -104,4 +104,6 @@ scenarios:
     duration: { time: 300s }
     sets: [ { name: base } ]
     expect:
-      - { metric: diverged-executors, min: 2 }
+      - { metric: diverged-nodes, min: 2 }
+      - { metric: execution-forks, min: 1 }
+      - { metric: finality-lost, min: 50 }

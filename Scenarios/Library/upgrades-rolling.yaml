@@ -7,15 +7,16 @@
 #    there, and its later results descend from one that no other node has, so consensus never sees two seals. The
 #    incident needs a node that is caught up at the first difference, so incident-before-fix runs the new image from the
 #    start.
-#  - rolling-*: a compatible image causes no downtime in most runs with 10 % of each role's weight offline. With more
+#  - rolling-*: with 10 % of the consensus weight offline, no quorum is lost. Views with an offline or lagging leader
+#    still time out, and in some runs several in a row delay finalization and execution by a little over 10 s. With more
 #    than a third offline, finalization stalls.
 #  - mislabelled-*: the breaking patch of June 2024, rolled out to the execution nodes. The working group expects a
 #    single-node fork, then a split fork, then a halt. Sealing halts; finalization halts only if two or more upgraded
 #    nodes are caught up at the first difference, as in mislabelled-patch-half-way. That cannot happen in
 #    mislabelled-every-chunk, where each node diverges on its first block.
 #  - mislabelled-patch-gated: the canary diverges while catching up and exits, and the other nodes keep the old image.
-# The bounds of incident-every-chunk and mislabelled-every-chunk, and of all-executors-wrong in mislabelled-patch, were
-# set from simulation results. They are regression checks, not predictions.
+# The bounds of incident-every-chunk and mislabelled-every-chunk, of all-executors-wrong in mislabelled-patch, and of
+# the downtime in rolling-capped were set from simulation results. They are regression checks, not predictions.
 #
 # Scale: 7 to 20 consensus nodes, one cluster, 5 execution nodes; rollouts take a minute instead of days.
 format: 2
@@ -115,12 +116,12 @@ scenarios:
     sets: [ { name: base } ]
     expect:
       - { metric: restarts, min: 50, max: 50 }
-      - { metric: finality-lost, max: 0 }
+      - { metric: finality-lost, max: 10 }
       - { metric: exposed-restarts, max: 0 }
       - { metric: outdated-stops, max: 0 }
       - { metric: consensus-quorum-losses, max: 0 }
       - { metric: cluster-quorum-losses, max: 0 }
-      - { metric: execution-stalls, max: 0 }
+      - { metric: execution-lost, max: 10 }
   - name: rolling-beyond-third
     question: Does it cause downtime if 40 % of the consensus nodes are offline together for 30 s?
     profile: mainnet-2025

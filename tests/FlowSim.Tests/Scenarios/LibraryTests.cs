@@ -36,14 +36,23 @@ public sealed class LibraryTests
 
     [TestCaseSource(nameof(All))]
     [Long]
-    public void An_incident_goes_as_the_rules_have_it(string path, string scenario)
+    public void An_incident_goes_as_the_rules_have_it(string path, string scenario) => Run(path, scenario, "1");
+
+    /// <summary>In these runs the fork comes before any seal, and eight views in a row time out.</summary>
+    [TestCase("migrations.yaml", "forgotten-by-two", "2")]
+    [TestCase("upgrades-rolling.yaml", "rolling-capped", "2")]
+    [Long]
+    public void Expectations_hold_where_a_seed_takes_another_course(string file, string scenario, string seed) =>
+        Run(Path.Combine(SchemaTests.Repository(), "Scenarios", "Library", file), scenario, seed);
+
+    private static void Run(string path, string scenario, string seed)
     {
         string results = Directory.CreateTempSubdirectory("flowsim-test-").FullName;
         try
         {
             using StringWriter output = new();
             using StringWriter error = new();
-            int code = CommandLine.Run(["run", path, "--scenario", scenario, "--seed", "1", "--workers", "1",
+            int code = CommandLine.Run(["run", path, "--scenario", scenario, "--seed", seed, "--workers", "1",
                 "--out", results], output, error);
             Assert.That(code, Is.Zero, error.ToString() + output);
             Scenario run = ScenarioFile.Load(path).Scenarios
