@@ -159,6 +159,7 @@ public static class CheckText
     internal static string PlanChange(IReadOnlyList<string> before, IReadOnlyList<string> now)
     {
         before = [.. before.Select(Planning.StoredPlanText.Current)];
+        now = Planning.StoredPlanText.Comparable(now, before);
         string[] gone = [.. Words(before).Except(Words(now), StringComparer.Ordinal)];
         string[] came = [.. Words(now).Except(Words(before), StringComparer.Ordinal)];
         return (came.Length, gone.Length) switch

@@ -19,9 +19,20 @@ internal static class StoredPlanText
         (@"; how long operators take is an assumption$", "; operator response times are assumptions"),
         (@"^operators: assumptions throughout; .*",
             "operators: all response times are assumptions; no measurements are published"),
+        (@"^(upgrade: .*) acts beside$", "$1 operator actions under 'mistakes'"),
+        (@"(?<=^upgrade: .*\b1 (?:rollout|operator action))s\b", ""),
         (@"(?<=^recovery: .*)a node's failure", "a node failure"),
         (@"(?<=^recovery: .*)final block", "finalized block"),
     ];
+
+    /// <summary>The current lines without the one that release 19dbc6b9 did not store, if the stored plan lacks it.
+    /// </summary>
+    public static IReadOnlyList<string> Comparable(IReadOnlyList<string> now, IReadOnlyList<string> stored)
+    {
+        return stored.Any(IsLater) ? now : [.. now.Where(line => !IsLater(line))];
+
+        static bool IsLater(string line) => line.StartsWith("emergency sealing: ", StringComparison.Ordinal);
+    }
 
     /// <summary>A stored line in the current wording.</summary>
     public static string Current(string line) =>

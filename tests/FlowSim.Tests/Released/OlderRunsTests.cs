@@ -1,4 +1,5 @@
 using System.Reflection;
+using System.Text.Json.Nodes;
 using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Released;
@@ -17,6 +18,45 @@ public sealed class OlderRunsTests
         Assert.That(Names(then.PathOf($"un/results/by-{build}")), Is.EquivalentTo(
             Nights.RunsOf(then.PathOf("un/nightly.baseline")).Where(run => !run.Is(WrongRun.Broken))
                 .Select(run => $"{run.Key.Scenario},{run.Key.Set},{run.Key.Seed}")).And.Not.Empty);
+    }
+
+    /// <summary>The scenario <c>restored</c> has a <c>protocol</c> and an <c>upgrade</c>.</summary>
+    [Test]
+    public void A_bundle_of_f6adba19_has_its_names_without_a_baseline()
+    {
+        using Release then = new(Release.Third);
+        Call("unpack", then.PathOf("nightly.zip"), "--to", then.PathOf("un"));
+        File.Delete(then.PathOf("un/nightly.baseline"));
+        Call("records", "--out", then.PathOf("un/results"), "--program", "f2f027fa3871");
+        Assert.That(Digests(then.PathOf("un/results/by-f2f027fa3871")),
+            Is.EquivalentTo(Digests(then.PathOf("results/nightly"))).And.Some.StartsWith("restored,base,2,"));
+    }
+
+    [Test]
+    public void A_shard_of_f6adba19_has_its_names_without_a_report_or_a_baseline()
+    {
+        using Release then = new(Release.Third);
+        File.Delete(then.PathOf("nightly.baseline"));
+        Call("records", "--out", then.PathOf("parts"), "--program", "f2f027fa3871");
+        Assert.That(Digests(then.PathOf("parts/by-f2f027fa3871")),
+            Has.Length.EqualTo(2).And.SubsetOf(Digests(then.PathOf("results/nightly"))));
+    }
+
+    [TestCase("19dbc6b9")]
+    [TestCase("f6adba19")]
+    [Long]
+    public void A_check_finds_each_run_of_a_released_baseline_and_blames_no_comment(string commit)
+    {
+        using Release then = new(commit);
+        File.AppendAllText(then.PathOf("nightly.yaml"), "# a comment\n");
+        (int code, _, string error) =
+            then.Call("check", then.PathOf("nightly.yaml"), "--out", then.PathOf("now"), "--workers", "1");
+        Assert.That(code, Is.AnyOf(ExitCode.Ok, ExitCode.ExpectationMissed), error);
+        Assert.That(error, Does.Not.Contain("the file has"));
+        Assert.That(JsonNode.Parse(File.ReadAllText(then.PathOf("now/nightly/check.json")))!["runs"]!.AsArray()
+                .Select(run => $"{run!["scenario"]},{run["set"]},{run["seed"]},{run["before"]}"),
+            Is.EquivalentTo(Nights.RunsOf(then.PathOf("nightly.baseline"))
+                .Select(run => $"{run.Key.Scenario},{run.Key.Set},{run.Key.Seed},{run.Digest}")).And.Not.Empty);
     }
 
     [Test]
@@ -83,6 +123,12 @@ public sealed class OlderRunsTests
 
     private static void Call(params string[] words) =>
         Assert.That(CommandLine.Run(words, TextWriter.Null, TextWriter.Null), Is.Zero, words[0]);
+
+    private static string[] Digests(string folder) =>
+    [
+        .. Directory.GetFiles(folder, "runs.csv", SearchOption.AllDirectories)
+            .SelectMany(file => Kept.Cells(File.ReadAllText(file), "scenario", "set", "seed", "digest")),
+    ];
 
     private static string[] Names(string folder) =>
     [

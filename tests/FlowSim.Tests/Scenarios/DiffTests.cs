@@ -151,6 +151,24 @@ public sealed class DiffTests
         Assert.That(Diff(tiny, older, "--set", "base", "--seed", "1").Output, Does.Contain(expected));
     }
 
+    /// <summary>The older build is this one, without one value in its records.</summary>
+    [Test]
+    [Platform("Linux,MacOsX")]
+    [UnsupportedOSPlatform("windows")]
+    [Long]
+    public void A_value_that_the_older_build_does_not_record_is_no_difference()
+    {
+        using Tiny tiny = new();
+        (string older, string answer) = (tiny.PathOf("older"), tiny.PathOf("answer"));
+        File.WriteAllText(older, $"""
+            #!/bin/sh
+            dotnet '{Program}' "$@" | tee -a '{answer}' | sed -E 's/"block-rate":[^,]*,//'
+            """);
+        File.SetUnixFileMode(older, UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        Assert.That(Diff(tiny, older, "--set", "base", "--seed", "1").Output, Does.Contain("no difference in 1 run"));
+        Assert.That(File.ReadAllText(answer), Does.Contain("\"block-rate\":"));
+    }
+
     private static (int Code, string Output, string Error) Diff(Tiny tiny, string older, params string[] more)
     {
         using StringWriter output = new();
