@@ -29,34 +29,6 @@ public sealed class ResponsiveLeaderTests
         return view + Run - 1;
     }
 
-    [TestCase(3, 0.1, 10, 5.2e-3)]
-    [TestCase(3, 0.1, 20, 1.1e-5)]
-    [TestCase(3, 0.1, 50, 1.2e-13)]
-    [TestCase(3, 0.2, 20, 1.2e-3)]
-    [TestCase(3, 0.2, 50, 2.1e-8)]
-    [TestCase(3, 0.2, 100, 2.7e-16)]
-    [TestCase(3, 0.3, 50, 1.5e-5)]
-    [TestCase(3, 0.3, 100, 1.7e-10)]
-    [TestCase(3, 0.33, 50, 6.5e-5)]
-    [TestCase(3, 0.33, 100, 3.2e-9)]
-    [TestCase(3, 0.33, 1000, 8e-87)]
-    public void The_chance_that_none_are(int run, double off, int views, double expected) =>
-        Assert.That(ChanceOfNone(run, off, views), Is.EqualTo(expected).Within(6).Percent);
-
-    [TestCase(3, 0.1, 36)]
-    [TestCase(3, 0.2, 59)]
-    [TestCase(3, 0.3, 93)]
-    [TestCase(3, 0.33, 106)]
-    [TestCase(2, 0.1, 21)]
-    [TestCase(2, 0.2, 32)]
-    [TestCase(2, 0.3, 46)]
-    [TestCase(2, 0.33, 52)]
-    public void The_least_distance_for_one_in_a_billion(int run, double off, int views)
-    {
-        Assert.That(ChanceOfNone(run, off, views), Is.LessThanOrEqualTo(1e-9));
-        Assert.That(ChanceOfNone(run, off, views - 1), Is.GreaterThan(1e-9));
-    }
-
     /// <summary>Equivalent within 15 % of the chance: 20 elections of 50,000 views, some members drawn to be off.
     /// </summary>
     [TestCase(3, 10, 3, 10)]

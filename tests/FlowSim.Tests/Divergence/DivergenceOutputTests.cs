@@ -83,7 +83,11 @@ public sealed class DivergenceOutputTests
     [Test]
     public void The_halt_comes_before_the_answer_in_every_format()
     {
-        int stopped = tiny.Problems().First(problem => problem.Kind is "halt").Runs;
+        // How many runs halt depends on the seeds: two upgraded nodes must be caught up at the first difference.
+        Dictionary<string, string>[] runs = [.. Rows("runs.csv").Where(row => row["set"] is "rolling+all+0.01")];
+        Assert.That(runs, Has.Length.EqualTo(3));
+        int stopped = runs.Count(row => row["execution-forks [nodes]"].TrimStart('>', '=') is not "0");
+        Assert.That(stopped, Is.Positive, "choose seeds with an execution fork");
         string halt = FormattableString.Invariant($"HALT  rolling: finalization stopped in {stopped} of 3 runs");
         const string answer = "No node diverged under protocol-version (not in flow-go).";
         Assert.That(code, Is.Zero);
@@ -99,11 +103,12 @@ public sealed class DivergenceOutputTests
         JsonNode page = JsonNode.Parse(packed)!;
         Assert.That((string?)page["failures"]![0], Does.StartWith(halt));
         Assert.That((string?)page["answer"]![0], Does.StartWith(answer));
-        string[] halted = [.. Rows("divergence-rates.csv").Where(row => row["measure"] is "runs-halted")
-            .Select(row => row["events"])];
-        Assert.That(string.Join(' ', halted), Does.Match(FormattableString.Invariant($"^0 0 [{stopped}-3]$")),
-            "other runs may stop only sealing");
-        Assert.That(Text("divergence.svg"), Does.Contain($"rolling (halted in {halted[2]}/3 runs)"));
+        int halted = runs.Count(row => row["finality-lost [s]"].StartsWith('>')
+            || row["sealing-lost [s]"].StartsWith('>'));
+        Assert.That(Rows("divergence-rates.csv").Where(row => row["measure"] is "runs-halted")
+            .Select(row => int.Parse(row["events"], CultureInfo.InvariantCulture)), Is.EqualTo([0, 0, halted]));
+        Assert.That(Text("divergence.svg"),
+            Does.Contain(FormattableString.Invariant($"rolling (halted in {halted}/3 runs)")));
     }
 
     [Test]

@@ -5,11 +5,19 @@ using System.Text.RegularExpressions;
 namespace FlowSim.Tests.Released;
 
 /// <summary>Repeats the commands that produced the archive of f6adba19 and compares the output, cell by cell.</summary>
-/// <remarks>That release charged no disk write for a view change, so the times of all its scenarios are corrected, and
-/// only their structure is compared. Without that write, the runs without followers still have their digests.</remarks>
+/// <remarks>That release charged no disk write for a view change. The runs without followers are therefore simulated
+/// without that write and put in the cache, and must give the released values. Of the other runs, the times were
+/// corrected since; their counts and outcomes must be the same.</remarks>
 public sealed class ThirdReleaseTests
 {
     private const string ReleasedBuild = "f2f027fa3871";
+
+    private static readonly string[] WithoutFollowers = ["pace", "loss", "crash"];
+
+    /// <summary>Metrics and columns that follow from exact times, such as which verification node is first.</summary>
+    private static readonly Regex Timed = new(@"\[(s|1/s|h|messages|share|per 1000)\]$"
+        + "|^(sealing-lag|blocks-processed|(digest|node|execution-lost|normal-after)$)");
+
     private readonly List<(string Line, int Code, string Error)> calls = [];
     private Release then = null!;
 
@@ -17,6 +25,15 @@ public sealed class ThirdReleaseTests
     public void RepeatCommands()
     {
         then = new Release(Release.Third);
+        var cache = RecordStore.In(then.PathOf("now"), Assert.Fail);
+        foreach (PlannedRun run in ((string[])["sample.yaml", "nightly.yaml"])
+            .SelectMany(name => Plan.Of(ScenarioFile.Load(then.PathOf(name))))
+            .Where(run => WithoutFollowers.Contains(run.Key.Scenario, StringComparer.Ordinal)))
+        {
+            cache.Publish(new RunRecorder(run.Id, run.Spec, run.Scenario.WarmupViews)
+                .Simulate(run.Key, run.IsWatched, [], Seams.Default with { HasFreeViewChanges = true }, default));
+        }
+
         foreach (string line in File.ReadLines(then.PathOf("commands.txt")))
         {
             (int code, _, string error) = then.Call([.. line.Split(' ').Skip(1)
@@ -47,7 +64,7 @@ public sealed class ThirdReleaseTests
         Release.Offered(Release.Third, "file").Where(name => !File.Exists(then.PathOf($"now/{name}"))), Is.Empty);
 
     [TestCaseSource(nameof(CsvNames))]
-    public void Csv_cells_keep_their_positions_and_words(string name) =>
+    public void Csv_cells_keep_their_positions_and_values(string name) =>
         Assert.That(Kept.CsvChanges(Comparable("results", name), Comparable("now", name)).Take(10), Is.Empty);
 
     [Test]
@@ -70,17 +87,6 @@ public sealed class ThirdReleaseTests
             Assert.That(today.Any(run => !Kept.JsonChanges(released, run, "format", "id", "build", "check")
                 .Any(change => change.EndsWith(" is missing", StringComparison.Ordinal))), (string)released["digest"]!);
         }
-    }
-
-    [Test]
-    public void Without_the_write_at_a_view_change_runs_keep_their_digests()
-    {
-        Seams asReleased = Seams.Default with { HasFreeViewChanges = true };
-        string[] today = [.. Plan.Of(ScenarioFile.Load(then.PathOf("nightly.yaml")))
-            .Where(run => run.Key.Scenario is "pace").Select(run => Simulation.Run(run.Spec, [], asReleased).Digest)];
-        Assert.That(today, Has.Length.EqualTo(30));
-        Assert.That(today.Except(Records("results").Select(file => (string)Json(file)["digest"]!),
-            StringComparer.Ordinal), Is.Empty);
     }
 
     [Test]
@@ -143,8 +149,7 @@ public sealed class ThirdReleaseTests
             Does.Contain((string)released["violation"]!));
         JsonNode today = Json(Violation("now"));
         Assert.That(Kept.JsonChanges(released, today, "id", "build", "replay", "digest", "violation"), Is.Empty);
-        Assert.That(Masked((string)today["violation"]!, isOfBuild: false),
-            Is.EqualTo(Masked((string)released["violation"]!, isOfBuild: false)));
+        Assert.That(Masked((string)today["violation"]!), Is.EqualTo(Masked((string)released["violation"]!)));
 
         string Violation(string folder) => Directory.GetFiles(
             then.PathOf(Path.Combine(folder, "records")), "*.violation.json", SearchOption.AllDirectories).Single();
@@ -173,18 +178,25 @@ public sealed class ThirdReleaseTests
         Is.Empty);
 
     /// <summary>A CSV file without the rows of assumptions added since, and with corrected numbers masked.</summary>
-    private string Comparable(string folder, string name) => string.Join('\n', Text($"{folder}/{name}").Split('\n')
-        .Where(row => !Regex.IsMatch(row, "[,\"](broadcast|gossip-hop)[,=]"))
-        .Select((row, line) => line > 0 ? Masked(row, isOfBuild: folder is "now") : row)
-        // Whether a node has left the last view by the end of a run depends on the times too.
-        .Select(row => name.EndsWith("views.csv", StringComparison.Ordinal)
-            ? row.Replace("#", "", StringComparison.Ordinal)
-            : row));
+    private string Comparable(string folder, string name)
+    {
+        string[][] rows = [.. Text($"{folder}/{name}").TrimEnd().Split('\n')
+            .Where(row => !Regex.IsMatch(row, "[,\"](broadcast|gossip-hop)[,=]")).Select(row => row.Split(','))];
+        return string.Join('\n', rows.Select((row, line) => string.Join(',',
+            row.Select((cell, column) => line > 0 && IsCorrected(row, column) ? Masked(cell) : cell))));
 
-    private static string Masked(string row, bool isOfBuild) => string.Join(',', row.Split(',').Select(cell =>
-        isOfBuild && cell.Equals(Build.Name, StringComparison.Ordinal)
-            ? cell
-            : Regex.Replace(cell, @"^[0-9a-f]{32}$|-?\d[\d.]*(E-?\d+)?", "#")));
+        bool IsCorrected(string[] row, int column) => (row[0], rows[0].ElementAtOrDefault(column)) switch
+        {
+            // Conditions and model variants are not cached, and restarts follow flow-go now.
+            ("crash", "typical" or "cost") => true,
+            ("restored" or "starts", "value") => Timed.IsMatch($"{row[3]} [{row[4]}]"),
+            ("restored" or "starts", { } heading) => Timed.IsMatch(heading),
+            _ => false,
+        };
+    }
+
+    /// <summary>Removes numbers. A time may be missing if the run ends just before it.</summary>
+    private static string Masked(string text) => Regex.Replace(text, @"^[0-9a-f]{32}$|-?\d[\d.]*(E-?\d+)?", "");
 
     private string[] Records(string folder) =>
         [.. Directory.GetFiles(then.PathOf($"{folder}/records"), "*.json", SearchOption.AllDirectories)

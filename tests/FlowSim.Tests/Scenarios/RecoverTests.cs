@@ -14,8 +14,11 @@ public sealed class RecoverTests
         return (code, output.ToString(), error.ToString());
     }
 
-    /// <summary>Testnet in January 2026: one extension, a new epoch as long as any, the schedule left as it was. Up to
-    /// 6.9 blocks a second were seen. Nothing of the world is fitted to that.</summary>
+    /// <summary>Testnet in January 2026: one extension, a new epoch as long as any, the schedule left as it was.
+    /// </summary>
+    /// <remarks>At the peak a view takes the minimum view duration, plus the time until the next leader has validated
+    /// the block, unless that leader proposed it. The terms are the profile's means. They give 7.05 blocks/s; testnet
+    /// reached 6.9, which is 3 ms more per view, and none of them is fitted to that.</remarks>
     [Test, Long]
     public void Blocks_run_away_as_they_did_and_the_advice_holds_them()
     {
@@ -23,8 +26,10 @@ public sealed class RecoverTests
         (int code, string output, string error) = Recover(files, [.. Testnet, "--counter", "2718", "--seeds", "1"]);
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
         Match away = Regex.Match(output, "Yes, unless you update the timing config: up to ([0-9.]+) blocks/s");
+        const double sending = 3.5 * 0.16, latency = 4.92 / 2 * 1.04, validation = 10.46, signatures = 4 * 1.5;
+        const double viewMilliseconds = 125 + 6.0 / 7 * (sending + latency + validation + signatures);
         Assert.That(double.Parse(away.Groups[1].Value, CultureInfo.InvariantCulture),
-            Is.EqualTo(6.9).Within(5).Percent);
+            Is.EqualTo(1000 / viewMilliseconds).Within(0.075), "half a printed digit, and 0.5 ms of sampling error");
         Assert.That(output, Does.Contain("later epochs get target end times 13 h 53 min too early"));
         Assert.That(output, Does.Contain("Set cruise-ctl-min-view-duration to 400ms")
             .And.Contain("at most 2.4 blocks/s, and about 2.0 with the timing config updated"));
