@@ -109,10 +109,10 @@ public sealed record DivergenceArm
     public required int LateWrongSeals { get; init; }
 
     /// <summary>For each run whose sealed chain adopted new rules at a height that nobody chose, that height.</summary>
-    public IReadOnlyList<ulong> UnplannedChanges { get; init; } = [];
+    internal IReadOnlyList<ulong> UnplannedChanges { get; init; } = [];
 
     /// <summary>Those runs as a rate.</summary>
-    public Frequency RunsWithUnplannedChange =>
+    internal Frequency RunsWithUnplannedChange =>
         Frequency.OfRuns(Enumerable.Range(0, Runs).Select(run => run < UnplannedChanges.Count));
 
     /// <summary>Whether nodes used wrong rules that could have changed a result.</summary>
@@ -143,7 +143,7 @@ public sealed record DivergenceArm
 
     /// <summary>Nodes that were stuck at the end of a run, also if that began after the window, over all runs.
     /// </summary>
-    public int StuckNodes => Cases.Where(one => one.Case.IsStuck).DistinctBy(one => (one.Run, one.Case.Node)).Count();
+    internal int StuckNodes => Cases.Where(one => one.Case.IsStuck).DistinctBy(one => (one.Run, one.Case.Node)).Count();
 
     /// <summary>A role's part; null if the network lacks the role.</summary>
     public RoleDivergence? Of(Role role) => Roles.FirstOrDefault(one => one.Role == role);
@@ -213,10 +213,10 @@ public sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Expose
     IReadOnlyList<Bounded> TimesToDetection)
 {
     /// <summary>Distinct nodes that were stuck when the window closed; null for records of 0.2.0.</summary>
-    public Frequency? Stuck { get; init; }
+    internal Frequency? Stuck { get; init; }
 
     /// <summary>Why none of its nodes could diverge; null if the plan does not rule it out.</summary>
-    public StructuralZero? ByConstruction { get; init; }
+    internal StructuralZero? ByConstruction { get; init; }
 
     /// <summary>The Kaplan-Meier median in seconds; null without a divergence.</summary>
     public Bounded? MedianTimeToDetection => TimesToDetection.Count == 0 ? null : KaplanMeier.Median(TimesToDetection);

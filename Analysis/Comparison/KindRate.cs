@@ -12,21 +12,21 @@ namespace FlowSim.Analysis.Comparison;
 public sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored, int Uncounted)
 {
     /// <summary>Cases whose node is stuck. The rate leaves them out too.</summary>
-    public int Stuck { get; init; }
+    internal int Stuck { get; init; }
 
     /// <summary>Why none of the cases could diverge; null if the plan does not rule it out.</summary>
-    public StructuralZero? ByConstruction { get; init; }
+    internal StructuralZero? ByConstruction { get; init; }
 
     /// <summary>The group that it is restricted to; null for all cases of the kind.</summary>
-    public CaseGroup? Group { get; init; }
+    internal CaseGroup? Group { get; init; }
 
     /// <summary>The same cases by image and state. Empty unless they are restarts, restores, copies or joins, and for
     /// records of 0.2.0.</summary>
-    public IReadOnlyList<KindRate> Groups { get; init; } = [];
+    internal IReadOnlyList<KindRate> Groups { get; init; } = [];
 
     /// <summary>Whether they are old-version cases that only led to upgrades, so that both rates count the same swaps.
     /// </summary>
-    public bool RepeatsUpgrades { get; init; }
+    internal bool RepeatsUpgrades { get; init; }
 
     internal bool HasCases => Diverged.Total + Uncounted + Stuck > 0;
 

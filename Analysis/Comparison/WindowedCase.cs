@@ -42,7 +42,7 @@ public sealed record WindowedCase(
     public bool IsCounted => Outcome <= CaseOutcome.Censored;
 
     /// <summary>Whether its node was stuck when the window closed, whenever the case itself began.</summary>
-    public bool StuckInWindow { get; init; }
+    internal bool StuckInWindow { get; init; }
 
     /// <summary>The same on the simulated clock, if this one is on the real clock of a compressed scenario.</summary>
     internal WindowedCase? Simulated { get; init; }

@@ -11,7 +11,7 @@ public readonly record struct Chunk(int Index, ulong Content, Commitment Start, 
     public ulong Events { get; init; }
 
     /// <summary>Names the registers in its chunk data, as <see cref="ChunkOutcome.Registers"/> does.</summary>
-    public ulong Registers { get; init; }
+    internal ulong Registers { get; init; }
 
     /// <summary>What it claims.</summary>
     public ChunkOutcome Outcome => new(End, Events, Registers);

@@ -9,8 +9,7 @@ internal static partial class Wording
 {
     public const string Category = "Snapshot";
     public const string Folder = "tests/FlowSim.Tests/Answers/snapshots/";
-
-    private const string UpdateVariable = "FLOWSIM_UPDATE_SNAPSHOTS";
+    public const string UpdateVariable = "FLOWSIM_UPDATE_SNAPSHOTS";
 
     /// <summary>Compares text with the snapshot of this name.</summary>
     public static void Matches(string name, string text)
