@@ -24,11 +24,23 @@ internal sealed class JsonOutput
         if (options.Shard is not null)
             throw new ScenarioException("--json: a shard has no result; run without --shard when all shards are done");
         List<ScenarioResult> results = [];
-        int code = command(options with { OnResult = results.Add }, TextWriter.Null);
-        output.Write(ResultJson.Of(new FileResult(Path.GetFileName(options.File), Build.Name, results)
+        try
         {
-            Status = Enum.GetValues<ResultStatus>().First(status => FileResult.ExitCodeOf(status) == code),
-        }));
-        return code;
+            return Write(command(options with { OnResult = results.Add }, TextWriter.Null));
+        }
+        catch (Exception failed) when (failed.GetBaseException() is OutOfMemoryException)
+        {
+            Write(ExitCode.InputOutputFailure);
+            throw;
+        }
+
+        int Write(int code)
+        {
+            output.Write(ResultJson.Of(new FileResult(Path.GetFileName(options.File), Build.Name, results)
+            {
+                Status = Enum.GetValues<ResultStatus>().First(status => FileResult.ExitCodeOf(status) == code),
+            }));
+            return code;
+        }
     }
 }
