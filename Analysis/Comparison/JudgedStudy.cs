@@ -40,7 +40,9 @@ public sealed record Judged(SetFigure Figure, Estimate? Difference, PairedSample
     public Bounded? MeanBeside { get; init; }
 
     /// <summary>Whether the difference is one in most runs only: what is rare may outweigh it.</summary>
-    public bool IsOfMost => Judgement.IsOfMost(Claim, Sample?.N ?? 0);
+    public bool IsOfMost => !IsOfWindow && Judgement.IsOfMost(Claim, Sample?.N ?? 0);
+
+    internal bool IsOfWindow { get; init; }
 }
 
 /// <summary>The sets of a scenario in another world.</summary>
@@ -115,9 +117,8 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
     {
         var study = Study.Of(runs);
         SetOfRuns[] sets = SetOfRuns.Group(runs);
-        MetricComparison[] metrics = [.. study.Metrics
-            .OrderBy(metric => criteria.Decides.Contains(metric.Metric.Name, StringComparer.Ordinal) ? 0 : 1)];
-        int decisive = criteria.Decides.Count;
+        MetricComparison[] metrics = [.. study.Metrics.OrderBy(metric => Decides(metric) ? 0 : 1)];
+        int decisive = metrics.Count(Decides);
         Differences[][][] differences = [.. metrics.Select((metric, i) =>
             Between(sets, metric.Metric, criteria.MarginOf(metric), i < decisive ? Math.Max(1, sets.Length - 1) : 1))];
         Family family = new([.. differences.Select(metric => metric.SelectMany(pairs => pairs).ToArray())], decisive);
@@ -130,9 +131,17 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
             Groups = sets,
             Criteria = criteria,
         };
+
+        bool Decides(MetricComparison metric) => criteria.Decides.Contains(metric.Metric.Name, StringComparer.Ordinal);
     }
 
     internal IReadOnlyList<Measurement> Runs { get; private init; } = [];
+
+    /// <summary>Whether its runs have window metrics, so that a halt is a metric like any other.</summary>
+    internal bool IsOfUpgrade => Runs.Any(run => run.RuledOut is not null);
+
+    /// <summary>Whether answers show a metric that does not decide.</summary>
+    internal bool IsShown(MetricDefinition metric) => IsOfUpgrade ? metric.IsOfWindow : metric.IsHeadline;
 
     /// <summary>The same runs by set.</summary>
     internal SetOfRuns[] Groups { get; private init; } = [];
@@ -181,8 +190,20 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
     public IReadOnlyList<string> Assumed { get; init; } = [];
 
     /// <summary>What more seeds may still decide of that which decides.</summary>
-    public IReadOnlyList<Judged> Open => [.. Decisions.Where(set => set.Claim is Claim.Undecided || set.IsOfMost
-        || set.Claim is Claim.Identical && Study.Seeds < SequentialTest.FewestForMean)];
+    /// <remarks>Rare halts do not count while another metric decides too: they would take hundreds of seeds.</remarks>
+    public IReadOnlyList<Judged> Open =>
+    [
+        .. from metric in Metrics.Take(Decisive)
+           from set in metric.Others
+           where set.Claim is Claim.Undecided || set.IsOfMost
+               || (set.Claim is Claim.Identical && Study.Seeds < SequentialTest.FewestForMean
+                   && !(set.IsOfWindow && !set.Difference!.HasSpread))
+           where !(metric.Metric == WindowMetrics.Halted && Decisive > 1 && IsRare(set.Sample!))
+           select set,
+    ];
+
+    /// <summary>Whether at most two pairs differ, or at most 10% of them.</summary>
+    private static bool IsRare(PairedSample halts) => halts.Above + halts.Below <= Math.Max(2, halts.N / 10);
 
     /// <summary>Whether no number of seeds would decide, as some runs did not finish or measure it.</summary>
     public bool IsHopeless => Decisions.Any(set => set.Claim is Claim.Incomplete or Claim.NotMeasured);
@@ -239,13 +260,16 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
             double p = family.AdjustedP(pairs);
             Claim claim = pairs.Unpaired > 0 && isMeasured ? Claim.Incomplete
                 : pairs.Sample is null ? Claim.NotMeasured
+                : pairs.IsOfWindow ? Judgement.OfMean(pairs.Sample, pairs.Typical!, p, margin ?? 0)
                 : Judgement.Of(pairs.Sample, pairs.Typical!.Value, p, margin, criterion.IsHigherGood);
-            int? needed = claim == Claim.Undecided
-                ? SeedsNeeded.Of(pairs.Sample!, margin, family.EvidenceFor(pairs))
-                : null;
+            double evidence = family.EvidenceFor(pairs);
+            int? needed = claim != Claim.Undecided ? null
+                : pairs.IsOfWindow ? BoundedMean.SeedsFor(pairs.Sample!, pairs.Typical!, margin ?? 0, evidence)
+                : SeedsNeeded.Of(pairs.Sample!, margin, evidence);
             return new Judged(set, pairs.Typical, pairs.Sample, pairs.Unpaired, p, claim, needed)
             {
                 MeanBeside = pairs.Typical is { } typical ? SetFigure.Beside(typical, pairs.Sample!, margin) : null,
+                IsOfWindow = pairs.IsOfWindow,
             };
         }
     }
@@ -269,9 +293,10 @@ public sealed record Study(
     public static Study Of(IReadOnlyList<Measurement> runs)
     {
         SetOfRuns[] sets = SetOfRuns.Group(runs);
+        bool isOfUpgrade = runs.Any(run => run.RuledOut is not null);
         return new Study(runs[0].Key.Scenario, [.. sets.Select(set => set.Name)],
             runs.Select(run => run.Key.Seed).Distinct().Count(),
-            [.. MetricCatalogue.All.Select(metric =>
+            [.. (isOfUpgrade ? MetricCatalogue.Known : MetricCatalogue.All).Select(metric =>
                 new MetricComparison(metric, [.. sets.Select(set => SetFigure.Of(set, metric))]))]);
     }
 }

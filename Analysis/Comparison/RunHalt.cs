@@ -88,11 +88,13 @@ public sealed record LayerStalls(string Name, IReadOnlyList<SimDuration> Resumed
 {
     internal static LayerStalls Of(string name, IEnumerable<LayerCourse> runs, DivergenceWindow window)
     {
-        Outage[][] stalled = [.. runs.Select(run => Outage.Union(run.Standstills).Where(stall =>
-                stall.From + Layer.Tolerance < window.Until && !(stall.Until < window.From)).ToArray())
-            .Where(run => run.Length > 0)];
+        Outage[][] stalled = [.. runs.Select(run => In(run, window)).Where(run => run.Length > 0)];
         return new LayerStalls(name, [.. stalled.Where(run => run[^1].Until is not null)
                 .Select(run => run.Max(stall => stall.Until!.Value - stall.From))],
             stalled.Count(run => run[^1].Until is null));
     }
+
+    /// <summary>The stalls of one run that reach into a window.</summary>
+    internal static Outage[] In(LayerCourse run, DivergenceWindow window) => [.. Outage.Union(run.Standstills)
+        .Where(stall => stall.From + Layer.Tolerance < window.Until && !(stall.Until < window.From))];
 }

@@ -36,7 +36,8 @@ public sealed record SetFigure(string Set, int Runs, Estimate? Estimate)
     public static SetFigure Of(SetOfRuns set, MetricDefinition metric)
     {
         IReadOnlyList<Bounded> runs = set.Values(metric.Name);
-        Estimate? estimate = metric.CountsCases ? Cases(runs, metric.Unit) : Median.Of(runs, metric.Unit);
+        Estimate? estimate = metric.IsOfWindow ? InWindow(set, metric)
+            : metric.CountsCases ? Cases(runs, metric.Unit) : Median.Of(runs, metric.Unit);
         var mean = PairedSample.Of(runs);
         return new SetFigure(set.Name, set.Runs.Count, estimate)
         {
@@ -62,6 +63,15 @@ public sealed record SetFigure(string Set, int Runs, Estimate? Estimate)
             && !(median.Low < Math.Min(runs.Mean, median.Value) && Math.Max(runs.Mean, median.Value) < median.High)
             ? new Bounded(runs.Mean, runs.Bound)
             : null;
+
+    /// <summary>A share has the interval of the divergence rates, unless the plan rules it out.</summary>
+    private static Estimate? InWindow(SetOfRuns set, MetricDefinition metric)
+    {
+        double[] values = [.. set.Values(metric.Name).Select(one => one.Value)];
+        return metric.Unit is "share" && set.Ceiling(metric) > 0
+            ? ClusteredRate.OfShares(values) is { } rate ? rate with { IsRange = true } : null
+            : BoundedMean.Of(values, 0, set.Ceiling(metric), metric.Unit);
+    }
 
     /// <summary>The mean number of cases, which are so rare that their median says nothing.</summary>
     /// <remarks>Its interval remains for the released CSV columns. Reports print <see cref="Any"/> instead.</remarks>
@@ -150,6 +160,12 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
     /// <summary>A metric of every run that was measured by it.</summary>
     public IReadOnlyList<Bounded> Values(string metric) => [.. measured[metric].Select(one => one.Value)];
 
+    /// <summary>The largest value that a run can have in a window metric. A time or a count has no useful bound, so
+    /// the largest in these runs stands in for it, and its intervals are approximate.</summary>
+    internal double Ceiling(MetricDefinition metric) =>
+        Runs.All(run => run.RuledOut?.Contains(metric.Name, StringComparer.Ordinal) == true) ? 0
+        : Values(metric.Name).Select(one => one.Value).Append(1).Max();
+
     /// <summary>How many seeds this set and another have in common.</summary>
     public int CommonSeeds(SetOfRuns other) =>
         Runs.Select(run => run.Key.Seed).Intersect(other.Runs.Select(run => run.Key.Seed)).Count();
@@ -190,7 +206,13 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
 public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Unpaired, double? Margin, string Course)
 {
     /// <summary>p-value of a difference beyond the margin.</summary>
-    public double P => SequentialTest.P(Sample!, Margin ?? 0);
+    /// <remarks>In a window metric the confidence interval must be beyond the margin too: unlike the test, it allows
+    /// for rare runs that the sample has missed.</remarks>
+    public double P => !IsOfWindow ? SequentialTest.P(Sample!, Margin ?? 0)
+        : Typical!.High < -(Margin ?? 0) || Typical.Low > (Margin ?? 0) ? SequentialTest.POfCounts(Sample!, Margin ?? 0)
+        : 1;
+
+    internal bool IsOfWindow { get; private init; }
 
     /// <param name="set">The set.</param>
     /// <param name="baseline">The baseline.</param>
@@ -206,15 +228,23 @@ public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Un
         Bounded[] differences = [.. pairs
             .Select(pair => criterion.Compared(pair.This).Less(criterion.Compared(pair.Other)))];
         var sample = PairedSample.Of(differences);
-        return new Differences(
-            TypicalOf(metric, differences),
-            sample! with { SameRuns = pairs.Count(pair => pair.IsSameRun) },
-            common - pairs.Count, margin, CourseOf(differences, margin ?? 0));
+        Estimate? typical = !metric.IsOfWindow ? TypicalOf(metric, differences) : BoundedMean.Of(
+            [.. differences.Select(one => one.Value)], -baseline.Ceiling(metric), set.Ceiling(metric), metric.Unit);
+        // Equal differences in a window metric may have other intervals, and so other verdicts.
+        string interval = metric.IsOfWindow ? FormattableString.Invariant($"{typical!.Low} {typical.High}") : "";
+        return new Differences(typical, sample! with { SameRuns = pairs.Count(pair => pair.IsSameRun) },
+            common - pairs.Count, margin, CourseOf(differences, margin ?? 0) + interval)
+        { IsOfWindow = metric.IsOfWindow };
     }
 
     /// <summary>The median, or the mean of counted cases, whose median says nothing.</summary>
-    public static Estimate? TypicalOf(MetricDefinition metric, IReadOnlyList<Bounded> differences) =>
-        metric.CountsCases ? Estimate.OfMean(differences, metric.Unit) : Median.Of(differences, metric.Unit);
+    public static Estimate? TypicalOf(MetricDefinition metric, IReadOnlyList<Bounded> differences)
+    {
+        if (!metric.IsOfWindow)
+            return metric.CountsCases ? Estimate.OfMean(differences, metric.Unit) : Median.Of(differences, metric.Unit);
+        double largest = differences.Select(one => Math.Abs(one.Value)).Append(1).Max();
+        return BoundedMean.Of([.. differences.Select(one => one.Value)], -largest, largest, metric.Unit);
+    }
 
     private static string CourseOf(Bounded[] differences, double margin)
     {

@@ -41,13 +41,18 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
     }
 
     /// <summary>The estimate that the limit is compared with; null if it was not measured.</summary>
-    internal Estimate? EstimateOf(string set, RunsThere there) => Differences.TypicalOf(Limit.Metric,
-        [.. FiguresOf(set, there).Select(one => Limit.IsDistance ? one.Magnitude : one)]);
+    internal Estimate? EstimateOf(string set, RunsThere there) => !Limit.Metric.IsOfWindow
+        ? Differences.TypicalOf(Limit.Metric,
+            [.. FiguresOf(set, there).Select(one => Limit.IsDistance ? one.Magnitude : one)])
+        : Find(set, there) is not { } runs ? null
+        : Than is null ? SetFigure.Of(runs, Limit.Metric).Estimate
+        : Find(Than, there) is { } other ? Differences.Of(runs, other, 0, Limit.Metric, null).Typical : null;
 
     /// <summary>The runs of a set that break the limit, however few they are; null for none.</summary>
     public RareBreach? RareOf(string set, RunsThere there)
     {
-        if (string.Equals(set, Than, StringComparison.Ordinal)) return null;
+        // A limit on a window metric is one on its mean, which includes the rare runs.
+        if (string.Equals(set, Than, StringComparison.Ordinal) || Limit.Metric.IsOfWindow) return null;
         Bounded[] all = [.. FiguresOf(set, there)];
         Bounded[] beyond = [.. all.Where(one => !Limit.IsMet(one)).OrderByDescending(one => Math.Max(
             one.Value - (Limit.Max ?? double.PositiveInfinity), (Limit.Min ?? double.NegativeInfinity) - one.Value))];
@@ -57,16 +62,15 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
     /// <summary>What the limit is held against, run by run.</summary>
     private IEnumerable<Bounded> FiguresOf(string set, RunsThere there)
     {
-        SetOfRuns[] sets = there.Runs.Count == 0 ? [] : SetOfRuns.Group(there.Runs);
         string metric = Limit.Metric.Name;
-        return Find(set) is not { } runs ? []
+        return Find(set, there) is not { } runs ? []
             : Than is null ? runs.Values(metric)
-            : Find(Than) is not { } other ? []
+            : Find(Than, there) is not { } other ? []
             : runs.Pairs(other, metric).Select(pair => pair.This.Less(pair.Other));
-
-        SetOfRuns? Find(string name) =>
-            Array.Find(sets, one => string.Equals(one.Name, name, StringComparison.Ordinal));
     }
+
+    private static SetOfRuns? Find(string set, RunsThere there) => there.Runs.Count == 0 ? null
+        : Array.Find(SetOfRuns.Group(there.Runs), one => string.Equals(one.Name, set, StringComparison.Ordinal));
 }
 
 /// <summary>A limit that a set breaks, or may break.</summary>

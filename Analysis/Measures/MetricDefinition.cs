@@ -24,6 +24,10 @@ public sealed record MetricDefinition(
     /// <summary>Whether it counts cases that should not happen, and mostly do not.</summary>
     public bool CountsCases => Criterion == Criterion.NoneIsBest;
 
+    /// <summary>Whether it is counted within a scenario's divergence window, after the run. Its estimates are means
+    /// with 95% confidence intervals, and no run record has it.</summary>
+    public bool IsOfWindow { get; internal init; }
+
     /// <summary>Whether anything but 0 means that something went wrong, so that a glance must find it.</summary>
     public bool IsTrouble { get => field || CountsCases; init; }
 

@@ -23,15 +23,18 @@ public static class MetricCatalogue
 
     public static readonly IReadOnlyList<MetricDefinition> All = [.. Meters.SelectMany(meter => meter.Metrics)];
 
+    /// <summary>All that a scenario can name: those of a run, and the <see cref="WindowMetrics"/>.</summary>
+    public static readonly IReadOnlyList<MetricDefinition> Known = [.. All, .. WindowMetrics.All];
+
     /// <summary>What a run lacks to be measured by a metric; null if its plan has everything.</summary>
     public static Requirement? Lacking(MetricDefinition metric, RunSpec spec) => ((Requirement?[])
-        [Meters.First(meter => meter.Metrics.Contains(metric)).Needs, metric.Needs])
+        [Meters.FirstOrDefault(meter => meter.Metrics.Contains(metric))?.Needs, metric.Needs])
         .FirstOrDefault(need => need?.IsMet(spec) == false);
 
     /// <summary>A metric by its name.</summary>
     /// <exception cref="KeyNotFoundException">There is none.</exception>
     public static MetricDefinition Named(string name) =>
-        All.FirstOrDefault(metric => string.Equals(metric.Name, name, StringComparison.Ordinal))
+        Known.FirstOrDefault(metric => string.Equals(metric.Name, name, StringComparison.Ordinal))
             ?? throw new KeyNotFoundException(name);
 }
 

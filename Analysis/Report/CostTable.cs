@@ -36,7 +36,9 @@ public static class CostTable
     {
         int decimals = study.Metric.Decimals;
         string what = study.Conditions.Count == 0 ? "" : " in the base case, and the change under each condition";
-        string chance = study.Metric.CountsCases
+        string chance = study.Metric.IsOfWindow
+                ? "mean [95% CI]; changes are paired by seed" + (isShort ? "; in parentheses: not significant" : "")
+            : study.Metric.CountsCases
                 ? "means per run, without CIs; changes are paired by seed"
                     + (isShort ? "; in parentheses: not significant" : "")
             : isShort ? "in parentheses: the 90% CI includes 0; conditions.md has all CIs"

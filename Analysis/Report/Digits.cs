@@ -46,6 +46,11 @@ internal sealed class Digits
     /// <summary>What an axis calls it: always with the unit.</summary>
     public string Axis => IsShare ? $"{Called} (%)" : IsInName ? Called : $"{Called} ({metric.Unit})";
 
+    public bool IsOfWindow => metric.IsOfWindow;
+
+    /// <summary>What a chart shows of it.</summary>
+    public string Summary => IsOfWindow ? "mean, 95% CI" : "median, 90% CI";
+
     private bool IsShare => metric.Unit is "share";
 
     private bool IsInName => Called.Split(' ').Contains(metric.Unit, StringComparer.Ordinal);

@@ -94,11 +94,15 @@ public static class DivergenceText
         .Select(arm => arm.Drawback!).Distinct(StringComparer.Ordinal);
 
     /// <summary>The window, what was left out, and what the scenario assumes.</summary>
-    public static IEnumerable<string> Limits(DivergenceResult result)
+    public static IEnumerable<string> Limits(DivergenceResult result) => Limits(result, hasKinds: true);
+
+    /// <param name="result">The result.</param>
+    /// <param name="hasKinds">Whether the rates by kind of case are shown.</param>
+    internal static IEnumerable<string> Limits(DivergenceResult result, bool hasKinds)
     {
         DivergenceWindow window = result.Window;
         string[] uncounted = [.. result.Arms.Select(arm => Uncounted(result, arm)).OfType<string>()];
-        if (uncounted.Length > 0 && !DivergenceTable.IsByArm(result))
+        if (hasKinds && uncounted.Length > 0 && !DivergenceTable.IsByArm(result))
         {
             yield return $"Not counted, as the {NameOf(result.MainRole)} node had already diverged or processed no "
                 + $"block: {string.Join("; ", uncounted)}.";
@@ -108,7 +112,7 @@ public static class DivergenceText
             yield return "Runs recorded by FlowSim 0.2.0 lack the split by image and state, and show no stuck nodes.";
         int unlisted = result.Arms.SelectMany(arm => arm.Cases)
             .Count(one => one is { DivergedInWindow: true, IsCounted: false });
-        if (unlisted > 0)
+        if (hasKinds && unlisted > 0)
         {
             yield return $"The rows of kinds lack {Count(unlisted, "divergence")} whose case is not counted: it began "
                 + "outside the window, or at a node that had already diverged. Distinct nodes and runs count all.";
@@ -133,7 +137,8 @@ public static class DivergenceText
 
         int outside = result.Arms.SelectMany(arm => arm.Cases).Count(one =>
             one is { Outcome: CaseOutcome.OutsideWindow, Case.Kind: CaseKind.Upgrade or CaseKind.Join });
-        if (outside > 0) yield return Invariant($"Upgrades and joins outside the window, all roles: {outside}.");
+        if (hasKinds && outside > 0)
+            yield return Invariant($"Upgrades and joins outside the window, all roles: {outside}.");
         (int have, int planned) = (result.Arms.Sum(arm => arm.Runs), result.Arms.Sum(arm => arm.PlannedRuns));
         if (have < planned) yield return Invariant($"{have} of {planned} planned runs are counted.");
         if (!DivergenceTable.HasRates(result))

@@ -16,7 +16,7 @@ public static class ResultText
         string[] missing = result.Runs < result.PlannedRuns && result.Divergence is null
             ? [Invariant($"{result.Runs} of {result.PlannedRuns} planned runs have a result.")]
             : [];
-        return statement with
+        return ArmText.Labelled(result, statement with
         {
             Title = $"{result.Scenario}: {result.Question}",
             Size = statement.Size.Length > 0 ? statement.Size : Size(result),
@@ -28,7 +28,7 @@ public static class ResultText
                 .. ProblemText.Lines(result, problem => problem.Kind >= ProblemKind.ExpectationMissed, isShort),
             ],
             Notes = [.. missing, .. statement.Notes],
-        };
+        });
     }
 
     /// <summary>The same result with the first sentence of its statement.</summary>
@@ -44,11 +44,14 @@ public static class ResultText
 
     /// <summary>Without a primary metric, divergence is the question of a scenario with an upgrade.</summary>
     internal static bool AsksForDivergence(ScenarioResult result) =>
-        result is { Divergence: not null, Map: null, PrimaryMetrics.Count: 0, Kind: <= StudyKind.Divergence };
+        result is { Divergence: not null, Map: null, Kind: <= StudyKind.Divergence }
+            and ({ PrimaryMetrics.Count: 0 } or { Arms.Count: > 0 });
 
     private static Statement Body(ScenarioResult result, bool isShort)
     {
         if (result.Runs == 0) return new Statement("No run has a result.");
+        if (result is { Arms.Count: > 0, Kind: StudyKind.Divergence, Divergence: not null })
+            return new ArmText(result).Of(isShort);
         Statement own = result switch
         {
             { RareCause: { } risks } => RareCauseText.Of(risks, isShort),

@@ -83,7 +83,8 @@ internal static class RobustnessStatement
     public static IEnumerable<SummaryTable> Tables(RobustnessResult robustness) =>
         from metric in robustness.WorstCases.GroupBy(worst => worst.Metric, StringComparer.Ordinal)
         let amounts = new Digits(metric.Key, metric.Select(worst => worst.Estimate?.Value))
-        select new SummaryTable($"{Digits.Capitalized(amounts.Label)}: medians unless marked",
+        select new SummaryTable($"{Digits.Capitalized(amounts.Label)}: "
+                + (amounts.IsOfWindow ? "means" : "medians unless marked"),
             ["", "cases lost", "as assumed", "worst case", "where"],
             [
                 .. metric.Select(worst => (string[])

@@ -70,7 +70,7 @@ public static class ValuesCsv
                 (Of: (metric.Metric.Name, other.Figure.Set), Verdict: CompareTable.Name(other))))
             .ToDictionary(one => one.Of, one => one.Verdict);
         return from run in runs
-               from metric in MetricCatalogue.All
+               from metric in MetricCatalogue.Known
                let value = run.Find(metric.Name)
                where value is not null
                let isBaseline = run.Key.Set.Equals(judged.Study.Sets[0], StringComparison.Ordinal)

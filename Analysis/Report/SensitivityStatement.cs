@@ -30,8 +30,10 @@ internal static class SensitivityStatement
             Tables = [.. answers.Take(isShort ? 1 : answers.Length).Select(Table)],
             Notes =
             [
-                "Shift: the median of the per-seed changes from the assumed model, which need not equal the change of "
-                    + "the medians. Only the base case is run; 'flowsim robustness' adds the conditions.",
+                (result.Arms.Count > 0 ? "Shift: the mean of the per-seed changes from the assumed model."
+                    : "Shift: the median of the per-seed changes from the assumed model, which need not equal the "
+                        + "change of the medians.")
+                    + " Only the base case is run; 'flowsim robustness' adds the conditions.",
                 .. sensitivity.Combined.Take(isShort ? 2 : sensitivity.Combined.Count).Select(one =>
                     $"{Digits.Capitalized(VariedAnswer.Together)}, {one.Name}: {string.Join(", ", one.Variants)}."),
                 .. NotVaried(sensitivity.NotVaried),
@@ -120,7 +122,7 @@ internal static class SensitivityStatement
         string level = rows.Max(one => one.Shift?.Level) is { } known ? Invariant($" ({100 * known:0}% CI)") : "";
         return new SummaryTable(
             Digits.Capitalized(amounts.Label) + (isDifference ? $", {answer.Set} minus {answer.Reference}" : "")
-                + (answer.Assumed.Estimate?.Statistic is Statistic.Mean ? ": means" : ": medians"),
+                + (answer.Assumed.Estimate?.Statistic is Statistic.Mean or Statistic.Share ? ": means" : ": medians"),
             ["", isDifference ? "difference" : "value", $"shift{level}", .. isDifference ? ["verdict"] : (string[])[]],
             [
                 .. rows.Select(one => (string[])

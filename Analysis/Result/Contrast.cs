@@ -13,7 +13,9 @@ namespace FlowSim.Analysis.Result;
 public sealed record Contrast(string Metric, string Unit, string Condition, string Set, string Reference, Claim Verdict)
 {
     /// <summary>Whether a difference is shown for most runs only, because there are too few to compare means.</summary>
-    public bool IsOfMostRuns => Judgement.IsOfMost(Verdict, Pairs);
+    public bool IsOfMostRuns => !IsOfWindow && Judgement.IsOfMost(Verdict, Pairs);
+
+    internal bool IsOfWindow { get; init; }
 
     public double? SetValue { get; init; }
 
@@ -120,6 +122,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
             IsHigherBetter = metric.Criterion.IsHigherGood,
             AdjustedP = IntervalEstimate.Finite(judged.AdjustedP),
             SeedsNeeded = judged.SeedsNeeded,
+            IsOfWindow = judged.IsOfWindow,
         };
     }
 

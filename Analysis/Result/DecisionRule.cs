@@ -144,10 +144,12 @@ internal sealed class DecisionRule
         return standing is { IsIn: false } ? SetPlace.LimitUnconfirmed : null;
     }
 
-    /// <summary>Whether any run of a set halted, forked or broke there.</summary>
+    /// <summary>Whether any run of a set halted, forked or broke there. In an upgrade study a halt is a paired metric
+    /// instead, and eliminates no set.</summary>
     private static bool Halts(JudgedThere there, string set) =>
         there.Judged.Violated.Contains(set, StringComparer.Ordinal)
-        || (there.Judged.IndexOf(set) is >= 0 and var at && there.Judged.Broken[at].All > 0);
+        || (there.Judged.IndexOf(set) is >= 0 and var at && there.Judged.Broken[at] is var broken
+            && (there.Judged.IsOfUpgrade ? broken.Forked : broken.All) > 0);
 
     /// <summary>A set's point estimates in margins, summed over primary metrics and conditions; lower is better.
     /// </summary>

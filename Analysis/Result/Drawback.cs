@@ -39,7 +39,7 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
     public static IReadOnlyList<Drawback> Of(IReadOnlyList<JudgedThere> worlds, string set, string reference) =>
     [
         .. Contrast.Between(worlds, set, reference, judged =>
-                judged.Metrics.Where((metric, i) => i < judged.Decisive || metric.Metric.IsHeadline))
+                judged.Metrics.Where((metric, i) => i < judged.Decisive || judged.IsShown(metric.Metric)))
             .Select(contrast => KindOf(contrast) is { } kind ? new Drawback(kind, contrast) : null).OfType<Drawback>()
             .OrderBy(one => one.Kind).ThenByDescending(one => IsGrave(MetricCatalogue.Named(one.Contrast.Metric)))
             .ThenByDescending(one => one.Contrast.Size)
@@ -72,7 +72,7 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
         if (contrast.IsSignificant && contrast.MedianGain <= 0 && contrast.MeanGain < 0) return DrawbackKind.Worse;
         if (-contrast.MedianGain > margin)
         {
-            return contrast.IsSuspect || contrast.IsMixed || difference.Statistic is Statistic.Mean
+            return contrast.IsSuspect || contrast.IsMixed || difference.Statistic is not Statistic.Median
                 || -contrast.MedianGain > ManyMargins * margin
                 ? DrawbackKind.NotSignificant
                 : null;

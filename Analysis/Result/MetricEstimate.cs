@@ -39,6 +39,8 @@ public sealed record IntervalEstimate(double Value, Statistic Statistic, int Run
 
     /// <summary>A metric's median, or the mean of a count of failures, which has no valid interval.</summary>
     public static IntervalEstimate? Of(Estimate? estimate, MetricDefinition metric) => estimate is null ? null
+        : metric.IsOfWindow
+            ? Of(estimate, metric.Unit is "share" ? Statistic.Share : Statistic.Mean, Estimate.Confidence)
         : metric.CountsCases ? Of(estimate, Statistic.Mean, level: null)
         : Of(estimate, Statistic.Median, Median.Confidence);
 

@@ -126,6 +126,17 @@ public sealed record ScenarioResult
     /// <summary>The recommendation or tie; null for one set, or without a primary metric.</summary>
     public Decision? Decision { get; init; }
 
+    /// <summary>The decision among the arms that flow-go has; null if the best arm is one of them.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Decision? BestInFlowGo { get; init; }
+
+    /// <summary>The paired differences in the primary metrics: of each set from the baseline, and of the best set from
+    /// each other.</summary>
+    public IReadOnlyList<Contrast> Contrasts { get; init; } = [];
+
+    /// <summary>The arms of an upgrade study, in the order of its sets; empty for other scenarios.</summary>
+    public IReadOnlyList<StudyArm> Arms { get; init; } = [];
+
     /// <summary>What gets worse or changes much with the leading sets, the largest first.</summary>
     public IReadOnlyList<Drawback> Drawbacks { get; init; } = [];
 

@@ -40,20 +40,53 @@ public static class SetEvaluation
             Drawbacks = decision is null ? [] : [.. DrawbacksOf(worlds, decision)],
             Limits = [.. judged.Shortlist?.Sets.SelectMany(LimitResult.Of) ?? []],
             Estimates = [.. InOrder(judged, wanted).SelectMany(metric => EstimatesOf(worlds, metric.Metric))],
+            Contrasts = decision is null ? [] : [.. ContrastsOf(worlds, [decision.Ranking[0].Set], sets)],
             Assumptions = judged.Assumed,
             Challenges = [.. judged.Challenged.SelectMany(answer => answer.Others).Select(other => other.Name)
                 .Distinct(StringComparer.Ordinal)],
         };
     }
 
+    /// <summary>A result as that of an upgrade study: with its arms, and the best of those that flow-go has.</summary>
+    public static ScenarioResult WithArms(ScenarioResult result, JudgedStudy judged, IReadOnlyList<StudyArm> arms)
+    {
+        string[] present = [.. arms.Where(arm => arm.IsInFlowGo).Select(arm => arm.Set)
+            .Intersect(result.Sets, StringComparer.Ordinal)];
+        Decision? best = result.Decision is { Ranking: [{ Set: var first }, ..] } && present.Length > 0
+            && !present.Contains(first, StringComparer.Ordinal)
+                ? new DecisionRule(judged.Worlds, judged.Shortlist, present.Contains).Decide()
+                : null;
+        string[] leaders = [.. ((Decision?[])[result.Decision, best]).OfType<Decision>()
+            .Select(decision => decision.Ranking[0].Set)];
+        // A sweep also compares the ends of each line.
+        IEnumerable<Contrast> ends = StudyArm.Lines(arms).Where(line => line.Length > 1).SelectMany(line =>
+            Contrast.Between(judged.Worlds, line[^1].Set, line[0].Set, Primary));
+        return result with
+        {
+            Kind = StudyKind.Divergence,
+            Arms = arms,
+            BestInFlowGo = best,
+            Contrasts = [.. ends.Union(ContrastsOf(judged.Worlds, leaders, result.Sets))],
+        };
+    }
+
+    /// <summary>Every set against the baseline, and the leaders against all others, in the primary metrics.</summary>
+    private static IEnumerable<Contrast> ContrastsOf(
+        IReadOnlyList<JudgedThere> worlds, IReadOnlyList<string> leaders, IReadOnlyList<string> sets) =>
+        sets.Select(set => (Set: set, Reference: sets[0]))
+            .Union(leaders.SelectMany(leader => sets.Select(other => (Set: leader, Reference: other))))
+            .SelectMany(pair => Contrast.Between(worlds, pair.Set, pair.Reference, Primary));
+
+    private static IEnumerable<JudgedMetric> Primary(JudgedStudy judged) => judged.Metrics.Take(judged.Decisive);
+
     /// <summary>Primary metrics, then named ones, then the measured headline metrics: those first in which the sets
     /// differ by the most margins, or which show a failure of a single set.</summary>
     internal static IEnumerable<JudgedMetric> InOrder(JudgedStudy judged, IReadOnlySet<string> named) =>
         judged.Metrics.Select((metric, i) => (Metric: metric, Decides: i < judged.Decisive))
             .Where(one => one.Decides || named.Contains(one.Metric.Metric.Name)
-                || (one.Metric.Metric.IsHeadline && IsMeasured(one.Metric)))
+                || (judged.IsShown(one.Metric.Metric) && IsMeasured(one.Metric)))
             .OrderBy(one => one.Decides ? 0 : named.Contains(one.Metric.Metric.Name) ? 1 : 2)
-            .ThenByDescending(one => Weight(one.Metric))
+            .ThenByDescending(one => judged.IsOfUpgrade ? 0 : Weight(one.Metric))
             .Select(one => one.Metric);
 
     private static bool IsMeasured(JudgedMetric metric) =>
@@ -96,6 +129,7 @@ public static class SetEvaluation
     {
         string baseline = worlds[0].Judged.Study.Sets[0];
         IReadOnlyList<string> sets = decision.Winners.Count > 0 ? decision.Winners
+            : worlds[0].Judged.IsOfUpgrade ? [.. decision.At(SetPlace.Unbeaten).Take(1)]
             : decision.Leader is { } leader ? [leader]
             : [];
         return from set in sets

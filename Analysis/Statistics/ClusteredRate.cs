@@ -16,10 +16,14 @@ internal static class ClusteredRate
 
     /// <summary>The rate; null without cases. Its n is the number of runs with cases.</summary>
     /// <param name="runs">Events and cases of each run.</param>
-    public static Estimate? Of(IEnumerable<(int Events, int Cases)> runs)
+    public static Estimate? Of(IEnumerable<(int Events, int Cases)> runs) =>
+        OfSample([.. runs.Where(run => run.Cases > 0).Select(run => ((double)run.Events, (double)run.Cases))]);
+
+    /// <summary>The same from the shares of runs that have equally many cases.</summary>
+    public static Estimate? OfShares(IEnumerable<double> shares) => OfSample([.. shares.Select(share => (share, 1.0))]);
+
+    private static Estimate? OfSample((double Events, double Cases)[] sample)
     {
-        (double Events, double Cases)[] sample =
-            [.. runs.Where(run => run.Cases > 0).Select(run => ((double)run.Events, (double)run.Cases))];
         if (sample.Length == 0) return null;
         double rate = sample.Sum(run => run.Events) / sample.Sum(run => run.Cases);
         (double mean, double largest) = (sample.Average(run => run.Cases), sample.Max(run => run.Cases));

@@ -39,6 +39,14 @@ public static class Judgement
             : sample.Mean > 0 == higher ? Claim.Better
             : Claim.Worse;
     }
+
+    /// <summary>The same for the mean of a count or share of which less is better, with its interval.</summary>
+    internal static Claim OfMean(PairedSample sample, Estimate difference, double adjustedP, double margin) =>
+        !sample.HasError ? Claim.Undecided
+        : sample is { Mean: 0, HasSpread: false } ? Claim.Identical
+        : adjustedP <= Alpha ? sample.Mean < 0 ? Claim.Better : Claim.Worse
+        : difference.Low > -margin && difference.High < margin ? Claim.Equivalent
+        : Claim.Undecided;
 }
 
 /// <summary>What a set is, held against the baseline by one metric.</summary>

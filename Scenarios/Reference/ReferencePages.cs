@@ -226,7 +226,7 @@ internal static class MetricsPage
             default. *No direction* means that neither higher nor lower is better: `compare` then says `differs`
             instead of `better` or `worse`. The last column names the corresponding Prometheus metric of flow-go.
             """);
-        List<MetricDefinition> others = [.. MetricCatalogue.All];
+        List<MetricDefinition> others = [.. MetricCatalogue.Known];
         foreach ((string heading, IReadOnlyList<MetricDefinition> metrics) in Groups)
         {
             Write(page, heading, metrics);
@@ -244,6 +244,7 @@ internal static class MetricsPage
         ("Transactions, execution and seals", PipelineObserver.Kind.Metrics),
         ("Epochs and membership", EpochObserver.Kind.Metrics),
         ("Upgrades", [.. ExecutionPauses.Kind.Metrics, .. DivergenceObserver.Kind.Metrics, SkippedActions.Count]),
+        ("Upgrade studies: means within the divergence window, in arms.csv", WindowMetrics.All),
     ];
 
     private static void Write(Page page, string heading, IEnumerable<MetricDefinition> metrics)
@@ -286,6 +287,8 @@ internal static class FilesPage
         Write("views.csv", "One row per run and view; a sample of the views in runs of over 20,000.", ViewsCsv.Columns);
         Write("divergence-cases.csv", "One row per [case](../divergence.md#cases) of a scenario with an upgrade.",
             DivergenceCasesCsv.Columns);
+        Write(ArmsCsv.File, "One row per arm, condition and metric of an upgrade study. A column for each factor of "
+            + "a sweep follows, with durations in seconds and shares from 0 to 1.", ArmsCsv.Columns);
         Write("divergence-rates.csv", "One row per divergence rate.", DivergenceRatesCsv.Columns);
         Write(DivergenceRatesCsv.GroupsFile, "The rates of restarts, restores, copies and joins by image and state. It "
             + "has the columns of `divergence-rates.csv`, and then these.", DivergenceRatesCsv.GroupColumns);

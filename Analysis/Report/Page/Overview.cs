@@ -68,6 +68,7 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
             { Tune: { } tune } => Search(result, tune, sets, pictures.OfType<Trades>().FirstOrDefault()),
             { Sensitivity: { } sensitivity } => VariantOverview.Of(sensitivity),
             { Robustness: { } robustness } => VariantOverview.Of(result, robustness),
+            { Arms.Count: > 0, Decision: not null } when rates is not null => new ArmOverview(result).Of(rates),
             _ when ResultText.AsksForDivergence(result) => From(rates!.Numbers(), rates.Chart()) with
             {
                 More = [.. ((Panel?[])[Scores(result)]).OfType<Panel>()],

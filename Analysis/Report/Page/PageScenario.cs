@@ -80,7 +80,7 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
             Divergences = (result.Divergence ?? RiskOverview.WithCause(result.RareCause)) is { } divergence
                 ? DivergenceList.Of(divergence)
                 : null,
-            Places = [.. SetBadge.All(result)],
+            Places = Sets.Count == 0 ? [] : [.. SetBadge.All(result)],
         };
     }
 

@@ -14,7 +14,8 @@ internal static class VariantOverview
         bool isDifference = answer.Reference is not null;
         string what = isDifference ? $"{answer.Set} minus {answer.Reference}" : answer.Set;
         VariantEffect[] variants = [.. answer.Variants.OrderByDescending(one => (one.Reverses, one.MayReverse))];
-        return Overview.From(Numbers(), new Intervals("Variants", $"{what} under each model variant: median, 90% CI",
+        return Overview.From(Numbers(), new Intervals("Variants",
+            $"{what} under each model variant: {amounts.Summary}",
             [new Series("assumed model", 0), new Series("model variant", 1)],
             [
                 new Facet("", (isDifference ? "difference in " : "") + amounts.Axis,
@@ -68,7 +69,7 @@ internal static class VariantOverview
         Digits amounts = new(first.Metric, robustness.Cases.SelectMany(Shown).Select(one => one.Estimate?.Value));
         ChartRow[] rows = [.. robustness.Cases.OrderByDescending(one => Lost(one).Any()).Select(Row)];
         return Overview.From(Numbers(), new Intervals("Cases",
-            "Each condition and model variant: median, 90% CI (lost cases first)",
+            $"Each condition and model variant: {amounts.Summary} (lost cases first)",
             [.. result.Sets.Select((set, i) => new Series(set, i))],
             [new Facet("", amounts.Axis, rows)]));
 

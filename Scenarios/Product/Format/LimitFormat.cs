@@ -117,7 +117,7 @@ public static class AmountFormat
 
     /// <summary>A metric's name.</summary>
     public static readonly ScalarShape<string> Metric =
-        Scalars.OneOf("a metric", [.. MetricCatalogue.All.Select(metric => metric.Name)],
+        Scalars.OneOf("a metric", [.. MetricCatalogue.Known.Select(metric => metric.Name)],
             [.. MetricCatalogue.All.Select(metric => FirstNames.MetricThen(metric.Name))
                 .Where(name => FirstNames.MetricNow(name) is not null)], MeantBy);
 

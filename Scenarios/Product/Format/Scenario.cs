@@ -39,6 +39,16 @@ public sealed record Scenario
     /// <summary>When its <c>upgrade-study</c> plans the activation; null without one.</summary>
     internal SimTime? StudyActivation { get; init; }
 
+    /// <summary>The arms of its <c>upgrade-study</c>, in the order of its sets; empty without one.</summary>
+    internal IReadOnlyList<Analysis.Result.StudyArm> Arms { get; init; } = [];
+
+    /// <summary>Whether its sets are compared with each other, unlike the cells of a map or a grid. The seeds of a
+    /// study with a rare cause are not a random sample, so its arms are not either.</summary>
+    internal bool ComparesSets => Map is null && Strata is null && (Grid is null || Arms.Count > 0);
+
+    /// <summary>What messages call it if it does not compare sets.</summary>
+    internal string CellKind => Map is not null ? "map" : Strata is not null ? "study with a rare cause" : "grid";
+
     /// <summary>The strata of its seeds, if its <c>upgrade-study</c> has a rare cause.</summary>
     internal SeedStrata? Strata { get; init; }
 
@@ -141,7 +151,13 @@ public sealed record Scenario
     public required IReadOnlyList<WrittenLimit> Limits { get; init; }
 
     /// <summary>How its sets are judged.</summary>
-    public required Criteria Criteria { get; init; }
+    public required Criteria Criteria
+    {
+        get => Arms.Count > 0 && field.Decides.Count == 0
+            ? field with { Decides = Analysis.Metrics.WindowMetrics.Primary }
+            : field;
+        init;
+    }
 
     /// <summary>The search for other sets; null for none.</summary>
     public WrittenTune? Tune { get; init; }

@@ -184,6 +184,8 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             StudyAssumptions = text.Expanded?.Assumptions ?? [],
             Expansion = text.Expanded?.Scenario,
             StudyActivation = text.Expanded?.Activation,
+            Arms = text.Expanded is null ? [] : [.. sets.Select(set => ScenarioGrid.PartsOf(set.Name)[0] is var label
+                ? new Analysis.Result.StudyArm(set.Name, label, label) : null!)],
             Network = network.Over(matrix),
             Written = world.Written,
             Processing = world.Processing(),

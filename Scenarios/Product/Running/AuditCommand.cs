@@ -26,7 +26,7 @@ public sealed class AuditCommand(
         List<string> broken = [];
         foreach (OnRecord on in batch.Simulate(options.Selection.Of(batch.Plan), cancel))
         {
-            if (on.Scenario is not { Map: null, Grid: null, Sets.Count: > 1 })
+            if (on.Scenario is not { ComparesSets: true, Sets.Count: > 1 })
                 throw new ScenarioException(
                     $"scenario {on.Scenario.Name} has no sets to compare; choose another with --scenario");
             batch.Attempt(() =>

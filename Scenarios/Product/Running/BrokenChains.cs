@@ -21,7 +21,7 @@ public static class BrokenChains
     /// <summary>Whether that is a miss: a map or a grid asks where chains stop, and a scenario may allow it.</summary>
     public static bool IsMissed(Scenario scenario, IReadOnlyList<Measurement> runs)
     {
-        bool mayHalt = scenario.MayHalt || scenario is not { Map: null, Grid: null };
+        bool mayHalt = scenario.MayHalt || scenario is not { Map: null, Grid: null, Arms.Count: 0 };
         return runs.Any(run => run.ForkedSince is not null
             || (!mayHalt && (run.Halted is not null || run.UnsealedSince is not null)));
     }

@@ -79,7 +79,7 @@ public sealed class CompareCommand(
         IReadOnlyList<PlannedRun> chosen = selection.Of(batch.Plan);
         foreach (Scenario scenario in chosen.Select(planned => planned.Scenario).Distinct())
         {
-            IReadOnlyList<string> names = scenario is { Map: null, Grid: null } ? SetsOf(scenario) : CellsOf(scenario);
+            IReadOnlyList<string> names = scenario.ComparesSets ? SetsOf(scenario) : CellsOf(scenario);
             if (names.Count > 1) sets.Add(scenario, names);
         }
 
@@ -129,10 +129,11 @@ public sealed class CompareCommand(
         string state = judged.IsHopeless
             ? "More seeds cannot decide, as the metric is censored or not measured in some runs."
             : judged.Open.Count > 0 ? "Not all verdicts are final." : "All verdicts are final.";
-        return Evaluation.OfSets(on, judged, metrics) with
+        ScenarioOutcome outcome = Evaluation.OfSets(on, judged, metrics);
+        return outcome with
         {
             Report = ReportKind.Compare,
-            Rates = Evaluation.Framed(all, StudyKind.Divergence).Rates,
+            Rates = on.IsStudy ? (outcome.Result, all.Measured) : Evaluation.Framed(all, StudyKind.Divergence).Rates,
             Shown = compare is { Metrics: null, IsAll: false } ? null
                 : metric => metrics?.Contains(metric.Name, StringComparer.Ordinal) ?? listed.Contains(metric),
             Remark = compare.MostSeeds is null ? "" : FormattableString.Invariant(
@@ -154,19 +155,23 @@ public sealed class CompareCommand(
     private string[] CellsOf(Scenario scenario) => compare is { Sets: null, Baseline: null }
         ? [.. scenario.Sets.Select(set => set.Name)]
         : throw new ScenarioException(
-            $"scenario {scenario.Name} is a {(scenario.Map is null ? "grid" : "map")}, which is shown whole; "
+            $"scenario {scenario.Name} is a {scenario.CellKind}, which is shown whole; "
             + "--scenario picks another");
 
     private List<string> SetsOf(Scenario scenario)
     {
         string[] all = [.. scenario.Sets.Select(set => set.Name)];
-        List<string> names = [.. compare.Sets ?? all];
+        List<string> names = [.. (compare.Sets ?? all).Select(NameOf)];
         foreach (string name in names) RefuseUnknown("--sets", name, scenario, all);
-        if (compare.Baseline is not { } baseline) return names;
+        if (compare.Baseline is null) return names;
+        string baseline = NameOf(compare.Baseline);
         RefuseUnknown("--baseline", baseline, scenario, all);
         names.Remove(baseline);
         names.Insert(0, baseline);
         return names;
+
+        string NameOf(string label) =>
+            scenario.Arms.FirstOrDefault(arm => arm.Label.Equals(label, StringComparison.Ordinal))?.Set ?? label;
     }
 
     private static void RefuseUnknown(string option, string name, Scenario scenario, string[] all)
@@ -178,7 +183,7 @@ public sealed class CompareCommand(
 
     private static void RefuseUnknown(string metric)
     {
-        string[] all = [.. MetricCatalogue.All.Select(known => known.Name)];
+        string[] all = [.. MetricCatalogue.Known.Select(known => known.Name)];
         if (!all.Contains(metric, StringComparer.Ordinal))
             throw new ScenarioException(
                 $"--metrics: there is no metric '{metric}'; {Nearest.Allowed(metric, all, "flowsim schema")}");

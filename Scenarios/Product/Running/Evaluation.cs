@@ -20,10 +20,14 @@ internal static class Evaluation
         {
             case { Map: { } map }:
                 return hasRuns ? Of(on, MapReport.Of(on, map)) : Framed(on, StudyKind.Map, ReportKind.Map);
-            case { Grid: { } grid }:
-                return hasRuns ? Of(on, GridReport.Of(on, grid)) : OfGrid(on);
-            case var _ when hasRuns:
-                return ofSets?.Invoke(on) ?? OfSets(on, on.Judged);
+            case { ComparesSets: true } when hasRuns:
+                ScenarioOutcome sets = ofSets?.Invoke(on) ?? OfSets(on, on.Judged);
+                // A study that 0.2.0 accepted keeps the files of its grid.
+                return on.Scenario.Grid is null ? sets : sets with { Grid = GridReport.Of(on, on.Scenario.Grid) };
+            case { Grid: { } grid } when hasRuns:
+                return Of(on, GridReport.Of(on, grid));
+            case { Grid: not null } or { Arms.Count: > 0 }:
+                return OfGrid(on);
             default:
                 return Framed(on, on.Scenario.Sets.Count > 1 ? StudyKind.Comparison : StudyKind.Single);
         }
@@ -38,18 +42,29 @@ internal static class Evaluation
         ScenarioResult sets = SetEvaluation.Of(judged, [.. on.ExpectedMetrics, .. metrics ?? []]);
         ScenarioOutcome framed = Framed(on, sets.Kind);
         ScenarioResult frame = framed.Result;
+        ScenarioResult result = sets with
+        {
+            Question = frame.Question,
+            Nodes = frame.Nodes,
+            PlannedRuns = frame.PlannedRuns,
+            Expectations = frame.Expectations,
+            Divergence = frame.Divergence,
+            TimeCompression = frame.TimeCompression,
+            Problems = [.. frame.Problems, .. Reversals(on.Scenario.Name, judged), .. on.IsStudy ? [] : sets.Problems],
+        };
+        if (on.IsStudy)
+        {
+            result = SetEvaluation.WithArms(result, judged, [.. on.Scenario.Arms.Select(arm => arm with
+            {
+                IsInFlowGo = on.Divergence?.Arms.FirstOrDefault(rates =>
+                    rates.Set.Equals(arm.Set, StringComparison.Ordinal))?.Drawback is null,
+            })]);
+            framed = framed with { Report = ReportKind.Grid, Rates = (result, framed.Runs) };
+        }
+
         return framed with
         {
-            Result = sets with
-            {
-                Question = frame.Question,
-                Nodes = frame.Nodes,
-                PlannedRuns = frame.PlannedRuns,
-                Expectations = frame.Expectations,
-                Divergence = frame.Divergence,
-                TimeCompression = frame.TimeCompression,
-                Problems = [.. frame.Problems, .. Reversals(on.Scenario.Name, judged), .. sets.Problems],
-            },
+            Result = result,
             Judged = judged,
             Costs = on.Costs,
             Complaints = [.. framed.Complaints, .. SensitivityText.Turns(on.Scenario.Name, judged.Challenged)],
@@ -125,7 +140,8 @@ internal static class Evaluation
     };
 
     private static ScenarioOutcome OfGrid(OnRecord on) =>
-        Framed(on, on.IsStudy ? StudyKind.Divergence : StudyKind.Grid, ReportKind.Grid);
+        Framed(on, on.IsStudy ? StudyKind.Divergence : StudyKind.Grid,
+            on.Scenario.Grid is null ? ReportKind.Divergence : ReportKind.Grid);
 
     /// <summary>The first run that diverged, halted or got stuck; null for none.</summary>
     private static RunKey? FirstTroubled(OnRecord on) =>

@@ -70,14 +70,29 @@ public sealed record OnRecord(
 
         // The course of some views would be taken for that of all.
         if (runs.Any(run => run.Item2.IsPacked)) runs = [.. runs.Select(run => (run.Item1, run.Item2.Compact()))];
+        if (runs.Count > 0 && HasWindowMetrics(scenario))
+        {
+            DivergenceWindow window = PlannedWindow.Of(planned);
+            runs = [.. runs.Select(run => (run.Item1, run.Item2 with
+            {
+                Measurement = WindowValues.Of(run.Item2.Measurement, run.Item1.Spec, window, scenario.Compression),
+            }))];
+        }
+
         return new OnRecord(scenario, planned.Length, runs)
         {
             Divergence = scenario.Strata is null ? DivergenceEvaluation.Of(planned, runs) : null,
         };
     }
 
+    /// <summary>A study has them, and so has any other scenario that names one.</summary>
+    private static bool HasWindowMetrics(Scenario scenario) => scenario.Arms.Count > 0 || scenario.Criteria.Decides
+        .Concat(scenario.Expectations.Select(one => one.Metric)).Select(MetricCatalogue.Named)
+        .Concat(scenario.Limits.Select(limit => limit.Limit.Metric)).Append(scenario.Map?.Text.Outcome.Metric)
+        .Any(metric => metric is { IsOfWindow: true });
+
     /// <summary>Whether a scenario's reports need the course of views.</summary>
-    internal static bool ShowsViews(Scenario scenario) => scenario is { Map: null, Grid: null };
+    internal static bool ShowsViews(Scenario scenario) => scenario is { Map: null, Grid: null, Arms.Count: 0 };
 
     /// <summary>The runs of a study under some seeds, with their own divergence result.</summary>
     internal OnRecord OfSeeds(Func<ulong, bool> isWanted)

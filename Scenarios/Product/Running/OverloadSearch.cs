@@ -26,7 +26,7 @@ internal static class OverloadSearch
                    IsInDivergence = records.Scenario.Strata is null,
                },
         ];
-        return records.Scenario is { Map: null, Grid: null } ? trends : trends.Concat(OfStages(records)
+        return records.Scenario is { Map: null, Grid: null, Arms.Count: 0 } ? trends : trends.Concat(OfStages(records)
             .Where(stage => !trends.Any(trend => string.Equals(trend.Set, stage.Set, StringComparison.Ordinal))));
     }
 

@@ -4,6 +4,7 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Report.Page;
+using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 
@@ -63,7 +64,8 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
     private PageScenario PageOf(ScenarioOutcome outcome)
     {
         (OnRecord on, IReadOnlyList<Measurement> runs) = (outcome.On!, outcome.Runs);
-        JudgedStudy? study = outcome.Judged;
+        // The overview of an upgrade study has its verdicts.
+        JudgedStudy? study = outcome.Result.Kind is StudyKind.Divergence ? null : outcome.Judged;
         Panel?[] pictures = outcome switch
         {
             { Map: { } map } => [Map.Of(map, outcome.Result.Sets), Software.Of(runs, ["cell"], set => [set])],
@@ -73,7 +75,7 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
                 on.IsStudy || on.Scenario.Compression is not null ? null
                     : new Tables([.. GridTables.Of(grid).Select(on.WithLength)]),
             ],
-            _ when study is null => [],
+            _ when study is null => [Software.Of(runs, ["set"], set => [set])],
             _ =>
             [
                 outcome.Result.Tune is { } tune ? Trades.Of(study, tune) : null,

@@ -176,7 +176,7 @@ internal static class ProblemSearch
         select new ResultProblem(ProblemKind.ExpectationMissed, missed.Length, set.Count())
         {
             Set = set.Key,
-            Status = StatusOf(records.Scenario.Grid is null),
+            Status = StatusOf(records.Scenario.Grid is null || records.IsStudy),
             Metric = expectation.Metric,
             Min = expectation.Min,
             Max = expectation.Max,

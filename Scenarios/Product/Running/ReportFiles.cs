@@ -18,7 +18,7 @@ internal static class ReportFiles
     private static readonly string[] Unweighted =
     [
         .. OfStarts, "scoreboard.csv", "divergence-rates.csv", "divergence.png", "divergence.svg",
-        "rollout-impact.csv", DivergenceRatesCsv.GroupsFile,
+        "rollout-impact.csv", DivergenceRatesCsv.GroupsFile, ArmsCsv.File, "sweep.png", "sweep.svg",
     ];
 
     public static IReadOnlyList<Action<ScenarioOutcome, ReportFolder>> All { get; } = [Json, Markdown, Csv, Plots];
@@ -36,9 +36,11 @@ internal static class ReportFiles
             return;
         }
 
-        if (outcome.Report is not ReportKind.Grid || reports.Compression is null)
+        if (outcome.Report is not ReportKind.Grid)
             reports.Page(outcome.ReportFile, head, outcome.Tables ?? TablesOf(outcome));
         if (outcome.IsOfVariants || outcome.Report is ReportKind.Divergence) return;
+        if (outcome.Grid is { } grid && reports.Compression is null)
+            reports.Page("grid.md", head, outcome.Tables ?? [.. GridTables.Of(grid).Select(outcome.On!.WithLength)]);
         Conditions(outcome.Costs, outcome.Judged?.Shortlist, reports);
         SummaryTable[] starts = StartsOf(outcome, reports) is { } table ? [table] : [];
         if (outcome.Rates.Result is { Divergence: { } rates } result)
@@ -79,6 +81,7 @@ internal static class ReportFiles
         if (outcome is ({ Report: ReportKind.Compare } or { On: null, Tables: null, Result.Sets.Count: > 1 })
             and { Judged: { } judged })
             reports.Text("compare.csv", text => files.Compare(text, judged, runs));
+        if (outcome.Result.Arms.Count > 0) reports.Text(ArmsCsv.File, text => ArmsCsv.Write(text, outcome.Result));
         if (outcome.Map is { } map) reports.Text("map.csv", text => files.Map(text, map));
         if (outcome.Grid is { } grid)
         {
@@ -101,9 +104,11 @@ internal static class ReportFiles
         IReadOnlyList<Measurement> runs = outcome.Runs;
         if (outcome.IsOfVariants) return;
         if (outcome.Map is { } map) reports.Figure("map", () => new HeatMap(map));
-        if (outcome.Rates.Result?.Divergence is { } rates)
+        if (outcome.Result.Arms is [{ Factors.Count: > 0 }, ..])
+            reports.Figure("sweep", () => new SweepPlot(outcome.Result));
+        else if (outcome.Rates.Result?.Divergence is { } rates)
             reports.Figure("divergence", () => new DivergencePlot(rates));
-        if (outcome.Judged is not { } judged) return;
+        if (outcome is not { Judged: { } judged, Result.Arms.Count: 0 }) return;
         reports.Figure("decides", () => DecidesPlot.Of(judged, runs));
         if (outcome.Report is ReportKind.Summary)
         {
@@ -137,7 +142,6 @@ internal static class ReportFiles
     {
         { Report: ReportKind.Divergence } => [],
         { Map: { } map } => [outcome.On!.WithLength(MapTable.Of(map))],
-        { Grid: { } grid } => [.. GridTables.Of(grid).Select(outcome.On!.WithLength)],
         { Sensitivity: not null } =>
             [SummaryTable.Of(outcome.Judged!.Study) with { Title = "All metrics under the assumed model" }],
         { Robustness: { } study } =>

@@ -5,7 +5,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>The main Markdown report of an outcome, whose file has this name in lower case.</summary>
+/// <summary>The main Markdown report of an outcome, whose file has this name in lower case. The arms of
+/// an upgrade study count as a grid, and a study with a rare cause has divergence.md alone.</summary>
 internal enum ReportKind { Summary, Compare, Map, Grid, Divergence, Sensitivity, Robustness }
 
 /// <summary>All that the evaluation of one scenario found. Exporters only format it.</summary>
@@ -53,7 +54,8 @@ internal sealed record ScenarioOutcome(ScenarioResult Result, ReportKind Report,
     /// <summary>Whether its runs come from several model variants.</summary>
     public bool IsOfVariants => Report is ReportKind.Sensitivity or ReportKind.Robustness;
 
-    public bool HasRunsFile => Runs.Count > 0 && Report is not ReportKind.Compare && !IsOfVariants;
+    public bool HasRunsFile =>
+        Runs.Count > 0 && !IsOfVariants && (Report is not ReportKind.Compare || Result.Arms.Count > 0);
 }
 
 /// <summary>Writes outcomes in one format.</summary>

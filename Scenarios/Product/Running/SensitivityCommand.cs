@@ -41,8 +41,8 @@ public sealed class SensitivityCommand(RunOptions options, TextWriter output, Te
 
     private static void RefuseFixed(Scenario scenario)
     {
-        if (scenario is not { Map: null, Grid: null })
-            throw new ScenarioException($"scenario {scenario.Name} is a {(scenario.Map is null ? "grid" : "map")}, "
+        if (!scenario.ComparesSets)
+            throw new ScenarioException($"scenario {scenario.Name} is a {scenario.CellKind}, "
                 + "which has no single answer; choose another with --scenario");
         if (scenario.Assumed.Count == 0)
             throw new ScenarioException($"scenario {scenario.Name}: neither it nor its profile lists model "
@@ -107,8 +107,8 @@ public sealed class RobustnessCommand(RunOptions options, TextWriter output, Tex
 
     private static void Refuse(Scenario scenario)
     {
-        if (scenario is not { Map: null, Grid: null })
-            throw new ScenarioException($"scenario {scenario.Name} is a {(scenario.Map is null ? "grid" : "map")}, "
+        if (!scenario.ComparesSets)
+            throw new ScenarioException($"scenario {scenario.Name} is a {scenario.CellKind}, "
                 + "which has no single answer; choose another with --scenario");
         IReadOnlyList<string> metrics = scenario.Criteria.Deciding.Decides;
         if (metrics.All(metric => MetricCatalogue.Named(metric).Criterion.IsHigherGood is null))

@@ -1,0 +1,46 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Specs;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>Measures a finished run by the <see cref="WindowMetrics"/>.</summary>
+public static class WindowValues
+{
+    /// <summary>The run with those values. A run whose chain forked has none, as no rate counts it.</summary>
+    /// <param name="run">The run.</param>
+    /// <param name="plan">Its inputs.</param>
+    /// <param name="window">The period to count, in simulated time.</param>
+    /// <param name="compression">How it was compressed; null if it was not.</param>
+    public static Measurement Of(Measurement run, RunSpec plan, DivergenceWindow window, TimeCompression? compression)
+    {
+        if (run is { Divergence: null } or { ForkedSince: not null }) return run with { RuledOut = [] };
+        WindowedCase[] cases = [.. WindowedCase.Of(run, window)];
+        MetricSheet sheet = new();
+        List<string> ruledOut = [];
+        foreach ((MetricDefinition metric, Role role) in ((MetricDefinition, Role)[])
+            [(WindowMetrics.Diverged, Role.Execution), (WindowMetrics.Verifiers, Role.Verification)])
+        {
+            int diverged = Nodes(one => one.DivergedInWindow && one.Case.Role == role);
+            sheet.Put(metric, (double)diverged / plan.Nodes.Count(node => node.Role == role));
+            if (diverged == 0 && StructuralZeros.Of([plan], role, null, null) is not null) ruledOut.Add(metric.Name);
+        }
+
+        sheet.Put(WindowMetrics.Halted, RunHalt.Of(run, window) is { IsInWindow: true } ? 1 : 0);
+        sheet.Put(WindowMetrics.IncorrectSeal, window.HasIncorrectSeal(run.Divergence) ? 1 : 0);
+        sheet.Put(WindowMetrics.Stuck, Nodes(one => one.StuckInWindow));
+        sheet.Put(WindowMetrics.Operators, run.Starts.Where(start => start.EndedBy == StopCause.Outdated)
+            .DistinctBy(start => start.Node, StringComparer.Ordinal).Count());
+        if (compression?.Withheld.Contains(TimedFigure.Stalls) != true)
+        {
+            sheet.Put(WindowMetrics.Paused, run.Upgrade!.Layers.Where(layer => layer.Name is "execution")
+                .SelectMany(layer => LayerStalls.In(layer, window))
+                .Max(stall => (stall.Until - stall.From)?.TotalSeconds) ?? 0);
+        }
+
+        return run with { Values = [.. run.Values, .. sheet.Measured(WindowMetrics.All)], RuledOut = ruledOut };
+
+        int Nodes(Func<WindowedCase, bool> isSo) =>
+            cases.Where(isSo).DistinctBy(one => one.Case.Node, StringComparer.Ordinal).Count();
+    }
+}

@@ -1,0 +1,46 @@
+using FlowSim.Analysis.Measures;
+using static FlowSim.Analysis.Measures.Criterion;
+using static FlowSim.Analysis.Measures.MarginReasons;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>The metrics by which an upgrade study decides. They are counted within its divergence window.</summary>
+public static class WindowMetrics
+{
+    public static readonly MetricDefinition Diverged = Share("diverged-execution-share", "diverged execution nodes",
+        "Share of the execution nodes that diverged. A node counts once.");
+
+    public static readonly MetricDefinition Halted = Share("halted", "halted runs",
+        "1 if finalization or sealing was halted when the window closed, and otherwise 0.");
+
+    public static readonly MetricDefinition Paused = Of("execution-paused", "s", "execution pause",
+        "Longest stall of execution that lasted over 10 s and then ended; 0 without one. A stall that never ends is "
+        + "a halt. Not measured if time compression shortens downtimes.", Absolute(Good.Lower, 10, TenViews));
+
+    public static readonly MetricDefinition Operators = Of("nodes-needing-operator", "nodes",
+        "nodes that need an operator", "Distinct nodes of any role that stopped until their operator changed the "
+        + "image, because it was too old or too new.", Absolute(Good.Lower, 0.5, Chosen));
+
+    public static readonly MetricDefinition Stuck = Of("stuck-nodes", "nodes", "stuck nodes",
+        "Distinct nodes of any role that never worked again, although the network did.",
+        Absolute(Good.Lower, 0.1, Chosen));
+
+    public static readonly MetricDefinition Verifiers = Share("diverged-verification-share",
+        "diverged verification nodes", "Share of the verification nodes that judged a chunk by the wrong rules.");
+
+    public static readonly MetricDefinition IncorrectSeal = Share("incorrect-seal", "runs with an incorrect seal",
+        "1 if an incorrect execution result was sealed, and otherwise 0.");
+
+    public static readonly IReadOnlyList<MetricDefinition> All =
+        [Diverged, Halted, Paused, Operators, Stuck, Verifiers, IncorrectSeal];
+
+    /// <summary>What decides a study that has no <c>decides</c>.</summary>
+    public static readonly IReadOnlyList<string> Primary = [Diverged.Name, Halted.Name];
+
+    private static MetricDefinition Share(string name, string label, string meaning) =>
+        Of(name, "share", label, meaning, Absolute(Good.Lower, 0.01, OneInHundred));
+
+    private static MetricDefinition Of(string name, string unit, string label, string meaning, Criterion criterion) =>
+        new(name, unit, meaning, criterion, Unfinished.Nothing, unit is "share" ? 3 : unit is "s" ? 1 : 2)
+        { IsOfWindow = true, IsOccasional = true, Label = label, Needs = Requirement.Upgrade };
+}

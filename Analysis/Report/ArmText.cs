@@ -1,0 +1,195 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static System.FormattableString;
+using static FlowSim.Analysis.Report.DivergenceText;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The statement of an upgrade study: which arm is best, by how much, and at what price.</summary>
+internal sealed class ArmText(ScenarioResult result)
+{
+    private const string Rule = "Verdicts need a 95% CI beyond the margin, and allow for multiple comparisons and for "
+        + "added seeds; a difference without one is inconclusive.";
+
+    private readonly DivergenceResult divergence = result.Divergence!;
+
+    /// <summary>Whether the arms differ in their strategy alone.</summary>
+    private bool IsOfStrategies =>
+        result.Arms.All(arm => Same(arm.Label, arm.Strategy)) && result.Conditions.Count == 1;
+
+    /// <summary>The metric that the answer is about.</summary>
+    public static string MainMetric(ScenarioResult result) => result.PrimaryMetrics[0];
+
+    public Statement Of(bool isShort)
+    {
+        Statement rates = DivergenceAnswer.Of(divergence, isShort);
+        if (result.Decision is not { } decision)
+        {
+            return (rates with
+            {
+                Details = [.. LimitText.Of(result, result.Sets[0]).Select(limit => LimitText.Sentence(result, limit)),
+                    .. SingleSetText.Tally(result)],
+                Tables = [.. result.Conditions.Count > 1 ? [ArmTable.Of(result)] : rates.Tables],
+            }).WithImpact(divergence);
+        }
+
+        SweepText? sweep = result.Arms[0].Factors.Count > 0 ? new SweepText(result) : null;
+        string? verdict = sweep is null ? Verdict(decision) : sweep.Answer();
+        string open = verdict is null ? Inconclusive(decision) : "";
+        return (rates with
+        {
+            Size = rates.Size.Replace(Invariant($"{divergence.Arms.Count} sets x"), Size(), StringComparison.Ordinal),
+            Answer = verdict ?? (IsOfStrategies ? rates.Answer : open),
+            Details =
+            [
+                .. verdict is null ? [IsOfStrategies ? open : Advice()] : sweep?.Details() ?? Ties(decision),
+                .. sweep is null ? InFlowGo() : [], .. LimitText.Exclusions(result, decision, isShort),
+                .. SingleSetText.Tally(result),
+            ],
+            Tables = [.. sweep?.Tables() ?? [ArmTable.Of(result)], .. IsOfStrategies ? rates.Tables : []],
+            Drawbacks = sweep is not null ? [] :
+                [.. DrawbackText.Lines(result, [.. result.Drawbacks.Where(IsTold)], isShort), .. rates.Drawbacks],
+            Notes = [.. Notes(sweep is not null), .. DecisionText.Model(result), .. Limits(divergence, IsOfStrategies)],
+        }).WithImpact(divergence);
+    }
+
+    /// <summary>A statement with the labels of arms instead of the names of their sets.</summary>
+    public static Statement Labelled(ScenarioResult result, Statement statement)
+    {
+        StudyArm[] renamed = [.. result.Arms.Where(arm => !Same(arm.Set, arm.Label))];
+        return renamed.Length == 0 ? statement : statement with
+        {
+            Answer = Text(statement.Answer),
+            Failures = [.. statement.Failures.Select(Text)],
+            Details = [.. statement.Details.Select(Text)],
+            Tables = [.. statement.Tables.Select(table => table with
+            {
+                Title = Text(table.Title),
+                Header = [.. table.Header.Select(Text)],
+                Rows = [.. table.Rows.Select(row => (string[])[.. row.Select(Text)])],
+            })],
+            Drawbacks = [.. statement.Drawbacks.Select(Text)],
+            Notes = [.. statement.Notes.Select(Text)],
+        };
+
+        string Text(string text) =>
+            renamed.Aggregate(text, (said, arm) => said.Replace(arm.Set, arm.Label, StringComparison.Ordinal));
+    }
+
+    public static StudyArm ArmOf(ScenarioResult result, string set) => result.Arms.First(arm => Same(arm.Set, set));
+
+    /// <summary>A mean for a sentence or a cell: whole percent for a share.</summary>
+    public static string Value(string metric, double value) => MetricCatalogue.Named(metric) switch
+    {
+        { IsOfWindow: false } => new Digits(metric, [value]).Text(value),
+        { Unit: "share" } => $"{DivergenceTable.Percent(value)}%",
+        { Unit: "s" } => Invariant($"{value:0} s"),
+        _ => Invariant($"{value:0.0}"),
+    };
+
+    private static bool Same(string name, string other) => string.Equals(name, other, StringComparison.Ordinal);
+
+    /// <summary>A price is told if it is more than chance, and any additional halt or incorrect seal is.</summary>
+    private static bool IsTold(Drawback drawback) => drawback.Contrast is not { IsOfWindow: true } contrast
+        || contrast.Difference!.Low > 0 || Same(contrast.Metric, WindowMetrics.Halted.Name)
+        || Same(contrast.Metric, WindowMetrics.IncorrectSeal.Name);
+
+    private string Size() => Count(result.Sets.Count, IsOfStrategies ? "strategy" : "set")
+        .Replace("ys", "ies", StringComparison.Ordinal)
+        + (result.Conditions.Count > 1 ? $" x {Count(result.Conditions.Count, "condition")} x" : " x");
+
+    private string Name(string set) => set + (ArmOf(result, set).IsInFlowGo ? "" : " (not in flow-go)");
+
+    /// <summary>The answer; null if no difference is significant.</summary>
+    private string? Verdict(Decision decision)
+    {
+        if (decision.Outcome is DecisionOutcome.TradeOff or DecisionOutcome.NoneEligible or DecisionOutcome.Unranked
+            || decision.Ranking[0].Place > SetPlace.Unbeaten || decision.Unmeasured.Count > 0)
+            return DecisionText.Answer(result, decision);
+        string leader = decision.Ranking[0].Set;
+        Contrast? gain = result.Contrasts.Where(one => Same(one.Set, leader) && one.IsGain)
+            .OrderByDescending(one => Same(one.Reference, result.Sets[0]))
+            .ThenByDescending(one => Same(one.Metric, MainMetric(result))).FirstOrDefault();
+        if (gain is null) return decision.Winners.Count > 0 ? DecisionText.Answer(result, decision) : null;
+        string head = $"{Name(leader)} " + decision.Winners.Count switch
+        {
+            0 => "leads",
+            1 => "is best",
+            _ => "ties for best",
+        };
+        string where = Digits.Under(gain.Condition, result);
+        string? what = Same(gain.Metric, WindowMetrics.Diverged.Name) ? "of execution nodes diverge"
+            : Same(gain.Metric, WindowMetrics.Halted.Name) ? "of runs halt"
+            : null;
+        if (what is null) return $"{head}: it {ContrastText.Effect(gain)} vs {gain.Reference}{where}.";
+        string start = $"{head}: {Value(gain.Metric, gain.SetValue!.Value)} {what}{where}, vs";
+        return Statement.Fitting(
+            [
+                .. result.Sets.Count > 3 ? (string[])[]
+                    : [$"{start} {Joined(result.Sets.Where(set => !Same(set, leader)).Select(Under), "and")}."],
+                $"{start} {Under(gain.Reference)}.",
+            ]);
+
+        string Under(string set) => (result.Find(gain.Metric, set, gain.Condition)?.Estimate is { } mean
+            ? Value(gain.Metric, mean.Value) : "no result") + $" {(IsOfStrategies ? "under" : "with")} {set}";
+    }
+
+    private string Inconclusive(Decision decision)
+    {
+        string leader = decision.Ranking[0].Set, metric = MainMetric(result), seeds = Count(result.Seeds, "seed");
+        if (decision.At(SetPlace.MissingRuns).Count > 0) return DecisionText.Answer(result, decision);
+        if (IsOfStrategies) return $"With {seeds}, no paired difference is significant. {Advice()}".TrimEnd();
+        if (decision.Outcome is DecisionOutcome.Equivalent) return DecisionText.Answer(result, decision);
+        string called = MetricCatalogue.Named(metric).Called;
+        return result.Find(metric, leader) is { VersusBaseline: { SetValue: { } own, ReferenceValue: { } baseline } }
+            && own < baseline
+            ? $"Inconclusive with {seeds}: {Name(leader)} is lowest in {called}, at {Value(metric, own)} vs "
+                + $"{Value(metric, baseline)} with {result.Sets[0]}."
+            : $"Inconclusive with {seeds}: no set is significantly better than {result.Sets[0]} in {called}.";
+    }
+
+    private string Advice() => result.Contrasts.Min(one => one.SeedsNeeded) is { } needed
+        ? Invariant($"About {needed} seeds should show one; 'flowsim compare --until-decided' adds them.")
+        : "Rare differences need more seeds to show.";
+
+    private IEnumerable<string> Ties(Decision decision) =>
+        Tied(decision) is { } tied ? [$"{Count(result.Seeds, "seed")} {tied}."] : [];
+
+    /// <summary>For instance <c>do not separate it from not-staged</c>; null if the first set beats all others.
+    /// </summary>
+    private static string? Tied(Decision decision) => decision.Ranking.Skip(1)
+        .Where(one => one.Place is SetPlace.Winner or SetPlace.Unbeaten or SetPlace.Beaten
+            && !decision.Beats(decision.Ranking[0].Set, one.Set)).Select(one => one.Set).ToArray() is [_, ..] others
+        && decision.Outcome is not DecisionOutcome.TradeOff
+            ? $"do not separate {decision.Ranking[0].Set} from {Joined(others, "or")}"
+            : null;
+
+    private IEnumerable<string> InFlowGo()
+    {
+        if (result.BestInFlowGo is not { Ranking: [{ Set: var best, Place: var place }, ..] } decision) yield break;
+        const string Start = "Without a flow-go release,";
+        yield return place > SetPlace.Unbeaten ? $"{Start} no set is eligible."
+            : decision.Ranking.Count == 1 ? $"{Start} only {best} remains."
+            : decision.Outcome is DecisionOutcome.TradeOff
+                ? $"{Start} {Joined(decision.At(SetPlace.Unbeaten), "and")} each win in one primary metric."
+            : Tied(decision) is { } tied ? $"{Start} {best} leads, but {Count(result.Seeds, "seed")} {tied}."
+            : $"{Start} {best} is best.";
+    }
+
+    private IEnumerable<string> Notes(bool isSweep)
+    {
+        if (!isSweep)
+        {
+            yield return "Paused: the longest stall of execution that ended. Operator: nodes of any role that stopped "
+                + $"until their image was changed. {Rule}";
+        }
+
+        if (result.Limits.Count > 0)
+            yield return "A limit is met if the confidence interval is within it, and broken if it is beyond it.";
+        if (!IsOfStrategies)
+            yield return "All sets meet the same random events, as far as their rates allow, in the same window.";
+    }
+}

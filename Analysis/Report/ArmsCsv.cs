@@ -1,0 +1,43 @@
+using System.IO;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>An upgrade study as a tidy table: a row for each arm, condition and metric.</summary>
+public static class ArmsCsv
+{
+    public const string File = "arms.csv";
+
+    /// <summary>The columns before those of a sweep's factors.</summary>
+    public static readonly IReadOnlyList<Column<(ScenarioResult Study, StudyArm Arm, MetricEstimate Of)>> Columns =
+    [
+        new("scenario", "The scenario.", row => row.Study.Scenario),
+        new("set", "The arm, as runs.csv and `--set` name it.", row => row.Arm.Set),
+        new("series", "Its label without the factors of a sweep.", row => row.Arm.Series),
+        new("strategy", "Its upgrade strategy.", row => row.Arm.Strategy),
+        new("in-flow-go", "1 if flow-go has its strategy and safeguards.", row => row.Arm.IsInFlowGo),
+        new("condition", "The condition; `calm` is the base case.", row => row.Of.Condition),
+        new("metric", "The metric.", row => row.Of.Metric),
+        new("unit", "Its unit.", row => row.Of.Unit),
+        new("statistic", "`share`, `mean` or `median`.",
+            row => row.Of.Estimate is { } estimate ? DivergenceText.NameOf(estimate.Statistic) : null),
+        new("runs", "Runs in which it was measured.", row => row.Of.Estimate?.Runs ?? 0),
+        new("value", "The estimate.", row => row.Of.Estimate?.Value),
+        new("low", "Lower end of its confidence interval.", row => row.Of.Estimate?.Low),
+        new("high", "Upper end.", row => row.Of.Estimate?.High),
+        new("level", "The confidence level.", row => row.Of.Estimate?.Level),
+        new("difference", "The paired difference from the first arm.", row => row.Of.VersusBaseline?.Difference?.Value),
+        new("difference-low", "Lower end of its confidence interval.", row => row.Of.VersusBaseline?.Difference?.Low),
+        new("difference-high", "Upper end.", row => row.Of.VersusBaseline?.Difference?.High),
+        new("verdict", "The verdict on that difference, as in result.json.",
+            row => row.Of.VersusBaseline is { } contrast ? DivergenceText.NameOf(contrast.Verdict) : null),
+    ];
+
+    public static void Write(TextWriter text, ScenarioResult result) => CsvFormat.Write(text,
+        [
+            .. Columns, .. result.Arms[0].Factors.Select((level, i) =>
+                new Column<(ScenarioResult Study, StudyArm Arm, MetricEstimate Of)>(level.Factor, "", row =>
+                    row.Arm.Factors[i] is { Value: { } value } ? CsvFormat.Figure(value) : row.Arm.Factors[i].Text)),
+        ],
+        result.Estimates.Select(estimate => (result, ArmText.ArmOf(result, estimate.Set), estimate)));
+}

@@ -1,0 +1,121 @@
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using ScottPlot;
+using ScottPlot.Plottables;
+using ScottPlot.TickGenerators;
+
+namespace FlowSim.Analysis.Report.Plots;
+
+/// <summary>A sweep of an upgrade study: the rate against the first factor, with a line for each strategy and a panel
+/// for each value of the second factor. Halts get a second row of panels.</summary>
+/// <param name="Result">The study.</param>
+public sealed record SweepPlot(ScenarioResult Result) : Picture
+{
+    /// <summary>A row of panels is 1 high, and rows are this far apart.</summary>
+    private const double RowStep = 1.3;
+
+    private const float MarkerSize = 16;
+
+    private readonly StudyArm[][] lines = [.. StudyArm.Lines(Result.Arms)];
+    private readonly string[] metrics = SweepText.Metrics(Result);
+
+    public override int Height => 450 + 450 * metrics.Length;
+
+    private string[] Series => [.. lines.Select(line => line[0].Series).Distinct(StringComparer.Ordinal)];
+
+    private string[] Panels => [.. lines.Select(line => line[0].Panel).Distinct(StringComparer.Ordinal)];
+
+    private int Levels => lines.Max(line => line.Length);
+
+    protected override Plot Draw(bool isSvg)
+    {
+        EmbeddedFont.Register();
+        Plot plot = new();
+        NumericManual xs = new(), ys = new();
+        for (int row = 0; row < metrics.Length; row++) DrawRow(plot, metrics[row], -row * RowStep, ys);
+        foreach ((int panel, string title) in Panels.Index())
+        {
+            foreach ((int level, StudyArm arm) in lines.MaxBy(line => line.Length)!.Index())
+                xs.AddMajor(X(panel, level), arm.Factors[0].Text);
+            AddText(plot, title, X(panel, (Levels - 1) / 2.0), 1.04, Alignment.LowerCenter);
+        }
+
+        foreach ((int i, string series) in Series.Index())
+        {
+            var style = SetStyle.Of(i + 1);
+            plot.Legend.ManualItems.Add(new LegendItem
+            {
+                LabelText = series + (Result.Arms.Any(arm => !arm.IsInFlowGo
+                    && arm.Series.Equals(series, StringComparison.Ordinal)) ? " (not in flow-go)" : ""),
+                LineColor = style.Color,
+                LineWidth = style.LineWidth,
+                MarkerStyle = new MarkerStyle(style.Marker, MarkerSize, style.Color),
+            });
+        }
+
+        string statistic = MetricCatalogue.Named(metrics[0]).IsOfWindow ? "means with 95%" : "medians with 90%";
+        PlotFrame.Apply(plot, Result.Scenario,
+            FormattableString.Invariant($"{statistic} confidence intervals, {Result.Seeds} seeds"),
+            lines[0][0].Factors[0].Factor,
+            string.Join("      ", Enumerable.Reverse(metrics).Select(metric => new Digits(metric, []).Axis)));
+        (plot.Axes.Bottom.TickGenerator, plot.Axes.Left.TickGenerator) = (xs, ys);
+        plot.Axes.Bottom.TickLabelStyle.FontSize = Panels.Length * Levels > 16 ? 16 : PlotFrame.TickSize;
+        plot.Axes.Left.Label.FontSize = PlotFrame.TickSize;
+        plot.HideGrid();
+        plot.Axes.SetLimits(-0.6, X(Panels.Length - 1, Levels - 0.4), -(metrics.Length - 1) * RowStep - 0.08, 1.16);
+        PlotFrame.AddLegend(plot);
+        return plot;
+    }
+
+    private double X(int panel, double level) => panel * (Levels + 0.5) + level;
+
+    private void DrawRow(Plot plot, string metric, double bottom, NumericManual ticks)
+    {
+        double scale = new Digits(metric, []).Scale;
+        double most = Result.Estimates.Where(one => one.Metric.Equals(metric, StringComparison.Ordinal))
+            .Max(one => scale * (one.Estimate?.High ?? one.Estimate?.Value)) is > 0 and var high ? high : 1;
+        double power = Math.Pow(10, Math.Floor(Math.Log10(most / 5)));
+        double step = power * ((double[])[1, 2, 5, 10]).First(factor => 5 * factor * power >= most * 0.999999);
+        int steps = (int)Math.Ceiling(most / step - 1e-9);
+        for (int i = 0; i <= steps; i++)
+        {
+            double y = bottom + (double)i / steps;
+            ticks.AddMajor(y, (i * step).ToString("0.####", CultureInfo.InvariantCulture));
+            for (int panel = 0; panel < Panels.Length; panel++)
+                AddLine(plot, (X(panel, -0.4), y), (X(panel, Levels - 0.6), y), Colors.LightGray, 1);
+        }
+
+        foreach (StudyArm[] line in lines) DrawLine(plot, metric, line, value => bottom + scale * value / step / steps);
+    }
+
+    private void DrawLine(Plot plot, string metric, StudyArm[] line, Func<double, double> height)
+    {
+        int series = Array.IndexOf(Series, line[0].Series);
+        var style = SetStyle.Of(series + 1);
+        double shift = 0.4 * (series - (Series.Length - 1) / 2.0) / Math.Max(3, Series.Length);
+        (double X, double Y)? last = null;
+        foreach ((int level, StudyArm arm) in line.Index())
+        {
+            if (Result.Find(metric, arm.Set)?.Estimate is not { } mean) continue;
+            (double X, double Y) point = (X(Array.IndexOf(Panels, arm.Panel), level + shift), height(mean.Value));
+            if (last is { } before) AddLine(plot, before, point, style.Color, style.LineWidth);
+            if (mean is { Low: { } low, High: { } high })
+                AddLine(plot, (point.X, height(low)), (point.X, height(high)), style.Color, 2);
+            plot.Add.Marker(point.X, point.Y, style.Marker, MarkerSize, style.Color);
+            last = point;
+        }
+    }
+
+    private static void AddLine(Plot plot, (double X, double Y) from, (double X, double Y) to, Color color, float width)
+    {
+        LinePlot line = plot.Add.Line(from.X, from.Y, to.X, to.Y);
+        (line.LineColor, line.LineWidth) = (color, width);
+    }
+
+    private static void AddText(Plot plot, string text, double x, double y, Alignment alignment)
+    {
+        Text label = plot.Add.Text(text, x, y);
+        (label.LabelFontSize, label.LabelFontName) = (PlotFrame.TickSize, EmbeddedFont.Family);
+        label.LabelAlignment = alignment;
+    }
+}

@@ -1,0 +1,92 @@
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>How the risk of an upgrade depends on the factors of a sweep.</summary>
+internal sealed class SweepText(ScenarioResult result)
+{
+    private readonly string metric = ArmText.MainMetric(result);
+
+    private readonly StudyArm[][] lines =
+        [.. StudyArm.Lines(result.Arms.Where(arm => result.Sets.Contains(arm.Set, StringComparer.Ordinal)))];
+
+    private string Factor => result.Arms[0].Factors[0].Factor;
+
+    private string Called => MetricCatalogue.Named(metric).Called;
+
+    /// <summary>The line whose ends differ most.</summary>
+    private StudyArm[] Steepest => lines.MaxBy(line => Math.Abs(Ends(line)?.Difference?.Value ?? 0))!;
+
+    /// <summary>The metrics that a sweep's tables and plots show: halts too, if there are any.</summary>
+    public static string[] Metrics(ScenarioResult result) =>
+    [
+        .. ((string[])[ArmText.MainMetric(result), WindowMetrics.Halted.Name]).Distinct(StringComparer.Ordinal).Where(
+            (metric, i) => i == 0 || result.Sets.Any(set => result.Find(metric, set)?.Estimate?.Value > 0)),
+    ];
+
+    public string Answer()
+    {
+        StudyArm[] line = Steepest;
+        if (Ends(line) is not { SetValue: { } last, ReferenceValue: { } first, Difference.Value: not 0 })
+        {
+            return $"{Digits.Capitalized(Digits.SubjectOf(MetricCatalogue.Named(metric)))} the same at {Factor} "
+                + $"{line[0].Factors[0].Text} and {line[^1].Factors[0].Text}, in every paired run.";
+        }
+
+        string change = $"{Called} go from {ArmText.Value(metric, first)} at {Factor} {line[0].Factors[0].Text} to "
+            + $"{ArmText.Value(metric, last)} at {line[^1].Factors[0].Text}";
+        return Statement.Fitting($"Under {line[0].Series}{(line[0].Panel is "" ? "" : $" with {line[0].Panel}")}, "
+            + $"{change}.", $"Under {line[0].Series}, {change}.");
+    }
+
+    public IEnumerable<string> Details()
+    {
+        if (Ends(Steepest) is { Difference: { Value: not 0, Level: { } level } } ends)
+        {
+            yield return FormattableString.Invariant($"That is the largest change, paired by seed ({level * 100:0}% ")
+                + $"CI): {ArmTable.Difference(ends with { Verdict = Claim.Undecided })}. "
+                + (ends.IsSignificant ? "It is" : $"With {DivergenceText.Count(result.Seeds, "seed")} it is not")
+                + " significant after adjusting for all pairs of sets.";
+        }
+
+        string[] flat = [.. lines.GroupBy(line => line[0].Series, StringComparer.Ordinal).Where(series => series
+                .SelectMany(line => line).All(arm => result.Find(metric, arm.Set)?.Estimate?.Value == 0))
+            .Select(series => series.Key + (series.First()[0].IsInFlowGo ? "" : " (not in flow-go)"))];
+        if (flat.Length > 0) yield return $"Under {DivergenceText.Joined(flat, "and")}, it is 0 at every level.";
+    }
+
+    /// <summary>A table for each metric: a row for each line, and a column for each level of the first factor.
+    /// </summary>
+    public IEnumerable<SummaryTable> Tables()
+    {
+        string[] levels =
+            [.. lines.SelectMany(line => line).Select(arm => arm.Factors[0].Text).Distinct(StringComparer.Ordinal)];
+        return
+            from shown in Metrics(result)
+            from condition in result.Conditions
+            let definition = MetricCatalogue.Named(shown)
+            select new SummaryTable($"{Digits.Capitalized(definition.Called)} by {Factor}"
+                    + $"{Digits.Under(condition, result)} ({(definition.IsOfWindow ? "95" : "90")}% CI)",
+                ["", .. levels],
+                [.. lines.OrderBy(line => Array.FindIndex(lines, one =>
+                        one[0].Series.Equals(line[0].Series, StringComparison.Ordinal)))
+                    .Select(line => (string[])
+                    [
+                        line[0].Series + (line[0].Panel is "" ? "" : PlainTable.GroupMark + line[0].Panel),
+                        .. levels.Select(level => Cell(shown, condition, line, level)),
+                    ])], []);
+    }
+
+    private string Cell(string shown, string condition, StudyArm[] line, string level) =>
+        line.FirstOrDefault(arm => arm.Factors[0].Text.Equals(level, StringComparison.Ordinal)) is not { } at
+            || result.Find(shown, at.Set, condition)?.Estimate is not { } mean ? "-"
+        : mean is not { Statistic: Statistic.Share, Low: { } low, High: { } high }
+            ? new Digits(shown, [mean.Value]).CellWithInterval(mean with { Statistic = Statistic.Median })
+        : high == 0 ? $"0 {DivergenceRows.ByConstruction}"
+        : $"{ArmText.Value(shown, mean.Value)} ({DivergenceTable.Percent(low)}-{DivergenceTable.Percent(high)})";
+
+    private Contrast? Ends(StudyArm[] line) => result.Contrasts.FirstOrDefault(one =>
+        (one.Metric, one.Set, one.Reference) == (metric, line[^1].Set, line[0].Set));
+}

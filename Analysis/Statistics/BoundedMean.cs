@@ -1,0 +1,68 @@
+using MathNet.Numerics.RootFinding;
+
+namespace FlowSim.Analysis.Statistics;
+
+/// <summary>The mean of bounded values, with a 95% confidence interval that also holds if most of them are 0.</summary>
+/// <remarks>Gaffke's bound (2005): each end adds the most extreme possible value to the sample, and is a quantile of
+/// the mean under uniform Dirichlet weights. For values of 0 and 1 it is the Clopper-Pearson interval. The added value
+/// stands for rare runs that the sample has missed, which a t or bootstrap interval ignores.</remarks>
+internal static class BoundedMean
+{
+    private const double Tail = (1 - Estimate.Confidence) / 2;
+
+    /// <summary>The estimate; null without values.</summary>
+    /// <param name="values">One value for each independent run, or pair of runs.</param>
+    /// <param name="least">The smallest possible value.</param>
+    /// <param name="most">The largest.</param>
+    /// <param name="unit">Their unit.</param>
+    public static Estimate? Of(IReadOnlyList<double> values, double least, double most, string unit) =>
+        values.Count == 0 ? null : new Estimate(values.Average(),
+            0 - Upper([.. values.Select(value => -value), -least]), Upper([.. values, most]), unit, values.Count)
+        { IsRange = true };
+
+    /// <summary>Seeds in all with which 80% of studies would show the difference, if the estimates hold; null if it is
+    /// within the margin, or needs more than <see cref="SeedsNeeded.Most"/>.</summary>
+    /// <param name="sample">The differences so far.</param>
+    /// <param name="interval">Their confidence interval.</param>
+    /// <param name="margin">The equivalence margin.</param>
+    /// <param name="evidence">What the sequential test asks for.</param>
+    public static int? SeedsFor(PairedSample sample, Estimate interval, double margin, double evidence)
+    {
+        double effect = Math.Abs(sample.Mean) - margin;
+        double width = sample.Mean < 0 ? interval.High - sample.Mean : sample.Mean - interval.Low;
+        double error = sample.Deviation / Math.Sqrt(sample.N);
+        for (int n = sample.N + 1; effect > 0 && sample.HasError && n <= SeedsNeeded.Most; n += 1 + n / 50)
+        {
+            // The sampling error falls with the root of n, and the weight of the added value with n.
+            double ratio = (double)sample.N / n, then = error * Math.Sqrt(ratio);
+            double t = Math.Max(0, effect / then - 0.84);
+            if (2.8 * then + Math.Max(0, width - 1.96 * error) * ratio < effect
+                && (sample.HasSpread ? SequentialTest.Evidence(n, t * t) : SequentialTest.OfSigns(n)) >= evidence)
+                return n;
+        }
+
+        return null;
+    }
+
+    private static double Upper(double[] values)
+    {
+        (double least, double most) = (values.Min(), values.Max());
+        return least == most ? most
+            : Brent.FindRoot(at => Below(values, at) - (1 - Tail), least, most, 1e-12 * (most - least), 200);
+    }
+
+    /// <summary>The probability that the weighted mean is below a value, by Varsi's recursion (1973).</summary>
+    private static double Below(double[] values, double at)
+    {
+        double[] above = [.. values.Where(value => value >= at).Select(value => value - at)];
+        double[] volumes = new double[above.Length + 1];
+        volumes[0] = 1;
+        foreach (double below in values.Where(value => value < at).Select(value => at - value))
+        {
+            for (int k = 1; k < volumes.Length; k++)
+                volumes[k] = (above[k - 1] * volumes[k] + below * volumes[k - 1]) / (above[k - 1] + below);
+        }
+
+        return volumes[^1];
+    }
+}
