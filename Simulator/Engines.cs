@@ -66,6 +66,8 @@ internal sealed class Engines
         if (run.Protocol is not { } protocol) return RoleEngine(node, start, seams.Engine);
         var disk = start.Disk.Engine as KeeperDisk;
         start = start with { Beacons = BeaconsOf(start, disk) };
+        if (EnforcesRanges(node))
+            start = start with { Ranges = new(start.Image!, run.Upgrade!.Strategy.InitialRange!.Value, start.Beacons) };
         IEngine role = RoleEngine(node, start with { Disk = start.Disk with { Engine = disk?.Role } }, seams.Engine)!;
         var keeper = new StateKeeper(start, role, Parts(node, start, disk),
             new KeeperSpec(start.Image?.Protocol ?? protocol.Support, protocol.Ejection,
@@ -143,8 +145,12 @@ internal sealed class Engines
         Process = Mix64.Then(start.Key, start.Disk.Finalized.Id.Value),
     };
 
-    private StopControl? StopOf(int node, Image? image) =>
-        image is null ? null : run.Upgrade!.Strategy.StopOf(run.Nodes[node].Role, image, ranks[node]);
+    private bool EnforcesRanges(int node) =>
+        run.Upgrade?.Strategy.InitialRange is not null && run.Nodes[node].Role is Role.Execution or Role.Verification;
+
+    private StopControl? StopOf(int node, Image? image) => image is null || EnforcesRanges(node)
+        ? null
+        : run.Upgrade!.Strategy.StopOf(run.Nodes[node].Role, image, ranks[node]);
 
     private Height? VerifierStopOf(int node, Image? image)
     {

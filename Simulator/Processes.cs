@@ -136,7 +136,7 @@ internal sealed class Processes
         fleet.Stop(node);
         if (operations is not null) Report(now, node, new Notice.Ending(cause));
         Report(now, node, new Notice.Stopped());
-        operations?.Stopped(now, node, cause, Requirement(node, why));
+        operations?.Stopped(now, node, cause, Requirement(node, why), (why as Notice.OutsideVersionRange)?.InForce);
     }
 
     /// <summary>Which images meet the requirement that stopped a node; null if its reason does not tell.</summary>

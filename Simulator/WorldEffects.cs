@@ -35,8 +35,8 @@ internal sealed partial class World
     {
         for (int i = 0; i < effects.Count; i++)
         {
-            if (effects[i].Payload is Notice why and (Notice.StoppedAtBoundary or Notice.UnsupportedVersion))
-                return why;
+            if (effects[i].Payload is Notice why
+                and (Notice.StoppedAtBoundary or Notice.UnsupportedVersion or Notice.OutsideVersionRange)) return why;
         }
 
         return null;

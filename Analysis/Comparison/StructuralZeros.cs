@@ -97,6 +97,9 @@ internal sealed class StructuralZeros
 
     private bool StartsOnNewImage => upgrade.Initial.Index().Any(one => one.Item > 0 && IsOfRole(one.Index));
 
+    /// <summary>Whether a maximum version can send a node back to the old image, away from the boundary.</summary>
+    private bool IsSwappedBack => upgrade.Strategy.InitialRange is not null && (IsRewound || StartsOnNewImage);
+
     private bool IsDowngraded => upgrade.Releases.Any(one => one.Image == 0)
         || upgrade.Rollouts.Any(one => one.Image == 0 || one is { WrongPerMillion: > 0, WrongImage: 0 })
         || upgrade.Acts.Any(act => act is OperatorAct.Swap { Image: 0 } or OperatorAct.Stage { Image: 0 }
@@ -115,7 +118,7 @@ internal sealed class StructuralZeros
             _ when swapsAtBoundary && !(IsStaged || IsRewound || Joins || StartsOnNewImage) =>
                 StructuralZero.SwapAtBoundary,
             // An image that is staged while its node is offline makes the next start an upgrade.
-            CaseKind.Upgrade when swapsAtBoundary && !IsStaged => StructuralZero.SwapAtBoundary,
+            CaseKind.Upgrade when swapsAtBoundary && !IsStaged && !IsSwappedBack => StructuralZero.SwapAtBoundary,
             CaseKind.OldVersion when swapsAtBoundary => StructuralZero.SwapAtBoundary,
             CaseKind.Restart when !IsStaged && !LosesDisk => StructuralZero.NotStaged,
             CaseKind.Upgrade or CaseKind.Restart when HasBothRules && !IsDowngraded && !LosesDisk =>

@@ -60,7 +60,7 @@ internal sealed class IdleRecorder
                 if (watch.HasExited || isForGood) watch.Open!.StuckAt ??= at;
                 watch.HasExited = true;
                 break;
-            case Notice.RefusedToStart:
+            case Notice.RefusedToStart or Notice.Skipped { Reason: SkipReason.NoSuitableImage }:
                 Open(node, at);
                 watch.Open!.StuckAt ??= at;
                 break;

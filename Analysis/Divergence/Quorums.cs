@@ -29,7 +29,8 @@ internal static class Weights
 public sealed class OutdatedStop : IOutcome
 {
     public static readonly OutcomeKind Kind = new("outdated-stops", "times",
-        "Times that a process exited because its software does not support the version that the chain requires.",
+        "Times that a process exited because its software does not support the version that the chain requires, or "
+        + "is above a `max-version`.",
         () => new OutdatedStop())
     { Label = "exits on unsupported versions", Frequent = [] };
 

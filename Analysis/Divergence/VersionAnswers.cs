@@ -109,22 +109,8 @@ public sealed class VersionAnswers
         _ => throw new InvalidOperationException($"no node keeps {record}"),
     };
 
-    /// <remarks>A beacon tells from its first boundary on; what came before, an older one has to tell.</remarks>
-    internal static string? OfBeacons(IReadOnlyList<SealedBeacon> known, Height height)
-    {
-        for (int i = known.Count - 1; i >= 0; i--)
-        {
-            string? version = null;
-            foreach (VersionBoundary boundary in known[i].Beacon.Boundaries)
-            {
-                if (boundary.Height <= height) version = boundary.Version;
-            }
-
-            if (version is not null) return version;
-        }
-
-        return null;
-    }
+    internal static string? OfBeacons(IReadOnlyList<SealedBeacon> known, Height height) =>
+        SealedBeacons.InForce(known, height)?.Version;
 
     /// <summary>What a node has of the chain.</summary>
     private sealed class Memory

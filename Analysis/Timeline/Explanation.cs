@@ -155,6 +155,7 @@ public static class ProposalText
         if (facts.Published is null) yield break;
         if (facts.Built is { } built && new ActivationText(facts.Directory.Spec).Of(built.Block) is { } rules)
             yield return rules;
+        if (facts.Built is { Block: var block } && facts.Versions.Of(block) is { } versions) yield return versions;
         IReadOnlyList<(int Node, SimTime At)> knew = facts.InOrder(node => node.Incorporated);
         yield return FormattableString.Invariant(
             $"{knew.Count} of {facts.Committee.Size} nodes incorporate the block")

@@ -181,6 +181,9 @@ internal static class ProcessNotices
             + $"{directory.Name(unreadable.From.Index)}: its image cannot decode the format",
         Notice.StoppedAtBoundary stopped => FormattableString.Invariant(
             $"stops at a version boundary: its image is too old for height {stopped.Boundary.Value}"),
+        Notice.OutsideVersionRange { InForce: var range } outside => FormattableString.Invariant(
+            $"stops: its image is too {(outside.IsTooNew ? "new" : "old")} for height {outside.Height.Value}, whose ")
+            + (outside.IsTooNew ? $"maximum version is {range.MaxVersion}" : $"minimum version is {range.Version}"),
         Notice.UnsupportedVersion unsupported => FormattableString.Invariant(
             $"exits: its image does not support version {unsupported.Version} of ")
             + (unsupported.IsOfExecution ? "execution" : "the protocol state"),

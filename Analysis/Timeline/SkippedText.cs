@@ -16,6 +16,7 @@ internal static class SkippedText
         ActionKind.RecoveryStep => $"step {action.Step + 1} of recovery {action.Entry + 1}",
         ActionKind.Start => $"its restart",
         ActionKind.Spork => $"the spork",
+        ActionKind.VersionSwap => $"the swap to an image within the version range",
         _ => throw new ArgumentOutOfRangeException(nameof(action)),
     });
 
@@ -33,6 +34,7 @@ internal static class SkippedText
         SkipReason.NoMigration => "no migration followed that the operator could have missed",
         SkipReason.ChainResumed => "the chain resumed before the diagnosis was complete",
         SkipReason.Sporked => "the spork has ended the incident",
+        SkipReason.NoSuitableImage => "no release and no image that the node has had is within that range",
         _ => throw new ArgumentOutOfRangeException(nameof(reason)),
     };
 }

@@ -28,6 +28,7 @@ public sealed class ViewFacts
     {
         Directory = directory;
         View = view;
+        Versions = new VersionRangeText(directory.Spec);
         nodes = new NodeFacts[directory.Nodes];
         for (int i = 0; i < nodes.Length; i++) nodes[i] = new NodeFacts();
     }
@@ -35,6 +36,8 @@ public sealed class ViewFacts
     public NodeDirectory Directory { get; }
 
     public View View { get; }
+
+    internal VersionRangeText Versions { get; }
 
     /// <summary>Who may vote in the view; known once a member has entered it.</summary>
     public Committee Committee => Directory.CommitteeAt(View)

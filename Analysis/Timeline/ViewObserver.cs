@@ -33,6 +33,7 @@ public sealed class ViewObserver(NodeDirectory directory, View view) : INetworkP
                 facts.Stopped(entry.At);
                 break;
             case Notice.Finalized finalized:
+                Facts.Versions.Finalized(finalized.Block);
                 Finalized(facts, finalized.Block, entry.At);
                 break;
             case Notice.Incorporated incorporated:

@@ -131,8 +131,7 @@ public abstract record ContractCall
     /// <param name="Boundary">Height and version.</param>
     public sealed record SetBoundary(VersionBoundary Boundary) : ContractCall
     {
-        public override ulong Key =>
-            Mix64.Then(Mix64.Then(84, Boundary.Height.Value), Mix64.OfText(Boundary.Version));
+        public override ulong Key => Boundary.After(84);
     }
 
     /// <summary>The service account takes a boundary back (NodeVersionBeacon.cdc).</summary>

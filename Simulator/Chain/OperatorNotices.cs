@@ -22,6 +22,10 @@ public enum ActionKind : byte
     Start,
 
     Spork,
+
+    /// <summary>Under a maximum version: the installation of an image that a stopped node's next block allows.
+    /// </summary>
+    VersionSwap,
 }
 
 /// <summary>Something that an operator is to do at a node.</summary>
@@ -68,6 +72,10 @@ public enum SkipReason : byte
 
     /// <summary>A spork has ended the incident.</summary>
     Sporked,
+
+    /// <summary>The operator has no image within the version range of the node's next block, and none will be released.
+    /// </summary>
+    NoSuitableImage,
 }
 
 /// <content>What operators leave undone.</content>

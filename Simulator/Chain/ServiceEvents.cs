@@ -124,8 +124,7 @@ public abstract record ServiceEvent
             get
             {
                 ulong key = Mix64.Then(56, Sequence);
-                foreach (VersionBoundary boundary in Boundaries)
-                    key = Mix64.Then(Mix64.Then(key, boundary.Height.Value), Mix64.OfText(boundary.Version));
+                foreach (VersionBoundary boundary in Boundaries) key = boundary.After(key);
                 return key;
             }
         }
@@ -162,7 +161,20 @@ public readonly record struct ShareHolder(NodeId Id, int Index);
 /// <summary>The height from which on a version of the software is required.</summary>
 /// <param name="Height">First height.</param>
 /// <param name="Version">Semantic version, as the contract spells it.</param>
-public readonly record struct VersionBoundary(Height Height, string Version);
+public readonly record struct VersionBoundary(Height Height, string Version)
+{
+    /// <summary>The highest major and minor version that may execute or verify from there on, such as <c>0.42</c>;
+    /// null for no limit, as in flow-go.</summary>
+    /// <remarks>Nodes enforce it only under a strategy with an initial maximum.</remarks>
+    public string? MaxVersion { get; init; }
+
+    /// <summary>A key that also covers this boundary.</summary>
+    internal ulong After(ulong key)
+    {
+        key = Mix64.Then(Mix64.Then(key, Height.Value), Mix64.OfText(Version));
+        return MaxVersion is null ? key : Mix64.Then(key, Mix64.OfText(MaxVersion));
+    }
+}
 
 /// <summary>An epoch as the block-time controller sees it: a range of views and when it should end.</summary>
 /// <param name="FirstView">First view of the epoch.</param>

@@ -142,6 +142,16 @@ public abstract partial record Notice
         public override void Into(TraceDigest digest) => digest.Add(70, Boundary.Value, 0, 0);
     }
 
+    /// <summary>Under a maximum version: the process exits instead of executing or verifying a block.</summary>
+    /// <param name="Height">The block's height.</param>
+    /// <param name="InForce">The boundary whose version range the image is outside of.</param>
+    /// <param name="IsTooNew">Whether the image is above the maximum; else it is below the minimum.</param>
+    public sealed record OutsideVersionRange(Height Height, VersionBoundary InForce, bool IsTooNew) : Notice
+    {
+        public override void Into(TraceDigest digest) =>
+            digest.Add(132, Height.Value, InForce.After(0), IsTooNew ? 1UL : 0);
+    }
+
     /// <summary>The process ends as its software cannot tell the protocol state of a block, or not execute it.
     /// </summary>
     /// <param name="View">The block's view.</param>

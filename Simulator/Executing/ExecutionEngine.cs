@@ -21,6 +21,7 @@ public sealed class ExecutionEngine : IEngine
     private readonly CollectionFetcher fetcher;
     private readonly ExecutionArchive archive;
     private readonly BoundaryStop stop;
+    private readonly RangeStop? range;
     private readonly Block newest;
     private readonly EngineAlarm alarm = new();
     private readonly List<PlannedBlock> loaded = [];
@@ -51,6 +52,7 @@ public sealed class ExecutionEngine : IEngine
         archive = new ExecutionArchive(self, plan, shelf, spec, disk);
         archive.Restore(disk);
         stop = new BoundaryStop(control, start, plan);
+        range = start.Ranges is { } ranges ? new RangeStop(ranges, plan) : null;
         newest = start.Disk.Finalized;
         Luck.Purpose guarantors = start.Luck.For("guarantor to ask").About(start.Key);
         fetcher = new CollectionFetcher(guarantors.About(start.Disk.Finalized.Id.Value), spec.CollectionRetry,
@@ -62,7 +64,7 @@ public sealed class ExecutionEngine : IEngine
     public void Start(SimTime now, Effects into)
     {
         stop.Finalized(newest, into);
-        stop.LeaveWhenIdle(running, into);
+        LeaveWhenIdle(into);
         if (!isRestart) GoUp(now, into);
         else into.Begin(spec.Ledger == LedgerPlace.InProcess ? new Job.LoadState() : new Job.ReachLedger());
     }
@@ -78,9 +80,10 @@ public sealed class ExecutionEngine : IEngine
         lastSeal = Seal.LastAsOf(block, ofRoot);
         plan.Finalize(block);
         stop.Finalized(block, into);
+        range?.Finalized();
         archive.Sealed(Seal.LastAsOf(plan.LastExecuted.Block, ofRoot).Height.Value, fetcher);
         GoOn(now, into);
-        stop.LeaveWhenIdle(running, into);
+        LeaveWhenIdle(into);
     }
 
     public void Receive(SimTime now, NodeId from, Message message, Effects into)
@@ -130,7 +133,7 @@ public sealed class ExecutionEngine : IEngine
                     && plan.Find(execute.Block.ParentId)?.Result is { } previous
                     && !TryComplete(planned, previous, into)) return;
                 GoOn(now, into);
-                stop.LeaveWhenIdle(running, into);
+                LeaveWhenIdle(into);
                 break;
             case Job.LoadState or Job.ReachLedger:
                 GoUp(now, into);
@@ -152,6 +155,12 @@ public sealed class ExecutionEngine : IEngine
 
     private static Worth Reading(bool isWorthIt) => isWorthIt ? Worth.Reading : Worth.Nothing;
 
+    private void LeaveWhenIdle(Effects into)
+    {
+        stop.LeaveWhenIdle(running, into);
+        range?.LeaveWhenIdle(running, into);
+    }
+
     private void GoUp(SimTime now, Effects into)
     {
         isUp = true;
@@ -171,7 +180,7 @@ public sealed class ExecutionEngine : IEngine
         missing.Clear();
         while (running < spec.ParallelBlocks && plan.Next() is { } next)
         {
-            if (!stop.MayExecute(next.Block.Height)) continue;
+            if (!stop.MayExecute(next.Block.Height) || range?.Admits(next) == false) continue;
             running++;
             into.Begin(new Job.Execute(next.Block, shelf.TransactionsOf(next)));
         }

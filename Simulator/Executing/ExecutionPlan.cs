@@ -31,6 +31,9 @@ internal sealed class ExecutionPlan
     /// <summary>The highest finalized block that is executed.</summary>
     public PlannedBlock LastExecuted { get; private set; }
 
+    /// <summary>The lowest finalized block that is not executed; null if there is none.</summary>
+    public PlannedBlock? NextFinalized => finalized.TryPeek(out PlannedBlock? next) ? next : null;
+
     private bool IsFarBehind => finalizedHeight > LastExecuted.Block.Height.Value + threshold;
 
     /// <summary>A block that is not forgotten.</summary>

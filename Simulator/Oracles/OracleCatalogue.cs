@@ -56,6 +56,7 @@ public static class OracleCatalogue
         watch => new ClusterChains(watch.Cast),
         watch => new ReferencesAreFresh(watch.Cast),
         watch => new TimestampsRise(watch.Cast, watch.Blocks),
+        watch => new MaximumVersionHolds(watch.Cast),
     ];
 
     /// <summary>The probes to pass beside a run's other observers.</summary>

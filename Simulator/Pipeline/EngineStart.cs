@@ -22,6 +22,9 @@ public sealed record EngineStart(
 {
     /// <summary>The key of the node's name.</summary>
     public ulong Key => Roster.KeyOf(Self);
+
+    /// <summary>Which blocks the process may execute or verify; null without a maximum version.</summary>
+    internal VersionRanges? Ranges { get; init; }
 }
 
 /// <summary>The one timer of an engine, shared by its parts: it expires at the earliest of their deadlines or before.

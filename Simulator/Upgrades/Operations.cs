@@ -72,6 +72,7 @@ internal sealed class Operations
     public void Started(SimTime now, int node)
     {
         restarts.Started(now, node);
+        releases.Started(node);
         foreach ((int whose, int image, OpenActions.Entry action) in forgotten)
         {
             if (whose == node && image == context.Installations.Running(node)) action.Done();
@@ -94,13 +95,16 @@ internal sealed class Operations
     /// <param name="node">Whose.</param>
     /// <param name="cause">Why.</param>
     /// <param name="suffices">For an outdated node: whether an image meets the requirement that stopped it.</param>
-    public void Stopped(SimTime now, int node, StopCause cause, Predicate<Image>? suffices = null)
+    /// <param name="range">The version range that stopped it, if one did.</param>
+    public void Stopped(
+        SimTime now, int node, StopCause cause, Predicate<Image>? suffices = null, VersionBoundary? range = null)
     {
         restarts.Stopped(node);
         if (cause is not (StopCause.Failure or StopCause.Outdated)) return;
         foreach (RolloutRun rollout in rollouts) rollout.Ended(node);
         if (cause == StopCause.Failure) incidents.Failed(now, node);
-        if (cause == StopCause.Outdated) releases.Stopped(now, node, suffices);
+        if (range is { } required) releases.Stopped(now, node, required);
+        else if (cause == StopCause.Outdated) releases.Stopped(now, node, suffices);
         else if (spec.Operators.RestartsAfterFailure) restarts.StartAfter(reactions.Downtime(node), now, node);
         else restarts.Abandon(node);
     }

@@ -1,15 +1,23 @@
 namespace FlowSim.Upgrades;
 
-/// <summary>Brings back nodes that stopped as outdated.</summary>
+/// <summary>Brings back nodes that stopped as outdated, or outside their version range.</summary>
 /// <remarks>A node whose disk has a sufficient image restarts with it after an ordinary downtime, also if the image
 /// arrives while the node waits. Otherwise its operator installs the newest release after the swap delay. A release
-/// replaces a newer version only if it is sufficient and that one is not.</remarks>
+/// replaces a newer version only if it is sufficient and that one is not. For a version range the operator chooses
+/// among the <see cref="AvailableImages"/> instead.</remarks>
 internal sealed class ReleaseSwaps(OperatorContext context)
 {
     private readonly Swap?[] waiting = new Swap?[context.Nodes.Count];
+    private readonly AvailableImages available = new(context.Spec);
+
+    /// <summary>The range of each node that stays stopped for lack of an image.</summary>
+    private readonly VersionBoundary?[] stranded = new VersionBoundary?[context.Nodes.Count];
+
+    /// <summary>The image that is being installed from here, which is therefore not new to its operator.</summary>
+    private readonly int?[] installing = new int?[context.Nodes.Count];
 
     /// <summary>A node that stops again and again skips a release once.</summary>
-    private readonly HashSet<(int Node, int Release)> skipped = [];
+    private readonly HashSet<(int Node, OperatorAction Action)> skipped = [];
 
     /// <summary>A node has stopped as outdated.</summary>
     /// <param name="now">The time.</param>
@@ -17,25 +25,45 @@ internal sealed class ReleaseSwaps(OperatorContext context)
     /// <param name="suffices">Whether an image meets the requirement that stopped it; null if that is unknown.</param>
     public void Stopped(SimTime now, int node, Predicate<Image>? suffices)
     {
-        Swap? swap = Newest(now) is { } release ? new Swap(node, release, suffices) : null;
-        if (swap is null || KeepsDisk(swap))
-        {
-            if (swap is not null) Skip(now, swap, SkipReason.ImageOnDisk);
-            context.Restarts.StartAfter(context.Reactions.Downtime(node), now, node);
-            return;
-        }
-
-        waiting[node] = swap;
-        swap.Open = context.Actions.Open(node, ActionOf(swap));
-        SimDuration delay = context.Reactions.SwapDelay(node, ImageOf(swap));
-        swap.Due = now + delay;
-        context.Restarts.StartAfter(delay, now, node, (due, starts) => Install(due, swap, starts));
+        Swap? swap = Newest(now) is { } release
+            ? new Swap(node, context.Spec.Releases[release].Image, release) { Suffices = suffices }
+            : null;
+        if (swap is null || KeepsDisk(swap)) Restart(now, node, swap);
+        else Await(now, swap, now);
     }
+
+    /// <summary>A node has stopped outside the version range of a block.</summary>
+    public void Stopped(SimTime now, int node, VersionBoundary range)
+    {
+        AvailableImages.Choice? choice = available.For(node, range, now);
+        if (context.Installations.NextOf(node).Fits(range))
+        {
+            Restart(now, node, null);
+        }
+        else if (choice is not null)
+        {
+            Await(now, new Swap(node, choice.Image, choice.Release) { Range = range }, SimTime.Max(now, choice.Since));
+        }
+        else
+        {
+            stranded[node] = range;
+            context.Restarts.Abandon(node);
+            context.Actions.Skip(now, node, new OperatorAction(ActionKind.VersionSwap), SkipReason.NoSuitableImage);
+        }
+    }
+
+    /// <summary>A process is up.</summary>
+    public void Started(int node) => stranded[node] = null;
 
     /// <summary>An image was put onto a node's disk: if the node waits for a swap, it may not have to any more.
     /// </summary>
     public void Installed(SimTime now, int node)
     {
+        int image = context.Installations.OnDisk(node);
+        if (installing[node] == image) installing[node] = null;
+        else available.Installed(now, node, image);
+        if (stranded[node] is { } range && context.Restarts.IsAbandoned(node) && context.Spec.Images[image].Fits(range))
+            Restart(now, node, null);
         if (waiting[node] is not { } swap || !KeepsDisk(swap)) return;
         Close(swap);
         Skip(now, swap, SkipReason.ImageOnDisk);
@@ -44,15 +72,40 @@ internal sealed class ReleaseSwaps(OperatorContext context)
         if (now + downtime < swap.Due) context.Restarts.StartAfter(downtime, now, node);
     }
 
+    /// <summary>Starts a node with the image on its disk, instead of a swap if there is one.</summary>
+    private void Restart(SimTime now, int node, Swap? swap)
+    {
+        if (swap is not null) Skip(now, swap, SkipReason.ImageOnDisk);
+        context.Restarts.StartAfter(context.Reactions.Downtime(node), now, node);
+    }
+
+    /// <summary>Plans a swap, whose delay counts from when the operator has the image.</summary>
+    private void Await(SimTime now, Swap swap, SimTime from)
+    {
+        waiting[swap.Node] = swap;
+        swap.Open = context.Actions.Open(swap.Node, swap.Action);
+        swap.Due = from + context.Reactions.SwapDelay(swap.Node, swap.Image);
+        context.Restarts.StartAfter(swap.Due - now, now, swap.Node, (due, starts) => Install(due, swap, starts));
+    }
+
     private void Install(SimTime now, Swap swap, bool starts)
     {
         if (swap.Open is null) return;
         Close(swap);
-        Release release = context.Spec.Releases[swap.Release];
-        if (starts && context.Announcements.TryFollow(swap.Node, release.Image, release.At))
-            context.Give(now, swap.Node, new Order.Install(release.Image));
-        else Skip(now, swap, SkipReason.Superseded);
+        // A version range leaves no choice, so a later announcement does not supersede its swap.
+        if (starts && (TryFollow(swap) || swap.Range is not null))
+        {
+            installing[swap.Node] = swap.Image;
+            context.Give(now, swap.Node, new Order.Install(swap.Image));
+        }
+        else
+        {
+            Skip(now, swap, SkipReason.Superseded);
+        }
     }
+
+    private bool TryFollow(Swap swap) => swap.Release is { } release
+        && context.Announcements.TryFollow(swap.Node, swap.Image, context.Spec.Releases[release].At);
 
     private void Close(Swap swap)
     {
@@ -63,15 +116,16 @@ internal sealed class ReleaseSwaps(OperatorContext context)
 
     private void Skip(SimTime now, Swap swap, SkipReason reason)
     {
-        if (context.Installations.OnDisk(swap.Node) != ImageOf(swap) && skipped.Add((swap.Node, swap.Release)))
-            context.Actions.Skip(now, swap.Node, ActionOf(swap), reason);
+        if (context.Installations.OnDisk(swap.Node) != swap.Image && skipped.Add((swap.Node, swap.Action)))
+            context.Actions.Skip(now, swap.Node, swap.Action, reason);
     }
 
     private bool KeepsDisk(Swap swap)
     {
         int onDisk = context.Installations.OnDisk(swap.Node);
-        (Image own, Image released) = (context.Spec.Images[onDisk], context.Spec.Images[ImageOf(swap)]);
-        if (onDisk == ImageOf(swap)) return true;
+        (Image own, Image released) = (context.Spec.Images[onDisk], context.Spec.Images[swap.Image]);
+        if (swap.Range is { } range) return own.Fits(range);
+        if (onDisk == swap.Image) return true;
         if (onDisk != context.Installations.Running(swap.Node) && swap.Suffices?.Invoke(own) == true) return true;
         return released.Version is { } version && own.Version?.CompareTo(version) > 0
             && swap.Suffices?.Invoke(released) != true;
@@ -88,18 +142,22 @@ internal sealed class ReleaseSwaps(OperatorContext context)
         return newest;
     }
 
-    private int ImageOf(Swap swap) => context.Spec.Releases[swap.Release].Image;
-
-    private static OperatorAction ActionOf(Swap swap) => new(ActionKind.Release, swap.Release);
-
-    /// <summary>A node's wait for a release.</summary>
-    private sealed class Swap(int node, int release, Predicate<Image>? suffices)
+    /// <summary>A node's wait for an image, which is a release's unless a version range asks for another.</summary>
+    private sealed class Swap(int node, int image, int? release)
     {
         public int Node => node;
 
-        public int Release => release;
+        public int Image => image;
 
-        public Predicate<Image>? Suffices => suffices;
+        public int? Release => release;
+
+        public OperatorAction Action =>
+            release is { } index ? new(ActionKind.Release, index) : new(ActionKind.VersionSwap);
+
+        public Predicate<Image>? Suffices { get; init; }
+
+        /// <summary>The version range that stopped the node; null if it stopped as outdated.</summary>
+        public VersionBoundary? Range { get; init; }
 
         public SimTime Due { get; set; }
 

@@ -29,6 +29,29 @@ public sealed class SealedBeacons
         return at == 0 ? null : byHeight[at - 1];
     }
 
+    /// <summary>The boundary in force for a height, or the initial range if it is below the first one.</summary>
+    /// <remarks>The contract's entry for height 0 stands for no boundary.</remarks>
+    public VersionBoundary RangeOf(Height height, VersionBoundary initial) =>
+        InForce(byHeight, height) is { Height.Value: > 0 } announced ? announced : initial;
+
+    /// <summary>The boundary in force for a height, by beacons in the order of their seals; null if none covers it.
+    /// </summary>
+    /// <remarks>A beacon covers the heights from its first boundary on; for earlier ones an older beacon is needed.
+    /// </remarks>
+    public static VersionBoundary? InForce(IReadOnlyList<SealedBeacon> known, Height height)
+    {
+        for (int i = known.Count - 1; i >= 0; i--)
+        {
+            IReadOnlyList<VersionBoundary> boundaries = known[i].Beacon.Boundaries;
+            for (int j = boundaries.Count - 1; j >= 0; j--)
+            {
+                if (boundaries[j].Height <= height) return boundaries[j];
+            }
+        }
+
+        return null;
+    }
+
     /// <summary>Indexes the last valid beacon among a finalized block's events (badger/mutator.go).</summary>
     /// <param name="height">The block's height.</param>
     /// <param name="events">The service events of its seals, by ascending height.</param>
@@ -110,6 +133,13 @@ public sealed class SemanticVersion : IComparable<SemanticVersion>
     /// <summary>Whether major, minor and patch number are those of another version, whatever follows them.</summary>
     public bool HasNumbersOf(SemanticVersion other) =>
         (major, minor, patch) == (other.major, other.minor, other.patch);
+
+    /// <summary>Its major and minor number as a maximum version, such as <c>0.42</c>.</summary>
+    public string ToMaximum() => FormattableString.Invariant($"{major}.{minor}");
+
+    /// <summary>Whether its major and minor number are above a maximum version; false without one.</summary>
+    public bool Exceeds(string? maximum) => maximum is not null && Parse($"{maximum}.0") is { } highest
+        && (major, minor).CompareTo((highest.major, highest.minor)) > 0;
 
     public override string ToString() => text;
 

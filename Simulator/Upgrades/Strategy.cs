@@ -36,6 +36,10 @@ public abstract record Strategy
     /// <summary>When everybody begins anew from one root; null when nobody does.</summary>
     public virtual SporkPlan? Spork => null;
 
+    /// <summary>The version range of the blocks below the first boundary; null if nodes enforce no maximum version.
+    /// </summary>
+    public virtual VersionBoundary? InitialRange => null;
+
     /// <summary>What makes a node stop at a boundary that beacons announce; null when nothing does.</summary>
     /// <param name="role">Its role.</param>
     /// <param name="image">What it runs.</param>
@@ -107,6 +111,15 @@ public sealed record HeightCoordinatedUpgrade(
     BeaconKnowledge Learning = BeaconKnowledge.Snapshot, RoleStops? Others = null, Height? VerifierFlag = null)
     : Strategy
 {
+    /// <summary>The maximum version of the blocks below the first boundary, such as <c>0.41</c>, which every snapshot
+    /// and backup carries; null for flow-go's behaviour.</summary>
+    /// <remarks>With it, execution and verification nodes check each block against both ends of its version range,
+    /// instead of running a <see cref="StopControl"/>.</remarks>
+    public string? InitialMaxVersion { get; init; }
+
+    public override VersionBoundary? InitialRange =>
+        InitialMaxVersion is null ? null : new VersionBoundary(default, "0.0.0") { MaxVersion = InitialMaxVersion };
+
     public override AwaitedEvent Awaits => AwaitedEvent.VersionBoundary;
 
     public override BeaconKnowledge Knowledge => Learning;

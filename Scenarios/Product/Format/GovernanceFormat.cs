@@ -3,6 +3,7 @@ using FlowSim.HotStuff;
 using FlowSim.ProtocolState;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Specs;
+using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Format;
 
@@ -94,7 +95,8 @@ public static class GovernanceFormat
     private static readonly Field<string> Software = new("version", Scalars.Text, "A semantic version.", true);
 
     private static readonly Field<ContractCall> Boundary = new("version-boundary",
-        new Section<ContractCall>("a version boundary", [Height, Software], BoundaryOf),
+        new Section<ContractCall>("a version boundary", [Height, Software, MaxVersionFormat.OfBoundary],
+            BoundaryOf),
         "Sets a version boundary: the minimum execution node version from a height on.");
 
     private static readonly Field<long> Delete = new("delete-boundary", Scalars.Whole(0, Most),
@@ -160,9 +162,12 @@ public static class GovernanceFormat
     private static ContractCall BoundaryOf(Values at)
     {
         string typed = at.Get(Software);
-        string version = ImageFormat.VersionIn(typed)?.ToString()
+        SemanticVersion version = ImageFormat.VersionIn(typed)
             ?? throw at.Error($"'{typed}' is not a semantic version such as 0.42.1", Software);
-        return new ContractCall.SetBoundary(new VersionBoundary(new Height((ulong)at.Get(Height)), version));
+        return new ContractCall.SetBoundary(new VersionBoundary(new Height((ulong)at.Get(Height)), version.ToString())
+        {
+            MaxVersion = MaxVersionFormat.Of(at, version),
+        });
     }
 
     private static ContractCall Emitted(ServiceEvent emitted) => new ContractCall.Emit(emitted);

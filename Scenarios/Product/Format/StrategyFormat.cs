@@ -45,7 +45,7 @@ public static class StrategyFormat
     private const string Flag = "flag";
     private const string LikeExecution = "like-execution";
 
-    private static readonly Field<BeaconKnowledge> Knowledge = new("knowledge", Choices.Of(
+    internal static readonly Field<BeaconKnowledge> Knowledge = new("knowledge", Choices.Of(
         "a source of version beacons",
         [("memory-only", BeaconKnowledge.MemoryOnly), ("snapshot", BeaconKnowledge.Snapshot),
             ("protocol-state", BeaconKnowledge.ProtocolState)]),
@@ -59,7 +59,7 @@ public static class StrategyFormat
     private static readonly Field<string> Verifiers = new("verifiers",
         Scalars.OneOf("a stop mechanism", ["none", Flag, LikeExecution]),
         "What stops verification nodes: a stop-height flag, or version beacons; like-execution is short for "
-        + "'also-stop: { verification: 0 }'. Default none.");
+        + "'also-stop: { verification: 0 }'. Default none, or like-execution under a maximum version.");
 
     internal static readonly Field<long> StopHeight = new("stop-height", Scalars.Whole(1, 1_000_000_000),
         "The value of the stop-height flag, for verification nodes that still run their initial image.");
@@ -84,7 +84,7 @@ public static class StrategyFormat
     [
         new("hcu", "height-coordinated upgrade; version beacons set the version that execution nodes need from a "
             + "height on, and an image applies the same rules to every block",
-            Hcu) { Keys = [Knowledge, AlsoStop, Verifiers, StopHeight] },
+            Hcu) { Keys = [Knowledge, AlsoStop, Verifiers, StopHeight, MaxVersionFormat.Initial] },
         new("protocol-version", "images choose their execution rules by the block's protocol state version",
             new ProtocolVersionUpgrade())
         {
@@ -174,7 +174,10 @@ public static class StrategyFormat
             throw at.Error("'also-stop' already sets when verification nodes stop; remove 'verifiers'", Verifiers);
         if (verifiers is LikeExecution) others = (others ?? new RoleStops()) with { Verification = default(Stretch) };
         var strategy = new HeightCoordinatedUpgrade(at.Or(Knowledge, BeaconKnowledge.Snapshot), others,
-            at.Has(StopHeight) ? new Height((ulong)at.Get(StopHeight)) : null);
+            at.Has(StopHeight) ? new Height((ulong)at.Get(StopHeight)) : null)
+        {
+            InitialMaxVersion = at.Or(MaxVersionFormat.Initial, null!),
+        };
         return _ => strategy;
     }
 }

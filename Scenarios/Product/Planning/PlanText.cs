@@ -96,7 +96,7 @@ public static class PlanText
         foreach (WrittenFault fault in scenario.Faults) to.Write(Line($"  fault: {fault.Written}"));
         if (scenario.Outages is { } outages) to.Write(Line($"  outages: {outages.Written}"));
         foreach (WrittenLiar liar in scenario.Liars) to.Write(Line($"  Byzantine: {liar.Written}"));
-        if (scenario.Upgrade is { } upgrade) WriteUpgrade(to, upgrade);
+        if (scenario.Upgrade is { } upgrade) WriteUpgrade(to, upgrade, scenario.Protocol);
         if (scenario.Grid is { Text: var grid, KeepsSensitivities: var isAsWritten })
         {
             string strategies = Words.Count(grid.Strategies.Count, "strategy", "strategies");
@@ -139,7 +139,7 @@ public static class PlanText
         to.Write(Line($"  behaviour: {behaviour.Name} on {share:0.#########} of chunks{kind}, of {who}"));
     }
 
-    private static void WriteUpgrade(TextWriter to, WrittenUpgrade upgrade)
+    private static void WriteUpgrade(TextWriter to, WrittenUpgrade upgrade, WrittenProtocol? protocol)
     {
         foreach (WrittenImage text in upgrade.ImageTexts)
         {
@@ -156,6 +156,8 @@ public static class PlanText
         }
 
         to.Write(Line($"  strategy: {upgrade.WrittenStrategy.Name}"));
+        if (MaxVersionFormat.StrategyOf(upgrade, protocol).InitialRange is { MaxVersion: var maximum })
+            to.Write(Line($"  maximum version: {maximum} below the first boundary; verification nodes stop too"));
         if (upgrade.HasNetworkReference) to.Write("  reference: the network's own results\n");
         if (upgrade.Strategy.Spork is { } spork)
             to.Write(Line($"  spork: after {spork.At.TotalSeconds:0.###} s, to {upgrade.Images[spork.Image].Name}"));

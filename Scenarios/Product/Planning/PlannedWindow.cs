@@ -34,7 +34,7 @@ internal static class PlannedWindow
     {
         if (runs[0].Scenario.DivergenceWindow is { } written) return written;
         Window[] steps = [.. runs.DistinctBy(run => (run.Key.Scenario, run.Key.Set))
-            .Where(run => run.Spec.Upgrade is not null).SelectMany(StepsOf)
+            .Where(run => run.Spec.Upgrade is not null).SelectMany(run => StepsOf(run))
             .DefaultIfEmpty(new Window(SimTime.Zero, SimTime.Zero + Lead))];
         long from = SimTime.Max(SimTime.Zero, steps.Min(step => step.From) - Lead).Nanoseconds / Step.Nanoseconds;
         SimDuration settling = runs.Any(run => run.Spec.HasImageCosts) ? ImpactPeriods.Settling : SimDuration.Zero;
@@ -71,14 +71,23 @@ internal static class PlannedWindow
         ?? PlannedLength.TimeOf(Activations(run).DefaultIfEmpty().Max(), run.Set);
 
     /// <summary>Each planned step, from its beginning until the nodes that it restarts process blocks again.</summary>
+    /// <remarks>Under a maximum version, a step can take two more swaps: to the old image, and back.</remarks>
     private static IEnumerable<Window> StepsOf(PlannedRun run)
+    {
+        UpgradeSpec upgrade = run.Spec.Upgrade!;
+        SimDuration load = run.Spec.Pipeline is not { } pipeline ? SimDuration.Zero
+            : run.Spec.AllProcessing.Max(work =>
+                Slow(pipeline.Execution.Ledger == LedgerPlace.InProcess ? work.LoadState : work.ReachLedger));
+        SimDuration detour = upgrade.Strategy.InitialRange is null ? SimDuration.Zero
+            : (Slow(upgrade.Operators.SwapDelay) + upgrade.StartUpAt(NinetyNinth) + load).Times(2);
+        return StepsOf(run, load).Select(step => new Window(step.From, step.Until + detour));
+    }
+
+    private static IEnumerable<Window> StepsOf(PlannedRun run, SimDuration load)
     {
         RunSpec spec = run.Spec;
         UpgradeSpec upgrade = spec.Upgrade!;
         OperatorSpec operators = upgrade.Operators;
-        SimDuration load = spec.Pipeline is not { } pipeline ? SimDuration.Zero
-            : spec.AllProcessing.Max(work =>
-                Slow(pipeline.Execution.Ledger == LedgerPlace.InProcess ? work.LoadState : work.ReachLedger));
         SimDuration startUp = upgrade.StartUpAt(NinetyNinth);
         SimDuration migration =
             startUp + operators.Migrations.Select(role => Slow(role.Time)).DefaultIfEmpty().Max();

@@ -58,7 +58,7 @@ internal sealed class ResolvedUpgrade(
         var spec = new UpgradeSpec
         {
             Images = text.Images,
-            Strategy = text.Strategy,
+            Strategy = MaxVersionFormat.StrategyOf(text, scenario.Protocol),
             Initial = initial,
             Releases = [.. text.Releases.Select(entry => new Release(entry.At, IndexOf(entry.Image)))],
             Rollouts = Rollouts(),

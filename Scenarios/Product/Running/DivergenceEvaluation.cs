@@ -71,9 +71,7 @@ internal static class DivergenceEvaluation
             .OrderDescending().Select(share => FormattableString.Invariant($"{share / 1e7:0.#######}%")));
     }
 
-    private static string? DrawbackOf(PlannedRun run) =>
-        run.Met.Upgrade is { WrittenStrategy.Kind: { Ahead: { } ahead, Name: var strategy } } upgrade
-            && upgrade.Images.Any(image => image.Behaviours.Count > 0)
-            ? $"Drawback of {strategy}: it is not implemented in flow-go, {ahead}."
-            : null;
+    private static string? DrawbackOf(PlannedRun run) => StrategyRules.Ahead(run) is var (name, lack)
+        ? $"Drawback of {name}: it is not implemented in flow-go, {lack}."
+        : null;
 }

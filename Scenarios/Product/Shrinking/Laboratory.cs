@@ -135,7 +135,7 @@ internal sealed class SelfStops(IReadOnlyList<NodeSpec> nodes) : IProbe
                 if (spoke[node] == entry.At && entry.At > SimTime.Zero)
                     known.Add((nodes[node].Role, outdated[node] == entry.At));
                 break;
-            case Notice.UnsupportedVersion or Notice.StoppedAtBoundary:
+            case Notice.UnsupportedVersion or Notice.StoppedAtBoundary or Notice.OutsideVersionRange:
                 spoke[node] = outdated[node] = entry.At;
                 break;
             case not Notice.Ending:

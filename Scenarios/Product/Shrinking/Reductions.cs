@@ -19,7 +19,7 @@ internal static class Reductions
     /// <summary>Amounts that are no size: less of them is not simpler.</summary>
     private static readonly Regex NoSize = new(
         @"^/(name|question|profile|seeds|sets|parameters|network|processing|expect|upgrade/images)\b"
-        + @"|/(target-view-time|weight|version|sensitivity|nodes\[\])$");
+        + @"|/(target-view-time|weight|((initial-)?max-)?version|sensitivity|nodes\[\])$");
 
     private static readonly Regex OfPeople = new(@"^/nodes/(?!weight)|^/pipeline/clusters$|/count$");
 

@@ -54,7 +54,7 @@ public sealed class StrategyFormatTests
         "s.yaml:17:48: 0s is out of range; allowed: 1s to 8784h0m0s")]
     [TestCase("name: hcu, image: new", true, "s.yaml:17:37: only 'spork' supports image, at and preparation")]
     [TestCase("name: spork, image: new, at: 120s, knowledge: snapshot", true,
-        "s.yaml:17:65: only 'hcu' supports knowledge, also-stop, verifiers and stop-height")]
+        "s.yaml:17:65: only 'hcu' supports knowledge, also-stop, verifiers, stop-height and initial-max-version")]
     [TestCase("name: hcu, stop-height: 7", true,
         "s.yaml:17:43: 'stop-height' and 'verifiers: flag' must be used together")]
     [TestCase("name: hcu, also-stop: { verification: 3 }, verifiers: flag, stop-height: 7", true,
@@ -69,7 +69,7 @@ public sealed class StrategyFormatTests
         "s.yaml:17:41: the run is planned to last 300 views, so the stop height must not be greater; reduce it, or "
         + "write a longer 'duration'")]
     [TestCase("name: rolling, knowledge: snapshot", true,
-        "s.yaml:17:45: only 'hcu' supports knowledge, also-stop, verifiers and stop-height")]
+        "s.yaml:17:45: only 'hcu' supports knowledge, also-stop, verifiers, stop-height and initial-max-version")]
     [TestCase("name: hcu", false,
         "s.yaml:11:7: this strategy needs a protocol section: it waits for a service event")]
     public void A_mistake_is_one_line_with_its_place(string strategy, bool hasProtocol, string message)

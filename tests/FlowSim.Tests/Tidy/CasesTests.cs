@@ -78,6 +78,7 @@ public sealed class CasesTests
         new Notice.IncidentNoticed(0), new Notice.Mended(Remedy.RollBack),
         new Notice.WaveReviewed(0, 0, true), new Notice.StoppedAtBoundary(Block.Height),
         new Notice.UnsupportedVersion(Block.View, 3), new Notice.Sporked(Block),
+        new Notice.OutsideVersionRange(Block.Height, new(default, "0.0.0") { MaxVersion = "0.41" }, IsTooNew: true),
     ];
 
     private static readonly NodeSpec[] Pair =

@@ -16,26 +16,29 @@ internal sealed class OperatorWorld
     /// <param name="edit">Changes what no key can.</param>
     public OperatorWorld(string upgrade, int seconds, string more = "", Func<RunSpec, RunSpec>? edit = null)
     {
-        PlannedRun run = Plan.Of(Written.Load(FormattableString.Invariant($$"""
-            format: 2
-            scenarios:
-              - name: operators
-                question: What comes of it?
-                profile: mainnet-2025
-                nodes: { consensus: 7, collection: 4, execution: 4, verification: 5, access: 2 }
-                pipeline: { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
-                epoch: { views: 1000, target-view-time: 800ms }
-                upgrade: { {{upgrade}} }
-                {{more}}
-                seeds: [1]
-                duration: { time: {{seconds}}s }
-                sets: [ { name: base } ]
-            """))).Single();
+        PlannedRun run = Plan.Of(Written.Load(Text(upgrade, seconds, more))).Single();
         Spec = edit?.Invoke(run.Spec) ?? run.Spec;
         var observer = new RunObserver(run.Key, Spec, run.Scenario.WarmupViews);
         Trace = StrategyWorld.Run(Spec, observer);
         Measured = observer.Measure();
     }
+
+    /// <summary>The scenario file of such a run.</summary>
+    public static string Text(string upgrade, int seconds, string more) => FormattableString.Invariant($$"""
+        format: 2
+        scenarios:
+          - name: operators
+            question: What comes of it?
+            profile: mainnet-2025
+            nodes: { consensus: 7, collection: 4, execution: 4, verification: 5, access: 2 }
+            pipeline: { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
+            epoch: { views: 1000, target-view-time: 800ms }
+            upgrade: { {{upgrade}} }
+            {{more}}
+            seeds: [1]
+            duration: { time: {{seconds}}s }
+            sets: [ { name: base } ]
+        """);
 
     public RunSpec Spec { get; }
 

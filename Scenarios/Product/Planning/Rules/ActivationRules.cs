@@ -18,12 +18,13 @@ internal static class ActivationRules
         if (run.Scenario.Expectations.Any(expected => expected is { Metric: "outdated-stops", Min: > 0 })) yield break;
         foreach (Activation activation in Activations(protocol, upgrade.Strategy))
         {
-            if (upgrade.Images.FirstOrDefault(activation.Suffices) is not { } enough) continue;
+            if (upgrade.Images.FirstOrDefault(image => activation.Allows(Role.Execution, image)) is not { } enough)
+                continue;
             ILookup<Role, int> stranded = Enumerable.Range(0, nodes.Count)
                 .Where(node => nodes[node] is { FirstEpoch: 0, LastEpoch: int.MaxValue }
                     && activation.Stops(nodes[node].Role, upgrade.FirstOf(node))
                     && !ImageRules.Given(upgrade, one => one == node)
-                        .Any(image => activation.Suffices(upgrade.Images[image])))
+                        .Any(image => activation.Allows(nodes[node].Role, upgrade.Images[image])))
                 .ToLookup(node => nodes[node].Role);
             if (stranded.Count == 0) continue;
             string who = Words.List([.. stranded.OrderBy(role => role.Key)
@@ -50,7 +51,7 @@ internal static class ActivationRules
                         Invariant($"version {boundary.Version} at height {boundary.Height.Value}"),
                         (role, image) => strategy.StopOf(role, image, default) is not null
                             || (role == Role.Verification && strategy.VerifierStop(isFirst: true) is not null),
-                        image => !(image.Version?.CompareTo(required) < 0));
+                        image => !(image.Version?.CompareTo(required) < 0), boundary);
                     break;
                 case ContractCall.Emit { Event: ServiceEvent.ProtocolStateVersionUpgrade asked }:
                     yield return new Activation(
@@ -77,5 +78,12 @@ internal static class ActivationRules
     /// <param name="Name">How a note names it.</param>
     /// <param name="Stops">Whether it stops a node of a role whose image does not suffice.</param>
     /// <param name="Suffices">Whether an image can run past it.</param>
-    private sealed record Activation(string Name, Func<Role, Image, bool> Stops, Func<Image, bool> Suffices);
+    /// <param name="Boundary">Its boundary, if it is one.</param>
+    private sealed record Activation(
+        string Name, Func<Role, Image, bool> Stops, Func<Image, bool> Suffices, VersionBoundary Boundary = default)
+    {
+        /// <summary>Whether an image suffices, and is not too new for a role.</summary>
+        public bool Allows(Role role, Image image) =>
+            Suffices(image) && !(role is Role.Execution or Role.Verification && image.Exceeds(Boundary));
+    }
 }

@@ -27,6 +27,8 @@ internal static class BehaviourRules
                 || !Differ(own, upgrade.Images[passed[true].LastOrDefault()?.Image ?? 0].ForEveryBlock)
                 || passed[false].FirstOrDefault(change => upgrade.Images[change.Image].ForEveryBlock == own)
                     is not { Height.Value: var height }) continue;
+            if (MaxVersionRules.RangeBelow(run, new Height(height)) is { } range
+                && upgrade.Images[rollout.Image].Exceeds(range)) continue;
             SimTime due = PlannedLength.TimeOf(height, run.Set);
             if (roles is [Role.Verification] && rollout.From + (rollout.Pace.Everybody ?? default) >= due)
                 continue;
@@ -120,7 +122,7 @@ internal static class BehaviourRules
         }
     }
 
-    private static IEnumerable<ContractCall> Asked(PlannedRun run) =>
+    public static IEnumerable<ContractCall> Asked(PlannedRun run) =>
         (run.Spec.Protocol?.Governance ?? []).OrderBy(act => act.At).Select(act => act.Call);
 
     private static IReadOnlyList<SpecifiedChange> ChangesOf(PlannedRun run) => run.Spec.Upgrade!.Specified.Count > 0
@@ -134,7 +136,7 @@ internal static class BehaviourRules
             .Where(Executes).Distinct().Order()];
 
     /// <summary>Whether some chunk comes out differently under two behaviours.</summary>
-    private static bool Differ(Behaviour one, Behaviour other) =>
+    public static bool Differ(Behaviour one, Behaviour other) =>
         one != other && one.SensitivityPerBillion + other.SensitivityPerBillion > 0;
 
     /// <summary>How an image executes the first blocks of the run.</summary>

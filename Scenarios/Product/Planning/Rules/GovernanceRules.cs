@@ -26,7 +26,7 @@ internal static class GovernanceRules
                     break;
                 case ContractCall.SetBoundary { Boundary: var boundary }:
                     SemanticVersion version = SemanticVersion.Parse(boundary.Version)!;
-                    RefuseForImages(plan, at, version, IsTakenBack(plan, i, boundary.Height.Value));
+                    RefuseForImages(plan, at, boundary, IsTakenBack(plan, i, boundary.Height.Value));
                     plan.PlannedLength.Refuse(at, "boundary height", boundary.Height.Value);
                     RefuseBeyondTheEnd(plan, boundary.Height.Value);
                     RefuseFrozen(plan, at, boundary.Height.Value, freeze);
@@ -44,17 +44,23 @@ internal static class GovernanceRules
         }
     }
 
-    private static void RefuseForImages(PlannedUpgrade plan, Place at, SemanticVersion version, bool isTakenBack)
+    private static void RefuseForImages(PlannedUpgrade plan, Place at, VersionBoundary boundary, bool isTakenBack)
     {
+        SemanticVersion version = SemanticVersion.Parse(boundary.Version)!;
         if (!plan.HasStops && plan.Spec.Strategy.Awaits != AwaitedEvent.VersionBoundary)
             throw at.Error($"under '{plan.Text.WrittenStrategy.Name}' no node stops at a version boundary; use the "
                 + "strategy 'hcu', or remove this action");
-        if (plan.Spec.Images.All(image => image.Version?.CompareTo(version) >= 0))
+        // Under a maximum version, such a boundary still raises or lowers the cap.
+        if (plan.Spec.Strategy.InitialRange is null
+            && plan.Spec.Images.All(image => image.Version?.CompareTo(version) >= 0))
             throw at.Error($"no image is older than {version}, so this boundary stops no node; write a newer version, "
                 + "or add an older image");
         if (!isTakenBack && plan.Spec.Images.All(image => image.Version?.CompareTo(version) < 0))
             throw at.Error($"no image has version {version} or newer, so execution halts permanently at this height; "
                 + $"the newest image has {plan.Spec.Images.Select(image => image.Version).Max()}");
+        if (!isTakenBack && !plan.Spec.Images.Any(image => image.Fits(boundary)))
+            throw at.Error($"no image has a version from {version} to {boundary.MaxVersion}.x, so execution halts "
+                + "permanently at this height; write a higher 'max-version', or add such an image");
     }
 
     /// <summary>What governance moves or deletes later may say what it likes until then.</summary>

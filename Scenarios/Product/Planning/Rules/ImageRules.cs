@@ -259,6 +259,7 @@ internal static class ImageRules
         SortedSet<int> given = [.. upgrade.Initial.Where((_, node) => isMeant(node))];
         given.UnionWith(upgrade.Releases.Select(release => release.Image));
         if (upgrade.Strategy.Spork is { } spork) given.Add(spork.Image);
+        if (upgrade.Strategy.InitialRange is not null) given.Add(0);
         bool AreMeant(NodeSet nodes) => nodes.Members.ToArray().Any(isMeant);
         foreach (Rollout rollout in upgrade.Rollouts.Where(rollout => AreMeant(rollout.Nodes)))
         {

@@ -25,7 +25,7 @@ internal static class OperatorRules
             throw migration.Error("all images have the same 'schema', so no database is ever migrated; write "
                 + "'schema: 1' for the new image, or remove this");
         if (plan.Text.WrittenOperator.AsleepAt is { } asleep && plan.Text.Releases.Count == 0
-            && plan.Text.Recoveries.Count == 0 && plan.Spec.Strategy.Spork is null)
+            && plan.Text.Recoveries.Count == 0 && plan.Spec.Strategy is { Spork: null, InitialRange: null })
             throw asleep.Error("'asleep' only delays releases and recoveries, and there are none; write 'releases' or "
                 + "'recovery', or remove this");
     }

@@ -97,11 +97,15 @@ internal static class StrategyRules
     }
 
     /// <summary>Whether flow-go has a strategy in full: else its nodes would not do today what runs show.</summary>
-    public static IEnumerable<Note> AheadOfFlowGo(PlannedRun run)
-    {
-        if (run.Met.Upgrade is { } upgrade
-            && upgrade is { WrittenStrategy.Kind: { Ahead: { } ahead, Name: var strategy } }
-            && upgrade.Images.Any(image => image.Behaviours.Count > 0))
-            yield return new Note($"ahead {strategy}", $"'{strategy}' is not implemented in flow-go, {ahead}");
-    }
+    public static IEnumerable<Note> AheadOfFlowGo(PlannedRun run) => Ahead(run) is var (name, lack)
+        ? [new Note($"ahead {name}", $"'{name}' is not implemented in flow-go, {lack}")]
+        : [];
+
+    /// <summary>The strategy or safeguard of a run that flow-go lacks, with a clause about flow-go; null for none.
+    /// </summary>
+    public static (string Name, string Lack)? Ahead(PlannedRun run) =>
+        run.Spec.Upgrade?.Strategy.InitialRange is not null ? (MaxVersionFormat.OfBoundary.Key, MaxVersionFormat.Ahead)
+        : run.Met.Upgrade is { WrittenStrategy.Kind: { Ahead: { } ahead, Name: var strategy } } upgrade
+            && upgrade.Images.Any(image => image.Behaviours.Count > 0) ? (strategy, ahead)
+        : null;
 }

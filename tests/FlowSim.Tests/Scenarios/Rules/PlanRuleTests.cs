@@ -109,6 +109,11 @@ public sealed class PlanRuleTests
                 "0.42.0", "0.42.0, protocol-versions: [0, 3], "
                     + "behaviours: [ { name: fees, sensitivity: 1, protocol-version: 3 } ]", StringComparison.Ordinal)
                 + " }"), "stops only after the first block of protocol version 3"),
+        ["MaxVersionRules.Enforced"] = (MaxVersionRuleTests.Text("name: beacon-flag"), "no node enforces a maximum"),
+        ["MaxVersionRules.TooWide"] = (MaxVersionRuleTests.Text("name: hcu, initial-max-version: 0.42"),
+            "write 'initial-max-version: 0.41'"),
+        ["MaxVersionRules.NoDowngrade"] = (MaxVersionRuleTests.Text(image: "version: 0.42.0, schema: 1"),
+            "cannot start 'old'"),
         ["ForkRules.Revised"] = (Forks("0.42.0"), "'fork' still activates at 20s"),
         ["ForkRules.SameVersion"] = (Forks("0.41.0"), "give it a higher version"),
         ["TimingRules.TooLate"] = (AtHeight("height: 80, version", "height: 35, version"),

@@ -1,0 +1,30 @@
+using FlowSim.Specs;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Analysis.Timeline;
+
+/// <summary>Which versions may execute a block, in runs with a maximum version.</summary>
+internal sealed class VersionRangeText(RunSpec spec)
+{
+    private readonly VersionBoundary? initial = spec.Upgrade?.Strategy.InitialRange;
+    private readonly SealedBeacons beacons = new();
+    private Height final;
+
+    /// <summary>A block is finalized at some node.</summary>
+    public void Finalized(Block block)
+    {
+        if (initial is null || block.Height <= final || block.Payload is not Payload.Main payload) return;
+        final = block.Height;
+        beacons.AddLastOf(final, [.. payload.Seals.SelectMany(seal => seal.Result.ServiceEvents)]);
+    }
+
+    /// <summary>A sentence about a block; null without a maximum version.</summary>
+    public string? Of(Block block)
+    {
+        if (initial is null) return null;
+        VersionBoundary range = beacons.RangeOf(block.Height, initial.Value);
+        return FormattableString.Invariant($"At height {block.Height.Value}, only versions")
+            + (range == initial ? "" : $" from {range.Version}")
+            + (range.MaxVersion is { } maximum ? $" up to {maximum}.x" : " on") + " may execute or verify the block.";
+    }
+}

@@ -1,0 +1,91 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Upgrades;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Whether a maximum version can do what it is for.</summary>
+internal static class MaxVersionRules
+{
+    /// <summary>The strategy enforces the maximum, and nothing else decides where nodes stop.</summary>
+    public static void Enforced(PlannedUpgrade plan)
+    {
+        WrittenStrategy text = plan.Text.WrittenStrategy;
+        if (plan.Spec.Strategy is not HeightCoordinatedUpgrade { InitialRange: { } initial } hcu)
+        {
+            if (MaxVersionFormat.FirstCapped(plan.Scenario.Protocol) is not { } capped) return;
+            throw capped.Written.At.Error($"under '{text.Name}' no node enforces a maximum version; use the strategy "
+                + "'hcu', or remove 'max-version'");
+        }
+
+        if (plan.Spec.Images[0] is var first && first.Exceeds(initial))
+            throw At(MaxVersionFormat.Initial).Error($"the first image, '{first.Name}', defines the results below the "
+                + $"first boundary, but its version {first.Version} is above this maximum; write "
+                + $"{first.Version!.ToMaximum()} or higher");
+        if (hcu.Learning == BeaconKnowledge.MemoryOnly)
+            throw At(StrategyFormat.Knowledge).Error("a maximum version needs snapshots that carry the version beacon, "
+                + "or new nodes would take every block for one below the first boundary; remove 'knowledge'");
+        if (hcu.VerifierFlag is not null || hcu.Others?.Verification is { Last: > 0 })
+            throw At(hcu.VerifierFlag is null ? StrategyFormat.AlsoStop : StrategyFormat.StopHeight).Error(
+                "under a maximum version, verification nodes stop at the boundary itself; remove "
+                + (hcu.VerifierFlag is null ? "'verification' from 'also-stop'" : "'verifiers' and 'stop-height'"));
+
+        Place At(Field key) => text.Find(key)?.At ?? text.At;
+    }
+
+    /// <summary>The blocks before a boundary allow the image of that boundary, whose rules differ.</summary>
+    public static IEnumerable<Note> TooWide(PlannedRun run)
+    {
+        if (run.Spec.Upgrade is not { Strategy.InitialRange: not null, Specified.Count: 0 } upgrade) yield break;
+        foreach (VersionBoundary boundary in Boundaries(run))
+        {
+            VersionBoundary before = RangeBelow(run, boundary.Height)!.Value;
+            if (ImageOf(upgrade, boundary) is not { } next || ImageOf(upgrade, before) is not { } due
+                || next.Exceeds(before) || !BehaviourRules.Differ(next.ForEveryBlock, due.ForEveryBlock)) continue;
+            string maximum = due.Version!.ToMaximum();
+            string advice = !next.Version!.Exceeds(maximum) ? "patches are free, so give it a higher minor version"
+                : before.Height.Value == 0 ? $"write '{MaxVersionFormat.Initial.Key}: {maximum}'"
+                : Invariant($"write 'max-version: {maximum}' in the boundary at height {before.Height.Value}");
+            yield return new Note($"too wide {next.Name}", $"no maximum version keeps '{next.Name}' from the blocks "
+                + Invariant($"below height {boundary.Height.Value}, so nodes can still diverge on them; {advice}"));
+        }
+    }
+
+    /// <summary>An image migrates the database before it finds that it is too new.</summary>
+    public static IEnumerable<Note> NoDowngrade(PlannedRun run)
+    {
+        if (run.Spec.Upgrade is not { Strategy.InitialRange: { } initial } upgrade) return [];
+        return
+            from range in Boundaries(run).Prepend(initial)
+            from image in upgrade.Images
+            where image.Exceeds(range) && image.Schema > ImageOf(upgrade, range)?.Schema
+            group range by image.Name into ranges
+            select new Note($"no downgrade {ranges.Key}", $"'{ranges.Key}' migrates the database before it checks its "
+                + $"version, so a node that stops as too new cannot start '{ImageOf(upgrade, ranges.First())!.Name}' "
+                + "and stays offline until it is restored from a backup");
+    }
+
+    /// <summary>The version range that is planned for the block before a height; null without a maximum version.
+    /// </summary>
+    public static VersionBoundary? RangeBelow(PlannedRun run, Height height) =>
+        run.Spec.Upgrade!.Strategy.InitialRange is { } initial
+            ? Boundaries(run).LastOrDefault(boundary => boundary.Height < height, initial)
+            : null;
+
+    private static Image? ImageOf(UpgradeSpec upgrade, VersionBoundary range) =>
+        SpecifiedChange.ImageMeeting(upgrade.Images, range.Version) is { } image ? upgrade.Images[image] : null;
+
+    /// <summary>The boundaries that governance does not take back, by height.</summary>
+    private static IList<VersionBoundary> Boundaries(PlannedRun run)
+    {
+        SortedList<Height, VersionBoundary> standing = [];
+        foreach (ContractCall call in BehaviourRules.Asked(run))
+        {
+            if (call is ContractCall.SetBoundary { Boundary: var set }) standing[set.Height] = set;
+            else if (call is ContractCall.DeleteBoundary delete) standing.Remove(delete.Height);
+        }
+
+        return standing.Values;
+    }
+}

@@ -1,0 +1,44 @@
+using FlowSim.HotStuff;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Executing;
+
+/// <summary>Keeps an execution node within the version range of each block.</summary>
+/// <remarks>The process exits once the next block to execute is finalized and outside the range. For an old image at a
+/// boundary, that is the instant at which flow-go's stop control ends it.</remarks>
+internal sealed class RangeStop(VersionRanges ranges, ExecutionPlan plan)
+{
+    /// <summary>Refused blocks: until they are finalized, another beacon may still allow them.</summary>
+    private readonly List<PlannedBlock> held = [];
+    private bool hasLeft;
+
+    /// <summary>Whether a block that is ready may be executed; if not, it is held back.</summary>
+    public bool Admits(PlannedBlock planned)
+    {
+        if (ranges.Refusal(planned.Block.Height) is null) return true;
+        held.Add(planned);
+        return false;
+    }
+
+    /// <summary>A block is finalized, and may have sealed a beacon.</summary>
+    public void Finalized()
+    {
+        foreach (PlannedBlock planned in held.Items())
+        {
+            planned.IsQueued = false;
+            plan.Consider(planned);
+        }
+
+        held.Clear();
+    }
+
+    /// <summary>Ends the process if it has to, once no block is being executed.</summary>
+    public void LeaveWhenIdle(int running, Effects into)
+    {
+        if (hasLeft || running > 0 || plan.NextFinalized is not { } next
+            || ranges.Refusal(next.Block.Height) is not { } refusal) return;
+        hasLeft = true;
+        into.Report(refusal);
+        into.Exit(StopCause.Outdated);
+    }
+}

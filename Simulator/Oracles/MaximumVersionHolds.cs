@@ -1,0 +1,53 @@
+using FlowSim.Upgrades;
+
+namespace FlowSim.Oracles;
+
+/// <remarks>A boundary may be refused, replaced or not yet known to a node. So an image counts as too new for a height
+/// only if it exceeds the initial maximum, and that of every boundary that governance asks for at or below the height.
+/// </remarks>
+internal sealed class MaximumVersionHolds(Cast cast) : Oracle(
+    "Under a maximum version, no node executes a block, or reports a chunk fault in it, with an image that is too new.",
+    cast)
+{
+    private readonly Image?[] running = new Image?[cast.Nodes];
+
+    /// <summary>The heights of the blocks for which some image is too new.</summary>
+    private readonly Dictionary<BlockId, Height> capped = [];
+
+    private readonly VersionBoundary[] ranges = cast.Spec.Upgrade?.Strategy.InitialRange is { } initial
+        ? [initial, .. (cast.Spec.Protocol?.Governance ?? []).Select(act => act.Call)
+            .OfType<ContractCall.SetBoundary>().Select(set => set.Boundary)]
+        : [];
+
+    public override IReadOnlyList<Type> Hears =>
+        ranges.Length > 0 ? [typeof(Notice.Runs), typeof(Notice.Executed), typeof(Notice.ChunkFault)] : [];
+
+    public override void On(in TraceEvent entry)
+    {
+        switch (entry.Notice)
+        {
+            case Notice.Runs runs:
+                running[entry.Node.Index] = Cast.Spec.Upgrade!.Images[runs.Image];
+                break;
+            case Notice.Executed { Result: var result }:
+                if (Cast.Spec.Upgrade!.Images.Any(image => IsTooNew(image, result.Height)))
+                    capped[result.BlockId] = result.Height;
+                Check(entry, result.BlockId, "executed");
+                break;
+            case Notice.ChunkFault fault:
+                Check(entry, fault.BlockId, "reported a chunk fault at");
+                break;
+        }
+    }
+
+    private void Check(in TraceEvent entry, BlockId block, string did)
+    {
+        if (capped.TryGetValue(block, out Height height) && running[entry.Node.Index] is { } image
+            && IsTooNew(image, height))
+            throw Broken(entry, default, FormattableString.Invariant($"{did} height {height.Value}"),
+                $"version {image.Version} is above the maximum for that height");
+    }
+
+    private bool IsTooNew(Image image, Height height) =>
+        Array.TrueForAll(ranges, range => range.Height > height || image.Exceeds(range));
+}

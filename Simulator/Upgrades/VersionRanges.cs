@@ -1,0 +1,53 @@
+namespace FlowSim.Upgrades;
+
+/// <summary>The maximum-version safeguard: which blocks an image may execute or verify. flow-go has none.</summary>
+/// <remarks>The boundary in force for a block gives a minimum and a maximum. Both are checked per block, because a node
+/// that replays old blocks with an old image must stop at every boundary on its way, also at one that the newest beacon
+/// no longer lists.</remarks>
+/// <param name="image">What the process runs.</param>
+/// <param name="initial">The range of the blocks below the first boundary.</param>
+/// <param name="known">The beacons that the node has indexed, also those to come.</param>
+internal sealed class VersionRanges(Image image, VersionBoundary initial, SealedBeacons known)
+{
+    private VersionBoundary? fitting;
+
+    /// <summary>Why the image must leave a block alone; null if it may process it.</summary>
+    public Notice.OutsideVersionRange? Refusal(Height height)
+    {
+        VersionBoundary inForce = known.RangeOf(height, initial);
+        if (inForce != fitting && !image.Fits(inForce))
+            return new Notice.OutsideVersionRange(height, inForce, image.Exceeds(inForce));
+        fitting = inForce;
+        return null;
+    }
+}
+
+/// <summary>The images that each operator can install when a node stops outside its version range.</summary>
+/// <remarks>They are the releases, the images that the node has had, and the first image. Of those within the range the
+/// operator takes the one that came last, so a node that was downgraded gets back the image that it had.</remarks>
+internal sealed class AvailableImages(UpgradeSpec spec)
+{
+    private readonly List<(int Node, Choice Had)> installed = [];
+
+    /// <summary>A rollout, an act or a recovery has put an image onto a node's disk.</summary>
+    public void Installed(SimTime now, int node, int image) => installed.Add((node, new Choice(image, now)));
+
+    /// <summary>The image for a range, or else the first suitable release to come; null if there is neither.</summary>
+    public Choice? For(int node, VersionBoundary range, SimTime now)
+    {
+        Choice[] all =
+        [
+            new(0, SimTime.Zero), new(node < spec.Initial.Count ? spec.Initial[node] : 0, SimTime.Zero),
+            .. spec.Releases.Select((release, index) => new Choice(release.Image, release.At, index)),
+            .. installed.Where(one => one.Node == node).Select(one => one.Had),
+        ];
+        Choice[] suitable = [.. all.Where(one => spec.Images[one.Image].Fits(range)).OrderBy(one => one.Since)];
+        return suitable.LastOrDefault(one => one.Since <= now) ?? suitable.FirstOrDefault();
+    }
+
+    /// <summary>An image that an operator can install.</summary>
+    /// <param name="Image">Its number.</param>
+    /// <param name="Since">From when on.</param>
+    /// <param name="Release">The index of its release; null if the operator has it from elsewhere.</param>
+    internal sealed record Choice(int Image, SimTime Since, int? Release = null);
+}
