@@ -97,7 +97,7 @@ internal sealed class CandidateWorlds(
     public (Candidate? Runs, int Code) Check(YamlMapping profile, bool needsRuns, CancellationToken cancel)
     {
         string path = Path.ChangeExtension(options.File, null) + "-check.yaml";
-        ScenarioFile file = Written(path, WithoutBeside(profile), (Assumed, [(Set, YamlEdit.Mapping())]));
+        ScenarioFile file = Written(path, WithoutBeside(profile), (Assumed, [(Set, Yaml.Mapping())]));
         (Dictionary<(string, string), Candidate> made, int code) =
             Make(file, options with { File = path }, [Assumed], needsRuns, cancel);
         return (code == ExitCode.Ok ? made[(Assumed, Set)] : null, code);

@@ -37,7 +37,7 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
     {
         YamlMapping profile = Of(parameters);
         if (result.Check is { IsReproduced: false })
-            profile = With(profile, "description", Scalar($"{Warning}. {Description}"));
+            profile = profile.With("description", Yaml.Word($"{Warning}. {Description}"));
         string[] comments =
         [
             .. result.Check is { IsReproduced: false } ? [$"WARNING: THIS PROFILE {Warning}."] : (string[])[],
@@ -61,11 +61,11 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
     /// <summary>The profile with some node parameters.</summary>
     public YamlMapping Of(YamlMapping parameters)
     {
-        YamlMapping changed = With(With(from, "profile", Scalar(Name)), "description", Scalar(Description));
-        YamlScalar leaders = Scalar(FormattableString.Invariant($"{known.Leaders}"));
-        changed = Lay(changed, "nodes", Mapping(("consensus", leaders)));
-        changed = With(changed, "epoch", Paced((YamlMapping)changed.Find("epoch")!));
-        if (parameters.Entries.Count > 0) changed = With(changed, WorldFormat.Parameters.Key, parameters);
+        YamlMapping changed = from.With("profile", Name).With("description", Description);
+        YamlScalar leaders = Yaml.Word(FormattableString.Invariant($"{known.Leaders}"));
+        changed = Lay(changed, "nodes", Yaml.Mapping(("consensus", leaders)));
+        changed = changed.With("epoch", Paced((YamlMapping)changed.Find("epoch")!));
+        if (parameters.Entries.Count > 0) changed = changed.With(WorldFormat.Parameters.Key, parameters);
         List<YamlNode> fitted = [.. changed.Find("calibration") is { } own ? own.Each : []];
         foreach (Indication finding in Findings.Where(finding => finding.Saying == Saying.Contradicted))
         {
@@ -75,19 +75,19 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
                 else foreach (YamlEntry cost in ((YamlMapping)part.Value).Entries)
                 {
                     fitted.RemoveAll(one => Is(((YamlMapping)one).Find("constant"), cost.Key.Text));
-                    fitted.Add(Mapping(("constant", cost.Key), ("cost", Likeliest(finding, cost.Value)),
-                        ("fitted-on", Scalar($"{source}: {FitText.Answer(finding)}")),
-                        ("predicts", Scalar(FitText.Predicted(fit!)))));
+                    fitted.Add(Yaml.Mapping(("constant", cost.Key), ("cost", Likeliest(finding, cost.Value)),
+                        ("fitted-on", Yaml.Word($"{source}: {FitText.Answer(finding)}")),
+                        ("predicts", Yaml.Word(FitText.Predicted(fit!)))));
                     if (changed.Find("processing") is YamlMapping costs)
-                        changed = With(changed, "processing", Without(costs, cost.Key.Text));
+                        changed = changed.With("processing", costs.With(cost.Key.Text, null));
                 }
             }
         }
 
-        if (fitted.Count > 0) changed = With(changed, "calibration", new YamlList(Here, fitted));
+        if (fitted.Count > 0) changed = changed.With("calibration", fitted);
         YamlNode[] open = [.. changed.Find("assumed") is YamlList assumed
             ? assumed.Items.Cast<YamlMapping>().Select(StillOpen).OfType<YamlNode>() : []];
-        return open.Length > 0 ? With(changed, "assumed", new YamlList(Here, open)) : Without(changed, "assumed");
+        return changed.With("assumed", open);
     }
 
     private string Description => $"{Before}, fitted to {source}.";
@@ -96,9 +96,9 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
     private static YamlNode Likeliest(Indication finding, YamlNode cost)
     {
         if (finding.Range is not { Likeliest: var seconds }) return cost;
-        YamlScalar median = Scalar(FormattableString.Invariant($"{1000 * seconds:0.###}ms"));
+        YamlScalar median = Yaml.Word(FormattableString.Invariant($"{1000 * seconds:0.###}ms"));
         return cost is not YamlMapping { Entries: [{ Value: YamlMapping form } only] } ? median
-            : new YamlMapping(Here, [only with { Value = With(form, "median", median) }]);
+            : Yaml.Mapping((only.Key.Text, form.With("median", median)));
     }
 
     /// <summary>An assumption with the alternatives that the data do not rule out; null if none is left.</summary>
@@ -108,7 +108,7 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
         if (finding is null) return assumption;
         YamlNode[] left = [.. ((YamlList)assumption.Find("instead")!).Items.Where((_, i) =>
             i + 1 != finding.InProfile && finding.Against[i + 1] <= 1)];
-        return left.Length == 0 ? null : With(assumption, "instead", new YamlList(Here, left));
+        return left.Length == 0 ? null : assumption.With("instead", left);
     }
 
     /// <summary>The sections that the chosen alternative overrides. A profile has no faults.</summary>
@@ -121,36 +121,19 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
     {
         double views = EpochFormat.Section.Read(epoch).Views;
         string length = FormattableString.Invariant($"{Math.Max(1, Math.Round(views * known.ViewSeconds)):0}s");
-        return With(Without(epoch, "target-view-time"), "target-duration", Scalar(length));
+        return epoch.With("target-view-time", null).With("target-duration", length);
     }
 
     private static YamlMapping Lay(YamlMapping profile, string key, YamlNode over)
     {
         Shape shape = WorldFormat.Fields.First(field => field.Key.Equals(key, StringComparison.Ordinal)).Shape;
-        return With(profile, key, profile.Find(key) is { } under ? shape.Merge(under, over) : over);
+        return profile.With(key, profile.Find(key) is { } under ? shape.Merge(under, over) : over);
     }
 }
 
-/// <summary>Builds and changes the YAML that <c>fit</c> and <c>relive</c> write.</summary>
+/// <summary>Reads and comments the YAML that <c>fit</c> and <c>relive</c> write.</summary>
 internal static class YamlEdit
 {
-    public static readonly Place Here = new("the fitted profile", 1, 1);
-
-    public static YamlMapping With(YamlMapping mapping, string key, YamlNode value) => mapping.Find(key) is null
-        ? mapping with { Entries = [.. mapping.Entries, new YamlEntry(Scalar(key), value)] }
-        : mapping with
-        {
-            Entries = [.. mapping.Entries.Select(entry => Is(entry.Key, key) ? entry with { Value = value } : entry)],
-        };
-
-    public static YamlMapping Without(YamlMapping mapping, string key) =>
-        mapping with { Entries = [.. mapping.Entries.Where(entry => !Is(entry.Key, key))] };
-
-    public static YamlMapping Mapping(params (string Key, YamlNode Value)[] entries) =>
-        new(Here, [.. entries.Select(entry => new YamlEntry(Scalar(entry.Key), entry.Value))]);
-
-    public static YamlScalar Scalar(string text) => new(Here, text, IsQuoted: false);
-
     public static bool Is(YamlNode? node, string text) =>
         node is YamlScalar scalar && scalar.Text.Equals(text, StringComparison.Ordinal);
 

@@ -152,13 +152,13 @@ internal sealed class NodeParameters
     private static YamlMapping Over(YamlMapping under, IReadOnlyList<YamlEntry> flags, IReadOnlyList<YamlEntry> gains)
     {
         string key = ParameterFormat.Constants.Key;
-        YamlMapping changed = flags.Aggregate(under, (all, flag) => YamlEdit.With(all, flag.Key.Text, flag.Value));
-        return gains.Count == 0 ? changed : YamlEdit.With(changed, key, gains.Aggregate(
+        YamlMapping changed = flags.Aggregate(under, (all, flag) => Yaml.With(all, flag.Key.Text, flag.Value));
+        return gains.Count == 0 ? changed : Yaml.With(changed, key, gains.Aggregate(
             under.Find(key) as YamlMapping ?? new YamlMapping(Here, []),
-            (all, gain) => YamlEdit.With(all, gain.Key.Text, gain.Value)));
+            (all, gain) => Yaml.With(all, gain.Key.Text, gain.Value)));
     }
 
-    private static YamlEntry Entry(string key, string value) => new(YamlEdit.Scalar(key), YamlEdit.Scalar(value));
+    private static YamlEntry Entry(string key, string value) => new(Yaml.Word(key), Yaml.Word(value));
 
     private static UnknownParameter Ranged(string key, IEnumerable<double> levels) =>
         new(key, [.. levels.Select(level => Math.Round(level, 3)).Distinct()]);

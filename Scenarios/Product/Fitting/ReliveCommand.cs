@@ -110,7 +110,7 @@ public sealed class ReliveCommand(IReadOnlyList<string> files, (string Name, Inp
         Dictionary<string, string> renamed = new(StringComparer.Ordinal);
         foreach (string id in taken.Order(StringComparer.Ordinal).ToArray())
         {
-            if (Scalars.Label.Takes(YamlEdit.Scalar(id)) && !id.AsSpan().ContainsAny('*', '[')) continue;
+            if (Scalars.Label.Takes(Yaml.Word(id)) && !id.AsSpan().ContainsAny('*', '[')) continue;
             string plain = "node-" + string.Concat(id.Where(char.IsAsciiLetterOrDigit).Take(64)), name = plain;
             for (int i = 2; !taken.Add(name); i++) name = FormattableString.Invariant($"{plain}-{i}");
             renamed[id] = name;

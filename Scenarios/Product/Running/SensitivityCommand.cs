@@ -24,26 +24,11 @@ public sealed class SensitivityCommand(RunOptions options, TextWriter output, Te
     /// <returns>One of <see cref="ExitCode"/>: an assumption that turns an answer, or may, is a missed expectation.
     /// </returns>
     /// <exception cref="ScenarioException">A mistake in the input; nothing was written.</exception>
-    public int Run(CancellationToken cancel)
-    {
-        var file = ScenarioFile.Load(options.File);
-        Scenario[] scenarios = [.. options.Selection.Of(Plan.Of(file)).Select(run => run.Scenario).Distinct()];
-        foreach (Scenario scenario in scenarios) RefuseFixed(scenario);
-        int code = ExitCode.Ok;
-        foreach (Scenario scenario in scenarios)
-        {
-            code = Math.Max(code, Vary(file, scenario, cancel));
-            if (code > ExitCode.ExpectationMissed) return code;
-        }
-
-        return code;
-    }
+    public int Run(CancellationToken cancel) =>
+        VariedWorlds.ForEach(options, RefuseFixed, (file, scenario) => Vary(file, scenario, cancel));
 
     private static void RefuseFixed(Scenario scenario)
     {
-        if (!scenario.ComparesSets)
-            throw new ScenarioException($"scenario {scenario.Name} is a {scenario.CellKind}, "
-                + "which has no single answer; choose another with --scenario");
         if (scenario.Assumed.Count == 0)
             throw new ScenarioException($"scenario {scenario.Name}: neither it nor its profile lists model "
                 + "assumptions; add them under 'assumed'");
@@ -90,26 +75,11 @@ public sealed class RobustnessCommand(RunOptions options, TextWriter output, Tex
     /// <summary>Makes the runs that are missing, scenario by scenario.</summary>
     /// <returns>One of <see cref="ExitCode"/>: a world that turns an answer is a missed expectation.</returns>
     /// <exception cref="ScenarioException">A mistake in the input; nothing was written.</exception>
-    public int Run(CancellationToken cancel)
-    {
-        var file = ScenarioFile.Load(options.File);
-        Scenario[] scenarios = [.. options.Selection.Of(Plan.Of(file)).Select(run => run.Scenario).Distinct()];
-        foreach (Scenario scenario in scenarios) Refuse(scenario);
-        int code = ExitCode.Ok;
-        foreach (Scenario scenario in scenarios)
-        {
-            code = Math.Max(code, Try(file, scenario, cancel));
-            if (code > ExitCode.ExpectationMissed) return code;
-        }
-
-        return code;
-    }
+    public int Run(CancellationToken cancel) =>
+        VariedWorlds.ForEach(options, Refuse, (file, scenario) => Try(file, scenario, cancel));
 
     private static void Refuse(Scenario scenario)
     {
-        if (!scenario.ComparesSets)
-            throw new ScenarioException($"scenario {scenario.Name} is a {scenario.CellKind}, "
-                + "which has no single answer; choose another with --scenario");
         IReadOnlyList<string> metrics = scenario.Criteria.Deciding.Decides;
         if (metrics.All(metric => MetricCatalogue.Named(metric).Criterion.IsHigherGood is null))
             throw new ScenarioException($"scenario {scenario.Name}: {metrics[0]} has no preferred direction, so it has "
@@ -169,6 +139,20 @@ internal sealed class VariedWorlds
         NotVaried = [.. worlds.Where(world => IsSame(world.Name)).Select(world => world.Assumption)
             .Distinct(StringComparer.Ordinal)];
         worlds.RemoveAll(world => IsSame(world.Name));
+    }
+
+    /// <summary>Checks all selected scenarios, and then varies one after the other.</summary>
+    /// <returns>The gravest exit code.</returns>
+    public static int ForEach(RunOptions options, Action<Scenario> check, Func<ScenarioFile, Scenario, int> vary)
+    {
+        var file = ScenarioFile.Load(options.File);
+        Scenario[] scenarios = [.. options.Selection.Of(Plan.Of(file)).Select(run => run.Scenario).Distinct()];
+        if (Array.Find(scenarios, one => !one.ComparesSets) is { } cells)
+            throw new ScenarioException($"scenario {cells.Name} is a {cells.CellKind}, which has no single answer; "
+                + "choose another with --scenario");
+        Array.ForEach(scenarios, check);
+        return scenarios.Aggregate(ExitCode.Ok, (code, scenario) =>
+            code > ExitCode.ExpectationMissed ? code : Math.Max(code, vary(file, scenario)));
     }
 
     /// <summary>What the worlds are called.</summary>

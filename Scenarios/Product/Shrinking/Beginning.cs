@@ -32,21 +32,18 @@ public static class Beginning
         WrittenSet set = ScenarioFormat.Section.Read(written).Sets.First(set => Is(set.Name, run.Set.Name));
         foreach (string key in OfReports) written = written.With(key, null);
         return written
-            .With("question", Yaml.Word(question))
+            .With("question", question)
             .With("nodes", Nodes(scenario, written.Find("nodes")))
             .With("epoch", Epoch(run.Set.Epoch, set.Epoch, written.Find("epoch")))
-            .With("seeds", Yaml.List(Yaml.Word(Text(run.Spec.Seed))))
-            .With("warmup-views", Yaml.Word(Text(scenario.WarmupViews)))
+            .With("seeds", Yaml.List(run.Spec.Seed))
+            .With("warmup-views", scenario.WarmupViews)
             .With("sets", Yaml.List(Set(set, written.Find("sets"))))
             .With("expect", Expectations(written.Find("expect"), set.Name));
     }
 
     /// <summary>How many nodes of each role a scenario has, whoever says so.</summary>
-    public static YamlMapping Counts(Scenario scenario)
-    {
-        YamlScalar CountOf(Role of) => Yaml.Word(Text((ulong)scenario.Nodes.Count(node => node.Role == of)));
-        return Yaml.Mapping([.. Roles.Select(role => (NodesFormat.NameOf(role), (YamlNode)CountOf(role)))]);
-    }
+    public static YamlMapping Counts(Scenario scenario) => Yaml.Mapping([.. Roles.Select(role =>
+        (NodesFormat.NameOf(role), (object?)scenario.Nodes.Count(node => node.Role == role)))]);
 
     /// <summary>A list of nodes stays, as do their weights.</summary>
     private static YamlNode Nodes(Scenario scenario, YamlNode? written) => written is YamlScalar list ? list
@@ -56,43 +53,28 @@ public static class Beginning
     private static YamlMapping Epoch(EpochPlan epoch, params IEnumerable<YamlNode?> written)
     {
         decimal view = epoch.TargetViewTime * SimDuration.NanosecondsPerSecond;
-        YamlMapping all = Yaml.Mapping(("views", Yaml.Word(Text(epoch.Views))), decimal.IsInteger(view)
-            ? ("target-view-time", Yaml.Word(GoDuration.FormatFlag(epoch.TargetView)))
-            : ("target-duration", Yaml.Word(FormattableString.Invariant($"{epoch.TargetSeconds}s"))));
-        if (epoch.BehindSeconds != 0)
-            all = all.With("behind-schedule", Yaml.Word(FormattableString.Invariant($"{epoch.BehindSeconds}s")));
-        YamlNode? leaders = written.OfType<YamlMapping>().Select(one => one.Find("leaders")).OfType<YamlNode>()
-            .FirstOrDefault();
-        return leaders is null ? all : all.With("leaders", leaders);
+        return Yaml.Mapping(("views", epoch.Views),
+            decimal.IsInteger(view) ? ("target-view-time", GoDuration.FormatFlag(epoch.TargetView))
+                : ("target-duration", FormattableString.Invariant($"{epoch.TargetSeconds}s")),
+            ("behind-schedule",
+                epoch.BehindSeconds == 0 ? null : FormattableString.Invariant($"{epoch.BehindSeconds}s")),
+            ("leaders", written.OfType<YamlMapping>().Select(one => one.Find("leaders")).OfType<YamlNode>()
+                .FirstOrDefault()));
     }
 
     /// <summary>The set alone; one of a sweep has no name that a set may have.</summary>
-    private static YamlMapping Set(WrittenSet set, YamlNode? written) => new(set.NameAt.At,
-    [
-        new YamlEntry(Yaml.Word("name"), Yaml.Word(
-            Is(set.Name, SetFormat.DefaultName)
+    private static YamlMapping Set(WrittenSet set, YamlNode? written) => Yaml.Mapping(
+        ("name", Is(set.Name, SetFormat.DefaultName)
             || written?.Each.OfType<YamlMapping>().Any(one => one.Find("name")?.At == set.NameAt.At) == true
                 ? set.Name
-                : "swept")),
-        .. set.Protocol is { } protocol ? [new YamlEntry(Yaml.Word("protocol"), protocol)] : (YamlEntry[])[],
-        .. set.Processing is { } processing ? [new YamlEntry(Yaml.Word("processing"), processing)]
-            : (YamlEntry[])[],
-        .. set.Parameters.Entries,
-    ]);
+                : "swept"),
+        ("protocol", set.Protocol), ("processing", set.Processing)).With(set.Parameters);
 
-    /// <summary>What is expected of the set; null for nothing.</summary>
-    private static YamlList? Expectations(YamlNode? written, string set)
-    {
-        YamlMapping[] all =
-        [
-            .. (written?.Each ?? []).OfType<YamlMapping>()
-                .Where(one => one.Find("set") is not { } only || Is(Scalars.SetName.Read(only), set))
-                .Select(one => one.With("set", null)),
-        ];
-        return all.Length == 0 ? null : Yaml.List(all);
-    }
+    /// <summary>What is expected of the set.</summary>
+    private static IEnumerable<YamlMapping> Expectations(YamlNode? written, string set) =>
+        (written?.Each ?? []).OfType<YamlMapping>()
+            .Where(one => one.Find("set") is not { } only || Is(Scalars.SetName.Read(only), set))
+            .Select(one => one.With("set", null));
 
     private static bool Is(string text, string other) => string.Equals(text, other, StringComparison.Ordinal);
-
-    private static string Text(ulong number) => number.ToString(CultureInfo.InvariantCulture);
 }
