@@ -264,7 +264,8 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
                 : Judgement.Of(pairs.Sample, pairs.Typical!.Value, p, margin, criterion.IsHigherGood);
             double evidence = family.EvidenceFor(pairs);
             int? needed = claim != Claim.Undecided ? null
-                : pairs.IsOfWindow ? BoundedMean.SeedsFor(pairs.Sample!, pairs.Typical!, margin ?? 0, evidence)
+                : pairs.IsOfWindow ? BoundedMean.SeedsFor(pairs.Sample!, pairs.Typical!, margin ?? 0,
+                    double.IsFinite(evidence) ? evidence : family.LeastEvidence)
                 : SeedsNeeded.Of(pairs.Sample!, margin, evidence);
             return new Judged(set, pairs.Typical, pairs.Sample, pairs.Unpaired, p, claim, needed)
             {
@@ -346,7 +347,10 @@ public sealed class Family
 
     private static double EvidenceFor(double weight) => 1 / (weight * Judgement.Alpha);
 
-    private static bool IsTested(Differences differences) => differences.Sample is { HasError: true };
+    /// <remarks>A window metric in which fewer than five pairs differ cannot be significant whatever their signs, so
+    /// it takes no share of the error rate (Tarone 1990).</remarks>
+    private static bool IsTested(Differences differences) => differences.Sample is { HasError: true } sample
+        && !(differences.IsOfWindow && sample.Above + sample.Below < 5);
 
     private static Differences[] Distinct(IEnumerable<IReadOnlyList<Differences>> differences) =>
         [.. differences.SelectMany(sets => sets).Where(IsTested).DistinctBy(one => one.Course, StringComparer.Ordinal)];

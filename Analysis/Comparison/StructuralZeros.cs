@@ -26,6 +26,9 @@ public enum StructuralZero : byte
 
     /// <summary>The old image stops at the boundary, and the new image has no old block left to process.</summary>
     ImageFitsState,
+
+    /// <summary>Minimum and maximum versions let each image process only the blocks of its own rules.</summary>
+    VersionRanges,
 }
 
 /// <summary>Derives from a run's plan and its strategy's rules which rates are zero by construction.</summary>
@@ -112,6 +115,8 @@ internal sealed class StructuralZeros
             return StructuralZero.SameRules;
         if (HasBothRules && StopsBeforeVersion) return StructuralZero.RulesFollowVersion;
         if (IsRecovered) return null;
+        if (StopsAtBoundary && upgrade.Strategy.InitialRange is { } first && upgrade.Images[1].Exceeds(first))
+            return StructuralZero.VersionRanges;
         bool swapsAtBoundary = StopsAtBoundary && !IsSwappedByPlan;
         return kind switch
         {

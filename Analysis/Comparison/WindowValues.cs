@@ -29,8 +29,8 @@ public static class WindowValues
         sheet.Put(WindowMetrics.Halted, RunHalt.Of(run, window) is { IsInWindow: true } ? 1 : 0);
         sheet.Put(WindowMetrics.IncorrectSeal, window.HasIncorrectSeal(run.Divergence) ? 1 : 0);
         sheet.Put(WindowMetrics.Stuck, Nodes(one => one.StuckInWindow));
-        sheet.Put(WindowMetrics.Operators, run.Starts.Where(start => start.EndedBy == StopCause.Outdated)
-            .DistinctBy(start => start.Node, StringComparer.Ordinal).Count());
+        sheet.Put(WindowMetrics.Operators, run.Starts.Count(start => start.EndedBy == StopCause.Outdated
+            && start.StartedAtSeconds <= window.Until.TotalSeconds));
         if (compression?.Withheld.Contains(TimedFigure.Stalls) != true)
         {
             sheet.Put(WindowMetrics.Paused, run.Upgrade!.Layers.Where(layer => layer.Name is "execution")

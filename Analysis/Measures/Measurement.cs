@@ -45,12 +45,6 @@ public sealed record Measurement(
     /// <summary>Every process in order of its start, in runs with an upgrade.</summary>
     public IReadOnlyList<ProcessStart> Starts { get; init; } = [];
 
-    /// <summary>The distinct nodes, of one role or of all, that exited because their image was too old or too new, and
-    /// so needed another image from their operator. An image that was staged beforehand counts too.</summary>
-    public int NodesNeedingOperator(Role? role = null) => Starts
-        .Where(start => start.EndedBy == StopCause.Outdated && (role is null || start.Role == role))
-        .DistinctBy(start => start.Node, StringComparer.Ordinal).Count();
-
     /// <summary>How the network went through its upgrade; null in runs without one.</summary>
     public UpgradeCourse? Upgrade { get; init; }
 

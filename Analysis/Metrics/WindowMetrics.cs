@@ -18,8 +18,8 @@ public static class WindowMetrics
         + "a halt. Not measured if time compression shortens downtimes.", Absolute(Good.Lower, 10, TenViews));
 
     public static readonly MetricDefinition Operators = Of("nodes-needing-operator", "nodes",
-        "nodes that need an operator", "Distinct nodes of any role that stopped until their operator changed the "
-        + "image, because it was too old or too new.", Absolute(Good.Lower, 0.5, Chosen));
+        "nodes that need an operator", "Nodes of any role that stopped until their operator changed the image, "
+        + "because it was too old or too new. A node counts each time.", Absolute(Good.Lower, 0.5, Chosen));
 
     public static readonly MetricDefinition Stuck = Of("stuck-nodes", "nodes", "stuck nodes",
         "Distinct nodes of any role that never worked again, although the network did.",

@@ -141,7 +141,7 @@ internal sealed class ArmText(ScenarioResult result)
     {
         string leader = decision.Ranking[0].Set, metric = MainMetric(result), seeds = Count(result.Seeds, "seed");
         if (decision.At(SetPlace.MissingRuns).Count > 0) return DecisionText.Answer(result, decision);
-        if (IsOfStrategies) return $"With {seeds}, no paired difference is significant. {Advice()}".TrimEnd();
+        if (IsOfStrategies) return $"With {seeds}, the sequential test shows no paired difference. {Advice()}";
         if (decision.Outcome is DecisionOutcome.Equivalent) return DecisionText.Answer(result, decision);
         string called = MetricCatalogue.Named(metric).Called;
         return result.Find(metric, leader) is { VersusBaseline: { SetValue: { } own, ReferenceValue: { } baseline } }
@@ -183,8 +183,8 @@ internal sealed class ArmText(ScenarioResult result)
     {
         if (!isSweep)
         {
-            yield return "Paused: the longest stall of execution that ended. Operator: nodes of any role that stopped "
-                + $"until their image was changed. {Rule}";
+            yield return "Paused: the longest stall of execution that ended. Operator: how often a node stopped "
+                + $"until its image was changed. {Rule}";
         }
 
         if (result.Limits.Count > 0)

@@ -91,6 +91,7 @@ internal static class DivergenceRows
         StructuralZero.SwapAtBoundary => "nodes swap images only at the boundary",
         StructuralZero.NotStaged => "no image is staged, so a restart adds no risk to the node's other cases",
         StructuralZero.ImageFitsState => "only the new image with old state can apply the wrong rules",
+        StructuralZero.VersionRanges => "a node stops at a block for which its image is too old or too new",
         _ => throw new ArgumentOutOfRangeException(nameof(reason)),
     };
 

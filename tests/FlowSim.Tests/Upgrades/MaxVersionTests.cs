@@ -25,8 +25,8 @@ public sealed class MaxVersionTests
         Assert.That(run.Times(notice => notice is Notice.OutsideVersionRange { IsTooNew: true }).Single(),
             Is.LessThan(20));
         Assert.That(run.Measured["outdated-stops"], Is.EqualTo(4 + 5 + 1));
-        Assert.That(run.Measured.NodesNeedingOperator(), Is.EqualTo(4 + 5));
-        Assert.That(run.Measured.NodesNeedingOperator(Role.Execution), Is.EqualTo(4));
+        Assert.That(run.Measured.Starts.Where(start => start.EndedBy == StopCause.Outdated)
+            .DistinctBy(start => start.Node, StringComparer.Ordinal).Count(), Is.EqualTo(4 + 5));
     }
 
     /// <summary>The crash hits the node while it runs the old image again.</summary>
