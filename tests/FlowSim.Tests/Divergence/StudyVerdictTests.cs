@@ -1,0 +1,130 @@
+using System.Text.Json;
+using FlowSim.Tests.Scenarios;
+
+namespace FlowSim.Tests.Divergence;
+
+/// <summary>An upgrade study decides, through the commands that serve comparisons.</summary>
+public sealed class StudyVerdictTests
+{
+    private const string Paired = """
+        format: 2
+        scenarios:
+          - name: tiny
+            question: How often do restored execution nodes diverge?
+            profile: mainnet-2026
+            nodes: { consensus: 4, collection: 1, execution: 6, verification: 3, access: 1 }
+            seeds: 1..10
+            upgrade-study:
+              strategies: [hcu, protocol-version]
+              change: { chunks-affected: 10% }
+              rollout: { waves: 2, over: 2m }
+              restores: { every: 10m, backup-age: 4m }
+
+        """;
+
+    private const string Hcu = "hcu+all+0.1";
+    private const string Versions = "protocol-version+all+0.1";
+
+    private static readonly string Short = Paired.Replace("1..10", "1..2", StringComparison.Ordinal)
+        .Replace("every: 10m, backup-age: 4m", "every: 3m, backup-age: 1m", StringComparison.Ordinal)
+        .Replace("over: 2m", "over: 1m", StringComparison.Ordinal);
+
+    [Test]
+    [Long]
+    public void Two_strategies_get_a_paired_verdict_in_every_format()
+    {
+        using Tiny tiny = new(Paired);
+        (int code, string output, string error) = tiny.Call("compare", "--until-decided", "20", "--workers", "1");
+        Assert.That(code, Is.Zero, error);
+        JsonElement result = tiny.Result();
+        Assert.That(result.Texts("sets"), Is.EqualTo((string[])[Hcu, Versions]));
+        Assert.That(result.GetProperty("decision").Texts("winners"), Is.EqualTo((string[])[Versions]));
+        Assert.That(result.GetProperty("bestInFlowGo").Texts("winners"), Is.EqualTo((string[])[Hcu]));
+        JsonElement gain = result.All("contrasts").First(one => one.Text("metric") is "diverged-execution-share");
+        JsonElement nodes = result.GetProperty("divergenceRates").All("arms").First().All("roles")
+            .First(role => role.Text("role") is "execution").GetProperty("diverged").GetProperty("share");
+        Assert.That((gain.Text("set"), gain.Text("verdict")), Is.EqualTo((Versions, "better")));
+        Assert.That(gain.GetProperty("difference").GetProperty("value").GetDouble(),
+            Is.EqualTo(-nodes.GetProperty("value").GetDouble()).Within(1e-12), "the mean is the divergence rate");
+        JsonElement estimate = result.All("estimates").First().GetProperty("estimate");
+        Assert.That(estimate.GetProperty("high").GetDouble(),
+            Is.EqualTo(nodes.GetProperty("high").GetDouble()).Within(1e-9), "and has its interval");
+
+        string answer = result.Text("answer")!;
+        Assert.That(answer, Does.StartWith("protocol-version (not in flow-go) is best: 0% of execution nodes"));
+        Assert.That(output.ReplaceLineEndings(" "), Does.Contain(answer).And.Contain("All verdicts are final"));
+        Assert.That(tiny.Html().Texts("answer")[0], Is.EqualTo(answer));
+        Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "divergence.md")), Does.Contain(answer));
+        Assert.That(tiny.DerivedFiles().Keys, Is.SupersetOf((string[])
+            ["grid.md", "grid.csv", "scoreboard.csv", "runs.csv", "divergence-rates.csv", "compare.csv", "arms.csv"]));
+    }
+
+    [Test]
+    [Long]
+    public void Expectations_limits_and_conditions_apply_to_arms()
+    {
+        using Tiny tiny = new(Short + """
+                expect: [ { metric: diverged-execution-share, set: hcu, max: 0 } ]
+                limits: [ { metric: diverged-execution-share, max: 1% } ]
+                conditions: [ { name: slow, processing: { execute-block: 300ms } } ]
+            """);
+        (int code, _, string error) = tiny.Run();
+        JsonElement result = tiny.Result();
+        Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed), error);
+        Assert.That(result.All("problems").Where(one => one.Text("kind") is "expectation-missed")
+            .Select(one => one.Text("set")), Is.EqualTo((string[])[Hcu]));
+        Assert.That(result.All("limits").Select(one => one.Text("set")), Is.Not.Empty.And.All.EqualTo(Hcu));
+        Assert.That(result.All("contrasts").Select(one => one.Text("condition")).Distinct(StringComparer.Ordinal),
+            Is.EqualTo((string[])["calm", "slow"]));
+    }
+
+    [Test]
+    [Long]
+    public void A_sweep_has_one_plot_and_one_table_with_a_column_for_each_factor()
+    {
+        using Tiny tiny = new(Short.Replace("1..2", "[1]", StringComparison.Ordinal) + """
+                sweep: { backup-age: [30s, 1m], chunks-affected: [1%, 10%] }
+            """);
+        (int code, _, string error) = tiny.Run("--figures");
+        Assert.That(code, Is.Zero, error);
+        string[][] rows = [.. File.ReadAllLines(Path.Combine(tiny.Derived, "arms.csv")).Select(line => line.Split(','))];
+        int age = Array.IndexOf(rows[0], "backup-age"), share = Array.IndexOf(rows[0], "chunks-affected");
+        Assert.That(rows.Where(row => row.Contains("halted", StringComparer.Ordinal))
+            .Select(row => $"{row[^(rows[0].Length - age)]} {row[^(rows[0].Length - share)]}"),
+            Is.EquivalentTo(((string[])["30 0.01", "60 0.01", "30 0.1", "60 0.1"]).SelectMany(one => (string[])
+                [one, one])));
+        Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "sweep.svg")),
+            Does.Contain("chunks-affected 10%").And.Contain("protocol-version"));
+    }
+
+    [Test]
+    [Long]
+    public void Shards_give_the_result_of_one_machine()
+    {
+        string text = Short.Replace("hcu, protocol-version", "hcu", StringComparison.Ordinal) + """
+                sets: [ { name: today }, { name: capped, upgrade-study: { max-version: true } } ]
+            """;
+        using Tiny whole = new(text);
+        using Tiny parts = new(text);
+        whole.Run();
+        foreach (string shard in (string[])["1/2", "2/2"]) parts.Run("--shard", shard);
+        Assert.That(parts.Run().Output, Does.Contain("0 runs simulated"));
+        Assert.That(parts.DerivedFiles()["arms.csv"], Is.EqualTo(whole.DerivedFiles()["arms.csv"]));
+        Assert.That(whole.Result().All("arms").Select(arm => arm.GetProperty("isInFlowGo").GetBoolean()),
+            Is.EqualTo((bool[])[true, false]));
+    }
+
+    [Test]
+    [Long]
+    public void Sensitivity_varies_an_assumption_under_all_arms()
+    {
+        using Tiny tiny = new(Short.Replace("1..2", "[1]", StringComparison.Ordinal) + """
+                assumed:
+                  - { name: execution, why: a guess, instead: [ { name: slow, processing: { execute-block: 300ms } } ] }
+            """);
+        (int code, _, string error) = tiny.Call("sensitivity", "--workers", "1");
+        Assert.That(code, Is.AnyOf(ExitCode.Ok, ExitCode.ExpectationMissed), error);
+        Assert.That(tiny.Result().GetProperty("sensitivity").All("answers").Select(one => one.Text("metric")),
+            Is.EquivalentTo(WindowMetrics.Primary));
+    }
+}
