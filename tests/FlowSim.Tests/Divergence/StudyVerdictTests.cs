@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Divergence;
@@ -87,10 +88,11 @@ public sealed class StudyVerdictTests
             """);
         (int code, _, string error) = tiny.Run("--figures");
         Assert.That(code, Is.Zero, error);
-        string[][] rows = [.. File.ReadAllLines(Path.Combine(tiny.Derived, "arms.csv")).Select(line => line.Split(','))];
+        string[][] rows = [.. File.ReadAllLines(Path.Combine(tiny.Derived, "arms.csv"))
+            .Select(line => Regex.Replace(line, "\"[^\"]*\"", "quoted", RegexOptions.NonBacktracking).Split(','))];
         int age = Array.IndexOf(rows[0], "backup-age"), share = Array.IndexOf(rows[0], "chunks-affected");
         Assert.That(rows.Where(row => row.Contains("halted", StringComparer.Ordinal))
-            .Select(row => $"{row[^(rows[0].Length - age)]} {row[^(rows[0].Length - share)]}"),
+            .Select(row => $"{row[age]} {row[share]}"),
             Is.EquivalentTo(((string[])["30 0.01", "60 0.01", "30 0.1", "60 0.1"]).SelectMany(one => (string[])
                 [one, one])));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "sweep.svg")),
@@ -120,7 +122,9 @@ public sealed class StudyVerdictTests
     {
         using Tiny tiny = new(Short.Replace("1..2", "[1]", StringComparison.Ordinal) + """
                 assumed:
-                  - { name: execution, why: a guess, instead: [ { name: slow, processing: { execute-block: 300ms } } ] }
+                  - name: execution
+                    because: it is a guess
+                    instead: [ { name: slow, processing: { execute-block: 300ms } } ]
             """);
         (int code, _, string error) = tiny.Call("sensitivity", "--workers", "1");
         Assert.That(code, Is.AnyOf(ExitCode.Ok, ExitCode.ExpectationMissed), error);
