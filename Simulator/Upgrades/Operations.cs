@@ -42,6 +42,12 @@ internal sealed class Operations
         context = new OperatorContext(
             spec, nodes, installations, new ChainView(chainOf, nodes.Count), reactions, restarts, give, report);
         rollouts = [.. spec.Rollouts.Select((_, index) => new RolloutRun(context, index, faultsOf, luck))];
+        foreach ((int index, Rollout own) in spec.Rollouts.Index().Where(rollout => rollout.Item.SharesGate))
+        {
+            rollouts[index].Peers = [.. rollouts.Where((_, other) =>
+                other != index && spec.Rollouts[other].SharesGate && spec.Rollouts[other].Image == own.Image)];
+        }
+
         releases = new ReleaseSwaps(context);
         incidents = new Incidents(context);
     }

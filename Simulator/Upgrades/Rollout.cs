@@ -26,6 +26,9 @@ public sealed record Rollout(int Image, NodeSet Nodes, SimTime From)
     /// back or has ended by itself.</summary>
     public bool IsGated { get; init; }
 
+    /// <summary>Whether its gate closes together with those of the image's other rollouts that share theirs.</summary>
+    public bool SharesGate { get; init; }
+
     /// <summary>Share of a role's weight that the rollout may take down at a time; null for no limit.</summary>
     /// <remarks>Accidents, and an execution node's loading of its state, do not count.</remarks>
     public long? MaxOfflinePerMillion { get; init; }

@@ -25,6 +25,8 @@ internal sealed class RolloutRun
     /// <summary>Whether the wave's review waits for steps that wait.</summary>
     private bool isReviewDue;
 
+    private bool isClosed;
+
     /// <param name="context">The operators.</param>
     /// <param name="index">Which rollout.</param>
     /// <param name="faultsOf">How many chunk faults a verification node has reported.</param>
@@ -36,6 +38,9 @@ internal sealed class RolloutRun
         gate = new HealthGate(context.Nodes.Count, faultsOf);
         open = new OpenActions.Entry?[context.Nodes.Count];
     }
+
+    /// <summary>The other rollouts that end when its gate closes.</summary>
+    public IReadOnlyList<RolloutRun> Peers { get; set; } = [];
 
     private int Speaker => plan.Wave(wave).Count > 0 ? plan.Wave(wave)[0].Node : rollout.Nodes.Members[0];
 
@@ -84,6 +89,7 @@ internal sealed class RolloutRun
 
     private void Stage(SimTime now, RolloutStep step)
     {
+        if (isClosed) return;
         bool follows = context.Announcements.TryFollow(step.Node, step.Image, rollout.From);
         if (follows) context.Give(now, step.Node, new Order.Install(step.Image));
         if (rollout.Restarts) return;
@@ -93,6 +99,7 @@ internal sealed class RolloutRun
 
     private void Follow(SimTime now, RolloutStep step)
     {
+        if (isClosed) return;
         OpenActions.Entry action = open[step.Node]!;
         if (!Fits(now, step.Node))
         {
@@ -131,6 +138,7 @@ internal sealed class RolloutRun
 
     private void Review(SimTime now)
     {
+        if (isClosed) return;
         if (now < waveEnd + plan.SoakOf(wave))
         {
             context.Attend(waveEnd + plan.SoakOf(wave), Speaker, Review);
@@ -143,14 +151,20 @@ internal sealed class RolloutRun
         context.Report(now, Speaker, new Notice.WaveReviewed(index, wave, goesOn));
         if (!goesOn)
         {
-            waiting.Clear();
-            foreach (OpenActions.Entry? action in open) action?.Skip(now, SkipReason.GateClosed);
+            foreach (RolloutRun run in Peers.Prepend(this)) run.Close(now);
         }
         else if (wave + 1 < plan.Waves)
         {
             wave++;
             BeginWave(now, now);
         }
+    }
+
+    private void Close(SimTime now)
+    {
+        isClosed = true;
+        waiting.Clear();
+        foreach (OpenActions.Entry? action in open) action?.Skip(now, SkipReason.GateClosed);
     }
 
     /// <summary>Whether a node that was restarted has not come back, or is down for more than a restart.</summary>

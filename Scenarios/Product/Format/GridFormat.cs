@@ -33,6 +33,8 @@ public sealed record WrittenGrid(
         if (scenario.Sets.Count > 1)
             throw scenario.Sets[1].NameAt.At.Error(
                 "a grid generates its own parameter sets; keep one set as their base");
+        if (scenario.Sets[0].Upgrade is { } own)
+            throw own.At.Error("in a grid the strategies and cases override 'upgrade'; move this under the scenario");
         List<string> names = [];
         foreach (GridLayer one in Cases) names.Add(one.Name.Text);
         foreach (WrittenCriterion criterion in Scoreboard)

@@ -19,9 +19,12 @@ public sealed record WrittenLimit(Limit Limit, Place At, YamlScalar? Than, IRead
     internal SetLimit AsSetLimit => new(Limit, Than?.Text, [.. In.Select(condition => condition.Text)]);
 
     /// <summary>Refuses sets and conditions that the scenario has not.</summary>
-    public void Check(WrittenScenario scenario)
+    public void Check(WrittenScenario scenario) => Check(scenario, [.. scenario.Sets.Select(set => set.Name)]);
+
+    /// <summary>The same for a study, whose sets are its arms.</summary>
+    internal void Check(WrittenScenario scenario, string[] sets)
     {
-        Refuse("set", Than is null ? [] : [Than], [.. scenario.Sets.Select(set => set.Name)]);
+        Refuse("set", Than is null ? [] : [Than], sets);
         Refuse("condition", In, [CostTable.Calm, .. scenario.Conditions.Select(condition => condition.Name.Text)]);
     }
 
@@ -160,6 +163,7 @@ public static class AmountFormat
     {
         "latency" or "delay" or "speed" or "wait" => Advice(ArrivalObserver.FinalP50),
         "throughput" or "tps" => Advice(BlockRate.Rate),
+        "divergence" => Advice(WindowMetrics.Diverged),
         // What reports call a metric, as in "finality-latency".
         var text => MetricCatalogue.All.FirstOrDefault(metric => metric.IsHeadline
             && $" {metric.Called}".EndsWith($" {text.Replace('-', ' ')}", StringComparison.OrdinalIgnoreCase)

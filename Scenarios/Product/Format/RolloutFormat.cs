@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using FlowSim.Faults;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Upgrades;
@@ -9,6 +10,7 @@ public static class RolloutFormat
 {
     private const long Million = 1_000_000;
     private const int FewestGated = 2;
+    private const string Shared = "shared";
 
     private static readonly SimDuration Year = SimDuration.FromSeconds(366 * 86_400);
 
@@ -24,10 +26,17 @@ public static class RolloutFormat
         [("node", false), ("operator", true)]),
         "Whether nodes restart individually or all nodes of an operator restart together. Default node.");
 
-    private static readonly Field<bool> Gate = new("gate", Scalars.Truth,
+    private static readonly Field<(bool IsOn, bool IsShared)> Gate = new("gate",
+        new ScalarShape<(bool, bool)>($"true, false or {Shared}",
+            text => Nearest.Same(text, [Shared]) is null ? (Scalars.Truth.Parse(text), false) : (true, true),
+            () => new JsonObject
+            {
+                ["anyOf"] = new JsonArray(Scalars.Truth.Schema(isPartial: false),
+                    new JsonObject { ["const"] = Shared }),
+            }),
         "Health gate: start no further wave once an upgraded node has stayed offline, exited, signed a different "
         + "result than others or reported a chunk fault, or more than 100 finalized blocks are unsealed. "
-        + "Default false.");
+        + "shared: a failure also ends the image's other rollouts with a shared gate. Default false.");
 
     private static readonly Field<long> MaxOffline = new("max-offline", Scalars.Percent,
         "Share of a role's weight that the rollout may take offline at a time. Default no limit.");
@@ -87,7 +96,8 @@ public static class RolloutFormat
                 IsByOperator = isByOperator,
                 Waves = waves,
                 WaveTime = at.Or(WaveTime, SimDuration.Zero),
-                IsGated = at.Or(Gate, false),
+                IsGated = at.Or(Gate, default).IsOn,
+                SharesGate = at.Or(Gate, default).IsShared,
                 MaxOfflinePerMillion = at.Has(MaxOffline) ? at.Get(MaxOffline) : null,
                 NeverPerMillion = at.Or(Never, 0),
                 WrongPerMillion = wrongShare,
@@ -117,9 +127,11 @@ public static class RolloutFormat
         if (at.Or(Lead, SimDuration.Zero) > at.Get(From))
             throw at.Error("the image would be staged before the run begins; 'lead' can be at most 'from', which is "
                 + $"{GoDuration.Format(at.Get(From))}", Lead);
+        // The review of a last wave still decides about the other rollouts.
+        if (at.Or(Gate, default).IsShared && waves > 0) return;
         if (at.Has(WaveTime) && waves < FewestGated)
             throw at.Error("'wave-time' delays the next wave, and there is only one; write two or more", WaveTime);
-        if (at.Or(Gate, false) && waves < FewestGated)
+        if (at.Or(Gate, default).IsOn && waves < FewestGated)
             throw at.Error("'gate' holds back the next wave, and there is only one; write two or more waves", Gate);
     }
 }

@@ -189,6 +189,6 @@ public sealed record ParameterSet(
     /// <summary>The protocol in this set; null for the scenario's.</summary>
     public WrittenProtocol? Protocol { get; init; }
 
-    /// <summary>The software in this set, a cell of a grid; null for the scenario's.</summary>
+    /// <summary>The software in this set; null for the scenario's.</summary>
     public WrittenUpgrade? Upgrade { get; init; }
 }

@@ -148,7 +148,7 @@ public static class ScenarioFormat
         "Byzantine consensus nodes; they apply to all sets. Default none.");
 
     private static readonly Field<YamlNode> Upgrade = new("upgrade", new UnreadShape(UpgradeFormat.Section),
-        "Node images, the upgrade strategy and operator actions; they apply to all sets.");
+        "Node images, the upgrade strategy and operator actions. A set can override them.");
 
     private static readonly Field<WrittenGrid> Grid = new("grid", GridFormat.Section,
         "Compares upgrade strategies across cases and sensitivities. Every cell runs with all seeds.");
@@ -204,7 +204,10 @@ public static class ScenarioFormat
         if (at.Has(TuneFormat.Tune) && at.Has(SweepFormat.Sweep))
             throw at.Error("'tune' generates its own sets; keep 'tune' or 'sweep', or use two scenarios",
                 TuneFormat.Tune);
-        WrittenSet[] sets = [.. at.Or(Sets, []), .. at.Or(SweepFormat.Sweep, [])];
+        WrittenSet[] sets = at.Has(StudyFormat.Key)
+            ? StudyFactors.Crossed(at.Or(Sets, []), at.Or(SweepFormat.Sweep, []))
+            : [.. at.Or(Sets, []), .. at.Or(SweepFormat.Sweep, [])];
+        if (!at.Has(StudyFormat.Key)) StudyConflicts.RefuseOverrides(sets);
         WrittenScenario scenario = new(at.Placed(Name), at.At, at.Get(Question), at.Get(World),
             at.Only(WorldFormat.Fields), at.Get(Seeds), at.Or(Length, new RunLength(null, null, null)),
             at.Has(Warmup) ? (ulong)at.Get(Warmup) : null,
@@ -237,7 +240,7 @@ public static class ScenarioFormat
         RefuseSameNames("set", scenario.Sets, s => s.NameAt);
         foreach (Expectation expectation in scenario.Expectations)
         {
-            RefuseUnknownSet(expectation, scenario.Sets);
+            if (scenario.Study is null) RefuseUnknownSet(expectation, [.. scenario.Sets.Select(set => set.Name)]);
             if (scenario.Map is not null && expectation.Set is not null)
                 throw expectation.At.Error("a map generates its own sets; remove 'set', or the map");
             if (scenario.Grid is not null)
@@ -246,7 +249,7 @@ public static class ScenarioFormat
 
         if (at.Node(Decides) is { At: var decides } && (scenario.Map is not null || scenario.Grid is not null))
             throw decides.Error("a map or a grid is evaluated by its outcomes; remove 'decides'");
-        if (scenario is { Challenge: [{ At: var challenge }, ..] }
+        if (scenario is { Study: null, Challenge: [{ At: var challenge }, ..] }
             and not { Map: null, Grid: null, Sets.Count: > 1, Criteria.Decides.Count: > 0 })
             throw challenge.Error("'challenge' needs a verdict to test: at least two sets, and 'decides'");
         if (scenario is { Conditions: [{ Name.At: var condition }, ..] } and not { Map: null, Grid: null })
@@ -255,11 +258,13 @@ public static class ScenarioFormat
             throw limit.Error("a map or a grid does not support 'limits'; remove it");
         foreach (Field key in (Field[])[DivergenceWindowFormat.Key, CompressionFormat.Key])
         {
-            if (at.Has(key) && scenario is { Upgrade: null, Grid: null, Study: null })
+            if (at.Has(key) && scenario is { Upgrade: null, Grid: null, Study: null }
+                && sets.All(set => set.Upgrade is null))
                 throw at.Error($"this scenario has no 'upgrade'; leave out '{key.Key}'", key);
         }
 
-        foreach (WrittenLimit one in scenario.Limits) one.Check(scenario);
+        // The arms of a study get their names when it is expanded.
+        foreach (WrittenLimit one in scenario.Study is null ? scenario.Limits : []) one.Check(scenario);
         scenario.Map?.Check(scenario.Sets);
         scenario.Grid?.Check(scenario);
         IReadOnlyList<WrittenFault> faults = [.. scenario.Faults,
@@ -279,12 +284,9 @@ public static class ScenarioFormat
         }
     }
 
-    private static void RefuseUnknownSet(Expectation expectation, IReadOnlyList<WrittenSet> sets)
+    internal static void RefuseUnknownSet(Expectation expectation, IReadOnlyList<string> names)
     {
-        if (expectation.Set is null) return;
-        List<string> names = [];
-        foreach (WrittenSet set in sets) names.Add(set.Name);
-        if (!names.Contains(expectation.Set))
+        if (expectation.Set is not null && !names.Contains(expectation.Set, StringComparer.Ordinal))
             throw expectation.At.Error(
                 $"there is no set '{expectation.Set}'; {Nearest.Allowed(expectation.Set, names)}");
     }

@@ -14,7 +14,7 @@ internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChang
     {
         // Verifiers that restart at any other time check some blocks by the wrong rules.
         Options = Mapping(("verifiers", "like-execution")),
-        Governance = Boundary(change),
+        Governance = Boundary(change, change.MaxVersion),
         New = change.Rules(),
     })
     { StopsAtActivation = [Role.Execution, Role.Verification] };
@@ -25,6 +25,9 @@ internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChang
         Old = Mapping(("protocol-versions", List(0, 2))),
         New = Mapping(("protocol-versions", List(0, 3))).With(change.Rules(("protocol-version", 3))),
     });
+
+    public static readonly StrategySetup WhenReady = new("when-ready",
+        (plan, change) => ProtocolVersion.Complete(plan, change) with { Governance = [], ActivatesItself = true });
 
     public static readonly StrategySetup Rolling =
         new("rolling", (plan, change) => plan with { New = change.Rules() }) { HasActivation = false };
@@ -47,12 +50,13 @@ internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChang
         new("compiled-height", (plan, change) => plan with { New = change.Rules(("from-height", change.Activation)) }),
         new("compiled-time",
             (plan, change) => plan with { New = change.Rules(("from-time", GoDuration.Format(change.Time))) }),
+        WhenReady,
     ];
 
     /// <summary>Roles that must keep the old image until they stop at the activation height.</summary>
     public IReadOnlyList<Role> StopsAtActivation { get; private init; } = [];
 
-    /// <summary>Whether somebody chooses where the rules change.</summary>
+    /// <summary>Whether the chain or the image says where the rules change.</summary>
     public bool HasActivation { get; private init; } = true;
 
     /// <summary>The plan for a change, without its rollouts.</summary>
@@ -63,11 +67,11 @@ internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChang
         [Mapping(("at", Announced), (kind, Mapping(("version", version), ("view", change.Activation))))];
 
     /// <remarks>Mainnet freezes a boundary 1,000 blocks before it, which would not fit a short run.</remarks>
-    private static YamlNode[] Boundary(PlannedChange change) =>
+    private static YamlNode[] Boundary(PlannedChange change, string? maximum = null) =>
     [
         Mapping(("at", "1s"), ("freeze-period", 10)),
-        Mapping(("at", Announced),
-            ("version-boundary", Mapping(("height", change.Activation), ("version", change.Version)))),
+        Mapping(("at", Announced), ("version-boundary", Mapping(
+            ("height", change.Activation), ("version", change.Version), (MaxVersionFormat.OfBoundary.Key, maximum)))),
     ];
 }
 
@@ -80,6 +84,9 @@ internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChang
 internal sealed record PlannedChange(
     string Version, long Activation, double ChunksAffected, SimDuration Time = default, Difference Difference = default)
 {
+    /// <summary>The maximum version of its boundary under <c>hcu</c>; null for none.</summary>
+    public string? MaxVersion { get; init; }
+
     /// <summary>The key <c>behaviours</c> of an image that has the new rules, under a condition if one is given.
     /// </summary>
     public YamlMapping Rules(params IReadOnlyList<(string, object?)> condition) => Mapping(("behaviours", List(Mapping(

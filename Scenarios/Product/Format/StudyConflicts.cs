@@ -8,7 +8,11 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="Notes">Where the network could not follow the study to the letter.</param>
 /// <param name="Activation">When the new rules are planned to take effect, in simulated time.</param>
 internal sealed record ExpandedStudy(
-    YamlMapping Scenario, IReadOnlyList<string> Assumptions, IReadOnlyList<string> Notes, SimTime Activation);
+    YamlMapping Scenario, IReadOnlyList<string> Assumptions, IReadOnlyList<string> Notes, SimTime Activation)
+{
+    /// <summary>One for each set or cell of the expansion, in order.</summary>
+    public IReadOnlyList<Analysis.Result.StudyArm> Arms { get; init; } = [];
+}
 
 /// <summary>Keys of a scenario that an <c>upgrade-study</c> would have to override or ignore.</summary>
 internal static class StudyConflicts
@@ -17,8 +21,10 @@ internal static class StudyConflicts
 
     private static readonly string[] Derived = ["upgrade", "grid", "state", "compressed"];
 
-    private static readonly string[] OtherQuestions =
-        ["map", "sweep", "tune", "decides", "limits", "expect", "conditions", "challenge"];
+    private static readonly string[] OtherQuestions = ["map", "tune"];
+
+    /// <summary>The keys that need paired verdicts.</summary>
+    private static readonly string[] Paired = ["decides", "limits", "sweep", "conditions", "challenge"];
 
     private static readonly string[] DerivedProtocol =
     [
@@ -39,18 +45,26 @@ internal static class StudyConflicts
             + $"diverge, and does not support '{key}'; remove it, or move it to a separate scenario");
         Refuse(scenario.Find("epoch"), key => key is not "target-view-time", key => "'upgrade-study' fits the epochs "
             + $"to the rollout, and takes only 'target-view-time' here, not '{key}'; {Advice}");
-        Refuse(scenario.Find("protocol"), DerivedProtocol.Contains,
-            key => $"'upgrade-study' derives '{key}' from its rollout, joiners and strategies; {Advice}");
+        RefuseDerivedProtocol(scenario.Find("protocol"));
         Refuse(scenario.Find(DivergenceWindowFormat.Key.Key), _ => true,
             _ => "'upgrade-study' derives the window's last height; write only the period, such as 0s..10m");
         Refuse(scenario.Find("pipeline"), key => key is "behaviours",
             _ => "in an 'upgrade-study' the images determine how nodes execute; remove 'behaviours', and write the "
                 + "share of chunks under 'change'");
-        IReadOnlyList<YamlNode> sets = scenario.Find("sets")?.Each ?? [];
-        if (sets.Count > 1)
-            throw sets[1].At.Error("'upgrade-study' compares strategies, not parameter sets; keep one set");
-        Refuse(sets.Count > 0 ? sets[0] : null, key => key is "epoch" or "protocol",
-            key => $"in an 'upgrade-study' a set cannot have '{key}'; write it under the scenario");
+        if ((scenario.Find(StudyFormat.Key.Key) as YamlMapping)?.Find(RareCauseFormat.Key.Key) is not null)
+            Refuse(scenario, Paired.Contains, key => $"'{key}' needs paired verdicts, and the seeds that 'rare-cause' "
+                + "screens are not a random sample; remove one of the two");
+        foreach (YamlMapping set in scenario.Find("sets")?.Each.OfType<YamlMapping>() ?? []) RefuseInSet(set);
+        RefuseDerivedProtocol(scenario.Find(SweepFormat.Sweep.Key));
+        Refuse(scenario.Find(SweepFormat.Sweep.Key),
+            key => EpochFormat.Section.Fields.Any(field => Nearest.IsSame(field.Key, key)), OneSchedule);
+        foreach (YamlMapping condition in scenario.Find("conditions")?.Each.OfType<YamlMapping>() ?? [])
+        {
+            Refuse(condition, key => key is "nodes" or "epoch", key => "'upgrade-study' derives one plan for all "
+                + $"conditions from '{key}', so a condition cannot vary it; write a second scenario");
+            RefuseDerivedProtocol(condition.Find("protocol"));
+        }
+
         foreach (YamlNode assumption in scenario.Find("assumed")?.Each ?? [])
         {
             foreach (YamlNode other in (assumption as YamlMapping)?.Find("instead")?.Each ?? [])
@@ -59,6 +73,38 @@ internal static class StudyConflicts
                         + "second scenario");
         }
     }
+
+    /// <summary>Refuses keys of a study in the sets and the sweep of a scenario that has none.</summary>
+    public static void RefuseOverrides(IEnumerable<WrittenSet> sets)
+    {
+        if (sets.FirstOrDefault(set => set.Study is not null) is not { Study.At: var at } first) return;
+        string? factor = first.Levels.Select(level => level.Key.Text).Intersect(StudyFactors.Names,
+            StringComparer.Ordinal).FirstOrDefault();
+        throw at.Error((factor is null ? "a set overrides keys" : $"'{factor}' is a factor")
+            + " of an 'upgrade-study', and this scenario has none; add 'upgrade-study: {}' to the scenario, or "
+            + "remove this");
+    }
+
+    private static void RefuseInSet(YamlMapping set)
+    {
+        Refuse(set, Derived.Contains,
+            key => $"'upgrade-study' derives '{key}'; in a set, write what differs under 'upgrade-study'");
+        Refuse(set, key => key is "epoch", OneSchedule);
+        RefuseDerivedProtocol(set.Find("protocol"));
+        YamlNode? study = set.Find(StudyFormat.InSet.Key);
+        Refuse(study, CompressionFormat.InStudy.Key.Equals, key => $"'{key}' cannot differ between sets, as a "
+            + "difference in their rates could then come from the factor; write it in the scenario's 'upgrade-study'");
+        Refuse(study, RareCauseFormat.Key.Key.Equals, key => $"'{key}' cannot differ between sets, as it chooses the "
+            + "seeds, which all sets share; write it in the scenario's 'upgrade-study'");
+    }
+
+    private static string OneSchedule(string key) => $"'{key}' cannot differ between the sets of an 'upgrade-study', "
+        + "which share one activation time and height; write 'epoch: { target-view-time: … }' under the scenario, "
+        + "and a second scenario for another value";
+
+    private static void RefuseDerivedProtocol(YamlNode? section) => Refuse(section,
+        key => DerivedProtocol.Any(derived => Nearest.IsSame(derived, key)),
+        key => $"'upgrade-study' derives '{key}' from its rollout, joiners and strategies; {Advice}");
 
     private static void Refuse(YamlNode? section, Func<string, bool> isRefused, Func<string, string> why)
     {

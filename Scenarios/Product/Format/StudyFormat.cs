@@ -24,6 +24,14 @@ internal sealed record WrittenStudy(
 
     /// <summary>Whether the old image handles the first block of a new protocol version, as in flow-go.</summary>
     public bool StopsLate { get; init; }
+
+    /// <summary>Whether the boundary of <c>hcu</c> has a maximum version.</summary>
+    public bool HasMaxVersion { get; init; }
+
+    /// <summary>Whether some strategy enforces a maximum version.</summary>
+    public bool IsCapped => HasMaxVersion && Strategies.Contains(StrategySetup.Hcu);
+
+    public Upgrades.RestoreRate? RestoreRate => Restores is null ? null : RestoreFormat.Section.Read(Restores).Rate;
 }
 
 /// <param name="ChunksAffected">The share of chunks whose result the new rules change.</param>
@@ -52,6 +60,9 @@ internal sealed record StudyRollout(
 {
     /// <summary>How long before activation the new image is on every disk; null if it comes with the restart.</summary>
     public SimDuration? Staged { get; init; }
+
+    /// <summary>The nodes that get it before the first wave; null for none.</summary>
+    public StudyCanary? Canary { get; init; }
 }
 
 /// <param name="Share">Their share of each role.</param>
@@ -81,7 +92,8 @@ internal static class StudyFormat
         new(Share.Expected, ParseShare, () => Share.Schema(isPartial: false))
         {
             Advice = node => node is YamlList { Items.Count: > 1 }
-                ? "a study has one share; to compare several, write one scenario for each"
+                ? "to compare several shares, write them beside 'upgrade-study', as in "
+                    + "'sweep: { chunks-affected: [0.1%, 1%] }'"
                 : null,
         };
 
@@ -89,8 +101,8 @@ internal static class StudyFormat
         new MappedShape<IReadOnlyList<YamlScalar>, IReadOnlyList<StrategySetup>>(
             new ListShape<YamlScalar>("a list of at least one strategy", Scalars.Placed(Scalars.OneOf("a strategy",
                 [.. StrategyFormat.Kinds.Select(kind => kind.Name)])), 1, 100), (names, _) => SetupsOf(names)),
-        "The strategies to compare; each gets its own governance, images and rollout. A study cannot plan when-ready "
-            + "or spork. Default [hcu, protocol-version, rolling].");
+        "The strategies to compare; each gets its own governance, images and rollout. A study cannot plan "
+            + "spork. Default [hcu, protocol-version, rolling].");
 
     private static readonly Field<long> Changed = new("chunks-affected", ChunkShare,
         "Share of chunks whose result the new rules change. Default 1%.")
@@ -109,14 +121,15 @@ internal static class StudyFormat
         "wrong-result: the same incorrect result at all nodes with the new image. random-result: a different one at "
             + "each node. crash: the process exits. Default wrong-result.");
 
-    private static readonly Field<StudyBug> Bug = new("bug", new Section<StudyBug>("a bug in the release",
-        [Triggered, Effect, DifferenceFormat.Key], at => new StudyBug(at.Get(Triggered),
-            at.Or(Effect, BugFormat.EffectNames[0]), DifferenceFormat.OfBug(at, at.Or(Effect, "") is "crash"))),
+    private static readonly Field<StudyBug?> Bug = new("bug", OrNone("{ chunks-affected: 0.3% }",
+        new Section<StudyBug?>("a bug in the release", [Triggered, Effect, DifferenceFormat.Key],
+            at => new StudyBug(at.Get(Triggered), at.Or(Effect, BugFormat.EffectNames[0]),
+                DifferenceFormat.OfBug(at, at.Or(Effect, "") is "crash")))),
         "A bug in the new image. Default none.");
 
     private static readonly Field<StudyChange> Change = new("change", new Section<StudyChange>("the change",
         [Changed, DifferenceFormat.Key, Bug, .. ReleaseCosts.Keys],
-        at => new StudyChange(at.Or(Changed, Percent), at.Or(Bug, null!))
+        at => new StudyChange(at.Or(Changed, Percent), at.Or(Bug, null))
         {
             Costs = ReleaseCosts.Of(at),
             Difference = at.Or(DifferenceFormat.Key, default),
@@ -139,15 +152,16 @@ internal static class StudyFormat
     private static readonly Field<long> Never = new("never", Share,
         "Probability that a node misses its wave and still runs the old image at activation. Default 0%.");
 
-    private static readonly Field<SimDuration> Staged = new("staged", Scalars.Duration(Second, Month),
+    private static readonly Field<SimDuration> Staged = new("staged", Scalars.Duration(SimDuration.Zero, Month),
         "How long before activation the new image is put on the disk of every node, so that a restart or a restore "
-            + "starts it early. Default: only when the node is upgraded.")
+            + "starts it early. Default 0s: not staged, so a node gets the image only when it is upgraded.")
     {
         Synonyms = ["lead", "stage", "staging"],
     };
 
     private static readonly Field<StudyRollout> Rollout = new("rollout",
-        new Section<StudyRollout>("the rollout of a study", [Waves, Over, Across, MaxOffline, Never, Staged], RolloutOf)
+        new Section<StudyRollout>("the rollout of a study",
+            [Waves, Over, Across, MaxOffline, Never, Staged, CanaryFormat.Key], RolloutOf)
         {
             Advice = KeyHints.Empty,
         },
@@ -202,19 +216,29 @@ internal static class StudyFormat
 
     private static readonly Field<bool> OldImageStops = new("old-image-stops",
         Choices.Of("a stop", [("at-activation", false), ("one-block-later", true)]),
-        "Under protocol-version. at-activation: the old image stops before the first block of the new version. "
-            + "one-block-later: as in flow-go, it can still execute that block, under the old rules. Default "
+        "Under protocol-version and when-ready. at-activation: the old image stops before the first block of the new "
+            + "version. one-block-later: as in flow-go, it can still execute that block, under the old rules. Default "
             + "at-activation.");
+
+    private static readonly Field<bool> MaxVersion = new(MaxVersionFormat.OfBoundary.Key, Scalars.Truth,
+        "Under hcu, version boundaries also give a maximum version. A node that is too new for a block stops, and its "
+            + "operator runs the old image up to the boundary. Other strategies ignore it. Not implemented in flow-go. "
+            + "Default false.");
 
     public static readonly Field<WrittenStudy> Key = new("upgrade-study", new Section<WrittenStudy>("an upgrade study",
         [Strategies, Change, Rollout, Restarts, Restores, Joiners, Operators, CompressionFormat.InStudy,
-            RareCauseFormat.Key, OldImageStops], Build)
+            RareCauseFormat.Key, OldImageStops, MaxVersion], Build)
     {
         Advice = KeyHints.Empty,
         KeyAdvice = KeyHints.InStudy,
     },
-        "How often do nodes diverge under each strategy? Expands into 'epoch', 'protocol', 'upgrade', 'grid' and "
-            + "'duration'; 'flowsim plan FILE --expand' prints the result.");
+        "How often do nodes diverge under each strategy? Expands into 'epoch', 'protocol', 'upgrade', 'duration', "
+            + "and 'grid' or 'sets'; 'flowsim plan FILE --expand' prints the result.");
+
+    /// <summary>The same key in a set.</summary>
+    public static readonly Field<YamlNode> InSet = new(Key.Key, new UnreadShape(Key.Shape),
+        "Overrides the scenario's 'upgrade-study' key by key, except 'time-compression' and 'rare-cause'. Every set "
+            + "runs under each of its strategies, with one divergence window for all.");
 
     private static WrittenStudy Build(Values at)
     {
@@ -228,6 +252,7 @@ internal static class StudyFormat
         {
             RareCause = at.Or(RareCauseFormat.Key, null!),
             StopsLate = at.Or(OldImageStops, false),
+            HasMaxVersion = at.Or(MaxVersion, false),
             Compression = at.Or(CompressionFormat.InStudy, null) is { } factor
                 ? ((int)factor, at.Node(CompressionFormat.InStudy)!.At)
                 : null,
@@ -266,7 +291,8 @@ internal static class StudyFormat
             at.Node(Over) is { } over ? (at.Get(Over), over.At) : null, at.Or(Across, "") is Switchover,
             at.Has(MaxOffline) ? at.Get(MaxOffline) : null, at.Or(Never, 0))
         {
-            Staged = at.Has(Staged) ? at.Get(Staged) : null,
+            Staged = at.Or(Staged, SimDuration.Zero) > SimDuration.Zero ? at.Get(Staged) : null,
+            Canary = at.Or(CanaryFormat.Key, null),
         };
 
     private static YamlMapping RestoresOf(Values at)

@@ -23,27 +23,37 @@ public static class SweepFormat
 
     private static readonly Field[] Constants = [.. ParameterFormat.ConstantSettings.Select(setting => setting.Field)];
 
-    private static readonly string[] Names =
+    private static readonly ScalarShape<string> Parameter = Scalars.OneOf("a parameter",
     [
         .. EpochFields.Concat(ProtocolFormat.Single).Concat(ParameterFormat.FlagFields).Concat(Constants)
             .Select(field => field.Key),
-    ];
+        .. StudyFactors.Names,
+    ]);
 
     public static readonly Field<IReadOnlyList<WrittenSet>> Sweep = new("sweep",
         new MappedShape<IReadOnlyList<(YamlScalar, IReadOnlyList<YamlScalar>)>, IReadOnlyList<WrittenSet>>(
             new TableShape<IReadOnlyList<YamlScalar>>("one or two parameters with their values",
                 new ListShape<YamlScalar>("a list of values",
                     Scalars.Placed(Value), 1, 100),
-                Scalars.OneOf("a parameter", Names)),
-            (rows, node) => SetsOf(rows, node.At)),
+                Parameter),
+            (rows, node) => SetsOf(
+                [.. rows.Select(row => (row.Item1 with { Text = Parameter.Read(row.Item1) }, row.Item2))], node.At)),
         "One or two parameters with their values: { target-view-time: [600ms, 800ms] }. Every combination becomes a "
-        + "set that is named after its values and follows those under 'sets'.");
+        + "set that is named after its values and follows those under 'sets'. In an 'upgrade-study', every set and "
+        + $"strategy runs at every combination, and these are factors too: {string.Join(", ", StudyFactors.Names)}.");
+
+    /// <summary>The name of the set that has some levels.</summary>
+    internal static string NameOf(IEnumerable<YamlEntry> levels) => string.Join('+', levels.Select(level =>
+        FlowText.Of(level.Value) is [>= '0' and <= '9', .., var last] text && char.IsAsciiLetter(last)
+            ? text
+            : $"{level.Key.Text}={FlowText.Of(level.Value)}"));
 
     private static IReadOnlyList<WrittenSet> SetsOf(
         IReadOnlyList<(YamlScalar Key, IReadOnlyList<YamlScalar> Values)> rows, Place at)
     {
         if (rows.Count > MostParameters)
             throw rows[MostParameters].Key.At.Error("a sweep has one or two parameters; write the others into 'sets'");
+        new YamlMapping(at, [.. rows.Select(row => new YamlEntry(row.Key, row.Key))]).RefuseDuplicates();
         IEnumerable<(YamlScalar Key, YamlScalar Value)[]> combinations = [[]];
         foreach ((YamlScalar key, IReadOnlyList<YamlScalar> values) in rows)
         {
@@ -58,18 +68,18 @@ public static class SweepFormat
     /// <summary>Reads a set as if it were written out, so that both have the same checks.</summary>
     private static WrittenSet SetOf((YamlScalar Key, YamlScalar Value)[] chosen, Place at)
     {
-        string name = string.Join('+', chosen.Select(one =>
-            char.IsAsciiLetter(one.Value.Text[^1]) && char.IsAsciiDigit(one.Value.Text[0])
-                ? one.Value.Text
-                : $"{one.Key.Text}={one.Value.Text}"));
+        YamlEntry[] levels = [.. chosen.Select(one => new YamlEntry(one.Key, one.Value))];
+        string name = NameOf(levels);
         List<YamlEntry> entries = [new(new YamlScalar(at, "name", false), new YamlScalar(at, "swept", false))];
         entries.AddRange(Under(WorldFormat.Epoch, EpochFields));
         entries.AddRange(Under(WorldFormat.Protocol, ProtocolFormat.Single));
         entries.AddRange(Under(ParameterFormat.Constants, Constants));
         entries.AddRange(chosen.Where(one => IsOf(one.Key, ParameterFormat.FlagFields))
             .Select(one => new YamlEntry(one.Key, one.Value)));
-        return SetFormat.Section.Read(new YamlMapping(at, entries)) with
+        return SetFormat.Section.Read(
+            new YamlMapping(at, entries).With(StudyFormat.InSet.Key, StudyFactors.Override(levels))) with
         {
+            Levels = levels,
             Name = name,
             NameAt = new YamlScalar(chosen[^1].Value.At, name, false),
         };
@@ -94,6 +104,23 @@ public sealed record WrittenSet(string Name, YamlScalar NameAt, YamlNode? Epoch,
 {
     /// <summary>What its flags have that means nothing here.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
+
+    /// <summary>What it overrides of the scenario's <c>upgrade</c>; null for nothing.</summary>
+    internal YamlNode? Upgrade { get; init; }
+
+    /// <summary>What it overrides of the scenario's <c>upgrade-study</c>; null for nothing.</summary>
+    internal YamlNode? Study { get; init; }
+
+    /// <summary>Its own <c>state</c>; null for the scenario's.</summary>
+    internal YamlNode? State { get; init; }
+
+    /// <summary>Its value of each factor of a sweep; empty if it is in none.</summary>
+    internal IReadOnlyList<YamlEntry> Levels { get; init; } = [];
+
+    /// <summary>Its keys other than the name and the parameters.</summary>
+    internal YamlMapping Sections => Yaml.Mapping((WorldFormat.Epoch.Key, Epoch), (WorldFormat.Protocol.Key, Protocol),
+        (WorldFormat.Processing.Key, Processing), ("state", State), ("upgrade", Upgrade),
+        (StudyFormat.InSet.Key, Study));
 }
 
 /// <summary>An entry of <c>sets</c>.</summary>
@@ -102,9 +129,15 @@ public static class SetFormat
     private static readonly Field<string> Name = new("name", Scalars.SetName, "Unique within the scenario.",
         true);
 
+    private static readonly Field<YamlNode> Upgrade = new("upgrade", new UnreadShape(UpgradeFormat.Section),
+        "Overrides the scenario's 'upgrade'; lists are replaced, not merged.");
+
+    private static readonly Field<WrittenState> State = new("state", StateFormat.Shape,
+        "Replaces the scenario's 'state'. A set takes values only, not a snapshot file.");
+
     public static readonly Section<WrittenSet> Section = new("a parameter set",
         [Name, .. ParameterFormat.Written, WorldFormat.Epoch, WorldFormat.Protocol,
-            WorldFormat.Processing], Build)
+            WorldFormat.Processing, State, Upgrade, StudyFormat.InSet], Build)
     {
         KeyAdvice = KeyHints.InSet,
     };
@@ -120,10 +153,16 @@ public static class SetFormat
     {
         YamlMapping parameters = at.Only(ParameterFormat.Written);
         ParameterFormat.Layer.Check(parameters);
+        if (at.Or(State, null!) is { File: not null })
+            throw at.Error("a snapshot also changes the profile, which all sets share; write it under the scenario",
+                State);
         return new WrittenSet(at.Get(Name), at.Placed(Name), at.Layer(WorldFormat.Epoch),
             at.Layer(WorldFormat.Protocol), at.Layer(WorldFormat.Processing), Flags.Expand(parameters))
         {
             Notes = [.. Flags.Notes(parameters)],
+            State = at.Node(State),
+            Upgrade = at.Layer(Upgrade),
+            Study = at.Layer(StudyFormat.InSet),
         };
     }
 }

@@ -10,8 +10,11 @@ internal sealed record UpgradePlan(string Strategy)
     /// <summary>Keys of <c>strategy</c> after its name.</summary>
     public YamlMapping Options { get; init; } = Mapping();
 
-    /// <summary>The entries of <c>governance</c>. Without any, no node stops as too old and needs a release.</summary>
+    /// <summary>The entries of <c>governance</c>.</summary>
     public IReadOnlyList<YamlNode> Governance { get; init; } = [];
+
+    /// <summary>Whether nodes can stop as too old, and then need a release, even without governance.</summary>
+    public bool ActivatesItself { get; init; }
 
     /// <summary>Keys of the old images after their name and version.</summary>
     public YamlMapping Old { get; init; } = Mapping();
@@ -46,7 +49,9 @@ internal sealed record UpgradePlan(string Strategy)
     /// <summary>The <c>upgrade</c> section with some images, of which one is released.</summary>
     public YamlMapping Written(IEnumerable<YamlNode> images, string released, Func<SimDuration, string> time) =>
         Mapping(("strategy", Mapping(("name", Strategy)).With(Options)), ("images", images),
-            ("releases", Governance.Count > 0 ? List(Mapping(("image", released), ("at", time(ReleaseAt)))) : null),
+            ("releases", Governance.Count > 0 || ActivatesItself
+                ? List(Mapping(("image", released), ("at", time(ReleaseAt))))
+                : null),
             ("reference", UsesNetworkReference ? "network" : null),
             ("rollouts", Rollouts.Select(rollout => rollout.Written(time)))).With(More);
 }
@@ -60,11 +65,19 @@ internal sealed record UpgradePlan(string Strategy)
 /// <param name="Never">The probability that a node misses its wave.</param>
 /// <param name="WaveTime">The least time for a wave; null for none.</param>
 /// <param name="Waves">The waves before the rest, each with the pause after it; null for no waves.</param>
-/// <param name="Canaries">Instead of these: how long one canary per role must run before the rest follows.</param>
+/// <param name="Canaries">How long a gated wave of canaries before these must soak; null for no such wave.</param>
 internal sealed record PlannedRollout(string Image, YamlMapping Of, SimDuration From, SimDuration? Window,
     long? MaxOffline = null, long Never = 0, SimDuration? WaveTime = null,
     IReadOnlyList<(long Share, SimDuration? Soak)>? Waves = null, SimDuration? Canaries = null)
 {
+    public int CanariesPerRole { get; init; } = 1;
+
+    /// <summary>Whether any node is left after the canaries.</summary>
+    public bool HasRest { get; init; } = true;
+
+    /// <summary>Whether a failure also ends the image's other rollouts.</summary>
+    public bool SharesGate { get; init; }
+
     public YamlMapping Written(Func<SimDuration, string> time)
     {
         string? Time(SimDuration? length) => length is { } some ? time(some) : null;
@@ -72,11 +85,13 @@ internal sealed record PlannedRollout(string Image, YamlMapping Of, SimDuration 
         YamlMapping rest = Mapping(("rest", true)), never = Mapping(("never", Never > 0 ? Share(Never) : null));
         YamlMapping start = Mapping(("image", Image), ("of", Of), ("from", time(From)), ("window", Time(Window)),
             ("restart", Window is null ? "false" : null), ("max-offline", Share(MaxOffline)));
+        IEnumerable<YamlMapping>? shares =
+            Waves?.Select(wave => Mapping(("share", Share(wave.Share)), ("soak", Time(wave.Soak))));
         return Canaries is null
-            ? start.With(never).With("wave-time", Time(WaveTime)).With("waves",
-                Waves?.Select(wave => Mapping(("share", Share(wave.Share)), ("soak", Time(wave.Soak)))).Append(rest))
-            : start.With("wave-time", Time(WaveTime))
-                .With("waves", List(Mapping(("canaries", 1), ("soak", Time(Canaries))), rest)).With("gate", true)
-                .With(never);
+            ? start.With(never).With("wave-time", Time(WaveTime)).With("waves", shares?.Append(rest))
+            : start.With("wave-time", Time(WaveTime)).With("waves", List(
+                    [Mapping(("canaries", CanariesPerRole), ("soak", Time(Canaries))), .. shares ?? [],
+                        HasRest ? rest : null]))
+                .With("gate", SharesGate ? "shared" : true).With(never);
     }
 }

@@ -198,7 +198,9 @@ public sealed record Selection(string? Scenario, string? Set, ulong? Seed)
         IReadOnlyList<PlannedRun> left = Scenario is null
             ? [.. runs.Where(run => run.Scenario.World is null)]
             : Keep(runs, "--scenario", Scenario, run => run.Scenario.Name);
-        left = Keep(left, "--set", Set, run => run.Set.Name);
+        left = Keep(left, "--set", Set, run => run.Scenario.Arms.FirstOrDefault(arm =>
+            arm.Set.Equals(run.Set.Name, StringComparison.Ordinal) && !arm.Set.Equals(Set, StringComparison.Ordinal))
+            ?.Label ?? run.Set.Name);
         if (FirstSeeds is { } most)
             left = [.. left.Where(run => run.Scenario.Seeds.Take(most).Contains(run.Spec.Seed))];
         string? seed = Seed?.ToString(CultureInfo.InvariantCulture);

@@ -29,6 +29,7 @@ public static class PlanText
                 to.Write(line + "\n");
         }
 
+        foreach (string note in StudyNotes.Incomparable(runs)) to.Write($"note: {note}\n");
         string what = runs.Any(run => run.Spec.Pipeline is not null) ? "consensus messages" : "messages";
         int total = runs.Sum(run => run.Weight);
         to.Write(Line($"{Runs(total)}, about {Messages(runs):N0} {what} if no view times out"));
@@ -40,7 +41,8 @@ public static class PlanText
         using StringWriter text = new();
         text.Write($"{NodesOf(scenario)}\n");
         WriteWorld(text, scenario);
-        WriteSet(text, set, Line($"{set.Timeline.PlannedViews} views, {scenario.WarmupViews} of them warm-up"));
+        WriteSet(text, scenario, set,
+            Line($"{set.Timeline.PlannedViews} views, {scenario.WarmupViews} of them warm-up"));
         return [.. text.ToString().Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => line.Trim())];
     }
 
@@ -64,7 +66,8 @@ public static class PlanText
         using StringWriter text = new();
         WriteScenario(text, scenario, runs);
         foreach (ParameterSet set in runs.Where(run => run.Scenario == scenario).Select(run => run.Set).Distinct())
-            WriteSet(text, set, Line($"    {SeedsOf(set, scenario, runs)}, {set.Timeline.PlannedViews} views each"));
+            WriteSet(text, scenario, set,
+                Line($"    {SeedsOf(set, scenario, runs)}, {set.Timeline.PlannedViews} views each"));
         return text.ToString().TrimEnd('\n').Split('\n');
     }
 
@@ -196,7 +199,7 @@ public static class PlanText
             : (FormattableString)$"seed {own[0].Spec.Seed}");
     }
 
-    private static void WriteSet(TextWriter to, ParameterSet set, string seeds)
+    private static void WriteSet(TextWriter to, Scenario scenario, ParameterSet set, string seeds)
     {
         (decimal target, ulong views) = (set.Epoch.TargetViewTime, set.Epoch.Views);
         to.Write(Line($"  {set.Name}: target view time {target:0.######} s, epochs of {views} views"));
@@ -204,12 +207,21 @@ public static class PlanText
         to.Write(Line($"    {Flags.Format(set.Parameters)}"));
         string constants = ChangedConstants(set.Parameters);
         if (constants.Length > 0) to.Write(Line($"    constants changed: {constants}"));
-        // The cells of a grid, which have software of their own, are too many to write out.
-        if (set is { Protocol: { } protocol, Upgrade: null }) WriteProtocol(to, protocol, "    ");
+        // The cells of a grid and the arms of a study are too many to write out.
+        if (scenario is { Grid: null, Arms.Count: 0 }) WriteOwn(to, scenario.In(set), set);
         foreach (WrittenFault fault in set.Faults) to.Write(Line($"    fault: {fault.Written}"));
         foreach (WrittenLiar liar in set.Liars) to.Write(Line($"    Byzantine: {liar.Written}"));
         if (set.Epoch.BehindSeconds != 0)
             to.Write(Line($"    behind schedule by {set.Epoch.BehindSeconds} s"));
+    }
+
+    private static void WriteOwn(TextWriter to, Scenario met, ParameterSet set)
+    {
+        if (set.Protocol is { } protocol) WriteProtocol(to, protocol, "    ");
+        if (set.Upgrade is null) return;
+        using StringWriter text = new();
+        WriteUpgrade(text, set.Upgrade, met.Protocol);
+        foreach (string line in text.ToString().TrimEnd('\n').Split('\n')) to.Write($"  {line}\n");
     }
 
     private static string Runs(int count) =>

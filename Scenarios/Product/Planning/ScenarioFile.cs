@@ -148,7 +148,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             ? new SnapshotLayer(snapshot, profile, named, text.World)
             : null;
         profile = saved?.Profile ?? profile;
-        if (text.Study is { } study) text = StudyExpansion.Of(text, study, profile, files) with { Seeds = text.Seeds };
+        if (text.Study is not null) text = StudyExpansion.Of(text, profile, files) with { Seeds = text.Seeds };
         OtherWorlds others = new(text, profile);
         (IReadOnlyList<OtherWorld> below, IReadOnlyList<OtherWorld> above) = others.LayersOf(otherwise);
         WorldLayers world = new(text, profile, [.. below.Select(other => other.World), text.World,
@@ -165,7 +165,8 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         ScenarioGrid? grid = text.Grid is null ? null : ScenarioGrid.Of(text.Grid, world.Upgrade);
         IReadOnlyList<ParameterSet> sets = CellsOf(text, grid, world);
         WrittenProtocol? protocol = text.Grid is null ? world.Protocol() : null;
-        WrittenUpgrade? upgrade = text.Grid is null ? world.Upgrade() : null;
+        // What all sets override may be incomplete.
+        WrittenUpgrade? upgrade = sets.Any(set => set.Upgrade is null) ? world.Upgrade() : null;
         var scenario = new Scenario
         {
             Name = OtherWorlds.NameIn(text.NameAt.Text, otherwise),
@@ -184,8 +185,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             StudyAssumptions = text.Expanded?.Assumptions ?? [],
             Expansion = text.Expanded?.Scenario,
             StudyActivation = text.Expanded?.Activation,
-            Arms = text.Expanded is null ? [] : [.. sets.Select(set => ScenarioGrid.PartsOf(set.Name)[0] is var label
-                ? new Analysis.Result.StudyArm(set.Name, label, label) : null!)],
+            Arms = text.Expanded?.Arms ?? [],
             Network = network.Over(matrix),
             Written = world.Written,
             Processing = world.Processing(),
@@ -224,7 +224,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         if (text.DivergenceWindow?.LastHeight is { } last
             && text.Source?.Find(DivergenceWindowFormat.Key.Key) is { } window)
             PlannedLength.Of(scenario).Refuse(window.At, "last height", last);
-        ParameterSet[] alike = [.. scenario.Sets.Where(set => scenario.Grid is null && set.Protocol is null)];
+        ParameterSet[] alike = [.. scenario.Sets.Where(set => set is { Protocol: null, Upgrade: null })];
         if (alike.Length > 0) RefuseWorld(scenario with { Sets = alike });
         foreach (ParameterSet set in scenario.Sets)
         {
@@ -260,7 +260,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         {
             EpochPlan epoch = world.Read(EpochFormat.Section, WorldFormat.Epoch, set.Epoch) with
             {
-                State = text.State,
+                State = set.State is { } own ? StateFormat.Shape.Read(own) : text.State,
             };
             Parameters parameters = world.Parameters(set.Parameters, epoch.TargetView);
             Timeline timeline = Timeline.Of(epoch, text.Length, parameters.CruiseControl, text.At);
@@ -270,6 +270,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             {
                 Protocol = set.Protocol is null ? null : world.Protocol(set.Protocol),
                 Processing = set.Processing is null ? null : world.Processing(set.Processing),
+                Upgrade = set.Upgrade is null ? null : world.Upgrade(set.Upgrade),
             });
         }
 

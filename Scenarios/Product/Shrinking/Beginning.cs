@@ -77,6 +77,7 @@ public static class Beginning
         .. set.Protocol is { } protocol ? [new YamlEntry(Yaml.Word("protocol"), protocol)] : (YamlEntry[])[],
         .. set.Processing is { } processing ? [new YamlEntry(Yaml.Word("processing"), processing)]
             : (YamlEntry[])[],
+        .. set.Sections.Entries.Where(entry => entry.Key.Text is "state" or "upgrade" or "upgrade-study"),
         .. set.Parameters.Entries,
     ]);
 

@@ -117,16 +117,7 @@ public sealed partial class TunedScenario
         select at;
 
     /// <summary>Adds what a set says beside its name and parameters.</summary>
-    private static YamlMapping BesideParameters(WrittenSet set, YamlMapping made)
-    {
-        foreach ((string key, YamlNode? of) in ((string, YamlNode?)[])
-            [("epoch", set.Epoch), ("protocol", set.Protocol), ("processing", set.Processing)])
-        {
-            if (of is not null) made = made.With(key, of);
-        }
-
-        return made;
-    }
+    private static YamlMapping BesideParameters(WrittenSet set, YamlMapping made) => made.With(set.Sections);
 
     private string NameOf(int parameter) => parameters[parameter].Range.Setting.Field.Key;
 

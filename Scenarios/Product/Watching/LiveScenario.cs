@@ -30,8 +30,7 @@ internal sealed class LiveScenario
         bySeed = plan.ToLookup(run => run.Spec.Seed);
         WrittenScenario text = ScenarioFormat.Section.Read(written);
         WrittenSeeds = text.Seeds;
-        sets = [.. text.Sets.Select(set => new NamedSet(set.Name, set.Parameters
-            .With("epoch", set.Epoch).With("protocol", set.Protocol).With("processing", set.Processing)))];
+        sets = [.. text.Sets.Select(set => new NamedSet(set.Name, set.Parameters.With(set.Sections)))];
     }
 
     public string Name => scenario.Name;

@@ -10,15 +10,15 @@ public sealed class KeyHintTests
 
     [TestCase("change: { sensitivity: 0.01 }", "in the change; write 'chunks-affected'")]
     [TestCase("change: { bug: { chance: 0.01 } }", "write 'chunks-affected'")]
-    [TestCase("change: { chunks-affected: [0.1%, 1%] }", "to compare several, write one scenario for each")]
+    [TestCase("change: { chunks-affected: [0.1%, 1%] }", "as in 'sweep: { chunks-affected: [0.1%, 1%] }'")]
     [TestCase("operators: { crash-every: 5m }", "write 'restarts: { every: 5m }' directly under 'upgrade-study'")]
     [TestCase("operators: { swap-delay: 10s..2m }", "write { uniform: [10s, 2m] }")]
     [TestCase("operators: { downtime: 5-15s }", "write { uniform: [5s, 15s] }")]
     [TestCase("operators: { downtime: [5s, 15s] }", "write { uniform: [5s, 15s] }")]
     public void In_a_study(string study, string end) => Assert.That(Error(SomeStudy.Text(study)), Does.EndWith(end));
 
-    [TestCase("sweep: { chunks-affected: [1%, 5%] }", "does not support 'sweep'")]
-    [TestCase("decides: [divergence]", "does not support 'decides'")]
+    [TestCase("tune: { chunks-affected: [1%, 5%] }", "does not support 'tune'")]
+    [TestCase("decides: [divergence]", "write diverged-execution-share")]
     [TestCase("grid: { chunks-affected: [1%, 5%] }", "derives 'grid'")]
     public void What_a_study_refuses_is_not_examined(string key, string words) =>
         Assert.That(Error(SomeStudy.Text("", key)), Does.Contain(words));

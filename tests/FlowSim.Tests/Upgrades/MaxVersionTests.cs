@@ -113,15 +113,13 @@ public sealed class MaxVersionTests
         + "time-compression: 80")]
     public void No_node_diverges_in_a_study_and_each_stopped_node_catches_up(string study)
     {
-        var file = ScenarioFile.Of("s.yaml", SomeStudy.Text("strategies: [hcu], change: { chunks-affected: 100% }, "
-            + $"joiners: {{ share: 40% }}, rollout: {{ {study}", "seeds: 1..3",
-            "nodes: { consensus: 5, collection: 2, execution: 5, verification: 5, access: 2 }"));
-        string plain = ExpandedFile.TextOf(file, Plan.Of(file).Select(run => run.Scenario));
-        Assert.That(UpgradeTexts.Simulated(plain.But(("seeds: 1..3", "seeds: [1]"))).Runs[0].Divergence!.Cases,
+        string Study(string more, string seeds) => SomeStudy.Text("strategies: [hcu], change: { chunks-affected: 100% "
+            + $"}}, joiners: {{ share: 40% }}, rollout: {{ {study}{more}", seeds,
+            "nodes: { consensus: 5, collection: 2, execution: 5, verification: 5, access: 2 }");
+        Assert.That(UpgradeTexts.Simulated(Study("", "seeds: [1]")).Runs[0].Divergence!.Cases,
             Has.Some.Matches<DivergenceCase>(one => one is { Role: Role.Execution, Divergence: not null }));
 
-        string capped = plain.But(("version: 0.42.0 } }", "version: 0.42.0, max-version: 0.42 } }"));
-        foreach (PlannedRun run in Plan.Of(ScenarioFile.Of("s.yaml", capped)))
+        foreach (PlannedRun run in Plan.Of(ScenarioFile.Of("s.yaml", Study(", max-version: true", "seeds: 1..3"))))
         {
             (UpgradeSpec upgrade, SimTime end) = (run.Spec.Upgrade!, run.Spec.Stop.Time);
             RestoreRate restores = upgrade.Operators.Restores! with { During = new Window(SimTime.Zero, end) };

@@ -170,6 +170,8 @@ public static class PlanNotes
             foreach (string note in Of(asked).Where(note => noted.Add((asked.Key.NameInFile, note))))
                 error.Write($"{asked.Key.Name}: note: {note}\n");
         }
+
+        foreach (string note in StudyNotes.Incomparable(runs)) error.Write($"note: {note}\n");
     }
 
     /// <summary>The notes on a scenario: each once, however many of its sets or cells it concerns.</summary>
@@ -182,11 +184,15 @@ public static class PlanNotes
         [
             .. PlanRules.Notes(scenario).Select(note => note.Text), .. scenario.Notes,
             .. PlanRules.Notes(sets).Select(note => note.Text),
-            .. sets.SelectMany(set => PlanRules.Notes(set).Select(note => (set.Set.Name, Note: note)))
-                .GroupBy(told => told.Note.Topic, StringComparer.Ordinal)
-                .Select(same => Line([.. same], sets.Length)),
+            .. Once(sets, run => run.Set.Name, PlanRules.Notes),
         ];
     }
+
+    /// <summary>One line for each topic of the notes on some sets, which names them unless it holds for all.</summary>
+    internal static IEnumerable<string> Once<T>(
+        IReadOnlyList<T> sets, Func<T, string> name, Func<T, IEnumerable<Note>> notes) =>
+        sets.SelectMany(set => notes(set).Select(note => (name(set), Note: note)))
+            .GroupBy(told => told.Note.Topic, StringComparer.Ordinal).Select(same => Line([.. same], sets.Count));
 
     /// <summary>What the notes on a run are about, wherever in its file that stands.</summary>
     public static IReadOnlySet<string> Topics(PlannedRun run) => PlanRules.Notes(run)

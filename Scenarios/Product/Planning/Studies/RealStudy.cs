@@ -2,17 +2,23 @@ using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>An upgrade study in real time, as its assumptions and notes describe it.</summary>
-/// <param name="Study">The study as it is written.</param>
-/// <param name="World">Its network.</param>
-/// <param name="Waves">Its waves.</param>
-/// <param name="Simulated">The schedule of its runs.</param>
+/// <summary>A variant of an upgrade study in real time, as its assumptions and notes describe it.</summary>
+/// <param name="Variant">The variant, in simulated time.</param>
+/// <param name="Simulated">The schedule of the study's runs.</param>
 /// <param name="Clock">Converts between the two.</param>
 /// <param name="Period">What its runs observe.</param>
-internal sealed record RealStudy(WrittenStudy Study, StudyWorld World, StudyWaves Waves, StudySchedule Simulated,
-    StudyClock Clock, StudyPeriod Period)
+internal sealed record RealStudy(StudyVariant Variant, StudySchedule Simulated, StudyClock Clock, StudyPeriod Period)
 {
-    public SimDuration WavesFrom => StudySchedule.Seconds(Clock.Real(Simulated.WavesFrom));
+    public WrittenStudy Study => Variant.Real.Study;
+
+    public StudyWorld World => Variant.Real.World;
+
+    public StudyWaves Waves => Variant.Real.Waves;
+
+    /// <summary>The study in every set, this one included.</summary>
+    public IEnumerable<WrittenStudy> All => Simulated.Variants.Select(one => one.Real.Study);
+
+    public SimDuration WavesFrom => StudySchedule.Seconds(Clock.Real(Simulated.TimesOf(Variant).WavesFrom));
 
     public SimDuration ActivationTime => Clock.Real(Simulated.ActivationTime);
 

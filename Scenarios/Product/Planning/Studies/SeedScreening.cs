@@ -37,7 +37,10 @@ internal static class SeedScreening
         Scenario scenario, WrittenRareCause? cause, IReadOnlyList<ulong> written, IReadOnlyList<ulong> more)
     {
         if (cause is null) return scenario;
-        EventScreen screen = ScreenOf(scenario, cause);
+        EventScreen?[] screens = [.. scenario.Sets.Select(set => ScreenOf(scenario, set, cause))];
+        EventScreen screen = screens.OfType<EventScreen>().FirstOrDefault() ?? throw cause.At.Error(
+            $"this study has no {KeyOf(cause)}; add for instance '{KeyOf(cause)}: {{ every: 90d }}' beside "
+            + "'rare-cause'");
         double probability = 1 - DeterministicMath.Exp(-Math.Min(screen.ExpectedEvents, 100));
         int without = cause.SeedsWithout ?? (written.Count + 3) / 4;
         Refuse(cause, screen, probability, written, without);
@@ -47,6 +50,15 @@ internal static class SeedScreening
             seeds.Add((First(screen, seed, isDue: true), Stratum.WithCause));
             // Alternating, so that the first few seeds have both strata.
             if (i < without) seeds.Add((First(screen, seed, isDue: false), Stratum.WithoutCause));
+        }
+
+        foreach ((ParameterSet set, EventScreen? own) in scenario.Sets.Zip(screens))
+        {
+            if (own is null || Math.Abs(own.ExpectedEvents / screen.ExpectedEvents - 1) > 1e-9
+                || seeds.Exists(one => own.IsDueUnder(one.Seed) != (one.Stratum == Stratum.WithCause)))
+                throw set.At.Error($"'rare-cause' screens the seeds once for all sets, but '{set.Name}' has other "
+                    + $"{KeyOf(cause)} or other DKG periods than the rest; give all sets the same 'every' and "
+                    + "'across', or write a second scenario");
         }
 
         string occurs = RareCauseText.Occurrence(cause.Event, cause.Role, probability);
@@ -72,16 +84,14 @@ internal static class SeedScreening
             + Invariant($"Screened seeds: {with} with it, {strata.BySeed.Count - with} without.");
     }
 
-    /// <summary>All strategies of a study have the same random events, so the first stands for all.</summary>
-    private static EventScreen ScreenOf(Scenario scenario, WrittenRareCause cause)
+    /// <summary>Null if the set does not have the event.</summary>
+    private static EventScreen? ScreenOf(Scenario scenario, ParameterSet set, WrittenRareCause cause)
     {
-        RunSpec spec = Plan.BySeed(scenario, scenario.Sets[0], isWatched: false)(scenario.Seeds[0]).Spec;
+        RunSpec spec = Plan.BySeed(scenario, set, isWatched: false)(scenario.Seeds[0]).Spec;
         Window period = new(scenario.DivergenceWindow!.From, scenario.DivergenceWindow.LastEntry);
-        return (cause.Event == CaseKind.Restore
-                ? EventScreen.OfRestores(spec, cause.Role, period)
-                : EventScreen.OfCrashes(spec, cause.Role, period))
-            ?? throw cause.At.Error($"this study has no {KeyOf(cause)}; add for instance "
-                + $"'{KeyOf(cause)}: {{ every: 90d }}' beside 'rare-cause'");
+        return cause.Event == CaseKind.Restore
+            ? EventScreen.OfRestores(spec, cause.Role, period)
+            : EventScreen.OfCrashes(spec, cause.Role, period);
     }
 
     private static void Refuse(

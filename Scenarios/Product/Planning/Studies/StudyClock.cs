@@ -12,7 +12,8 @@ namespace FlowSim.Scenarios.Planning;
 /// Whether a node diverges depends on the order of operator events and on the affected chunks between them. Dividing
 /// all operator times by k, with every chunk standing for k, keeps both. Protocol times do not shrink, so they weigh k
 /// times more: the rule keeps them short against every compressed interval. Downtimes shrink too, which keeps the share
-/// of nodes that are offline together, but only down to the study's defaults.
+/// of nodes that are offline together, but only down to the study's defaults. All arms have one factor: the least
+/// that any of them allows.
 /// </remarks>
 internal sealed class StudyClock
 {
@@ -27,30 +28,34 @@ internal sealed class StudyClock
     private static readonly SimDuration LeastDowntime = SimDuration.FromSeconds(10);
     private static readonly SimDuration LeastSwapDelay = SimDuration.FromSeconds(20);
 
-    private readonly WrittenStudy study;
-    private readonly StudyWaves waves;
-    private readonly OperatorSpec operators;
-    private readonly SimDuration startUp;
+    private readonly IReadOnlyList<StudyVariant> variants;
+    private readonly (int Factor, Place At)? written;
     private readonly Limit limit;
 
+    /// <summary>The longest rollout.</summary>
+    private readonly SimDuration rollout;
+
     /// <param name="text">The scenario.</param>
-    /// <param name="study">Its study, in real time like the next two.</param>
-    /// <param name="world">Its network.</param>
-    /// <param name="waves">Its waves.</param>
+    /// <param name="variants">Its study in each set, in real time.</param>
     /// <exception cref="ScenarioException">The scenario cannot be compressed by the factor that it asks for.
     /// </exception>
-    public StudyClock(WrittenScenario text, WrittenStudy study, StudyWorld world, StudyWaves waves)
+    public StudyClock(WrittenScenario text, IReadOnlyList<StudyVariant> variants)
     {
-        (this.study, this.waves, startUp) = (study, waves, world.StartUp);
-        operators = OperatorFormat.Section.Read(study.Operators).Spec;
-        HasRealDurations = waves.Length >= ShortestReal;
-        string? timed = text.Faults.Count > 0 ? "faults" : text.Liars.Count > 0 ? "liars"
+        (this.variants, written) = (variants, text.Study!.Compression);
+        rollout = variants.Max(one => one.Waves.Length);
+        HasRealDurations = rollout >= ShortestReal;
+        string? timed = text.Faults.Concat(text.Conditions.SelectMany(one => one.Faults)).Any() ? "faults"
+            : text.Liars.Concat(text.Conditions.SelectMany(one => one.Liars)).Any() ? "liars"
             : text.Outages is not null ? "outages" : null;
-        if (timed is not null && study.Compression is ( > 1, var at))
+        if (timed is not null && written is ( > 1, var at))
             throw at.Error($"'{timed}' act on the protocol's clock and cannot be compressed; write "
                 + $"'time-compression: 1', or remove '{timed}'");
-        limit = timed is null ? Limits(world).MinBy(one => one.Factor)! : new(1, $"'{timed}' cannot be compressed");
-        Factor = study.Compression?.Factor ?? (HasRealDurations ? limit.Factor : 1);
+        limit = timed is null ? variants.SelectMany(Limits).MinBy(one => one.Factor)!
+            : new(1, $"'{timed}' cannot be compressed");
+        Factor = written?.Factor ?? (HasRealDurations ? limit.Factor : 1);
+        RestoreTail = variants.Max(one => one.Study.RestoreRate is not { } rate ? SimDuration.Zero
+            : HasRealDurations ? SimDuration.Min(rate.OldestBackup, rollout.Times(10))
+            : PlannedWindow.RestoreTail(rate));
     }
 
     /// <summary>Real seconds per simulated second.</summary>
@@ -60,23 +65,21 @@ internal sealed class StudyClock
     /// follows them to their end, and DKG phases grow towards their real length.</summary>
     public bool HasRealDurations { get; }
 
-    /// <summary>The real length of the rollout, if the rule allows compressing one that long; else null. The schedule
+    /// <summary>The real length of the longest rollout, if the rule allows compressing it; else null. The schedule
     /// then consists of shares of it, so that its real times are the same at every allowed factor.</summary>
     public SimDuration? CompressibleRollout =>
-        waves.Length >= DivergenceWindow.FollowUp.Times(2 * Separation) ? waves.Length : null;
-
-    /// <summary>How long before activation the new image is staged, in real time; zero if it is not.</summary>
-    public SimDuration Staged => study.Rollout.Staged ?? SimDuration.Zero;
+        rollout >= DivergenceWindow.FollowUp.Times(2 * Separation) ? rollout : null;
 
     /// <summary>Null at factor 1.</summary>
     public TimeCompression? Compression => Factor == 1 ? null : new TimeCompression(Factor)
     {
-        ShortensDowntimes = Median(operators.Downtime) > LeastDowntime || Median(operators.SwapDelay) > LeastSwapDelay,
+        ShortensDowntimes = variants.Select(one => OperatorsOf(one.Study)).Any(operators =>
+            Median(operators.Downtime) > LeastDowntime || Median(operators.SwapDelay) > LeastSwapDelay),
         ExceedsRule = Factor > limit.Factor,
     };
 
     /// <summary>The factor with its reason; null for a short study that does not mention it.</summary>
-    public string? Sentence => (study.Compression, Factor) switch
+    public string? Sentence => (written, Factor) switch
     {
         (null, 1) => HasRealDurations ? $"Time compression: none, as {limit.Why}." : null,
         (null, _) => Invariant($"Time compression: factor {Factor}, the largest at which {limit.Keeps}."),
@@ -84,31 +87,31 @@ internal sealed class StudyClock
     };
 
     /// <summary>What the simulated downtime and swap delay stand for, as they shrink less than other times.</summary>
-    public string Downtimes
+    public string Downtimes(StudyVariant variant)
+    {
+        OperatorSpec simulated = OperatorsOf(Compressed(variant));
+        (SimDuration down, SimDuration swap) = (Median(simulated.Downtime), Median(simulated.SwapDelay));
+        return $"Downtime and swap delay are simulated as {StudyText.Span(down)} and {StudyText.Span(swap)}, which "
+            + $"stand for {StudyText.Interval(Real(down))} and {StudyText.Interval(Real(swap))}.";
+    }
+
+    public IEnumerable<string> Notes
     {
         get
         {
-            OperatorSpec simulated = OperatorFormat.Section.Read(Compressed().Operators).Spec;
-            (SimDuration down, SimDuration swap) = (Median(simulated.Downtime), Median(simulated.SwapDelay));
-            return $"Downtime and swap delay are simulated as {StudyText.Span(down)} and {StudyText.Span(swap)}, which "
-                + $"stand for {StudyText.Interval(Real(down))} and {StudyText.Interval(Real(swap))}.";
+            if (Factor > limit.Factor)
+                yield return Invariant($"'time-compression: {Factor}' may bias every rate: {limit.Why}, which allows ")
+                    + Invariant($"{limit.Factor}; remove the key to use that factor");
+            if (IsOutOfScale(one => one.Downtime, LeastDowntime) || IsOutOfScale(one => one.SwapDelay, LeastSwapDelay))
+                yield return $"time compression shortens no downtime below {StudyText.Span(LeastDowntime)} and no swap "
+                    + $"delay below {StudyText.Span(LeastSwapDelay)}, so the sets' different 'operators' are not to "
+                    + "scale; write a smaller 'time-compression' to compare them";
         }
     }
 
-    public IEnumerable<string> Notes => Factor <= limit.Factor ? [] :
-    [
-        Invariant($"'time-compression: {Factor}' may bias every rate: {limit.Why}, which allows {limit.Factor}; ")
-            + "remove the key to use that factor",
-    ];
-
     /// <summary>How long after activation the window waits for restores of backups from before it, in real time.
     /// </summary>
-    public SimDuration RestoreTail => Restores is not { } rate ? SimDuration.Zero
-        : HasRealDurations ? SimDuration.Min(rate.OldestBackup, waves.Length.Times(10))
-        : PlannedWindow.RestoreTail(rate);
-
-    /// <summary>The restores in real time; null for none.</summary>
-    public RestoreRate? Restores => study.Restores is { } written ? RestoreFormat.Section.Read(written).Rate : null;
+    public SimDuration RestoreTail { get; }
 
     /// <summary>The simulated length of a real duration, in whole milliseconds.</summary>
     public SimDuration Simulated(SimDuration real) => Factor == 1 ? real : Milliseconds(real.Times(1, Factor));
@@ -121,20 +124,22 @@ internal sealed class StudyClock
 
     /// <summary>A DKG phase in real time: the profile's, but no more than a 24th of the rollout.</summary>
     public SimDuration DkgPhase(SimDuration ofProfile) =>
-        HasRealDurations ? SimDuration.Min(ofProfile, waves.Length.Times(1, 24)) : SimDuration.Zero;
+        HasRealDurations ? SimDuration.Min(ofProfile, rollout.Times(1, 24)) : SimDuration.Zero;
 
     /// <summary>The study in simulated time. Its shares of chunks stay real; the key <c>compressed</c> raises them.
     /// </summary>
     /// <exception cref="ScenarioException">The factor leaves too little of an interval.</exception>
-    public WrittenStudy Compressed()
+    public WrittenStudy Compressed(StudyVariant variant)
     {
+        (WrittenStudy study, StudyWaves waves) = (variant.Study, variant.Waves);
         if (Factor == 1) return study;
+        OperatorSpec operators = OperatorsOf(study);
         YamlMapping shortened = study.Operators
             .With("downtime", Shortened(study.Operators.Find("downtime")!, operators.Downtime, LeastDowntime))
             .With("swap-delay", Shortened(study.Operators.Find("swap-delay")!, operators.SwapDelay, LeastSwapDelay));
         SimDuration over = Simulated(waves.Length);
-        SimDuration least = (StudyWorld.Long(OperatorFormat.Section.Read(shortened).Spec.Downtime) + startUp)
-            .Times(waves.Batches * study.Rollout.Due.Count);
+        SimDuration least = (StudyWorld.Long(OperatorFormat.Section.Read(shortened).Spec.Downtime)
+            + variant.World.StartUp).Times(waves.Batches * study.Rollout.Due.Count);
         // Rounding alone can make a rollout without slack a little too short.
         if (least > over.Times(101, 100))
             throw TooLarge($"{StudyText.Of(over)} for the rollout, whose restarts take {StudyText.Of(least)}");
@@ -144,9 +149,12 @@ internal sealed class StudyClock
             {
                 Over = (SimDuration.Max(over, least), study.At),
                 Staged = study.Rollout.Staged is { } staged ? Simulated(staged) : null,
+                Canary = study.Rollout.Canary is { Soak: { } soak } canary
+                    ? canary with { Soak = Simulated(soak) }
+                    : study.Rollout.Canary,
             },
             RestartsEvery = study.RestartsEvery is { } every ? Interval(every, "restarts") : null,
-            Restores = Restores is not { } rate ? null : study.Restores!
+            Restores = study.RestoreRate is not { } rate ? null : study.Restores!
                 .With("every", Yaml.At(study.At, Interval(rate.MeanBetween, "restores")))
                 .With("backup-age", Yaml.At(study.At,
                     $"{StudyText.Of(Simulated(rate.YoungestBackup))}..{StudyText.Of(Simulated(rate.OldestBackup))}")),
@@ -158,6 +166,13 @@ internal sealed class StudyClock
     public static SimDuration Milliseconds(SimDuration time) =>
         SimDuration.FromMilliseconds(time.Nanoseconds / SimDuration.NanosecondsPerMillisecond);
 
+    private static OperatorSpec OperatorsOf(WrittenStudy study) => OperatorFormat.Section.Read(study.Operators).Spec;
+
+    /// <summary>Whether sets differ in an operator's time that some of them cannot compress in full.</summary>
+    private bool IsOutOfScale(Func<OperatorSpec, Quantiles> time, SimDuration least) =>
+        Factor > 1 && variants.Select(one => Median(time(OperatorsOf(one.Study)))).Distinct().ToArray()
+            is { Length: > 1 } times && Simulated(times.Min()) < least;
+
     private static SimDuration Median(Quantiles time) => Milliseconds(
         new SimDuration(time.Value(ulong.MaxValue / 2) + SimDuration.NanosecondsPerMillisecond / 2));
 
@@ -167,8 +182,10 @@ internal sealed class StudyClock
         Median(of) > least ? time.Times(least.Nanoseconds, Median(of).Nanoseconds) : time;
 
     /// <summary>The largest factor that each interval allows.</summary>
-    private IEnumerable<Limit> Limits(StudyWorld world)
+    private static IEnumerable<Limit> Limits(StudyVariant variant)
     {
+        (WrittenStudy study, StudyWorld world, StudyWaves waves) = (variant.Study, variant.World, variant.Waves);
+        (OperatorSpec operators, SimDuration startUp) = (OperatorsOf(study), world.StartUp);
         SimDuration downtime = AtLeast(world.Downtime - startUp, operators.Downtime, LeastDowntime) + startUp;
         SimDuration swap = AtLeast(world.SwapDelay - startUp, operators.SwapDelay, LeastSwapDelay) + startUp;
         (string slowest, SimDuration time) = ((ValueTuple<string, SimDuration>[])
@@ -180,8 +197,9 @@ internal sealed class StudyClock
         (string Name, SimDuration? Length)[] intervals =
         [
             ("a wave", waves.Slot), ("the time between restarts", study.RestartsEvery),
-            ("the time between restores", Restores?.MeanBetween), ("the oldest backup's age", Restores?.OldestBackup),
-            ("the staging time", study.Rollout.Staged),
+            ("the time between restores", study.RestoreRate?.MeanBetween),
+            ("the oldest backup's age", study.RestoreRate?.OldestBackup),
+            ("the staging time", study.Rollout.Staged), ("the soak time", study.Rollout.Canary?.Soak),
         ];
         foreach ((string name, SimDuration? length) in intervals)
         {
@@ -201,9 +219,9 @@ internal sealed class StudyClock
     }
 
     /// <summary>A distribution with all its durations divided by the factor, or by less.</summary>
-    private YamlNode Shortened(YamlNode written, Quantiles time, SimDuration least) => written switch
+    private YamlNode Shortened(YamlNode node, Quantiles time, SimDuration least) => node switch
     {
-        YamlScalar scalar when Median(time) > least => Yaml.At(study.At, Milliseconds(SimDuration.Max(
+        YamlScalar scalar when Median(time) > least => Yaml.At(node.At, Milliseconds(SimDuration.Max(
             Simulated(TypedDuration.Parse(scalar.Text)), AtLeast(TypedDuration.Parse(scalar.Text), time, least))))!,
         YamlList list => list with { Items = [.. list.Items.Select(item => Shortened(item, time, least))] },
         YamlMapping mapping => mapping with
@@ -211,14 +229,14 @@ internal sealed class StudyClock
             Entries = [.. mapping.Entries.Select(entry => entry.Key.Text is "sigma" ? entry
                 : entry with { Value = Shortened(entry.Value, time, least) })],
         },
-        _ => written,
+        _ => node,
     };
 
     private SimDuration Interval(SimDuration real, string between) => Simulated(real) >= Second
         ? Simulated(real)
         : throw TooLarge($"less than a second between two {between} of a node");
 
-    private ScenarioException TooLarge(string left) => (study.Compression?.At ?? study.At).Error(
+    private ScenarioException TooLarge(string left) => (written?.At ?? variants[0].Study.At).Error(
         Invariant($"a factor of {Factor} leaves {left}; write at most {limit.Factor}, or remove 'time-compression'"));
 
     /// <param name="Factor">The largest factor that an interval allows.</param>

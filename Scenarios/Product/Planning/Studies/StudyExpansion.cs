@@ -1,82 +1,142 @@
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
+using FlowSim.Upgrades;
 using static FlowSim.Scenarios.Reading.Yaml;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Expands an <c>upgrade-study</c> into the keys of an ordinary scenario with a grid.</summary>
+/// <summary>Expands an <c>upgrade-study</c> into the keys of an ordinary scenario with sets, or with a grid.</summary>
 internal static class StudyExpansion
 {
     private const string OldVersion = "0.41.0";
     private const string NewVersion = "0.42.0";
 
+    /// <summary>The keys of a study's question. It may name arms by their labels, and a grid refuses them.</summary>
+    private static readonly string[] Question = ["decides", "limits", "expect", "conditions", "challenge"];
+
     /// <summary>The scenario that a study stands for.</summary>
     /// <exception cref="ScenarioException">The study contradicts itself or the scenario's other keys.</exception>
-    public static WrittenScenario Of(WrittenScenario text, WrittenStudy study, Profile profile, Closure files)
+    public static WrittenScenario Of(WrittenScenario text, Profile profile, Closure files)
     {
-        StudyWorld world = new(text, study, profile, files);
-        StudyWaves waves = new(study, world);
-        StudyClock clock = new(text, study, world, waves);
-        WrittenStudy simulated = clock.Compressed();
-        StudySchedule schedule = new(simulated, new StudyWorld(text, simulated, profile, files), clock);
-        RealStudy real = new(study, world, waves, schedule, clock, new StudyPeriod(text, study.At, schedule, clock));
-        YamlMapping expanded = Over(text.Source!, simulated, schedule, real.Period, clock);
-        return ScenarioFormat.Section.Read(expanded) with
+        List<StudyVariant> real = StudyVariant.AllOf(text, profile, files);
+        StudyClock clock = new(text, real);
+        StudySchedule schedule = new([.. real.Select(one => one.Compressed(text, clock))], clock);
+        StudyPeriod period = new(text, text.Study!.At, schedule, clock);
+        RealStudy[] variants = [.. schedule.Variants.Select(one => new RealStudy(one, schedule, clock, period))];
+        PlannedArm[] planned = StudyArms.Of(text, schedule.Variants);
+        StudyArm[] arms = [.. planned.Select(one => one.Arm)];
+
+        bool isGrid = StudyArms.IsGrid(text);
+        YamlMapping expanded = Over(text, variants[0], planned, isGrid);
+        YamlMapping unasked = Question.Aggregate(expanded, (all, key) => all.With(key, null));
+        YamlMapping printed = isGrid && unasked.Entries.Count == expanded.Entries.Count ? expanded
+            : Asked(isGrid ? Over(text, variants[0], planned, isGrid: false) : expanded, arms);
+        return StudyArms.Asking(ScenarioFormat.Section.Read(unasked), text, arms) with
         {
-            Expanded = new ExpandedStudy(expanded, StudyText.Assumptions(real),
+            Source = expanded.With(SweepFormat.Sweep.Key, text.Source!.Find(SweepFormat.Sweep.Key)),
+            Expanded = new ExpandedStudy(printed, StudyText.Assumptions(text, variants[0]),
                 [
-                    .. clock.Notes, .. world.Notes, .. waves.Notes, .. real.Period.Notes,
-                    .. StudyNotes.OldBackups(real), .. StudyNotes.FewAffectedChunks(real),
-                    .. StudyNotes.IdleStop(study),
+                    .. StudyNotes.Of(variants),
+                    .. text.Sets.Where(_ => !isGrid).SelectMany(set => set.Notes).Distinct(StringComparer.Ordinal),
                 ],
-                SimTime.Zero + schedule.ActivationTime),
+                SimTime.Zero + schedule.ActivationTime)
+            {
+                Arms = arms,
+            },
         };
     }
 
+    /// <summary>The question as an ordinary scenario has to ask it.</summary>
+    private static YamlMapping Asked(YamlMapping scenario, StudyArm[] arms) => scenario
+        .Reworded((path, word) => path is "/expect[]/set" or "/expect/set" or "/limits[]/than" or "/limits/than"
+            ? StudyArms.SetCalled(word, arms)
+            : word)
+        .With("decides", scenario.Find("decides") ?? (arms.Length > 1 ? List(WindowMetrics.Primary) : null));
+
     /// <summary>The scenario's keys with those of its study, which is in simulated time from here on.</summary>
-    private static YamlMapping Over(
-        YamlMapping written, WrittenStudy study, StudySchedule schedule, StudyPeriod period, StudyClock clock)
+    private static YamlMapping Over(WrittenScenario text, RealStudy first, PlannedArm[] arms, bool isGrid)
     {
-        Place PlaceOf(Field field) => written.Find(field.Key)?.At ?? study.At;
+        (YamlMapping written, Place at) = (text.Source!, text.Study!.At);
+        (StudyVariant baseline, StudySchedule schedule, StudyClock clock, StudyPeriod period) = first;
+        Place PlaceOf(Field field) => written.Find(field.Key)?.At ?? at;
         YamlNode Under(Field field, YamlMapping own) =>
-            Layers.Merged(field.Shape, study.At, At(study.At, own), written.Find(field.Key));
+            Layers.Merged(field.Shape, at, At(at, own), written.Find(field.Key));
         static bool NamesBroadcast(YamlMapping world) =>
             (world.Find(WorldFormat.Network.Key) as YamlMapping)?.Find(NetworkFormat.Broadcast.Key) is not null;
 
+        YamlMapping protocol = Shared([.. schedule.Variants.Select(one => Protocol(one, schedule))]);
+        YamlMapping events = Shared([.. schedule.Variants.Select(one => Events(one.Study, one.World))]);
+        YamlMapping epochs = Epochs(baseline, schedule);
         if (clock.Compression is { } compression)
-            written = written.With(CompressionFormat.Key.Key, At(study.At, CompressionFormat.Written(compression)));
-        YamlMapping expanded = written.With(StudyFormat.Key.Key, null)
-            .With(WorldFormat.Pipeline.Key, schedule.World.Pipeline)
-            .With(WorldFormat.Epoch.Key, At(study.At, Epoch(schedule))! with { At = PlaceOf(WorldFormat.Epoch) })
-            .With("state", schedule.FirstEpochViews == 0 ? null : At(study.At, Mapping(("view", 0),
-                ("final-view", schedule.FirstEpochViews - 1), ("staking-ends", schedule.FirstStakingViews - 1))))
-            .With(WorldFormat.Protocol.Key, Under(WorldFormat.Protocol, Protocol(schedule)))
-            .With("upgrade", Events(study, schedule.World))
-            .With("grid", At(study.At, Mapping(("strategies",
-                study.Strategies.Select(strategy => Arm(study, strategy, schedule, period.LastBugHeight))))))
+            written = written.With(CompressionFormat.Key.Key, At(at, CompressionFormat.Written(compression)));
+        YamlMapping expanded = written.With(StudyFormat.Key.Key, null).With(SweepFormat.Sweep.Key, null)
+            .With(WorldFormat.Pipeline.Key,
+                schedule.Variants.MinBy(one => one.World.PipelineSpec.Clusters.Count)!.World.Pipeline)
+            .With(WorldFormat.Epoch.Key, At(at, epochs.Find("epoch"))! with { At = PlaceOf(WorldFormat.Epoch) })
+            .With("state", At(at, epochs.Find("state")))
+            .With(WorldFormat.Protocol.Key, Under(WorldFormat.Protocol, protocol))
+            .With("upgrade", events with { At = at })
+            .With(isGrid ? "grid" : "sets", isGrid
+                ? At(at, Mapping(("strategies", arms.Select(arm =>
+                    Mapping(("name", arm.Strategy.Name)).With(Plan(arm, schedule, period.LastBugHeight))))))
+                : List(arms.Select(Set)) with { At = written.Find("sets")?.At ?? at })
             .With(DivergenceWindowFormat.Key.Key,
                 At(PlaceOf(DivergenceWindowFormat.Key), DivergenceWindowFormat.Written(period.Window)))
             .With("duration", period.Duration)
-            .With("may-halt", written.Find("may-halt") ?? At(study.At, true));
-        return NamesBroadcast(written) || NamesBroadcast(schedule.World.Profile.World) ? expanded : expanded.With(
+            .With("may-halt", written.Find("may-halt") ?? At(at, true));
+        return NamesBroadcast(written) || NamesBroadcast(baseline.World.Profile.World) ? expanded : expanded.With(
             WorldFormat.Network.Key, Under(WorldFormat.Network, Mapping((NetworkFormat.Broadcast.Key, "gossip"))));
+
+        YamlMapping Set(PlannedArm arm)
+        {
+            (WrittenSet set, WrittenStudy study, StudyWorld world) = arm.Variant;
+            var plan = (YamlMapping)At(study.At, Plan(arm, schedule, period.LastBugHeight))!;
+            YamlMapping own = ((YamlMapping)At(study.At, Beyond(protocol, Protocol(arm.Variant, schedule)))!)
+                .With(plan.Find("protocol") as YamlMapping ?? Mapping()).With(set.Protocol as YamlMapping ?? Mapping());
+            return new YamlMapping(set.NameAt.At, []).With("name", At(set.NameAt.At, Quoted(arm.Arm.Set)))
+                .With(set.Parameters).With(WorldFormat.Processing.Key, set.Processing)
+                .With((YamlMapping)At(study.At, Beyond(epochs, Epochs(arm.Variant, schedule)))!)
+                .With("protocol", own.Entries.Count > 0 ? own : null)
+                .With("upgrade", Beyond(events, Events(study, world)).With((YamlMapping)plan.Find("upgrade")!));
+        }
     }
 
-    private static YamlMapping Epoch(StudySchedule schedule)
+    /// <summary>What the scenario can say for all sets: the keys in which they agree, and the single values that each
+    /// can replace.</summary>
+    private static YamlMapping Shared(YamlMapping[] all) => all[0] with
     {
-        SimDuration length = schedule.TimeOf(schedule.EpochViews);
-        return Mapping(("views", schedule.EpochViews), length == StudySchedule.Seconds(length)
-            ? ("target-view-time", GoDuration.FormatFlag(schedule.World.TargetView))
-            : ("target-duration", FormattableString.Invariant($"{Math.Round(length.TotalSeconds)}s")));
+        Entries = [.. all[0].Entries.Where(entry => all.All(other =>
+            Has(other, entry) || (entry.Value is YamlScalar && other.Find(entry.Key.Text) is not null)))],
+    };
+
+    private static YamlMapping Beyond(YamlMapping shared, YamlMapping own) =>
+        own with { Entries = [.. own.Entries.Where(entry => !Has(shared, entry))] };
+
+    private static bool Has(YamlMapping keys, YamlEntry entry) => keys.Find(entry.Key.Text) is { } value
+        && BlockText.InLine(value).Equals(BlockText.InLine(entry.Value), StringComparison.Ordinal);
+
+    /// <summary>The keys <c>epoch</c> and <c>state</c>.</summary>
+    private static YamlMapping Epochs(StudyVariant variant, StudySchedule schedule)
+    {
+        StudyTimes times = schedule.TimesOf(variant);
+        SimDuration length = schedule.TimeOf(times.EpochViews);
+        return Mapping(("epoch", Mapping(("views", times.EpochViews), length == StudySchedule.Seconds(length)
+                ? ("target-view-time", GoDuration.FormatFlag(variant.World.TargetView))
+                : ("target-duration", FormattableString.Invariant($"{Math.Round(length.TotalSeconds)}s")))),
+            ("state", times.FirstEpochViews == 0 ? null : Mapping(("view", 0),
+                ("final-view", times.FirstEpochViews - 1), ("staking-ends", schedule.FirstStakingViews - 1))));
     }
 
-    private static YamlMapping Protocol(StudySchedule schedule)
+    private static YamlMapping Protocol(StudyVariant variant, StudySchedule schedule)
     {
-        int count = schedule.World.Joiners.Count;
-        YamlMapping joiners = UpgradePlan.Named(schedule.World.Joiners.Select(node => node.Name));
+        int count = variant.World.Joiners.Count;
+        YamlMapping joiners = UpgradePlan.Named(variant.World.Joiners.Select(node => node.Name));
         YamlMapping[] groups = [joiners.With("count", count > 1 ? (count + 1) / 2 : null), joiners];
-        return Mapping(("staking-views", schedule.StakingViews), ("dkg-phase-views", schedule.DkgPhaseViews),
-            ("safety-threshold", StudySchedule.SafetyThreshold), ("extension-views", 100),
+        return Mapping(("staking-views", schedule.TimesOf(variant).StakingViews),
+            ("dkg-phase-views", schedule.DkgPhaseViews), ("safety-threshold", StudySchedule.SafetyThreshold),
+            ("extension-views", 100),
             // flow-go's joiners poll once a minute, which is longer than a DKG phase here.
             ("join-poll-interval", count > 0 ? "2s" : null),
             ("members", groups.Take(count).Select((group, i) => Mapping(("of", group), ("joins", i + 1)))));
@@ -99,12 +159,15 @@ internal static class StudyExpansion
             .With("affected-chunks", At(study.At, "by-height"));
     }
 
-    /// <summary>The name, <c>protocol</c> and <c>upgrade</c> of one strategy.</summary>
-    private static YamlMapping Arm(
-        WrittenStudy study, StrategySetup strategy, StudySchedule schedule, ulong lastBugHeight)
+    /// <summary>The <c>protocol</c> and <c>upgrade</c> of an arm's strategy.</summary>
+    private static YamlMapping Plan(PlannedArm arm, StudySchedule schedule, ulong lastBugHeight)
     {
-        UpgradePlan plan = strategy.PlanFor(new(NewVersion, schedule.Activation, study.Change.ChunksAffected / 1e6,
-            StudySchedule.Seconds(schedule.ActivationTime), study.Change.Difference));
+        WrittenStudy study = arm.Variant.Study;
+        UpgradePlan plan = arm.Strategy.PlanFor(new(NewVersion, schedule.Activation, study.Change.ChunksAffected / 1e6,
+            StudySchedule.Seconds(schedule.ActivationTime), study.Change.Difference)
+        {
+            MaxVersion = study.HasMaxVersion ? SemanticVersion.Parse(NewVersion)!.ToMaximum() : null,
+        });
         if (study.Change.Bug is { } bug)
             plan = plan.WithBug("bug", bug.ChunksAffected / 1e6, ("effect", bug.Effect),
                 DifferenceFormat.Entry(bug.Difference), ("below-height", lastBugHeight + 1));
@@ -112,11 +175,10 @@ internal static class StudyExpansion
         {
             Old = study.StopsLate ? Mapping() : plan.Old,
             New = plan.New.With(study.Change.Costs.OfImage),
-            Rollouts = new StudyWaves(study, schedule.World).Rollouts(strategy, schedule),
+            Rollouts = arm.Variant.Waves.Rollouts(arm.Strategy, schedule.TimesOf(arm.Variant)),
         };
         YamlNode[] images = [plan.Image("old", OldVersion, isNew: false), plan.Image("new", NewVersion, isNew: true)];
-        return Mapping(("name", strategy.Name),
-            ("protocol", plan.Governance.Count > 0 ? Mapping(("governance", plan.Governance)) : null),
+        return Mapping(("protocol", plan.Governance.Count > 0 ? Mapping(("governance", plan.Governance)) : null),
             ("upgrade", plan.Written(images, "new", StudyText.Of)));
     }
 }

@@ -7,9 +7,40 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>Values of an upgrade study that its schedule cannot show the effect of.</summary>
 internal static class StudyNotes
 {
-    public static IEnumerable<string> OldBackups(RealStudy real)
+    /// <summary>The notes on a study, each once however many of its variants it concerns.</summary>
+    public static IEnumerable<string> Of(IReadOnlyList<RealStudy> variants) =>
+    [
+        .. variants[0].Clock.Notes, .. Once(variants, one => [.. one.World.Notes, .. one.Waves.Notes]),
+        .. variants[0].Period.Notes,
+        .. Once(variants, one => [.. OldBackups(one).Select(text => new Note("backups", text)),
+            .. FewAffectedChunks(one), .. NeverReady(one)]),
+        .. IdleKeys([.. variants[0].All]),
+    ];
+
+    /// <summary>Studies that readers will compare, although their rates are counted differently.</summary>
+    public static IEnumerable<string> Incomparable(IEnumerable<PlannedRun> runs)
     {
-        if (real.Clock.Restores is not { } rate) yield break;
+        Scenario[] studies = [.. runs.Select(run => run.Scenario).DistinctBy(one => one.Name, StringComparer.Ordinal)
+            .Where(one => one is { World: null, Arms.Count: > 0 })];
+        string[] names = [.. studies.Where(one => studies.Any(other =>
+                (one.Question.Equals(other.Question, StringComparison.Ordinal) || one.Nodes.SequenceEqual(other.Nodes))
+                && Observed(one) != Observed(other)))
+            .Select(one => one.Name)];
+        if (names.Length > 0)
+            yield return $"the rates of {Words.List(names)} are not comparable, as their divergence windows or time "
+                + "compression differ; for a paired comparison, write one scenario with 'sets', as 'flowsim new "
+                + "safeguards' does";
+
+        static (SimTime, SimTime, int?) Observed(Scenario study) =>
+            (study.DivergenceWindow!.From, study.DivergenceWindow.Until, study.Compression?.Factor);
+    }
+
+    private static IEnumerable<string> Once(IReadOnlyList<RealStudy> all, Func<RealStudy, IEnumerable<Note>> notes) =>
+        PlanNotes.Once(all, one => one.Variant.Set.Name, notes);
+
+    private static IEnumerable<string> OldBackups(RealStudy real)
+    {
+        if (real.Study.RestoreRate is not { } rate) yield break;
         string age = $"'backup-age: {FlowText.Of(real.Study.Restores!.Find("backup-age")!)}'";
         if (real.Clock.HasRealDurations)
         {
@@ -28,19 +59,38 @@ internal static class StudyNotes
         }
     }
 
-    public static IEnumerable<string> IdleStop(WrittenStudy study)
+    /// <summary>Keys that no arm that has them is affected by.</summary>
+    private static IEnumerable<string> IdleKeys(WrittenStudy[] studies)
     {
-        if (study.StopsLate && !study.Strategies.Contains(StrategySetup.ProtocolVersion))
-            yield return "'old-image-stops' applies only to protocol-version, which is not among the 'strategies'";
+        bool IsIdle(Func<WrittenStudy, bool> has, Func<StrategySetup, bool> applies) =>
+            studies.Any(has) && !studies.Where(has).Any(one => one.Strategies.Any(applies));
+        if (IsIdle(one => one.StopsLate, one => one == StrategySetup.ProtocolVersion || one == StrategySetup.WhenReady))
+            yield return "'old-image-stops' applies only to protocol-version and when-ready, which are not among the "
+                + "'strategies'";
+        if (IsIdle(one => one.HasMaxVersion, one => one == StrategySetup.Hcu))
+            yield return "'max-version' applies only to hcu, which is not among the 'strategies'";
+        if (IsIdle(one => one.Rollout.Canary is not null, one => one != StrategySetup.Hcu))
+            yield return "under hcu, execution and verification nodes change their image only at the height, so no "
+                + "'canary' executes the new rules, and none can prevent a divergence";
+    }
+
+    private static IEnumerable<Note> NeverReady(RealStudy real)
+    {
+        bool hasOldJoiners = real.Study.Joiners?.OnOldImage > 0
+            && real.World.Joiners.Any(node => node.Role == Role.Consensus);
+        if (real.Study.Strategies.Contains(StrategySetup.WhenReady) && (hasOldJoiners || real.Study.Rollout.Never > 0))
+            yield return new Note("never ready", "under when-ready, consensus nodes that miss their wave or join with "
+                + "the old image can keep the version from ever activating, and such a run has no divergence from "
+                + "the change; check 'upgrades-passed' before comparing its rates");
     }
 
     /// <summary>A node with the wrong rules diverges only at an affected chunk.</summary>
     /// <remarks>A change is exposed during the rollout, a bug until the window ends.</remarks>
-    public static IEnumerable<string> FewAffectedChunks(RealStudy real)
+    private static IEnumerable<Note> FewAffectedChunks(RealStudy real)
     {
-        (WrittenStudy study, StudyWorld world, StudyWaves waves, _, StudyClock clock, _) = real;
+        (WrittenStudy study, StudyWorld world, StudyWaves waves) = (real.Study, real.World, real.Waves);
         // At real durations a small risk is the answer, unless it is too small for any usual number of seeds.
-        double enough = clock.HasRealDurations ? 0.05 : 1;
+        double enough = real.Clock.HasRealDurations ? 0.05 : 1;
         // An upper bound: every view has a block with its system chunk, and every transaction its own collection.
         double perSecond = (1 / world.TargetView.TotalSeconds)
             + (world.PipelineSpec.Workload.CallsPerThousandSeconds / 1_000d);
@@ -56,10 +106,11 @@ internal static class StudyNotes
             double chunks = perSecond * time.TotalSeconds;
             double affected = chunks * share / StudyFormat.Everything;
             if (share == 0 || affected >= enough) continue;
-            yield return $"with {key}: {Scalars.Percent.TextOf(share)}' an execution node meets fewer than one "
+            yield return new Note(key,
+                $"with {key}: {Scalars.Percent.TextOf(share)}' an execution node meets fewer than one "
                 + Invariant($"affected chunk on average among the up to {chunks:0} chunks in the ")
                 + $"{StudyText.Span(time)} {span}, so the study {effect}; write a larger share, a longer 'over' "
-                + "under 'rollout', or a higher workload 'rate' under 'pipeline'";
+                + "under 'rollout', or a higher workload 'rate' under 'pipeline'");
         }
     }
 }

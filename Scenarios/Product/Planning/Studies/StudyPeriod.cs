@@ -56,8 +56,9 @@ internal sealed class StudyPeriod
 
     private static SimDuration LengthOf(RunLength length, StudySchedule schedule, StudyClock clock)
     {
-        long first = schedule.FirstEpochViews > 0 ? schedule.FirstEpochViews : schedule.EpochViews;
+        StudyTimes times = schedule.TimesOf(schedule.Variants[0]);
+        long first = times.FirstEpochViews > 0 ? times.FirstEpochViews : times.EpochViews;
         return length.Time is { } time ? clock.Simulated(time)
-            : schedule.TimeOf(length.Views / clock.Factor ?? first + ((length.Epochs ?? 1) - 1) * schedule.EpochViews);
+            : schedule.TimeOf(length.Views / clock.Factor ?? first + ((length.Epochs ?? 1) - 1) * times.EpochViews);
     }
 }

@@ -4,14 +4,26 @@ using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Planning;
 
+/// <summary>The times that may differ between the variants of a study.</summary>
+/// <param name="WavesFrom">When the first wave after any canaries begins.</param>
+/// <param name="StagedAt">When the new image is put on all disks; null if it is not.</param>
+/// <param name="FirstEpochViews">Views of epoch 0; 0 if it is as long as the others and ends after the window.</param>
+/// <param name="StakingViews">Views of the staking phase of every other epoch.</param>
+/// <param name="EpochViews">Views of every other epoch.</param>
+internal sealed record StudyTimes(
+    SimDuration WavesFrom, SimDuration? StagedAt, long FirstEpochViews, long StakingViews, long EpochViews);
+
 /// <summary>When everything in an upgrade study happens, in simulated time at the target view time. It is the same for
-/// all strategies, and does not depend on the scenario's <c>duration</c>.</summary>
+/// all arms, and does not depend on the scenario's <c>duration</c>.</summary>
 /// <remarks>
 /// In order: the history that backups and staged images need; the setup phase of epoch 0, in which the early joiners
 /// arrive; the waves, with the first switchover before or among them; activation; the setup phase of epoch 1, in which
 /// the late joiners arrive; the second switchover. No planned restart falls into a DKG. An epoch transition that the
 /// study does not need lies after the window. The window of a short study ends after the last of these steps, that of a
 /// longer one half a rollout after activation, or once all backups are newer than the activation.
+/// <para>Each step gets the time that the most demanding arm needs. All rollouts end together, and all arms have their
+/// first two DKGs at the same views; only the first switchover differs, if some rollouts cross it and others do not.
+/// </para>
 /// </remarks>
 internal sealed class StudySchedule
 {
@@ -24,8 +36,7 @@ internal sealed class StudySchedule
     private static readonly SimDuration UsualView = SimDuration.FromMilliseconds(800);
 
     private readonly SimDuration view;
-    private readonly WrittenStudy study;
-    private readonly StudyWorld world;
+    private readonly IReadOnlyList<StudyVariant> variants;
     private readonly StudyClock clock;
 
     /// <summary>Until a transaction or a service event is sealed, with a margin.</summary>
@@ -34,79 +45,68 @@ internal sealed class StudySchedule
     /// <summary>From the setup phase of an epoch until its end, at least.</summary>
     private readonly SimDuration transition;
 
+    /// <summary>From the first canaries or wave of any arm until the longest rollout begins.</summary>
+    private readonly SimDuration canaryLead;
+
+    private readonly Lead lead;
+
+    /// <summary>When the rules change, before it is rounded to a view.</summary>
+    private readonly SimDuration planned;
+
+    private readonly SimDuration secondSetup;
+
+    /// <param name="variants">The study in each set, in simulated time.</param>
+    /// <param name="clock">Converts from real time.</param>
     /// <exception cref="ScenarioException">The study would last longer than a run can.</exception>
-    public StudySchedule(WrittenStudy study, StudyWorld world, StudyClock clock)
+    public StudySchedule(IReadOnlyList<StudyVariant> variants, StudyClock clock)
     {
-        StudyWaves waves = new(study, world);
-        (this.study, this.world, this.clock, view) = (study, world, clock, world.TargetView);
+        (this.variants, this.clock, view) = (variants, clock, variants[0].World.TargetView);
         seal = Scaled(20);
         // The first phase also has to cover the seal of the setup event and the joiners' bootstrap.
-        DkgPhaseViews = ViewsIn(SimDuration.Max(Scaled(32), clock.Simulated(clock.DkgPhase(world.DkgPhase))));
+        DkgPhaseViews = ViewsIn(
+            SimDuration.Max(Scaled(32), clock.Simulated(clock.DkgPhase(variants[0].World.DkgPhase))));
         transition = TimeOf(3 * DkgPhaseViews) + seal + seal + TimeOf(SafetyThreshold);
+        canaryLead = variants.Max(one => one.Waves.CanaryLead + one.Waves.Length) - LongestRollout;
         SimDuration? rollout = clock.CompressibleRollout;
-        (SimDuration firstSetup, FirstEpochViews, SimDuration wavesFrom) =
-            rollout is null ? ShortestLead(waves) : ProportionalLead(rollout.Value);
-        FirstStakingViews = FirstEpochViews > 0 ? ViewsIn(firstSetup) : 0;
-        WavesFrom = StudyClock.Milliseconds(wavesFrom);
-        SimDuration planned = wavesFrom + (rollout is null ? waves.Length + clock.Simulated(seal)
+        lead = rollout is null ? ShortestLead() : ProportionalLead(rollout.Value);
+        planned = lead.Until + canaryLead + (rollout is null ? LongestRollout + clock.Simulated(seal)
             : clock.Exact(rollout.Value + seal));
         Activation = ViewsIn(planned);
 
-        SimDuration? stagedAt = study.Rollout.Staged is not { } staged ? null
-            : rollout is null ? Seconds(ActivationTime - staged)
-            : planned - clock.Exact(clock.Staged);
-        StagedAt = stagedAt is null ? null : StudyClock.Milliseconds(stagedAt.Value);
-        WindowFrom = SimDuration.Min(stagedAt ?? wavesFrom, world.Joiners.Count > 0
-            ? firstSetup - (rollout is null ? Scaled(2) : clock.Exact(Scaled(2)))
-            : wavesFrom - (rollout is null ? Seconds(clock.Simulated(Scaled(10))) : clock.Exact(Scaled(10))));
+        WindowFrom = SimDuration.Min(variants.Min(StagedAt) ?? lead.Until, Joiners > 0
+            ? lead.FirstSetup - (rollout is null ? Scaled(2) : clock.Exact(Scaled(2)))
+            : lead.Until - (rollout is null ? Seconds(clock.Simulated(Scaled(10))) : clock.Exact(Scaled(10))));
 
-        // By then the nodes that stop at activation are back. Under hcu there are two swaps in a row: verification
-        // nodes reach the height only once the execution nodes are back. Catching up adds a quarter.
-        SimDuration swap = world.SwapDelay + world.LoadState;
-        SimDuration activated = ActivationTime + HeightLag();
-        SimDuration settled = activated + swap.Times(5, 4) + seal + world.SwapDelay + seal;
-        SimDuration last = study.Change.Costs == ReleaseCosts.None ? settled : settled + ImpactPeriods.Settling;
-        if (study.Restores is not null)
-            last = SimDuration.Max(
-                last, activated + world.Downtime + world.LoadState + clock.Simulated(clock.RestoreTail));
+        SimDuration swap = variants.Max(Swap);
+        SimDuration settled = variants.Max(Settled);
+        SimDuration detour = variants.Max(Detour);
+        SimDuration last = variants.Max(LastStep) + detour;
         if (rollout is not null)
-            WindowUntil = planned + clock.Exact(SimDuration.Max(rollout.Value.Times(1, 2), clock.RestoreTail));
+        {
+            WindowUntil = planned + variants.Max(ReadinessLag) + clock.Exact(
+                SimDuration.Max(rollout.Value.Times(1, 2), clock.RestoreTail) + variants.Max(one => Detour(one.Real)));
+        }
 
-        bool hasLateJoiners = world.Joiners.Count > 1;
-        SimDuration secondSetup = hasLateJoiners
+        bool hasLateJoiners = Joiners > 1;
+        secondSetup = hasLateJoiners
             ? SimDuration.Max(settled, planned + clock.Exact(rollout ?? SimDuration.Zero).Times(1, 5))
             : SimDuration.Max(last, WindowUntil) + DivergenceWindow.FollowUp + seal + seal;
         if (SimDuration.Max(secondSetup + transition + swap, WindowUntil) > clock.Simulated(Longest))
-            throw study.At.Error("this study would last longer than a year; write shorter times");
-        StakingViews = ViewsIn(secondSetup - TimeOf(FirstEpochViews));
-        EpochViews = Whole(StakingViews + ViewsIn(transition));
+            throw variants[0].Study.At.Error("this study would last longer than a year; write shorter times");
         // Late joiners on the old image are swapped; under hcu a verification node only once it is assigned a chunk.
         if (hasLateJoiners && rollout is null)
-            last = SimDuration.Max(last, seal + SimDuration.Max(
-                settled + swap, TimeOf(FirstEpochViews + EpochViews) + world.SwapDelay));
+            last = SimDuration.Max(last, seal + detour + SimDuration.Max(settled + swap, variants.Max(one =>
+                TimeOf(TimesOf(one).FirstEpochViews + TimesOf(one).EpochViews) + one.World.SwapDelay)));
         if (rollout is null) WindowUntil = Seconds(last);
         End = Seconds(SimDuration.Max(last, WindowUntil) + DivergenceWindow.FollowUp);
     }
 
-    /// <summary>The network, in simulated time.</summary>
-    public StudyWorld World => world;
+    /// <summary>The study in each set, in simulated time.</summary>
+    public IReadOnlyList<StudyVariant> Variants => variants;
 
-    /// <summary>Views of epoch 0; 0 if it is as long as the others and ends after the window.</summary>
-    public long FirstEpochViews { get; }
-
-    public long FirstStakingViews { get; }
-
-    /// <summary>Views of every other epoch.</summary>
-    public long EpochViews { get; }
-
-    public long StakingViews { get; }
+    public long FirstStakingViews => HasSwitchover ? ViewsIn(lead.FirstSetup) : 0;
 
     public long DkgPhaseViews { get; }
-
-    public SimDuration WavesFrom { get; }
-
-    /// <summary>When the new image is put on all disks; null if it is not.</summary>
-    public SimDuration? StagedAt { get; }
 
     /// <summary>The first height, or view, under the new rules.</summary>
     public long Activation { get; }
@@ -120,6 +120,15 @@ internal sealed class StudySchedule
     /// <summary>When a run ends at the earliest. It goes on while the blocks of the window are being executed.
     /// </summary>
     public SimDuration End { get; }
+
+    public StudyTimes TimesOf(StudyVariant variant)
+    {
+        long first = variant.Study.Rollout.CrossesSwitchover ? lead.CrossedEpoch : lead.EarlierEpoch;
+        long staking = ViewsIn(secondSetup - TimeOf(first));
+        return new StudyTimes(StudyClock.Milliseconds(lead.Until) + canaryLead + LongestRollout - variant.Waves.Length,
+            StagedAt(variant) is { } staged ? StudyClock.Milliseconds(staged) : null, first, staking,
+            Whole(staking + ViewsIn(transition)));
+    }
 
     /// <summary>The window of a period, with the last block that is planned in it.</summary>
     public DivergenceWindow WindowOf(SimDuration from, SimDuration until) =>
@@ -135,44 +144,90 @@ internal sealed class StudySchedule
         (time.Nanoseconds + SimDuration.NanosecondsPerSecond - 1) / SimDuration.NanosecondsPerSecond);
 
     /// <summary>What precedes the waves of a short study: no more than the protocol needs.</summary>
-    private (SimDuration FirstSetup, long FirstEpochViews, SimDuration WavesFrom) ShortestLead(StudyWaves waves)
+    private Lead ShortestLead()
     {
         SimDuration dkg = TimeOf(3 * DkgPhaseViews);
-        SimDuration history = Seconds(
-            SimDuration.Max(SimDuration.Zero, (study.Rollout.Staged ?? SimDuration.Zero) - waves.Length));
+        SimDuration history = Seconds(SimDuration.Max(SimDuration.Zero,
+            (variants.Max(one => one.Study.Rollout.Staged) ?? SimDuration.Zero) - LongestRollout));
         SimDuration setup = SimDuration.Max(Scaled(12), history - Seconds(dkg));
-        if (!HasSwitchover) return (setup, 0, Seconds(SimDuration.Max(history, seal + seal + TimeOf(SafetyThreshold))));
-        SimDuration half = waves.Length.Times(1, 2);
-        long views = Whole(ViewsIn(study.Rollout.CrossesSwitchover
-            ? SimDuration.Max(setup + transition, setup + dkg + seal + half)
-            : setup + transition));
-        return (setup, views, Seconds(study.Rollout.CrossesSwitchover ? TimeOf(views) - half : TimeOf(views) + seal));
+        if (!HasSwitchover)
+            return new Lead(setup, 0, 0, Seconds(SimDuration.Max(history, seal + seal + TimeOf(SafetyThreshold))));
+        long earlier = Whole(ViewsIn(setup + transition));
+        SimDuration afterEarlier = TimeOf(earlier) + seal;
+        if (Crossing(one => one.Waves.Length) is not { } crossing)
+            return new Lead(setup, earlier, 0, Seconds(afterEarlier));
+        SimDuration within = canaryLead + LongestRollout - crossing.Times(1, 2);
+        long crossed = Whole(ViewsIn(
+            SimDuration.Max(setup + transition, (AllCross ? setup + dkg + seal : afterEarlier) + within)));
+        return new Lead(setup, earlier, crossed, Seconds(TimeOf(crossed) - within));
     }
 
     /// <summary>The same in shares of the rollout, which leave the protocol enough time at every allowed factor.
     /// </summary>
     /// <param name="rollout">Its real length.</param>
-    private (SimDuration FirstSetup, long FirstEpochViews, SimDuration WavesFrom) ProportionalLead(SimDuration rollout)
+    private Lead ProportionalLead(SimDuration rollout)
     {
         // The first node to get the new image must be able to restore a backup of full age.
-        SimDuration history = (clock.HasRealDurations ? clock.RestoreTail : SimDuration.Zero)
-            + SimDuration.Max(SimDuration.Zero, clock.Staged - rollout);
-        SimDuration lead = clock.Exact(SimDuration.Max(history, rollout.Times(1, HasSwitchover ? 3 : 10)));
-        if (!HasSwitchover) return (lead, 0, SimDuration.Max(lead, seal + seal + TimeOf(SafetyThreshold)));
-        SimDuration setup = SimDuration.Max(Scaled(12), lead - clock.Exact(rollout.Times(3, 10)));
-        bool crosses = study.Rollout.CrossesSwitchover;
-        lead = SimDuration.Max(lead, setup + seal + (crosses ? TimeOf(3 * DkgPhaseViews) : transition));
-        SimDuration switchover = crosses ? lead + clock.Exact(rollout.Times(1, 2)) : lead - seal;
-        return (setup, Whole(ViewsIn(SimDuration.Max(setup + transition, switchover))), lead);
+        SimDuration history = (clock.HasRealDurations ? clock.RestoreTail : SimDuration.Zero) + SimDuration.Max(
+            SimDuration.Zero, (variants.Max(one => one.Real.Study.Rollout.Staged) ?? SimDuration.Zero) - rollout);
+        SimDuration until = clock.Exact(SimDuration.Max(history, rollout.Times(1, HasSwitchover ? 3 : 10)));
+        if (!HasSwitchover) return new Lead(until, 0, 0, SimDuration.Max(until, seal + seal + TimeOf(SafetyThreshold)));
+        SimDuration setup = SimDuration.Max(Scaled(12), until - clock.Exact(rollout.Times(3, 10)));
+        until = SimDuration.Max(until, setup + seal + (AllCross ? TimeOf(3 * DkgPhaseViews) : transition));
+        SimDuration crossing = Crossing(one => one.Real.Waves.Length) ?? rollout;
+        return new Lead(setup, EpochUntil(until - seal),
+            EpochUntil(until + canaryLead + clock.Exact(rollout - crossing.Times(1, 2))), until);
+
+        long EpochUntil(SimDuration switchover) => Whole(ViewsIn(SimDuration.Max(setup + transition, switchover)));
     }
 
-    private bool HasSwitchover => study.Rollout.CrossesSwitchover || world.Joiners.Count > 0;
+    private SimDuration LongestRollout => variants.Max(one => one.Waves.Length);
+
+    private int Joiners => variants.Max(one => one.World.Joiners.Count);
+
+    private bool AllCross => variants.All(one => one.Study.Rollout.CrossesSwitchover);
+
+    private bool HasSwitchover => Joiners > 0 || variants.Any(one => one.Study.Rollout.CrossesSwitchover);
+
+    /// <summary>The shortest rollout that crosses a switchover; its middle lies in all longer ones.</summary>
+    private SimDuration? Crossing(Func<StudyVariant, SimDuration?> length) =>
+        variants.Where(one => one.Study.Rollout.CrossesSwitchover).Min(length);
+
+    private SimDuration? StagedAt(StudyVariant variant) => variant.Study.Rollout.Staged is not { } staged ? null
+        : clock.CompressibleRollout is null ? Seconds(ActivationTime - staged)
+        : planned - clock.Exact(variant.Real.Study.Rollout.Staged!.Value);
+
+    private static SimDuration Swap(StudyVariant variant) => variant.World.SwapDelay + variant.World.LoadState;
+
+    /// <summary>Under a maximum version, a step can take two more swaps: to the old image, and back.</summary>
+    private static SimDuration Detour(StudyVariant variant) => Swap(variant).Times(variant.Study.IsCapped ? 2 : 0);
+
+    private SimDuration Activated(StudyVariant variant) => ActivationTime + HeightLag(variant) + ReadinessLag(variant);
+
+    /// <summary>By then the nodes that stop at activation are back. Under hcu there are two swaps in a row:
+    /// verification nodes reach the height only once the execution nodes are back. Catching up adds a quarter.
+    /// </summary>
+    private SimDuration Settled(StudyVariant variant) =>
+        Activated(variant) + Swap(variant).Times(5, 4) + seal + variant.World.SwapDelay + seal;
+
+    private SimDuration LastStep(StudyVariant variant) => SimDuration.Max(
+        Settled(variant)
+            + (variant.Study.Change.Costs == ReleaseCosts.None ? SimDuration.Zero : ImpactPeriods.Settling),
+        variant.Study.Restores is null ? SimDuration.Zero
+        : Activated(variant) + variant.World.Downtime + variant.World.LoadState + clock.Simulated(clock.RestoreTail));
+
+    /// <summary>How long after the rollout <c>when-ready</c> may activate. A node signals only as a leader, and 90% of
+    /// n nodes have led after about 2.3 n views; 3 n + 60 views cover the tail. The safety threshold follows.</summary>
+    private SimDuration ReadinessLag(StudyVariant variant) => variant.Study.Strategies.Contains(StrategySetup.WhenReady)
+        ? TimeOf(3 * variant.World.Nodes.Count(node => node.Role == Role.Consensus) + 60 + SafetyThreshold + 1)
+        : SimDuration.Zero;
 
     /// <summary>How much later than a view the same height is expected. An offline leader costs two blocks and
     /// misses more while it catches up; each consensus node is offline for its wave and whenever it restarts.
     /// </summary>
-    private SimDuration HeightLag()
+    private SimDuration HeightLag(StudyVariant variant)
     {
+        (_, WrittenStudy study, StudyWorld world) = variant;
         SimDuration offline = world.Downtime;
         if (study.RestartsEvery is { } every)
             offline += ActivationTime.Times(long.Min(world.Downtime.Nanoseconds, every.Nanoseconds), every.Nanoseconds);
@@ -193,4 +248,10 @@ internal sealed class StudySchedule
             / (long)BigInteger.GreatestCommonDivisor(view.Nanoseconds, SimDuration.NanosecondsPerSecond);
         return step <= LargestStep ? (views + step - 1) / step * step : views;
     }
+
+    /// <param name="FirstSetup">When the setup phase of epoch 0 begins.</param>
+    /// <param name="EarlierEpoch">Views of epoch 0 if it ends before the waves.</param>
+    /// <param name="CrossedEpoch">Views of epoch 0 if it ends among them.</param>
+    /// <param name="Until">When the first node of any arm may be upgraded.</param>
+    private sealed record Lead(SimDuration FirstSetup, long EarlierEpoch, long CrossedEpoch, SimDuration Until);
 }

@@ -25,15 +25,16 @@ internal static class StudyText
         _ => Span(time),
     };
 
-    public static IReadOnlyList<string> Assumptions(RealStudy real) =>
+    /// <summary>The assumptions of the baseline, and how the other variants differ from it.</summary>
+    public static IReadOnlyList<string> Assumptions(WrittenScenario text, RealStudy real) =>
         [
-            string.Join(' ', Events(real)), string.Join(' ', Timing(real)), .. Strategies(real.Study),
-            Counts(real.World), .. Clock(real),
+            string.Join(' ', Events(real)), string.Join(' ', Timing(real)), .. StudyDifferences.Of(text),
+            .. Strategies(real), Counts(real.World), .. Clock(real),
         ];
 
     private static IEnumerable<string> Events(RealStudy real)
     {
-        (WrittenStudy study, StudyWorld world, _, _, _, _) = real;
+        (WrittenStudy study, StudyWorld world) = (real.Study, real.World);
         decimal rate = world.PipelineSpec.Workload.CallsPerThousandSeconds / 1_000m;
         yield return FormattableString.Invariant(
             $"Assumes {rate:0.###} transaction{(rate == 1 ? "" : "s")} per second.");
@@ -45,7 +46,7 @@ internal static class StudyText
         foreach (string cost in study.Change.Costs.Assumptions) yield return cost;
         List<string> perNode = [];
         if (study.RestartsEvery is { } every) perNode.Add($"restarts every {Interval(every)}");
-        RestoreRate? restores = real.Clock.Restores;
+        RestoreRate? restores = study.RestoreRate;
         if (restores is not null) perNode.Add($"is restored every {Interval(restores.MeanBetween)}");
         if (perNode.Count > 0) yield return $"On average a node {Words.List(perNode)}.";
         if (restores is not null) yield return Backups(restores, real);
@@ -56,14 +57,20 @@ internal static class StudyText
 
     private static IEnumerable<string> Timing(RealStudy real)
     {
-        (WrittenStudy study, StudyWorld world, StudyWaves waves, StudySchedule schedule, StudyClock clock, _) = real;
+        (WrittenStudy study, StudyWorld world, StudyWaves waves) = (real.Study, real.World, real.Waves);
+        (_, StudySchedule schedule, StudyClock clock, _) = real;
         SimDuration end = real.WavesFrom + waves.Length;
         yield return $"Rollout: {Words.Count(study.Rollout.Due.Count, "wave")} from " + (end < CompressionText.HoursFrom
                 ? $"{Span(real.WavesFrom)} to {Span(end)}"
                 : CompressionText.Range(SimTime.Zero + real.WavesFrom, SimTime.Zero + end))
             + (study.Rollout.CrossesSwitchover ? ", across an epoch switchover" : "")
             + (study.Rollout.Never > 0 ? $"; {Share(study.Rollout.Never)} of nodes miss their wave." : ".");
-        bool hasActivation = study.Strategies.Any(one => one.HasActivation);
+        if (study.Rollout.Canary is { } canary)
+            yield return $"Before it, {(canary.Count > 0 ? Words.Count(canary.Count, "node") : Share(canary.Share))} "
+                + $"of each role get{(canary.Count == 1 ? "s" : "")} the image as canaries, with a soak time of "
+                + $"{Interval(waves.Soak)}.";
+        StrategySetup[] strategies = [.. real.All.SelectMany(one => one.Strategies)];
+        bool hasActivation = strategies.Any(one => one.HasActivation && one != StrategySetup.WhenReady);
         string activation = hasActivation ? "activation" : "the rollout ends";
         if (hasActivation)
             yield return $"Activation: {(clock.Factor > 1 ? "simulated " : "")}height or view "
@@ -71,7 +78,11 @@ internal static class StudyText
                 + $"{Span(StudySchedule.Seconds(real.ActivationTime))}.";
         if (clock.CompressibleRollout?.Times(1, 2) is { } half && !real.Period.IsWritten)
             yield return $"The window ends {Interval(SimDuration.Max(half, clock.RestoreTail))} after {activation} ("
-                + (clock.RestoreTail > half ? "for restores of older backups)." : "half the rollout).");
+                + (clock.RestoreTail > half ? "for restores of older backups)"
+                    : schedule.Variants.DistinctBy(one => one.Waves.Length).Count() > 1 ? "half the longest rollout)"
+                    : "half the rollout)")
+                + (real.All.Any(one => one.IsCapped) ? ", plus two swaps for max-version" : "")
+                + (strategies.Contains(StrategySetup.WhenReady) ? ", plus the time to signal readiness." : ".");
         yield return study.Rollout.Staged is { } staged
             ? $"The new image is on all disks {Interval(staged)} before {activation}."
             : "The new image reaches a node's disk only at its upgrade, so no restart starts it early; "
@@ -83,16 +94,29 @@ internal static class StudyText
             + $"swap delay {TimeOf("swap-delay", world.SwapDelay)}.";
     }
 
-    private static IEnumerable<string> Strategies(WrittenStudy study)
+    private static IEnumerable<string> Strategies(RealStudy real)
     {
+        StrategySetup[] all = [.. real.All.SelectMany(one => one.Strategies)];
         List<string> sentences = [];
-        if (study.Strategies.Contains(StrategySetup.Hcu))
+        if (all.Contains(StrategySetup.Hcu))
             sentences.Add("Under hcu, verification nodes also stop at the height, unlike in flow-go.");
-        if (study.Strategies.Contains(StrategySetup.ProtocolVersion))
-            sentences.Add("Under protocol-version, the old image stops " + (study.StopsLate
-                ? "after the first block of the new version, as in flow-go."
-                : "before the first block of the new version; flow-go stops one block later."));
-        if (study.Strategies.Contains(StrategySetup.Rolling))
+        if (real.All.Any(one => one.IsCapped))
+            sentences.Add("With max-version, which is not in flow-go, a node that is too new for a block stops; its "
+                + "operator runs the old image up to the height and then swaps back.");
+        string[] versioned = [.. all.Intersect([StrategySetup.ProtocolVersion, StrategySetup.WhenReady])
+            .Select(one => one.Name)];
+        if (versioned.Length > 0)
+            sentences.Add($"Under {Words.List(versioned)}, the old image stops " + (real.Study.StopsLate
+                ? "after the first block of the new version, as in flow-go"
+                : "before the first block of the new version; flow-go stops one block later")
+                + (real.All.All(one => one.StopsLate == real.Study.StopsLate) ? "." : " (unless a set changes it)."));
+        if (all.Contains(StrategySetup.WhenReady))
+            sentences.Add("Under when-ready, the version activates once 90% of the consensus weight has signalled "
+                + "readiness, whatever the other roles run.");
+        if (real.All.Any(one => one.Rollout.Canary is not null))
+            sentences.Add("With a canary, no further wave starts in any role once an upgraded node has failed; staging "
+                + "and a planned activation still take place.");
+        if (all.Contains(StrategySetup.Rolling))
             sentences.Add("Under rolling, nodes are compared with the sealed chain, or with the largest group where "
                 + "nothing was sealed.");
         return sentences.Count == 0 ? [] : [string.Join(' ', sentences)];
@@ -123,7 +147,7 @@ internal static class StudyText
         yield return real.Clock.Factor == 1 ? sentence
             : $"{sentence} A run covers {Span(real.WindowUntil)} in "
                 + $"{Span(StudySchedule.Seconds(real.Period.Window.Until - SimTime.Zero))}. "
-                + $"{real.Clock.Downtimes} Replays, timelines and runs.csv show simulated time.";
+                + $"{real.Clock.Downtimes(real.Variant.Real)} Replays, timelines and runs.csv show simulated time.";
     }
 
     private static string Backups(RestoreRate rate, RealStudy real) => rate.YoungestBackup >= real.WindowUntil

@@ -5,7 +5,8 @@ namespace FlowSim.Scenarios.Planning;
 
 /// <summary>The waves of an upgrade study as one rollout per role.</summary>
 /// <remarks>Every wave has a slot of the same length, and every node is back within its wave's slot. Roles do not
-/// wait for each other, so a strategy that leaves out a role changes no other node's wave or time.</remarks>
+/// wait for each other, so a strategy that leaves out a role changes no other node's wave or time. Canaries get a
+/// slot of their own before the others, which keep their waves and times.</remarks>
 internal sealed class StudyWaves
 {
     private const long Everything = StudyFormat.Everything;
@@ -42,24 +43,30 @@ internal sealed class StudyWaves
     /// <summary>The time for one wave.</summary>
     public SimDuration Slot { get; }
 
+    /// <summary>The pause after the canaries' slot.</summary>
+    public SimDuration Soak => rollout.Canary?.Soak ?? Slot;
+
+    /// <summary>How long before the first wave the canaries' slot begins; zero without canaries.</summary>
+    public SimDuration CanaryLead => rollout.Canary is null ? SimDuration.Zero : Slot + Soak;
+
     /// <summary>The most restarts in a row that a wave can take.</summary>
     public int Batches { get; }
 
     /// <summary>Roles for which the written <c>max-offline</c> is less than one node.</summary>
-    public IEnumerable<string> Notes
+    public IEnumerable<Note> Notes
     {
         get
         {
             string[] raised = [.. NodesFormat.Roles.Where(role => roles[role.Role].IsRaised).Select(role => role.Name)];
             if (rollout.MaxOffline is { } share && raised.Length > 0)
-                yield return $"'max-offline: {Scalars.Percent.TextOf(share)}' is less than one {Words.List(raised)} "
-                    + "node; these restart one at a time";
+                yield return new Note("max-offline", $"'max-offline: {Scalars.Percent.TextOf(share)}' is less than one "
+                    + $"{Words.List(raised)} node; these restart one at a time");
         }
     }
 
     /// <summary>A rollout for each role that is upgraded before activation, then those that only stage the image.
     /// </summary>
-    public PlannedRollout[] Rollouts(StrategySetup strategy, StudySchedule schedule) =>
+    public PlannedRollout[] Rollouts(StrategySetup strategy, StudyTimes schedule) =>
     [
         .. NodesFormat.Roles.Select(role => role.Role).Except(strategy.StopsAtActivation)
             .Select(role => RolloutOf(role, schedule.WavesFrom)),
@@ -70,14 +77,24 @@ internal sealed class StudyWaves
     /// <summary>A wave that adds no node of the role is left out, and its slot becomes a pause.</summary>
     private PlannedRollout RolloutOf(Role role, SimDuration from)
     {
-        (IReadOnlyList<int> used, int batches, long? limit, _) = roles[role];
-        return new PlannedRollout("new", FoundersOf(role), from + Slot.Times(used[0]),
+        (IReadOnlyList<int> used, int batches, long? limit, _, int canaries) = roles[role];
+        SimDuration skipped = Slot.Times(used.Count > 0 ? used[0] : 0);
+        PlannedRollout waves = new("new", FoundersOf(role), from + skipped,
             Slot - world.Downtime.Times(batches), limit, rollout.Never, WaveTime: used.Count > 1 ? Slot : null,
             // Without waves a rollout counts as done when it begins, and staging during it as pointless.
             Waves: used.Count == 1 && rollout.Staged is null ? null : [.. used.SkipLast(1).Select(Wave)]);
+        return canaries == 0 ? waves : waves with
+        {
+            From = from - CanaryLead,
+            WaveTime = Slot,
+            Canaries = Soak + skipped,
+            CanariesPerRole = canaries,
+            HasRest = used.Count > 0,
+            SharesGate = true,
+        };
 
         (long, SimDuration?) Wave(int wave, int i) => (rollout.Due[wave] - (i == 0 ? 0 : rollout.Due[used[i - 1]]),
-            used[i + 1] - wave - 1 is > 0 and var skipped ? Slot.Times(skipped) : null);
+            used[i + 1] - wave - 1 is > 0 and var empty ? Slot.Times(empty) : null);
     }
 
     private YamlMapping FoundersOf(Role role) => Yaml.Mapping(("role", NodesFormat.NameOf(role)),
@@ -89,6 +106,8 @@ internal sealed class StudyWaves
         int[] until = [.. rollout.Due.Select(due => new Upgrades.Wave.Share(due, default)
             .Until(new Upgrades.Standing(role, 0, nodes.Length, due)))];
         int[] sizes = [.. until.Select((last, wave) => last - (wave == 0 ? 0 : until[wave - 1]))];
+        int canaries = rollout.Canary?.Among(nodes.Length) ?? 0;
+        int largest = int.Max(sizes.Max(), canaries);
 
         // The limit is a share of the members; the key counts the weight of the joiners too.
         long heaviest = nodes.Max(node => (long)node.Weight);
@@ -97,15 +116,17 @@ internal sealed class StudyWaves
         long limit = long.Max(allowed, heaviest);
         long total = world.Nodes.Where(node => node.Role == role).Sum(node => (long)node.Weight);
         long atOnce = limit / heaviest;
-        return new RoleWaves([.. Enumerable.Range(0, sizes.Length).Where(wave => sizes[wave] > 0)],
-            (int)((sizes.Max() + atOnce - 1) / atOnce),
-            atOnce < sizes.Max() ? (long)(((Int128)limit * Everything + total - 1) / total) : null,
-            allowed < heaviest);
+        return new RoleWaves(
+            [.. Enumerable.Range(0, sizes.Length).Where(wave => sizes[wave] > 0 && until[wave] > canaries)],
+            (int)((largest + atOnce - 1) / atOnce),
+            atOnce < largest ? (long)(((Int128)limit * Everything + total - 1) / total) : null,
+            allowed < heaviest, canaries);
     }
 
-    /// <param name="Used">The waves that have nodes of the role.</param>
+    /// <param name="Used">The waves that have nodes of the role, other than canaries.</param>
     /// <param name="Batches">How many restarts in a row the largest of them can take.</param>
     /// <param name="Limit">The value of <c>max-offline</c>; null if no wave can reach it.</param>
     /// <param name="IsRaised">Whether the study's limit was less than one node.</param>
-    private sealed record RoleWaves(IReadOnlyList<int> Used, int Batches, long? Limit, bool IsRaised);
+    /// <param name="Canaries">How many nodes get the image before the waves.</param>
+    private sealed record RoleWaves(IReadOnlyList<int> Used, int Batches, long? Limit, bool IsRaised, int Canaries);
 }

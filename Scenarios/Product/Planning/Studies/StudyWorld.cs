@@ -16,17 +16,14 @@ internal sealed class StudyWorld
 
     private readonly WrittenScenario text;
     private readonly Profile profile;
-    private readonly List<string> notes = [];
+    private readonly List<Note> notes = [];
 
     /// <exception cref="ScenarioException">A role has too few nodes.</exception>
-    public StudyWorld(WrittenScenario text, WrittenStudy study, Profile profile, Closure files)
+    public StudyWorld(
+        WrittenScenario text, WrittenSet set, WrittenStudy study, Profile profile, IReadOnlyList<NodeSpec> nodes)
     {
-        (this.text, this.profile) = (text, profile);
-        WrittenNetwork network = Read(NetworkFormat.Section, WorldFormat.Network);
-        WrittenNodes who = Read(NodesFormat.Shape, WorldFormat.Nodes);
-        Nodes = Population.Of(who, who.List is { } path ? NodeList.Read(files.Include(path), text.Source) : null,
-            network, Population.MatrixOf(network, files), files);
-        TargetView = Read(EpochFormat.Section, WorldFormat.Epoch).TargetView;
+        (this.text, this.profile, Nodes) = (text, profile, nodes);
+        TargetView = Read(EpochFormat.Section, WorldFormat.Epoch, text, profile).TargetView;
 
         DkgPhase = TargetView.Times(
             (profile.World.Find(WorldFormat.Protocol.Key) as YamlMapping)?.Find("dkg-phase-views") is { } views
@@ -40,13 +37,8 @@ internal sealed class StudyWorld
             usual is null ? 1 : Scalars.Whole(1, long.MaxValue).Read(usual)));
         PipelineSpec = Layers.Read(PipelineFormat.Section, text.At, profile.World.Find(WorldFormat.Pipeline.Key),
             Pipeline).Spec;
-        ProcessingSpec processing = Layers.Read(ProcessingFormat.Section, text.At,
-            [
-                profile.World.Find(WorldFormat.Processing.Key), .. profile.Calibrations.Select(one => one.Layer),
-                text.World.Find(WorldFormat.Processing.Key), text.Sets[0].Processing,
-            ]);
-        LoadState = ((ProcessingSpec[])[processing, study.Change.Costs.Processing?.Over(processing) ?? processing]).Max(
-            one => Long(PipelineSpec.Execution.Ledger == LedgerPlace.InProcess ? one.LoadState : one.ReachLedger));
+        LoadState = text.Conditions.Select(condition => condition.World).Prepend(Yaml.Mapping())
+            .Max(condition => LoadStateIn(condition, set, study));
         StartUp = study.Change.Costs.StartUp is { } startUp ? Long(startUp) : SimDuration.Zero;
         OperatorSpec operators = OperatorFormat.Section.Read(study.Operators).Spec;
         (Downtime, SwapDelay) = (Long(operators.Downtime) + StartUp, Long(operators.SwapDelay) + StartUp);
@@ -82,7 +74,16 @@ internal sealed class StudyWorld
     public SimDuration LoadState { get; }
 
     /// <summary>Where the network could not follow the study to the letter.</summary>
-    public IReadOnlyList<string> Notes => notes;
+    public IReadOnlyList<Note> Notes => notes;
+
+    /// <summary>The nodes of a scenario, which all its sets share.</summary>
+    public static IReadOnlyList<NodeSpec> NodesOf(WrittenScenario text, Profile profile, Closure files)
+    {
+        WrittenNetwork network = Read(NetworkFormat.Section, WorldFormat.Network, text, profile);
+        WrittenNodes who = Read(NodesFormat.Shape, WorldFormat.Nodes, text, profile);
+        return Population.Of(who, who.List is { } path ? NodeList.Read(files.Include(path), text.Source) : null,
+            network, Population.MatrixOf(network, files), files);
+    }
 
     /// <summary>The members of a role in the first epoch.</summary>
     public NodeSpec[] Founders(Role role) => [.. Nodes.Where(node => node.Role == role).Except(Joiners)];
@@ -98,8 +99,22 @@ internal sealed class StudyWorld
         (time.Value(ulong.MaxValue / 100 * 99) + SimDuration.NanosecondsPerMillisecond - 1)
         / SimDuration.NanosecondsPerMillisecond);
 
-    private T Read<T>(Shape<T> shape, Field field) =>
+    private static T Read<T>(Shape<T> shape, Field field, WrittenScenario text, Profile profile) =>
         Layers.Read(shape, text.At, profile.World.Find(field.Key), text.World.Find(field.Key));
+
+    private SimDuration LoadStateIn(YamlMapping condition, WrittenSet set, WrittenStudy study)
+    {
+        (string costs, string pipeline) = (WorldFormat.Processing.Key, WorldFormat.Pipeline.Key);
+        ProcessingSpec processing = Layers.Read(ProcessingFormat.Section, text.At,
+            [
+                profile.World.Find(costs), .. profile.Calibrations.Select(one => one.Layer), text.World.Find(costs),
+                condition.Find(costs), set.Processing,
+            ]);
+        LedgerPlace ledger = Layers.Read(PipelineFormat.Section, text.At, profile.World.Find(pipeline), Pipeline,
+            condition.Find(pipeline)).Spec.Execution.Ledger;
+        return ((ProcessingSpec[])[processing, study.Change.Costs.Processing?.Over(processing) ?? processing]).Max(
+            one => Long(ledger == LedgerPlace.InProcess ? one.LoadState : one.ReachLedger));
+    }
 
     /// <summary>A light workload and fast restarts keep runs short. A profile of the user's own counts as written.
     /// </summary>
@@ -125,8 +140,9 @@ internal sealed class StudyWorld
             (int)((staked.Length * joiners.Share + StudyFormat.Everything / 2) / StudyFormat.Everything));
         int count = int.Min(wanted, staked.Length - least);
         if (count < wanted)
-            notes.Add(FormattableString.Invariant($"{count} of the {name} nodes join instead of {wanted}: the first ")
-                + FormattableString.Invariant($"epoch needs {least}; add {name} nodes under 'nodes'"));
+            notes.Add(new Note($"joiners {name}",
+                FormattableString.Invariant($"{count} of the {name} nodes join instead of {wanted}: the first ")
+                + FormattableString.Invariant($"epoch needs {least}; add {name} nodes under 'nodes'")));
         return staked.OrderByDescending(node => node.Weight).TakeLast(count);
     }
 }

@@ -40,7 +40,7 @@ internal static class SomeStudy
 
     /// <summary>The first height or view under the new rules; under rolling, about that of the others.</summary>
     public static ulong ActivationOf(PlannedRun run) =>
-        run.Set.Protocol!.Governance.Max(act => act.NewSoftwareFrom)
+        run.Met.Protocol!.Governance.Max(act => act.NewSoftwareFrom)
         ?? run.Spec.Upgrade!.Images[1].Behaviours.Max(behaviour => behaviour.FromHeight)?.Value
         ?? PlannedLength.ViewAt(run.Scenario.StudyActivation!.Value, run.Set);
 }

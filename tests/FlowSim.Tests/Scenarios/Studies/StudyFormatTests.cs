@@ -31,6 +31,9 @@ public sealed class StudyFormatTests
     [TestCase("restarts: {}, restores: {}, joiners: {}", "restarts: { every: 30m }, "
         + "restores: { every: 1h, backup-age: 1m..6m }, joiners: { share: 10%, on-old-image: 50% }")]
     [TestCase("joiners: { share: 0% }", "")]
+    [TestCase("rollout: { staged: 0s, canary: none }, change: { bug: none }, max-version: false", "")]
+    [TestCase("rollout: { canary: true }", "rollout: { canary: { count: 1, soak: 1m } }")]
+    [TestCase("rollout: { canary: 10% }", "rollout: { canary: 1 }")]
     [TestCase("restarts: none, restores: None, joiners: none", "")]
     [TestCase("change: { chunks-affected: 2 % }", "change: { chunks-affected: 2% }")]
     [TestCase("change: { chunks-affected: 0.02 }", "change: { chunks-affected: 2% }")]
@@ -46,7 +49,8 @@ public sealed class StudyFormatTests
         Assert.That(Runs(typed).Select(run => run.Asked), Is.EqualTo(Runs(meant).Select(run => run.Asked)));
 
     [TestCase("strategies: [hcu, spork]", "a study cannot plan 'spork'")]
-    [TestCase("strategies: when-ready", "a study cannot plan 'when-ready'")]
+    [TestCase("rollout: { canary: 5m }", "'5m' is not a count such as 1")]
+    [TestCase("rollout: { canary: { count: 1, share: 5% } }", "mutually exclusive")]
     [TestCase("strategies: [hcu, hcu]", "'hcu' is listed twice")]
     [TestCase("change: { chunks-affected: 1 }", "write 1% or 100%")]
     [TestCase("change: { bug: { effect: crash } }", "lacks the key 'chunks-affected'")]
@@ -71,8 +75,18 @@ public sealed class StudyFormatTests
     [TestCase("protocol: { staking-views: 100 }", "'upgrade-study' derives 'staking-views'")]
     [TestCase("upgrade: { operators: { downtime: 1s } }", "'upgrade-study' derives 'upgrade'")]
     [TestCase("state: { view: 1, final-view: 900 }", "'upgrade-study' derives 'state'")]
-    [TestCase("decides: [finality-p50]", "does not support 'decides'")]
-    [TestCase("sets: [ { name: a }, { name: b } ]", "keep one set")]
+    [TestCase("sets: [ { name: a, upgrade-study: { time-compression: 2 } } ]", "could then come from the factor")]
+    [TestCase("sets: [ { name: a, upgrade-study: { rare-cause: { event: restore } } } ]", "it chooses the seeds")]
+    [TestCase("sets: [ { name: a, epoch: { target-view-time: 1s } } ]", "share one activation time and height")]
+    [TestCase("sets: [ { name: a, upgrade: { operators: { downtime: 1s } } } ]", "write what differs under")]
+    [TestCase("sets: [ { name: a }, { name: b, upgrade-study: { rollout: { over: 5s } } } ]", "(in set 'b')")]
+    [TestCase("sets: [ { name: a }, { name: b, cruise-ctl-enabled: false } ]", "write 'cruise-ctl-enabled: true'")]
+    [TestCase("sweep: { target-view-time: [700ms, 800ms] }", "share one activation time and height")]
+    [TestCase("sweep: { staking-views: [100, 200] }", "'upgrade-study' derives 'staking-views'")]
+    [TestCase("sweep: { backup-age: [1m, soon] }", "'soon'")]
+    [TestCase("conditions: [ { name: a, nodes: { access: 3 } } ]", "a condition cannot vary it")]
+    [TestCase("expect: [ { metric: halted, max: 0, set: hcuu } ]", "there is no set 'hcuu'")]
+    [TestCase("limits: [ { metric: halted, max: 0, than: base } ]", "there is no set 'base'")]
     [TestCase("nodes: { execution: 1 }", "needs at least 2 execution nodes")]
     public void A_key_that_the_study_cannot_honour_is_refused_in_its_line(string key, string words) =>
         Assert.That(Mistake(Text("", key)), Does.StartWith("s.yaml:7:").And.Contains(words));

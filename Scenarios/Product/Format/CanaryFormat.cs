@@ -1,0 +1,66 @@
+using System.Text.Json.Nodes;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>The nodes of each role that get the new image before a study's first wave.</summary>
+/// <param name="Count">How many; 0 if a share is given.</param>
+/// <param name="Share">Their share in millionths; 0 if a count is given.</param>
+/// <param name="Soak">How long they run before the first wave; null for as long as a wave takes.</param>
+internal sealed record StudyCanary(int Count, long Share, SimDuration? Soak)
+{
+    /// <summary>How many of so many nodes are canaries.</summary>
+    public int Among(int nodes) => int.Clamp(
+        Count + (int)((nodes * Share + StudyFormat.Everything / 2) / StudyFormat.Everything), 1, nodes);
+}
+
+/// <summary>The key <c>canary</c> of a study's rollout.</summary>
+internal static class CanaryFormat
+{
+    private const string Expected = "a count such as 1, a share such as 10%, { count: 1, soak: 1m }, or 'none'";
+
+    private static readonly ScalarShape<long> Whole = Scalars.Whole(0, 1_000);
+
+    private static readonly Field<long> Count = new("count", Whole, "This many nodes of each role. Default 1.")
+    {
+        Synonyms = ["nodes", "canaries"],
+    };
+
+    private static readonly Field<long> Share = new("share", StudyFormat.Share,
+        "Instead of 'count': this share of each role's nodes, and at least one.");
+
+    private static readonly Field<SimDuration> Soak = new("soak",
+        Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(30 * 86_400)),
+        "Soak time: the pause between the canaries' wave and the first other one. Default the time for one wave.")
+    {
+        Synonyms = ["soak-time"],
+    };
+
+    public static readonly Field<StudyCanary?> Key = new("canary", new EitherShape<StudyCanary?>(Expected,
+        new ScalarShape<StudyCanary?>(Expected, Parse, () => new JsonObject
+        {
+            ["anyOf"] = new JsonArray(Whole.Schema(isPartial: false), StudyFormat.Share.Schema(isPartial: false),
+                new JsonObject { ["type"] = "boolean" }, new JsonObject { ["const"] = "none" }),
+        }), null, new Section<StudyCanary?>("the canaries of a study", [Count, Share, Soak], Build)),
+        "Nodes of each role that get the new image in an extra wave before the others. The rollout then has a health "
+            + "gate: after a failure in any role, no further wave starts. Staging and activation still take place. "
+            + "Default none.")
+    {
+        Synonyms = ["canaries"],
+    };
+
+    private static StudyCanary? Build(Values at) => at.Has(Count) && at.Has(Share)
+        ? throw at.Error("'count' and 'share' are mutually exclusive; keep one, also between a set and its study",
+            Share)
+        : Of(at.Or(Count, at.Has(Share) ? 0 : 1), at.Or(Share, 0), at.Has(Soak) ? at.Get(Soak) : null);
+
+    private static StudyCanary? Parse(string text) =>
+        Nearest.Same(text, ["none", "false", "no", "off"]) is not null ? null
+        : Nearest.Same(text, ["true", "yes", "on"]) is not null ? Of(1, 0, null)
+        : !text.Any(char.IsDigit) || char.IsLetter(text[^1]) ? throw new FormatException($"'{text}' is not {Expected}")
+        : text.All(char.IsAsciiDigit) ? Of(Whole.Parse(text), 0, null)
+        : Of(0, StudyFormat.Share.Parse(text), null);
+
+    private static StudyCanary? Of(long count, long share, SimDuration? soak) =>
+        count + share == 0 ? null : new StudyCanary((int)count, share, soak);
+}

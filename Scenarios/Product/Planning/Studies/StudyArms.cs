@@ -1,0 +1,87 @@
+using System.Text.RegularExpressions;
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>An arm of an upgrade study, with what it is planned from.</summary>
+internal sealed record PlannedArm(StudyVariant Variant, StrategySetup Strategy, StudyArm Arm);
+
+/// <summary>The arms of an upgrade study, and what they are called.</summary>
+internal static class StudyArms
+{
+    private const int Most = 1_000;
+
+    /// <summary>Whether the study expands into a grid, whose cell names release 0.2.0 promised.</summary>
+    public static bool IsGrid(WrittenScenario text) => text.Sets is [{ Study: null, Levels: [] }];
+
+    /// <summary>All arms: by set, then strategy, then cell of the sweep.</summary>
+    /// <exception cref="ScenarioException">There are too many.</exception>
+    public static PlannedArm[] Of(WrittenScenario text, IReadOnlyList<StudyVariant> variants)
+    {
+        bool hasSets = text.Source!.Find("sets") is { SaysNothing: false };
+        bool namesStrategy = variants.SelectMany(one => one.Study.Strategies).Distinct().Count() > 1;
+        PlannedArm[] arms =
+        [
+            .. from set in variants.GroupBy(one => SetOf(one.Set), StringComparer.Ordinal)
+               from strategy in set.First().Study.Strategies
+               from variant in set
+               select new PlannedArm(variant, strategy, IsGrid(text) ? Cell(variant, strategy)
+                   : Arm(variant.Set, strategy, [hasSets ? set.Key : "", namesStrategy ? strategy.Name : ""])),
+        ];
+        return arms.Length <= Most ? arms : throw text.Study!.At.Error(FormattableString.Invariant(
+            $"sets, strategies and sweep give {arms.Length:N0} arms, and at most {Most:N0} are allowed; write fewer"));
+    }
+
+    /// <summary>The name of a set without its cell of the sweep; empty if it is only a cell.</summary>
+    public static string SetOf(WrittenSet set) => set.Name[..^CellOf(set).Length].TrimEnd('+');
+
+    /// <summary>The expanded scenario with the question of the study, in which a label may stand for a set.</summary>
+    /// <exception cref="ScenarioException">The question names an arm that there is not, or needs more arms.</exception>
+    public static WrittenScenario Asking(WrittenScenario expanded, WrittenScenario text, IReadOnlyList<StudyArm> arms)
+    {
+        string[] Allowed(string? name) => arms.Any(arm => arm.Set.Equals(name, StringComparison.Ordinal))
+            ? [name!]
+            : [.. arms.Select(arm => arm.Label)];
+        foreach (Expectation one in text.Expectations) ScenarioFormat.RefuseUnknownSet(one, Allowed(one.Set));
+        foreach (WrittenLimit one in text.Limits) one.Check(text, Allowed(one.Than?.Text));
+        if (arms.Count == 1 && text.Challenge is [{ At: var challenge }, ..])
+            throw challenge.Error("'challenge' needs a verdict to test: at least two sets or strategies");
+        return expanded with
+        {
+            Decides = text.Decides,
+            Criteria = text.Criteria,
+            Conditions = text.Conditions,
+            Challenge = text.Challenge,
+            Expectations = [.. text.Expectations.Select(one =>
+                one.Set is null ? one : one with { Set = SetCalled(one.Set, arms) })],
+            Limits = [.. text.Limits.Select(one =>
+                one.Than is null ? one : one with { Than = one.Than with { Text = SetCalled(one.Than.Text, arms) } })],
+        };
+    }
+
+    /// <summary>The set of the arm that has a name as its label; otherwise that name.</summary>
+    public static string SetCalled(string name, IReadOnlyList<StudyArm> arms) =>
+        arms.FirstOrDefault(arm => arm.Label.Equals(Scalars.SetCalled(name), StringComparison.Ordinal))?.Set ?? name;
+
+    private static string CellOf(WrittenSet set) => SweepFormat.NameOf(set.Levels);
+
+    private static StudyArm Cell(StudyVariant variant, StrategySetup strategy) => new(
+        $"{strategy.Name}+all+{GridStudy.LabelOf(variant.Study.Change.ChunksAffected / 1e6)}", strategy.Name,
+        strategy.Name);
+
+    private static StudyArm Arm(WrittenSet set, StrategySetup strategy, string[] series)
+    {
+        static string Joined(IEnumerable<string> parts) => string.Join('+', parts.Where(part => part.Length > 0));
+        // A level may be typed with characters that no set name has.
+        string cell = Regex.Replace(CellOf(set).Replace(" ", "", StringComparison.Ordinal), @"[^\w.%+=-]", "-");
+        string name = Scalars.SetCalled(Joined([.. series, cell]));
+        return new StudyArm(name, name, strategy.Name)
+        {
+            Series = Joined(series) is { Length: > 0 } line ? line : strategy.Name,
+            Factors = [.. set.Levels.Select(StudyFactors.LevelOf)],
+        };
+    }
+}
