@@ -68,7 +68,9 @@ public static class Beginning
             || written?.Each.OfType<YamlMapping>().Any(one => one.Find("name")?.At == set.NameAt.At) == true
                 ? set.Name
                 : "swept"),
-        ("protocol", set.Protocol), ("processing", set.Processing)).With(set.Parameters);
+        ("protocol", set.Protocol), ("processing", set.Processing), ("state", set.Sections.Find("state")),
+        ("upgrade", set.Sections.Find("upgrade")), ("upgrade-study", set.Sections.Find("upgrade-study")))
+        .With(set.Parameters);
 
     /// <summary>What is expected of the set.</summary>
     private static IEnumerable<YamlMapping> Expectations(YamlNode? written, string set) =>
