@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
@@ -22,14 +23,16 @@ public static class Beginning
     public static YamlMapping Of(InputFile file, PlannedRun run, string question)
     {
         Scenario scenario = run.Scenario;
-        if (scenario is not { Map: null, Grid: null })
+        if (scenario is not ({ Map: null, Grid: null } or { Arms.Count: > 0 }))
             throw new ScenarioException($"{scenario.Name} is a map or a grid; copy the failing cell into a scenario of "
                 + "its own and shrink that");
         if (scenario.World is not null)
             throw new ScenarioException($"{scenario.Name} is a variant of another scenario; copy its condition or "
                 + "assumption into a scenario of its own and shrink that");
-        YamlMapping written = LoneScenario.Of(file, scenario.Name);
-        WrittenSet set = ScenarioFormat.Section.Read(written).Sets.First(set => Is(set.Name, run.Set.Name));
+        StudyArm? arm = scenario.Arms.FirstOrDefault(one => Is(one.Set, run.Set.Name));
+        YamlMapping written = arm is null ? LoneScenario.Of(file, scenario.Name) : Alone(scenario.Expansion!, arm);
+        WrittenSet set = ScenarioFormat.Section.Read(written).Sets
+            .First(set => arm is not null || Is(set.Name, run.Set.Name));
         foreach (string key in OfReports) written = written.With(key, null);
         return written
             .With("question", question)
@@ -39,6 +42,25 @@ public static class Beginning
             .With("warmup-views", scenario.WarmupViews)
             .With("sets", Yaml.List(Set(set, written.Find("sets"))))
             .With("expect", Expectations(written.Find("expect"), set.Name));
+    }
+
+    /// <summary>An expanded study with one arm, as a hand-written scenario. A halt is a failure there.</summary>
+    /// <remarks>An arm is a strategy of the expansion's grid, over its only set, or else one of its sets.</remarks>
+    private static YamlMapping Alone(YamlMapping expanded, StudyArm arm)
+    {
+        YamlNode? grid = (expanded.Find("grid") as YamlMapping)?.Find("strategies"), sets = expanded.Find("sets");
+        YamlMapping own = (grid ?? sets)!.Each.OfType<YamlMapping>().First(one =>
+            Is(Scalars.SetName.Read(one.Find("name")!), grid is null ? arm.Set : arm.Strategy));
+        YamlMapping set = grid is null ? own.With("protocol", null).With("upgrade", null)
+            : sets?.Each.OfType<YamlMapping>().First() ?? Yaml.Mapping();
+        return OfReports.Aggregate(expanded, (all, key) => all.With(key, null))
+            .With("grid", null).With("may-halt", null)
+            .With("protocol", Layers.Merged(ProtocolFormat.Section, expanded.At,
+                expanded.Find("protocol"), set.Find("protocol"), own.Find("protocol")))
+            .With("upgrade", Layers.Merged(UpgradeFormat.Section, expanded.At,
+                expanded.Find("upgrade"), own.Find("upgrade")))
+            .With("sets", Yaml.List(set.With("protocol", null).With("name", arm.Strategy)))
+            .With("expect", Expectations(expanded.Find("expect"), arm.Set, arm.Label));
     }
 
     /// <summary>How many nodes of each role a scenario has, whoever says so.</summary>
@@ -70,10 +92,10 @@ public static class Beginning
                 : "swept"),
         ("protocol", set.Protocol), ("processing", set.Processing)).With(set.Parameters);
 
-    /// <summary>What is expected of the set.</summary>
-    private static IEnumerable<YamlMapping> Expectations(YamlNode? written, string set) =>
+    /// <summary>What is expected of the set, under any of its names.</summary>
+    private static IEnumerable<YamlMapping> Expectations(YamlNode? written, params string[] names) =>
         (written?.Each ?? []).OfType<YamlMapping>()
-            .Where(one => one.Find("set") is not { } only || Is(Scalars.SetName.Read(only), set))
+            .Where(one => one.Find("set") is not { } only || names.Any(name => Is(Scalars.SetName.Read(only), name)))
             .Select(one => one.With("set", null));
 
     private static bool Is(string text, string other) => string.Equals(text, other, StringComparison.Ordinal);

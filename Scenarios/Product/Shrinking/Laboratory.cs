@@ -1,7 +1,9 @@
 using System.Diagnostics;
 using System.Text;
 using System.Threading;
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;
 using FlowSim.Oracles;
 using FlowSim.Scenarios.Format;
@@ -154,7 +156,7 @@ public sealed record Attempt(YamlMapping Scenario, PlannedRun Run, Ending Ending
     /// <summary>How it fails; null if it does not.</summary>
     public Symptom? Symptom { get; } = Ending.Broken is { } broken
         ? Shrinking.Symptom.Of(broken)
-        : Shrinking.Symptom.Of(Run.Scenario, Ending.Record!.Measurement);
+        : Shrinking.Symptom.Of(Run.Scenario, Measured(Run, Ending.Record!));
 
     /// <summary>The file that has only this scenario.</summary>
     public string Text => LoneScenario.TextOf(Scenario);
@@ -163,9 +165,15 @@ public sealed record Attempt(YamlMapping Scenario, PlannedRun Run, Ending Ending
     public string Told => Ending switch
     {
         { Broken: { } broken } => Failure.Of(broken).Line,
-        { Record: { } record } when Symptom is Symptom.Missed => MissedLine(record.Measurement),
+        { Record: { } record } when Symptom is Symptom.Missed => MissedLine(Measured(Run, record)),
         _ => BrokenChains.Lines(Run.Scenario, [Ending.Record!.Measurement], []).First(),
     };
+
+    /// <summary>A record has no window metrics, which an expectation may name.</summary>
+    private static Measurement Measured(PlannedRun run, RunRecord record) =>
+        run.Scenario.Expectations.Any(one => MetricCatalogue.Named(one.Metric).IsOfWindow)
+            ? WindowValues.Of(record.Measurement, run.Spec, PlannedWindow.Of([run]), run.Scenario.Compression)
+            : record.Measurement;
 
     private string MissedLine(Measurement run)
     {

@@ -42,11 +42,14 @@ public sealed class ShrinkCommand(string path, PlannedRun run, string to, TextWr
         Laboratory laboratory = new(files, Seams, cancel);
         long begun = Stopwatch.GetTimestamp();
         Attempt first = laboratory.Make(beginning, long.MaxValue)!;
+        if (first.Symptom is null && DivergenceCause.CasesOf(first).Any())
+            first = laboratory.Make(DivergenceCause.Forbidden(beginning), long.MaxValue)!;
         if (first.Symptom is null)
             throw new ScenarioException($"{run.Name} does not fail, so there is nothing to shrink: "
-                + (run.Scenario.MayHalt ? "'may-halt' allows a halt" : "the chain stays live")
+                + (first.Run.Scenario.MayHalt ? "'may-halt' allows a halt" : "the chain stays live")
+                + (run.Spec.Upgrade is null ? "" : ", no node diverges")
                 + ", and all expectations are met");
-        output.Write($"{first.Told}\n");
+        foreach (string line in Told(first)) output.Write($"{line}\n");
         if (!NewFile.TryCreate(to, FileOf(first, files))) throw IsThere();
         Shrinker shrinker = new(laboratory, first, Progressed);
         bool isDone = Finishes(shrinker);
@@ -81,13 +84,18 @@ public sealed class ShrinkCommand(string path, PlannedRun run, string to, TextWr
         }
     }
 
+    /// <summary>How a run fails, and its first divergence.</summary>
+    private static IEnumerable<string> Told(Attempt attempt) => DivergenceCause.CasesOf(attempt).Take(1)
+        .Select(one => FormattableString.Invariant($"{one.Node} diverged at height {one.Divergence!.Height} ")
+            + $"({DivergenceCause.Of(one).Text})").Prepend(attempt.Told);
+
     private ScenarioException IsThere() => new($"--to: {to} already exists; choose another file name");
 
     /// <summary>The file to write. Its folder may be another one, so it mentions other files by another path.</summary>
     private byte[] FileOf(Attempt smallest, PackedFiles files)
     {
         string told = $"# To reproduce: flowsim run {ScenarioException.OneLine(Quote.Shell(Path.GetFileName(to)))}\n"
-            + Regex.Replace(smallest.Told, "(.{1,100})( |$)", "# $1\n");
+            + string.Concat(Told(smallest).Select(line => Regex.Replace(line, "(.{1,100})( |$)", "# $1\n")));
         return Encoding.UTF8.GetBytes(told + LoneScenario.TextOf(smallest.Scenario, files, path, to));
     }
 
@@ -138,8 +146,16 @@ public sealed class Shrinker(Laboratory laboratory, Attempt first, Action<Attemp
     public void Shrink()
     {
         if (!TryTake(Reductions.Calm(Best.Scenario), likeness.Has, patience))
+        {
+            foreach (YamlMapping scripted in likeness.Cause?.Scripted(Best) ?? [])
+            {
+                if (TryTake(scripted, likeness.Has, patience)) break;
+            }
+
             Reduce(Reductions.FewerCauses, likeness.Has, patience);
-        likeness = new Likeness(Best);
+        }
+
+        likeness = new Likeness(Best) { Cause = likeness.Cause };
         Predicate<Attempt> isLike = isBroken ? likeness.Has : attempt => likeness.Has(attempt) && NeedsAll(attempt);
         Attempt before;
         do
@@ -197,12 +213,25 @@ internal sealed class Likeness(Attempt first)
     private readonly bool tellsNothing = TellsNothing(first);
     private readonly IReadOnlySet<(Role, bool)> stops = first.Ending.Stops;
     private readonly IReadOnlySet<string> topics = PlanNotes.Topics(first.Run);
+    private readonly HashSet<DivergenceCause> causes = [.. CausesOf(first)];
+
+    /// <summary>The divergence to keep; null if the run has none.</summary>
+    public DivergenceCause? Cause { get; init; } = CausesOf(first).FirstOrDefault();
 
     /// <summary>Whether a run fails alike.</summary>
     public bool Has(Attempt attempt) => attempt.Symptom == symptom && StillOf(attempt) >= still
         && CommitteeOf(attempt) >= committee && (tellsNothing || !TellsNothing(attempt))
         && InTrouble(attempt).Zip(trouble).All(one => IsNoMore(one.First, one.Second))
-        && stops.IsSupersetOf(attempt.Ending.Stops) && topics.IsSupersetOf(PlanNotes.Topics(attempt.Run));
+        && stops.IsSupersetOf(attempt.Ending.Stops) && topics.IsSupersetOf(PlanNotes.Topics(attempt.Run))
+        && DivergesAlike(attempt);
+
+    /// <summary>Whether a run has that divergence, and none with a new cause. A failure that persists without any
+    /// upgrade does not need it.</summary>
+    private bool DivergesAlike(Attempt attempt) => Cause is null || attempt.Run.Spec.Upgrade is null
+        || (CausesOf(attempt).Contains(Cause) && causes.IsSupersetOf(CausesOf(attempt)));
+
+    private static IEnumerable<DivergenceCause> CausesOf(Attempt attempt) =>
+        DivergenceCause.CasesOf(attempt).Select(DivergenceCause.Of);
 
     /// <summary>For which part of the run its chain, or sealing, stood still at the end. A short pause may be there by
     /// chance.</summary>

@@ -1,0 +1,83 @@
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Report;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Scenarios.Shrinking;
+
+/// <summary>Why a node diverged, without what a smaller network would change about it.</summary>
+/// <param name="Role">The node's role.</param>
+/// <param name="Kind">What happened to it.</param>
+/// <param name="Group">How its image and state stood to the activation.</param>
+internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Group)
+{
+    private const string CrashRate = "crash-every";
+
+    /// <summary>For instance <c>role execution, case restore, new image, state from before the activation</c>.
+    /// </summary>
+    public string Text => $"role {DivergenceText.NameOf(Role)}, case {DivergenceText.NameOf(Kind)}"
+        + (Group is { IsStateOld: { } isOld, IsImageNew: var isNew }
+            ? $", {(isNew ? "new" : "old")} image, state from {(isOld ? "before" : "after")} the activation"
+            : "");
+
+    public static DivergenceCause Of(DivergenceCase one) => new(one.Role, one.Kind, one.Group);
+
+    /// <summary>The cases of a run that diverged: execution nodes first, then by time. A later divergence often follows
+    /// from the first.</summary>
+    public static IEnumerable<DivergenceCase> CasesOf(Attempt attempt) =>
+        (attempt.Ending.Record?.Measurement.Divergence?.Cases ?? []).Where(one => one.Divergence is not null)
+            .OrderByDescending(one => one.Role == Role.Execution).ThenBy(one => one.Divergence!.At);
+
+    /// <summary>The scenario with an expectation that a divergence misses, so that <c>run</c> fails on it too.
+    /// </summary>
+    public static YamlMapping Forbidden(YamlMapping scenario) => scenario.With("expect", Yaml.List(
+        [.. scenario.Find("expect")?.Each ?? [],
+            Yaml.Mapping(("metric", DivergenceMetrics.DivergedNodes.Name), ("max", 0))]));
+
+    /// <summary>The scenario with operator actions instead of random restores and restarts. Each candidate has the
+    /// action behind one divergence with this cause; later ones also have the node's action before that.</summary>
+    /// <remarks>Random events depend on the names of nodes and on every duration, so they would hardly survive any
+    /// other reduction.</remarks>
+    public IEnumerable<YamlMapping> Scripted(Attempt attempt)
+    {
+        if (attempt.Scenario.Find("upgrade") is not YamlMapping upgrade
+            || upgrade.Find("operators") is not YamlMapping operators
+            || !operators.Entries.Any(IsRandom)) yield break;
+        YamlMapping rest = operators.With("quiet-dkg", null);
+        rest = rest with { Entries = [.. rest.Entries.Where(entry => !IsRandom(entry))] };
+        IReadOnlyList<DivergenceCase> all = attempt.Ending.Record!.Measurement.Divergence!.Cases;
+        foreach (int count in (int[])[1, 2])
+        {
+            foreach (DivergenceCase diverged in CasesOf(attempt).Where(one => Of(one) == this))
+            {
+                YamlMapping[] acts = [.. all.Where(one => one.Node.Equals(diverged.Node, StringComparison.Ordinal)
+                    && one.BeganAt <= diverged.BeganAt).Select(one => ActOf(one, attempt)).OfType<YamlMapping>()
+                    .TakeLast(count)];
+                yield return attempt.Scenario.With("upgrade", upgrade
+                    .With("operators", rest.Entries.Count == 0 ? null : rest)
+                    .With("mistakes", (object?[])[.. upgrade.Find("mistakes")?.Each ?? [], .. acts]));
+            }
+        }
+
+        static bool IsRandom(YamlEntry entry) =>
+            entry.Key.Text is "restores" || entry.Key.Text.EndsWith(CrashRate, StringComparison.Ordinal);
+    }
+
+    /// <summary>The restore or crash that began a case, to the second; null for other cases.</summary>
+    private static YamlMapping? ActOf(DivergenceCase one, Attempt attempt)
+    {
+        ProcessStart? ended = attempt.Ending.Record!.Measurement.Starts.LastOrDefault(start =>
+            start.Node.Equals(one.Node, StringComparison.Ordinal) && start.EndedAtSeconds <= one.BeganAt.TotalSeconds);
+        if (ended is null || (one.Kind is not CaseKind.Restore && ended.EndedBy is not StopCause.Crash)) return null;
+        long at = long.Max(1, (long)ended.EndedAtSeconds);
+        YamlMapping act = Yaml.Mapping(("act", one.Kind is CaseKind.Restore ? ActFormat.Restore : "crash"),
+            ("of", Yaml.Mapping(("nodes", Yaml.List(one.Node)))), ("at", SimDuration.FromSeconds(at)));
+        if (one.Kind is not CaseKind.Restore) return act;
+        // The backup was taken about when the restored height was due.
+        long backup = (long)PlannedLength.TimeOf(one.StateHeight ?? 0, attempt.Run.Set).TotalSeconds;
+        return act.With("backup", SimDuration.FromSeconds(long.Min(long.Max(1, backup), at - 1)));
+    }
+}
