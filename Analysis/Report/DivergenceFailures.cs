@@ -14,13 +14,13 @@ internal static class DivergenceFailures
     private static readonly Problem[] Problems =
     [
         new("FORK", "The chain forked, and no rate counts those runs", arm => arm.ForkedRuns,
-            (count, arm) => OfRuns(count, arm.Runs + count)),
+            (count, arm) => OfRuns(count, arm.Runs + count), Severity.Failure),
         new("SEALED", "Incorrect results were sealed", arm => arm.RunsWithWrongSeal.Events + arm.LateWrongSeals,
-            (count, arm) => OfRuns(count, arm.Runs) + Late(arm.LateWrongSeals)),
+            (count, arm) => OfRuns(count, arm.Runs) + Late(arm.LateWrongSeals), Severity.Divergence),
         new("UNPLANNED CHANGE", "The rules changed at a height that nobody chose", arm => arm.UnplannedChanges.Count,
             (count, arm) => OfRuns(count, arm.Runs)),
         new("EXPOSED", "Nodes ran the wrong rules, and only chance kept them from diverging", Unharmed,
-            (count, _) => Count(count, "node")),
+            (count, _) => Count(count, "node"), Severity.Exposure),
         new("STUCK", "Nodes never worked again, although the network did", arm => arm.StuckNodes,
             (count, arm) => StuckNodes(arm) + Late(count - arm.Roles.Sum(role => role.Stuck?.Events ?? 0))),
         new("EFM", "The network entered epoch fallback mode", arm => arm.RunsInFallback.Events + arm.LateFallbacks,
@@ -28,7 +28,7 @@ internal static class DivergenceFailures
         new("NOT ACTIVATED", "The new rules never took effect", arm => arm.RunsNotActivated,
             (count, arm) => OfRuns(count, arm.Runs)),
         new("OUTSIDE WINDOW", "Nodes diverged outside divergence-window, and no rate counts them",
-            arm => arm.NodesOutsideWindow, (count, _) => Count(count, "node")),
+            arm => arm.NodesOutsideWindow, (count, _) => Count(count, "node"), Severity.Divergence),
         new("SKIPPED", "Operator actions were not carried out (flowsim replay says why)", arm => arm.SkippedActions,
             (count, _) => Count(count, "action")),
     ];
@@ -68,10 +68,26 @@ internal static class DivergenceFailures
 
     /// <summary>The same in a few words each.</summary>
     public static IEnumerable<string> Labels(DivergenceResult result) =>
+        Failures(result, hasCounts: true).Select(label => label.Text);
+
+    /// <summary>The same with divergence itself, which is no failure but ranks above most.</summary>
+    /// <param name="result">The result.</param>
+    /// <param name="hasCounts">Whether to say in how many runs.</param>
+    public static IEnumerable<TriageLabel> Ranked(DivergenceResult result, bool hasCounts)
+    {
+        int runs = result.Arms.Sum(arm => arm.RunsWithDivergence.Events);
+        string count = hasCounts ? $" in {OfRuns(runs, result.Arms.Sum(arm => arm.Runs))}" : "";
+        return Failures(result, hasCounts).Concat(runs == 0 ? [] : [new($"DIVERGED{count}", Severity.Divergence)]);
+    }
+
+    private static IEnumerable<TriageLabel> Failures(DivergenceResult result, bool hasCounts) =>
     [
-        .. result.Arms.Any(arm => arm.Halts.Count > 0) ? (string[])[$"{Halt} in {HaltedRuns(result)}"] : [],
-        .. Problems.Where(problem => result.Arms.Any(arm => problem.CountOf(arm) > 0)).Select(one => one.Label),
-        .. result.Compression is { ExceedsRule: true } ? (string[])[Biased] : [],
+        .. result.Arms.Any(arm => arm.Halts.Count > 0)
+            ? [new(hasCounts ? $"{Halt} in {HaltedRuns(result)}" : Halt, Severity.Halt)]
+            : (TriageLabel[])[],
+        .. Problems.Where(problem => result.Arms.Any(arm => problem.CountOf(arm) > 0))
+            .Select(one => new TriageLabel(one.Label, one.Severity)),
+        .. result.Compression is { ExceedsRule: true } ? [new(Biased, Severity.Other)] : (TriageLabel[])[],
     ];
 
     /// <summary>Exposed nodes of an arm in which no node diverged, though any of them could have.</summary>
@@ -113,6 +129,7 @@ internal static class DivergenceFailures
     /// <param name="What">What happened.</param>
     /// <param name="CountOf">How often it did under an arm.</param>
     /// <param name="TextOf">That number with its unit.</param>
-    private sealed record Problem(
-        string Label, string What, Func<DivergenceArm, int> CountOf, Func<int, DivergenceArm, string> TextOf);
+    /// <param name="Severity">How it ranks in the overview of a file.</param>
+    private sealed record Problem(string Label, string What, Func<DivergenceArm, int> CountOf,
+        Func<int, DivergenceArm, string> TextOf, Severity Severity = Severity.Other);
 }

@@ -155,13 +155,16 @@ public static class DivergenceText
     }
 
     /// <summary>One line for the summary of a file: failures, then diverged nodes by arm.</summary>
-    public static string Summary(DivergenceResult result)
+    public static string Summary(DivergenceResult result) =>
+        string.Concat(DivergenceFailures.Labels(result).Select(label => $"{label}; ")) + ByArm(result);
+
+    /// <summary>The same without the failures.</summary>
+    internal static string ByArm(DivergenceResult result)
     {
-        string failures = string.Concat(DivergenceFailures.Labels(result).Select(label => $"{label}; "));
         Role[] roles = [.. result.Arms.Where(arm => arm.RunsWithDivergence.Events > 0)
             .Select(arm => Leading(result, arm).Role).Distinct()];
-        if (roles is not [var role] || result.Arms.Count is 1 or > MostNamed) return failures + Answer(result);
-        return $"{failures}diverged {NodesOf(role)}: " + string.Join(", ", result.Arms.Select(arm =>
+        if (roles is not [var role] || result.Arms.Count is 1 or > MostNamed) return Answer(result);
+        return $"diverged {NodesOf(role)}: " + string.Join(", ", result.Arms.Select(arm =>
             Invariant($"{arm.Name} {arm.Of(role)!.Nodes.Events}/{arm.Of(role)!.Nodes.Total}")));
     }
 

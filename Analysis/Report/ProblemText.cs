@@ -38,11 +38,11 @@ public static class ProblemText
     }
 
     /// <summary>The kinds of problem in a word each.</summary>
-    internal static IEnumerable<string> Labels(ScenarioResult result) =>
+    internal static IEnumerable<TriageLabel> Labels(ScenarioResult result) =>
         Own(result).Union(result.Problems.Where(problem => problem.Kind == ProblemKind.Overload))
-            .Select(problem => Label(problem.Kind))
-            .Concat(result.RareCause is null ? [] : RareCauseText.Labels(result.RareCause))
-            .Distinct(StringComparer.Ordinal);
+            .Select(problem => new TriageLabel(Label(problem.Kind), problem.Status != ResultStatus.Ok ? Severity.Failure
+                : problem.IsHalt ? Severity.Halt
+                : Severity.Other));
 
     private static IEnumerable<ResultProblem> Own(ScenarioResult result) =>
         result.Problems.Where(problem => !problem.IsInDivergence || result is { Divergence: null, RareCause: null });

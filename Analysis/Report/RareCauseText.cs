@@ -58,11 +58,6 @@ public static class RareCauseText
         };
     }
 
-    /// <summary>The kinds of failure in any stratum, in a word each.</summary>
-    internal static IEnumerable<string> Labels(RareCauseResult result) => result.Samples
-        .SelectMany(sample => Failures(sample.Result, isShort: true)).Select(line => line.Split("  ")[0])
-        .Distinct(StringComparer.Ordinal);
-
     internal static string Where(RareCauseResult result, Stratum? stratum) => stratum is null ? "not screened"
         : $"{(stratum == Stratum.WithCause ? "with" : "without")} the {NameOf(result.Event)}";
 

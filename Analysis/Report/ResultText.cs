@@ -36,11 +36,13 @@ public static class ResultText
 
     /// <summary>One line for the summary of a file: the kinds of failure, then the answer.</summary>
     public static string Summary(ScenarioResult result) =>
-        string.Concat(ProblemText.Labels(result).Select(label => $"{label}; "))
-        + (result is { Divergence: { } divergence, PrimaryMetrics.Count: 0, Map: null }
-            ? DivergenceText.Summary(divergence)
-            : string.Concat((result.Divergence is null ? [] : DivergenceFailures.Labels(result.Divergence))
-                .Select(label => $"{label}; ")) + Of(result).Answer);
+        string.Concat(Triage.Of(result).Labels.Select(label => $"{label.Text}; "))
+        + (result is { Divergence: { } divergence, PrimaryMetrics.Count: 0, Arms.Count: 0, Map: null }
+            ? ByArm(divergence)
+            : Of(result).Answer);
+
+    /// <summary>Its place in that summary, the lowest first: failures, halts, divergence, exposure, the rest.</summary>
+    public static int Rank(ScenarioResult result) => Triage.Of(result).Rank;
 
     /// <summary>Without a primary metric, divergence is the question of a scenario with an upgrade.</summary>
     internal static bool AsksForDivergence(ScenarioResult result) =>

@@ -26,6 +26,10 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
     [JsonIgnore]
     public string? Subject { get; init; }
 
+    /// <summary>Its place in the overview of the file.</summary>
+    [JsonInclude]
+    internal Triage? Triage { get; init; }
+
     /// <summary>The rest of the result's statement.</summary>
     [JsonInclude]
     internal PageDetails? Details { get; init; }
@@ -65,6 +69,7 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
         return this with
         {
             Failures = statement.Failures,
+            Triage = Triage.Of(result),
             Answer = [statement.Answer, .. footnote, .. statement.Details],
             Against = statement.Drawbacks.Count == 0 ? null : string.Join(' ', statement.Drawbacks.Take(2)),
             Details = new PageDetails(statement.Size, whole.Failures, whole.Details, whole.Drawbacks,

@@ -5,6 +5,7 @@
  * @typedef {{ numbers: KeyNumber[], charts: Panel[] }} Overview
  * @typedef {{ size: string, failures: string[], sentences: string[], drawbacks: string[], notes: string[],
  *   tables: Table[] }} Details
+ * @typedef {{ rank: number, findings: number[], labels: { text: string, severity: number }[] }} Triage
  */
 
 /** @param {KeyNumber} key */
@@ -83,34 +84,65 @@ const tabsOf = scenario => {
     tabs.findIndex(other => other.title === tab.title) === i ? tab : { ...tab, title: `${tab.title} ${i + 1}` });
 };
 
+/** How a sentence begins for each `Severity` in C#. The last finding, of other problems, has none. */
+const findingLeads = ['A check failed in', 'The chain halted, as a measured result, in', 'Nodes diverged in',
+  'Nodes ran the wrong rules without diverging in'];
+const failure = 0, exposure = 3;
+
+/**
+ * A scenario that an earlier release left in the report has no triage, and keeps its labels.
+ * @param {Scenario} scenario
+ * @returns {Triage}
+ */
+const triageOf = ({ triage, failures }) => triage ?? {
+  rank: failures.length > 0 ? -1 : 0, findings: [],
+  labels: [...new Set(failures.map(labelOf))].map(text => ({ text, severity: failure })),
+};
+
+/**
+ * A sentence for each finding that some scenario has, the gravest first.
+ * @param {Scenario[]} scenarios
+ * @param {string} count All of them, in words.
+ */
+const findingsOf = (scenarios, count) => {
+  const names = findingLeads.map((_, finding) =>
+    scenarios.filter(one => triageOf(one).findings.includes(finding)).map(one => one.name));
+  const sentences = names.flatMap((some, finding) => some.length === 0 ? []
+    : [`${findingLeads[finding]} ${some.length} of ${count}${some.length > 3 ? '' : `: ${some.join(', ')}`}.`]);
+  if (sentences.length > 0) return names[failure].length > 0 ? sentences : [...sentences, 'No check failed.'];
+  const noted = scenarios.filter(one => triageOf(one).labels.length > 0).length;
+  return [`${count}, ${noted > 0 ? `${noted} with a warning` : 'none with a halt or a missed expectation'}.`];
+};
+
 /** @param {Scenario} scenario */
 const summaryOf = scenario => element('li', {},
   element('div', {},
     element('p', {}, button(() => goTo(scenario.name), { class: 'link' }, scenario.name), ' ',
       element('span', { class: 'soft' }, scenario.question)),
-    element('p', { class: 'said' }, ...[...new Set(scenario.failures.map(labelOf))].flatMap(label =>
-      [element('span', { class: 'tag' }, label), ' ']), ...unbroken(scenario.answer[0] ?? ''))),
+    element('p', { class: 'said' }, ...triageOf(scenario).labels.flatMap(({ text, severity }) =>
+      [element('span', { class: severity < exposure ? 'tag' : 'tag minor' }, text), ' ']),
+    ...unbroken(scenario.answer[0] ?? ''))),
   ...(scenario.overview?.numbers ?? []).map(key => element('div', {}, element('p', { class: 'soft' }, key.label),
     element('b', { class: key.change ? '' : toneOf(key.tone) }, key.value), ' ',
     element('span', { class: `whole ${toneOf(key.tone)}` }, key.change))));
 
 /**
- * The overview of a file: what a check found, and each scenario's answer. Those with failures come first.
+ * The overview of a file: what a check found, and each scenario's answer. The gravest come first.
  * @param {Scenario[]} scenarios
  * @param {Overview | null} check
  */
 const showFile = (scenarios, check) => {
-  const failed = scenarios.filter(one => one.failures.length > 0), news = document.getElementById('news');
+  const ranked = [...scenarios].sort((one, other) => triageOf(one).rank - triageOf(other).rank);
+  const news = document.getElementById('news');
   const changed = scenarios.filter(one => one.name === document.getElementById('changes')?.dataset.opens);
   const count = `${scenarios.length} scenario${scenarios.length === 1 ? '' : 's'}`;
-  showHeader(byId('file').textContent ?? '', news ? count : '', [], [news?.textContent ?? (failed.length === 0
-    ? `${count}, none with a halt or a missed expectation.`
-    : `${failed.length} of ${count} ${failed.length === 1 ? 'has' : 'have'} a halt or another failure.`)]);
+  showHeader(byId('file').textContent ?? '', news ? count : '', [],
+    news ? [news.textContent ?? ''] : findingsOf(ranked, count));
   if (news?.className) byId('answer').classList.add('bad');
   const none = { ...scenarios[0], details: null, against: null };
   showTabs([...(check ? overviewTabs(check, none) : []), {
     title: 'Scenarios', hint: 'Click a scenario for its report.',
     draw: host => host.append(element('ul', { class: 'scenarios' },
-      ...[...new Set([...changed, ...failed, ...scenarios])].map(summaryOf))),
+      ...[...new Set([...changed, ...ranked])].map(summaryOf))),
   }]);
 };

@@ -18,6 +18,7 @@
  * @property {{ file: string, options: string }} repeat
  * @property {Panel[]} pictures
  * @property {Panel | null} beside
+ * @property {Triage | null} [triage]
  * @property {Overview | null} [overview]
  * @property {Details | null} [details]
  * @property {DivergenceList | null} [divergences]

@@ -46,13 +46,13 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
         else table.WriteText(output);
     }
 
-    /// <summary>Ends a run of several scenarios with one line for each.</summary>
+    /// <summary>Ends a run of several scenarios with one line for each, the gravest first.</summary>
     public void Summarize()
     {
         if (results.Count < 2) return;
         int width = results.Max(result => result.Scenario.Length);
         output.Write("\nSummary\n");
-        foreach (ScenarioResult result in results)
+        foreach (ScenarioResult result in results.OrderBy(ResultText.Rank))
             output.Write($"{result.Scenario.PadRight(width)}  {ResultText.Summary(result)}\n");
     }
 
