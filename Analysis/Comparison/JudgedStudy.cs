@@ -258,15 +258,9 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
         {
             bool isMeasured = (set.Estimate ?? against.Estimate) is not null;
             double p = family.AdjustedP(pairs);
-            Claim claim = pairs.Unpaired > 0 && isMeasured ? Claim.Incomplete
-                : pairs.Sample is null ? Claim.NotMeasured
-                : pairs.IsOfWindow ? Judgement.OfMean(pairs.Sample, pairs.Typical!, p, margin ?? 0)
-                : Judgement.Of(pairs.Sample, pairs.Typical!.Value, p, margin, criterion.IsHigherGood);
-            double evidence = family.EvidenceFor(pairs);
-            int? needed = claim != Claim.Undecided ? null
-                : pairs.IsOfWindow ? BoundedMean.SeedsFor(pairs.Sample!, pairs.Typical!, margin ?? 0,
-                    double.IsFinite(evidence) ? evidence : family.LeastEvidence)
-                : SeedsNeeded.Of(pairs.Sample!, margin, evidence);
+            (Claim claim, int? needed) = pairs.Unpaired > 0 && isMeasured ? (Claim.Incomplete, null)
+                : pairs.Sample is null ? (Claim.NotMeasured, null)
+                : family.Verdict(pairs, criterion);
             return new Judged(set, pairs.Typical, pairs.Sample, pairs.Unpaired, p, claim, needed)
             {
                 MeanBeside = pairs.Typical is { } typical ? SetFigure.Beside(typical, pairs.Sample!, margin) : null,
@@ -344,6 +338,18 @@ public sealed class Family
     /// <summary>Evidence that a difference needs while no other is shown.</summary>
     public double EvidenceFor(Differences differences) =>
         IsTested(differences) ? EvidenceFor(claims[differences.Course].Weight) : double.PositiveInfinity;
+
+    /// <summary>The claim about measured pairs, and if it is undecided, the seeds that would likely decide.</summary>
+    public (Claim Claim, int? SeedsNeeded) Verdict(Differences pairs, Criterion criterion)
+    {
+        (double p, double evidence, double? margin) = (AdjustedP(pairs), EvidenceFor(pairs), pairs.Margin);
+        Claim claim = pairs.IsOfWindow ? Judgement.OfMean(pairs.Sample!, pairs.Typical!, p, margin ?? 0)
+            : Judgement.Of(pairs.Sample!, pairs.Typical!.Value, p, margin, criterion.IsHigherGood);
+        return (claim, claim != Claim.Undecided ? null
+            : pairs.IsOfWindow ? BoundedMean.SeedsFor(pairs.Sample!, pairs.Typical!, margin ?? 0,
+                double.IsFinite(evidence) ? evidence : LeastEvidence)
+            : SeedsNeeded.Of(pairs.Sample!, margin, evidence));
+    }
 
     private static double EvidenceFor(double weight) => 1 / (weight * Judgement.Alpha);
 

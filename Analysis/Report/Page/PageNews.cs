@@ -34,7 +34,8 @@ public sealed record PageNews(string Answer, bool IsBad)
     [
         .. Pictures.Count == 0 ? (Panel[])[] :
         [
-            new Intervals("Changes", "Metrics that changed most: each run, and the median",
+            new Intervals("Changes", "Metrics that changed most: each run, and the "
+                + string.Join(" or ", Pictures.Select(one => one.Centre).Distinct(StringComparer.Ordinal)),
                 [new Series("before", 0), new Series("now", 1)], [.. Pictures.Select(one => one.Facet)]),
         ],
         .. Sets.Count == 0 ? (Panel[])[] : [ChangedRuns],
@@ -75,15 +76,18 @@ public sealed record TwoNights(
     internal Facet Facet => new(Caption, Amounts.Axis,
         [Row("before", 0, Before, Censoring.Before), Row("now", 1, Tonight, Censoring.Now)]);
 
+    /// <summary>The median of a count of failures is mostly 0.</summary>
+    internal string Centre => Metric.IsOfWindow || Metric.CountsCases ? "mean" : "median";
+
     private Digits Amounts => new(Metric.Name, [.. Before, .. Tonight]);
 
     private ChartRow Row(string label, int series, IReadOnlyList<double> runs, Bound bound)
     {
-        Estimate median = Median.Of([.. runs], Metric.Unit)!;
-        string text = Bounded.Sign(bound) + Amounts.Text(median.Value);
+        double centre = Centre is "mean" ? runs.Average() : Median.Of([.. runs], Metric.Unit)!.Value;
+        string text = Bounded.Sign(bound) + Amounts.Text(centre);
         return new ChartRow(label, text,
         [
-            new Mark(series, median.Value * Amounts.Scale, $"{Caption}, {label}: median {text}")
+            new Mark(series, centre * Amounts.Scale, $"{Caption}, {label}: {Centre} {text}")
             {
                 Runs = [.. runs.Select(run => run * Amounts.Scale)],
                 IsCensored = bound is not Bound.None,

@@ -1,6 +1,5 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
@@ -25,6 +24,9 @@ public sealed record Check(string File, DateOnly Night, Baseline Baseline, IRead
 
     /// <summary>A line for each run that has no result.</summary>
     public IReadOnlyList<RunNote> Failed { get; init; } = [];
+
+    /// <summary>Changes in halts, incorrect seals and divergence, the gravest first. They lead every report.</summary>
+    internal IReadOnlyList<SafetyChange> Safety { get; init; } = [];
 
     /// <summary>Why the night is not judged; null if it is.</summary>
     public string? Unjudged { get; init; }
@@ -151,7 +153,8 @@ public sealed record ComparedRun(
             if (!byKey.TryGetValue(now.Key, out RunLine? before))
             {
                 before = gone.Find(run => run.Key.Seed == now.Key.Seed && run.HasInputsOf(now))
-                    ?? gone.Find(run => run.Key.Seed == now.Key.Seed && Same(run.Digest, now.Digest));
+                    ?? gone.Find(run => run.Key.Seed == now.Key.Seed && Same(run.Digest, now.Digest))
+                    ?? gone.Find(run => run.Key.Seed == now.Key.Seed && now.IsOfStudy && IsSameArm(run.Key, now.Key));
                 if (before is not null) gone.Remove(before);
             }
 
@@ -167,6 +170,11 @@ public sealed record ComparedRun(
 
         return [.. compared, .. gone.Select(run => new ComparedRun(run, null, [], IsAskedOtherwise: false))];
     }
+
+    /// <summary>The name of a study's set ends with its share of affected chunks, which an edit may change.</summary>
+    private static bool IsSameArm(RunKey one, RunKey other) => Same(one.Scenario, other.Scenario)
+        && ScenarioGrid.PartsOf(one.Set) is [var strategy, "all", _]
+        && ScenarioGrid.PartsOf(other.Set) is [var now, "all", _] && Same(strategy, now);
 
     private static string[] Differing(RunLine before, RunLine now, HashSet<string> known) =>
     [
@@ -199,94 +207,16 @@ public sealed record RunNote(RunKey Run, string Line)
 public sealed record MovedFigure(string Scenario, string Set, MetricDefinition Metric, Estimate Before, Estimate Now,
     Estimate Difference, double? Margin, Claim Claim, int? MoreSeeds)
 {
-    private const string Baseline = "baseline";
-    private const string Tonight = "tonight";
+    /// <summary>Whether it is a primary metric of its scenario.</summary>
+    internal bool IsPrimary { get; init; }
 
-    /// <summary>All that moved: what is shown to be worse, then what decides, then as in the catalogue. Finality comes
-    /// before what explains it. Every figure that changed tonight is part of one family, so that a large file does not
-    /// make false alarms.</summary>
+    /// <summary>All that moved: the primary metrics, then the others. Within each, what is significantly worse comes
+    /// first, and then the order is that of the catalogue.</summary>
     /// <param name="runs">The runs, held against the baseline.</param>
     /// <param name="criteria">By scenario, how its sets are judged.</param>
     public static IReadOnlyList<MovedFigure> Of(
-        IReadOnlyList<ComparedRun> runs, IReadOnlyDictionary<string, Criteria> criteria)
-    {
-        List<Pairs> pairs = [];
-        foreach (IGrouping<(string Scenario, string Set), ComparedRun> set in runs
-            .Where(run => run is { Before: not null, Now: not null }).GroupBy(run => (run.Key.Scenario, run.Key.Set)))
-        {
-            if (set.All(run => run.IsUnchanged)) continue;
-            SetOfRuns before = new(Baseline, [.. set.Select(run => run.Before!.As(Baseline) with
-            {
-                // A run that has another name now is still the same pair.
-                Key = run.Key with { Set = Baseline },
-            })]);
-            SetOfRuns now = new(Tonight, [.. set.Select(run => run.Now!.As(Tonight))]);
-            Criteria judged = criteria[set.Key.Scenario];
-            int longer = Pairs.Of(set.Key, before, now, Standstill.Tells, judged, 0) is { Differences: var waits }
-                ? Standstill.Longer(waits)
-                : 0;
-            foreach (MetricDefinition metric in MetricCatalogue.All)
-            {
-                if (Pairs.Of(set.Key, before, now, metric, judged, longer) is { } moved) pairs.Add(moved);
-            }
-        }
-
-        Dictionary<MetricDefinition, int> places =
-            MetricCatalogue.All.Select((metric, i) => (metric, i)).ToDictionary(one => one.metric, one => one.i);
-        Family night = new([.. pairs.Select(one => (Differences[])[one.Differences])], decisive: 0);
-        return
-        [
-            .. pairs.Where(one => one.IsBeyondMargin).Select(one => one.Judge(night))
-                .OrderBy(one => one.Claim switch
-                {
-                    Claim.Worse => 0,
-                    Claim.Differs => 1,
-                    Claim.Better => 2,
-                    Claim.Undecided or Claim.Incomplete or Claim.NotMeasured or Claim.Identical
-                        or Claim.Equivalent => 3,
-                    _ => throw new InvalidOperationException($"{one.Claim} has no place"),
-                })
-                .ThenBy(one => criteria[one.Scenario].Decides.Contains(one.Metric.Name, StringComparer.Ordinal) ? 0
-                    : one.Metric.IsHeadline ? 1 : 2)
-                .ThenBy(one => places[one.Metric]),
-        ];
-    }
-
-    /// <summary>A metric of one set in both nights.</summary>
-    private sealed record Pairs((string Scenario, string Set) Key, MetricDefinition Metric, Criterion Criterion,
-        Estimate Before, Estimate Now, Differences Differences, int Longer)
-    {
-        /// <summary>Also a figure of which the end of the run left a bound only, and did not before.</summary>
-        public bool IsBeyondMargin => Now.Bound != Before.Bound
-            || Math.Abs(Differences.Typical!.Value) > (Differences.Margin ?? 0);
-
-        public static Pairs? Of((string, string) set, SetOfRuns before, SetOfRuns now, MetricDefinition metric,
-            Criteria criteria, int longer)
-        {
-            if (SetFigure.Of(before, metric).Estimate is not { } was
-                || SetFigure.Of(now, metric).Estimate is not { } value) return null;
-            Criterion criterion = criteria.Of(metric);
-            var differences = Differences.Of(
-                now, before, before.CommonSeeds(now), metric, criterion.Margin.InUnit(was.Value));
-            return differences.Typical is null
-                ? null
-                : new Pairs(set, metric, criterion, was, value, differences, longer);
-        }
-
-        public MovedFigure Judge(Family night)
-        {
-            Claim claim = Differences.Unpaired > 0
-                ? Claim.Incomplete
-                : Judgement.Of(Differences.Sample!, Differences.Typical!.Value, night.AdjustedP(Differences),
-                    Differences.Margin, Criterion.IsHigherGood);
-            int? seeds = claim is Claim.Undecided
-                ? SeedsNeeded.Of(Differences.Sample!, Differences.Margin, night.EvidenceFor(Differences))
-                : null;
-            return new MovedFigure(Key.Scenario, Key.Set, Metric, Before, Now, Differences.Typical!,
-                Differences.Margin, Standstill.Reserved(claim, Metric, Longer),
-                seeds is { } all ? Math.Max(1, all - Differences.Sample!.N) : null);
-        }
-    }
+        IReadOnlyList<ComparedRun> runs, IReadOnlyDictionary<string, Criteria> criteria) =>
+        new ChangeTests(runs, criteria).Moved;
 }
 
 /// <summary>What makes <c>run</c> end with exit code 1 because of one run, in a word each.</summary>
@@ -294,6 +224,10 @@ public static class WrongRun
 {
     /// <summary>More nodes are at fault than the protocol tolerates, and it broke.</summary>
     public const string Broken = "broken";
+
+    internal const string ChainStopped = "chain-stopped";
+
+    internal const string Forked = "forked";
 
     private const string Missed = "missed:";
 
@@ -312,8 +246,8 @@ public static class WrongRun
     /// <summary>What is wrong with the chain of a run, unless its scenario allows it; mostly nothing.</summary>
     public static string? OfChain(PlannedRun run, RunRecord record) =>
         !BrokenChains.IsMissed(run.Scenario, [record.Measurement]) ? null
-        : record.Measurement.ForkedSince is not null ? "forked"
-        : record.Measurement.Halted is not null ? "chain-stopped"
+        : record.Measurement.ForkedSince is not null ? Forked
+        : record.Measurement.Halted is not null ? ChainStopped
         : "sealing-stopped";
 
     /// <summary>Whether a word says that a figure is not as expected, and the chain may be well.</summary>
@@ -323,7 +257,7 @@ public static class WrongRun
     internal static string Text(string word) => word switch
     {
         Broken => "a protocol invariant was violated",
-        "chain-stopped" => "finalization halted",
+        ChainStopped => "finalization halted",
         "sealing-stopped" => "sealing halted",
         "cut-short" => "the simulation ended early or before a fault began",
         _ => Sentence(word),
@@ -334,8 +268,8 @@ public static class WrongRun
     public static string Sentence(string word) => word switch
     {
         Broken => "the protocol broke",
-        "forked" => "the chain forked",
-        "chain-stopped" => "the chain stopped",
+        Forked => "the chain forked",
+        ChainStopped => "the chain stopped",
         "sealing-stopped" => "sealing stopped",
         "cut-short" => "the run ended before its time or before a fault",
         _ when IsMissed(word) => "missed the expected " + word[Missed.Length..]

@@ -73,15 +73,37 @@ public sealed partial record CheckJson(
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     });
 
+    [Description("Changes in halts, incorrect seals and divergence, significant or not; rises first.")]
+    public IReadOnlyList<Count> Safety { get; init; } = [];
+
     /// <summary>Writes it.</summary>
     public static void Write(Stream stream, Check check) =>
         JsonSerializer.Serialize(stream, Of(check), Readable.CheckJson);
 
     private static CheckJson Of(Check check) => new("flowsim-check/1", check.File, check.Night, Build.Name,
         check.IsUnchanged, check.Unjudged, CheckText.Answer(check),
-        [.. check.Runs.Select(run => Run.Of(run, check.Since))], [.. check.Moved.Select(Figure.Of)], check.Beginning,
+        [.. check.Runs.Select(run => Run.Of(run, check.Since))],
+        [.. check.Moved.OrderBy(one => ChangeTests.PlaceOf(one.Claim)).Select(Figure.Of)], check.Beginning,
         [.. check.Missed.Select(note => note.Line)], check.Turned, [.. check.Found.Select(note => note.Line)],
-        [.. check.Failed.Select(note => note.Line)]);
+        [.. check.Failed.Select(note => note.Line)])
+    { Safety = [.. check.Safety.Select(Count.Of)] };
+
+    /// <summary>A change in halts, incorrect seals or divergence.</summary>
+    public sealed record Count(
+        [property: Description("The scenario.")] string Scenario,
+        [property: Description("The parameter set.")] string Set,
+        [property: Description("The [metric](metrics.md), or `halted-at-end` for runs that ended halted or stalled.")]
+        string Metric,
+        [property: Description("The count in the baseline, summed over the seeds that both have.")] int Before,
+        [property: Description("Its denominator; null if the metric is not a share.")] int? BeforeOf,
+        [property: Description("The current count.")] int Now,
+        [property: Description("Its denominator.")] int? NowOf,
+        [property: Description("Whether the paired test finds the change significant.")] bool Significant)
+    {
+        internal static Count Of(SafetyChange change) => new(change.Run.Scenario, change.Run.Set,
+            change.Measure.Metric.Name, change.Before.Count, change.Before.Of, change.Now.Count, change.Now.Of,
+            change.IsSignificant);
+    }
 
     /// <summary>One run.</summary>
     public sealed record Run(
@@ -113,7 +135,8 @@ public sealed partial record CheckJson(
         [property: Description("The parameter set.")] string Set,
         [property: Description("The [metric](metrics.md).")] string Metric,
         [property: Description("The unit of all values here.")] string Unit,
-        [property: Description("The median (for failure counts, the mean) in the baseline.")] double? Before,
+        [property: Description("The median (for failure counts and window metrics, the mean) in the baseline.")]
+        double? Before,
         [property: Description("The same for the current runs.")] double? Tonight,
         [property: Description("The same for the differences per seed.")] double? Difference,
         [property: Description("The equivalence margin; null if there is none.")] double? Margin,
@@ -200,9 +223,9 @@ public sealed record CheckedSet(string Scenario, string Set, IReadOnlyList<strin
             .. check.Runs.GroupBy(run => (run.Key.Scenario, run.Key.Set)).Select(set =>
                 new CheckedSet(set.Key.Scenario, set.Key.Set,
                 [
-                    .. CheckText.Changes(check, [.. set]),
+                    .. CheckText.Changes(check, [.. set], hasSafety: true),
                     .. set.Contains(check.Asked) ? check.Beginning : [],
-                    .. moved[set.Key].Take(MostFigures).Select(CheckText.Moved),
+                    .. moved[set.Key].Where((one, i) => one.IsPrimary || i < MostFigures).Select(CheckText.Moved),
                     .. missed[set.Key].Select(note => note.Line),
                     .. check.Turned.Where(line =>
                         line.StartsWith($"{set.Key.Scenario}: ", StringComparison.Ordinal)),

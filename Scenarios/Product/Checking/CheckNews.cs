@@ -22,18 +22,23 @@ internal static class CheckNews
     /// <summary>What the page says of a check.</summary>
     public static PageNews Of(Check check)
     {
-        (string Scenario, string Text)[] wrong = [.. Wrong(check).Take(MostSentences)];
+        (string Scenario, string Text)[] wrong = [.. Safety(check).Concat(Wrong(check)).Concat(Windows(check))
+            .Take(MostSentences)];
         (string Scenario, string Text)[] others = [.. check.Baseline.Runs.Count == 0 ? [] : Otherwise(check)];
         MovedFigure[] moved = [.. check.Moved.Where(one => one.Difference.Bound is not Bound.InPart)
+            .Where(one => check.Safety.Count == 0 || one.IsPrimary || one.Metric.IsOfWindow || one.Claim is Claim.Worse)
             .DistinctBy(one => one.Metric.Name, StringComparer.Ordinal)];
         string why = check.Unjudged is { } unjudged ? $"{Incomplete.Text(unjudged)}; " : "";
-        return new PageNews($"Check of {check.Night:yyyy-MM-dd}: {why}{CheckText.Answer(check)}", !check.IsUnchanged)
+        // The list and the key numbers have the rest of a long answer.
+        string answer = check.Safety.Count > 0 ? CheckText.Lead(check, most: 1) : CheckText.Answer(check);
+        return new PageNews($"Check of {check.Night:yyyy-MM-dd}: {why}{answer}", !check.IsUnchanged)
         {
             Changes = [.. wrong.Select(change => change.Text).Concat(InFile(check).Take(MostSentences))
                 .Concat(others.Take(MostSentences - wrong.Length).Select(change => change.Text))
                 .Concat(moved.Skip(MostPictures).Select(Line)).Take(MostLines), .. check.Searches],
             Pictures = [.. moved.Take(MostPictures).Select(one => Picture(check, one))],
-            Opens = wrong.Concat(others).FirstOrDefault() is { Scenario: { } first }
+            Opens = (check.Safety.FirstOrDefault(one => one.IsRise)?.Run.Scenario
+                ?? wrong.Concat(others).FirstOrDefault().Scenario) is { } first
                 ? OtherWorlds.Parts(first).Scenario
                 : null,
             Numbers = [.. Numbers(check)],
@@ -45,19 +50,38 @@ internal static class CheckNews
     private static IEnumerable<KeyNumber> Numbers(Check check)
     {
         int worse = check.Moved.Count(one => one.Claim is Claim.Worse);
-        int failed = check.Changed.Count(run => run.NewlyWrong.Any());
+        int failed = check.Changed.Count(run => run.NewlyWrong.Any()) + check.Found.Count;
+        if (check.Safety is [var lead, ..])
+        {
+            yield return new KeyNumber(char.ToUpperInvariant(lead.Measure.Noun[0]) + lead.Measure.Noun[1..],
+                lead.Now.ToString(), $"{lead.Before} in the baseline")
+            { Tone = lead.IsRise ? Tone.Bad : Tone.Good };
+        }
+
         yield return new KeyNumber("Runs that differ from the baseline",
             Invariant($"{check.Changed.Count} of {check.Runs.Count}"),
             Invariant($"{check.Runs.Count(run => run.Before is null)} new, ")
                 + Invariant($"{check.Runs.Count(run => run.Now is null)} removed"))
         { Tone = check.IsUnchanged ? Tone.Good : Tone.Plain };
-        yield return new KeyNumber("Metrics that are significantly worse", Invariant($"{worse}"),
+        KeyNumber metrics = new("Metrics that are significantly worse", Invariant($"{worse}"),
             Invariant($"{check.Moved.Count} changed by more than their margin"))
         { Tone = worse > 0 ? Tone.Bad : Tone.Plain };
-        yield return new KeyNumber("Runs with a new failure", Invariant($"{failed + check.Found.Count}"),
+        KeyNumber failures = new("Runs with a new failure", Invariant($"{failed}"),
             "halts, forks and missed expectations")
-        { Tone = failed + check.Found.Count > 0 ? Tone.Bad : Tone.Plain };
+        { Tone = failed > 0 ? Tone.Bad : Tone.Plain };
+        // There is room for three numbers.
+        if (check.Safety.Count == 0 || failed == 0) yield return metrics;
+        if (check.Safety.Count == 0 || failed > 0) yield return failures;
     }
+
+    /// <summary>The changes in safety after the first, which the answer has.</summary>
+    private static IEnumerable<(string Scenario, string Text)> Safety(Check check) => check.Safety
+        .DistinctBy(one => (one.Measure, one.IsRise)).Union(check.Safety).Skip(1)
+        .Select(one => (one.Run.Scenario, $"{one.Run.Scenario}, set {one.Run.Set}: {one.Text}"));
+
+    private static IEnumerable<(string Scenario, string Text)> Windows(Check check) => check.Changed
+        .Select(run => (run.Key.Scenario, Text: CountedWindow.Change(run))).Where(one => one.Text is not null)
+        .Distinct().Select(one => (one.Scenario, $"{one.Scenario}: {one.Text}"));
 
     /// <summary>What is wrong and was not accepted, a stopped chain before a missed expectation.</summary>
     private static IEnumerable<(string Scenario, string Text)> Wrong(Check check) => check.Changed
@@ -75,7 +99,7 @@ internal static class CheckNews
         {
             HashSet<RunKey> sets = [.. changed.Select(run => run.Key with { Seed = 0 })];
             ComparedRun[] all = [.. check.Runs.Where(run => sets.Contains(run.Key with { Seed = 0 }))];
-            return (changed.Key, $"{NameOf([.. changed])}: {CheckText.Changes(check, all).First()}");
+            return (changed.Key, $"{NameOf([.. changed])}: {CheckText.Changes(check, all, hasSafety: false).First()}");
         })
         .Concat(check.Beginning.Take(1).Select(line => (check.Asked!.Key.Scenario, line)));
 

@@ -8,6 +8,8 @@ public static class CheckText
 {
     private const int MostMoved = 12;
 
+    private const int MostLeading = 3;
+
     /// <summary>The answer in one sentence.</summary>
     public static string Answer(Check check)
     {
@@ -27,41 +29,86 @@ public static class CheckText
             check.Turned.Count == 0 ? "" : "a model variant reverses a verdict",
             check.Found.Count == 0 ? "" : Invariant($"{Runs(check.Found.Count, "")} with new seeds failed"),
         ];
-        return string.Join(", and ", parts.Where(part => part.Length > 0)) + Meaning(check);
+        return (check.Safety.Count == 0 ? "" : $"{Lead(check, MostLeading)}; ")
+            + string.Join(", and ", parts.Where(part => part.Length > 0)) + Meaning(check);
     }
+
+    /// <summary>The largest change of each safety measure. Only a fork or a violated invariant comes before it.
+    /// </summary>
+    /// <param name="check">A check with such a change.</param>
+    /// <param name="most">How many changes to name.</param>
+    internal static string Lead(Check check, int most)
+    {
+        bool isOneSet = check.Runs.DistinctBy(run => run.Key with { Seed = 0 }).Count() == 1;
+        bool isOneScenario = check.Runs.DistinctBy(run => run.Key.Scenario, StringComparer.Ordinal).Count() == 1;
+        SafetyChange[] told = [.. check.Safety.DistinctBy(one => (one.Measure, one.IsRise)).Take(most)];
+        string[] clauses =
+        [
+            .. Counted(check.Changed.SelectMany(run => run.NewlyWrong).Where(IsGravest))
+                .Select(wrong => Wrong(wrong.Word, wrong.Count)),
+            .. told.Select(one => one.What + (isOneSet ? "" : " in " + (isOneScenario ? "" : $"{one.Run.Scenario}, ")
+                + $"set {one.Run.Set}") + $" ({one.Significance})"),
+            .. check.Safety.Count - told.Length is > 0 and var more
+                ? [Invariant($"{more} more {(more == 1 ? "change" : "changes")} in halts or divergence")]
+                : (string[])[],
+            .. check.Changed.Any(run => CountedWindow.Change(run) is not null
+                && told.Any(one => one.Run with { Seed = 0 } == run.Key with { Seed = 0 }))
+                ? ["the divergence window changed too"]
+                : (string[])[],
+        ];
+        return string.Join("; ", clauses);
+    }
+
+    private static bool IsGravest(string word) => word is WrongRun.Broken or WrongRun.Forked;
 
     /// <summary>Whether it matters, as far as the runs say.</summary>
     private static string Meaning(Check check)
     {
         ComparedRun[] changed = [.. check.Changed.Where(run => run is { Before: not null, Now: not null })];
         if (changed.Length == 0) return "";
+        bool hasLead = check.Safety.Count > 0;
         // A chain that stopped leaves few figures, so that hardly any could move.
-        if (changed.SelectMany(run => run.NewlyWrong).FirstOrDefault() is { } wrong)
+        if (changed.SelectMany(run => run.NewlyWrong).FirstOrDefault(word => !hasLead || !IsGravest(word)) is { } wrong)
             return $"; {Wrong(wrong, changed.Count(run => run.NewlyWrong.Contains(wrong, StringComparer.Ordinal)))}";
+        // After a change in safety, only what is worse is worth adding.
+        if (hasLead)
+        {
+            return Named("worse", one => one.Claim is Claim.Worse
+                && !check.Safety.Any(change => change.Test == one)) ?? "";
+        }
+
         int lost = changed.SelectMany(run => run.Recounted.Where(metric => !run.Now!.Figures.ContainsKey(metric)))
             .Distinct(StringComparer.Ordinal).Count();
         if (lost > 0) return Invariant($"; no longer measured: {lost} {(lost == 1 ? "metric" : "metrics")}");
         if (check is { Moved.Count: 0, HasScreenedChanges: true })
             return "; metrics of screened seeds are not compared, the report has the current risks";
         if (check.Moved.Count == 0) return "; no metric changed by more than its margin";
-        const int Shown = 3;
-        foreach (Claim claim in (Claim[])[Claim.Worse, Claim.Better, Claim.Differs])
-        {
-            string[] metrics = [.. check.Moved.Where(moved => moved.Claim == claim).Select(moved => moved.Metric.Called)
-                .Distinct(StringComparer.Ordinal)];
-            if (metrics.Length > 0)
-                return $"; {CompareTable.Name(claim)}: {string.Join(", ", metrics.Take(Shown))}"
-                    + (metrics.Length > Shown ? Invariant($" and {metrics.Length - Shown} more") : "");
-        }
+        // A primary metric that may be worse is not hidden behind others that are better.
+        string? open = Named("inconclusive",
+            one => one is { IsPrimary: true, Claim: Claim.Undecided or Claim.Incomplete });
+        return Significant(Claim.Worse) is { } worse ? worse + open
+            : !check.Moved.Any(one => one.Claim is Claim.Better or Claim.Differs)
+                ? "; the metric changes are inconclusive, add seeds"
+            : open ?? Significant(Claim.Better) ?? Significant(Claim.Differs)!;
 
-        return "; the metric changes are inconclusive, add seeds";
+        string? Significant(Claim claim) => Named(CompareTable.Name(claim), one => one.Claim == claim);
+
+        string? Named(string verdict, Func<MovedFigure, bool> isMeant)
+        {
+            const int Shown = 3;
+            string[] metrics =
+                [.. check.Moved.Where(isMeant).Select(moved => moved.Metric.Called).Distinct(StringComparer.Ordinal)];
+            return metrics.Length == 0 ? null : $"; {verdict}: {string.Join(", ", metrics.Take(Shown))}"
+                + (metrics.Length > Shown ? Invariant($" and {metrics.Length - Shown} more") : "");
+        }
     }
 
-    /// <summary>What happened to the runs, a line per set and kind of change.</summary>
-    public static IEnumerable<string> Changes(Check check) => check.Changed
-        .GroupBy(run => run.Key with { Seed = 0 }).SelectMany(set =>
-            Changes(check, [.. check.Runs.Where(run => run.Key with { Seed = 0 } == set.Key)])
-            .Select(line => $"{set.Key.Scenario}, set {set.Key.Set}: {line}"));
+    /// <summary>What happened to the runs, a line per set and kind of change; sets with a change in safety first.
+    /// </summary>
+    public static IEnumerable<string> Changes(Check check) => check.Safety.Select(one => one.Run)
+        .Concat(check.Changed.Select(run => run.Key)).Select(run => run with { Seed = 0 }).Distinct().SelectMany(set =>
+            Changes(check, [.. check.Runs.Where(run => run.Key with { Seed = 0 } == set)], hasSafety: true)
+                .Select(line => $"{set.Scenario}, set {set.Set}: {line}"));
 
     /// <summary>What is wrong with runs and was accepted: nobody should forget it.</summary>
     private static string Known(Check check) => string.Concat(
@@ -72,11 +119,9 @@ public static class CheckText
     public static SummaryTable? Moved(Check check, int most = MostMoved)
     {
         if (check.Moved.Count == 0) return null;
-        // Sets that moved alike share a row.
-        string[][] rows = [.. check.Moved.Select(RowOf).GroupBy(row => string.Join('\n', row.Where((_, i) => i != 1)),
-                StringComparer.Ordinal)
-            .Select(alike => (string[])[alike.First()[0], string.Join(", ", alike.Select(row => row[1])),
-                .. alike.First()[2..]])];
+        string[][] primary = Rows(isPrimary: true), rows = [.. primary, .. Rows(isPrimary: false)];
+        // The primary metrics are never cut, and leave room for some others.
+        most = Math.Max(most, primary.Length + most / 2);
         string[] more = rows.Length > most ? [Invariant($"{rows.Length - most} more not shown")] : [];
         return new SummaryTable("", ["scenario", "set", "metric", "baseline", "current", "paired change", "verdict"],
             [.. rows.Take(most)],
@@ -86,10 +131,19 @@ public static class CheckText
                 .. check.Moved.Any(one => one.Metric.CountsCases)
                     ? (string[])["for failure counts, all three are means per run"]
                     : [],
+                .. check.Moved.Any(one => one.Metric.IsOfWindow)
+                    ? (string[])["for metrics of the divergence window, all three are means, with a 95% CI"]
+                    : [],
                 .. check.Moved.Any(one => one.Claim is Claim.Undecided)
                     ? (string[])["undecided: the change is not significant; +n: about n more seeds are needed"]
                     : [],
             ]);
+
+        // Sets that moved alike share a row.
+        string[][] Rows(bool isPrimary) => [.. check.Moved.Where(one => one.IsPrimary == isPrimary).Select(RowOf)
+            .GroupBy(row => string.Join('\n', row.Where((_, i) => i != 1)), StringComparer.Ordinal)
+            .Select(alike => (string[])[alike.First()[0], string.Join(", ", alike.Select(row => row[1])),
+                .. alike.First()[2..]])];
     }
 
     /// <summary>A figure that moved, in one line.</summary>
@@ -110,8 +164,18 @@ public static class CheckText
             + Invariant($"--set {Quote.Shell(run.Set)} --seed {run.Seed} --older OLDER_BUILD");
 
     /// <summary>What happened to the runs of a set.</summary>
-    internal static IEnumerable<string> Changes(Check check, IReadOnlyList<ComparedRun> set)
+    /// <param name="check">The check.</param>
+    /// <param name="set">The runs.</param>
+    /// <param name="hasSafety">Whether to begin with its changes in safety and in the divergence window.</param>
+    internal static IEnumerable<string> Changes(Check check, IReadOnlyList<ComparedRun> set, bool hasSafety)
     {
+        if (hasSafety)
+        {
+            foreach (SafetyChange change in check.Safety.Where(one => set.Any(run => run.Key == one.Run)))
+                yield return change.Text;
+            if (set.Select(CountedWindow.Change).OfType<string>().FirstOrDefault() is { } window) yield return window;
+        }
+
         int all = set.Count;
         ComparedRun[] changed = [.. set.Where(run => !run.IsUnchanged)];
         ComparedRun[] parted = [.. changed.Where(run => run.HasParted)];
@@ -173,7 +237,8 @@ public static class CheckText
 
         // A line of flags differs in a few of them. Notes on calibration are the profile's prose, not the file's.
         static IEnumerable<string> Words(IEnumerable<string> plan) => plan
-            .Where(line => !line.StartsWith("calibrated: ", StringComparison.Ordinal) && !IsHash(line))
+            .Where(line => !line.StartsWith("calibrated: ", StringComparison.Ordinal) && !IsHash(line)
+                && !line.StartsWith(CountedWindow.Mark, StringComparison.Ordinal))
             .SelectMany(line => line.StartsWith("--", StringComparison.Ordinal) ? line.Split(' ') : [line]);
 
         static bool IsHash(string line) => line.StartsWith(RunLine.WrittenMark, StringComparison.Ordinal);

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Threading;
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report;
@@ -40,7 +41,7 @@ internal sealed class Tonight(
     /// <summary>What the runs came to.</summary>
     public Baseline AsBaseline => new([], files, [.. turned.Select(one => one.Key)],
         [.. asked.Where(planned => made.ContainsKey(planned.Key)).Select(planned => made[planned.Key])],
-        [.. MetricCatalogue.All.Select(metric => metric.Name)]);
+        [.. MetricCatalogue.Known.Select(metric => metric.Name)]);
 
     /// <summary>What is likely not meant in the file, if somebody touched it since it was accepted.</summary>
     public IEnumerable<string> Notes => string.Equals(files, baseline.Files, StringComparison.Ordinal) ? [] :
@@ -72,7 +73,7 @@ internal sealed class Tonight(
         foreach (OnRecord on in batch.Simulate(chosen, cancel))
         {
             nights = new Nights(Path.Combine(batch.Folder.FolderOf(run.File), "nights"));
-            foreach (OnRecord world in on.Others.Prepend(on)) Take(world.OfAsked);
+            foreach (OnRecord world in on.Others.Prepend(on)) Take(world.OfAsked, batch.Plan);
             if (on.Scenario.Challenge.Count > 0)
             {
                 turned.AddRange(on.Judged.Challenged.SelectMany(answer => SensitivityText.Turns(on.Scenario.Name,
@@ -113,14 +114,15 @@ internal sealed class Tonight(
         RunLine[] parted = [.. runs.Where(one => one.HasParted).Select(one => one.Now!)];
         HashSet<string> screened = new(
             file.Scenarios.Where(one => one.Strata is not null).Select(one => one.Name), StringComparer.Ordinal);
-        var check = new Check(run.File, night, accepted, runs,
-            MovedFigure.Of([.. runs.Where(one => !screened.Contains(one.Key.Scenario))],
-                asked.Select(planned => planned.Scenario).Distinct()
-                .ToDictionary(scenario => scenario.Name, scenario => scenario.Criteria, StringComparer.Ordinal)),
+        ChangeTests tests = new([.. runs.Where(one => !screened.Contains(one.Key.Scenario))],
+            asked.Select(planned => planned.Scenario).Distinct()
+                .ToDictionary(scenario => scenario.Name, scenario => scenario.Criteria, StringComparer.Ordinal));
+        var check = new Check(run.File, night, accepted, runs, tests.Moved,
             [.. runs.Where(one => one.NewlyWrong.Any()).SelectMany(one => missed.GetValueOrDefault(one.Key, [])
                 .Select(line => new RunNote(one.Key, line)))])
         {
             Since = nights?.Since(parted, night) ?? new Dictionary<RunKey, DateOnly>(),
+            Safety = SafetyChange.Of(runs, tests, screened),
             Searches = searches,
             HasScreenedChanges = runs.Any(one => !one.IsUnchanged && screened.Contains(one.Key.Scenario)),
             Options = CommandHint.Options(run.Selection, run.Out),
@@ -166,14 +168,22 @@ internal sealed class Tonight(
         return [.. PlanText.Of(planned.Scenario.In(planned.Set), planned.Set), RunLine.WrittenMark + hash];
     }
 
-    private void Take(OnRecord on)
+    /// <remarks>Every run with an upgrade gets the window metrics, whether or not its scenario names one.</remarks>
+    private void Take(OnRecord on, IReadOnlyList<PlannedRun> all)
     {
         Dictionary<ParameterSet, IReadOnlyList<string>> plans = [];
+        DivergenceWindow? window = on.Runs.Any(one => one.Run.Spec.Upgrade is not null)
+            ? PlannedWindow.Of([.. all.Where(planned => planned.Scenario == on.Scenario)])
+            : null;
+        string[] counted = window is null ? [] : [CountedWindow.Of(window, on.Scenario).Line];
         foreach ((PlannedRun planned, RunRecord record) in on.Runs)
         {
             if (!plans.TryGetValue(planned.Set, out IReadOnlyList<string>? plan))
-                plans.Add(planned.Set, plan = PlanOf(planned));
-            made[planned.Key] = RunLine.Of(planned, record, plan);
+                plans.Add(planned.Set, plan = [.. PlanOf(planned), .. counted]);
+            Measurement measured = window is null || record.Measurement[WindowMetrics.Halted.Name] is not null
+                ? record.Measurement
+                : WindowValues.Of(record.Measurement, planned.Spec, window, on.Scenario.Compression);
+            made[planned.Key] = RunLine.Of(planned, record with { Measurement = measured }, plan);
             missed[planned.Key] = on.Scenario.World is null
                 ? Expected.Missed(planned.Scenario, [record.Measurement])
                 : [];

@@ -1,0 +1,122 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Scenarios.Checking;
+
+/// <summary>The paired tests of a check: each metric of each changed set against the baseline.</summary>
+/// <remarks>They are one family, so that a large file raises no false alarms. As in a comparison, the primary metrics
+/// take most of its error rate.</remarks>
+internal sealed class ChangeTests
+{
+    private const string Baseline = "baseline";
+    private const string Tonight = "tonight";
+
+    private readonly MovedFigure[] judged;
+
+    /// <param name="runs">The runs, compared with the baseline.</param>
+    /// <param name="criteria">By scenario, how its sets are judged.</param>
+    public ChangeTests(IReadOnlyList<ComparedRun> runs, IReadOnlyDictionary<string, Criteria> criteria)
+    {
+        Pairs[] pairs = [.. ChangedSets(runs).SelectMany(set => PairsOf(set, criteria[set[0].Key.Scenario]))
+            .OrderByDescending(one => one.IsPrimary)];
+        Family family = new([.. pairs.Select(one => (Differences[])[one.Differences])],
+            pairs.Count(one => one.IsPrimary));
+        judged = [.. pairs.Where(one => one.IsBeyondMargin).Select(one => one.Judge(family))];
+        var places = MetricCatalogue.Known.Index().ToDictionary(one => one.Item, one => one.Index);
+        Moved =
+        [
+            .. judged.Where(one => places.ContainsKey(one.Metric)).OrderByDescending(one => one.IsPrimary)
+                .ThenBy(one => PlaceOf(one.Claim))
+                .ThenByDescending(one => one.Metric.IsOfWindow)
+                .ThenByDescending(one => one.Metric.IsHeadline)
+                .ThenBy(one => places[one.Metric]),
+        ];
+    }
+
+    /// <summary>The metrics that changed by more than their margin, in the order of reports.</summary>
+    public IReadOnlyList<MovedFigure> Moved { get; }
+
+    /// <summary>The runs that both the baseline and the file have, of each set in which one of them changed.</summary>
+    public static IEnumerable<ComparedRun[]> ChangedSets(IEnumerable<ComparedRun> runs) => runs
+        .Where(run => run is { Before: not null, Now: not null }).GroupBy(run => (run.Key.Scenario, run.Key.Set))
+        .Where(set => set.Any(run => !run.IsUnchanged)).Select(set => set.ToArray());
+
+    /// <summary>The test of a metric in the set of a run; null if the change is within the margin.</summary>
+    public MovedFigure? Find(RunKey run, MetricDefinition metric) =>
+        Array.Find(judged, one => (one.Scenario, one.Set, one.Metric) == (run.Scenario, run.Set, metric));
+
+    public static int PlaceOf(Claim claim) => claim switch
+    {
+        Claim.Worse => 0,
+        Claim.Differs => 1,
+        Claim.Better => 2,
+        Claim.Undecided or Claim.Incomplete or Claim.NotMeasured or Claim.Identical or Claim.Equivalent => 3,
+        _ => throw new InvalidOperationException($"{claim} has no place"),
+    };
+
+    private static IEnumerable<Pairs> PairsOf(ComparedRun[] set, Criteria criteria)
+    {
+        SetOfRuns before = Side(Baseline, run => run.Before!), now = Side(Tonight, run => run.Now!);
+        int longer = Pairs.Of(set[0].Key, before, now, Standstill.Tells, criteria, 0) is { Differences: var waits }
+            ? Standstill.Longer(waits)
+            : 0;
+        Pairs[] pairs = [.. MetricCatalogue.Known.Append(SafetyMeasure.HaltedAtEnd)
+            .Select(metric => Pairs.Of(set[0].Key, before, now, metric, criteria, longer)).OfType<Pairs>()];
+        // With an upgrade, divergence and halts are primary too: in the first form that the baseline holds.
+        MetricDefinition?[] ofUpgrade = !set[0].Now!.Figures.ContainsKey(DivergenceMetrics.DivergedNodes.Name) ? [] :
+        [
+            First(WindowMetrics.Diverged, DivergenceMetrics.DivergedNodes, PipelineMetrics.DivergedExecutors),
+            First(WindowMetrics.Halted, SafetyMeasure.HaltedAtEnd),
+        ];
+        return pairs.Select(one => one with
+        {
+            IsPrimary = ofUpgrade.Contains(one.Metric)
+                || criteria.Decides.Contains(one.Metric.Name, StringComparer.Ordinal),
+        });
+
+        MetricDefinition? First(params MetricDefinition[] metrics) =>
+            Array.Find(metrics, metric => pairs.Any(one => one.Metric == metric));
+
+        // A run that has another name now is still the same pair.
+        SetOfRuns Side(string name, Func<ComparedRun, RunLine> line) => new(name, [.. set.Select(run =>
+            SafetyMeasure.WithHalt(line(run)).As(name) with { Key = run.Key with { Set = name } })]);
+    }
+
+    /// <summary>A metric of one set, in the baseline and now.</summary>
+    private sealed record Pairs(RunKey Key, MetricDefinition Metric, Criterion Criterion, Estimate Before,
+        Estimate Now, Differences Differences, int Longer)
+    {
+        public bool IsPrimary { get; init; }
+
+        /// <summary>Also a value that is censored and was not, or the reverse.</summary>
+        public bool IsBeyondMargin => Now.Bound != Before.Bound
+            || Math.Abs(Differences.Typical!.Value) > (Differences.Margin ?? 0);
+
+        public static Pairs? Of(
+            RunKey set, SetOfRuns before, SetOfRuns now, MetricDefinition metric, Criteria criteria, int longer)
+        {
+            if (SetFigure.Of(before, metric).Estimate is not { } was
+                || SetFigure.Of(now, metric).Estimate is not { } value) return null;
+            Criterion criterion = criteria.Of(metric);
+            var differences = Differences.Of(
+                now, before, before.CommonSeeds(now), metric, criterion.Margin.InUnit(was.Value));
+            return differences.Typical is null
+                ? null
+                : new Pairs(set, metric, criterion, was, value, differences, longer);
+        }
+
+        public MovedFigure Judge(Family family)
+        {
+            (Claim claim, int? seeds) = Differences.Unpaired > 0
+                ? (Claim.Incomplete, null)
+                : family.Verdict(Differences, Criterion);
+            return new MovedFigure(Key.Scenario, Key.Set, Metric, Before, Now, Differences.Typical!,
+                Differences.Margin, Standstill.Reserved(claim, Metric, Longer),
+                seeds is { } all ? Math.Max(1, all - Differences.Sample!.N) : null)
+            { IsPrimary = IsPrimary };
+        }
+    }
+}

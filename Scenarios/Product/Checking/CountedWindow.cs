@@ -1,0 +1,47 @@
+using System.Text.RegularExpressions;
+using FlowSim.Analysis.Comparison;
+using FlowSim.Faults;
+using FlowSim.Scenarios.Format;
+
+namespace FlowSim.Scenarios.Checking;
+
+/// <summary>What the window metrics of a run refer to. A baseline stores it as a line of the run's plan, which
+/// earlier releases read as any other.</summary>
+/// <param name="Period">The divergence window, in real time.</param>
+/// <param name="Executors">The execution nodes of the network.</param>
+/// <param name="Verifiers">Its verification nodes.</param>
+internal sealed record CountedWindow(string Period, int Executors, int Verifiers)
+{
+    public const string Mark = "counted in: ";
+
+    private static readonly Regex Form = new($"^{Mark}(.+); execution ([0-9]{{1,9}}), verification ([0-9]{{1,9}})$");
+
+    public string Line =>
+        FormattableString.Invariant($"{Mark}{Period}; execution {Executors}, verification {Verifiers}");
+
+    /// <param name="window">The window in simulated time.</param>
+    /// <param name="scenario">Its scenario.</param>
+    public static CountedWindow Of(DivergenceWindow window, Scenario scenario)
+    {
+        return new CountedWindow(WindowFormat.Format(new Window(Real(window.From), Real(window.Until)))
+            + (window.LastHeight is { } last ? FormattableString.Invariant($" (last height {last})") : ""),
+            scenario.Nodes.Count(node => node.Role == Role.Execution),
+            scenario.Nodes.Count(node => node.Role == Role.Verification));
+
+        SimTime Real(SimTime at) => scenario.Compression?.RealTime(at) ?? at;
+    }
+
+    /// <summary>Null without an upgrade, and in baselines of 0.2.0 or earlier.</summary>
+    public static CountedWindow? Of(RunLine run) =>
+        run.Plan.Select(line => Form.Match(line)).FirstOrDefault(match => match.Success) is { Groups: var parts }
+            ? new CountedWindow(parts[1].Value, int.Parse(parts[2].ValueSpan, CultureInfo.InvariantCulture),
+                int.Parse(parts[3].ValueSpan, CultureInfo.InvariantCulture))
+            : null;
+
+    /// <summary>How the window of a run changed; null if it did not, or if that is unknown.</summary>
+    public static string? Change(ComparedRun run) => run is { Before: not null, Now: not null }
+        && Of(run.Before) is { Period: var before } && Of(run.Now) is { Period: var now }
+        && !before.Equals(now, StringComparison.Ordinal)
+            ? $"the divergence window changed from {before} to {now}"
+            : null;
+}

@@ -1,0 +1,143 @@
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Checking;
+
+/// <summary>A count of halts, incorrect seals or diverged nodes that a baseline can hold.</summary>
+/// <param name="Metric">The metric.</param>
+/// <param name="Noun">What is counted.</param>
+/// <param name="Among">The denominator in one run, of which the metric is a share; null if it is a count.</param>
+internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<RunLine, int?>? Among)
+{
+    /// <summary>1 if finalization or sealing was stalled at the end of a run. It is derived from the censoring of
+    /// other metrics, so baselines without window metrics have it too.</summary>
+    public static readonly MetricDefinition HaltedAtEnd = WindowMetrics.Halted with { Name = "halted-at-end" };
+
+    /// <summary>The gravest concern first. Each has its window metrics, and metrics of the whole run in order of
+    /// preference.</summary>
+    public static readonly IReadOnlyList<(SafetyMeasure[] InWindow, SafetyMeasure[] InRun)> Concerns =
+    [
+        ([new(WindowMetrics.Halted, "halted runs", _ => 1)],
+            [new(HaltedAtEnd, "runs that ended halted or stalled", _ => 1)]),
+        ([new(WindowMetrics.IncorrectSeal, "runs with an incorrect seal", _ => 1)],
+            [new(MetricCatalogue.Named(ConsistentButWrong.Kind.Name), "undetected incorrect seals", null)]),
+        (
+            [
+                new(WindowMetrics.Diverged, "diverged execution nodes", run => CountedWindow.Of(run)?.Executors),
+                new(WindowMetrics.Verifiers, "diverged verification nodes", run => CountedWindow.Of(run)?.Verifiers),
+            ],
+            [
+                new(DivergenceMetrics.DivergedNodes, "diverged nodes of any role in whole runs", null),
+                new(PipelineMetrics.DivergedExecutors, "execution nodes that detected their divergence", null),
+            ]),
+    ];
+
+    /// <summary>A run with <see cref="HaltedAtEnd"/>, if its metrics tell.</summary>
+    /// <remarks>A count of events is censored only by a finalization halt, and the sealing downtime only by a stall
+    /// that has not ended.</remarks>
+    public static RunLine WithHalt(RunLine run)
+    {
+        Bounded[] telling = [.. ((string[])[ViewTimes.LocalTimeouts.Name, DivergenceMetrics.Restarts.Name,
+            DivergenceMetrics.SealingLost.Name]).Where(run.Figures.ContainsKey).Select(name => run.Figures[name])];
+        return telling.Length == 0 ? run : run with
+        {
+            Figures = new Dictionary<string, Bounded>(run.Figures, StringComparer.Ordinal)
+            {
+                [HaltedAtEnd.Name] = telling.Any(value => value.Bound != Bound.None) ? 1 : 0,
+            },
+        };
+    }
+
+    /// <summary>The count in one run; null if it lacks the metric.</summary>
+    public Tally? In(RunLine run) => !run.Figures.TryGetValue(Metric.Name, out Bounded value) ? null
+        : Among is null ? new Tally((int)value.Value, null)
+        : Among(run) is { } among ? new Tally((int)Math.Round(value.Value * among), among)
+        : null;
+}
+
+/// <summary>A count, with its denominator if it has one.</summary>
+internal readonly record struct Tally(int Count, int? Of)
+{
+    public double Rate => (double)Count / (Of ?? 1);
+
+    public static Tally operator +(Tally one, Tally other) => new(one.Count + other.Count, one.Of + other.Of);
+
+    public override string ToString() => Of is null ? Invariant($"{Count}") : Invariant($"{Count} of {Of}");
+}
+
+/// <summary>A change in halts, incorrect seals or divergence of one set, significant or not.</summary>
+/// <param name="Run">A run of the set.</param>
+/// <param name="Measure">What is counted.</param>
+/// <param name="Before">The total in the baseline, over the seeds that have the metric both there and now.</param>
+/// <param name="Now">The current total over the same seeds.</param>
+internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, Tally Before, Tally Now)
+{
+    /// <summary>Its paired test; null if it is within the margin, or was not tested.</summary>
+    public MovedFigure? Test { get; init; }
+
+    /// <summary>Whether its seeds were screened for a rare cause, so that no test is valid.</summary>
+    public bool IsScreened { get; init; }
+
+    public bool IsRise => Now.Rate > Before.Rate;
+
+    public bool IsSignificant => Test?.Claim is Claim.Worse or Claim.Better;
+
+    public string Significance => IsScreened ? "screened seeds, not tested"
+        : IsSignificant ? "significant"
+        : Test?.MoreSeeds is { } more ? Invariant($"not significant; about {more} more seeds needed")
+        : "not significant";
+
+    /// <summary>For instance <c>diverged execution nodes rose from 0 of 60 to 18 of 60</c>.</summary>
+    public string What => $"{Measure.Noun} {(IsRise ? "rose" : "fell")} from {Before} to {Now}";
+
+    public string Text => $"{What} ({Significance})";
+
+    /// <summary>All changes: rises before falls, then by concern, then the largest first.</summary>
+    /// <param name="runs">The runs, compared with the baseline.</param>
+    /// <param name="tests">Their paired tests.</param>
+    /// <param name="screened">The scenarios with a rare cause.</param>
+    public static IReadOnlyList<SafetyChange> Of(
+        IReadOnlyList<ComparedRun> runs, ChangeTests tests, IReadOnlySet<string> screened)
+    {
+        List<SafetyMeasure> order = [.. SafetyMeasure.Concerns.SelectMany(one => one.InWindow.Concat(one.InRun))];
+        return
+        [
+            .. ChangeTests.ChangedSets(runs).SelectMany(In)
+                .Select(one => one with
+                {
+                    Test = tests.Find(one.Run, one.Measure.Metric),
+                    IsScreened = screened.Contains(one.Run.Scenario),
+                })
+                .OrderByDescending(one => one.IsRise).ThenBy(one => order.IndexOf(one.Measure))
+                .ThenByDescending(one => Math.Abs(one.Now.Rate - one.Before.Rate)),
+        ];
+    }
+
+    /// <remarks>The whole run counts where the baseline has no window metrics, or where they miss a change.</remarks>
+    private static IEnumerable<SafetyChange> In(ComparedRun[] set)
+    {
+        // Without an upgrade, a halt that the scenario does not allow is reported as a failure of its run.
+        if (set.All(run => CountedWindow.Of(run.Now!) is null)
+            && set.Any(run => run.Now!.Is(WrongRun.ChainStopped) || run.Before!.Is(WrongRun.ChainStopped))) yield break;
+        (RunLine Before, RunLine Now)[] pairs =
+            [.. set.Select(run => (SafetyMeasure.WithHalt(run.Before!), SafetyMeasure.WithHalt(run.Now!)))];
+        foreach ((SafetyMeasure[] inWindow, SafetyMeasure[] inRun) in SafetyMeasure.Concerns)
+        {
+            SafetyChange[] changes = [.. inWindow.Select(Totals).OfType<SafetyChange>().Where(Differs)];
+            foreach (SafetyChange change in changes) yield return change;
+            if (inRun.Select(Totals).OfType<SafetyChange>().FirstOrDefault() is { } whole && Differs(whole)
+                && !changes.Any(one => one.IsRise == whole.IsRise)) yield return whole;
+        }
+
+        static bool Differs(SafetyChange one) => one.Before.Rate != one.Now.Rate;
+
+        SafetyChange? Totals(SafetyMeasure measure) => pairs
+            .Select(pair => measure.In(pair.Before) is { } before && measure.In(pair.Now) is { } now
+                ? new SafetyChange(set[0].Key, measure, before, now)
+                : null).OfType<SafetyChange>().DefaultIfEmpty()
+            .Aggregate((sum, one) => sum! with { Before = sum.Before + one!.Before, Now = sum.Now + one.Now });
+    }
+}

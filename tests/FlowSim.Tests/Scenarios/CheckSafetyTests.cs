@@ -1,0 +1,111 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using System.Xml.Linq;
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Tests.Scenarios;
+
+/// <summary>A check leads with halts, incorrect seals and divergence, and then with the primary metrics.</summary>
+public sealed class CheckSafetyTests
+{
+    private const string Share = "diverged-execution-share";
+
+    [Test, Long]
+    public void Older_backups_raise_divergence_in_every_format()
+    {
+        const string Rise = "diverged execution nodes rose from 0 of 6 to 2 of 6 (not significant)";
+        using Tiny tiny = new(Study("30s"));
+        Assert.That(Check("--accept", "first").Code, Is.EqualTo(ExitCode.Ok));
+        string stored = File.ReadAllText(tiny.PathOf("s.baseline"));
+        File.WriteAllText(tiny.Scenario, Study("4m"));
+        (int code, _, string error) = Check();
+        Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
+        Assert.That(error.TrimStart(), Does.StartWith($"{tiny.Scenario}: {Rise}; the divergence window changed too; "));
+        Assert.That(Text("s/check.md"), Does.StartWith($"### s.yaml: {Rise}"));
+        Assert.That(Text("s.html"), Does.Match($"id=\"news\" class=\"worse\">Check of [-0-9]+: {Regex.Escape(Rise)}"));
+        Assert.That(XDocument.Parse(Text("s/check.xml")).Descendants("failure").Single().Attribute("message")!.Value,
+            Is.EqualTo(Rise));
+        using var json = JsonDocument.Parse(Text("s/check.json"));
+        Assert.That(json.RootElement.GetProperty("safety")[0].GetProperty("now").GetInt32(), Is.EqualTo(2));
+
+        // As a release without window metrics wrote it.
+        File.WriteAllText(tiny.PathOf("s.baseline"), WindowMetrics.All.Aggregate(
+            Regex.Replace(stored, "plan: counted in: .*\n", ""),
+            (text, metric) => Regex.Replace(text, $@"(?m)^{metric.Name} .*\n| {metric.Name}(?= |$)", "")));
+        Assert.That(Check().Error, Does.Contain(": diverged nodes of any role in whole runs rose from 0 to 2 (")
+            .And.Not.Contain("window changed"));
+
+        // The share of chunks is part of the set's name.
+        Check("--accept", "second");
+        File.WriteAllText(tiny.Scenario, Study("4m", chunks: "0.001%"));
+        Assert.That(Check().Error, Does.Contain(": diverged execution nodes fell from 2 of 6 to 0 of 6 (")
+            .And.Not.Contain("window changed"));
+
+        static string Study(string age, string chunks = "10%") =>
+            RestoreStudy.Head + RestoreStudy.Scenario("study", age, "[1]", chunks);
+        (int Code, string Output, string Error) Check(params string[] more) =>
+            tiny.Call("check", ["--workers", "1", .. more]);
+        string Text(string name) => File.ReadAllText(Path.Combine(tiny.Results, name));
+    }
+
+    [TestCase(3, "not significant")]
+    [TestCase(40, "significant)")]
+    public void Halts_come_first_and_nothing_is_called_better(int seeds, string verdict)
+    {
+        string answer = CheckText.Answer(Of(seeds,
+            seed => [(Share, 0), ("halted", 0), ("incorrect-seal", 0), ("finality-p50", 9 + seed / 100.0)],
+            seed => [(Share, 0.5), ("halted", seed == 1 ? 1 : 0), ("incorrect-seal", 0), ("finality-p50", 2)]));
+        Assert.That(answer, Does.StartWith($"halted runs rose from 0 of {seeds} to 1 of {seeds} (not significant")
+            .And.Contain($"; diverged execution nodes rose from 0 of {6 * seeds} to {3 * seeds} of {6 * seeds} "
+                + $"({verdict}").And.Not.Contain("better").And.Not.Contain("incorrect seal"));
+    }
+
+    [Test]
+    public void A_rise_outside_the_window_comes_before_a_fall_within_it() => Assert.That(
+        CheckText.Answer(Of(2, _ => [(Share, 0.5), ("diverged-nodes", 3)], _ => [(Share, 0), ("diverged-nodes", 4)])),
+        Does.Match(@"^diverged nodes of any role in whole runs rose from 6 to 8 \(.*fell from 6 of 12 to 0 of 12"));
+
+    [Test]
+    public void An_old_baseline_is_compared_by_the_metrics_that_it_has()
+    {
+        Check check = Of(2, _ => [("diverged-executors", 0), ("sealing-lost", 5)],
+            _ => [(Share, 0.5), ("halted", 1), ("diverged-nodes", 5), ("diverged-executors", 1),
+                ("sealing-lost", new Bounded(90, Bound.AtLeast))]);
+        Assert.That(check.Safety.Select(change => change.What), Is.EqualTo((string[])
+        [
+            "runs that ended halted or stalled rose from 0 of 2 to 2 of 2",
+            "execution nodes that detected their divergence rose from 0 to 2",
+        ]));
+    }
+
+    [Test]
+    public void An_inconclusive_primary_metric_is_not_hidden_by_better_ones()
+    {
+        Check check = Of(20, seed => [("finality-p50", 2), ("lost-views", 50 + seed)],
+            seed => [("finality-p50", seed % 5 < 3 ? 2.5 : 1.5), ("lost-views", 1)], decides: "finality-p50");
+        Assert.That(check.Moved.Select(one => (one.Metric.Name, one.Claim)),
+            Is.EqualTo(new[] { ("finality-p50", Claim.Undecided), ("lost-views", Claim.Better) }));
+        Assert.That(CheckText.Answer(check), Does.Contain("; inconclusive: ").And.Not.Contain("better"));
+        Assert.That(CheckText.Moved(check, most: 0)!.Rows.Single()[2], Does.StartWith("finality-p50"));
+    }
+
+    private static Check Of(int seeds, Func<int, (string, Bounded)[]> before, Func<int, (string, Bounded)[]> now,
+        params string[] decides)
+    {
+        ComparedRun[] runs = [.. Enumerable.Range(1, seeds).Select(seed =>
+            new ComparedRun(Line(seed, "a", before), Line(seed, "b", now), [], IsAskedOtherwise: false))];
+        ChangeTests tests = new(runs, new Dictionary<string, Criteria>(StringComparer.Ordinal)
+        {
+            ["s"] = Criteria.Usual with { Decides = decides },
+        });
+        return new Check("s.yaml", default, Baseline.None with { Runs = [.. runs.Select(run => run.Before!)] }, runs,
+            tests.Moved, [])
+        { Safety = SafetyChange.Of(runs, tests, new HashSet<string>(StringComparer.Ordinal)) };
+
+        static RunLine Line(int seed, string digest, Func<int, (string, Bounded)[]> values) => new(
+            new RunKey("s", "hcu", (ulong)seed), "", digest, [], [],
+            values(seed).ToDictionary(StringComparer.Ordinal), [new CountedWindow("0s..5m", 6, 3).Line]);
+    }
+}
