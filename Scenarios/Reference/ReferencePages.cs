@@ -315,6 +315,8 @@ internal static class FilesPage
         Fields(typeof(CheckJson.Run));
         page.Line("Each of `moved`:");
         Fields(typeof(CheckJson.Figure));
+        page.Line("Each of `safety`:");
+        Fields(typeof(CheckJson.Count));
         return page.ToString();
 
         void Fields([DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicProperties)] Type of) =>
