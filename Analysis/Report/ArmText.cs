@@ -189,7 +189,5 @@ internal sealed class ArmText(ScenarioResult result)
 
         if (result.Limits.Count > 0)
             yield return "A limit is met if the confidence interval is within it, and broken if it is beyond it.";
-        if (!IsOfStrategies)
-            yield return "All sets meet the same random events, as far as their rates allow, in the same window.";
     }
 }
