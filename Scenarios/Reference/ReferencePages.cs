@@ -137,7 +137,7 @@ internal sealed class KeysPage
             return;
         }
 
-        foreach (Field field in section.Fields)
+        foreach (Field field in section.Fields.Where(field => IsHome(section, field)))
         {
             foreach (Shape inner in Sections(field.Shape))
             {
@@ -158,7 +158,7 @@ internal sealed class KeysPage
         foreach (IGrouping<string, Field> same in known.GroupBy(field => told[field], StringComparer.Ordinal))
             page.Line($"Also, as in {Link(same.Key)}: {string.Join(", ", same.Select(field => $"`{field.Key}`"))}.");
         foreach (Field field in fresh) told[field] = heading;
-        foreach (Field field in fresh)
+        foreach (Field field in fresh.Where(field => IsHome(section, field)))
         {
             foreach (Shape inner in Sections(field.Shape))
             {
@@ -167,6 +167,10 @@ internal sealed class KeysPage
             }
         }
     }
+
+    /// <summary>What a set overrides of its scenario is described under the scenario's key.</summary>
+    private static bool IsHome(Shape section, Field field) =>
+        section != SetFormat.Section || field.Key is not ("state" or "upgrade" or "upgrade-study");
 
     private string[] Row(Field field, YamlNode? profile)
     {

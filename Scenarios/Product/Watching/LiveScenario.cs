@@ -48,7 +48,7 @@ internal sealed class LiveScenario
     public IReadOnlyList<LiveControl> Controls => IsStudy ? StudyControls.All : ParameterControls.All;
 
     /// <summary>Whether a candidate is one more set. A grid, or a map without an axis of sets, has only one.</summary>
-    public bool AddsSets => scenario.Grid is null && (scenario.Map is null || AxisOfSets is not null);
+    public bool AddsSets => !IsStudy && scenario.Grid is null && (scenario.Map is null || AxisOfSets is not null);
 
     /// <summary>What the page should know of how the controls apply; null for nothing.</summary>
     public string? Remark => IsStudy ? null
@@ -195,7 +195,7 @@ internal sealed class LiveScenario
     /// <summary>A set, or the first cell of a map or grid that has its parameters.</summary>
     private static ParameterSet? Find(Scenario scenario, string set)
     {
-        if (scenario.Grid is not null) return scenario.Sets[0];
+        if (scenario is not { Grid: null, Arms.Count: 0 }) return scenario.Sets[0];
         if (scenario.Map?.Text is { } map)
         {
             if (LevelOf(map.X) is not { } x || LevelOf(map.Y) is not { } y) return null;

@@ -43,7 +43,10 @@ public sealed class DecidingKeysTests
         EditedWorlds worlds = new(1);
         using (Assert.EnterMultipleScope())
         {
-            foreach (string key in worlds.Keys)
+            // A set's study is read by the same section as the scenario's.
+            foreach (string key in worlds.Keys
+                .Select(key => key.Replace("sets[]/upgrade-study/", "upgrade-study/", StringComparison.Ordinal))
+                .Distinct(StringComparer.Ordinal))
             {
                 bool isAsking = Array.Exists(Asking, asking => IsAtOrBelow(key, asking));
                 bool isSingle = Single.Contains(key, StringComparer.Ordinal);

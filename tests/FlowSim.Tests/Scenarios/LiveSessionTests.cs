@@ -81,12 +81,13 @@ public sealed class LiveSessionTests
         {
             LiveDraft original = scenario.Draft(new LiveEdits());
             LiveControl control = scenario.Controls[scenario.IsStudy ? 0 : 6];
-            LiveDraft edited = scenario.Draft(new LiveEdits().With(control, scenario.IsStudy ? "hcu" : "2345ms"));
+            LiveDraft edited = scenario.Draft(new LiveEdits().With(control, scenario.IsStudy ? "rolling" : "2345ms"));
             Assert.That(edited.IsChanged(control), scenario.Name);
             Assert.That(() => LiveJson.Of(session.State with { Scenario = scenario, Draft = edited }, 0),
                 Throws.Nothing);
             if (scenario.AddsSets) Assert.That(FirstSeed(original), Is.SubsetOf(FirstSeed(edited)), scenario.Name);
-            else if (scenario.IsStudy) Assert.That(edited.Scenario.Sets, Has.Count.EqualTo(1));
+            else if (scenario.IsStudy) Assert.That(edited.Scenario.Arms.Select(arm => arm.Strategy),
+                Has.All.EqualTo("rolling"));
         }
 
         static IEnumerable<string> FirstSeed(LiveDraft draft) =>

@@ -58,7 +58,7 @@ public sealed class SweepTests
     [TestCase("600ms, 1s", "600ms, fast", "s.yaml:13:33: ")]
     [TestCase("600ms, 1s", "1s, 1s",
         "s.yaml:14:12: two sets are called '1s+KI=0.06', the first in line 14; rename one")]
-    [TestCase("KI:", "KY:", "s.yaml:14:7: 'KY' is not a parameter; allowed: ")]
+    [TestCase("KI:", "KY:", "s.yaml:14:7: 'KY' is not a parameter; the 8 nearest of ")]
     [TestCase("KI: [0.06, 0.6]", "KI: [0.06, 0.6]\n      KP: [1]\n",
         "s.yaml:15:7: a sweep has one or two parameters; write the others into 'sets'")]
     public void A_mistake_is_one_line_with_its_place(string from, string to, string message)

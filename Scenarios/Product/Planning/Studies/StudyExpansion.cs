@@ -50,7 +50,8 @@ internal static class StudyExpansion
 
     /// <summary>The question as an ordinary scenario has to ask it.</summary>
     private static YamlMapping Asked(YamlMapping scenario, StudyArm[] arms) => scenario
-        .Reworded((path, word) => path is "/expect[]/set" or "/expect/set" or "/limits[]/than" or "/limits/than"
+        .Reworded((path, word) => path.Split('/') is [_, "expect" or "expect[]", "set"]
+            or [_, "limits" or "limits[]", "than"]
             ? StudyArms.SetCalled(word, arms)
             : word)
         .With("decides", scenario.Find("decides") ?? (arms.Length > 1 ? List(WindowMetrics.Primary) : null));

@@ -22,7 +22,7 @@ internal sealed record StudyTimes(
 /// study does not need lies after the window. The window of a short study ends after the last of these steps, that of a
 /// longer one half a rollout after activation, or once all backups are newer than the activation.
 /// <para>Each step gets the time that the most demanding arm needs. All rollouts end together, and all arms have their
-/// first two DKGs at the same views; only the first switchover differs, if some rollouts cross it and others do not.
+/// first two DKGs at the same views; only the first switchover differs, as it halves each rollout that crosses it.
 /// </para>
 /// </remarks>
 internal sealed class StudySchedule
@@ -123,7 +123,8 @@ internal sealed class StudySchedule
 
     public StudyTimes TimesOf(StudyVariant variant)
     {
-        long first = variant.Study.Rollout.CrossesSwitchover ? lead.CrossedEpoch : lead.EarlierEpoch;
+        long first = !variant.Study.Rollout.CrossesSwitchover ? lead.EarlierEpoch : Whole(
+            lead.CrossedEpoch + ViewsIn((Crossing(one => one.Waves.Length)!.Value - variant.Waves.Length).Times(1, 2)));
         long staking = ViewsIn(secondSetup - TimeOf(first));
         return new StudyTimes(StudyClock.Milliseconds(lead.Until) + canaryLead + LongestRollout - variant.Waves.Length,
             StagedAt(variant) is { } staged ? StudyClock.Milliseconds(staged) : null, first, staking,
@@ -189,9 +190,9 @@ internal sealed class StudySchedule
 
     private bool HasSwitchover => Joiners > 0 || variants.Any(one => one.Study.Rollout.CrossesSwitchover);
 
-    /// <summary>The shortest rollout that crosses a switchover; its middle lies in all longer ones.</summary>
+    /// <summary>The longest rollout that crosses a switchover, whose middle comes first.</summary>
     private SimDuration? Crossing(Func<StudyVariant, SimDuration?> length) =>
-        variants.Where(one => one.Study.Rollout.CrossesSwitchover).Min(length);
+        variants.Where(one => one.Study.Rollout.CrossesSwitchover).Max(length);
 
     private SimDuration? StagedAt(StudyVariant variant) => variant.Study.Rollout.Staged is not { } staged ? null
         : clock.CompressibleRollout is null ? Seconds(ActivationTime - staged)
@@ -251,7 +252,7 @@ internal sealed class StudySchedule
 
     /// <param name="FirstSetup">When the setup phase of epoch 0 begins.</param>
     /// <param name="EarlierEpoch">Views of epoch 0 if it ends before the waves.</param>
-    /// <param name="CrossedEpoch">Views of epoch 0 if it ends among them.</param>
+    /// <param name="CrossedEpoch">Views of epoch 0 if it ends among those of the longest rollout.</param>
     /// <param name="Until">When the first node of any arm may be upgraded.</param>
     private sealed record Lead(SimDuration FirstSetup, long EarlierEpoch, long CrossedEpoch, SimDuration Until);
 }

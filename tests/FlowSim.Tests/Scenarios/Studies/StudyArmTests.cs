@@ -1,3 +1,4 @@
+using FlowSim.Tests.Divergence;
 using FlowSim.Tests.Upgrades;
 using static FlowSim.Tests.Scenarios.Studies.SomeStudy;
 
@@ -145,8 +146,8 @@ public sealed class StudyArmTests
             Is.EquivalentTo(Enum.GetValues<Role>()));
         Assert.That(steps[false].Min(step => step.Down) - steps[true].Max(step => step.Back),
             Is.GreaterThanOrEqualTo(SimDuration.FromSeconds(120)));
-        Assert.That(steps[false], Has.Exactly(14).Items
-            .And.SubsetOf(Steps(runs[0].Spec).Select(step => (step.Node, step.Down, step.Back))));
+        Assert.That(steps[false].Count(), Is.EqualTo(14));
+        Assert.That(steps[false], Is.SubsetOf(Steps(runs[0].Spec).Select(step => (step.Node, step.Down, step.Back))));
     }
 
     [Long]
@@ -222,6 +223,20 @@ public sealed class StudyArmTests
     public void Keys_of_a_study_need_one(string key, string words) => Assert.That(
         () => ScenarioFile.Of("s.yaml", Text("", key).But(("upgrade-study: {  }", "duration: 10s"))),
         Throws.TypeOf<ScenarioException>().With.Message.Contains(words));
+
+    [Long]
+    [Test]
+    public void The_window_covers_the_activation_of_when_ready()
+    {
+        PlannedRun run = Runs("strategies: [when-ready], rollout: { waves: 1 }")[0];
+        RunSpec spec = run.Spec with
+        {
+            Stop = run.Spec.Stop with { Time = run.Scenario.DivergenceWindow!.Until, Awaited = null },
+        };
+        RunObserver observer = new(run.Key, spec, 0);
+        StrategyWorld.Run(spec, observer);
+        Assert.That(observer.Measure()["upgrades-passed"], Is.EqualTo(1));
+    }
 
     /// <summary>The baseline, and a set for each override.</summary>
     private static string Sets(params string[] overrides) => "sets: [ " + string.Join(", ", overrides.Prepend("")
