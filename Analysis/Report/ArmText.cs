@@ -152,7 +152,7 @@ internal sealed class ArmText(ScenarioResult result)
     }
 
     private string Advice() => result.Contrasts.Min(one => one.SeedsNeeded) is { } needed
-        ? Invariant($"About {needed} seeds should show one; 'flowsim compare --until-decided' adds them.")
+        ? Invariant($"About {needed} seeds should show a difference; 'flowsim compare --until-decided' adds them.")
         : "Rare differences need more seeds to show.";
 
     private IEnumerable<string> Ties(Decision decision) =>
@@ -184,7 +184,7 @@ internal sealed class ArmText(ScenarioResult result)
         if (!isSweep)
         {
             yield return "Paused: the longest stall of execution that ended. Operator: how often a node stopped "
-                + $"until its image was changed. {Rule}";
+                + $"until its image was changed. A node that gets the new image too early lowers both. {Rule}";
         }
 
         if (result.Limits.Count > 0)

@@ -32,7 +32,8 @@ internal sealed class SweepText(ScenarioResult result)
         if (Ends(line) is not { SetValue: { } last, ReferenceValue: { } first, Difference.Value: not 0 })
         {
             return $"{Digits.Capitalized(Digits.SubjectOf(MetricCatalogue.Named(metric)))} the same at {Factor} "
-                + $"{line[0].Factors[0].Text} and {line[^1].Factors[0].Text}, in every paired run.";
+                + $"{line[0].Factors[0].Text} and {line[^1].Factors[0].Text}, with "
+                + $"{DivergenceText.Count(result.Seeds, "seed")}.";
         }
 
         string change = $"{Called} go from {ArmText.Value(metric, first)} at {Factor} {line[0].Factors[0].Text} to "

@@ -99,8 +99,8 @@ public sealed class CompareCommand(
             if (next is not null)
             {
                 output.Write(FormattableString.Invariant(
-                    $"{outcome.Result.Seeds} seeds: {ResultText.Of(outcome.Result).Answer} Continuing with {next} ")
-                    + "seeds.\n");
+                    $"{Words.Count(outcome.Result.Seeds, "seed")}: {ResultText.Of(outcome.Result).Answer} ")
+                    + FormattableString.Invariant($"Continuing with {next} seeds.\n"));
                 continue;
             }
 

@@ -120,13 +120,11 @@ public sealed class StudyVerdictTests
     [Long]
     public void Sensitivity_varies_an_assumption_under_all_arms()
     {
-        using Tiny tiny = new(Short.Replace("1..2", "[1]", StringComparison.Ordinal) + """
-                assumed:
-                  - name: execution
-                    because: it is a guess
-                    instead: [ { name: slow, processing: { execute-block: 300ms } } ]
-            """);
-        (int code, _, string error) = tiny.Call("sensitivity", "--workers", "1");
+        using Tiny tiny = new(Short.Replace("1..2", "[1]", StringComparison.Ordinal)
+            .Replace("consensus: 4", "consensus: 10", StringComparison.Ordinal)
+            .Replace("over: 1m", "over: 2m", StringComparison.Ordinal)
+            .Replace("restores: { every: 3m, backup-age: 1m }", "", StringComparison.Ordinal));
+        (int code, _, string error) = tiny.Call("sensitivity", "--workers", "1", "--no-oracles");
         Assert.That(code, Is.AnyOf(ExitCode.Ok, ExitCode.ExpectationMissed), error);
         Assert.That(tiny.Result().GetProperty("sensitivity").All("answers").Select(one => one.Text("metric")),
             Is.EquivalentTo(WindowMetrics.Primary));

@@ -12,6 +12,7 @@ public sealed class DivergenceShrinkTests
 
     [TestCase("")]
     [TestCase("    parameters: { flags: --hotstuff-min-timeout=2s }\n")]
+    [TestCase("    sets: [ { name: a, upgrade-study: { max-version: true, restores: { backup-age: 30s } } } ]\n")]
     public void An_arm_of_a_study_is_the_same_run_as_a_scenario_of_its_own(string more)
     {
         var file = ScenarioFile.Of("s.yaml", RestoreStudy.Head
