@@ -44,7 +44,7 @@ internal static class CanaryFormat
         }), null, new Section<StudyCanary?>("the canaries of a study", [Count, Share, Soak], Build)),
         "Nodes of each role that get the new image in an extra wave before the others. The rollout then has a health "
             + "gate: after a failure in any role, no further wave starts. Staging and activation still take place. "
-            + "Default none.")
+            + "A count or share alone has the default soak time, also in a set. Default none.")
     {
         Synonyms = ["canaries"],
     };

@@ -16,7 +16,7 @@ internal static class StudyDifferences
         string[] factors = [.. text.Sets.SelectMany(set => set.Levels)
             .GroupBy(level => level.Key.Text, level => FlowText.Of(level.Value), StringComparer.Ordinal)
             .Select(factor => $"{factor.Key} ({string.Join(", ", factor.Distinct(StringComparer.Ordinal))})")];
-        yield return $"These values are those of {first.Name}."
+        yield return $"These values are those of set '{first.Name}'."
             + (factors.Length > 0 ? $" The sweep varies {Words.List(factors)}." : "")
             + (sets.Any() ? $" The other sets differ as follows.{string.Concat(sets)}" : "");
         yield return "All arms share one divergence window and one schedule, and meet the same restarts, restores, "

@@ -188,8 +188,8 @@ public sealed class StudyArmTests
     {
         IReadOnlyList<PlannedRun> runs = Runs(Base, Sets("restarts: none", "max-version: true"),
             "sweep: { chunks-affected: [0.02%, 0.01%] }");
-        Assert.That(runs[0].Scenario.StudyAssumptions, Has.One.EqualTo("These values are those of "
-            + "s0+chunks-affected=0.01%. The sweep varies chunks-affected (0.01%, 0.02%). The other sets differ as "
+        Assert.That(runs[0].Scenario.StudyAssumptions, Has.One.EqualTo("These values are those of set "
+            + "'s0+chunks-affected=0.01%'. The sweep varies chunks-affected (0.01%, 0.02%). The other sets differ as "
             + "follows. s1: restarts none. s2: max-version true.").And.One.Contains("not in flow-go"));
         Assert.That(Warnings(runs).Single(), Does.Contain("fewer than one affected chunk"));
     }
