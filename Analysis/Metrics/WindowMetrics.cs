@@ -17,9 +17,9 @@ public static class WindowMetrics
         "Longest stall of execution that lasted over 10 s and then ended; 0 without one. A stall that never ends is "
         + "a halt. Not measured if time compression shortens downtimes.", Absolute(Good.Lower, 10, TenViews));
 
-    public static readonly MetricDefinition Operators = Of("nodes-needing-operator", "nodes",
-        "nodes that need an operator", "Nodes of any role that stopped until their operator changed the image, "
-        + "because it was too old or too new. A node counts each time.", Absolute(Good.Lower, 0.5, Chosen));
+    public static readonly MetricDefinition Operators = Of("operator-interventions", "interventions",
+        "operator interventions", "How often a node of any role stopped until its operator changed the image, because "
+        + "that was too old or too new.", Absolute(Good.Lower, 0.5, Chosen));
 
     public static readonly MetricDefinition Stuck = Of("stuck-nodes", "nodes", "stuck nodes",
         "Distinct nodes of any role that never worked again, although the network did.",
@@ -41,6 +41,6 @@ public static class WindowMetrics
         Of(name, "share", label, meaning, Absolute(Good.Lower, 0.01, OneInHundred));
 
     private static MetricDefinition Of(string name, string unit, string label, string meaning, Criterion criterion) =>
-        new(name, unit, meaning, criterion, Unfinished.Nothing, unit is "share" ? 3 : unit is "s" ? 1 : 2)
+        new(name, unit, meaning, criterion, Unfinished.Nothing, unit is "share" ? 3 : 1)
         { IsOfWindow = true, IsOccasional = true, Label = label, Needs = Requirement.Upgrade };
 }

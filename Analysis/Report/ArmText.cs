@@ -11,9 +11,6 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The statement of an upgrade study: which arm is best, by how much, and at what price.</summary>
 internal sealed class ArmText(ScenarioResult result)
 {
-    private const string Rule = "Verdicts need a 95% CI beyond the margin, and allow for multiple comparisons and for "
-        + "added seeds; a difference without one is inconclusive.";
-
     private readonly DivergenceResult divergence = result.Divergence!;
 
     /// <summary>Whether the arms differ in their strategy alone.</summary>
@@ -46,6 +43,7 @@ internal sealed class ArmText(ScenarioResult result)
             Details =
             [
                 .. verdict is null ? [IsOfStrategies ? open : Advice()] : sweep?.Details() ?? Ties(decision),
+                .. sweep is null && verdict is not null ? Unconfirmed() : [],
                 .. sweep is null ? InFlowGo() : [], .. LimitText.Exclusions(result, decision, isShort),
                 .. SingleSetText.Tally(result),
             ],
@@ -125,12 +123,14 @@ internal sealed class ArmText(ScenarioResult result)
             : Same(gain.Metric, WindowMetrics.Halted.Name) ? "of runs halt"
             : null;
         if (what is null) return $"{head}: it {ContrastText.Effect(gain)} vs {gain.Reference}{where}.";
+        bool isLeaderFirst = Same(leader, result.Sets[0]);
+        if (!isLeaderFirst && !decision.Beats(leader, result.Sets[0])) head = $"{Name(leader)} leads";
         string start = $"{head}: {Value(gain.Metric, gain.SetValue!.Value)} {what}{where}, vs";
         return Statement.Fitting(
             [
                 .. result.Sets.Count > 3 ? (string[])[]
                     : [$"{start} {Joined(result.Sets.Where(set => !Same(set, leader)).Select(Under), "and")}."],
-                $"{start} {Under(gain.Reference)}.",
+                $"{start} {Under(isLeaderFirst ? gain.Reference : result.Sets[0])}.",
             ]);
 
         string Under(string set) => (result.Find(gain.Metric, set, gain.Condition)?.Estimate is { } mean
@@ -151,20 +151,32 @@ internal sealed class ArmText(ScenarioResult result)
             : $"Inconclusive with {seeds}: no set is significantly better than {result.Sets[0]} in {called}.";
     }
 
-    private string Advice() => result.Contrasts.Min(one => one.SeedsNeeded) is { } needed
+    private string Advice() => Unconfirmed().FirstOrDefault() ?? (result.Contrasts.Min(one => one.SeedsNeeded)
+        is { } needed
         ? Invariant($"About {needed} seeds should show a difference; 'flowsim compare --until-decided' adds them.")
-        : "Rare differences need more seeds to show.";
+        : "Rare differences need more seeds to show.");
+
+    /// <summary>Why a difference from the baseline has no verdict, although its interval excludes 0.</summary>
+    private IEnumerable<string> Unconfirmed() =>
+        from contrast in result.Contrasts.Where(one => Same(one.Reference, result.Sets[0])
+                && one is { Verdict: Claim.Undecided, Difference: { Low: > 0 } or { High: < 0 } })
+            .OrderByDescending(one => one.Size).Take(1)
+        select $"The CI of {contrast.Set} excludes 0, but a verdict also allows for the margin, for multiple "
+            + "comparisons and for added seeds" + (contrast.SeedsNeeded is { } needed
+                ? Invariant($": about {needed} seeds should give one.")
+                : ".");
 
     private IEnumerable<string> Ties(Decision decision) =>
-        Tied(decision) is { } tied ? [$"{Count(result.Seeds, "seed")} {tied}."] : [];
+        Tied(decision) is { } tied ? [$"{Digits.Capitalized(tied)}."] : [];
 
-    /// <summary>For instance <c>do not separate it from not-staged</c>; null if the first set beats all others.
+    /// <summary>For instance <c>20 seeds do not separate a from b</c>; null if the first set beats all others.
     /// </summary>
-    private static string? Tied(Decision decision) => decision.Ranking.Skip(1)
+    private string? Tied(Decision decision) => decision.Ranking.Skip(1)
         .Where(one => one.Place is SetPlace.Winner or SetPlace.Unbeaten or SetPlace.Beaten
             && !decision.Beats(decision.Ranking[0].Set, one.Set)).Select(one => one.Set).ToArray() is [_, ..] others
         && decision.Outcome is not DecisionOutcome.TradeOff
-            ? $"do not separate {decision.Ranking[0].Set} from {Joined(others, "or")}"
+            ? $"{Count(result.Seeds, "seed")} {(result.Seeds == 1 ? "does" : "do")} not separate "
+                + $"{decision.Ranking[0].Set} from {Joined(others, "or")}"
             : null;
 
     private IEnumerable<string> InFlowGo()
@@ -175,7 +187,7 @@ internal sealed class ArmText(ScenarioResult result)
             : decision.Ranking.Count == 1 ? $"{Start} only {best} remains."
             : decision.Outcome is DecisionOutcome.TradeOff
                 ? $"{Start} {Joined(decision.At(SetPlace.Unbeaten), "and")} each win in one primary metric."
-            : Tied(decision) is { } tied ? $"{Start} {best} leads, but {Count(result.Seeds, "seed")} {tied}."
+            : Tied(decision) is { } tied ? $"{Start} {best} leads, but {tied}."
             : $"{Start} {best} is best.";
     }
 
@@ -184,7 +196,8 @@ internal sealed class ArmText(ScenarioResult result)
         if (!isSweep)
         {
             yield return "Paused: the longest stall of execution that ended. Operator: how often a node stopped "
-                + $"until its image was changed. A node that gets the new image too early lowers both. {Rule}";
+                + "until its image was changed. A node that gets the new image too early lowers both. A difference "
+                + "without a verdict is inconclusive.";
         }
 
         if (result.Limits.Count > 0)

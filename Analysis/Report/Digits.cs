@@ -12,8 +12,7 @@ namespace FlowSim.Analysis.Report;
 internal sealed class Digits
 {
     private static readonly HashSet<string> Prepositions =
-        new(["of", "with", "without", "per", "in", "at", "by", "to", "for", "from", "after", "that"],
-            StringComparer.Ordinal);
+        new(["of", "with", "without", "per", "in", "at", "by", "to", "for", "from", "after"], StringComparer.Ordinal);
 
     private readonly MetricDefinition metric;
     private readonly int decimals;

@@ -22,7 +22,7 @@ internal static class StudyArms
     public static PlannedArm[] Of(WrittenScenario text, IReadOnlyList<StudyVariant> variants)
     {
         bool hasSets = text.Source!.Find("sets") is { SaysNothing: false };
-        bool namesStrategy = variants.SelectMany(one => one.Study.Strategies).Distinct().Count() > 1;
+        bool namesStrategy = variants.Any(one => one.Study.Strategies.Count > 1);
         PlannedArm[] arms =
         [
             .. from set in variants.GroupBy(one => SetOf(one.Set), StringComparer.Ordinal)

@@ -26,7 +26,7 @@ public sealed class StudyArmTests
     [TestCase("", "", "hcu+all+0.01 protocol-version+all+0.01 rolling+all+0.01")]
     [TestCase("strategies: [hcu]", "sets: [ { name: a }, { name: b } ]", "a b")]
     [TestCase("strategies: [hcu]", "sets: [ { name: a }, { name: b, upgrade-study: { strategies: [rolling] } } ]",
-        "a+hcu b+rolling")]
+        "a b")]
     [TestCase("strategies: [hcu]", "sweep: { Backup_Age: [4m, 30s] }", "30s 4m")]
     [TestCase("strategies: [hcu]", "sweep: { restarts-every: [1h, none, 5m] }", "1h restarts-every=none 5m")]
     [TestCase("strategies: [hcu, rolling]", "sweep: { ki: [0.6, 0.1], staged: [1m] }",
