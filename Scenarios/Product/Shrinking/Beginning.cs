@@ -67,8 +67,7 @@ public static class Beginning
         ("name", Is(set.Name, SetFormat.DefaultName)
             || written?.Each.OfType<YamlMapping>().Any(one => one.Find("name")?.At == set.NameAt.At) == true
                 ? set.Name
-                : "swept"),
-        ("protocol", set.Protocol), ("processing", set.Processing)).With(set.Parameters);
+                : "swept")).With(set.Sections.With("epoch", null)).With(set.Parameters);
 
     /// <summary>What is expected of the set.</summary>
     private static IEnumerable<YamlMapping> Expectations(YamlNode? written, string set) =>
