@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
@@ -15,46 +16,105 @@ internal sealed class ArmOverview(ScenarioResult result)
     public Overview Of(DivergenceOverview rates)
     {
         if (result.Arms[0].Factors.Count > 0)
-            return Overview.From(Ends(), [.. SweepText.Metrics(result).Select(Sweep)]) with { More = [rates.Chart()] };
+        {
+            Curves[] curves = [.. SweepText.Metrics(result).Select(Sweep)];
+            return Overview.From(Ends(), curves[0]) with { More = [.. curves.Skip(1), rates.Chart()] };
+        }
+
         return result.Arms.All(arm => arm.Label.Equals(arm.Strategy, StringComparison.Ordinal))
             && result.Sets.Count <= Overview.MostNumbers
                 ? Overview.From(rates.Numbers(), rates.Chart()) with { More = [Differences(), Price()] }
                 : Overview.From(Leaders(), Differences(), Price(), rates.Chart());
     }
 
+    /// <summary>The key numbers of one set. Each of its arms is compared with the first arm that has the same strategy
+    /// and levels, so that a difference is the set's own.</summary>
+    public IEnumerable<KeyNumber> Numbers(string set, JudgedStudy judged)
+    {
+        StudyArm[] own = [.. Arms.Where(arm => Same(arm.Series, set) || Same(arm.Series, $"{set}+{arm.Strategy}"))];
+        if (own is [{ Factors: [] } only])
+        {
+            Contrast? paused = result.Find(WindowMetrics.Paused.Name, only.Set)?.VersusBaseline;
+            string price = paused?.Difference?.Low > 0 ? paused.Metric : WindowMetrics.Operators.Name;
+            return ((string[])[metric, WindowMetrics.Halted.Name, price]).Distinct(StringComparer.Ordinal)
+                .Select(shown => Number(only, shown, result.Find(shown, only.Set)?.VersusBaseline));
+        }
+
+        IEnumerable<(StudyArm Arm, Contrast? Change)> changes = own.Select(arm => (arm, Change(arm)))
+            .OrderByDescending(one => Math.Abs(one.Item2?.Difference?.Value ?? 0));
+        return own is [{ Factors: [_, ..] }, ..]
+            ? [
+                .. changes.Take(1).Select(one => Number(one.Arm, metric, one.Change, "Largest change")),
+                .. own.OrderByDescending(Mean).Take(1).Select(arm => Number(arm, metric, Change(arm), "Highest")),
+                Halts(own, $"over all levels of {set}"),
+            ]
+            : changes.Select(one => Number(one.Arm, metric, one.Change));
+
+        Contrast? Change(StudyArm arm) => Contrast.Between(judged.Worlds.Take(1), arm.Set,
+            Arms.First(one => Same(one.Strategy, arm.Strategy) && one.Factors.SequenceEqual(arm.Factors)).Set,
+            study => study.Metrics.Take(1)).FirstOrDefault();
+    }
+
+    private static bool Same(string name, string other) => string.Equals(name, other, StringComparison.Ordinal);
+
+    private static string Name(StudyArm arm) => arm.Factors.Count == 0 ? arm.Label
+        : $"{arm.Series} at {string.Join(", ", arm.Factors.Select(level => $"{level.Factor} {level.Text}"))}";
+
+    private static string Marked(string name, StudyArm arm) => name + (arm.IsInFlowGo ? "" : " (not in flow-go)");
+
+    private double? Mean(StudyArm arm) => result.Find(metric, arm.Set)?.Estimate?.Value;
+
     /// <summary>The baseline, the best arm, and the best that flow-go has or else the second best.</summary>
     private IEnumerable<KeyNumber> Leaders() => ((string?[])
         [
             result.Sets[0], result.Decision!.Ranking[0].Set, result.BestInFlowGo?.Ranking[0].Set,
             .. result.Decision.Ranking.Select(one => one.Set),
-        ]).OfType<string>().Distinct(StringComparer.Ordinal).Select(set => Number(ArmText.ArmOf(result, set), ""));
+        ]).OfType<string>().Distinct(StringComparer.Ordinal)
+        .Select(set => Number(ArmText.ArmOf(result, set), metric, result.Find(metric, set)?.VersusBaseline));
 
     private IEnumerable<KeyNumber> Ends()
     {
-        StudyArm[] ranked = [.. Arms.OrderBy(arm => result.Find(metric, arm.Set)?.Estimate?.Value)];
-        int runs = result.Divergence!.Arms.Sum(arm => arm.Runs);
-        int halted = result.Divergence.Arms.Sum(arm => arm.Halts.Count);
+        StudyArm[] ranked = [.. Arms.OrderBy(Mean)];
         return
         [
-            Number(ranked[^1], "Highest, ") with { Change = "" }, Number(ranked[0], "Lowest, ") with { Change = "" },
-            new KeyNumber("Runs that halted", Invariant($"{halted} of {runs}"), "over all sets")
-            {
-                Tone = halted > 0 ? Tone.Bad : Tone.Plain,
-            },
+            Number(ranked[^1], metric, null, "Highest"), Number(ranked[0], metric, null, "Lowest"),
+            Halts(Arms, "over all sets"),
         ];
     }
 
-    private KeyNumber Number(StudyArm arm, string start)
+    private KeyNumber Halts(StudyArm[] arms, string note)
     {
-        MetricEstimate? mean = result.Find(metric, arm.Set);
-        return new KeyNumber($"{start}{arm.Label}: {MetricCatalogue.Named(metric).Called}",
-            mean?.Estimate is { } known ? ArmText.Value(metric, known.Value) : "-",
-            $"halted in {ArmTable.Cell(result, WindowMetrics.Halted.Name, arm.Set)} runs"
-                + (arm.IsInFlowGo ? "" : " · not in flow-go"))
+        var all = result.Divergence!.Arms.Where(one => arms.Any(arm => Same(arm.Set, one.Set))).ToArray();
+        int halted = all.Sum(arm => arm.Halts.Count);
+        return new KeyNumber("Runs that halted", Invariant($"{halted} of {all.Sum(arm => arm.Runs)}"), note)
         {
-            Change = ArmTable.Difference(mean?.VersusBaseline),
-            Tone = start.Length > 0 ? Tone.Plain
-                : ContrastText.ToneOf(mean?.VersusBaseline?.Verdict ?? Claim.Undecided),
+            Tone = halted > 0 ? Tone.Bad : Tone.Plain,
+        };
+    }
+
+    /// <param name="arm">The arm.</param>
+    /// <param name="shown">The metric.</param>
+    /// <param name="change">Its paired difference from another arm; null for none.</param>
+    /// <param name="which">Why this arm of a sweep was chosen; null outside a sweep.</param>
+    private KeyNumber Number(StudyArm arm, string shown, Contrast? change, string? which = null)
+    {
+        string called = MetricCatalogue.Named(shown).Called, name = Marked(Name(arm), arm);
+        string[] difference = ArmTable.Difference(change is null ? null : change with { Verdict = Claim.Undecided })
+            .Split(" (");
+        string? versus = change is not { ReferenceValue: { } other } ? null
+            : $"vs {ArmText.ArmOf(result, change.Reference).Series} ({ArmText.Value(shown, other)}): "
+                + ContrastText.Verdict(change).Split(" in ")[0]
+                + (difference is [_, var ends] ? $", CI {ends.TrimEnd(')')}" : "");
+        string halts = $"halted in {ArmTable.Cell(result, WindowMetrics.Halted.Name, arm.Set)} runs";
+        bool hasHalts = Same(shown, metric) && result.Find(WindowMetrics.Halted.Name, arm.Set)?.Estimate?.Value > 0;
+        return new KeyNumber(which is null ? $"{name}: {called}" : $"{which}: {called}",
+            result.Find(shown, arm.Set)?.Estimate is { } mean ? ArmText.Value(shown, mean.Value) : "-",
+            string.Join(" · ", ((string?[])
+                [which is null ? null : name, versus, hasHalts || (versus ?? which) is null ? halts : null])
+                .OfType<string>()))
+        {
+            Change = difference[0],
+            Tone = ContrastText.ToneOf(change?.Verdict ?? Claim.Undecided),
         };
     }
 
@@ -92,22 +152,22 @@ internal sealed class ArmOverview(ScenarioResult result)
         };
     }
 
-    /// <summary>A facet for each value of the second factor, a row for each of the first, a mark for each strategy.
-    /// </summary>
-    private Intervals Sweep(string shown)
+    /// <summary>A panel for each level of the second factor, with a line for each set and strategy.</summary>
+    private Curves Sweep(string shown)
     {
         string[] series = [.. Arms.Select(arm => arm.Series).Distinct(StringComparer.Ordinal)];
         Digits amounts = new(shown, []);
-        return new Intervals(Digits.Capitalized(amounts.Called),
-            $"{Digits.Capitalized(amounts.Called)} by {Arms[0].Factors[0].Factor} "
-                + (MetricCatalogue.Named(shown).IsOfWindow ? "(95% CI)" : "(90% CI)"),
-            [.. series.Select((name, i) => new Series(name, i + 1))],
+        string factor = Arms[0].Factors[0].Factor;
+        return new Curves(Digits.Capitalized(amounts.Called),
+            $"{Digits.Capitalized(amounts.Called)} by {factor} "
+                + (MetricCatalogue.Named(shown).IsOfWindow ? "(95% CI)" : "(90% CI)"), factor,
+            [.. series.Select((name, i) => new Series(Marked(name, Arms.First(arm => Same(arm.Series, name))), i + 1))],
             [
                 .. from panel in Arms.GroupBy(arm => arm.Panel, StringComparer.Ordinal)
-                   select new Facet(panel.Key, amounts.Axis,
+                   select new Facet(panel.Key,
+                       MetricCatalogue.Named(shown).Unit is "share" ? "share (%)" : amounts.Axis,
                        [.. panel.GroupBy(arm => arm.Factors[0].Text, StringComparer.Ordinal).Select(Level)]),
-            ])
-        { IsRates = MetricCatalogue.Named(shown).Unit is "share" };
+            ]);
 
         ChartRow Level(IGrouping<string, StudyArm> arms)
         {
@@ -118,10 +178,10 @@ internal sealed class ArmOverview(ScenarioResult result)
                    where mean is not null
                    select (arm, mean),
             ];
-            return new ChartRow(arms.Key, string.Join(" · ", known.Select(one => ArmText.Value(shown, one.Mean.Value))),
+            return new ChartRow(arms.Key, "",
             [
                 .. known.Select(one => MarkOf(Array.IndexOf(series, one.Arm.Series), one.Arm, shown, one.Mean,
-                    $"{one.Arm.Label}: {amounts.Called} {ArmTable.Cell(result, shown, one.Arm.Set)}.")),
+                    $"{Name(one.Arm)}: {amounts.Called} {ArmTable.Cell(result, shown, one.Arm.Set)}.")),
             ]);
         }
     }

@@ -87,6 +87,15 @@ internal sealed record Mark(int Series, double Value, string Story)
         };
 }
 
+/// <summary>Estimates with their confidence intervals against the levels of a factor, a line for each series.</summary>
+/// <param name="Name">The name of its tab.</param>
+/// <param name="Title">What it shows.</param>
+/// <param name="Factor">The label of the horizontal axis.</param>
+/// <param name="Series">What the lines stand for.</param>
+/// <param name="Facets">Its panels, which share the vertical axis. Their rows are the levels.</param>
+internal sealed record Curves(
+    string Name, string Title, string Factor, IReadOnlyList<Series> Series, IReadOnlyList<Facet> Facets) : Panel;
+
 /// <summary>Cumulative distributions of the finality latency.</summary>
 /// <param name="Title">What it shows.</param>
 /// <param name="Shares">The shares of transactions that the curves have points for.</param>

@@ -9,6 +9,7 @@ namespace FlowSim.Analysis.Report.Page;
 
 /// <summary>A kind of picture on the page, as the data of one. The script of the same name draws it.</summary>
 [JsonDerivedType(typeof(Costs))]
+[JsonDerivedType(typeof(Curves))]
 [JsonDerivedType(typeof(Distribution))]
 [JsonDerivedType(typeof(Heatmap))]
 [JsonDerivedType(typeof(Intervals))]

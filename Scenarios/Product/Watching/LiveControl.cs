@@ -6,8 +6,9 @@ namespace FlowSim.Scenarios.Watching;
 /// <summary>What a control reads its value from.</summary>
 /// <param name="Written">The scenario's keys.</param>
 /// <param name="Scenario">The scenario as the reader resolved it.</param>
-/// <param name="Set">One of its parameter sets.</param>
-internal sealed record ControlSource(YamlMapping Written, Scenario Scenario, ParameterSet Set);
+/// <param name="Set">One of its parameter sets; in an upgrade study, the first arm.</param>
+/// <param name="Own">The name and keys of the set that the controls show.</param>
+internal sealed record ControlSource(YamlMapping Written, Scenario Scenario, ParameterSet Set, NamedSet Own);
 
 /// <summary>A slider, field or group of check boxes: one value of a scenario file.</summary>
 /// <param name="Id">Its name in requests.</param>
@@ -25,6 +26,9 @@ internal sealed record LiveControl(
 
     /// <summary>The options of a group of check boxes, whose value is a comma-separated list.</summary>
     public IReadOnlyList<string> Choices { get; init; } = [];
+
+    /// <summary>Whether it is one check box, whose value is <c>true</c> or <c>false</c>.</summary>
+    public bool IsSwitch { get; init; }
 
     /// <summary>Why it cannot apply; null if it can.</summary>
     public Func<ControlSource, string?> Disabled { get; init; } = _ => null;

@@ -69,6 +69,7 @@ internal static class LiveJson
             ["position"] = LiveControl.PositionOf(stops.Contains(value, StringComparer.Ordinal) ? value : effective,
                 stops),
             ["choices"] = Texts(control.Choices),
+            ["isSwitch"] = control.IsSwitch,
             ["isDisabled"] = typed is null && control.Disabled(draft.Start) is not null,
             ["hint"] = control.Disabled(draft.Start) ?? control.Caveat(draft.Start),
             ["error"] = ReferenceEquals(state.Error?.Control, control) ? state.Error!.Message : null,

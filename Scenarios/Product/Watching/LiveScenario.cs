@@ -10,6 +10,9 @@ namespace FlowSim.Scenarios.Watching;
 /// <remarks>Every draft is text that is read again, so that the download cannot differ from the screen.</remarks>
 internal sealed class LiveScenario
 {
+    public const string BaselineMoved = "This changes the schedule or window that all sets share. They are all "
+        + "simulated again, so their numbers may differ from the saved file's.";
+
     private const string Sets = "sets";
 
     private readonly ScenarioFile file;
@@ -28,8 +31,12 @@ internal sealed class LiveScenario
         written = LoneScenario.Of(file.Files.Root, scenario.NameInFile);
         plan = RunsOf(scenario, all);
         bySeed = plan.ToLookup(run => run.Spec.Seed);
-        WrittenScenario text = ScenarioFormat.Section.Read(written);
+        // The sweep of a study applies to every set, so its cells are no sets to start from.
+        WrittenScenario text =
+            ScenarioFormat.Section.Read(IsStudy ? written.With(SweepFormat.Sweep.Key, null) : written);
         WrittenSeeds = text.Seeds;
+        AddsSets = text.Study is { } study ? study.RareCause is null
+            : scenario.Grid is null && (scenario.Map is null || AxisOfSets is not null);
         sets = [.. text.Sets.Select(set => new NamedSet(set.Name, set.Parameters.With(set.Sections)))];
     }
 
@@ -47,11 +54,13 @@ internal sealed class LiveScenario
 
     public IReadOnlyList<LiveControl> Controls => IsStudy ? StudyControls.All : ParameterControls.All;
 
-    /// <summary>Whether a candidate is one more set. A grid, or a map without an axis of sets, has only one.</summary>
-    public bool AddsSets => scenario.Grid is null && (scenario.Map is null || AxisOfSets is not null);
+    /// <summary>Whether a candidate is one more set. A grid, or a map without an axis of sets, has only one, and the
+    /// screened seeds of a rare cause allow no paired verdict.</summary>
+    public bool AddsSets { get; }
 
     /// <summary>What the page should know of how the controls apply; null for nothing.</summary>
-    public string? Remark => IsStudy ? null
+    public string? Remark => IsStudy && !AddsSets
+        ? "'rare-cause' allows no paired verdict. The controls change the study itself, so there is nothing to pin."
         : !AddsSets ? $"This {(scenario.Grid is null ? "map" : "grid")} has one parameter set. The controls change it, "
             + "so there is nothing to pin."
         : scenario.Tune is not null ? "The search does not run here; use 'flowsim tune'."
@@ -67,6 +76,11 @@ internal sealed class LiveScenario
     /// <summary>The set that the candidate starts from.</summary>
     public NamedSet StartOf(LiveEdits edits) =>
         SetsOf(edits).FirstOrDefault(set => set.IsCalled(edits.From)) ?? SetsOf(edits).First();
+
+    /// <summary>The set that the controls show; null for the baseline.</summary>
+    public string? SubjectOf(LiveDraft draft) => IsStudy
+        ? sets[0].IsCalled(draft.Now.Own.Name) ? null : draft.Now.Own.Name
+        : ReferenceEquals(draft.Now.Set, draft.Scenario.Sets[0]) ? null : draft.Now.Set.Name;
 
     /// <summary>Whether the user's file has a run, under whatever name.</summary>
     public bool Has(PlannedRun run) =>
@@ -109,7 +123,7 @@ internal sealed class LiveScenario
         // `flowsim run` would search for a scenario with `tune`, so even unedited it gets a text of its own.
         if (edits is { Values: [], Pins: [], FirstFreshSeed: null } && scenario.Tune is null)
         {
-            ControlSource start = new(written, scenario, Find(scenario, StartOf(edits).Name)!);
+            ControlSource start = new(written, scenario, Find(scenario, StartOf(edits).Name)!, StartOf(edits));
             string[] needs = NeedsOf(file);
             return new LiveDraft(file.Files.Root.Text + Comment(needs), file, plan, start, start)
             {
@@ -136,7 +150,8 @@ internal sealed class LiveScenario
     private LiveDraft Edited(LiveEdits edits)
     {
         NamedSet from = StartOf(edits);
-        ILookup<bool, ControlValue> ofSet = edits.Values.ToLookup(value => value.Control.IsOfSet);
+        ILookup<bool, ControlValue> ofSet =
+            edits.Values.ToLookup(value => value.Control.IsOfSet && (AddsSets || !IsStudy));
         NamedSet? changed = !ofSet[true].Any() ? null
             : new NamedSet(AddsSets ? FreeName("candidate", edits) : from.Name, Applied(from.Keys, ofSet[true]));
         YamlMapping keys = Applied(written.With(TuneFormat.Tune.Key, null), ofSet[false]);
@@ -156,14 +171,28 @@ internal sealed class LiveScenario
         ParameterSet start = Find(scenario, from.Name) ?? Find(now, from.Name)!;
         HashSet<string> known = [.. PlanNotes.Of(plan.Where(run => run.Scenario == scenario)).Select(WithoutPlaces)];
         string[] needs = NeedsOf(read);
-        return new LiveDraft(text + Comment(needs), read, runs, new ControlSource(written, scenario, start),
-            new ControlSource(keys, now, changed is null ? Find(now, from.Name) ?? start : Find(now, changed.Name)!))
+        ParameterSet shown = changed is null ? Find(now, from.Name) ?? start : Find(now, changed.Name)!;
+        return new LiveDraft(text + Comment(needs), read, runs, new ControlSource(written, scenario, start, from),
+            new ControlSource(keys, now, shown, changed ?? from))
         {
             Candidate = AddsSets ? changed : null,
             Needs = needs,
-            Notes = [.. PlanNotes.Of(runs.Where(run => run.Scenario == now))
-                .Where(note => !known.Contains(WithoutPlaces(note)))],
+            Notes =
+            [
+                .. MovesBaseline(now) ? [BaselineMoved] : (string[])[],
+                .. PlanNotes.Of(runs.Where(run => run.Scenario == now))
+                    .Where(note => !known.Contains(WithoutPlaces(note))),
+            ],
         };
+    }
+
+    /// <summary>Whether the baseline of a study has other runs than in the user's file, given the same seed.</summary>
+    private bool MovesBaseline(Scenario now)
+    {
+        if (!IsStudy || !AddsSets) return false;
+        int kept = now.Arms.ToList().FindIndex(arm =>
+            scenario.Arms.Any(own => own.Strategy.Equals(arm.Strategy, StringComparison.Ordinal)));
+        return kept >= 0 && !Has(Plan.BySeed(now, now.Sets[kept], plan[0].IsWatched)(scenario.Seeds[0]));
     }
 
     /// <summary>The scenario with more sets after its own. The baseline stays the first.</summary>
@@ -178,10 +207,20 @@ internal sealed class LiveScenario
                 "map", axis, Sets);
         }
 
-        // Swept sets follow the listed ones, so a sweep without a list has to become that list.
-        return LiveControl.Entries(keys.Find(Sets)) is { Count: > 0 } listed
-            ? keys.With(Sets, Yaml.List([.. listed, .. more.Select(set => set.Written)]))
-            : keys.With(SweepFormat.Sweep.Key, null).With(Sets, WrittenOut([.. sets, .. more]));
+        if (LiveControl.Entries(keys.Find(Sets)) is { Count: > 0 } listed)
+            return keys.With(Sets, Yaml.List([.. listed, .. more.Select(set => set.Written)]));
+        // Outside a study, swept sets follow the listed ones, so a sweep without a list has to become that list.
+        return (IsStudy ? keys.Reworded(InFirstSet) : keys.With(SweepFormat.Sweep.Key, null))
+            .With(Sets, WrittenOut([.. sets, .. more]));
+    }
+
+    /// <summary>A reference to an arm of a study without sets, once the labels begin with the name of a set.</summary>
+    private string InFirstSet(string path, string word)
+    {
+        if (path is not ("/expect[]/set" or "/expect/set" or "/limits[]/than" or "/limits/than")) return word;
+        string set = StudyArms.SetCalled(word, scenario.Arms);
+        return scenario.Arms.Count == 1 && scenario.Arms[0].Factors.Count == 0 ? sets[0].Name
+            : $"{sets[0].Name}+{scenario.Arms.First(arm => arm.Set.Equals(set, StringComparison.Ordinal)).Label}";
     }
 
     /// <remarks>A sweep can give its sets names that a list of sets does not allow.</remarks>
@@ -192,10 +231,10 @@ internal sealed class LiveScenario
     private static YamlMapping Applied(YamlMapping keys, IEnumerable<ControlValue> values) =>
         values.Aggregate(keys, (before, value) => value.Control.Write(before, value.Text));
 
-    /// <summary>A set, or the first cell of a map or grid that has its parameters.</summary>
+    /// <summary>A set, or the first cell of a map or grid that has its parameters, or a study's first arm.</summary>
     private static ParameterSet? Find(Scenario scenario, string set)
     {
-        if (scenario.Grid is not null) return scenario.Sets[0];
+        if (scenario.Grid is not null || scenario.Arms.Count > 0) return scenario.Sets[0];
         if (scenario.Map?.Text is { } map)
         {
             if (LevelOf(map.X) is not { } x || LevelOf(map.Y) is not { } y) return null;
@@ -222,6 +261,6 @@ internal sealed class LiveScenario
 
     /// <summary>A note without its lines and its grid cell, whose name has values that controls change.</summary>
     private string WithoutPlaces(string note) =>
-        Regex.Replace(scenario.Grid is null ? note : Regex.Replace(note, @"^\S+: | \(also .*\)\z", ""),
+        Regex.Replace(scenario.Grid is null && !IsStudy ? note : Regex.Replace(note, @"^\S+: | \(also .*\)\z", ""),
             @"line \d+|\S+:\d+:\d+", "");
 }

@@ -149,7 +149,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
             : new PageCommand(Quote.Shell(scenario.FileName), ""))
         {
             // Whoever moves a slider wants that set's numbers, even if another set leads.
-            Subject = ReferenceEquals(draft.Now.Set, draft.Scenario.Sets[0]) ? null : draft.Now.Set.Name,
+            Subject = scenario.SubjectOf(draft),
         };
         ScenarioOutcome outcome = Evaluation.Of(on);
         page.Add(outcome);

@@ -4,7 +4,8 @@ using static FlowSim.Scenarios.Watching.LiveControl;
 
 namespace FlowSim.Scenarios.Watching;
 
-/// <summary>The controls of an <c>upgrade-study</c>: strategies, waves and rates.</summary>
+/// <summary>The controls of an <c>upgrade-study</c>: safeguards, waves and rates of the candidate, and the
+/// strategies of all sets.</summary>
 internal static class StudyControls
 {
     private const string None = "none";
@@ -16,20 +17,47 @@ internal static class StudyControls
     private static readonly string[] Intervals =
         ["1m", "2m", "3m", "5m", "10m", "15m", "20m", "30m", "1h", "2h", "4h", "8h", "24h", "168h", "720h", None];
 
+    private static readonly string[] Ages =
+        ["10s", "30s", .. Steps(1, 10, 1, "m"), "15m", "30m", "1h", "2h", "4h", "8h", "24h"];
+
     /// <summary>In the order of the page.</summary>
     public static readonly IReadOnlyList<LiveControl> All =
     [
-        Of("strategies", "Strategies", study => string.Join(", ", study.Strategies.Select(one => one.Name)),
-            (study, value) => study.With("strategies", ListOf(value))) with
+        Of("max-version", "Maximum version (not in flow-go)", study => study.HasMaxVersion ? "true" : "false",
+            (study, value) => study.With("max-version", Yaml.Word(value))) with
         {
-            Choices = [.. StrategySetup.All.Select(one => one.Name)],
+            IsSwitch = true,
+        },
+        Of("backup-age", "Backup age", AgeOf, (study, value) => Put(study, Yaml.Word(value), "restores", "backup-age"))
+            with
+        {
+            Stops = at => StudyOf(at).RestoreRate is { } rate && rate.YoungestBackup != rate.OldestBackup
+                ? Ages.Append(AgeOf(StudyOf(at))).OrderBy(age => age.Split("..").Average(end => NumberOf(end)))
+                : Ages,
+            Caveat = at => StudyOf(at).Restores is null ? "A backup age turns restores on." : null,
+            Most = "168h",
+        },
+        Of("staged", "Staged for", study => Text(study.Rollout.Staged ?? SimDuration.Zero),
+            (study, value) => Put(study, Yaml.Word(value), "rollout", "staged"), ["0s", .. Ages]) with
+        {
+            Most = "168h",
+        },
+        Of("canary", "Canaries", CanaryOf, WithCanary) with
+        {
+            Stops = at =>
+                [None, .. StudyOf(at).Rollout.Canary is { Share: > 0 } ? Steps(5, 50, 5, "%") : Steps(1, 5, 1)],
         },
         Of("waves", "Waves", WavesOf, (study, value) => Put(study,
             value.All(char.IsAsciiDigit) ? Yaml.Word(value) : ListOf(value), "rollout", "waves")),
         Of("over", "Rollout time", study => study.Rollout.Over is { } over ? Text(over.Time) : Automatic,
-            (study, value) => Put(study, value is Automatic ? null : Yaml.Word(value), "rollout", "over"),
-            [Automatic, .. Steps(1, 10, 1, "m"), "15m", "20m", "30m", "1h", "2h", "4h", "8h", "24h", "48h"]) with
+            (study, value) => Put(study, value is Automatic ? null : Yaml.Word(value), "rollout", "over")) with
         {
+            // A set cannot take back a time that the study gives.
+            Stops = at =>
+            [
+                .. StudyOf(at.Written, Yaml.Mapping()).Rollout.Over is null ? [Automatic] : (string[])[],
+                .. Steps(1, 10, 1, "m"), "15m", "20m", "30m", "1h", "2h", "4h", "8h", "24h", "48h",
+            ],
             Most = "168h",
         },
         Of("never", "Miss their wave", study => Percent(study.Rollout.Never),
@@ -38,26 +66,66 @@ internal static class StudyControls
             (study, value) => Put(study, Yaml.Word(value), "change", "chunks-affected"), Shares),
         Of("bug", "Chunks with a bug", study => study.Change.Bug is { } bug ? Percent(bug.ChunksAffected) : None,
             (study, value) => value is None
-                ? Put(study, null, "change", "bug")
+                ? Put(study, Yaml.Word(None), "change", "bug")
                 : Put(study, Yaml.Word(value), "change", "bug", "chunks-affected"), [None, .. Shares]),
-        Of("restarts", "Restart every", study => study.RestartsEvery is { } every ? Text(every) : None,
+        Of("restarts-every", "Restart every", study => study.RestartsEvery is { } every ? Text(every) : None,
             Optional("restarts", "every"), Intervals),
-        Of("restores", "Restore every",
+        Of("restores-every", "Restore every",
             study => study.Restores?.Find("every") is { } every ? Text(RestoreFormat.Interval.Read(every)) : None,
             Optional("restores", "every"), Intervals),
         Of("joiners", "Joining nodes", study => study.Joiners is { } joiners ? Percent(joiners.Share) : None,
             Optional("joiners", "share"), [None, .. Steps(5, 50, 5, "%")]),
+        Of("strategies", "Strategies, in all sets", StrategiesOf,
+            (study, value) => study.With("strategies", ListOf(value))) with
+        {
+            IsOfSet = false,
+            Read = at => StrategiesOf(StudyOf(at.Written, Yaml.Mapping())),
+            Choices = [.. StrategySetup.All.Select(one => one.Name)],
+            Caveat = at => Entries(at.Written.Find("sets")).OfType<YamlMapping>().Any(set =>
+                (set.Find(StudyFormat.Key.Key) as YamlMapping)?.Find("strategies") is not null)
+                ? "A set that lists its own strategies keeps them."
+                : null,
+        },
     ];
 
+    /// <remarks>A control that is also a factor of a sweep has the factor's name as its id.</remarks>
     private static LiveControl Of(string id, string label, Func<WrittenStudy, string> read,
         Func<YamlMapping, string, YamlMapping> write, string[]? stops = null)
     {
         string key = StudyFormat.Key.Key;
-        return new LiveControl(id, label, at => read(StudyFormat.Key.Read(at.Written.Find(key)!)), (scenario, value) =>
-            scenario.With(key, write(scenario.Find(key) as YamlMapping ?? Yaml.Mapping(), value)))
+        return new LiveControl(id, label, at => IsSwept(at) ? "swept" : read(StudyOf(at)), (keys, value) =>
+            keys.With(key, write(keys.Find(key) as YamlMapping ?? Yaml.Mapping(), value)))
         {
+            IsOfSet = true,
             Stops = _ => stops ?? [],
+            Disabled = at => IsSwept(at) ? "The sweep varies this." : null,
         };
+
+        bool IsSwept(ControlSource at) =>
+            at.Scenario.Arms[0].Factors.Any(level => level.Factor.Equals(id, StringComparison.Ordinal));
+    }
+
+    private static WrittenStudy StudyOf(ControlSource at) => StudyOf(at.Written, at.Own.Keys);
+
+    private static WrittenStudy StudyOf(YamlMapping scenario, YamlMapping set) => StudyFormat.Key.Read(Layers.Merged(
+        StudyFormat.Key.Shape, scenario.At, scenario.Find(StudyFormat.Key.Key), set.Find(StudyFormat.Key.Key)));
+
+    private static string StrategiesOf(WrittenStudy study) =>
+        string.Join(", ", study.Strategies.Select(one => one.Name));
+
+    private static string AgeOf(WrittenStudy study) => study.RestoreRate is not { } rate ? None
+        : rate.YoungestBackup == rate.OldestBackup ? Text(rate.OldestBackup)
+        : $"{Text(rate.YoungestBackup)}..{Text(rate.OldestBackup)}";
+
+    private static string CanaryOf(WrittenStudy study) => study.Rollout.Canary is not { } canary ? None
+        : canary.Share > 0 ? Percent(canary.Share) : canary.Count.ToString(CultureInfo.InvariantCulture);
+
+    /// <remarks>A number goes under its key, so that the file's soak time stays.</remarks>
+    private static YamlMapping WithCanary(YamlMapping study, string value)
+    {
+        if (NumberOf(value) is null) return Put(study, Yaml.Word(value), "rollout", "canary");
+        (string key, string other) = value.All(char.IsAsciiDigit) ? ("count", "share") : ("share", "count");
+        return Put(Put(study, null, "rollout", "canary", other), Yaml.Word(value), "rollout", "canary", key);
     }
 
     /// <summary>Writes a key of a section that may be <c>none</c> as a whole.</summary>

@@ -11,6 +11,7 @@
  * @property {string[]} stops The slider's positions; empty for no slider.
  * @property {number} position
  * @property {string[]} choices Check boxes instead of a field, if there are any.
+ * @property {boolean} isSwitch One check box instead of a field.
  * @property {boolean} isDisabled
  * @property {string | null} hint
  * @property {string | null} error
@@ -152,6 +153,19 @@ const buildChoices = (control, box) => {
  * @param {HTMLElement} box
  * @returns {(now: Control) => void}
  */
+const buildSwitch = (control, box) => {
+  const id = `${control.id}-field`;
+  const one = make('input', { type: 'checkbox', id, 'aria-describedby': `${control.id}-error` });
+  one.addEventListener('change', () => send({ action: 'set', name: control.id, value: String(one.checked) }));
+  box.append(make('label', { for: id, class: 'switch' }, one, control.label));
+  return now => { one.checked = now.value === 'true'; };
+};
+
+/**
+ * @param {Control} control
+ * @param {HTMLElement} box
+ * @returns {(now: Control) => void}
+ */
 const buildField = (control, box) => {
   const described = { 'aria-describedby': `${control.id}-error ${control.id}-hint` };
   const field = make('input', {
@@ -191,7 +205,8 @@ const buildField = (control, box) => {
 /** @param {Control} control */
 const buildControl = control => {
   const box = make('div', { class: 'control' });
-  const update = (control.choices.length > 0 ? buildChoices : buildField)(control, box);
+  const update = (control.isSwitch ? buildSwitch : control.choices.length > 0 ? buildChoices : buildField)(
+    control, box);
   const error = make('p', { class: 'error', id: `${control.id}-error`, role: 'alert' });
   const hint = make('p', { class: 'hint', id: `${control.id}-hint` });
   box.append(error, hint);
@@ -237,7 +252,7 @@ const buildPin = name => {
 
 /** @param {Panel} panel */
 const triedText = panel => {
-  const tried = `${count(panel.tried, panel.isStudy ? 'variant' : 'candidate')} tried.`;
+  const tried = `${count(panel.tried, panel.isStudy && !panel.addsSets ? 'variant' : 'candidate')} tried.`;
   if (panel.freshSeeds) return `${tried} These seeds were used for none of them.`;
   return panel.tried > 1 ? `${tried} The best of many can be luck: confirm it.` : tried;
 };
@@ -248,7 +263,8 @@ const showPanel = (panel, now) => {
   if (wanted !== layout) byId('controls').replaceChildren(...panel.controls.map(buildControl));
   layout = wanted;
   for (const control of panel.controls) updaters.get(control.id)?.(control);
-  write(byId('heading'), panel.isStudy ? 'Upgrade study' : panel.addsSets ? 'Candidate' : 'Parameters');
+  write(byId('heading'), panel.addsSets ? 'Candidate' : panel.isStudy ? 'Upgrade study' : 'Parameters');
+  document.body.classList.toggle('study', panel.isStudy);
   showSelect('scenario', panel.scenarios, panel.scenario);
   showSelect('from', panel.sets, panel.from);
   showList(byId('pins'), panel.pins, buildPin);

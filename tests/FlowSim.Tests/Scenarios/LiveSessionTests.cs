@@ -80,13 +80,12 @@ public sealed class LiveSessionTests
         foreach (LiveScenario scenario in session.State.Scenarios)
         {
             LiveDraft original = scenario.Draft(new LiveEdits());
-            LiveControl control = scenario.Controls[scenario.IsStudy ? 0 : 6];
-            LiveDraft edited = scenario.Draft(new LiveEdits().With(control, scenario.IsStudy ? "hcu" : "2345ms"));
+            LiveControl control = scenario.Controls[6];
+            LiveDraft edited = scenario.Draft(new LiveEdits().With(control, scenario.IsStudy ? "7%" : "2345ms"));
             Assert.That(edited.IsChanged(control), scenario.Name);
             Assert.That(() => LiveJson.Of(session.State with { Scenario = scenario, Draft = edited }, 0),
                 Throws.Nothing);
             if (scenario.AddsSets) Assert.That(FirstSeed(original), Is.SubsetOf(FirstSeed(edited)), scenario.Name);
-            else if (scenario.IsStudy) Assert.That(edited.Scenario.Sets, Has.Count.EqualTo(1));
         }
 
         static IEnumerable<string> FirstSeed(LiveDraft draft) =>
@@ -163,25 +162,6 @@ public sealed class LiveSessionTests
 
         static IEnumerable<double> Gains(LiveSession session) =>
             Valid(session).Scenario.Sets.Select(set => set.Parameters.CruiseControl.Ki);
-    }
-
-    [Test]
-    public void Every_control_of_a_study_reads_back_what_it_wrote()
-    {
-        using LiveSession session = Open(Study);
-        Assert.That(Values(session),
-            Is.EqualTo("hcu, protocol-version, rolling|25%, 40%, rest|auto|0%|1%|none|none|15m|none"));
-        const string Moved = "rolling, beacon-flag|10%, 50%, rest|10m|5%|3%|0.3%|1h|20m|10%";
-        foreach ((LiveControl control, string value) in StudyControls.All.Zip(Moved.Split('|')))
-            session.Set(control.Id, value);
-        Assert.That(Values(session), Is.EqualTo(Moved));
-        Assert.That(Valid(session).Scenario.Grid!.Text.Strategies.Select(one => one.Name.Text),
-            Is.EqualTo((string[])["rolling", "beacon-flag"]));
-        Assert.That(Valid(session).Text, Does.Contain("backup-age: 1m..4m"));
-        foreach (LiveControl control in StudyControls.All)
-            session.Set(control.Id, control.Read(Valid(session).Start));
-        Assert.That(Valid(session).Plan.Select(run => run.Id),
-            Is.EqualTo(Plan.Of(ScenarioFile.Of("s.yaml", Study)).Select(run => run.Id)));
     }
 
     [Test]
@@ -318,9 +298,8 @@ public sealed class LiveSessionTests
         foreach (string set in (string[])["b", session.State.Edits.Pins[0].Name])
         {
             session.StartAt(set);
-            var block = (string)JsonNode.Parse(Show(session, RecordsOf(tiny), tiny)[^1].Data)![0]!["data"]!;
-            using ZLibStream json = new(new MemoryStream(Convert.FromBase64String(block)), CompressionMode.Decompress);
-            Assert.That((string?)JsonNode.Parse(json)!["overview"]!["numbers"]![0]!["label"], Does.Contain($": {set}"));
+            Assert.That((string?)KeyNumbers(Show(session, RecordsOf(tiny), tiny)[^1])[0]!["label"],
+                Does.Contain($": {set}"));
         }
     }
 
@@ -346,10 +325,17 @@ public sealed class LiveSessionTests
         }
     }
 
+    internal static JsonArray KeyNumbers(LiveScreen screen)
+    {
+        var block = (string)JsonNode.Parse(screen.Data)![0]!["data"]!;
+        using ZLibStream json = new(new MemoryStream(Convert.FromBase64String(block)), CompressionMode.Decompress);
+        return JsonNode.Parse(json)!["overview"]!["numbers"]!.AsArray();
+    }
+
     private static string With(string keys) =>
         Head + string.Concat(keys.Split('|').Where(key => key.Length > 0).Select(key => $"    {key}\n"));
 
-    private static LiveSession Open(string text)
+    internal static LiveSession Open(string text)
     {
         LiveSession session = new();
         session.Load(() => ScenarioFile.Of("s.yaml", text), All);
@@ -357,22 +343,22 @@ public sealed class LiveSessionTests
         return session;
     }
 
-    private static LiveDraft Valid(LiveSession session)
+    internal static LiveDraft Valid(LiveSession session)
     {
         Assert.That(session.State.FileError ?? session.State.Error?.Message, Is.Null);
         return session.State.Draft!;
     }
 
-    private static string Values(LiveSession session) =>
+    internal static string Values(LiveSession session) =>
         string.Join('|', session.State.Scenario!.Controls.Select(control => control.Read(Valid(session).Now)));
 
-    private static MemoryRuns RecordsOf(Tiny tiny) =>
+    internal static MemoryRuns RecordsOf(Tiny tiny) =>
         new(OptionsOf(tiny).Workers, RecordStore.In(tiny.Results, Assert.Fail));
 
     private static RunOptions OptionsOf(Tiny tiny) =>
         new(tiny.Scenario, All, tiny.Results, 1, IsFresh: false, IsWatched: true);
 
-    private static List<LiveScreen> Show(LiveSession session, MemoryRuns records, Tiny tiny)
+    internal static List<LiveScreen> Show(LiveSession session, MemoryRuns records, Tiny tiny)
     {
         LiveState state = session.State;
         List<LiveScreen> screens = [];
