@@ -156,7 +156,7 @@ public static class WatchVerb
             Serve the HTML report locally, with sliders for parameters.
             Results update seed by seed when you move a control or save the file. You can pin a candidate, copy its
             flags, confirm it on fresh seeds, or download a scenario that reproduces the screen. An upgrade study
-            has controls for strategies, waves and rates. FILE is never changed. Ctrl-C stops the server.
+            has controls for safeguards, waves and rates. FILE is never changed. Ctrl-C stops the server.
             """)
         {
             file, which.Scenario, port, making.Results, making.Workers,

@@ -27,11 +27,30 @@ internal sealed class ArmOverview(ScenarioResult result)
                 : Overview.From(Leaders(), Differences(), Price(), rates.Chart());
     }
 
-    /// <summary>The key numbers of one set. Each of its arms is compared with the first arm that has the same strategy
-    /// and levels, so that a difference is the set's own.</summary>
-    public IEnumerable<KeyNumber> Numbers(string set, JudgedStudy judged)
+    /// <summary>An overview with the key numbers of one set, and its rows first, where no lack of room hides them.
+    /// </summary>
+    public Overview About(string set, Overview overview, JudgedStudy judged)
     {
         StudyArm[] own = [.. Arms.Where(arm => Same(arm.Series, set) || Same(arm.Series, $"{set}+{arm.Strategy}"))];
+        return overview with
+        {
+            Numbers = Overview.From(Numbers(set, own, judged)).Numbers,
+            Charts = [.. overview.Charts.Select(chart => chart is Intervals { IsRates: false } rows
+                ? rows with { Facets = [.. rows.Facets.Select(OwnFirst)] }
+                : chart)],
+        };
+
+        Facet OwnFirst(Facet facet) => facet with
+        {
+            Rows = [.. facet.Rows.OrderBy(row =>
+                !row.Marks.Any(mark => own.Any(arm => Same(arm.Set, mark.Set ?? ""))))],
+        };
+    }
+
+    /// <remarks>Each arm is compared with the first that has the same strategy and levels, so that a difference is
+    /// the set's own.</remarks>
+    private IEnumerable<KeyNumber> Numbers(string set, StudyArm[] own, JudgedStudy judged)
+    {
         if (own is [{ Factors: [] } only])
         {
             Contrast? paused = result.Find(WindowMetrics.Paused.Name, only.Set)?.VersusBaseline;
@@ -75,11 +94,20 @@ internal sealed class ArmOverview(ScenarioResult result)
     private IEnumerable<KeyNumber> Ends()
     {
         StudyArm[] ranked = [.. Arms.OrderBy(Mean)];
-        return
-        [
-            Number(ranked[^1], metric, null, "Highest"), Number(ranked[0], metric, null, "Lowest"),
-            Halts(Arms, "over all sets"),
-        ];
+        return [End(ranked[^1], "Highest"), End(ranked[0], "Lowest"), Halts(Arms, "over all sets")];
+
+        KeyNumber End(StudyArm arm, string which)
+        {
+            int tied = ranked.Count(other => Mean(other) == Mean(arm));
+            KeyNumber number = Number(arm, metric, null) with
+            {
+                Label = $"{which}: {MetricCatalogue.Named(metric).Called}",
+            };
+            return number with
+            {
+                Note = tied > 1 ? Invariant($"in {tied} of {ranked.Length} sets") : Marked(Name(arm), arm),
+            };
+        }
     }
 
     private KeyNumber Halts(StudyArm[] arms, string note)
@@ -95,37 +123,39 @@ internal sealed class ArmOverview(ScenarioResult result)
     /// <param name="arm">The arm.</param>
     /// <param name="shown">The metric.</param>
     /// <param name="change">Its paired difference from another arm; null for none.</param>
-    /// <param name="which">Why this arm of a sweep was chosen; null outside a sweep.</param>
+    /// <param name="which">Why this level of a sweep was chosen; null outside a sweep.</param>
     private KeyNumber Number(StudyArm arm, string shown, Contrast? change, string? which = null)
     {
-        string called = MetricCatalogue.Named(shown).Called, name = Marked(Name(arm), arm);
-        string[] difference = ArmTable.Difference(change is null ? null : change with { Verdict = Claim.Undecided })
-            .Split(" (");
+        string called = MetricCatalogue.Named(shown).Called;
+        string levels = string.Join(", ", arm.Factors.Select(level => level.Text));
         string? versus = change is not { ReferenceValue: { } other } ? null
             : $"vs {ArmText.ArmOf(result, change.Reference).Series} ({ArmText.Value(shown, other)}): "
-                + ContrastText.Verdict(change).Split(" in ")[0]
-                + (difference is [_, var ends] ? $", CI {ends.TrimEnd(')')}" : "");
-        string halts = $"halted in {ArmTable.Cell(result, WindowMetrics.Halted.Name, arm.Set)} runs";
-        bool hasHalts = Same(shown, metric) && result.Find(WindowMetrics.Halted.Name, arm.Set)?.Estimate?.Value > 0;
-        return new KeyNumber(which is null ? $"{name}: {called}" : $"{which}: {called}",
+                + ContrastText.Verdict(change).Split(" in ")[0];
+        bool hasHalts = which is null && Same(shown, metric)
+            && (versus is null || result.Find(WindowMetrics.Halted.Name, arm.Set)?.Estimate?.Value > 0);
+        return new KeyNumber(which is null ? $"{arm.Label}: {called}" : $"{which}, at {levels}",
             result.Find(shown, arm.Set)?.Estimate is { } mean ? ArmText.Value(shown, mean.Value) : "-",
             string.Join(" · ", ((string?[])
-                [which is null ? null : name, versus, hasHalts || (versus ?? which) is null ? halts : null])
-                .OfType<string>()))
+            [
+                which is null ? null : $"{arm.Series}: {called}", versus,
+                hasHalts ? $"halted in {ArmTable.Cell(result, WindowMetrics.Halted.Name, arm.Set)} runs" : null,
+                arm.IsInFlowGo ? null : "not in flow-go",
+            ]).OfType<string>()))
         {
-            Change = difference[0],
+            Change = change?.Verdict is Claim.Identical ? "=" : ArmTable.Difference(change).Split(" (")[0],
             Tone = ContrastText.ToneOf(change?.Verdict ?? Claim.Undecided),
         };
     }
 
-    private Intervals Differences() => Paired("Verdict", "What decides", result.PrimaryMetrics);
+    private Intervals Differences() => Paired("Verdict",
+        result.PrimaryMetrics.All(one => MetricCatalogue.Named(one).IsOfWindow) ? "Risk" : "Primary metrics",
+        result.PrimaryMetrics);
 
-    private Intervals Price() =>
-        Paired("Price", "The price", [WindowMetrics.Paused.Name, WindowMetrics.Operators.Name]);
+    private Intervals Price() => Paired("Price", "Price", [WindowMetrics.Paused.Name, WindowMetrics.Operators.Name]);
 
     private Intervals Paired(string name, string title, IReadOnlyList<string> metrics) => new(name,
-        $"{title}: each set minus {Arms[0].Label}, paired by seed "
-            + (metrics.All(one => MetricCatalogue.Named(one).IsOfWindow) ? "(mean, 95% CI)" : "(with CI)"),
+        $"{title} vs {Arms[0].Label} "
+            + (metrics.All(one => MetricCatalogue.Named(one).IsOfWindow) ? "(paired, 95% CI)" : "(paired, with CI)"),
         [.. Arms.Select((arm, i) => new Series(arm.Label, i))],
         [
             .. from shown in metrics

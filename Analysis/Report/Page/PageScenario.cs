@@ -54,7 +54,7 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
         Overview overview = Overview.Of(result, judged, Pictures);
         if (Subject is { } own && result is { Arms.Count: > 0, Decision: not null, Divergence: not null }
             && judged is not null)
-            overview = overview with { Numbers = Overview.From(new ArmOverview(result).Numbers(own, judged)).Numbers };
+            overview = new ArmOverview(result).About(own, overview, judged);
         else if (Subject is { } set && result is { Sets.Count: > 2, Estimates.Count: > 0 }
             && !ResultText.AsksForDivergence(result) && !set.Equals(result.Decision?.Leader, StringComparison.Ordinal))
             overview = overview with

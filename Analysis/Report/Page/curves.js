@@ -5,7 +5,7 @@
  * @param {Scenario} scenario
  */
 kinds.curves = (panel, scenario) => {
-  const left = 50, gap = 14, leastHeight = 130, titleHeight = panel.facets[0].title ? 21 : 0;
+  const left = 50, gap = 14, titleHeight = panel.facets[0].title ? 21 : 0;
   const values = panel.facets.flatMap(facet => facet.rows).flatMap(row => row.marks)
     .flatMap(mark => [mark.value, mark.low ?? mark.value, mark.high ?? mark.value]);
 
@@ -48,7 +48,7 @@ kinds.curves = (panel, scenario) => {
     const lines = Math.ceil(count / Math.max(1, Math.floor((whole - left + gap) / narrowest)));
     const across = Math.ceil(count / lines), legend = legendOf(panel.series.map(({ name, colour }) => ({ text: name,
       symbol: (x, y) => shape('g', { class: colourClass(colour) }, marker(colour, x, y)) })), whole - 16);
-    const each = Math.max(leastHeight + titleHeight, Math.floor((height - legend.height) / lines));
+    const each = Math.max((lines > 1 ? 130 : 75) + titleHeight, Math.floor((height - legend.height) / lines));
     // A scroll bar takes room.
     const total = legend.height + each * lines, width = total > height + 1 ? whole - 16 : whole;
     const column = (width - left + gap) / across, chart = chartOf(width, total, panel.title);
@@ -59,6 +59,7 @@ kinds.curves = (panel, scenario) => {
     host.append(chart);
   };
 
-  return [{ title: panel.name, heading: panel.title, draw,
+  // The overview has little room below its key numbers, so the chart gets a tab too.
+  return [{ title: panel.name, heading: panel.title, draw, drawFitted: draw,
     hint: 'Click a mark for its value and the command that repeats it.' }];
 };

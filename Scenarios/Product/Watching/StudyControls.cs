@@ -64,7 +64,7 @@ internal static class StudyControls
             (study, value) => Put(study, Yaml.Word(value), "rollout", "never"), [.. Steps(0, 50, 1, "%")]),
         Of("chunks-affected", "Chunks affected", study => Percent(study.Change.ChunksAffected),
             (study, value) => Put(study, Yaml.Word(value), "change", "chunks-affected"), Shares),
-        Of("bug", "Chunks with a bug", study => study.Change.Bug is { } bug ? Percent(bug.ChunksAffected) : None,
+        Of("bug", "Buggy chunks", study => study.Change.Bug is { } bug ? Percent(bug.ChunksAffected) : None,
             (study, value) => value is None
                 ? Put(study, Yaml.Word(None), "change", "bug")
                 : Put(study, Yaml.Word(value), "change", "bug", "chunks-affected"), [None, .. Shares]),

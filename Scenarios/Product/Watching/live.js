@@ -288,11 +288,13 @@ const statusOf = now => {
   if (isSettled() && (!now.isValid || now.error))
     return ['failed', (now.error ? 'Stopped by an error.' : 'A value is invalid.') + (now.isCurrent ? '' : outdated)];
   const halts = isSettled() && now.laterHalts > 0 ? ` ${count(now.laterHalts, 'more run')} halted or failed.` : '';
-  if (!isSettled() || !now.isCurrent) return [halts ? 'failed' : 'interim', `Simulating…${outdated}${halts}`];
+  // A study counts halts, so one is no failure.
+  const pending = halts && !now.panel?.isStudy ? 'failed' : 'interim';
+  if (!isSettled() || !now.isCurrent) return [pending, `Simulating…${outdated}${halts}`];
   const fresh = now.panel?.freshSeeds
     ? ` (confirmation ${now.panel.confirmations}, on fresh seeds ${now.panel.freshSeeds})` : '';
   const seeds = `${now.seeds} of ${count(now.ofSeeds, 'seed')}${fresh}`;
-  return now.seeds < now.ofSeeds ? [halts ? 'failed' : 'interim', `Interim: ${seeds}.${halts}`] : ['final', seeds];
+  return now.seeds < now.ofSeeds ? [pending, `Interim: ${seeds}.${halts}`] : ['final', seeds];
 };
 
 const showStatus = () => {
