@@ -315,10 +315,11 @@ public sealed class Family
         Differences[] rest = [.. Distinct(differences.Skip(decisive))
             .Where(one => !first.Any(other => string.Equals(other.Course, one.Course, StringComparison.Ordinal)))];
         double share = first.Length == 0 ? 0 : rest.Length == 0 ? 1 : ShareOfDecisive;
+        int parts = rest.Sum(Parts);
         (Differences Of, double Weight)[] weighted =
         [
             .. first.Select(one => (one, share / first.Length)),
-            .. rest.Select(one => (one, (1 - share) / rest.Length)),
+            .. rest.Select(one => (one, (1 - share) * Parts(one) / parts)),
         ];
         double[] adjusted = Holm.Adjusted([.. weighted.Select(one => (one.Of.P, one.Weight))]);
         for (int i = 0; i < weighted.Length; i++)
@@ -350,6 +351,10 @@ public sealed class Family
                 double.IsFinite(evidence) ? evidence : LeastEvidence)
             : SeedsNeeded.Of(pairs.Sample!, margin, evidence));
     }
+
+    /// <summary>The few window metrics are the price of an upgrade, so they outweigh the many metrics of its runs.
+    /// </summary>
+    private static int Parts(Differences differences) => differences.IsOfWindow ? 100 : 1;
 
     private static double EvidenceFor(double weight) => 1 / (weight * Judgement.Alpha);
 

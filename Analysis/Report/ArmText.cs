@@ -49,7 +49,10 @@ internal sealed class ArmText(ScenarioResult result)
             ],
             Tables = [.. sweep?.Tables() ?? [ArmTable.Of(result)], .. IsOfStrategies ? rates.Tables : []],
             Drawbacks = sweep is not null ? [] :
-                [.. DrawbackText.Lines(result, [.. result.Drawbacks.Where(IsTold)], isShort), .. rates.Drawbacks],
+            [
+                .. DrawbackText.Lines(result, [.. result.Drawbacks.Where(IsTold)], isShort),
+                .. result.Drawbacks.Any(IsTold) ? rates.Drawbacks.Select(Unprefixed) : rates.Drawbacks,
+            ],
             Notes = [.. Notes(sweep is not null), .. DecisionText.Model(result), .. Limits(divergence, IsOfStrategies)],
         }).WithImpact(divergence);
     }
@@ -94,6 +97,10 @@ internal sealed class ArmText(ScenarioResult result)
     private static bool IsTold(Drawback drawback) => drawback.Contrast is not { IsOfWindow: true } contrast
         || contrast.Difference!.Low > 0 || Same(contrast.Metric, WindowMetrics.Halted.Name)
         || Same(contrast.Metric, WindowMetrics.IncorrectSeal.Name);
+
+    /// <summary>"Drawback of x: it is not" as "x is not", after a line that begins the same way.</summary>
+    private static string Unprefixed(string drawback) => drawback
+        .Replace("Drawback of ", "", StringComparison.Ordinal).Replace(": it is ", " is ", StringComparison.Ordinal);
 
     private string Size() => Count(result.Sets.Count, IsOfStrategies ? "strategy" : "set")
         .Replace("ys", "ies", StringComparison.Ordinal)

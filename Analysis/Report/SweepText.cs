@@ -49,7 +49,9 @@ internal sealed class SweepText(ScenarioResult result)
             yield return FormattableString.Invariant($"That is the largest change, paired by seed ({level * 100:0}% ")
                 + $"CI): {ArmTable.Difference(ends with { Verdict = Claim.Undecided })}. "
                 + (ends.IsSignificant ? "It is" : $"With {DivergenceText.Count(result.Seeds, "seed")} it is not")
-                + " significant after adjusting for all pairs of sets.";
+                + (ends.Difference is { Low: > 0 } or { High: < 0 }
+                    ? " significant after adjusting for all pairs of sets."
+                    : " significant.");
         }
 
         string[] flat = [.. lines.GroupBy(line => line[0].Series, StringComparer.Ordinal).Where(series => series

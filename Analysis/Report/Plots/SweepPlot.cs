@@ -19,7 +19,7 @@ public sealed record SweepPlot(ScenarioResult Result) : Picture
     private readonly StudyArm[][] lines = [.. StudyArm.Lines(Result.Arms)];
     private readonly string[] metrics = SweepText.Metrics(Result);
 
-    public override int Height => 450 + 450 * metrics.Length;
+    public override int Height => 400 + 550 * metrics.Length;
 
     private string[] Series => [.. lines.Select(line => line[0].Series).Distinct(StringComparer.Ordinal)];
 
@@ -60,7 +60,6 @@ public sealed record SweepPlot(ScenarioResult Result) : Picture
             string.Join("      ", Enumerable.Reverse(metrics).Select(metric => new Digits(metric, []).Axis)));
         (plot.Axes.Bottom.TickGenerator, plot.Axes.Left.TickGenerator) = (xs, ys);
         plot.Axes.Bottom.TickLabelStyle.FontSize = Panels.Length * Levels > 16 ? 16 : PlotFrame.TickSize;
-        plot.Axes.Left.Label.FontSize = PlotFrame.TickSize;
         plot.HideGrid();
         plot.Axes.SetLimits(-0.6, X(Panels.Length - 1, Levels - 0.4), -(metrics.Length - 1) * RowStep - 0.08, 1.16);
         PlotFrame.AddLegend(plot);
