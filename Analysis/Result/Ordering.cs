@@ -1,0 +1,119 @@
+using System.Text.Json;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>What happens to the node of an ordering.</summary>
+public enum OrderingEvent
+{
+    /// <summary>Nothing: it runs the old image up to the activation.</summary>
+    None,
+
+    /// <summary>Its operator restarts it with the other image.</summary>
+    Upgrade,
+
+    /// <summary>It crashes, and starts with the image on its disk.</summary>
+    Restart,
+
+    /// <summary>It starts from a backup of its own disk.</summary>
+    Restore,
+
+    /// <summary>It starts from a copy of another node's disk.</summary>
+    Copy,
+
+    /// <summary>It bootstraps from a snapshot.</summary>
+    Join,
+}
+
+/// <summary>The periods into which the announcement and the activation divide an upgrade.</summary>
+public enum UpgradePeriod { BeforeAnnouncement, BeforeActivation, AfterActivation }
+
+/// <summary>What becomes of the node of an ordering, the gravest last.</summary>
+public enum OrderingOutcome
+{
+    /// <summary>It follows the specified rules, and never waits for an image.</summary>
+    Correct,
+
+    /// <summary>It stops until its operator installs another image, and is correct afterwards.</summary>
+    Stops,
+
+    /// <summary>It does not diverge, but does not work again.</summary>
+    Stuck,
+
+    /// <summary>It computes an incorrect result or verdict. Only this outcome is unsafe.</summary>
+    Diverges,
+}
+
+/// <summary>One event of one node, ordered against the announcement and the activation of an upgrade.</summary>
+/// <param name="Role">Execution or verification.</param>
+/// <param name="Event">The event.</param>
+/// <param name="Time">When the node starts after it.</param>
+/// <param name="IsImageNew">Whether the image on its disk is the new one.</param>
+/// <param name="State">When the state that it starts from was current.</param>
+public sealed record Ordering(Role Role, OrderingEvent Event, UpgradePeriod Time, bool IsImageNew, UpgradePeriod State)
+{
+    /// <summary>The roles whose results depend on the execution rules.</summary>
+    public static IReadOnlyList<Role> Roles { get; } = [Role.Execution, Role.Verification];
+
+    /// <summary>Every meaningful combination.</summary>
+    public static IReadOnlyList<Ordering> All { get; } =
+    [
+        .. from role in Roles
+           from what in Enum.GetValues<OrderingEvent>()
+           from time in Enum.GetValues<UpgradePeriod>()
+           from state in Enum.GetValues<UpgradePeriod>()
+           from isImageNew in (bool[])[false, true]
+           let one = new Ordering(role, what, time, isImageNew, state)
+           where one.Canonical() == one
+           select one,
+    ];
+
+    /// <summary>The name of its grid case, which both roles share.</summary>
+    public string Name => string.Join('-', ((string?[])
+    [
+        NameOf(Event), Event == OrderingEvent.None ? null : NameOf(Time),
+        State == Time ? null : $"from-{NameOf(State)}", IsImageNew ? "new" : "old",
+    ]).OfType<string>());
+
+    /// <summary>The member of <see cref="All"/> that an event belongs to.</summary>
+    /// <param name="role">Execution or verification.</param>
+    /// <param name="what">The event.</param>
+    /// <param name="at">When the node starts after it.</param>
+    /// <param name="isImageNew">Whether the image on its disk is the new one.</param>
+    /// <param name="stateAt">When the state that it starts from was current: the time of the backup or the crash.
+    /// </param>
+    /// <param name="announcement">When nodes learn of the upgrade.</param>
+    /// <param name="activation">When the new rules take effect.</param>
+    public static Ordering Of(Role role, OrderingEvent what, SimTime at, bool isImageNew, SimTime stateAt,
+        SimTime announcement, SimTime activation)
+    {
+        if (!Roles.Contains(role)) throw new ArgumentOutOfRangeException(nameof(role));
+        return new Ordering(role, what, PeriodOf(at), isImageNew, PeriodOf(stateAt)).Canonical();
+
+        UpgradePeriod PeriodOf(SimTime time) => time >= activation ? UpgradePeriod.AfterActivation
+            : time >= announcement ? UpgradePeriod.BeforeActivation
+            : UpgradePeriod.BeforeAnnouncement;
+    }
+
+    internal static string NameOf(Enum value) => JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());
+
+    /// <summary>The ordering that stands for this one. Each line is a reason why a combination is not listed.</summary>
+    private Ordering Canonical() => this switch
+    {
+        // Without an event there is no time, and no start from a state.
+        { Event: OrderingEvent.None } =>
+            this with { Time = UpgradePeriod.BeforeActivation, State = UpgradePeriod.BeforeActivation },
+        // No state is newer than the start.
+        _ when State > Time => (this with { State = Time }).Canonical(),
+        // Before the activation there is nothing to roll back: the node restarts with the image that it has.
+        { Event: OrderingEvent.Upgrade, IsImageNew: false, Time: not UpgradePeriod.AfterActivation } =>
+            this with { Event = OrderingEvent.Restart },
+        // A node that is upgraded while it is offline restarts from an older state.
+        { Event: OrderingEvent.Upgrade } when State < Time => this with { Event = OrderingEvent.Restart },
+        // Another verifier's disk holds that node's chunks, and a copy of an older state is a backup.
+        { Event: OrderingEvent.Copy } when Role == Role.Verification || State < Time =>
+            this with { Event = OrderingEvent.Restore },
+        // A joiner knows only its snapshot, so it joins when that was taken.
+        { Event: OrderingEvent.Join } => this with { Time = State },
+        _ => this,
+    };
+}

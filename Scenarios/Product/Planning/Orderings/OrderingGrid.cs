@@ -1,0 +1,134 @@
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+using static FlowSim.Scenarios.Reading.Yaml;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Writes orderings as the cases of a grid, and study arms as its strategies, on one small network.</summary>
+/// <remarks>
+/// A case holds the same ordering of one execution node and of one verification node. Neither can change the other's
+/// outcome: a seal needs two receipts, so the other executors decide every result, and the other verifiers approve it.
+/// An arm's keys say how all nodes get the new image, and a case's keys only what happens to these two.
+/// </remarks>
+internal static class OrderingGrid
+{
+    /// <summary>The case in which all nodes follow the plan.</summary>
+    public const string AsPlanned = "as-planned";
+
+    /// <summary>The case in which a node of each role that does not execute is on the old image at activation.
+    /// </summary>
+    public const string Laggards = "other-roles-old";
+
+    public const int DowntimeSeconds = 3, SwapDelaySeconds = 20;
+
+    /// <summary>A height or view; about 56 s. Governance announces it at 20 s.</summary>
+    private const long Activation = 70;
+
+    private const int ActivationSeconds = 56, EndSeconds = 170;
+    private const string Old = "old", New = "new", NewVersion = "0.42.0";
+
+    private static readonly string[] Subjects = [.. Ordering.Roles.Select(NodeOf)];
+
+    /// <summary>The node whose orderings are simulated.</summary>
+    public static string NodeOf(Role role) => $"{NodesFormat.NameOf(role)}-003";
+
+    /// <summary>The keys of a scenario after its name, question, profile and seeds.</summary>
+    /// <param name="strategies">Written by <see cref="Strategy"/>.</param>
+    /// <param name="cases">Written by <see cref="Case"/> and <see cref="OtherCases"/>.</param>
+    public static YamlMapping Keys(IEnumerable<YamlMapping> strategies, IEnumerable<YamlMapping> cases) => Mapping(
+        ("nodes", Mapping(("consensus", 4), ("collection", 1), ("execution", 3), ("verification", 4), ("access", 1))),
+        ("pipeline", Mapping(("clusters", 1), ("workload", Mapping(("rate", 0.1))),
+            ("switches", Mapping(("ledger", "service"))))),
+        ("processing", Mapping(("reach-ledger", "1s"))),
+        ("epoch", Mapping(("views", 600), ("target-view-time", "800ms"))),
+        // The first epoch ends at once, so that a joiner is a member whenever it arrives.
+        ("state", Mapping(("view", 0), ("final-view", 9), ("phase", "committed"))),
+        ("protocol", Mapping(("staking-views", 500), ("dkg-phase-views", 20),
+            ("safety-threshold", StudySchedule.SafetyThreshold), ("extension-views", 100),
+            ("join-poll-interval", "1s"))),
+        ("upgrade", Mapping(("operators",
+            Mapping(("downtime", Seconds(DowntimeSeconds)), ("swap-delay", Seconds(SwapDelaySeconds)))))),
+        ("grid", Mapping(("strategies", strategies), ("cases", cases))),
+        ("duration", Mapping(("time", Seconds(EndSeconds)))), ("may-halt", true));
+
+    /// <summary>An arm as a strategy of the grid, with all chunks affected.</summary>
+    public static YamlMapping Strategy(string name, OrderingArm arm)
+    {
+        UpgradePlan plan = arm.Strategy.PlanFor(
+            new PlannedChange(NewVersion, Activation, 1, Seconds(ActivationSeconds), arm.Difference));
+        if (arm.HasMaxVersion) plan = plan with { Options = plan.Options.With("initial-max-version", "0.41") };
+        // Verifiers are swapped while execution pauses: they have checked the old results, and have no new ones yet.
+        (Role Role, int At)[] later = arm.SwapsVerifiers
+            ? [(Role.Verification, ActivationSeconds + SwapDelaySeconds / 2)]
+            : !arm.Strategy.HasActivation ? [.. Ordering.Roles.Select(role => (role, ActivationSeconds))]
+            : [];
+        plan = plan with
+        {
+            Options = plan.Options.With("knowledge", arm.ForgetsBeacons ? "memory-only" : null)
+                .With("verifiers", arm.SwapsVerifiers ? null : plan.Options.Find("verifiers")),
+            Old = arm.StopsLate ? Mapping() : plan.Old,
+            Rollouts = [.. later.Select(one => new PlannedRollout(New, All(one.Role), Seconds(one.At), Seconds(0)))],
+        };
+        // The rollout before the activation is over when the run begins.
+        plan = plan.With("initial", NodesFormat.Roles.Select(role => role.Role).Except(arm.Strategy.StopsAtActivation)
+            .Except(later.Select(one => one.Role)).Select(role => Mapping(("image", New), ("of", All(role)))));
+        YamlNode[] images = [plan.Image(Old, "0.41.0", isNew: false), plan.Image(New, NewVersion, isNew: true)];
+        return Mapping(("name", Quoted(name)),
+            ("protocol", plan.Governance.Count > 0 ? Mapping(("governance", plan.Governance)) : null),
+            ("upgrade", plan.Written(images, New, StudyText.Of)));
+    }
+
+    /// <summary>The cases that are no orderings.</summary>
+    public static YamlMapping[] OtherCases() =>
+    [
+        Mapping(("name", AsPlanned)),
+        Mapping(("name", Laggards), ("upgrade", Mapping(("mistakes", List(Act(ActFormat.Swap,
+            UpgradePlan.Named(["consensus-004", "collection-001", "access-001"]), ActivationSeconds - 8, Old)))))),
+    ];
+
+    /// <summary>An ordering as a case of the grid.</summary>
+    public static YamlMapping Case(Ordering ordering)
+    {
+        (int at, int stateAt) = (TimeIn(ordering.Time), TimeIn(ordering.State) - 3);
+        string image = ordering.IsImageNew ? New : Old;
+        YamlMapping nodes = UpgradePlan.Named(ordering.Event == OrderingEvent.Copy ? Subjects[..1] : Subjects);
+        bool joins = ordering.Event == OrderingEvent.Join;
+        bool isOffline = joins || (ordering.Event == OrderingEvent.Restart && ordering.State < ordering.Time);
+        // Until an event before the activation, or a late upgrade, the node is one that the rollout has not reached.
+        bool missesRollout = !joins && (ordering.Time < UpgradePeriod.AfterActivation
+            || ordering is { Event: OrderingEvent.Upgrade, IsImageNew: true });
+        YamlMapping stage = Act(ActFormat.Stage, nodes, at - 1, image);
+        YamlMapping?[] acts = ordering.Event switch
+        {
+            OrderingEvent.None => [ordering.IsImageNew ? stage : null],
+            OrderingEvent.Upgrade => [Act(ActFormat.Swap, nodes, at, image)],
+            OrderingEvent.Restart or OrderingEvent.Join => [stage, isOffline ? null : Act(ActFormat.Crash, nodes, at)],
+            OrderingEvent.Restore => [Act(ActFormat.Restore, nodes, at, image).With("backup", Seconds(stateAt))],
+            OrderingEvent.Copy => [Act(ActFormat.Clone, nodes, at, image).With("from", "execution-001")],
+            _ => throw new ArgumentOutOfRangeException(nameof(ordering)),
+        };
+        return Mapping(("name", ordering.Name), ("of", nodes),
+            ("protocol", joins ? Mapping(("members", List(Mapping(("of", nodes), ("joins", 1))))) : null),
+            ("upgrade", Mapping(("mistakes",
+                List([missesRollout ? Act(ActFormat.Swap, nodes, 1, Old) : null, .. acts])))),
+            ("faults", !isOffline ? null : List(Mapping(("crash", nodes),
+                ("during", FormattableString.Invariant($"{(joins ? 0 : stateAt)}s..{at}s"))))));
+    }
+
+    /// <summary>Seconds that keep an event, its downtime and a backup before it clear of the period's ends. After the
+    /// activation, nodes that stopped for it have caught up.</summary>
+    private static int TimeIn(UpgradePeriod period) => period switch
+    {
+        UpgradePeriod.BeforeAnnouncement => 13,
+        UpgradePeriod.BeforeActivation => 40,
+        _ => 100,
+    };
+
+    private static YamlMapping Act(string act, YamlMapping nodes, int at, string? image = null) =>
+        Mapping(("act", act), ("of", nodes), ("at", Seconds(at)), ("image", image));
+
+    private static YamlMapping All(Role role) => Mapping(("role", NodesFormat.NameOf(role)));
+
+    private static SimDuration Seconds(int seconds) => SimDuration.FromSeconds(seconds);
+}

@@ -1,0 +1,51 @@
+using System.Collections.Concurrent;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>The outcome of an ordering, from the run of its grid case.</summary>
+internal static class OrderingOutcomes
+{
+    private static readonly ConcurrentDictionary<(OrderingArm, string), Lazy<OrderingOutcome[]>> Known = [];
+
+    /// <summary>Simulates the ordering's case in this process, once for both roles.</summary>
+    public static OrderingOutcome Of(OrderingArm arm, Ordering ordering) =>
+        Known.GetOrAdd((arm, ordering.Name), _ => new Lazy<OrderingOutcome[]>(() =>
+        {
+            Measurement run = Simulate(arm, OrderingGrid.Case(ordering));
+            return [In(run, Role.Execution), In(run, Role.Verification)];
+        })).Value[ordering.Role == Role.Execution ? 0 : 1];
+
+    /// <summary>What became of a role's node in the run of a case.</summary>
+    public static OrderingOutcome In(Measurement run, Role role)
+    {
+        string node = OrderingGrid.NodeOf(role);
+        DivergenceCase[] cases =
+            [.. run.Divergence!.Cases.Where(one => one.Node.Equals(node, StringComparison.Ordinal))];
+        ProcessStart[] starts = [.. run.Starts.Where(one => one.Node.Equals(node, StringComparison.Ordinal))];
+        if (cases.Any(one => one.Divergence is not null)) return OrderingOutcome.Diverges;
+        if (cases.Any(one => one.IsStuck) || starts is not [.., { EndedBy: null, WorksSinceSeconds: >= 0 }])
+            return OrderingOutcome.Stuck;
+        // With a suitable image on its disk, a node that exits as outdated is back after an ordinary downtime.
+        return starts.Zip(starts.Skip(1)).Any(pair => pair.First.EndedBy == StopCause.Outdated
+            && pair.Second.StartedAtSeconds - pair.First.EndedAtSeconds > OrderingGrid.DowntimeSeconds + 1)
+            ? OrderingOutcome.Stops
+            : OrderingOutcome.Correct;
+    }
+
+    /// <summary>The run of one case of the grid.</summary>
+    public static Measurement Simulate(OrderingArm arm, YamlMapping one)
+    {
+        YamlMapping scenario = Yaml.Mapping(("name", "ordering"), ("question", "Is this ordering safe?"),
+                ("profile", "mainnet-2026"), ("seeds", Yaml.List(1)))
+            .With(OrderingGrid.Keys([OrderingGrid.Strategy(arm.Strategy.Name, arm)], [one]));
+        PlannedRun run = Plan.Of(ScenarioFile.Of("ordering.yaml",
+            BlockText.Of(Yaml.Mapping(("format", 2), ("scenarios", Yaml.List(scenario))))), isWatched: false)[0];
+        var observer = new RunObserver(run.Key, run.Spec, run.Scenario.WarmupViews);
+        return observer.Measure(Simulation.Run(run.Spec, [observer]));
+    }
+}
