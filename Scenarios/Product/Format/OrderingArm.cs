@@ -25,6 +25,7 @@ internal sealed record OrderingArm(StrategySetup Strategy)
     /// <summary>One strategy of a study, with the study's safeguards and options.</summary>
     public static OrderingArm Of(WrittenStudy study, StrategySetup strategy) => new(strategy)
     {
+        HasMaxVersion = study.HasMaxVersion && strategy == StrategySetup.Hcu,
         StopsLate = study.StopsLate,
         Difference = study.Change.Difference,
     };

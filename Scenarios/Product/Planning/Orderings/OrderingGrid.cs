@@ -1,6 +1,7 @@
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
+using FlowSim.Upgrades;
 using static FlowSim.Scenarios.Reading.Yaml;
 
 namespace FlowSim.Scenarios.Planning;
@@ -56,12 +57,16 @@ internal static class OrderingGrid
     public static YamlMapping Strategy(string name, OrderingArm arm)
     {
         UpgradePlan plan = arm.Strategy.PlanFor(
-            new PlannedChange(NewVersion, Activation, 1, Seconds(ActivationSeconds), arm.Difference));
-        if (arm.HasMaxVersion) plan = plan with { Options = plan.Options.With("initial-max-version", "0.41") };
+            new PlannedChange(NewVersion, Activation, 1, Seconds(ActivationSeconds), arm.Difference)
+            {
+                MaxVersion = arm.HasMaxVersion ? SemanticVersion.Parse(NewVersion)!.ToMaximum() : null,
+            });
         // Verifiers are swapped while execution pauses: they have checked the old results, and have no new ones yet.
         (Role Role, int At)[] later = arm.SwapsVerifiers
             ? [(Role.Verification, ActivationSeconds + SwapDelaySeconds / 2)]
             : !arm.Strategy.HasActivation ? [.. Ordering.Roles.Select(role => (role, ActivationSeconds))]
+            // Their signals activate the version a safety threshold later.
+            : plan.ActivatesItself ? [(Role.Consensus, ActivationSeconds - 26)]
             : [];
         plan = plan with
         {
