@@ -51,10 +51,10 @@ internal static class FitRun
         var all = (YamlMapping)YamlText.Parse(profile);
         static string NameOf(YamlNode entry) => ((YamlScalar)((YamlMapping)entry).Find("name")!).Text;
         YamlNode[] assumed = [.. all.Find("assumed")!.Each.Cast<YamlMapping>()
-            .Select(one => YamlEdit.With(one, "instead", new YamlList(one.At, [.. one.Find("instead")!.Each.Where(
+            .Select(one => one.With("instead", new YamlList(one.At, [.. one.Find("instead")!.Each.Where(
                 other => kept.Contains($"{NameOf(one)}={NameOf(other)}", StringComparer.Ordinal))])))
             .Where(one => !one.Find("instead")!.SaysNothing)];
         return InputFile.Of("few.yaml",
-            Encoding.UTF8.GetBytes(BlockText.Of(YamlEdit.With(all, "assumed", new YamlList(all.At, assumed)))));
+            Encoding.UTF8.GetBytes(BlockText.Of(all.With("assumed", new YamlList(all.At, assumed)))));
     }
 }
