@@ -55,6 +55,7 @@ public static class ResultText
         Statement own = result switch
         {
             { RareCause: { } risks } => RareCauseText.Of(risks, isShort),
+            { Limitations: { } table } => LimitationsText.Of(result, table, isShort),
             { Map: { } map } => MapText.Of(map),
             { Tune: { } tune } => new TuneText(result, tune).Of(isShort),
             { Sensitivity: { } sensitivity } => SensitivityStatement.Of(result, sensitivity, isShort),

@@ -166,6 +166,10 @@ public sealed record ScenarioResult
     /// <summary>A grid's criteria by strategy.</summary>
     public IReadOnlyList<ScoreResult> Scoreboard { get; init; } = [];
 
+    /// <summary>The mechanisms of a study that enumerates orderings, which has no <see cref="Divergence"/>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public LimitationsResult? Limitations { get; init; }
+
     /// <summary>How often nodes diverged, with every case; null without an upgrade.</summary>
     [JsonIgnore]
     public DivergenceResult? Divergence { get; init; }

@@ -289,6 +289,7 @@ internal static class FilesPage
             DivergenceCasesCsv.Columns);
         Write(ArmsCsv.File, "One row per arm, condition and metric of an upgrade study. A column for each factor of "
             + "a sweep follows, with durations in seconds and shares from 0 to 1.", ArmsCsv.Columns);
+        Write(OrderingsCsv.File, "One row per mechanism and [ordering](../orderings.md).", OrderingsCsv.Columns);
         Write("divergence-rates.csv", "One row per divergence rate.", DivergenceRatesCsv.Columns);
         Write(DivergenceRatesCsv.GroupsFile, "The rates of restarts, restores, copies and joins by image and state. It "
             + "has the columns of `divergence-rates.csv`, and then these.", DivergenceRatesCsv.GroupColumns);

@@ -64,6 +64,7 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
                 More = [.. ((Panel?[])[rates.Chart(), Scores(result)]).OfType<Panel>()],
             },
             { RareCause: { } risks } => RiskOverview.Of(risks),
+            { Limitations: { } table } => Mechanisms.OverviewOf(table),
             { Map: { } map } => From(MapNumbers(map), pictures.OfType<Map>().FirstOrDefault()),
             { Tune: { } tune } => Search(result, tune, sets, pictures.OfType<Trades>().FirstOrDefault()),
             { Sensitivity: { } sensitivity } => VariantOverview.Of(sensitivity),

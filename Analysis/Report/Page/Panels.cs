@@ -16,6 +16,7 @@ namespace FlowSim.Analysis.Report.Page;
 [JsonDerivedType(typeof(Lanes))]
 [JsonDerivedType(typeof(Map))]
 [JsonDerivedType(typeof(Margins))]
+[JsonDerivedType(typeof(Mechanisms))]
 [JsonDerivedType(typeof(Settings))]
 [JsonDerivedType(typeof(Software))]
 [JsonDerivedType(typeof(Tables))]

@@ -22,10 +22,28 @@ internal sealed record OrderingArm(StrategySetup Strategy)
     /// </summary>
     public bool SwapsVerifiers { get; init; }
 
+    /// <summary>What it assumes beyond flow-go, as clauses.</summary>
+    public IEnumerable<string> Assumes
+    {
+        get
+        {
+            if (HasMaxVersion) yield return "boundaries give a maximum version";
+            if (Strategy == StrategySetup.Hcu && !SwapsVerifiers) yield return "verification nodes stop by themselves";
+            if (Strategy == StrategySetup.WhenReady) yield return "blocks signal readiness";
+            if (StrategyFormat.Kinds.First(kind => kind.Name.Equals(Strategy.Name, StringComparison.Ordinal)) is
+                { Ahead: not null, Condition: { } condition })
+                yield return $"each block's rules follow from '{condition.Key}'";
+            if (!StopsLate && (Strategy == StrategySetup.ProtocolVersion || Strategy == StrategySetup.WhenReady))
+                yield return "the old image stops before the first new block, not after it";
+        }
+    }
+
     /// <summary>One strategy of a study, with the study's safeguards and options.</summary>
     public static OrderingArm Of(WrittenStudy study, StrategySetup strategy) => new(strategy)
     {
-        HasMaxVersion = study.HasMaxVersion && strategy == StrategySetup.Hcu,
+        HasMaxVersion = strategy == StrategySetup.Hcu && study.HasMaxVersion,
+        ForgetsBeacons = strategy == StrategySetup.Hcu && study.Orderings is { ForgetsBeacons: true },
+        SwapsVerifiers = strategy == StrategySetup.Hcu && study.Orderings is { SwapsVerifiers: true },
         StopsLate = study.StopsLate,
         Difference = study.Change.Difference,
     };

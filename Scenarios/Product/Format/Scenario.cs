@@ -36,6 +36,9 @@ public sealed record Scenario
     /// <summary>The keys that its <c>upgrade-study</c> expands to, with its other keys; null without one.</summary>
     internal YamlMapping? Expansion { get; init; }
 
+    /// <summary>The strategies of its grid, if a study with <c>orderings</c> generated that; otherwise empty.</summary>
+    internal IReadOnlyList<OrderingArm> OrderingArms { get; init; } = [];
+
     /// <summary>When its <c>upgrade-study</c> plans the activation; null without one.</summary>
     internal SimTime? StudyActivation { get; init; }
 

@@ -12,6 +12,9 @@ internal sealed record ExpandedStudy(
 {
     /// <summary>One for each set or cell of the expansion, in order.</summary>
     public IReadOnlyList<Analysis.Result.StudyArm> Arms { get; init; } = [];
+
+    /// <inheritdoc cref="Scenario.OrderingArms"/>
+    public IReadOnlyList<OrderingArm> OrderingArms { get; init; } = [];
 }
 
 /// <summary>Keys of a scenario that an <c>upgrade-study</c> would have to override or ignore.</summary>

@@ -19,6 +19,9 @@ internal sealed record WrittenStudy(
     /// <summary>The cause on which seeds are stratified; null for plain seeds.</summary>
     public WrittenRareCause? RareCause { get; init; }
 
+    /// <summary>The orderings to enumerate; null to sample upgrades.</summary>
+    public WrittenOrderings? Orderings { get; init; }
+
     /// <summary>The factor of <c>time-compression</c>, and where it is written; null for <c>auto</c>.</summary>
     public (int Factor, Place At)? Compression { get; init; }
 
@@ -227,7 +230,7 @@ internal static class StudyFormat
 
     public static readonly Field<WrittenStudy> Key = new("upgrade-study", new Section<WrittenStudy>("an upgrade study",
         [Strategies, Change, Rollout, Restarts, Restores, Joiners, Operators, CompressionFormat.InStudy,
-            RareCauseFormat.Key, OldImageStops, MaxVersion], Build)
+            RareCauseFormat.Key, OldImageStops, MaxVersion, OrderingFormat.Key], Build)
     {
         Advice = KeyHints.Empty,
         KeyAdvice = KeyHints.InStudy,
@@ -251,6 +254,7 @@ internal static class StudyFormat
             at.Or(Restarts, null), at.Or(Restores, null), at.Or(Joiners, null), operators)
         {
             RareCause = at.Or(RareCauseFormat.Key, null!),
+            Orderings = at.Or(OrderingFormat.Key, null!),
             StopsLate = at.Or(OldImageStops, false),
             HasMaxVersion = at.Or(MaxVersion, false),
             Compression = at.Or(CompressionFormat.InStudy, null) is { } factor

@@ -148,6 +148,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             ? new SnapshotLayer(snapshot, profile, named, text.World)
             : null;
         profile = saved?.Profile ?? profile;
+        if (OrderingExpansion.IsAsked(text)) text = OrderingExpansion.Of(text) with { Seeds = text.Seeds };
         if (text.Study is not null) text = StudyExpansion.Of(text, profile, files) with { Seeds = text.Seeds };
         OtherWorlds others = new(text, profile);
         (IReadOnlyList<OtherWorld> below, IReadOnlyList<OtherWorld> above) = others.LayersOf(otherwise);
@@ -186,6 +187,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             Expansion = text.Expanded?.Scenario,
             StudyActivation = text.Expanded?.Activation,
             Arms = text.Expanded?.Arms ?? [],
+            OrderingArms = text.Expanded?.OrderingArms ?? [],
             Network = network.Over(matrix),
             Written = world.Written,
             Processing = world.Processing(),

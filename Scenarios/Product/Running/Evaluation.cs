@@ -91,6 +91,18 @@ internal static class Evaluation
         ScenarioOutcome framed = OfGrid(on);
         ScoreResult[] scores = [.. grid.Scoreboard.Select(score =>
             new ScoreResult(score.Criterion, score.Strategy, score.Verdict, score.Met, score.Seeds))];
+        if (on.Scenario.OrderingArms.Count > 0)
+        {
+            LimitationsResult table = LimitationsEvaluation.Of(on, grid);
+            ShownBy? example = table.Mechanisms.First(one => one.Name.Equals(table.Subject, StringComparison.Ordinal))
+                .Orderings.MaxBy(one => one.Outcome)?.Run;
+            return framed with
+            {
+                Result = framed.Result with { Scoreboard = scores, Limitations = table },
+                Example = example is null ? framed.Example : new RunKey(on.Scenario.Name, example.Set, example.Seed),
+            };
+        }
+
         return framed with { Result = framed.Result with { Scoreboard = scores }, Grid = grid, Complaints = [] };
     }
 
@@ -140,7 +152,8 @@ internal static class Evaluation
     };
 
     private static ScenarioOutcome OfGrid(OnRecord on) =>
-        Framed(on, on.IsStudy ? StudyKind.Divergence : StudyKind.Grid,
+        on.Scenario.OrderingArms.Count > 0 ? Framed(on, StudyKind.Grid, ReportKind.Limitations)
+        : Framed(on, on.IsStudy ? StudyKind.Divergence : StudyKind.Grid,
             on.Scenario.Grid is null ? ReportKind.Divergence : ReportKind.Grid);
 
     /// <summary>The first run that diverged, halted or got stuck; null for none.</summary>

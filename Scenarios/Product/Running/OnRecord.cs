@@ -81,7 +81,9 @@ public sealed record OnRecord(
 
         return new OnRecord(scenario, planned.Length, runs)
         {
-            Divergence = scenario.Strata is null ? DivergenceEvaluation.Of(planned, runs) : null,
+            Divergence = scenario is { Strata: null, OrderingArms: [] }
+                ? DivergenceEvaluation.Of(planned, runs)
+                : null,
         };
     }
 

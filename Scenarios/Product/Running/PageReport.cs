@@ -69,6 +69,8 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
         Panel?[] pictures = outcome switch
         {
             { Map: { } map } => [Map.Of(map, outcome.Result.Sets), Software.Of(runs, ["cell"], set => [set])],
+            { Result.Limitations: not null } => [Software.Of(runs, ["mechanism", "ordering"],
+                set => [.. ScenarioGrid.PartsOf(set).Take(2)])],
             { Grid: { } grid } =>
             [
                 Software.Of(runs, ["strategy", "case", "sensitivity"], ScenarioGrid.PartsOf),

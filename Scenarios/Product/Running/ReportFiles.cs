@@ -82,6 +82,8 @@ internal static class ReportFiles
             and { Judged: { } judged })
             reports.Text("compare.csv", text => files.Compare(text, judged, runs));
         if (outcome.Result.Arms.Count > 0) reports.Text(ArmsCsv.File, text => ArmsCsv.Write(text, outcome.Result));
+        if (outcome.Result.Limitations is not null)
+            reports.Text(OrderingsCsv.File, text => OrderingsCsv.Write(text, outcome.Result));
         if (outcome.Map is { } map) reports.Text("map.csv", text => files.Map(text, map));
         if (outcome.Grid is { } grid)
         {
@@ -136,11 +138,11 @@ internal static class ReportFiles
         StatementWriter.Markdown(ResultText.Of(result, isShort: false));
 
     private static SummaryTable? StartsOf(ScenarioOutcome outcome, ReportFolder reports) =>
-        reports.Compression is null ? RatesTable.Of(outcome.Rates.Runs) : null;
+        reports.Compression is null && outcome.Result.Limitations is null ? RatesTable.Of(outcome.Rates.Runs) : null;
 
     private static SummaryTable[] TablesOf(ScenarioOutcome outcome) => outcome switch
     {
-        { Report: ReportKind.Divergence } => [],
+        { Report: ReportKind.Divergence or ReportKind.Limitations } => [],
         { Map: { } map } => [outcome.On!.WithLength(MapTable.Of(map))],
         { Sensitivity: not null } =>
             [SummaryTable.Of(outcome.Judged!.Study) with { Title = "All metrics under the assumed model" }],

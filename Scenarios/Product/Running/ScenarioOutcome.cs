@@ -7,7 +7,7 @@ namespace FlowSim.Scenarios.Running;
 
 /// <summary>The main Markdown report of an outcome, whose file has this name in lower case. The arms of
 /// an upgrade study count as a grid, and a study with a rare cause has divergence.md alone.</summary>
-internal enum ReportKind { Summary, Compare, Map, Grid, Divergence, Sensitivity, Robustness }
+internal enum ReportKind { Summary, Compare, Map, Grid, Divergence, Sensitivity, Robustness, Limitations }
 
 /// <summary>All that the evaluation of one scenario found. Exporters only format it.</summary>
 /// <param name="Result">The typed result.</param>

@@ -21,15 +21,22 @@ internal static class OrderingGrid
     /// </summary>
     public const string Laggards = "other-roles-old";
 
+    /// <summary>The images.</summary>
+    public const string Old = "old", New = "new";
+
     public const int DowntimeSeconds = 3, SwapDelaySeconds = 20;
 
     /// <summary>A height or view; about 56 s. Governance announces it at 20 s.</summary>
     private const long Activation = 70;
 
-    private const int ActivationSeconds = 56, EndSeconds = 170;
-    private const string Old = "old", New = "new", NewVersion = "0.42.0";
+    private const int ActivationSeconds = 56, EndSeconds = 195;
+    private const string NewVersion = "0.42.0";
 
     private static readonly string[] Subjects = [.. Ordering.Roles.Select(NodeOf)];
+
+    /// <summary>The first epoch needs three verifiers without a joiner; after it, the same three check every chunk.
+    /// </summary>
+    private static readonly YamlMapping Leaver = Mapping(("of", Verifiers(4)), ("leaves-after", 0));
 
     /// <summary>The node whose orderings are simulated.</summary>
     public static string NodeOf(Role role) => $"{NodesFormat.NameOf(role)}-003";
@@ -47,7 +54,7 @@ internal static class OrderingGrid
         ("state", Mapping(("view", 0), ("final-view", 9), ("phase", "committed"))),
         ("protocol", Mapping(("staking-views", 500), ("dkg-phase-views", 20),
             ("safety-threshold", StudySchedule.SafetyThreshold), ("extension-views", 100),
-            ("join-poll-interval", "1s"))),
+            ("join-poll-interval", "1s"), ("members", List(Leaver)))),
         ("upgrade", Mapping(("operators",
             Mapping(("downtime", Seconds(DowntimeSeconds)), ("swap-delay", Seconds(SwapDelaySeconds)))))),
         ("grid", Mapping(("strategies", strategies), ("cases", cases))),
@@ -61,19 +68,23 @@ internal static class OrderingGrid
             {
                 MaxVersion = arm.HasMaxVersion ? SemanticVersion.Parse(NewVersion)!.ToMaximum() : null,
             });
-        // Verifiers are swapped while execution pauses: they have checked the old results, and have no new ones yet.
-        (Role Role, int At)[] later = arm.SwapsVerifiers
-            ? [(Role.Verification, ActivationSeconds + SwapDelaySeconds / 2)]
-            : !arm.Strategy.HasActivation ? [.. Ordering.Roles.Select(role => (role, ActivationSeconds))]
+        // Without a stop, no time to swap a verifier suits every chunk: the last old ones can be fetched only when the
+        // executors are back, along with the first new ones. A late verifier approves those, so that sealing goes on.
+        (Role Role, YamlMapping Of, int At)[] later = arm.SwapsVerifiers ?
+            [
+                (Role.Verification, Verifiers(1, 3), ActivationSeconds + SwapDelaySeconds / 2),
+                (Role.Verification, Verifiers(2), ActivationSeconds + 3 * SwapDelaySeconds),
+            ]
+            : !arm.Strategy.HasActivation ? [.. Ordering.Roles.Select(role => (role, All(role), ActivationSeconds))]
             // Their signals activate the version a safety threshold later.
-            : plan.ActivatesItself ? [(Role.Consensus, ActivationSeconds - 26)]
+            : plan.ActivatesItself ? [(Role.Consensus, All(Role.Consensus), ActivationSeconds - 26)]
             : [];
         plan = plan with
         {
             Options = plan.Options.With("knowledge", arm.ForgetsBeacons ? "memory-only" : null)
                 .With("verifiers", arm.SwapsVerifiers ? null : plan.Options.Find("verifiers")),
             Old = arm.StopsLate ? Mapping() : plan.Old,
-            Rollouts = [.. later.Select(one => new PlannedRollout(New, All(one.Role), Seconds(one.At), Seconds(0)))],
+            Rollouts = [.. later.Select(one => new PlannedRollout(New, one.Of, Seconds(one.At), Seconds(0)))],
         };
         // The rollout before the activation is over when the run begins.
         plan = plan.With("initial", NodesFormat.Roles.Select(role => role.Role).Except(arm.Strategy.StopsAtActivation)
@@ -95,14 +106,12 @@ internal static class OrderingGrid
     /// <summary>An ordering as a case of the grid.</summary>
     public static YamlMapping Case(Ordering ordering)
     {
-        (int at, int stateAt) = (TimeIn(ordering.Time), TimeIn(ordering.State) - 3);
+        (int at, int stateAt) = (TimeIn(ordering.Time), StateTimeIn(ordering.State));
         string image = ordering.IsImageNew ? New : Old;
         YamlMapping nodes = UpgradePlan.Named(ordering.Event == OrderingEvent.Copy ? Subjects[..1] : Subjects);
         bool joins = ordering.Event == OrderingEvent.Join;
         bool isOffline = joins || (ordering.Event == OrderingEvent.Restart && ordering.State < ordering.Time);
-        // Until an event before the activation, or a late upgrade, the node is one that the rollout has not reached.
-        bool missesRollout = !joins && (ordering.Time < UpgradePeriod.AfterActivation
-            || ordering is { Event: OrderingEvent.Upgrade, IsImageNew: true });
+        bool missesRollout = !joins && BeginOf(ordering) == 0;
         YamlMapping stage = Act(ActFormat.Stage, nodes, at - 1, image);
         YamlMapping?[] acts = ordering.Event switch
         {
@@ -114,12 +123,22 @@ internal static class OrderingGrid
             _ => throw new ArgumentOutOfRangeException(nameof(ordering)),
         };
         return Mapping(("name", ordering.Name), ("of", nodes),
-            ("protocol", joins ? Mapping(("members", List(Mapping(("of", nodes), ("joins", 1))))) : null),
+            ("protocol", joins ? Mapping(("members", List(Leaver, Mapping(("of", nodes), ("joins", 1))))) : null),
             ("upgrade", Mapping(("mistakes",
                 List([missesRollout ? Act(ActFormat.Swap, nodes, 1, Old) : null, .. acts])))),
             ("faults", !isOffline ? null : List(Mapping(("crash", nodes),
                 ("during", FormattableString.Invariant($"{(joins ? 0 : stateAt)}s..{at}s"))))));
     }
+
+    /// <summary>The second from which the node's outcome counts. Up to an event after the activation it follows the
+    /// plan, which has its own orderings. Before any other, and before a late upgrade, no rollout has reached it.
+    /// </summary>
+    public static int BeginOf(Ordering ordering) =>
+        ordering.Time < UpgradePeriod.AfterActivation || ordering is { Event: OrderingEvent.Upgrade, IsImageNew: true }
+            ? 0
+            : StateTimeIn(ordering.Time);
+
+    private static int StateTimeIn(UpgradePeriod period) => TimeIn(period) - DowntimeSeconds;
 
     /// <summary>Seconds that keep an event, its downtime and a backup before it clear of the period's ends. After the
     /// activation, nodes that stopped for it have caught up.</summary>
@@ -134,6 +153,9 @@ internal static class OrderingGrid
         Mapping(("act", act), ("of", nodes), ("at", Seconds(at)), ("image", image));
 
     private static YamlMapping All(Role role) => Mapping(("role", NodesFormat.NameOf(role)));
+
+    private static YamlMapping Verifiers(params int[] numbers) =>
+        UpgradePlan.Named(numbers.Select(number => FormattableString.Invariant($"verification-{number:000}")));
 
     private static SimDuration Seconds(int seconds) => SimDuration.FromSeconds(seconds);
 }

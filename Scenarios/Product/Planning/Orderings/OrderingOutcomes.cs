@@ -17,25 +17,28 @@ internal static class OrderingOutcomes
         Known.GetOrAdd((arm, ordering.Name), _ => new Lazy<OrderingOutcome[]>(() =>
         {
             Measurement run = Simulate(arm, OrderingGrid.Case(ordering));
-            return [In(run, Role.Execution), In(run, Role.Verification)];
+            return [.. Ordering.Roles.Select(role => In(run, ordering with { Role = role }))];
         })).Value[ordering.Role == Role.Execution ? 0 : 1];
 
-    /// <summary>What became of a role's node in the run of a case.</summary>
-    public static OrderingOutcome In(Measurement run, Role role)
+    /// <summary>What became of an ordering's node in the run of its case.</summary>
+    public static OrderingOutcome In(Measurement run, Ordering ordering)
     {
-        string node = OrderingGrid.NodeOf(role);
-        DivergenceCase[] cases =
-            [.. run.Divergence!.Cases.Where(one => one.Node.Equals(node, StringComparison.Ordinal))];
-        ProcessStart[] starts = [.. run.Starts.Where(one => one.Node.Equals(node, StringComparison.Ordinal))];
-        if (cases.Any(one => one.Divergence is not null)) return OrderingOutcome.Diverges;
-        if (cases.Any(one => one.IsStuck) || starts is not [.., { EndedBy: null, WorksSinceSeconds: >= 0 }])
-            return OrderingOutcome.Stuck;
+        if (DivergedIn(run, ordering) is not null) return OrderingOutcome.Diverges;
+        ProcessStart[] starts = [.. run.Starts.Where(one => IsOf(ordering, one.Node)
+            && !(one.EndedAtSeconds < OrderingGrid.BeginOf(ordering)))];
+        if (run.Divergence!.Cases.Any(one => one.IsStuck && IsOf(ordering, one.Node))
+            || starts is not [.., { EndedBy: null, WorksSinceSeconds: >= 0 }]) return OrderingOutcome.Stuck;
         // With a suitable image on its disk, a node that exits as outdated is back after an ordinary downtime.
         return starts.Zip(starts.Skip(1)).Any(pair => pair.First.EndedBy == StopCause.Outdated
             && pair.Second.StartedAtSeconds - pair.First.EndedAtSeconds > OrderingGrid.DowntimeSeconds + 1)
             ? OrderingOutcome.Stops
             : OrderingOutcome.Correct;
     }
+
+    /// <summary>The case in which its node diverged; null if it did not, or was repaired before the event.</summary>
+    public static DivergenceCase? DivergedIn(Measurement run, Ordering ordering) =>
+        run.Divergence!.Cases.FirstOrDefault(one => IsOf(ordering, one.Node) && one.Divergence is { } divergence
+            && !(divergence.RepairedAt?.TotalSeconds < OrderingGrid.BeginOf(ordering)));
 
     /// <summary>The run of one case of the grid.</summary>
     public static Measurement Simulate(OrderingArm arm, YamlMapping one)
@@ -48,4 +51,7 @@ internal static class OrderingOutcomes
         var observer = new RunObserver(run.Key, run.Spec, run.Scenario.WarmupViews);
         return observer.Measure(Simulation.Run(run.Spec, [observer]));
     }
+
+    private static bool IsOf(Ordering ordering, string node) =>
+        node.Equals(OrderingGrid.NodeOf(ordering.Role), StringComparison.Ordinal);
 }

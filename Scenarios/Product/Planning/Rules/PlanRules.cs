@@ -180,6 +180,8 @@ public static class PlanNotes
     {
         PlannedRun[] sets = [.. runs.DistinctBy(run => run.Set)];
         Scenario scenario = sets[0].Scenario;
+        // Generated orderings make on purpose the mistakes that notes warn of.
+        if (scenario.OrderingArms.Count > 0) return [.. PlanRules.Notes(scenario).Select(note => note.Text)];
         return
         [
             .. PlanRules.Notes(scenario).Select(note => note.Text), .. scenario.Notes,

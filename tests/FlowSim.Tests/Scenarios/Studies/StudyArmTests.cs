@@ -1,3 +1,4 @@
+using FlowSim.Tests.Divergence;
 using FlowSim.Tests.Upgrades;
 using static FlowSim.Tests.Scenarios.Studies.SomeStudy;
 

@@ -1,0 +1,153 @@
+using System.IO;
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>A cell of a table whose columns are upgrade mechanisms.</summary>
+/// <param name="Text">Its text.</param>
+/// <param name="Tone">Its colour.</param>
+/// <param name="Run">The run that shows it; null for none.</param>
+/// <param name="Story">What that run shows.</param>
+internal sealed record MechanismCell(string Text, Tone Tone, ShownBy? Run, string Story);
+
+/// <summary>A row of such a table, with what its label means.</summary>
+internal sealed record MechanismRow(string Label, string Meaning, IReadOnlyList<MechanismCell> Cells);
+
+/// <summary>The rows of the limitations table and of the lists of orderings, for all formats.</summary>
+internal static class LimitationsTables
+{
+    /// <summary>What a mechanism does that removes each limitation, and the limitation itself.</summary>
+    public static readonly IReadOnlyList<(string Removed, string Present)> Limitations =
+    [
+        ("covers all roles", "nothing stops an outdated node of some role"),
+        ("needs no standby", "operators must act at the activation"),
+        ("reaches joining nodes", "a new node can miss the announcement"),
+        ("refuses too-new software", "a new image processes old blocks"),
+    ];
+
+    public static readonly IReadOnlyList<(string Number, string Text)> Goals =
+    [
+        ("i", "upgrade all roles"), ("ii", "no coordinated restarts"), ("iii", "no doubt about a block's rules"),
+    ];
+
+    public static IReadOnlyList<MechanismRow> Main(LimitationsResult result)
+    {
+        MechanismRow Row(string label, string meaning, Func<MechanismResult, MechanismCell> cell) =>
+            new(label, meaning, [.. result.Mechanisms.Select(cell)]);
+
+        return
+        [
+            .. Limitations.Select((words, i) => Row(Invariant($"{i + 1} {words.Removed}"), $"no: {words.Present}",
+                one => Removed(one, one.Limitations[i]))),
+            Row("goals met", string.Join("; ", Goals.Select(goal => $"{goal.Number} {goal.Text}")), GoalsMet),
+            Row("execution paused", "in an upgrade that goes as planned", one => new MechanismCell(
+                one.ExecutionPausedSeconds is { } seconds ? Invariant($"{seconds:0} s") : "?", Tone.Plain,
+                one.PlannedRun, $"{one.Name}: all nodes follow the plan.")),
+            Row("unsafe orderings", "the node diverges",
+                one => Counted(one, OrderingOutcome.Diverges, one.Orderings)),
+            .. Ordering.Roles.Select(role => Row($"  of {Ordering.NameOf(role)} nodes", "", one => Counted(
+                one, OrderingOutcome.Diverges, [.. one.Orderings.Where(of => of.Ordering.Role == role)]))),
+            Row("stuck orderings", "it does not diverge, but never works again",
+                one => Counted(one, OrderingOutcome.Stuck, one.Orderings)),
+            Row("in flow-go", "", one => new MechanismCell(Ordering.NameOf(one.InFlowGo), Tone.Plain, null, "")),
+        ];
+    }
+
+    /// <summary>The orderings that have a wanted outcome under some mechanism.</summary>
+    public static IReadOnlyList<MechanismRow> Orderings(
+        LimitationsResult result, Func<OrderingOutcome, bool> isWanted) =>
+    [
+        .. from ordering in Ordering.All
+           let cells = result.Mechanisms.Select(one =>
+               (Mechanism: one, Result: one.Orderings.FirstOrDefault(of => of.Ordering == ordering))).ToArray()
+           where cells.Any(cell => cell.Result is { } known && isWanted(known.Outcome))
+           select new MechanismRow($"{Ordering.NameOf(ordering.Role)}{PlainTable.GroupMark}{Described(ordering)}", "",
+           [
+               .. cells.Select(cell => cell.Result is not { } of ? new MechanismCell("?", Tone.Plain, null, "")
+                   : new MechanismCell(Ordering.NameOf(of.Outcome) + (of.Limitation is { } n ? Invariant($" ({n})") : ""),
+                       of.Outcome >= OrderingOutcome.Stuck ? Tone.Bad : Tone.Plain, of.Run, Story(cell.Mechanism, of))),
+           ]),
+    ];
+
+    public static SummaryTable Table(LimitationsResult result, string title, IReadOnlyList<MechanismRow> rows) => new(
+        title, ["", .. result.Mechanisms.Select(one => one.Name)],
+        [.. rows.Select(row => (string[])[row.Label, .. row.Cells.Select(cell => cell.Text)])], []);
+
+    public static string Words(Enum value) => Ordering.NameOf(value).Replace('-', ' ');
+
+    /// <summary>For instance <c>restore after activation, state from before activation, new image</c>.</summary>
+    public static string Described(Ordering one) =>
+        (one.Event == OrderingEvent.None ? "no event" : $"{Words(one.Event)} {Words(one.Time)}")
+        + (one.State == one.Time ? "" : $", state from {Words(one.State)}")
+        + (one.IsImageNew ? ", new image" : ", old image");
+
+    private static string Story(MechanismResult mechanism, OrderingResult one) =>
+        $"{mechanism.Name}, {one.Run.Node}: {Described(one.Ordering)}. " + one.Outcome switch
+        {
+            OrderingOutcome.Correct => "It stays correct.",
+            OrderingOutcome.Stops => "It stops until its operator changes the image.",
+            OrderingOutcome.Stuck => "It is stuck.",
+            _ => Invariant($"It diverges: {Limitations[one.Limitation!.Value - 1].Present}."),
+        };
+
+    private static MechanismCell Removed(MechanismResult mechanism, CriterionResult one) => new(
+        one.IsMet switch { true => "yes", false => "no", null => "?" },
+        one.IsMet switch { true => Tone.Good, false => Tone.Bad, null => Tone.Plain }, one.Run,
+        StoryOf(mechanism, one.Run) ?? $"{mechanism.Name}: " + (one.IsMet is false
+            ? $"{Limitations[one.Number - 1].Present}."
+            : $"this run tests whether it {Limitations[one.Number - 1].Removed}."));
+
+    private static MechanismCell GoalsMet(MechanismResult mechanism)
+    {
+        string[] met = [.. mechanism.Goals.Where(goal => goal.IsMet is not false)
+            .Select(goal => Goals[goal.Number - 1].Number + (goal.IsMet is null ? "?" : ""))];
+        CriterionResult shown = mechanism.Goals.LastOrDefault(goal => goal.IsMet is false, mechanism.Goals[^1]);
+        return new MechanismCell(met.Length == 0 ? "none" : string.Join(", ", met), Tone.Plain, shown.Run,
+            $"This run {(shown.IsMet is false ? "misses" : "tests")} goal {Goals[shown.Number - 1].Number}. "
+            + StoryOf(mechanism, shown.Run));
+    }
+
+    private static MechanismCell Counted(
+        MechanismResult mechanism, OrderingOutcome outcome, IReadOnlyList<OrderingResult> all)
+    {
+        OrderingResult[] found = [.. all.Where(one => one.Outcome == outcome)];
+        OrderingResult? shown = found.FirstOrDefault() ?? all.FirstOrDefault(one => one.Ordering.IsImageNew
+            && one.Ordering is { Event: OrderingEvent.Restore, Time: UpgradePeriod.AfterActivation });
+        return new MechanismCell(Invariant($"{found.Length} of {all.Count}"), found.Length > 0 ? Tone.Bad : Tone.Plain,
+            shown?.Run, shown is null ? "" : Story(mechanism, shown));
+    }
+
+    private static string? StoryOf(MechanismResult mechanism, ShownBy? run) =>
+        mechanism.Orderings.FirstOrDefault(one => one.Run == run) is { } ordering ? Story(mechanism, ordering) : null;
+}
+
+/// <summary>A row for each mechanism and ordering.</summary>
+public static class OrderingsCsv
+{
+    public const string File = "orderings.csv";
+
+    public static readonly IReadOnlyList<Column<(string Scenario, MechanismResult Arm, OrderingResult Of)>> Columns =
+    [
+        new("scenario", "The scenario.", row => row.Scenario),
+        new("mechanism", "The column of the table.", row => row.Arm.Name),
+        new("strategy", "Its upgrade strategy.", row => row.Arm.Strategy),
+        new("role", "`execution` or `verification`.", row => Ordering.NameOf(row.Of.Ordering.Role)),
+        new("event", "`none`, `upgrade`, `restart`, `restore`, `copy` or `join`.",
+            row => Ordering.NameOf(row.Of.Ordering.Event)),
+        new("time", "`before-announcement`, `before-activation` or `after-activation`.",
+            row => Ordering.NameOf(row.Of.Ordering.Time)),
+        new("image", "The image on the disk: `old` or `new`.", row => row.Of.Ordering.IsImageNew ? "new" : "old"),
+        new("state", "When the state that the node starts from was current, like `time`.",
+            row => Ordering.NameOf(row.Of.Ordering.State)),
+        new("outcome", "`correct`, `stops` (until its operator acts), `stuck` or `diverges`.",
+            row => Ordering.NameOf(row.Of.Outcome)),
+        new("limitation", "The limitation that a divergence counts against.", row => row.Of.Limitation),
+        new("set", "The run that shows it, as `--set` names it.", row => row.Of.Run.Set),
+        new("seed", "Its seed.", row => row.Of.Run.Seed),
+        new("node", "The node.", row => row.Of.Run.Node),
+    ];
+
+    public static void Write(TextWriter text, ScenarioResult result) => CsvFormat.Write(text, Columns,
+        result.Limitations!.Mechanisms.SelectMany(arm => arm.Orderings, (arm, one) => (result.Scenario, arm, one)));
+}

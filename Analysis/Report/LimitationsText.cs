@@ -1,0 +1,83 @@
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+using static FlowSim.Analysis.Report.LimitationsTables;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Says which limitations a mechanism has, and what repairs it.</summary>
+internal static class LimitationsText
+{
+    public static Statement Of(ScenarioResult scenario, LimitationsResult result, bool isShort)
+    {
+        MechanismResult current = result.Current;
+        SummaryTable[] lists = isShort ? [Unsafe(current)] :
+        [
+            Table(result, "Unsafe orderings, with the limitation that each counts against",
+                Orderings(result, outcome => outcome == OrderingOutcome.Diverges)),
+            Table(result, "Stuck orderings", Orderings(result, outcome => outcome == OrderingOutcome.Stuck)),
+        ];
+        return new Statement(Answer(result))
+        {
+            Size = Invariant($"{scenario.Nodes} nodes, {DivergenceText.Count(result.Mechanisms.Count, "mechanism")} x ")
+                + Invariant($"{Ordering.All.Count} orderings x {DivergenceText.Count(scenario.Seeds, "seed")}"),
+            Details = [.. Details(result)],
+            Tables = [Table(result, "", Main(result)), .. lists.Where(table => table.Rows.Count > 0)],
+            Drawbacks = [.. result.Mechanisms.Where(one => one.Assumes.Count > 0).Select(one =>
+                $"{one.Name}: unlike in flow-go, {string.Join(", and ", one.Assumes)}.")],
+            Notes =
+            [
+                $"Goals: {string.Join("; ", Goals.Select(goal => $"({goal.Number}) {goal.Text}"))}.",
+                .. result.Assumptions,
+            ],
+        };
+    }
+
+    private static string Answer(LimitationsResult result)
+    {
+        MechanismResult current = result.Current;
+        int count = current.With(OrderingOutcome.Diverges).Length;
+        string[] left = [.. current.Limitations.Where(one => one.IsMet is false)
+            .Select(one => Invariant($"{one.Number}"))];
+        string has = left.Length > 0 ? $"still has limitation{(left.Length == 1 ? "" : "s")} {Listed(left)}"
+            : current.Limitations.All(one => one.IsMet is true) ? "removes all four limitations"
+            : "shows no limitation in the runs so far";
+        string unsafeOnes = Invariant($"{count} of {current.Orderings.Count} orderings {(count == 1 ? "is" : "are")} ")
+            + "unsafe";
+        return $"{current.Name} {has}; {unsafeOnes}."
+            + (result.Repair is { } repair ? $" The smallest repair, {repair.Name}, makes all of them safe." : "");
+    }
+
+    private static IEnumerable<string> Details(LimitationsResult result)
+    {
+        MechanismResult current = result.Current;
+        string[] causes = [.. current.With(OrderingOutcome.Diverges).CountBy(one => one.Limitation!.Value)
+            .OrderByDescending(cause => cause.Value).Select(cause =>
+                Invariant($"{cause.Value} because {Limitations[cause.Key - 1].Present} (limitation {cause.Key})"))];
+        if (causes.Length > 0) yield return $"Under {current.Name}, orderings diverge: {string.Join("; ", causes)}.";
+        string[] best = [.. result.Mechanisms
+            .Where(one => !ReferenceEquals(one, current) && one.Limitations.All(of => of.IsMet is true))
+            .Select(one => one.Name)];
+        if (best.Length > 0) yield return $"{Listed(best)} remove{(best.Length == 1 ? "s" : "")} all four limitations.";
+    }
+
+    /// <summary>A screen has room for the unsafe orderings of one role.</summary>
+    private static SummaryTable Unsafe(MechanismResult mechanism)
+    {
+        OrderingResult[] all = mechanism.With(OrderingOutcome.Diverges);
+        Role role = all.FirstOrDefault()?.Ordering.Role ?? Role.Execution;
+        return new SummaryTable(
+            $"Unsafe for one {Words(role)} node under {mechanism.Name} (limitations.md lists all)",
+            ["event", "when", "state from", "image", "limitation"],
+            [
+                .. from one in all
+                   let of = one.Ordering
+                   where of.Role == role
+                   select (string[])[Words(of.Event), of.Event == OrderingEvent.None ? "" : Words(of.Time),
+                       of.Event == OrderingEvent.None ? "" : Words(of.State), of.IsImageNew ? "new" : "old",
+                       Invariant($"{one.Limitation}")],
+            ], []);
+    }
+
+    private static string Listed(string[] words) =>
+        words.Length == 1 ? words[0] : $"{string.Join(", ", words[..^1])} and {words[^1]}";
+}

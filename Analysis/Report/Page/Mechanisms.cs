@@ -1,0 +1,26 @@
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report.Page;
+
+/// <summary>A table of upgrade mechanisms, whose cells open the node timeline of a run.</summary>
+/// <param name="Title">The name of its tab.</param>
+/// <param name="Heading">The title of its card.</param>
+/// <param name="Columns">The mechanisms.</param>
+/// <param name="Rows">The rows.</param>
+internal sealed record Mechanisms(
+    string Title, string Heading, IReadOnlyList<string> Columns, IReadOnlyList<MechanismRow> Rows) : Panel
+{
+    public static Overview OverviewOf(LimitationsResult result)
+    {
+        string[] columns = [.. result.Mechanisms.Select(one => one.Name)];
+        return new Overview([], [new Mechanisms("Limitations",
+            "The four limitations of height-coordinated upgrades (HCUs); click a cell for its run", columns,
+            LimitationsTables.Main(result))])
+        {
+            More = [new Mechanisms("Orderings",
+                Invariant($"All {Ordering.All.Count} orderings; in brackets the limitation that a divergence shows"),
+                columns, LimitationsTables.Orderings(result, _ => true))],
+        };
+    }
+}

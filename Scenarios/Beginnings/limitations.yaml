@@ -1,0 +1,13 @@
+# Which upgrade mechanism removes which limitation of height-coordinated upgrades (HCUs)?
+format: 2
+scenarios:
+  - name: limitations
+    question: Which upgrade mechanism removes which limitation of the height-coordinated upgrade?
+    profile: mainnet-2026
+    seeds: [1]                                        # the events are fixed, so one seed is enough
+    upgrade-study: { strategies: [hcu], orderings: all }
+    sets:                                             # the columns; in flow-go, operators swap the verification nodes
+      - { name: hcu-2024, upgrade-study: { orderings: { verifiers: by-operator, knowledge: memory-only } } }
+      - { name: hcu-today, upgrade-study: { orderings: { verifiers: by-operator } } }
+      - { name: hcu-max-version, upgrade-study: { max-version: true } }
+      - { name: protocol-version, upgrade-study: { strategies: [protocol-version] } }

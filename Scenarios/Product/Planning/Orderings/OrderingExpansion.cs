@@ -1,0 +1,111 @@
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+using static System.FormattableString;
+using static FlowSim.Scenarios.Reading.Yaml;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Expands an <c>upgrade-study</c> with <c>orderings</c> into a scenario with a grid.</summary>
+internal static class OrderingExpansion
+{
+    private static readonly string[] ScenarioKeys = ["name", "question", "profile", "seeds", "sets", "upgrade-study"];
+
+    private static readonly string[] StudyKeys =
+        ["strategies", "orderings", "max-version", "old-image-stops", "change"];
+
+    /// <summary>Whether a scenario asks for it.</summary>
+    /// <exception cref="ScenarioException">Only a set does.</exception>
+    public static bool IsAsked(WrittenScenario text) => text.Study?.Orderings is not null
+        || (text.Sets.Select(set => (set.Study as YamlMapping)?.Find(OrderingFormat.Key.Key)).OfType<YamlNode>()
+            .FirstOrDefault() is { } own
+            ? throw own.At.Error("sets cannot mix enumerated orderings with sampled upgrades; add 'orderings: all' to "
+                + "the scenario's 'upgrade-study', or remove this")
+            : false);
+
+    /// <exception cref="ScenarioException">The scenario has a key that the orderings would ignore.</exception>
+    public static WrittenScenario Of(WrittenScenario text)
+    {
+        YamlMapping written = text.Source!;
+        RefuseOthers(written, ScenarioKeys);
+        foreach (YamlNode set in written.Find("sets")?.Each ?? []) RefuseOthers(set, ["name", StudyFormat.InSet.Key]);
+        (string Name, OrderingArm Arm)[] arms = [.. text.Sets.SelectMany(set => ArmsOf(text, set))];
+        YamlMapping keys = OrderingGrid.Keys(arms.Select(arm => OrderingGrid.Strategy(arm.Name, arm.Arm)),
+        [
+            .. OrderingGrid.OtherCases(),
+            .. Ordering.All.DistinctBy(one => one.Name, StringComparer.Ordinal).Select(OrderingGrid.Case),
+        ]);
+        keys = keys.With("grid", ((YamlMapping)keys.Find("grid")!).With("scoreboard", PlanCriteria.Scoreboard));
+        YamlMapping expanded = written.With(StudyFormat.Key.Key, null).With("sets", null)
+            .With((YamlMapping)At(text.Study!.Orderings!.At, keys)!);
+        return ScenarioFormat.Section.Read(expanded) with
+        {
+            Expanded = new ExpandedStudy(expanded, [.. Assumptions(arms.Select(arm => arm.Arm))], [], default)
+            {
+                OrderingArms = [.. arms.Select(arm => arm.Arm)],
+            },
+        };
+    }
+
+    private static IEnumerable<(string, OrderingArm)> ArmsOf(WrittenScenario text, WrittenSet set)
+    {
+        YamlNode merged = StudyVariant.Merged(text, set);
+        RefuseOthers(merged, StudyKeys);
+        RefuseOthers(((YamlMapping)merged).Find("change"), [DifferenceFormat.Key.Key]);
+        WrittenStudy study = StudyFormat.Key.Read(merged);
+        if (study is { IsCapped: true, Orderings: { At: var at } and ({ SwapsVerifiers: true } or { ForgetsBeacons: true }) })
+            throw at.Error("under a maximum version, verification nodes stop by themselves and joining nodes know the "
+                + $"version beacon; in set '{set.Name}', write 'orderings: all' or remove 'max-version'");
+        // A plus separates the parts of a cell's name.
+        string name = set.Name.Replace('+', '-');
+        return study.Strategies.Select(strategy => (
+            text.Source!.Find("sets") is not { SaysNothing: false } ? strategy.Name
+                : study.Strategies.Count == 1 ? name
+                : $"{name}-{strategy.Name}",
+            OrderingArm.Of(study, strategy)));
+    }
+
+    private static IEnumerable<string> Assumptions(IEnumerable<OrderingArm> arms)
+    {
+        yield return "An ordering is one event of one node: its time, the image on the disk and the age of the state. "
+            + "It is unsafe if the node diverges. Counts are not probabilities.";
+        yield return "Covers one node at a time and no bugs. The release changes every chunk. "
+            + Invariant($"Downtime {OrderingGrid.DowntimeSeconds} s, swap delay {OrderingGrid.SwapDelaySeconds} s.");
+        if (arms.Any(arm => arm.SwapsVerifiers))
+            yield return "A verification node that does not stop by itself is swapped while execution pauses.";
+        if (arms.Any(arm => !arm.Strategy.HasActivation))
+            yield return "Under rolling, activation is the moment at which all other nodes restart together.";
+    }
+
+    private static void RefuseOthers(YamlNode? section, string[] allowed)
+    {
+        if ((section as YamlMapping)?.Entries.FirstOrDefault(entry => !entry.Value.SaysNothing
+            && !allowed.Any(key => Nearest.IsSame(key, entry.Key.Text))) is { Key: var other })
+            throw other.At.Error("'orderings' simulates fixed events on a fixed network, with all chunks affected and "
+                + $"no bug, so '{other.Text}' does not apply; remove it, or edit the output of 'flowsim plan FILE "
+                + "--expand'");
+    }
+}
+
+/// <summary>The scoreboard of a grid of orderings: what the limitations and goals ask of the whole network.</summary>
+internal static class PlanCriteria
+{
+    public const string AllRoles = "no role stays outdated", NoStandby = "no node waits for its operator",
+        NoDivergence = "the plan itself is safe", NoAmbiguity = "nodes agree on the version of each block";
+
+    public static YamlMapping[] Scoreboard =>
+    [
+        Criterion(AllRoles, OrderingGrid.Laggards, ("outdated-nodes", "max", 0), ("upgrades-passed", "min", 1)),
+        Criterion(NoStandby, OrderingGrid.AsPlanned, ("outdated-stops", "max", 0), ("execution-lost", "max", 0)),
+        Criterion(NoDivergence, OrderingGrid.AsPlanned, ("diverged-nodes", "max", 0), ("upgrades-passed", "min", 1)),
+        Criterion(NoAmbiguity, LateJoin.Name, ("version-ambiguity", "max", 0)),
+    ];
+
+    /// <summary>A node that joins after the announcement, and that only its snapshot can tell of it.</summary>
+    public static Ordering LateJoin { get; } = new(
+        Role.Execution, OrderingEvent.Join, UpgradePeriod.BeforeActivation, false, UpgradePeriod.BeforeActivation);
+
+    private static YamlMapping Criterion(string name, string one, params (string Metric, string Key, int Limit)[] all) =>
+        Mapping(("name", name),
+            ("all", all.Select(limit => Mapping(("case", one), ("metric", limit.Metric), (limit.Key, limit.Limit)))));
+}

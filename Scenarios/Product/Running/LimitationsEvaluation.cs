@@ -1,0 +1,95 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>From one strategy of a grid of orderings to its column of the limitations table.</summary>
+internal sealed class LimitationsEvaluation(GridStudy grid, string name)
+{
+    private const int AllRoles = 1, NoStandby = 2, ReachesJoiners = 3, RefusesTooNew = 4;
+
+    /// <summary>The hardest test of a maximum version: every block that the node has yet to execute is an old one.
+    /// </summary>
+    private static readonly Ordering OldBackup = new(
+        Role.Execution, OrderingEvent.Restore, UpgradePeriod.AfterActivation, true, UpgradePeriod.BeforeActivation);
+
+    public static LimitationsResult Of(OnRecord on, GridStudy grid) => new(
+        [.. grid.Strategies.Zip(on.Scenario.OrderingArms, (name, arm) => new LimitationsEvaluation(grid, name).Of(arm))],
+        on.Scenario.StudyAssumptions);
+
+    private MechanismResult Of(OrderingArm arm)
+    {
+        OrderingResult[] orderings = [.. Ordering.All.Select(ResultOf).OfType<OrderingResult>()];
+        bool isComplete = Ordering.All.All(one => RunsOf(one.Name).Count == grid.Seeds);
+        CriterionResult NoneAgainst(int number, Ordering test) =>
+            orderings.FirstOrDefault(one => one.Limitation == number) is { } against
+                ? new CriterionResult(number, false, against.Run)
+                : new CriterionResult(number, isComplete ? true : null, ResultOf(test)?.Run);
+
+        CriterionResult[] limitations =
+        [
+            All(AllRoles, Scored(PlanCriteria.AllRoles), NoneAgainst(AllRoles, PlanCriteria.LateJoin)),
+            All(NoStandby, Scored(PlanCriteria.NoStandby)),
+            NoneAgainst(ReachesJoiners, PlanCriteria.LateJoin),
+            NoneAgainst(RefusesTooNew, OldBackup),
+        ];
+        Measurement? planned = RunsOf(OrderingGrid.AsPlanned).MaxBy(PauseOf);
+        string[] assumes = [.. arm.Assumes];
+        return new MechanismResult
+        {
+            Name = name,
+            Strategy = arm.Strategy.Name,
+            InFlowGo = assumes.Length > 0 ? FlowGoSupport.No
+                : arm.ForgetsBeacons ? FlowGoSupport.Formerly
+                : FlowGoSupport.Yes,
+            Assumes = assumes,
+            Limitations = limitations,
+            Goals =
+            [
+                All(1, limitations[0]), All(2, limitations[1], Scored(PlanCriteria.NoDivergence)),
+                All(3, limitations[2], limitations[3], Scored(PlanCriteria.NoAmbiguity)),
+            ],
+            ExecutionPausedSeconds = planned is null ? null : PauseOf(planned),
+            PlannedRun = planned is null ? null : Shown(planned),
+            Orderings = orderings,
+        };
+    }
+
+    private OrderingResult? ResultOf(Ordering ordering)
+    {
+        if (RunsOf(ordering.Name).MaxBy(run => OrderingOutcomes.In(run, ordering)) is not { } run) return null;
+        // A joiner with the old image has missed the announcement only if a restart with that image is safe. Otherwise
+        // the mechanism does not hold even the nodes of this role that have heard it.
+        int? limitation = OrderingOutcomes.DivergedIn(run, ordering) is not { } diverged ? null
+            : ordering.IsImageNew && diverged.Image is OrderingGrid.New ? RefusesTooNew
+            : ordering.Event is OrderingEvent.Join && ResultOf(ordering with { Event = OrderingEvent.Restart })
+                is not { Outcome: OrderingOutcome.Diverges } ? ReachesJoiners
+            : AllRoles;
+        return new OrderingResult(ordering, OrderingOutcomes.In(run, ordering), limitation,
+            Shown(run, OrderingGrid.NodeOf(ordering.Role)));
+    }
+
+    private CriterionResult Scored(string criterion)
+    {
+        GridScore score = grid.Scoreboard.First(one => (one.Criterion, one.Strategy) == (criterion, name));
+        Measurement? shown = RunsOf(score.Conditions[0].Case).MinBy(run =>
+            score.Conditions.All(one => one.Outcome.IsMet(run.Find(one.Outcome.Metric.Name))));
+        return new CriterionResult(0, score.Met < score.Seeds ? false : score.Seeds < score.Planned ? null : true,
+            shown is null ? null : Shown(shown));
+    }
+
+    /// <summary>The first part that fails, or else is open, decides.</summary>
+    private static CriterionResult All(int number, params CriterionResult[] parts) =>
+        parts.MinBy(part => part.IsMet switch { false => 0, null => 1, true => 2 })! with { Number = number };
+
+    private static double PauseOf(Measurement run) => Outage.Total(
+        Outage.Union(run.Upgrade!.Layers.Single(layer => layer.Name is "execution").Standstills), run.Upgrade.End).Value;
+
+    private static ShownBy Shown(Measurement run, string? node = null) => new(run.Key.Set, run.Key.Seed, node);
+
+    private IReadOnlyList<Measurement> RunsOf(string one) => grid.Cell(name,
+        grid.Cases.First(other => other.Name.Equals(one, StringComparison.Ordinal)), grid.Sensitivities[0]).Measured;
+}
