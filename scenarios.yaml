@@ -25,6 +25,18 @@ scenarios:
     seeds: [1]
     upgrade-study: *staged
 
+  # Every ordering of one node's events under four upgrade mechanisms; see docs/orderings.md.
+  - name: limitations
+    question: Which upgrade mechanism removes which limitation of the height-coordinated upgrade?
+    profile: mainnet-2026
+    seeds: [1]                                        # with more seeds, the gravest outcome counts
+    upgrade-study: { strategies: [hcu], orderings: all }
+    sets:                                             # the columns; in flow-go, operators swap the verification nodes
+      - { name: hcu-2024, upgrade-study: { orderings: { verifiers: by-operator, knowledge: memory-only } } }
+      - { name: hcu-today, upgrade-study: { orderings: { verifiers: by-operator } } }
+      - { name: hcu-max-version, upgrade-study: { max-version: true } }
+      - { name: protocol-version, upgrade-study: { strategies: [protocol-version] } }
+
   # One factor: the target view time τ0. Both sets use the same flags, wide enough for either target: mainnet's maximum
   # view duration of 910 ms would not allow 1,250 ms.
   - name: view-time

@@ -44,7 +44,7 @@ internal static class LimitationsTables
             Row("execution paused", "in an upgrade that goes as planned", one => new MechanismCell(
                 one.ExecutionPausedSeconds is { } seconds ? Invariant($"{seconds:0} s") : "?", Tone.Plain,
                 one.PlannedRun, $"{one.Name}: all nodes follow the plan.")),
-            Row("unsafe orderings", "the node diverges",
+            Row("unsafe orderings", "a node diverges after its upgrade, restart, restore, copy or join",
                 one => Counted(one, OrderingOutcome.Diverges, one.Orderings)),
             .. Ordering.Roles.Select(role => Row($"  of {Ordering.NameOf(role)} nodes", "", one => Counted(
                 one, OrderingOutcome.Diverges, [.. one.Orderings.Where(of => of.Ordering.Role == role)]))),
@@ -65,7 +65,7 @@ internal static class LimitationsTables
            select new MechanismRow($"{Ordering.NameOf(ordering.Role)}{PlainTable.GroupMark}{Described(ordering)}", "",
            [
                .. cells.Select(cell => cell.Result is not { } of ? new MechanismCell("?", Tone.Plain, null, "")
-                   : new MechanismCell(Ordering.NameOf(of.Outcome) + (of.Limitation is { } n ? Invariant($" ({n})") : ""),
+                   : new MechanismCell(Words(of.Outcome) + (of.Limitation is { } n ? Invariant($" ({n})") : ""),
                        of.Outcome >= OrderingOutcome.Stuck ? Tone.Bad : Tone.Plain, of.Run, Story(cell.Mechanism, of))),
            ]),
     ];
@@ -78,9 +78,9 @@ internal static class LimitationsTables
 
     /// <summary>For instance <c>restore after activation, state from before activation, new image</c>.</summary>
     public static string Described(Ordering one) =>
-        (one.Event == OrderingEvent.None ? "no event" : $"{Words(one.Event)} {Words(one.Time)}")
-        + (one.State == one.Time ? "" : $", state from {Words(one.State)}")
-        + (one.IsImageNew ? ", new image" : ", old image");
+        one.Event == OrderingEvent.None ? $"no event, {(one.IsImageNew ? "new image staged" : "old image")}"
+        : $"{Words(one.Event)} {Words(one.Time)}" + (one.State == one.Time ? "" : $", state from {Words(one.State)}")
+            + (one.IsImageNew ? ", new image" : ", old image");
 
     private static string Story(MechanismResult mechanism, OrderingResult one) =>
         $"{mechanism.Name}, {one.Run.Node}: {Described(one.Ordering)}. " + one.Outcome switch

@@ -41,10 +41,9 @@ internal static class LimitationsText
         string has = left.Length > 0 ? $"still has limitation{(left.Length == 1 ? "" : "s")} {Listed(left)}"
             : current.Limitations.All(one => one.IsMet is true) ? "removes all four limitations"
             : "shows no limitation in the runs so far";
-        string unsafeOnes = Invariant($"{count} of {current.Orderings.Count} orderings {(count == 1 ? "is" : "are")} ")
-            + "unsafe";
-        return $"{current.Name} {has}; {unsafeOnes}."
-            + (result.Repair is { } repair ? $" The smallest repair, {repair.Name}, makes all of them safe." : "");
+        return Invariant($"{current.Name} {has}; {count} of {current.Orderings.Count} orderings ")
+            + $"make{(count == 1 ? "s" : "")} a node diverge."
+            + (result.Repair is { } repair ? $" The smallest repair, {repair.Name}, makes all safe." : "");
     }
 
     private static IEnumerable<string> Details(LimitationsResult result)
@@ -53,7 +52,9 @@ internal static class LimitationsText
         string[] causes = [.. current.With(OrderingOutcome.Diverges).CountBy(one => one.Limitation!.Value)
             .OrderByDescending(cause => cause.Value).Select(cause =>
                 Invariant($"{cause.Value} because {Limitations[cause.Key - 1].Present} (limitation {cause.Key})"))];
-        if (causes.Length > 0) yield return $"Under {current.Name}, orderings diverge: {string.Join("; ", causes)}.";
+        if (causes.Length > 0) yield return $"They diverge: {string.Join("; ", causes)}.";
+        if (result.Repair is { Assumes: [_, ..] changes } repair)
+            yield return $"In {repair.Name}, {string.Join(", and ", changes)}.";
         string[] best = [.. result.Mechanisms
             .Where(one => !ReferenceEquals(one, current) && one.Limitations.All(of => of.IsMet is true))
             .Select(one => one.Name)];

@@ -67,10 +67,10 @@ public sealed record Ordering(Role Role, OrderingEvent Event, UpgradePeriod Time
            select one,
     ];
 
-    /// <summary>The name of its grid case, which both roles share.</summary>
+    /// <summary>The name of its grid case, which both roles share if there is an event.</summary>
     public string Name => string.Join('-', ((string?[])
     [
-        NameOf(Event), Event == OrderingEvent.None ? null : NameOf(Time),
+        NameOf(Event), Event == OrderingEvent.None ? NameOf(Role) : NameOf(Time),
         State == Time ? null : $"from-{NameOf(State)}", IsImageNew ? "new" : "old",
     ]).OfType<string>());
 

@@ -4,7 +4,7 @@ scenarios:
   - name: limitations
     question: Which upgrade mechanism removes which limitation of the height-coordinated upgrade?
     profile: mainnet-2026
-    seeds: [1]                                        # the events are fixed, so one seed is enough
+    seeds: [1]                                        # with more seeds, the gravest outcome counts
     upgrade-study: { strategies: [hcu], orderings: all }
     sets:                                             # the columns; in flow-go, operators swap the verification nodes
       - { name: hcu-2024, upgrade-study: { orderings: { verifiers: by-operator, knowledge: memory-only } } }

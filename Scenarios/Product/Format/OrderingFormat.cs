@@ -21,7 +21,8 @@ internal static class OrderingFormat
     private static readonly Field<bool> Verifiers = new("verifiers",
         Choices.Of("a way to upgrade verifiers", [("like-execution", false), ("by-operator", true)]),
         "Under hcu. like-execution: verification nodes stop at the height, as in other studies. by-operator: as in "
-            + "flow-go they do not stop, and their operators swap them while execution pauses. Default like-execution.");
+            + "flow-go they do not stop, and their operators swap them while execution pauses. Default "
+            + "like-execution.");
 
     public static readonly Field<WrittenOrderings> Key = new("orderings", new EitherShape<WrittenOrderings>(Expected,
             new MappedShape<string, WrittenOrderings>(

@@ -17,7 +17,8 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string name)
         Role.Execution, OrderingEvent.Restore, UpgradePeriod.AfterActivation, true, UpgradePeriod.BeforeActivation);
 
     public static LimitationsResult Of(OnRecord on, GridStudy grid) => new(
-        [.. grid.Strategies.Zip(on.Scenario.OrderingArms, (name, arm) => new LimitationsEvaluation(grid, name).Of(arm))],
+        [.. grid.Strategies.Zip(on.Scenario.OrderingArms,
+            (name, arm) => new LimitationsEvaluation(grid, name).Of(arm))],
         on.Scenario.StudyAssumptions);
 
     private MechanismResult Of(OrderingArm arm)
@@ -86,7 +87,8 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string name)
         parts.MinBy(part => part.IsMet switch { false => 0, null => 1, true => 2 })! with { Number = number };
 
     private static double PauseOf(Measurement run) => Outage.Total(
-        Outage.Union(run.Upgrade!.Layers.Single(layer => layer.Name is "execution").Standstills), run.Upgrade.End).Value;
+        Outage.Union(run.Upgrade!.Layers.Single(layer => layer.Name is "execution").Standstills),
+        run.Upgrade.End).Value;
 
     private static ShownBy Shown(Measurement run, string? node = null) => new(run.Key.Set, run.Key.Seed, node);
 

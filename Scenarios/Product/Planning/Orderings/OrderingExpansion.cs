@@ -16,12 +16,18 @@ internal static class OrderingExpansion
 
     /// <summary>Whether a scenario asks for it.</summary>
     /// <exception cref="ScenarioException">Only a set does.</exception>
-    public static bool IsAsked(WrittenScenario text) => text.Study?.Orderings is not null
-        || (text.Sets.Select(set => (set.Study as YamlMapping)?.Find(OrderingFormat.Key.Key)).OfType<YamlNode>()
-            .FirstOrDefault() is { } own
-            ? throw own.At.Error("sets cannot mix enumerated orderings with sampled upgrades; add 'orderings: all' to "
-                + "the scenario's 'upgrade-study', or remove this")
-            : false);
+    public static bool IsAsked(WrittenScenario text)
+    {
+        if (text.Study?.Orderings is not null) return true;
+        foreach (WrittenSet set in text.Sets)
+        {
+            if ((set.Study as YamlMapping)?.Find(OrderingFormat.Key.Key) is { } own)
+                throw own.At.Error("sets cannot mix enumerated orderings with sampled upgrades; add 'orderings: all' "
+                    + "to the scenario's 'upgrade-study', or remove this");
+        }
+
+        return false;
+    }
 
     /// <exception cref="ScenarioException">The scenario has a key that the orderings would ignore.</exception>
     public static WrittenScenario Of(WrittenScenario text)
@@ -53,9 +59,10 @@ internal static class OrderingExpansion
         RefuseOthers(merged, StudyKeys);
         RefuseOthers(((YamlMapping)merged).Find("change"), [DifferenceFormat.Key.Key]);
         WrittenStudy study = StudyFormat.Key.Read(merged);
-        if (study is { IsCapped: true, Orderings: { At: var at } and ({ SwapsVerifiers: true } or { ForgetsBeacons: true }) })
-            throw at.Error("under a maximum version, verification nodes stop by themselves and joining nodes know the "
-                + $"version beacon; in set '{set.Name}', write 'orderings: all' or remove 'max-version'");
+        if (study is { IsCapped: true, Orderings: { SwapsVerifiers: true } or { ForgetsBeacons: true } })
+            throw study.Orderings.At.Error(
+                "under a maximum version, verification nodes stop by themselves and joining nodes know the version "
+                + $"beacon; in set '{set.Name}', write 'orderings: all' or remove 'max-version'");
         // A plus separates the parts of a cell's name.
         string name = set.Name.Replace('+', '-');
         return study.Strategies.Select(strategy => (
@@ -105,7 +112,8 @@ internal static class PlanCriteria
     public static Ordering LateJoin { get; } = new(
         Role.Execution, OrderingEvent.Join, UpgradePeriod.BeforeActivation, false, UpgradePeriod.BeforeActivation);
 
-    private static YamlMapping Criterion(string name, string one, params (string Metric, string Key, int Limit)[] all) =>
+    private static YamlMapping Criterion(
+        string name, string one, params (string Metric, string Key, int Limit)[] all) =>
         Mapping(("name", name),
             ("all", all.Select(limit => Mapping(("case", one), ("metric", limit.Metric), (limit.Key, limit.Limit)))));
 }

@@ -8,8 +8,9 @@ namespace FlowSim.Scenarios.Planning;
 
 /// <summary>Writes orderings as the cases of a grid, and study arms as its strategies, on one small network.</summary>
 /// <remarks>
-/// A case holds the same ordering of one execution node and of one verification node. Neither can change the other's
-/// outcome: a seal needs two receipts, so the other executors decide every result, and the other verifiers approve it.
+/// A case holds the same ordering of one execution node and of one verification node. A seal needs two receipts, so the
+/// other executors decide every result, and the other verifiers approve it. The two nodes can then affect each other
+/// only if the executor gets past the activation before the others, so orderings without an event have their own cases.
 /// An arm's keys say how all nodes get the new image, and a case's keys only what happens to these two.
 /// </remarks>
 internal static class OrderingGrid
@@ -29,7 +30,7 @@ internal static class OrderingGrid
     /// <summary>A height or view; about 56 s. Governance announces it at 20 s.</summary>
     private const long Activation = 70;
 
-    private const int ActivationSeconds = 56, EndSeconds = 195;
+    private const int ActivationSeconds = 56, EndSeconds = 205;
     private const string NewVersion = "0.42.0";
 
     private static readonly string[] Subjects = [.. Ordering.Roles.Select(NodeOf)];
@@ -69,11 +70,12 @@ internal static class OrderingGrid
                 MaxVersion = arm.HasMaxVersion ? SemanticVersion.Parse(NewVersion)!.ToMaximum() : null,
             });
         // Without a stop, no time to swap a verifier suits every chunk: the last old ones can be fetched only when the
-        // executors are back, along with the first new ones. A late verifier approves those, so that sealing goes on.
+        // executors are back, along with the first new ones. An early and a late verifier keep sealing alive.
         (Role Role, YamlMapping Of, int At)[] later = arm.SwapsVerifiers ?
             [
-                (Role.Verification, Verifiers(1, 3), ActivationSeconds + SwapDelaySeconds / 2),
-                (Role.Verification, Verifiers(2), ActivationSeconds + 3 * SwapDelaySeconds),
+                (Role.Verification, Verifiers(1), ActivationSeconds - DowntimeSeconds),
+                (Role.Verification, Verifiers(3), ActivationSeconds + SwapDelaySeconds / 2),
+                (Role.Verification, Verifiers(2), ActivationSeconds + 2 * SwapDelaySeconds),
             ]
             : !arm.Strategy.HasActivation ? [.. Ordering.Roles.Select(role => (role, All(role), ActivationSeconds))]
             // Their signals activate the version a safety threshold later.
@@ -104,11 +106,15 @@ internal static class OrderingGrid
     ];
 
     /// <summary>An ordering as a case of the grid.</summary>
-    public static YamlMapping Case(Ordering ordering)
+    public static YamlMapping Case(Ordering ordering) =>
+        Case(ordering, isAlone: ordering.Event is OrderingEvent.None or OrderingEvent.Copy);
+
+    /// <summary>The same with or without the node of the other role.</summary>
+    public static YamlMapping Case(Ordering ordering, bool isAlone)
     {
         (int at, int stateAt) = (TimeIn(ordering.Time), StateTimeIn(ordering.State));
         string image = ordering.IsImageNew ? New : Old;
-        YamlMapping nodes = UpgradePlan.Named(ordering.Event == OrderingEvent.Copy ? Subjects[..1] : Subjects);
+        YamlMapping nodes = UpgradePlan.Named(isAlone ? [NodeOf(ordering.Role)] : Subjects);
         bool joins = ordering.Event == OrderingEvent.Join;
         bool isOffline = joins || (ordering.Event == OrderingEvent.Restart && ordering.State < ordering.Time);
         bool missesRollout = !joins && BeginOf(ordering) == 0;
@@ -146,7 +152,7 @@ internal static class OrderingGrid
     {
         UpgradePeriod.BeforeAnnouncement => 13,
         UpgradePeriod.BeforeActivation => 40,
-        _ => 100,
+        _ => 112,
     };
 
     private static YamlMapping Act(string act, YamlMapping nodes, int at, string? image = null) =>

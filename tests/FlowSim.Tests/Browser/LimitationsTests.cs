@@ -1,0 +1,67 @@
+using System.Text.Json;
+using System.Threading.Tasks;
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Tests.Divergence;
+using FlowSim.Tests.Scenarios;
+using PuppeteerSharp;
+
+namespace FlowSim.Tests.Browser;
+
+/// <summary>The column of the HCU of 2024, which has all four limitations, in each format.</summary>
+[Long]
+public sealed class LimitationsTests
+{
+    private readonly Tiny tiny =
+        new(OrderingTests.Text("strategies: [hcu], orderings: { verifiers: by-operator, knowledge: memory-only }"));
+
+    private JsonElement column;
+
+    [OneTimeSetUp]
+    public void Run()
+    {
+        (int code, _, string error) = tiny.Run();
+        Assert.That(code, Is.Zero, error);
+        column = tiny.Result().GetProperty("limitations").All("mechanisms").Single();
+    }
+
+    [OneTimeTearDown]
+    public void Stop() => tiny.Dispose();
+
+    [Test]
+    public void Every_unsafe_ordering_counts_against_a_limitation_that_the_mechanism_has()
+    {
+        Assert.That(column.All("limitations").Select(one => one.GetProperty("isMet").GetBoolean()),
+            Is.EqualTo(new bool[4]));
+        ILookup<bool, JsonElement> limitations = column.All("orderings")
+            .ToLookup(one => one.Text("outcome") is "diverges", one => one.GetProperty("limitation"));
+        Assert.That(limitations[true].Select(one => one.GetInt32()).Distinct(), Is.EquivalentTo((int[])[1, 3, 4]));
+        Assert.That(limitations[false].Select(one => one.ValueKind), Is.Not.Empty.And.All.EqualTo(JsonValueKind.Null));
+        Assert.That(column.Text("inFlowGo"), Is.EqualTo("formerly"));
+        Assert.That(column.GetProperty("executionPausedSeconds").GetDouble(),
+            Is.InRange(OrderingGrid.SwapDelaySeconds, OrderingGrid.SwapDelaySeconds + 5));
+    }
+
+    [Test]
+    public void The_csv_file_has_every_ordering_with_the_outcome_of_a_single_simulation()
+    {
+        string[] rows = File.ReadAllLines(Path.Combine(tiny.Derived, "orderings.csv"))[1..];
+        Assert.That(rows, Has.Length.EqualTo(Ordering.All.Count));
+        OrderingArm arm = new(StrategySetup.Hcu) { SwapsVerifiers = true, ForgetsBeacons = true };
+        foreach ((Ordering one, string row) in Ordering.All.Zip(rows)
+            .Where(pair => pair.First.Event == OrderingEvent.Join))
+            Assert.That(row, Does.Contain($",{Ordering.NameOf(OrderingOutcomes.Of(arm, one))},").And.Contain(one.Name));
+    }
+
+    [Test]
+    public async Task A_cell_opens_the_node_timeline_of_its_run()
+    {
+        await using IBrowser browser = await Chromium.Start();
+        await using OpenReport report = await OpenReport.Open(browser, Path.Combine(tiny.Results, "s.html"));
+        Assert.That(await report.Scrolling(), Is.Empty);
+        await report.Page.ClickAsync(".mechanisms tr:nth-child(3) button");
+        Assert.That(await report.Value<string>("document.querySelector('svg.chart').dataset.subject"),
+            Is.EqualTo("hcu+join-before-activation-old+1, seed 1"));
+        Assert.That(await report.Text("#command"), Does.Contain("--node execution-003"));
+    }
+}
