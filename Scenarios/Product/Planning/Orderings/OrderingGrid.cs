@@ -30,7 +30,7 @@ internal static class OrderingGrid
     /// <summary>A height or view; about 56 s. Governance announces it at 20 s.</summary>
     private const long Activation = 70;
 
-    private const int ActivationSeconds = 56, EndSeconds = 205;
+    private const int ActivationSeconds = 56, EndSeconds = 218;
     private const string NewVersion = "0.42.0";
 
     private static readonly string[] Subjects = [.. Ordering.Roles.Select(NodeOf)];
@@ -44,7 +44,7 @@ internal static class OrderingGrid
 
     /// <summary>The keys of a scenario after its name, question, profile and seeds.</summary>
     /// <param name="strategies">Written by <see cref="Strategy"/>.</param>
-    /// <param name="cases">Written by <see cref="Case"/> and <see cref="OtherCases"/>.</param>
+    /// <param name="cases">Written by <see cref="Case(Ordering)"/> and <see cref="OtherCases"/>.</param>
     public static YamlMapping Keys(IEnumerable<YamlMapping> strategies, IEnumerable<YamlMapping> cases) => Mapping(
         ("nodes", Mapping(("consensus", 4), ("collection", 1), ("execution", 3), ("verification", 4), ("access", 1))),
         ("pipeline", Mapping(("clusters", 1), ("workload", Mapping(("rate", 0.1))),
@@ -75,7 +75,7 @@ internal static class OrderingGrid
             [
                 (Role.Verification, Verifiers(1), ActivationSeconds - DowntimeSeconds),
                 (Role.Verification, Verifiers(3), ActivationSeconds + SwapDelaySeconds / 2),
-                (Role.Verification, Verifiers(2), ActivationSeconds + 2 * SwapDelaySeconds),
+                (Role.Verification, Verifiers(2), ActivationSeconds + 3 * SwapDelaySeconds),
             ]
             : !arm.Strategy.HasActivation ? [.. Ordering.Roles.Select(role => (role, All(role), ActivationSeconds))]
             // Their signals activate the version a safety threshold later.
@@ -147,12 +147,12 @@ internal static class OrderingGrid
     private static int StateTimeIn(UpgradePeriod period) => TimeIn(period) - DowntimeSeconds;
 
     /// <summary>Seconds that keep an event, its downtime and a backup before it clear of the period's ends. After the
-    /// activation, nodes that stopped for it have caught up.</summary>
+    /// activation, nodes that stopped for it are back: verifiers last, as they wait for the executors.</summary>
     private static int TimeIn(UpgradePeriod period) => period switch
     {
         UpgradePeriod.BeforeAnnouncement => 13,
         UpgradePeriod.BeforeActivation => 40,
-        _ => 112,
+        _ => 125,
     };
 
     private static YamlMapping Act(string act, YamlMapping nodes, int at, string? image = null) =>
