@@ -36,6 +36,9 @@ internal static class LimitationsText
     {
         MechanismResult current = result.Current;
         int count = current.With(OrderingOutcome.Diverges).Length;
+        if (current.Orderings.Count < Ordering.All.Count)
+            return Invariant($"Only {current.Orderings.Count} of {Ordering.All.Count} orderings of {current.Name} ")
+                + Invariant($"have a run so far, and a node diverges in {count} of them.");
         string[] left = [.. current.Limitations.Where(one => one.IsMet is false)
             .Select(one => Invariant($"{one.Number}"))];
         string has = left.Length > 0 ? $"still has limitation{(left.Length == 1 ? "" : "s")} {Listed(left)}"
@@ -51,8 +54,8 @@ internal static class LimitationsText
         MechanismResult current = result.Current;
         string[] causes = [.. current.With(OrderingOutcome.Diverges).CountBy(one => one.Limitation!.Value)
             .OrderByDescending(cause => cause.Value).Select(cause =>
-                Invariant($"{cause.Value} because {Limitations[cause.Key - 1].Present} (limitation {cause.Key})"))];
-        if (causes.Length > 0) yield return $"They diverge: {string.Join("; ", causes)}.";
+                Invariant($"{cause.Value} diverge because {Limitations[cause.Key - 1].Present} (limitation {cause.Key})"))];
+        if (causes.Length > 0) yield return $"Of these, {Listed(causes)}.";
         if (result.Repair is { Assumes: [_, ..] changes } repair)
             yield return $"In {repair.Name}, {string.Join(", and ", changes)}.";
         string[] best = [.. result.Mechanisms
