@@ -53,8 +53,8 @@ internal static class LimitationsText
     {
         MechanismResult current = result.Current;
         string[] causes = [.. current.With(OrderingOutcome.Diverges).CountBy(one => one.Limitation!.Value)
-            .OrderByDescending(cause => cause.Value).Select(cause =>
-                Invariant($"{cause.Value} diverge because {Limitations[cause.Key - 1].Present} (limitation {cause.Key})"))];
+            .OrderByDescending(cause => cause.Value).Select(cause => Invariant($"{cause.Value} diverge because ")
+                + Invariant($"{Limitations[cause.Key - 1].Present} (limitation {cause.Key})"))];
         if (causes.Length > 0) yield return $"Of these, {Listed(causes)}.";
         if (result.Repair is { Assumes: [_, ..] changes } repair)
             yield return $"In {repair.Name}, {string.Join(", and ", changes)}.";

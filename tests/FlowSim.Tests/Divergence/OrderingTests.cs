@@ -79,6 +79,19 @@ public sealed class OrderingTests
             Is.SupersetOf(Ordering.All.Select(one => one.Name).Distinct(StringComparer.Ordinal)));
     }
 
+    [Test]
+    [Long]
+    public void Each_option_makes_other_runs()
+    {
+        string[] options =
+        [
+            "all", "{ knowledge: memory-only }", "{ verifiers: by-operator }", "all, max-version: true",
+            "all, change: { difference: events }",
+        ];
+        Assert.That(options.Select(option =>
+            Plan.Of(ScenarioFile.Of("s.yaml", Text($"strategies: [hcu], orderings: {option}")))[0].Id), Is.Unique);
+    }
+
     [TestCase("orderings: all, restarts: { every: 1m }", "", "'restarts' does not apply")]
     [TestCase("orderings: all, change: { chunks-affected: 1% }", "", "'chunks-affected' does not apply")]
     [TestCase("orderings: all", "nodes: { consensus: 9 }", "'nodes' does not apply")]

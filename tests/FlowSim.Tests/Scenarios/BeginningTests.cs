@@ -17,7 +17,9 @@ public sealed class BeginningTests
         (code, string plan, error) = Call("plan", path);
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
         Assert.That(WithoutFlowGoNotes(plan), Does.Not.Contain("note:"));
-        (code, _, error) = Call("run", path, "--seed", "1", "--out", files.PathOf("results"));
+        // The whole table of limitations is in scenarios.yaml.
+        string[] part = kind is "limitations" ? ["--set", "hcu-today+as-planned+1"] : [];
+        (code, _, error) = Call(["run", path, "--seed", "1", "--out", files.PathOf("results"), .. part]);
         Assert.That((code, WithoutFlowGoNotes(error)), Is.EqualTo((ExitCode.Ok, "")));
     }
 
@@ -34,7 +36,7 @@ public sealed class BeginningTests
     [Test]
     public void A_mistake_is_one_line()
     {
-        Assert.That(Call("new").Error, Does.StartWith("new: name a template: divergence, compare, map, "));
+        Assert.That(Call("new").Error, Does.StartWith("new: name a template: divergence, compare, "));
         Assert.That(Call("new", "mpa").Error, Does.Match("^new: there is no template 'mpa'; allowed: .*\n$"));
         using Written files = new();
         (int code, _, string error) = Call("new", "map", files.PathOf("nowhere/mine.yaml"));

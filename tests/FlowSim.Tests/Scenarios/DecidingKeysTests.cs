@@ -48,6 +48,8 @@ public sealed class DecidingKeysTests
                 .Select(key => key.Replace("sets[]/upgrade-study/", "upgrade-study/", StringComparison.Ordinal))
                 .Distinct(StringComparer.Ordinal))
             {
+                // It excludes nearly every other key, so no world has it; OrderingTests tries its values.
+                if (IsAtOrBelow(key, "scenarios[]/upgrade-study/orderings")) continue;
                 bool isAsking = Array.Exists(Asking, asking => IsAtOrBelow(key, asking));
                 bool isSingle = Single.Contains(key, StringComparer.Ordinal);
                 (int accepted, bool decides) = Try(worlds, key, isAsking || isSingle ? Enough : int.MaxValue);
