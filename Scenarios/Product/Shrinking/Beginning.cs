@@ -89,10 +89,7 @@ public static class Beginning
         ("name", Is(set.Name, SetFormat.DefaultName)
             || written?.Each.OfType<YamlMapping>().Any(one => one.Find("name")?.At == set.NameAt.At) == true
                 ? set.Name
-                : "swept"),
-        ("protocol", set.Protocol), ("processing", set.Processing), ("state", set.Sections.Find("state")),
-        ("upgrade", set.Sections.Find("upgrade")), ("upgrade-study", set.Sections.Find("upgrade-study")))
-        .With(set.Parameters);
+                : "swept")).With(set.Sections.With("epoch", null)).With(set.Parameters);
 
     /// <summary>What is expected of the set, under any of its names.</summary>
     private static IEnumerable<YamlMapping> Expectations(YamlNode? written, params string[] names) =>

@@ -1,0 +1,50 @@
+using FlowSim.Upgrades;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>All of a study arm that the outcome of an ordering depends on.</summary>
+/// <param name="Strategy">Its strategy.</param>
+internal sealed record OrderingArm(StrategySetup Strategy)
+{
+    /// <summary>Whether the boundary of <c>hcu</c> has a maximum version.</summary>
+    public bool HasMaxVersion { get; init; }
+
+    /// <inheritdoc cref="WrittenStudy.StopsLate"/>
+    public bool StopsLate { get; init; }
+
+    /// <summary>How an affected chunk differs.</summary>
+    public Difference Difference { get; init; }
+
+    /// <summary>Under <c>hcu</c>, whether a joining node knows no earlier version beacon, as in 2024.</summary>
+    public bool ForgetsBeacons { get; init; }
+
+    /// <summary>Under <c>hcu</c>, whether verification nodes run on until their operators swap them, as in flow-go.
+    /// </summary>
+    public bool SwapsVerifiers { get; init; }
+
+    /// <summary>What it assumes beyond flow-go, as clauses.</summary>
+    public IEnumerable<string> Assumes
+    {
+        get
+        {
+            if (HasMaxVersion) yield return "boundaries give a maximum version";
+            if (Strategy == StrategySetup.Hcu && !SwapsVerifiers) yield return "verification nodes stop by themselves";
+            if (Strategy == StrategySetup.WhenReady) yield return "blocks signal readiness";
+            if (StrategyFormat.Kinds.First(kind => kind.Name.Equals(Strategy.Name, StringComparison.Ordinal)) is
+                { Ahead: not null, Condition: { } condition })
+                yield return $"each block's rules follow from '{condition.Key}'";
+            if (!StopsLate && (Strategy == StrategySetup.ProtocolVersion || Strategy == StrategySetup.WhenReady))
+                yield return "the old image stops before the first new block, not after it";
+        }
+    }
+
+    /// <summary>One strategy of a study, with the study's safeguards and options.</summary>
+    public static OrderingArm Of(WrittenStudy study, StrategySetup strategy) => new(strategy)
+    {
+        HasMaxVersion = strategy == StrategySetup.Hcu && study.HasMaxVersion,
+        ForgetsBeacons = strategy == StrategySetup.Hcu && study.Orderings is { ForgetsBeacons: true },
+        SwapsVerifiers = strategy == StrategySetup.Hcu && study.Orderings is { SwapsVerifiers: true },
+        StopsLate = study.StopsLate,
+        Difference = study.Change.Difference,
+    };
+}
