@@ -52,18 +52,18 @@ internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<
     }
 
     /// <summary>The count in one run; null if it lacks the metric.</summary>
-    public Tally? In(RunLine run) => !run.Figures.TryGetValue(Metric.Name, out Bounded value) ? null
-        : Among is null ? new Tally((int)value.Value, null)
-        : Among(run) is { } among ? new Tally((int)Math.Round(value.Value * among), among)
+    public SafetyTally? In(RunLine run) => !run.Figures.TryGetValue(Metric.Name, out Bounded value) ? null
+        : Among is null ? new SafetyTally((int)value.Value, null)
+        : Among(run) is { } among ? new SafetyTally((int)Math.Round(value.Value * among), among)
         : null;
 }
 
 /// <summary>A count, with its denominator if it has one.</summary>
-internal readonly record struct Tally(int Count, int? Of)
+internal readonly record struct SafetyTally(int Count, int? Of)
 {
     public double Rate => (double)Count / (Of ?? 1);
 
-    public static Tally operator +(Tally one, Tally other) => new(one.Count + other.Count, one.Of + other.Of);
+    public static SafetyTally operator +(SafetyTally one, SafetyTally other) => new(one.Count + other.Count, one.Of + other.Of);
 
     public override string ToString() => Of is null ? Invariant($"{Count}") : Invariant($"{Count} of {Of}");
 }
@@ -73,7 +73,7 @@ internal readonly record struct Tally(int Count, int? Of)
 /// <param name="Measure">What is counted.</param>
 /// <param name="Before">The total in the baseline, over the seeds that have the metric both there and now.</param>
 /// <param name="Now">The current total over the same seeds.</param>
-internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, Tally Before, Tally Now)
+internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTally Before, SafetyTally Now)
 {
     /// <summary>Its paired test; null if it is within the margin, or was not tested.</summary>
     public MovedFigure? Test { get; init; }

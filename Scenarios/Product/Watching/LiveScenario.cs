@@ -217,7 +217,7 @@ internal sealed class LiveScenario
     /// <summary>A reference to an arm of a study without sets, once the labels begin with the name of a set.</summary>
     private string InFirstSet(string path, string word)
     {
-        if (path is not ("/expect[]/set" or "/expect/set" or "/limits[]/than" or "/limits/than")) return word;
+        if (path[1..] is not ("expect[]/set" or "expect/set" or "limits[]/than" or "limits/than")) return word;
         string set = StudyArms.SetCalled(word, scenario.Arms);
         return scenario.Arms.Count == 1 && scenario.Arms[0].Factors.Count == 0 ? sets[0].Name
             : $"{sets[0].Name}+{scenario.Arms.First(arm => arm.Set.Equals(set, StringComparison.Ordinal)).Label}";

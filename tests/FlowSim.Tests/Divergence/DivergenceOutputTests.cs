@@ -142,8 +142,8 @@ public sealed class DivergenceOutputTests
         using Tiny two = new(UpgradeTexts.Restored + "\n" + Tiny.Text.But(("format: 2\nscenarios:\n", ""))
             .But(("name: tiny", "name: timeouts\n    decides: [finality-p50]"), ("min: 0.5", "min: 1.4")));
         Assert.That(two.Run().Output.TrimEnd().Split('\n')[^2..], Has.ItemAt(0)
-            .StartsWith("tiny      execution-003 diverged")
-            .And.ItemAt(1).StartsWith("timeouts  MISSED; "));
+            .StartsWith("timeouts  MISSED; ")
+            .And.ItemAt(1).StartsWith("tiny      DIVERGED").And.ItemAt(1).Contains("execution-003 diverged"));
     }
 
     [TestCase("0s..", "needs an end")]

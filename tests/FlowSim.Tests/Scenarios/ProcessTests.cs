@@ -157,8 +157,7 @@ public sealed class ProcessTests
         (int code, string output, string error) = Start(
             "export DOTNET_EnableWriteXorExecute=0; trap '' XFSZ; ulimit -f 24;",
             "run s.yaml --out results --workers 1 --figures", tiny);
-        Assert.That(error, Does.Match(@"^results/s/tiny: not written: result\.json \(.+\)\n"
-            + @"results/s/tiny: not written: .*\.png.* \(.+\)\n"
+        Assert.That(error, Does.Match(@"^results/s/tiny: not written: result\.json, .*\.png.* \(.+\)\n"
             + @"results/s\.html: not written \(.+\)\n$"));
         Assert.That(output, Does.Contain("\nmean view time ").And.Contain("\n4 runs simulated, "));
         Assert.That(code, Is.EqualTo(ExitCode.InputOutputFailure));

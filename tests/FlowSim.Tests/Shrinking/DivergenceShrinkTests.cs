@@ -31,7 +31,8 @@ public sealed class DivergenceShrinkTests
         var file = ScenarioFile.Of("s.yaml", RestoreStudy.Head + RestoreStudy.Scenario("study", "4m", "[1]"));
         Laboratory laboratory = new(file.Files.Pack(), Seams.Default, CancellationToken.None);
         Attempt first = laboratory.Make(Beginning.Of(file.Files.Root, Plan.Of(file)[0], "Why?")
-            .With("expect", Yaml.List(Yaml.Mapping(("metric", "diverged-execution-share"), ("max", 0)))), long.MaxValue)!;
+            .With("expect", Yaml.List(Yaml.Mapping(("metric", "diverged-execution-share"), ("max", 0)))),
+            long.MaxValue)!;
         Assert.That(first.Symptom, Has.Property("How").EqualTo(Symptom.Miss.Above));
         Attempt scripted = laboratory.Make(OldBackup.Scripted(first).First(), long.MaxValue)!;
         Assert.That(scripted.Run.Spec.Upgrade!.Operators.Restores, Is.Null);
