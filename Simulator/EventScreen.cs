@@ -4,12 +4,18 @@ using FlowSim.Upgrades;
 
 namespace FlowSim;
 
+/// <summary>A random crash or restore.</summary>
+/// <param name="Node">The index of its node.</param>
+/// <param name="At">When it is due.</param>
+/// <param name="State">When the node had the state from which it starts again.</param>
+public readonly record struct DueEvent(int Node, SimTime At, SimTime State);
+
 /// <summary>Says without simulating whether a random crash or restore is due in a role under a seed.</summary>
 /// <remarks>An event that is due does not take place if its node is offline then, or has not joined.</remarks>
 public sealed class EventScreen
 {
     private readonly EventTimes times;
-    private readonly ulong[] keys;
+    private readonly (int Index, ulong Key)[] nodes;
     private readonly Window period;
     private readonly Window[] pauses;
 
@@ -18,19 +24,21 @@ public sealed class EventScreen
     {
         (this.times, this.period) = (times, period);
         ulong[] all = NodeSpec.Keys(spec.Nodes);
-        keys = [.. Enumerable.Range(0, all.Length)
+        nodes = [.. Enumerable.Range(0, all.Length)
             .Where(node => spec.Nodes[node].Role == role && spec.Nodes[node].TwinOf is null && isDrawn(node))
-            .Select(node => all[node])];
+            .Select(node => (node, all[node]))];
         pauses = [.. DkgPeriods.Pauses(spec, role, period.Until)];
         SimDuration exposure = pauses.Aggregate(Overlap(period), (left, pause) => left - Overlap(pause));
-        ExpectedEvents = keys.Length * ((double)exposure.Nanoseconds / mean.Nanoseconds);
+        ExpectedEvents = nodes.Length * ((double)exposure.Nanoseconds / mean.Nanoseconds);
     }
 
     /// <summary>The number of nodes that can have the event.</summary>
-    public int Nodes => keys.Length;
+    public int Nodes => nodes.Length;
 
     /// <summary>The mean number of events that are due in the period, which is Poisson distributed.</summary>
     public double ExpectedEvents { get; }
+
+    private RestoreRate? Restores { get; init; }
 
     /// <summary>The screen for crashes in a period; null if the role has none. The spec's seed does not matter.
     /// </summary>
@@ -44,18 +52,26 @@ public sealed class EventScreen
         spec.Upgrade?.Operators.Restores is { MeanBetween: var mean, During: var during } rate
             ? new EventScreen(spec, role, rate.Nodes.Contains, EventTimes.OfRestores(mean), mean,
                 new Window(SimTime.Max(period.From, during.From), SimTime.Min(period.Until, during.Until)))
+            { Restores = rate }
             : null;
 
     /// <summary>Whether at least one event is due in the period.</summary>
-    public bool IsDueUnder(ulong seed)
+    public bool IsDueUnder(ulong seed) => Find(new Luck(seed), null);
+
+    /// <summary>Adds the events that are due in the period to a list, by node and time.</summary>
+    public void AddDue(ulong seed, List<DueEvent> events) => Find(new Luck(seed), events);
+
+    /// <summary>Without a list, it stops at the first event and returns true.</summary>
+    private bool Find(Luck luck, List<DueEvent>? events)
     {
-        Luck luck = new(seed);
-        foreach (ulong node in keys)
+        foreach ((int node, ulong key) in nodes)
         {
             SimTime at = SimTime.Zero;
-            for (ulong count = 0; (at = times.Next(luck, node, at, count)) < period.Until; count++)
+            for (ulong count = 0; (at = times.Next(luck, key, at, count)) < period.Until; count++)
             {
-                if (at >= period.From && !IsPaused(at)) return true;
+                if (at < period.From || (pauses.Length > 0 && IsPaused(at))) continue;
+                if (events is null) return true;
+                events.Add(new DueEvent(node, at, Restores?.BackupTime(luck, key, at, count) ?? at));
             }
         }
 

@@ -19,7 +19,8 @@ public static class ProblemText
     {
         string where = string.Join(" ", ((string?[])[namesSet ? problem.Set : null,
             problem.Condition is null ? null : $"under {problem.Condition}"]).OfType<string>());
-        string stratum = problem.Stratum is { } of ? $"[{NameOf(of)}] " : "";
+        string stratum = problem.LostNodes is { } lost ? $"[{lost} lost] "
+            : problem.Stratum is { } of ? $"[{NameOf(of)}] " : "";
         return $"{Label(problem.Kind)}  {stratum}{(where.Length > 0 ? $"{where}: " : "")}{What(problem)}.";
     }
 

@@ -12,14 +12,19 @@ public static class RareCauseCsv
     public const string RisksFile = "rare-cause.csv";
     public const string RunsFile = "rare-cause-runs.csv";
 
+    private const string LostMin =
+        "For `by-orderings`: the fewest execution nodes that the stratum is predicted to lose.";
+
     public static readonly IReadOnlyList<Column<(RareCauseResult Result, StratumRisk Risk)>> RiskColumns =
     [
         new("scenario", "The scenario.", row => row.Result.Samples[0].Result.Scenario),
         new("set", "The strategy's set in commands and other files.", row => row.Risk.Set),
         new("label", "The strategy.", row => row.Risk.Strategy),
-        new("event", "The cause: `restore` or `restart`.", row => NameOf(row.Result.Event)),
+        new("event", "The cause: `restore`, `restart`, or `upgrade` for unsafe orderings.",
+            row => NameOf(row.Result.Event)),
         new("role", "Its role.", row => NameOf(row.Result.Role)),
-        new("stratum", "`with-cause` or `without-cause`.", row => NameOf(row.Risk.Stratum)),
+        new("stratum", "`with-cause` or `without-cause`. For unsafe orderings: `by-orderings`, and the sums `total` "
+            + "and `without-outcome`.", row => NameOf(row.Risk.Stratum)),
         new("outcome", "`divergence`, `attributed-divergence`, `incorrect-seal` or `halt`.",
             row => NameOf(row.Risk.Outcome)),
         new("events", "Runs of the stratum with the outcome.", row => row.Risk.Events),
@@ -29,31 +34,40 @@ public static class RareCauseCsv
             row => Exact(row.Risk.Risk.Value)),
         new("low95", "The lower end of its 95% confidence interval.", row => Exact(row.Risk.Risk.Low)),
         new("high95", "The upper end.", row => Exact(row.Risk.Risk.High)),
+        new("lost-nodes-min", LostMin, row => row.Risk.LostNodes?.Min),
+        new("lost-nodes-max", "The most.", row => row.Risk.LostNodes?.Max),
+        new("weight-low95", "The lower end of the 95% confidence interval of such a stratum's weight.",
+            row => Exact(ScreenedOf(row.Result, row.Risk)?.Low)),
+        new("weight-high95", "The upper end.", row => Exact(ScreenedOf(row.Result, row.Risk)?.High)),
     ];
 
     public static readonly IReadOnlyList<Column<WeightedRun>> RunColumns =
     [
         .. Column<WeightedRun>.OfRun(row => row.Run),
-        new("stratum", "`with-cause` or `without-cause`; empty for a seed that was not screened.",
+        new("stratum", "`with-cause`, `without-cause` or `by-orderings`; empty for a seed that was not screened.",
             row => row.Stratum is { } stratum ? NameOf(stratum) : null),
         new("weight", "The probability of the stratum over the set's runs in it. Use it for any mean over `runs.csv`.",
             row => Exact(row.Weight)),
         new("diverged", "1 if any node diverged in the window.", row => row.HasDiverged),
         new("attributed", "1 if such a divergence belongs to a case of the cause's kind and role.",
             row => row.IsAttributed),
+        new("lost-nodes-min", LostMin, row => row.LostNodes?.Min),
+        new("lost-nodes-max", "The most.", row => row.LostNodes?.Max),
     ];
 
     public static void WriteRisks(TextWriter text, RareCauseResult result) =>
-        CsvFormat.Write(text, RiskColumns, result.Risks.Select(risk => (result, risk)));
+        CsvFormat.Write(text, RiskColumns, 13, 13,
+            result.Risks.Concat(result.Totals ?? []).Select(risk => (result, risk)));
 
-    public static void WriteRuns(TextWriter text, RareCauseResult result) => CsvFormat.Write(text, RunColumns,
+    public static void WriteRuns(TextWriter text, RareCauseResult result) => CsvFormat.Write(text, RunColumns, 7, 7,
         from sample in result.Samples
         let diverged = CasesOf(sample).Where(one => one.DivergedInWindow).ToLookup(one => one.Run)
         from set in sample.Runs.GroupBy(run => run.Set, StringComparer.Ordinal)
-        let weight = sample.Stratum is { } stratum ? result.WeightOf(stratum) / set.Count() : 0
+        let weight = result.WeightOf(sample) / set.Count()
         from run in set
         select new WeightedRun(
-            run, sample.Stratum, weight, diverged.Contains(run), diverged[run].Any(result.IsAttributed)));
+            run, sample.Stratum, weight, diverged.Contains(run), diverged[run].Any(result.IsAttributed))
+        { LostNodes = sample.LostNodes });
 
     /// <summary>Writes <c>divergence-cases.csv</c> with the cases of all strata.</summary>
     public static void WriteCases(TextWriter text, RareCauseResult result) =>
@@ -62,9 +76,15 @@ public static class RareCauseCsv
     private static IEnumerable<WindowedCase> CasesOf(StratumSample sample) =>
         sample.Result.Arms.SelectMany(arm => arm.Cases);
 
+    private static ScreenedStratum? ScreenedOf(RareCauseResult result, StratumRisk risk) =>
+        risk.LostNodes is { } lost ? result.Screening!.Of(lost) : null;
+
     /// <summary>Fixed decimals would round a small risk away.</summary>
     private static string? Exact(double? value) => value?.ToString("G10", CultureInfo.InvariantCulture);
 
     /// <summary>A run with its share of all upgrades.</summary>
-    public sealed record WeightedRun(RunKey Run, Stratum? Stratum, double Weight, bool HasDiverged, bool IsAttributed);
+    public sealed record WeightedRun(RunKey Run, Stratum? Stratum, double Weight, bool HasDiverged, bool IsAttributed)
+    {
+        internal NodeRange? LostNodes { get; init; }
+    }
 }

@@ -24,6 +24,20 @@ public static class RareCauseText
         _ => OneIn(probability),
     };
 
+    /// <summary>How schedules were stratified, and for which strategies that gains nothing.</summary>
+    public static IEnumerable<string> Sentences(OrderingScreening screening)
+    {
+        if (screening.Strategy is { } strategy)
+        {
+            yield return Invariant($"{screening.Schedules:N0} operator schedules were screened for the execution ")
+                + $"nodes that they lose under {strategy}: those whose ordering diverges or gets stuck. Strata: "
+                + string.Join(", ", screening.Strata.Select(one =>
+                    $"{one.LostNodes} ({OrderingRiskText.Percent(one.Weight)})")) + ".";
+        }
+
+        foreach (string sentence in OrderingRiskText.WithoutGain(screening)) yield return sentence;
+    }
+
     /// <summary>Two probabilities in the same form.</summary>
     internal static string Range(double low, double high) => low < 0.01 && high < 0.1
         ? $"{OneIn(low)} to {OneIn(high)}"
@@ -34,6 +48,7 @@ public static class RareCauseText
 
     internal static Statement Of(RareCauseResult result, bool isShort)
     {
+        if (result.Screening is not null) return new OrderingRiskText(result).Of(isShort);
         DivergenceResult first = result.Samples[0].Result;
         string[] strategies = [.. result.Risks.Select(risk => risk.Strategy).Distinct(StringComparer.Ordinal)];
         return new Statement(Answer(result, strategies))
@@ -194,6 +209,12 @@ public static class RareCauseText
                 + "too. Write a longer divergence-window to count them.";
         }
 
+        foreach (string note in CommonNotes(result)) yield return note;
+    }
+
+    /// <summary>The notes that do not depend on the cause.</summary>
+    internal static IEnumerable<string> CommonNotes(RareCauseResult result)
+    {
         if (result.Samples.Any(sample => ImpactCsv.HasRows(sample.Result)))
             yield return "The impact of the slower release is reported only without 'rare-cause'.";
 

@@ -5,12 +5,22 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>The seeds under which a rare cause is due in the window, and all others.</summary>
+/// <summary>A part of all upgrades.</summary>
 public enum Stratum
 {
+    /// <summary>A rare event is due in the window.</summary>
     WithCause,
 
     WithoutCause,
+
+    /// <summary>The number of execution nodes with an unsafe or stuck ordering is in a range.</summary>
+    ByOrderings,
+
+    /// <summary>All strata in which no run had an outcome.</summary>
+    WithoutOutcome,
+
+    /// <summary>All strata.</summary>
+    Total,
 }
 
 /// <summary>What a run can have by the end of the window.</summary>
@@ -28,7 +38,7 @@ public enum RiskOutcome
 }
 
 /// <summary>The risk per upgrade from one rare cause, from seeds that are stratified on it.</summary>
-/// <param name="Event">A restore or a restart.</param>
+/// <param name="Event">A restore or a restart. For unsafe orderings it is the upgrade, with probability 1.</param>
 /// <param name="Role">The role of the node that has it.</param>
 /// <param name="Probability">The probability that at least one is due in the period. It is calculated, not estimated.
 /// </param>
@@ -42,25 +52,57 @@ public sealed record RareCauseResult(CaseKind Event, Role Role, double Probabili
     /// </summary>
     public bool IsTruncated { get; init; }
 
+    /// <summary>The strata of <c>unsafe-orderings</c>; null for an event.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public OrderingScreening? Screening { get; init; }
+
+    /// <summary>For <c>unsafe-orderings</c>, by strategy and outcome: the total, and the strata without the outcome.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<StratumRisk>? Totals { get; init; }
+
     /// <summary>The unweighted result of each stratum that has runs, and of seeds from the command line.</summary>
     [JsonIgnore]
     internal IReadOnlyList<StratumSample> Samples { get; init; } = [];
 
+    /// <summary>The runs with the event, or those that lose most nodes; null if there are none.</summary>
+    internal StratumSample? Leading =>
+        Samples.FirstOrDefault(sample => sample.Stratum is Stratum.WithCause or Stratum.ByOrderings);
+
     /// <summary>A risk; null if its stratum has no run.</summary>
     public StratumRisk? Find(string strategy, Stratum stratum, RiskOutcome outcome) =>
-        Risks.FirstOrDefault(one => (one.Strategy, one.Stratum, one.Outcome) == (strategy, stratum, outcome));
+        Risks.Concat(Totals ?? [])
+            .FirstOrDefault(one => (one.Strategy, one.Stratum, one.Outcome) == (strategy, stratum, outcome));
 
     /// <summary>Weights the strata.</summary>
     /// <param name="kind">The event.</param>
     /// <param name="role">Its role.</param>
     /// <param name="probability">Its probability.</param>
     /// <param name="samples">At least one.</param>
-    public static RareCauseResult Of(CaseKind kind, Role role, double probability, IReadOnlyList<StratumSample> samples)
+    public static RareCauseResult Of(
+        CaseKind kind, Role role, double probability, IReadOnlyList<StratumSample> samples) =>
+        Of(kind, role, probability, samples, null);
+
+    /// <summary>Weights the strata of unsafe orderings, and adds them up.</summary>
+    /// <param name="screening">The strata.</param>
+    /// <param name="samples">At least one.</param>
+    public static RareCauseResult Of(OrderingScreening screening, IReadOnlyList<StratumSample> samples)
+    {
+        RareCauseResult result = Of(CaseKind.Upgrade, Role.Execution, 1, samples, screening);
+        return result with
+        {
+            Totals = [.. result.Risks.GroupBy(risk => (risk.Strategy, risk.Outcome))
+                .SelectMany(risks => TotalsOf(screening, [.. risks]))],
+        };
+    }
+
+    private static RareCauseResult Of(CaseKind kind, Role role, double probability,
+        IReadOnlyList<StratumSample> samples, OrderingScreening? screening)
     {
         DivergenceWindow window = samples[0].Result.Window;
         RareCauseResult result = new(
             kind, role, probability, window.From.TotalSeconds, window.LastEntry.TotalSeconds, [])
-        { Samples = samples };
+        { Samples = samples, Screening = screening };
         return result with
         {
             Risks =
@@ -69,15 +111,42 @@ public sealed record RareCauseResult(CaseKind Event, Role Role, double Probabili
                    where sample.Stratum is not null
                    from arm in sample.Result.Arms
                    from outcome in Enum.GetValues<RiskOutcome>()
-                   select result.RiskOf(sample.Stratum!.Value, arm, outcome),
+                   where screening is null || outcome != RiskOutcome.AttributedDivergence
+                   select result.RiskOf(sample, arm, outcome),
             ],
         };
     }
 
+    /// <summary>A stratum without a run may have the outcome in every upgrade, so it counts in both.</summary>
+    private static IEnumerable<StratumRisk> TotalsOf(OrderingScreening screening, StratumRisk[] risks)
+    {
+        StratumCount[] all = [.. screening.Strata.Select(stratum => stratum.With(
+            Array.Find(risks, risk => risk.LostNodes == stratum.LostNodes)))];
+        yield return Sum(Stratum.Total, _ => true);
+        if (all.Any(one => one.Events == 0)) yield return Sum(Stratum.WithoutOutcome, one => one.Events == 0);
+
+        StratumRisk Sum(Stratum name, Func<StratumCount, bool> isPart)
+        {
+            StratumCount[] parts = [.. all.Where(isPart)];
+            return new StratumRisk(risks[0].Strategy, risks[0].Set, name, risks[0].Outcome,
+                parts.Sum(one => one.Events), parts.Sum(one => one.Runs),
+                (double)parts.Sum(one => one.Schedules) / screening.Schedules,
+                IntervalOf(StratifiedShare.Sum(all, isPart)));
+        }
+    }
+
+    private static IntervalEstimate IntervalOf(Estimate share) => new(share.Value, Statistic.Share, share.N)
+    {
+        Low = share.Low,
+        High = share.High,
+        Level = Estimate.Confidence,
+    };
+
     /// <summary>The run that shows most of the cause: one that diverged by it, or else one that it exposed.
-    /// </summary>
-    public RunKey? ExampleRun() => Samples.Where(sample => sample.Stratum == Stratum.WithCause)
-        .SelectMany(sample => sample.Result.Arms).SelectMany(arm => arm.Cases)
+    /// For unsafe orderings, one that halted comes first.</summary>
+    public RunKey? ExampleRun() => Samples.Where(sample => sample.Stratum == Stratum.ByOrderings)
+        .SelectMany(sample => sample.Result.Arms).SelectMany(arm => arm.Halts).FirstOrDefault()?.Run
+        ?? Leading?.Result.Arms.SelectMany(arm => arm.Cases)
         .OrderByDescending(IsAttributed).ThenByDescending(one => one.DivergedInWindow)
         .ThenByDescending(one => IsCause(one) && one.Case.Exposure is not null).ThenByDescending(IsCause)
         .FirstOrDefault()?.Run;
@@ -92,12 +161,17 @@ public sealed record RareCauseResult(CaseKind Event, Role Role, double Probabili
 
     internal double WeightOf(Stratum stratum) => stratum == Stratum.WithCause ? Probability : 1 - Probability;
 
-    internal bool IsAttributed(WindowedCase one) =>
-        one.DivergedInWindow && one.Case.Kind == Event && one.Case.Role == Role;
+    /// <summary>Zero for seeds that were not screened.</summary>
+    internal double WeightOf(StratumSample sample) => sample.Stratum is not { } stratum ? 0
+        : Screening?.Of(sample.LostNodes!).Weight ?? WeightOf(stratum);
 
-    /// <remarks>Runs are independent within a stratum and its weight is known, so the Clopper-Pearson interval times
-    /// the weight is exact. The outcome of a forked run is unknown, and each end assumes the worst of it.</remarks>
-    private StratumRisk RiskOf(Stratum stratum, DivergenceArm arm, RiskOutcome outcome)
+    internal bool IsAttributed(WindowedCase one) =>
+        Screening is null && one.DivergedInWindow && one.Case.Kind == Event && one.Case.Role == Role;
+
+    /// <remarks>Runs are independent within a stratum. An event's weight is known, so the Clopper-Pearson interval
+    /// times the weight is exact. The outcome of a forked run is unknown, and each end assumes the worst of it.
+    /// </remarks>
+    private StratumRisk RiskOf(StratumSample sample, DivergenceArm arm, RiskOutcome outcome)
     {
         int events = outcome switch
         {
@@ -107,15 +181,16 @@ public sealed record RareCauseResult(CaseKind Event, Role Role, double Probabili
             RiskOutcome.Halt => arm.RunsHalted.Events,
             _ => throw new ArgumentOutOfRangeException(nameof(outcome)),
         };
-        (int runs, double weight) = (arm.Runs + arm.ForkedRuns, WeightOf(stratum));
+        (int runs, double weight) = (arm.Runs + arm.ForkedRuns, WeightOf(sample));
         Estimate share = Proportion.Exact(events, runs);
-        return new StratumRisk(arm.Name, arm.Set, stratum, outcome, events, runs, weight,
-            new IntervalEstimate(weight * share.Value, Statistic.Share, runs)
-            {
-                Low = weight * share.Low,
-                High = weight * Proportion.Exact(events + arm.ForkedRuns, runs).High,
-                Level = Estimate.Confidence,
-            });
+        Estimate risk = Screening is null
+            ? new Estimate(weight * share.Value, weight * share.Low,
+                weight * Proportion.Exact(events + arm.ForkedRuns, runs).High, "share", runs)
+            : StratifiedShare.Part(new StratumCount(Screening.Of(sample.LostNodes!).Schedules, events, runs)
+            { Unknown = arm.ForkedRuns }, Screening.Schedules, Screening.Strata.Count);
+        return new StratumRisk(
+            arm.Name, arm.Set, sample.Stratum!.Value, outcome, events, runs, weight, IntervalOf(risk))
+        { LostNodes = sample.LostNodes, ForkedRuns = arm.ForkedRuns };
     }
 }
 
@@ -129,11 +204,22 @@ public sealed record RareCauseResult(CaseKind Event, Role Role, double Probabili
 /// <param name="Weight">The probability of the stratum.</param>
 /// <param name="Risk">The weight times the share of runs, with its 95% confidence interval.</param>
 public sealed record StratumRisk(string Strategy, string Set, Stratum Stratum, RiskOutcome Outcome, int Events,
-    int Runs, double Weight, IntervalEstimate Risk);
+    int Runs, double Weight, IntervalEstimate Risk)
+{
+    /// <summary>Which stratum of unsafe orderings it is; null for any other.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public NodeRange? LostNodes { get; init; }
+
+    internal int ForkedRuns { get; init; }
+}
 
 /// <summary>The runs of one stratum. Their rates are conditional on it, and are not those of all upgrades.</summary>
 /// <param name="Stratum">The stratum; null for seeds that were not screened.</param>
 /// <param name="Result">Their cases, halts and other failures.</param>
 /// <param name="Runs">The runs.</param>
 public sealed record StratumSample(
-    Stratum? Stratum, [property: JsonIgnore] DivergenceResult Result, IReadOnlyList<RunKey> Runs);
+    Stratum? Stratum, [property: JsonIgnore] DivergenceResult Result, IReadOnlyList<RunKey> Runs)
+{
+    /// <summary>Which stratum of unsafe orderings it is; null for any other.</summary>
+    public NodeRange? LostNodes { get; init; }
+}

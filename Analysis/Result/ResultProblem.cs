@@ -66,6 +66,10 @@ public sealed record ResultProblem(ProblemKind Kind, int Runs, int OfRuns)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Stratum? Stratum { get; init; }
 
+    /// <summary>Which stratum of unsafe orderings that is; null for any other.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public NodeRange? LostNodes { get; init; }
+
     /// <summary>Its effect on the exit code. A halt that the scenario allows has none.</summary>
     public ResultStatus Status { get; init; }
 

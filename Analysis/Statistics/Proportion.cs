@@ -32,9 +32,11 @@ public static class Proportion
 
     /// <summary>Clopper and Pearson's interval, which covers at least 95 % whatever the share: for what is rare.
     /// </summary>
-    public static Estimate Exact(int successes, int trials)
+    public static Estimate Exact(int successes, int trials) => Exact(successes, trials, (1 - Estimate.Confidence) / 2);
+
+    /// <summary>The same with another error rate for each end.</summary>
+    internal static Estimate Exact(int successes, int trials, double tail)
     {
-        const double tail = (1 - Estimate.Confidence) / 2;
         double low = successes == 0 ? 0 : Beta.InvCDF(successes, trials - successes + 1, tail);
         double high = successes == trials ? 1 : Beta.InvCDF(successes + 1, trials - successes, 1 - tail);
         return new Estimate((double)successes / trials, low, high, "share", trials);

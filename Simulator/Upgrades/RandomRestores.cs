@@ -14,6 +14,21 @@ public sealed record RestoreRate(
 {
     /// <summary>Restores outside this period are left out; it moves none of the others.</summary>
     public Window During { get; init; } = new(SimTime.Zero, SimTime.Never);
+
+    private static readonly ulong Ages = Mix64.OfText("age of a backup");
+
+    /// <summary>When the backup for a restore is taken.</summary>
+    /// <param name="luck">The draws of the run.</param>
+    /// <param name="node">The node's key.</param>
+    /// <param name="at">When the restore is due.</param>
+    /// <param name="count">How many the node had before.</param>
+    internal SimTime BackupTime(Luck luck, ulong node, SimTime at, ulong count)
+    {
+        long span = (OldestBackup - YoungestBackup).Nanoseconds;
+        return Before(at, YoungestBackup + new SimDuration(Luck.Below(luck.For(Ages).Draw(node, count), span + 1)));
+    }
+
+    internal static SimTime Before(SimTime at, SimDuration by) => at - SimTime.Zero > by ? at - by : SimTime.Zero;
 }
 
 /// <summary>Schedules random restores and the backups that they need.</summary>
@@ -31,7 +46,6 @@ internal sealed class RandomRestores
     private readonly ulong[] keys;
     private readonly Luck luck;
     private readonly EventTimes times;
-    private readonly Luck.Purpose ages;
     private readonly Luck.Purpose downtimes;
 
     /// <summary>Lower backup numbers belong to scripted restores.</summary>
@@ -45,7 +59,6 @@ internal sealed class RandomRestores
         (operators, firstBackup) = (spec.Operators, spec.Acts.Count);
         keys = NodeSpec.Keys(nodes);
         (this.luck, times) = (luck, EventTimes.OfRestores(rate.MeanBetween));
-        ages = luck.For("age of a backup");
         downtimes = luck.For("downtime of a restore");
     }
 
@@ -59,7 +72,7 @@ internal sealed class RandomRestores
     {
         SimTime at = times.Next(luck, keys[node], last, (ulong)count);
         if (at >= rate.During.Until) return;
-        give(Before(at, rate.OldestBackup), node, new Order.Attend(_ =>
+        give(RestoreRate.Before(at, rate.OldestBackup), node, new Order.Attend(_ =>
         {
             if (at >= rate.During.From && !isSpared(nodes[node].Role, at)) Schedule(node, at, count);
             Await(node, at, count + 1);
@@ -68,15 +81,10 @@ internal sealed class RandomRestores
 
     private void Schedule(int node, SimTime at, int count)
     {
-        long span = (rate.OldestBackup - rate.YoungestBackup).Nanoseconds;
-        var age = new SimDuration(
-            rate.YoungestBackup.Nanoseconds + Luck.Below(ages.Draw(keys[node], (ulong)count), span + 1));
         var downtime = new SimDuration(
             operators.DowntimeOf(nodes[node].Role).Value(downtimes.Draw(keys[node], (ulong)count)));
         int backup = firstBackup + count;
-        give(Before(at, age), node, new Order.BackUp(backup, WaitsForState: true));
+        give(rate.BackupTime(luck, keys[node], at, (ulong)count), node, new Order.BackUp(backup, WaitsForState: true));
         give(at, node, new Order.Attend(now => operations.Restore(now, node, backup, downtime)));
     }
-
-    private static SimTime Before(SimTime at, SimDuration by) => at - SimTime.Zero > by ? at - by : SimTime.Zero;
 }

@@ -171,6 +171,8 @@ public sealed class RolloutPlan
 {
     private const long Million = 1_000_000;
 
+    private static readonly ulong Lots = Mix64.OfText("rollout");
+
     private readonly Rollout rollout;
     private readonly IReadOnlyList<NodeSpec> nodes;
     private readonly UpgradeSpec upgrade;
@@ -188,7 +190,7 @@ public sealed class RolloutPlan
     public RolloutPlan(Rollout rollout, UpgradeSpec upgrade, IReadOnlyList<NodeSpec> nodes, Luck seed)
     {
         (this.rollout, this.nodes, this.upgrade) = (rollout, nodes, upgrade);
-        luck = seed.For("rollout").About(Mix64.OfText(upgrade.Images[rollout.Image].Name));
+        luck = LotsOf(seed, Mix64.OfText(upgrade.Images[rollout.Image].Name));
         migrations = new Migrations(upgrade.Operators, nodes, seed);
         startUps = new StartUps(nodes, seed);
         keys = NodeSpec.Keys(nodes);
@@ -213,6 +215,19 @@ public sealed class RolloutPlan
     /// <summary>How long to wait after that.</summary>
     public SimDuration SoakOf(int wave) => rollout.Waves.Count == 0 ? SimDuration.Zero : rollout.Waves[wave].Soak;
 
+    /// <summary>Tells for a seed whether a node never follows a rollout, without planning its waves.</summary>
+    public static Predicate<Luck> Omits(Rollout rollout, UpgradeSpec upgrade, NodeSpec node)
+    {
+        ulong image = Mix64.OfText(upgrade.Images[rollout.Image].Name);
+        ulong decider = Mix64.OfText(rollout.IsByOperator ? node.Operator : node.Name);
+        return seed => Omits(rollout, LotsOf(seed, image), decider);
+    }
+
+    private static bool Omits(Rollout rollout, Luck.Purpose lots, ulong decider) =>
+        HasLot(lots.About(2), decider, rollout.NeverPerMillion);
+
+    private static Luck.Purpose LotsOf(Luck seed, ulong image) => seed.For(Lots).About(image);
+
     private static ulong[] Operators(IReadOnlyList<NodeSpec> nodes)
     {
         ulong[] operators = new ulong[nodes.Count];
@@ -226,8 +241,8 @@ public sealed class RolloutPlan
         foreach (int node in wave)
         {
             ulong decider = deciders[node];
-            if (HasLot(2, decider, rollout.NeverPerMillion) || After(decider) is not { } after) continue;
-            int image = HasLot(3, decider, rollout.WrongPerMillion) ? rollout.WrongImage : rollout.Image;
+            if (Omits(rollout, luck, decider) || After(decider) is not { } after) continue;
+            int image = HasLot(luck.About(3), decider, rollout.WrongPerMillion) ? rollout.WrongImage : rollout.Image;
             steps.Add(new RolloutStep(node, image, after, Downtime(node), Migration(node, image))
             {
                 StartUp = rollout.Restarts ? startUps.TimeOf(node, upgrade.Images[image]) : SimDuration.Zero,
@@ -238,8 +253,8 @@ public sealed class RolloutPlan
         return rollout.MaxOfflinePerMillion is { } limit ? OfflineLimit.Keep(steps, nodes, limit) : [.. steps];
     }
 
-    private bool HasLot(ulong what, ulong decider, long perMillion) =>
-        Luck.Below(luck.About(what).Draw(decider), Million) < perMillion;
+    private static bool HasLot(Luck.Purpose lots, ulong decider, long perMillion) =>
+        Luck.Below(lots.Draw(decider), Million) < perMillion;
 
     private SimDuration? After(ulong decider) => rollout.Pace.After(decider, luck.About(4), luck.About(5));
 

@@ -9,12 +9,12 @@ namespace FlowSim.Analysis.Report.Page;
 /// not the share of upgrades.</summary>
 internal static class RiskOverview
 {
-    /// <summary>The runs that have the cause; null if there are none.</summary>
-    public static DivergenceResult? WithCause(RareCauseResult? result) =>
-        result?.Samples.FirstOrDefault(sample => sample.Stratum == Stratum.WithCause)?.Result;
+    /// <summary>The runs that have the cause, or lose most nodes; null if there are none.</summary>
+    public static DivergenceResult? WithCause(RareCauseResult? result) => result?.Leading?.Result;
 
-    public static Overview Of(RareCauseResult result) =>
-        Overview.From(Numbers(result), Chart(result, Stratum.WithCause), Chart(result, Stratum.WithoutCause));
+    public static Overview Of(RareCauseResult result) => result.Screening is not null
+        ? new OrderingRiskOverview(result).Of()
+        : Overview.From(Numbers(result), Chart(result, Stratum.WithCause), Chart(result, Stratum.WithoutCause));
 
     private static StratumRisk[] RisksOf(RareCauseResult result, Stratum stratum) =>
         [.. result.Risks.Where(risk => risk.Stratum == stratum && risk.Outcome == RiskOutcome.Divergence)];

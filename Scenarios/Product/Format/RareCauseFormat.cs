@@ -6,10 +6,13 @@ namespace FlowSim.Scenarios.Format;
 
 /// <summary>The <c>rare-cause</c> of a study as written.</summary>
 /// <param name="At">Where it is written.</param>
-/// <param name="Event">A restore or a restart.</param>
+/// <param name="Event">A restore or a restart; an upgrade for <c>unsafe-orderings</c>.</param>
 /// <param name="Role">The role of the node that has it.</param>
 /// <param name="SeedsWithout">The number of seeds without the event; null for the default.</param>
-internal sealed record WrittenRareCause(Place At, CaseKind Event, Role Role, int? SeedsWithout);
+internal sealed record WrittenRareCause(Place At, CaseKind Event, Role Role, int? SeedsWithout)
+{
+    public bool IsOrderings => Event == CaseKind.Upgrade;
+}
 
 /// <summary>The seeds of a study with a rare cause.</summary>
 /// <param name="Cause">The cause.</param>
@@ -18,6 +21,17 @@ internal sealed record WrittenRareCause(Place At, CaseKind Event, Role Role, int
 internal sealed record SeedStrata(
     WrittenRareCause Cause, double Probability, IReadOnlyDictionary<ulong, Stratum> BySeed)
 {
+    /// <summary>The strata of <c>unsafe-orderings</c>; null for an event.</summary>
+    public OrderingScreening? Screening { get; init; }
+
+    /// <summary>Which of them each screened seed is in.</summary>
+    public IReadOnlyDictionary<ulong, NodeRange> LostNodes { get; init; } = new Dictionary<ulong, NodeRange>();
+
+    /// <summary>All strata, the one of most interest first.</summary>
+    public IEnumerable<(Stratum? Stratum, NodeRange? LostNodes)> All =>
+        Screening?.Strata.Select(one => ((Stratum?)Stratum.ByOrderings, (NodeRange?)one.LostNodes))
+        ?? [(Stratum.WithCause, null), (Stratum.WithoutCause, null)];
+
     /// <summary>A seed's stratum; null for one that was added on the command line.</summary>
     public Stratum? Of(ulong seed) => BySeed.TryGetValue(seed, out Stratum stratum) ? stratum : null;
 }
@@ -40,10 +54,19 @@ internal static class RareCauseFormat
     private static readonly Field<long> SeedsWithout = new("seeds-without", Scalars.Whole(1, 1_000_000),
         "The number of additional seeds without the event, which show what diverges anyway. Default 25% of 'seeds'.");
 
+    private const string Orderings = "unsafe-orderings";
+    private const string Expected = $"{Orderings}, or an event such as {{ event: restore }}";
+
+    private static readonly MappedShape<string, WrittenRareCause> Word = new(
+        Scalars.OneOf("a rare cause", [Orderings], meant: _ => $"write {Expected}"),
+        (_, node) => new WrittenRareCause(node.At, CaseKind.Upgrade, Role.Execution, null));
+
     public static readonly Field<WrittenRareCause> Key = new("rare-cause",
-        new Section<WrittenRareCause>("a rare cause", [Event, RoleName, SeedsWithout], Build),
-        "Estimates the risk per upgrade from one rare event: each of 'seeds' is replaced by a seed under which the "
-            + "event occurs, and the result is weighted by its probability. Default none.");
+        new EitherShape<WrittenRareCause>(Expected, Word, null,
+            new Section<WrittenRareCause>("a rare cause", [Event, RoleName, SeedsWithout], Build)),
+        $"Estimates small risks per upgrade from screened seeds. With {Orderings}, each of 'seeds' is replaced by one "
+            + "seed per stratum, by the number of execution nodes that are predicted to diverge or get stuck. With an "
+            + "event, each is replaced by a seed under which the event occurs. Default none.");
 
     private static WrittenRareCause Build(Values at)
     {

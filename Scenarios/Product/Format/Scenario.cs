@@ -39,6 +39,9 @@ public sealed record Scenario
     /// <summary>When its <c>upgrade-study</c> plans the activation; null without one.</summary>
     internal SimTime? StudyActivation { get; init; }
 
+    /// <summary>When the chain is expected to reach it.</summary>
+    internal SimTime? ExpectedActivation { get; init; }
+
     /// <summary>The arms of its <c>upgrade-study</c>, in the order of its sets; empty without one.</summary>
     internal IReadOnlyList<Analysis.Result.StudyArm> Arms { get; init; } = [];
 

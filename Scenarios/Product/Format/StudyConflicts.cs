@@ -12,6 +12,9 @@ internal sealed record ExpandedStudy(
 {
     /// <summary>One for each set or cell of the expansion, in order.</summary>
     public IReadOnlyList<Analysis.Result.StudyArm> Arms { get; init; } = [];
+
+    /// <summary>The activation with the delay that restarts of consensus nodes cause.</summary>
+    public SimTime ExpectedActivation { get; init; }
 }
 
 /// <summary>Keys of a scenario that an <c>upgrade-study</c> would have to override or ignore.</summary>

@@ -51,7 +51,19 @@ public sealed class NodeSelection(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<s
     {
         IsDrawn = true;
         return some.Members.ToArray().Where(node => luck is not { } seed
-            || Luck.Below(seed.For(purpose).Draw(Mix64.OfText(nodes[node].Name)), 1_000_000) < perMillion);
+            || IsKept(seed.For(purpose), Mix64.OfText(nodes[node].Name), perMillion));
+    }
+
+    /// <summary>Whether <see cref="Thinned"/> keeps the node with a key.</summary>
+    internal static bool IsKept(Luck.Purpose purpose, ulong node, long perMillion) =>
+        Luck.Below(purpose.Draw(node), 1_000_000) < perMillion;
+
+    /// <summary>A node's place in <see cref="Ranked"/>, from the keys of all candidates.</summary>
+    internal static int RankOf(Luck.Purpose purpose, ulong node, ulong[] candidates)
+    {
+        (ulong own, int rank) = (purpose.Draw(node), 0);
+        foreach (ulong other in candidates) rank += purpose.Draw(other) < own ? 1 : 0;
+        return rank;
     }
 
     /// <summary>All nodes.</summary>

@@ -145,7 +145,8 @@ internal static class PlannedWindow
         .. Specification.Of(run.Spec).Changes.OfType<SpecifiedChange.FromHeight>().Select(one => one.Height.Value),
     ];
 
-    private static Window Joining(int epoch, PlannedRun run)
+    /// <summary>When the nodes that join an epoch bootstrap.</summary>
+    public static Window Joining(int epoch, PlannedRun run)
     {
         ProtocolSpec protocol = run.Spec.Protocol!;
         ulong before = (ulong)(epoch - 1) * run.Set.Epoch.Views;

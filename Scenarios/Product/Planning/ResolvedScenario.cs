@@ -84,6 +84,9 @@ public sealed class ResolvedScenario
     /// <summary>Whether it differs by seed.</summary>
     public bool IsDrawn { get; }
 
+    /// <summary>Names the draws of an entry of <c>members</c>, counted from 1.</summary>
+    internal static string PurposeOfMembers(int entry) => FormattableString.Invariant($"choice of members {entry}");
+
     private List<GovernanceAct> Acts(Scenario scenario)
     {
         List<GovernanceAct> acts = [];
@@ -109,8 +112,7 @@ public sealed class ResolvedScenario
         int entry = 0;
         foreach (WrittenMembership text in scenario.Protocol?.Members ?? [])
         {
-            string purpose = string.Create(CultureInfo.InvariantCulture, $"choice of members {++entry}");
-            foreach (int node in natives.Among(text.Of, purpose, taken).Members)
+            foreach (int node in natives.Among(text.Of, PurposeOfMembers(++entry), taken).Members)
             {
                 taken.Add(node);
                 nodes[node] = nodes[node] with

@@ -40,6 +40,9 @@ internal sealed class ResolvedUpgrade(
         throw first!;
     }
 
+    /// <summary>Names the draws of an entry of <c>initial</c>, counted from 1.</summary>
+    public static string PurposeOfInitial(int entry) => FormattableString.Invariant($"initial image {entry}");
+
     private UpgradeSpec Attempt()
     {
         occurrences.Clear();
@@ -50,7 +53,7 @@ internal sealed class ResolvedUpgrade(
             int image = IndexOf(entry.Image);
             starters.Add(Choose(entry.Of, $"initial {entry.Image.Text}"));
             IEnumerable<int> who = entry.ChancePerMillion is { } chance
-                ? cast.Thinned(starters[^1], chance, FormattableString.Invariant($"initial image {starters.Count}"))
+                ? cast.Thinned(starters[^1], chance, PurposeOfInitial(starters.Count))
                 : starters[^1].Members.ToArray();
             foreach (int node in who) initial[node] = image;
         }

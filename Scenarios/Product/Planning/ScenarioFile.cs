@@ -63,6 +63,13 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         }
     }
 
+    /// <summary>A file without the screening of its seeds, for a worker, which is told each seed.</summary>
+    internal static ScenarioFile Unscreened(Closure files, IReadOnlyList<string> others)
+    {
+        YamlNode written = YamlText.Parse(files.Root);
+        return Of(files, FileFormat.Of(written), TextsOf(written, files), 0, others, null, screens: false);
+    }
+
     /// <summary>One scenario in place of those of a file, without some plan rules.</summary>
     internal static ScenarioFile Of(
         Closure files, FileFormat format, YamlMapping scenario, IReadOnlyList<string> skipped) =>
@@ -76,7 +83,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             : wrong;
 
     private static ScenarioFile Of(Closure files, FileFormat format, IReadOnlyList<WrittenScenario> texts,
-        int leastSeeds, IReadOnlyList<string>? others, IReadOnlyList<ulong>? moreSeeds)
+        int leastSeeds, IReadOnlyList<string>? others, IReadOnlyList<ulong>? moreSeeds, bool screens = true)
     {
         ILookup<string, string?> worlds = (others ?? []).Select(OtherWorlds.Parts)
             .ToLookup(other => other.Scenario, other => other.World, StringComparer.Ordinal);
@@ -90,8 +97,8 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             string?[] wanted = [null, .. text.Conditions.Select(world => world.Name.Text),
                 .. text.Challenge.Select(world => world.Text), .. worlds[text.NameAt.Text]];
             foreach (string? world in wanted.Distinct(StringComparer.Ordinal))
-                scenarios.Add(SeedScreening.Of(Resolved(extended, format, files, world), text.Study?.RareCause,
-                    Extended(text.Seeds, leastSeeds), moreSeeds ?? []));
+                scenarios.Add(SeedScreening.Of(Resolved(extended, format, files, world),
+                    screens ? text.Study?.RareCause : null, Extended(text.Seeds, leastSeeds), moreSeeds ?? []));
         }
 
         return new ScenarioFile(files.Root.Name, files, scenarios, leastSeeds, others ?? [], moreSeeds ?? []);
@@ -185,6 +192,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             StudyAssumptions = text.Expanded?.Assumptions ?? [],
             Expansion = text.Expanded?.Scenario,
             StudyActivation = text.Expanded?.Activation,
+            ExpectedActivation = text.Expanded?.ExpectedActivation,
             Arms = text.Expanded?.Arms ?? [],
             Network = network.Over(matrix),
             Written = world.Written,

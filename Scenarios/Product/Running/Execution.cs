@@ -165,15 +165,14 @@ public sealed partial class RunWork(
     /// <summary>By this a worker plans the runs of a file.</summary>
     public static WorkOrder Order(ScenarioFile file, bool isWatched) =>
         WorkOrder.Of(Kind, JsonSerializer.Serialize(
-            new Source(file.Files.Pack(), file.LeastSeeds, file.Others, file.MoreSeeds, isWatched),
+            new Source(file.Files.Pack(), file.Others, isWatched),
             RunsJson.Default.Source));
 
     /// <summary>Plans again.</summary>
     public static RunWork Of(WorkOrder order)
     {
         Source source = JsonSerializer.Deserialize(order.Text, RunsJson.Default.Source)!;
-        var file = ScenarioFile.Of(
-            Closure.Unpack(source.Files), source.LeastSeeds, source.Others, source.MoreSeeds);
+        var file = ScenarioFile.Unscreened(Closure.Unpack(source.Files), source.Others);
         return new RunWork([], source.IsWatched) { File = file };
     }
 
@@ -217,9 +216,7 @@ public sealed partial class RunWork(
             : throw new InvalidOperationException($"a worker planned {run.Name} differently");
     }
 
-    private sealed record Source(
-        PackedFiles Files, int LeastSeeds, IReadOnlyList<string> Others, IReadOnlyList<ulong> MoreSeeds,
-        bool IsWatched);
+    private sealed record Source(PackedFiles Files, IReadOnlyList<string> Others, bool IsWatched);
 
     [JsonSerializable(typeof(Source))]
     private sealed partial class RunsJson : JsonSerializerContext;

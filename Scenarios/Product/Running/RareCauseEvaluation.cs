@@ -1,6 +1,7 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Running;
@@ -12,32 +13,38 @@ internal static class RareCauseEvaluation
     public static ScenarioResult Over(OnRecord on, ScenarioResult frame)
     {
         if (on.Scenario.Strata is not { Cause: var cause } strata) return frame;
-        (Stratum? Stratum, OnRecord Runs)[] parts =
+        (Stratum? Stratum, NodeRange? Lost, OnRecord Runs)[] parts =
         [
-            .. ((Stratum?[])[Stratum.WithCause, Stratum.WithoutCause, null])
-                .Select(stratum => (stratum, on.OfSeeds(seed => strata.Of(seed) == stratum))),
+            .. strata.All.Append((null, null)).Select(one => (one.Stratum, one.LostNodes,
+                on.OfSeeds(seed => (strata.Of(seed), strata.LostNodes.GetValueOrDefault(seed)) == one))),
         ];
         StratumSample[] samples = [.. parts.Where(part => part.Runs.Divergence is not null).Select(part =>
-            new StratumSample(part.Stratum, part.Runs.Divergence!, [.. part.Runs.Runs.Select(run => run.Run.Key)]))];
+            new StratumSample(part.Stratum, part.Runs.Divergence!, [.. part.Runs.Runs.Select(run => run.Run.Key)])
+            { LostNodes = part.Lost })];
+        RareCauseResult? risks = samples.Length == 0 ? null
+            : strata.Screening is { } screening ? RareCauseResult.Of(screening, samples)
+            : RareCauseResult.Of(cause.Event, cause.Role, strata.Probability, samples);
         return frame with
         {
             Problems = [.. parts.SelectMany(part => ProblemSearch.Of(part.Runs)
-                .Select(problem => problem with { Stratum = part.Stratum })).OrderBy(problem => problem.Kind)],
-            RareCause = samples.Length == 0 ? null
-                : RareCauseResult.Of(cause.Event, cause.Role, strata.Probability, samples) with
-                {
-                    IsTruncated = ExceedsWindow(cause.Event, on.Runs[0].Run),
-                },
+                .Select(problem => problem with { Stratum = part.Stratum, LostNodes = part.Lost }))
+                .OrderBy(problem => problem.Kind)],
+            RareCause = risks is null ? null : risks with
+            {
+                IsTruncated = on.Runs.DistinctBy(run => run.Run.Set.Name, StringComparer.Ordinal)
+                    .Any(run => ExceedsWindow(cause, run.Run)),
+            },
         };
     }
 
     /// <summary>Whether the event is dangerous outside the period too. It is so from the first change of an image
     /// until activation, and a restore until no backup predates activation.</summary>
-    private static bool ExceedsWindow(CaseKind cause, PlannedRun run)
+    private static bool ExceedsWindow(WrittenRareCause cause, PlannedRun run)
     {
         DivergenceWindow window = run.Scenario.DivergenceWindow!;
-        SimDuration tail =
-            cause == CaseKind.Restore ? run.Spec.Upgrade!.Operators.Restores!.OldestBackup : SimDuration.Zero;
+        SimDuration tail = cause.Event != CaseKind.Restart && run.Spec.Upgrade!.Operators.Restores is { } restores
+            ? restores.OldestBackup
+            : SimDuration.Zero;
         return PlannedWindow.ImageChanges([run])?.From < window.From
             || PlannedWindow.ActivationOf(run) + tail > window.LastEntry;
     }

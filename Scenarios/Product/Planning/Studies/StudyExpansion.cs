@@ -44,6 +44,7 @@ internal static class StudyExpansion
                 SimTime.Zero + schedule.ActivationTime)
             {
                 Arms = arms,
+                ExpectedActivation = SimTime.Zero + schedule.ExpectedActivation,
             },
         };
     }

@@ -113,6 +113,9 @@ internal sealed class StudySchedule
 
     public SimDuration ActivationTime => TimeOf(Activation);
 
+    /// <summary>When the chain is expected to reach the activation height.</summary>
+    public SimDuration ExpectedActivation => ActivationTime + variants.Max(HeightLag);
+
     public SimDuration WindowFrom { get; }
 
     public SimDuration WindowUntil { get; }

@@ -1,0 +1,216 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+using static FlowSim.Analysis.Report.DivergenceText;
+using static FlowSim.Analysis.Report.RareCauseText;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The risks of a study that is stratified by unsafe orderings. The total always precedes its parts.</summary>
+internal sealed class OrderingRiskText(RareCauseResult result)
+{
+    /// <summary>With more strategies, a screen has the strata of one and the totals of all.</summary>
+    private const int MostTables = 3;
+
+    /// <summary>Failures that get a line for each stratum, also on a screen.</summary>
+    private static readonly string[] Grave = ["HALT", "FORK", "SEALED"];
+
+    private readonly OrderingScreening screening = result.Screening!;
+
+    /// <summary>Those with a result, the screened one first.</summary>
+    public string[] Strategies { get; } = [.. result.Risks.Select(risk => risk.Strategy)
+        .Distinct(StringComparer.Ordinal)
+        .OrderByDescending(name => name.Equals(result.Screening!.Strategy, StringComparison.Ordinal))];
+
+    public Statement Of(bool isShort)
+    {
+        DivergenceResult first = result.Samples[0].Result;
+        string[] told = isShort && Strategies.Length > MostTables ? Strategies[..1] : Strategies;
+        int[] seeds = [.. result.Samples.Select(sample => sample.Runs.DistinctBy(run => run.Seed).Count())];
+        return new Statement(Answer())
+        {
+            Size = Invariant($"{first.Nodes} nodes, ")
+                + (Strategies.Length > 1 ? Invariant($"{Strategies.Length} strategies, ") : "")
+                + Count(seeds.Sum(), "seed")
+                + (screening.Strata.Count > 1 ? Invariant($" in {screening.Strata.Count} strata") : "")
+                + CompressionText.Size(first),
+            Failures = [.. FailureLines(isShort)],
+            Details = [.. told.SelectMany(Details), .. WithoutGain(screening)],
+            Tables = [.. told.Select(Table), .. Strategies.Length > MostTables ? [Totals()] : (SummaryTable[])[]],
+            Drawbacks = [.. Drawbacks(first)],
+            Notes = [.. Notes(), .. CommonNotes(result), .. first.Assumptions],
+        };
+    }
+
+    public static IEnumerable<string> WithoutGain(OrderingScreening screening) =>
+        from same in screening.WithoutGain.GroupBy(one => one.Reason, one => one.Strategy)
+        select $"Screening gains nothing under {Joined(same, "and")}: " + same.Key switch
+        {
+            NoGain.NoActivation => "without an activation, the affected chunks decide the outcome, not the orderings.",
+            NoGain.Bug => "the release's bug strikes in any ordering.",
+            NoGain.NoUnsafeOrdering => "the schedules have no unsafe or stuck ordering, or too few for a stratum.",
+            _ => throw new InvalidOperationException($"{same.Key} has no text"),
+        };
+
+    public StratumRisk Total(string strategy, RiskOutcome outcome) => result.Find(strategy, Stratum.Total, outcome)!;
+
+    /// <summary>The strata without the outcome; null if all have it.</summary>
+    public StratumRisk? Rest(string strategy, RiskOutcome outcome) =>
+        result.Find(strategy, Stratum.WithoutOutcome, outcome);
+
+    public StratumRisk[] Parts(string strategy, RiskOutcome outcome) =>
+        [.. result.Risks.Where(risk => (risk.Strategy, risk.Outcome) == (strategy, outcome))];
+
+    /// <summary>Whether the strata without the outcome may add more than all others show, so that the estimate must
+    /// not pass for the total.</summary>
+    public bool IsOnlyBounded(StratumRisk total) => Rest(total.Strategy, total.Outcome)?.Risk.High > total.Risk.Value;
+
+    /// <summary>For instance <c>below 5.1%</c>, or <c>12%</c>.</summary>
+    public string SizeOf(StratumRisk total) => IsOnlyBounded(total) ? Below(total) : Amount(total.Risk.Value);
+
+    /// <summary>The strata with the outcome, for instance <c>5 or more execution nodes</c>; null if they include
+    /// upgrades that lose none.</summary>
+    public string? Losing(StratumRisk total) =>
+        Parts(total.Strategy, total.Outcome).Last(part => part.Events > 0).LostNodes is { Min: > 0 } lost
+        && total.Strategy.Equals(screening.Strategy, StringComparison.Ordinal)
+            ? Invariant($"{lost.Min}{(lost.Min < lost.Of ? " or more" : "")} execution nodes")
+            : null;
+
+    public static string Below(StratumRisk risk) => $"below {Amount(risk.Risk.High!.Value, Math.Ceiling)}";
+
+    /// <summary>For instance <c>1.8%</c>, or <c>2.2 in 10,000</c> below 1%.</summary>
+    public static string Amount(double share, Func<double, double>? round = null) =>
+        TwoDigits(share * Per(share), round ?? Math.Round) + UnitOf(Per(share));
+
+    /// <summary>The number of upgrades per which a share is given.</summary>
+    public static double Per(double share) => share is 0 or >= 0.01 ? 100 : share >= 1e-5 ? 1e4 : 1e6;
+
+    public static string Percent(double share) => share is > 0.99 and < 1
+        ? Invariant($"{Math.Floor(1e4 * share) / 100}%")
+        : $"{TwoDigits(100 * share, Math.Round)}%";
+
+    /// <summary>For instance <c>2.2 in 10,000 (1 to 3.8)</c>, or a bound without an event.</summary>
+    public static string WithInterval(StratumRisk risk)
+    {
+        double per = Per(risk.Risk.Value);
+        return risk.Events == 0 ? Below(risk) : $"{Amount(risk.Risk.Value)} ("
+            + $"{TwoDigits(per * risk.Risk.Low!.Value, Math.Floor)} to "
+            + $"{TwoDigits(per * risk.Risk.High!.Value, Math.Ceiling)})";
+    }
+
+    /// <summary>The interval of a total, whose ends may need different units.</summary>
+    public static string Ends(StratumRisk total) =>
+        $"{(total.Events == 0 ? "0" : Amount(total.Risk.Low!.Value, Math.Floor))} to "
+        + Amount(total.Risk.High!.Value, Math.Ceiling);
+
+    public string SealMark => CompressionText.MarkOf(result.Samples[0].Result, TimedFigure.IncorrectSeals);
+
+    private static string UnitOf(double per) => per == 100 ? "%" : Invariant($" in {per:N0}");
+
+    private string Answer()
+    {
+        if (Strategies.Length == 0) return "No screened run has a result.";
+        string risk = result.IsTruncated ? "halt risk within the window" : "total halt risk";
+        StratumRisk[] totals = [.. Strategies.Select(strategy => Total(strategy, RiskOutcome.Halt))];
+        StratumRisk worst = totals.MaxBy(total => (total.Risk.Value, total.Risk.High))!;
+        string one = $"Under {worst.Strategy}, the {risk} per upgrade is {SizeOf(worst)}";
+        if (totals.Length > 1)
+        {
+            return Statement.Fitting($"The {risk} per upgrade is "
+                + Joined(totals.Select(total => $"{SizeOf(total)} under {total.Strategy}"), "and") + ".",
+                worst.Events > 0 ? $"{one}; no other strategy has a higher estimate."
+                    : $"No run halted; the {risk} per upgrade is {Below(worst)} under each strategy.");
+        }
+
+        return worst.Events == 0 ? $"{one}; no run halted."
+            : !IsOnlyBounded(worst) ? $"{one} (95% CI {Ends(worst)})."
+            : Statement.Fitting($"Under {worst.Strategy}, the {risk} is {Below(worst)}; "
+                + (Losing(worst) is { } lost ? $"upgrades that lose {lost}" : "the strata with a halt")
+                + $" contribute {Amount(worst.Risk.Value)}.", $"{one}.");
+    }
+
+    private IEnumerable<string> Details(string strategy)
+    {
+        string under = Strategies.Length > 1 ? $"Under {strategy}, strata" : "Strata";
+        foreach ((RiskOutcome outcome, string name) in (ValueTuple<RiskOutcome, string>[])
+            [(RiskOutcome.Halt, "a halt"), (RiskOutcome.IncorrectSeal, $"an incorrect seal{SealMark}")])
+        {
+            // Without any event, the total is that bound.
+            if (Total(strategy, outcome) is not { Events: > 0 } total) continue;
+            if (Rest(strategy, outcome) is not { } rest)
+            {
+                if (outcome != RiskOutcome.Halt)
+                    yield return $"Under {strategy}, the risk of {name} is {WithInterval(total)}.";
+                continue;
+            }
+
+            yield return $"{under} with {name} contribute {Amount(total.Risk.Value)}, which is only part of that risk: "
+                + $"the other {Percent(rest.Weight)} of upgrades showed none in {Count(rest.Runs, "run")}, and may add "
+                + $"up to {Amount(rest.Risk.High!.Value, Math.Ceiling)}.";
+        }
+    }
+
+    private IEnumerable<string> FailureLines(bool isShort)
+    {
+        var lines = from sample in result.Samples
+                    from line in Failures(sample.Result, isShort)
+                    let parts = line.Split("  ", 2)
+                    let stratum = sample.LostNodes is not { } lost ? "[not screened] "
+                        : screening.Strata.Count > 1 ? $"[{lost} lost] " : ""
+                    group $"{parts[0]}  {stratum}{parts[1]}" by parts[0];
+        return lines.OrderByDescending(same => Grave.Contains(same.Key, StringComparer.Ordinal)).SelectMany(same =>
+            !isShort || Grave.Contains(same.Key, StringComparer.Ordinal) || same.Count() == 1 ? same.ToArray()
+                : [Invariant($"{same.First()} Also in {same.Count() - 1} more ")
+                    + (same.Count() == 2 ? "stratum." : "strata.")]);
+    }
+
+    private SummaryTable Table(string strategy)
+    {
+        RiskOutcome[] outcomes = [RiskOutcome.Halt, RiskOutcome.IncorrectSeal];
+        return new SummaryTable($"{strategy}: runs with the outcome, and contribution to the risk per upgrade (95% CI)",
+            ["predicted lost", "upgrades", "halted", $"incorrect seal{SealMark}"],
+            [
+                .. screening.Strata.Where(_ => screening.Strata.Count > 1).Select(stratum => (string[])
+                [
+                    stratum.LostNodes.ToString(), Percent(stratum.Weight),
+                    .. outcomes.Select(outcome => Cell(
+                        Array.Find(Parts(strategy, outcome), part => part.LostNodes == stratum.LostNodes))),
+                ]),
+                [
+                    "total", "100%", .. outcomes.Select(outcome => Total(strategy, outcome))
+                        .Select(total => screening.Strata.Count > 1 ? TotalCell(total) : Cell(total)),
+                ],
+            ], []);
+
+        static string Cell(StratumRisk? risk) =>
+            risk is null ? "no run" : Invariant($"{risk.Events}/{risk.Runs}: {WithInterval(risk)}");
+    }
+
+    private SummaryTable Totals() => new("Total risk per upgrade (95% CI)",
+        ["", "halted", $"incorrect seal{SealMark}"],
+        [
+            .. Strategies.Select(strategy => (string[])[strategy, TotalCell(Total(strategy, RiskOutcome.Halt)),
+                TotalCell(Total(strategy, RiskOutcome.IncorrectSeal))]),
+        ], []);
+
+    private string TotalCell(StratumRisk total) =>
+        total.Events > 0 && IsOnlyBounded(total) ? Ends(total) : WithInterval(total);
+
+    private IEnumerable<string> Notes()
+    {
+        if (screening.Strategy is { } strategy)
+        {
+            yield return $"Predicted lost: execution nodes whose ordering diverges or gets stuck under {strategy}, if "
+                + "every chunk is affected. A wrong prediction widens the intervals, but causes no bias"
+                + (Strategies.Length > 1 ? " under any strategy. " : ". ")
+                + Invariant($"Shares of upgrades come from {screening.Schedules:N0} operator schedules, and the ")
+                + "intervals include their uncertainty.";
+        }
+
+        if (result.IsTruncated)
+        {
+            yield return "The risks leave out what happens outside the window, where nodes can diverge too. Write a "
+                + "longer divergence-window to count it.";
+        }
+    }
+}

@@ -1,0 +1,88 @@
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+using static FlowSim.Analysis.Report.OrderingRiskText;
+
+namespace FlowSim.Analysis.Report.Page;
+
+/// <summary>The key numbers and charts of a study that is stratified by unsafe orderings.</summary>
+internal sealed class OrderingRiskOverview(RareCauseResult result)
+{
+    private readonly OrderingRiskText text = new(result);
+
+    public Overview Of() => text.Strategies is not [var first, ..] ? new Overview([], []) : Overview.From(
+        Numbers(first),
+        [
+            Chart(first, RiskOutcome.Halt), text.Strategies.Length > 1 ? Totals() : null,
+            Chart(first, RiskOutcome.IncorrectSeal),
+        ]);
+
+    private IEnumerable<KeyNumber> Numbers(string strategy)
+    {
+        StratumRisk halts = text.Total(strategy, RiskOutcome.Halt);
+        yield return Number(halts);
+        if (halts.Events > 0 && text.IsOnlyBounded(halts))
+        {
+            yield return new KeyNumber(
+                $"Part of it: {(text.Losing(halts) is { } lost ? $"losing {lost}" : "the strata with a halt")}",
+                Amount(halts.Risk.Value), $"upgrades; from {DivergenceText.Count(halts.Events, "halted run")}")
+            { Tone = Tone.Bad };
+        }
+
+        yield return Number(text.Total(strategy, RiskOutcome.IncorrectSeal));
+        foreach (string other in text.Strategies.Skip(1)) yield return Number(text.Total(other, RiskOutcome.Halt));
+    }
+
+    private KeyNumber Number(StratumRisk total) => new(
+        $"{total.Strategy}: {(result.IsTruncated ? "in the window," : "total")} risk of {NameOf(total.Outcome)}",
+        text.SizeOf(total), $"per upgrade; 95% CI {Ends(total)}");
+
+    private string NameOf(RiskOutcome outcome) =>
+        outcome == RiskOutcome.Halt ? "a halt" : $"an incorrect seal{text.SealMark}";
+
+    /// <summary>Estimates and bounds may be orders of magnitude apart, so small estimates get an axis of their own.
+    /// </summary>
+    private Intervals Chart(string strategy, RiskOutcome outcome)
+    {
+        StratumRisk total = text.Total(strategy, outcome);
+        StratumRisk[] parts = result.Screening!.Strata.Count > 1 ? text.Parts(strategy, outcome) : [];
+        StratumRisk[] small = [.. parts.Where(part => part.Events > 0 && 10 * part.Risk.High < total.Risk.High)];
+        StratumRisk[][] facets = [small, [.. parts.Except(small), total]];
+        return new Intervals(outcome == RiskOutcome.Halt ? "Halts" : "Incorrect seals",
+            $"{strategy}: risk of {NameOf(outcome)} by execution nodes predicted lost, 95% CI", [new Series("risk", 2)],
+            [.. facets.Where(risks => risks.Length > 0).Select(risks =>
+                FacetOf("", risks, risk => risk.LostNodes?.ToString() ?? "total"))]);
+    }
+
+    private Intervals Totals() => new("Totals", "Total risk by strategy, 95% CI", [new Series("risk", 2)],
+    [
+        .. ((RiskOutcome[])[RiskOutcome.Halt, RiskOutcome.IncorrectSeal]).Select(outcome =>
+            FacetOf($"Risk of {NameOf(outcome)}", [.. text.Strategies.Select(one => text.Total(one, outcome))],
+                risk => risk.Strategy)),
+    ]);
+
+    private Facet FacetOf(string title, StratumRisk[] risks, Func<StratumRisk, string> label)
+    {
+        double per = Per(risks.Max(risk => risk.Risk.High!.Value));
+        return new Facet(title, per == 100 ? "% of upgrades" : Invariant($"per {per:N0} upgrades"),
+            [.. risks.Select(risk => Row(risk, label(risk), per))])
+        { IsDifference = true };
+    }
+
+    private ChartRow Row(StratumRisk risk, string label, double per)
+    {
+        string size = risk.LostNodes is null ? text.SizeOf(risk)
+            : risk.Events == 0 ? Below(risk) : Amount(risk.Risk.Value);
+        string runs = Invariant($"{risk.Events}/{risk.Runs} runs");
+        int arm = risk.LostNodes != result.Leading!.LostNodes || risk.Events == 0 ? -1 : result.Leading.Result.Arms
+            .ToList().FindIndex(one => one.Set.Equals(risk.Set, StringComparison.Ordinal));
+        return new ChartRow(label, size,
+        [
+            Mark.Of(0, risk.Risk, per, $"{label}: {Percent(risk.Weight)} of upgrades; risk {Ends(risk)}.") with
+            {
+                Set = risk.Set,
+                Opens = arm < 0 ? null : new CaseFilter(arm, null, null),
+            },
+        ])
+        { Badge = risk.LostNodes is null ? "" : $"({runs})", IsTotal = label is "total" };
+    }
+}

@@ -1,0 +1,53 @@
+namespace FlowSim.Analysis.Statistics;
+
+/// <summary>What is known of one stratum.</summary>
+/// <param name="Schedules">How many of the screened schedules are in it, which estimates its weight.</param>
+/// <param name="Events">Its runs with the outcome.</param>
+/// <param name="Runs">Its runs, which are independent of the screened schedules.</param>
+internal sealed record StratumCount(int Schedules, int Events, int Runs)
+{
+    /// <summary>Runs whose outcome is unknown. They count as events for the upper end only.</summary>
+    public int Unknown { get; init; }
+}
+
+/// <summary>Shares from stratified samples whose weights are estimates, with 95% confidence intervals.</summary>
+/// <remarks>Each end is a sum of products of Clopper-Pearson limits, whose error rates add up to 2.5% (Bonferroni). So
+/// coverage is at least 95% for any strata and any number of runs, also without a single event.</remarks>
+internal static class StratifiedShare
+{
+    private const double Tail = (1 - Estimate.Confidence) / 2;
+
+    /// <summary>The part of the error rate that goes to the weights, which rest on far more trials than the runs.
+    /// </summary>
+    private const double OfWeights = 0.05;
+
+    /// <summary>The probability of being in one stratum and having the outcome.</summary>
+    /// <param name="stratum">The stratum.</param>
+    /// <param name="schedules">The schedules of all strata.</param>
+    /// <param name="strata">Their number. The weight of a single one is exactly 1.</param>
+    public static Estimate Part(StratumCount stratum, int schedules, int strata) =>
+        Part(stratum, schedules, strata, Tail, Tail);
+
+    /// <summary>The same for several strata together.</summary>
+    /// <remarks>The limits of all strata hold at once, so the parts may be chosen by their outcomes. The upper end's
+    /// error rate is split by weight, which gives the lowest bound if there is no event.</remarks>
+    public static Estimate Sum(IReadOnlyList<StratumCount> strata, Func<StratumCount, bool> isPart)
+    {
+        int schedules = strata.Sum(one => one.Schedules);
+        Estimate[] parts = [.. strata.Where(isPart).Select(one =>
+            Part(one, schedules, strata.Count, Tail / strata.Count, Tail * one.Schedules / schedules))];
+        return new Estimate(parts.Sum(one => one.Value), parts.Sum(one => one.Low),
+            Math.Min(1, parts.Sum(one => one.High)), "share", parts.Sum(one => one.N));
+    }
+
+    private static Estimate Part(StratumCount stratum, int schedules, int strata, double lowTail, double highTail)
+    {
+        (int events, int runs) = (stratum.Events, stratum.Runs);
+        double ofRuns = strata == 1 ? 1 : 1 - OfWeights;
+        Estimate weight = strata == 1 ? new Estimate(1, 1, 1, "share", schedules)
+            : Proportion.Exact(stratum.Schedules, schedules, Tail * OfWeights / strata);
+        return runs == 0 ? new Estimate(0, 0, weight.High, "share", 0) : new Estimate(weight.Value * events / runs,
+            weight.Low * Proportion.Exact(events, runs, lowTail * ofRuns).Low,
+            weight.High * Proportion.Exact(events + stratum.Unknown, runs, highTail * ofRuns).High, "share", runs);
+    }
+}

@@ -1,0 +1,121 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Faults;
+using FlowSim.Scenarios.Format;
+using FlowSim.Specs;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Something that is expected to happen to an execution node.</summary>
+/// <param name="Node">The node's index.</param>
+/// <param name="Kind">What happens; <see cref="CaseKind.FirstStart"/> if it only runs into the activation.</param>
+/// <param name="At">When.</param>
+/// <param name="IsImageNew">Whether the new image is on its disk then.</param>
+/// <param name="State">When the chain was at the state from which it starts.</param>
+internal readonly record struct ExpectedStart(int Node, CaseKind Kind, SimTime At, bool IsImageNew, SimTime State);
+
+/// <summary>The operator schedule of a study's execution nodes under any seed, without simulating or planning a run.
+/// </summary>
+/// <remarks>The draws are those of the run. Times that depend on the chain or on the waves are expected ones. An
+/// instance reuses its lists, so it serves one thread.</remarks>
+internal sealed class ExpectedStarts
+{
+    private static readonly string FirstJoiners = ResolvedScenario.PurposeOfMembers(1);
+    private static readonly string NewJoiners = ResolvedUpgrade.PurposeOfInitial(1);
+
+    private readonly Member[] members;
+    private readonly (CaseKind Kind, EventScreen Screen)[] screens;
+    private readonly ulong[] joiners;
+    private readonly long earlyJoiners;
+    private readonly long onNewImage;
+    private readonly SimTime[] joinTimes;
+    private readonly SimDuration swap;
+    private readonly (SimTime Joined, SimTime Installed)[] times;
+    private readonly List<DueEvent> due = [];
+    private readonly List<ExpectedStart> starts = [];
+
+    /// <param name="run">Any run of the arm.</param>
+    public ExpectedStarts(PlannedRun run)
+    {
+        RunSpec spec = run.Spec;
+        UpgradeSpec upgrade = spec.Upgrade!;
+        Activation = run.Scenario.ExpectedActivation!.Value;
+        swap = new SimDuration(upgrade.Operators.SwapDelay.Value(ulong.MaxValue / 2));
+        ulong[] keys = NodeSpec.Keys(spec.Nodes);
+        joiners = [.. keys.Where((_, node) => spec.Nodes[node].FirstEpoch > 0)];
+        earlyJoiners = run.Met.Protocol!.Members is [{ Of.Count: { } count }, ..] ? count : joiners.Length;
+        onNewImage = run.Met.Upgrade!.Initial is [{ ChancePerMillion: { } chance }] ? chance : 0;
+        joinTimes = [PlannedWindow.Joining(1, run).From, PlannedWindow.Joining(2, run).From];
+        members = [.. Enumerable.Range(0, keys.Length)
+            .Where(node => spec.Nodes[node] is { Role: Role.Execution, TwinOf: null })
+            .Select(node => new Member(node, keys[node], spec.Nodes[node].FirstEpoch > 0,
+                [.. upgrade.Rollouts.Where(rollout => rollout.Nodes.Contains(node))
+                    .Select(rollout => (rollout, RolloutPlan.Omits(rollout, upgrade, spec.Nodes[node])))]))];
+        times = new (SimTime, SimTime)[keys.Length];
+
+        Window period = new(SimTime.Zero, run.Scenario.DivergenceWindow!.LastEntry);
+        (CaseKind Kind, EventScreen? Screen)[] all =
+        [
+            (CaseKind.Restart, EventScreen.OfCrashes(spec, Role.Execution, period)),
+            (CaseKind.Restore, EventScreen.OfRestores(spec, Role.Execution, period)),
+        ];
+        screens = [.. all.Where(one => one.Screen is not null).Select(one => (one.Kind, one.Screen!))];
+    }
+
+    /// <summary>When the chain is expected to reach the activation.</summary>
+    public SimTime Activation { get; }
+
+    /// <summary>The number of execution nodes.</summary>
+    public int Nodes => members.Length;
+
+    /// <summary>The mean number of starts in a schedule, to which its cost is proportional.</summary>
+    public double MeanCount => Nodes + screens.Sum(one => one.Screen.ExpectedEvents);
+
+    /// <summary>The schedule under a seed. The list is valid until the next call.</summary>
+    public List<ExpectedStart> Under(ulong seed)
+    {
+        Luck luck = new(seed);
+        starts.Clear();
+        foreach (Member member in members) starts.Add(member.Joins ? Join(member, luck) : Upgrade(member, luck));
+        foreach ((CaseKind kind, EventScreen screen) in screens)
+        {
+            due.Clear();
+            screen.AddDue(seed, due);
+            foreach ((int node, SimTime at, SimTime state) in due)
+            {
+                (SimTime joined, SimTime installed) = times[node];
+                if (at > joined)
+                    starts.Add(new ExpectedStart(node, kind, at, at >= installed, SimTime.Max(state, joined)));
+            }
+        }
+
+        return starts;
+    }
+
+    private ExpectedStart Join(Member member, Luck luck)
+    {
+        bool isEarly = NodeSelection.RankOf(luck.For(FirstJoiners), member.Key, joiners) < earlyJoiners;
+        SimTime at = joinTimes[isEarly ? 0 : 1];
+        bool isNew = NodeSelection.IsKept(luck.For(NewJoiners), member.Key, onNewImage);
+        times[member.Node] = (at, isNew ? at : SimTime.Max(at, Activation) + swap);
+        return new ExpectedStart(member.Node, CaseKind.Join, at, isNew, at);
+    }
+
+    /// <summary>A node that no rollout reaches gets the new image when it has stopped at the activation.</summary>
+    private ExpectedStart Upgrade(Member member, Luck luck)
+    {
+        (SimTime installed, SimTime? upgraded) = (Activation + swap, null);
+        foreach ((Rollout rollout, Predicate<Luck> omits) in member.Rollouts)
+        {
+            if (rollout.NeverPerMillion > 0 && omits(luck)) continue;
+            if (rollout.Restarts) upgraded = rollout.From + (Activation - rollout.From).Times(1, 2);
+            installed = SimTime.Min(installed, rollout.Restarts ? upgraded!.Value : rollout.From);
+        }
+
+        times[member.Node] = (SimTime.Zero, installed);
+        return upgraded is { } at ? new ExpectedStart(member.Node, CaseKind.Upgrade, at, IsImageNew: true, at)
+            : new ExpectedStart(member.Node, CaseKind.FirstStart, SimTime.Zero, installed < Activation, SimTime.Zero);
+    }
+
+    private sealed record Member(int Node, ulong Key, bool Joins, (Rollout Rollout, Predicate<Luck> Omits)[] Rollouts);
+}
