@@ -49,6 +49,7 @@ internal sealed class OrderingRiskText(RareCauseResult result)
             NoGain.NoActivation => "without an activation, the affected chunks decide the outcome, not the orderings.",
             NoGain.Bug => "the release's bug strikes in any ordering.",
             NoGain.NoUnsafeOrdering => "the schedules have no unsafe or stuck ordering, or too few for a stratum.",
+            NoGain.SameLoss => "nearly all schedules lose the same number of nodes.",
             _ => throw new InvalidOperationException($"{same.Key} has no text"),
         };
 

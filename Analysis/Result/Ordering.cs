@@ -87,12 +87,15 @@ public sealed record Ordering(Role Role, OrderingEvent Event, UpgradePeriod Time
         SimTime announcement, SimTime activation)
     {
         if (!Roles.Contains(role)) throw new ArgumentOutOfRangeException(nameof(role));
-        return new Ordering(role, what, PeriodOf(at), isImageNew, PeriodOf(stateAt)).Canonical();
-
-        UpgradePeriod PeriodOf(SimTime time) => time >= activation ? UpgradePeriod.AfterActivation
-            : time >= announcement ? UpgradePeriod.BeforeActivation
-            : UpgradePeriod.BeforeAnnouncement;
+        return new Ordering(role, what, PeriodOf(at, announcement, activation), isImageNew,
+            PeriodOf(stateAt, announcement, activation)).Canonical();
     }
+
+    /// <summary>The period that a time lies in.</summary>
+    public static UpgradePeriod PeriodOf(SimTime time, SimTime announcement, SimTime activation) =>
+        time >= activation ? UpgradePeriod.AfterActivation
+        : time >= announcement ? UpgradePeriod.BeforeActivation
+        : UpgradePeriod.BeforeAnnouncement;
 
     internal static string NameOf(Enum value) => JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());
 

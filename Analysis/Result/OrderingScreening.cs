@@ -25,6 +25,9 @@ public enum NoGain
 
     /// <summary>Its schedules have no unsafe or stuck ordering, or too few for a stratum.</summary>
     NoUnsafeOrdering,
+
+    /// <summary>Nearly all its schedules lose the same number of nodes.</summary>
+    SameLoss,
 }
 
 /// <summary>A strategy whose estimates are valid, but no more precise than those of plain seeds.</summary>

@@ -145,7 +145,8 @@ public sealed record RareCauseResult(CaseKind Event, Role Role, double Probabili
     /// <summary>The run that shows most of the cause: one that diverged by it, or else one that it exposed.
     /// For unsafe orderings, one that halted comes first.</summary>
     public RunKey? ExampleRun() => Samples.Where(sample => sample.Stratum == Stratum.ByOrderings)
-        .SelectMany(sample => sample.Result.Arms).SelectMany(arm => arm.Halts).FirstOrDefault()?.Run
+        .SelectMany(sample => sample.Result.Arms).SelectMany(arm => arm.Halts.Select(halt =>
+            (RunKey?)new RunKey(arm.Scenario, arm.Set, halt.Seed))).FirstOrDefault()
         ?? Leading?.Result.Arms.SelectMany(arm => arm.Cases)
         .OrderByDescending(IsAttributed).ThenByDescending(one => one.DivergedInWindow)
         .ThenByDescending(one => IsCause(one) && one.Case.Exposure is not null).ThenByDescending(IsCause)

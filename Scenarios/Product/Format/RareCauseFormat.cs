@@ -27,10 +27,10 @@ internal sealed record SeedStrata(
     /// <summary>Which of them each screened seed is in.</summary>
     public IReadOnlyDictionary<ulong, NodeRange> LostNodes { get; init; } = new Dictionary<ulong, NodeRange>();
 
-    /// <summary>All strata, the one of most interest first.</summary>
-    public IEnumerable<(Stratum? Stratum, NodeRange? LostNodes)> All =>
-        Screening?.Strata.Select(one => ((Stratum?)Stratum.ByOrderings, (NodeRange?)one.LostNodes))
-        ?? [(Stratum.WithCause, null), (Stratum.WithoutCause, null)];
+    /// <summary>All strata, the one of most interest first, and then nulls for seeds that were not screened.</summary>
+    public IReadOnlyList<(Stratum? Stratum, NodeRange? LostNodes)> All => Screening is null
+        ? [(Stratum.WithCause, null), (Stratum.WithoutCause, null), (null, null)]
+        : [.. Screening.Strata.Select(one => (Stratum.ByOrderings, one.LostNodes)), (null, null)];
 
     /// <summary>A seed's stratum; null for one that was added on the command line.</summary>
     public Stratum? Of(ulong seed) => BySeed.TryGetValue(seed, out Stratum stratum) ? stratum : null;

@@ -45,6 +45,9 @@ public sealed record Scenario
     /// <summary>The arms of its <c>upgrade-study</c>, in the order of its sets; empty without one.</summary>
     internal IReadOnlyList<Analysis.Result.StudyArm> Arms { get; init; } = [];
 
+    /// <summary>What the orderings of each arm depend on.</summary>
+    internal IReadOnlyList<OrderingArm> OrderingArms { get; init; } = [];
+
     /// <summary>Whether its sets are compared with each other, unlike the cells of a map or a grid. The seeds of a
     /// study with a rare cause are not a random sample, so its arms are not either.</summary>
     internal bool ComparesSets => Map is null && Strata is null && (Grid is null || Arms.Count > 0);

@@ -13,6 +13,9 @@ internal sealed record ExpandedStudy(
     /// <summary>One for each set or cell of the expansion, in order.</summary>
     public IReadOnlyList<Analysis.Result.StudyArm> Arms { get; init; } = [];
 
+    /// <summary>What the orderings of each depend on.</summary>
+    public IReadOnlyList<OrderingArm> OrderingArms { get; init; } = [];
+
     /// <summary>The activation with the delay that restarts of consensus nodes cause.</summary>
     public SimTime ExpectedActivation { get; init; }
 }

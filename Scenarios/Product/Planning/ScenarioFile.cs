@@ -194,6 +194,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             StudyActivation = text.Expanded?.Activation,
             ExpectedActivation = text.Expanded?.ExpectedActivation,
             Arms = text.Expanded?.Arms ?? [],
+            OrderingArms = text.Expanded?.OrderingArms ?? [],
             Network = network.Over(matrix),
             Written = world.Written,
             Processing = world.Processing(),

@@ -15,8 +15,8 @@ internal static class RareCauseEvaluation
         if (on.Scenario.Strata is not { Cause: var cause } strata) return frame;
         (Stratum? Stratum, NodeRange? Lost, OnRecord Runs)[] parts =
         [
-            .. strata.All.Append((null, null)).Select(one => (one.Stratum, one.LostNodes,
-                on.OfSeeds(seed => (strata.Of(seed), strata.LostNodes.GetValueOrDefault(seed)) == one))),
+            .. strata.All.Select(one => (one.Stratum, one.LostNodes, on.OfSeeds(seed =>
+                strata.Of(seed) == one.Stratum && strata.LostNodes.GetValueOrDefault(seed) == one.LostNodes))),
         ];
         StratumSample[] samples = [.. parts.Where(part => part.Runs.Divergence is not null).Select(part =>
             new StratumSample(part.Stratum, part.Runs.Divergence!, [.. part.Runs.Runs.Select(run => run.Run.Key)])

@@ -8,7 +8,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Replaces the seeds of a study by seeds with its rare cause, and adds some without it.</summary>
+/// <summary>Replaces the seeds of a study by seeds from each stratum of its rare cause.</summary>
 /// <remarks>A written seed s has the candidates s, s + <see cref="Stride"/>, s + 2 <see cref="Stride"/> and so on, and
 /// takes the first in its stratum. So different written seeds give independent samples, and adding seeds changes none
 /// of the others.</remarks>
@@ -16,7 +16,7 @@ internal static class SeedScreening
 {
     public const ulong Stride = 100_000_000;
 
-    /// <summary>A few seconds. Every process that reads the file screens again.</summary>
+    /// <summary>A few seconds. Every command and shard screens again; workers do not.</summary>
     private const double MostDraws = 2e8;
 
     /// <summary>Keeps the chosen seeds below 2^53, so that readers of JSON and CSV get them exactly.</summary>
@@ -37,6 +37,17 @@ internal static class SeedScreening
         Scenario scenario, WrittenRareCause? cause, IReadOnlyList<ulong> written, IReadOnlyList<ulong> more)
     {
         if (cause is null) return scenario;
+        if (written.Max() >= Stride)
+            throw cause.At.Error(Invariant($"with 'rare-cause', 'seeds' must be below {Stride:N0}; to repeat one ")
+                + "screened run, pass its seed to --seed");
+        if (!cause.IsOrderings) return ForEvent(scenario, cause, written, more);
+        (SeedStrata strata, ulong[] seeds) = OrderingStrata.Of(scenario, cause, written);
+        return scenario with { Seeds = [.. seeds.Union(more)], HasBareSeed = false, Strata = strata };
+    }
+
+    private static Scenario ForEvent(
+        Scenario scenario, WrittenRareCause cause, IReadOnlyList<ulong> written, IReadOnlyList<ulong> more)
+    {
         EventScreen?[] screens = [.. scenario.Sets.Select(set => ScreenOf(scenario, set, cause))];
         EventScreen screen = screens.OfType<EventScreen>().FirstOrDefault() ?? throw cause.At.Error(
             $"this study has no {KeyOf(cause)}; add for instance '{KeyOf(cause)}: {{ every: 90d }}' beside "
@@ -79,6 +90,13 @@ internal static class SeedScreening
     public static IEnumerable<string> Lines(Scenario scenario)
     {
         if (scenario.Strata is not { Cause: var cause } strata) yield break;
+        if (strata.Screening is { Strata.Count: var count } screening)
+        {
+            foreach (string sentence in RareCauseText.Sentences(screening)) yield return sentence;
+            if (count > 1) yield return Invariant($"Screened seeds: {strata.BySeed.Count / count} in each stratum.");
+            yield break;
+        }
+
         int with = strata.BySeed.Values.Count(stratum => stratum == Stratum.WithCause);
         yield return $"Rare cause: {RareCauseText.Occurrence(cause.Event, cause.Role, strata.Probability)}. "
             + Invariant($"Screened seeds: {with} with it, {strata.BySeed.Count - with} without.");
@@ -101,9 +119,6 @@ internal static class SeedScreening
             throw cause.At.Error($"the network has no {NodesFormat.NameOf(cause.Role)} nodes; write another 'role'");
         if (screen.ExpectedEvents == 0)
             throw cause.At.Error($"no {KeyOf(cause)} can occur in 'divergence-window'; write a longer window");
-        if (written.Max() >= Stride)
-            throw cause.At.Error(Invariant($"with 'rare-cause', 'seeds' must be below {Stride:N0}; to repeat one ")
-                + "screened run, pass its seed to --seed");
         if (without > written.Count)
             throw cause.At.Error(Invariant($"'seeds-without' can be at most the number of 'seeds', {written.Count}"));
         string occurs = RareCauseText.Occurrence(cause.Event, cause.Role, probability);

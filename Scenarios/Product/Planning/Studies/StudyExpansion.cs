@@ -44,6 +44,7 @@ internal static class StudyExpansion
                 SimTime.Zero + schedule.ActivationTime)
             {
                 Arms = arms,
+                OrderingArms = [.. planned.Select(one => OrderingArm.Of(one.Variant.Study, one.Strategy))],
                 ExpectedActivation = SimTime.Zero + schedule.ExpectedActivation,
             },
         };

@@ -1,0 +1,68 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Format;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Predicts how many execution nodes an arm loses under a seed: those with an ordering that diverges or gets
+/// stuck. An ordering is simulated when a schedule first has it. An instance serves one thread.</summary>
+internal sealed class LostNodes
+{
+    private readonly OrderingArm arm;
+    private readonly SimTime announcement;
+    private readonly bool[] isLost;
+    private readonly bool?[] known = new bool?[Enum.GetValues<OrderingEvent>().Length * 18];
+
+    /// <param name="run">Any run of the arm.</param>
+    /// <param name="arm">What its orderings depend on.</param>
+    public LostNodes(PlannedRun run, OrderingArm arm)
+    {
+        (this.arm, Starts, isLost) = (arm, new ExpectedStarts(run), new bool[run.Spec.Nodes.Count]);
+        announcement = AnnouncementOf(run);
+    }
+
+    public ExpectedStarts Starts { get; }
+
+    /// <summary>When governance announces the upgrade; the start of the run if it does not.</summary>
+    public static SimTime AnnouncementOf(PlannedRun run) =>
+        run.Met.Protocol!.Governance.Select(act => act.Time).DefaultIfEmpty(SimTime.Zero).Max();
+
+    /// <summary>The event of the ordering that a kind of case has.</summary>
+    public static OrderingEvent EventOf(CaseKind kind) => kind switch
+    {
+        CaseKind.Upgrade => OrderingEvent.Upgrade,
+        CaseKind.Restart => OrderingEvent.Restart,
+        CaseKind.Restore => OrderingEvent.Restore,
+        CaseKind.Copy => OrderingEvent.Copy,
+        CaseKind.Join => OrderingEvent.Join,
+        CaseKind.OldVersion or CaseKind.FirstStart => OrderingEvent.None,
+        _ => throw new ArgumentOutOfRangeException(nameof(kind)),
+    };
+
+    public int Under(ulong seed)
+    {
+        Array.Clear(isLost);
+        int count = 0;
+        foreach (ExpectedStart start in Starts.Under(seed))
+        {
+            if (isLost[start.Node] || !Loses(start)) continue;
+            isLost[start.Node] = true;
+            count++;
+        }
+
+        return count;
+    }
+
+    /// <remarks>Starts that agree in event, image and both periods have the same ordering, which is looked up once.
+    /// </remarks>
+    private bool Loses(ExpectedStart start)
+    {
+        OrderingEvent what = EventOf(start.Kind);
+        int kind = (((int)what * 3 + PeriodOf(start.At)) * 3 + PeriodOf(start.State)) * 2 + (start.IsImageNew ? 1 : 0);
+        return known[kind] ??= OrderingOutcomes.Of(arm, Ordering.Of(
+            Role.Execution, what, start.At, start.IsImageNew, start.State, announcement, Starts.Activation))
+            is OrderingOutcome.Diverges or OrderingOutcome.Stuck;
+    }
+
+    private int PeriodOf(SimTime time) => (int)Ordering.PeriodOf(time, announcement, Starts.Activation);
+}

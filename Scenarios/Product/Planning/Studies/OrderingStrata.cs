@@ -1,0 +1,109 @@
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Format;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Stratifies the seeds of a study by the number of execution nodes that they are predicted to lose.</summary>
+/// <remarks>The strata are a function of the seed alone, so they are unbiased for every arm, whichever arm makes the
+/// prediction. The weights come from fixed seeds that no run has: the strata do not depend on the written seeds.
+/// </remarks>
+internal static class OrderingStrata
+{
+    private const int MostSchedules = 1_000_000;
+
+    /// <summary>Starts of nodes in one screening, which take about two seconds.</summary>
+    private const double MostStarts = 4e7;
+
+    /// <summary>The search for seeds may take this many times as long.</summary>
+    private const int MostSearches = 20;
+
+    /// <summary>Beyond all candidates of written seeds.</summary>
+    private const ulong FirstScreened = 1UL << 62;
+
+    /// <summary>The strata, and one seed in each of them for every written seed.</summary>
+    /// <exception cref="ScenarioException">Finding so many seeds would take too long.</exception>
+    public static (SeedStrata Strata, ulong[] Seeds) Of(
+        Scenario scenario, WrittenRareCause cause, IReadOnlyList<ulong> written)
+    {
+        (OrderingScreening screening, LostNodes? prediction) = Screen(scenario);
+        int most = MostSearches * screening.Strata.Min(stratum => stratum.Schedules);
+        if (prediction is not null && written.Count > most)
+            throw cause.At.Error(Invariant($"finding {written.Count:N0} seeds in the rarest stratum would take too ")
+                + Invariant($"long; use at most {most:N0} 'seeds'"));
+        (ulong Seed, NodeRange Lost)[] seeds = [.. written.SelectMany(seed => SeedsOf(seed, screening, prediction))];
+        return (new SeedStrata(cause, 1, seeds.ToDictionary(one => one.Seed, _ => Stratum.ByOrderings))
+        {
+            Screening = screening,
+            LostNodes = seeds.ToDictionary(one => one.Seed, one => one.Lost),
+        }, [.. seeds.Select(one => one.Seed)]);
+    }
+
+    /// <summary>Screens under the arm that loses most nodes in a pilot sample, of those whose orderings decide.
+    /// </summary>
+    private static (OrderingScreening, LostNodes?) Screen(Scenario scenario)
+    {
+        Candidate[] arms = [.. scenario.Sets.Select((set, i) => CandidateOf(scenario, i))];
+        int[] lost = [.. arms.Select(arm => arm.Prediction is null ? 0
+            : Counts(arm.Prediction, Pilot(arm)).Select((count, nodes) => count * nodes).Sum())];
+        Candidate? best = arms.Index().Where(arm => arm.Item.Prediction is not null)
+            .OrderByDescending(arm => (double)lost[arm.Index] / Pilot(arm.Item)).Select(arm => arm.Item)
+            .FirstOrDefault();
+        int[] counts = best is null ? [] : Counts(best.Prediction!, Schedules(best.Prediction!));
+        IReadOnlyList<ScreenedStratum> strata = best is null ? [] : OrderingScreening.Merged(counts);
+        bool gains = strata.Count > 1;
+        StrategyWithoutGain[] without =
+        [
+            .. arms.Index().Where(arm => !gains || (arm.Item != best && lost[arm.Index] == 0)).Select(arm =>
+                new StrategyWithoutGain(arm.Item.Name, arm.Item.Reason
+                    ?? (2 * lost[arm.Index] > Pilot(arm.Item) ? NoGain.SameLoss : NoGain.NoUnsafeOrdering))),
+        ];
+        if (gains) return (new OrderingScreening(best!.Name, counts.Sum(), strata, without), best.Prediction);
+        int all = scenario.Nodes.Count(node => node.Role == Role.Execution), schedules = int.Max(1, counts.Sum());
+        ScreenedStratum whole = new(new NodeRange(0, all, all), schedules, 1, 1, 1);
+        return (new OrderingScreening(null, schedules, [whole], without), null);
+
+        int Pilot(Candidate arm) => int.Max(1, Schedules(arm.Prediction!) / int.Max(10, arms.Length));
+    }
+
+    private static Candidate CandidateOf(Scenario scenario, int index)
+    {
+        PlannedRun run = Plan.BySeed(scenario, scenario.Sets[index], isWatched: false)(scenario.Seeds[0]);
+        OrderingArm arm = scenario.OrderingArms[index];
+        NoGain? reason = !arm.Strategy.HasActivation ? NoGain.NoActivation
+            : run.Spec.Upgrade!.Images.Any(image => image.Bugs.Count > 0) ? NoGain.Bug
+            : null;
+        return new Candidate(scenario.Arms[index].Label, reason, reason is null ? new LostNodes(run, arm) : null);
+    }
+
+    private static int Schedules(LostNodes prediction) =>
+        (int)Math.Min(MostSchedules, MostStarts / prediction.Starts.MeanCount);
+
+    /// <summary>For each number of lost nodes, how many of the first schedules have it.</summary>
+    private static int[] Counts(LostNodes prediction, int schedules)
+    {
+        int[] counts = new int[prediction.Starts.Nodes + 1];
+        for (int i = 0; i < schedules; i++) counts[prediction.Under(FirstScreened + (ulong)i)]++;
+        return counts;
+    }
+
+    /// <summary>The first candidate of a written seed in each stratum.</summary>
+    private static IEnumerable<(ulong, NodeRange)> SeedsOf(
+        ulong seed, OrderingScreening screening, LostNodes? prediction)
+    {
+        ulong?[] found = new ulong?[screening.Strata.Count];
+        for (int open = found.Length; open > 0; seed += SeedScreening.Stride)
+        {
+            (int lost, int stratum) = (prediction?.Under(seed) ?? 0, 0);
+            while (lost < screening.Strata[stratum].LostNodes.Min) stratum++;
+            if (found[stratum] is not null) continue;
+            found[stratum] = seed;
+            open--;
+        }
+
+        return screening.Strata.Select((stratum, i) => (found[i]!.Value, stratum.LostNodes));
+    }
+
+    /// <summary>An arm with either its prediction or the reason why it has none.</summary>
+    private sealed record Candidate(string Name, NoGain? Reason, LostNodes? Prediction);
+}

@@ -1,0 +1,134 @@
+using System.Text.Json;
+using static FlowSim.Tests.Scenarios.Studies.SomeStudy;
+
+namespace FlowSim.Tests.Scenarios.Studies;
+
+/// <summary>Studies whose seeds are stratified by the execution nodes that their orderings lose.</summary>
+public sealed class UnsafeOrderingsTests
+{
+    private const string Tiniest = "nodes: { consensus: 4, collection: 1, execution: 4, verification: 3, access: 1 }";
+    private const string Cause = "rare-cause: unsafe-orderings";
+
+    private const string Restores = "change: { chunks-affected: 100% }, rollout: { waves: 1, over: 1m }, "
+        + "restores: { every: 4m, backup-age: 2m }";
+
+    private const string Mixed = "strategies: hcu, change: { chunks-affected: 100% }, rollout: { waves: 1, over: 1m, "
+        + "staged: 40s }, restarts: { every: 10m }, restores: { every: 8m, backup-age: 30s..2m }, "
+        + "joiners: { share: 10%, on-old-image: 50% }";
+
+    [Test]
+    public void The_expected_schedule_has_the_joiners_and_laggards_of_the_planned_run()
+    {
+        IReadOnlyList<PlannedRun> runs = Runs("strategies: compiled-height, rollout: { never: 30% }, "
+            + "joiners: { share: 40%, on-old-image: 50% }", "seeds: 1..30");
+        ExpectedStarts expected = new(runs[0]);
+        foreach (RunSpec spec in runs.Select(run => run.Spec))
+        {
+            int[] upgraded = [.. Steps(spec).Select(step => step.Node)];
+            Assert.That(
+                expected.Under(spec.Seed).Select(start => (start.Node, start.Kind, start.IsImageNew,
+                    start.Kind == CaseKind.Join && start.At > expected.Activation)),
+                Is.EqualTo(spec.Nodes.Index().Where(node => node.Item.Role == Role.Execution).Select(node =>
+                    node.Item.FirstEpoch > 0
+                        ? (node.Index, CaseKind.Join, spec.Upgrade!.Initial[node.Index] == 1, node.Item.FirstEpoch == 2)
+                        : upgraded.Contains(node.Index) ? (node.Index, CaseKind.Upgrade, true, false)
+                        : (node.Index, CaseKind.FirstStart, false, false))));
+        }
+    }
+
+    /// <summary>This checks the table of orderings and the study against each other.</summary>
+    [TestCase(8), Long]
+    public void Orderings_at_their_actual_times_predict_which_execution_nodes_diverge(int seeds)
+    {
+        List<(bool Predicted, bool Diverged)> nodes = [];
+        foreach (PlannedRun run in Runs(Mixed, Tiniest, FormattableString.Invariant($"seeds: 1..{seeds}")))
+        {
+            RunObserver observer = new(run.Key, run.Spec, run.Scenario.WarmupViews);
+            Measurement measured = observer.Measure(Simulation.Run(run.Spec, [observer]));
+            nodes.AddRange(measured.Divergence!.Cases.Where(one => one.Role == Role.Execution)
+                .GroupBy(one => one.Node, StringComparer.Ordinal).Select(node => (
+                    node.Any(one => OutcomeOf(one, run, measured) == OrderingOutcome.Diverges),
+                    node.Any(one => one.Divergence is not null))));
+        }
+
+        Assert.That(nodes.Select(node => node.Diverged).Distinct().Count(), Is.EqualTo(2));
+        Assert.That(nodes.Count(node => node.Predicted == node.Diverged), Is.AtLeast(0.97 * nodes.Count));
+    }
+
+    [Test, Long]
+    public void Every_seed_gives_one_of_each_stratum_and_more_seeds_keep_the_others()
+    {
+        Scenario few = ScenarioOf("1..3"), more = ScenarioOf("1..5");
+        Assert.That(few.Strata!.LostNodes.CountBy(seed => seed.Value).Select(stratum => stratum.Value),
+            Is.EqualTo((int[])[3, 3, 3, 3]));
+        Assert.That(few.Strata.LostNodes, Is.SubsetOf(more.Strata!.LostNodes));
+        Assert.That(few.Strata.Screening!.Strata, Is.EqualTo(more.Strata.Screening!.Strata));
+
+        // From the swap, 20 s after the stop, until the backup is younger than the stop.
+        double lost = 1 - Math.Exp(-(120 - 20) / 240.0);
+        ScreenedStratum top = few.Strata.Screening.Strata[0];
+        Assert.That(top.LostNodes, Is.EqualTo(new NodeRange(4, 4, 4)));
+        Assert.That(top.Weight, Is.EqualTo(Math.Pow(lost, 4)).Within(4).Percent);
+
+        static Scenario ScenarioOf(string seeds) =>
+            Runs($"strategies: hcu, {Restores}, {Cause}", Tiniest, $"seeds: {seeds}")[0].Scenario;
+    }
+
+    [Test, Long]
+    public void The_arm_that_loses_most_nodes_makes_the_strata()
+    {
+        OrderingScreening screening = Runs($"strategies: [rolling, protocol-version, hcu], {Restores}, {Cause}",
+            Tiniest)[0].Scenario.Strata!.Screening!;
+        Assert.That(screening.Strategy, Is.EqualTo("hcu"));
+        Assert.That(screening.WithoutGain, Is.EqualTo((StrategyWithoutGain[])
+            [new("rolling", NoGain.NoActivation), new("protocol-version", NoGain.NoUnsafeOrdering)]));
+    }
+
+    [TestCase("strategies: rolling", NoGain.NoActivation)]
+    [TestCase("strategies: hcu, change: { bug: { chunks-affected: 1% } }", NoGain.Bug)]
+    public void Where_orderings_decide_nothing_the_seeds_stay_plain(string study, NoGain reason)
+    {
+        Scenario scenario = Runs($"{study}, {Cause}", "seeds: 1..3")[0].Scenario;
+        Assert.That(scenario.Seeds, Is.EqualTo((ulong[])[1, 2, 3]));
+        Assert.That(scenario.Strata!.Screening!.WithoutGain.Single().Reason, Is.EqualTo(reason));
+        Assert.That(SeedScreening.Lines(scenario), Has.One.Contain("gains nothing"));
+    }
+
+    [Test]
+    public void Another_word_is_refused() => Assert.That(() => Runs("rare-cause: restore"),
+        Throws.TypeOf<ScenarioException>().With.Message.Contain("{ event: restore }"));
+
+    [Test, Long]
+    public void Shards_of_a_study_with_real_durations_give_the_total_and_its_parts()
+    {
+        using Tiny tiny = new(Text("strategies: hcu, change: { chunks-affected: 100% }, rollout: { waves: 1, "
+            + $"over: 4h }}, restores: {{ every: 2d, backup-age: 2h }}, {Cause}", Tiniest, "seeds: 1..1"));
+        foreach (string shard in (string[])["1/2", "2/2"]) Assert.That(tiny.Run("--shard", shard).Code, Is.Zero);
+        (int code, string output, string error) = tiny.Run();
+        Assert.That(code, Is.Zero, error);
+        Assert.That(output, Does.Contain("0 runs simulated").And.Contain("time compressed")
+            .And.Contain("total halt risk is below").And.Contain("HALT  [3 or 4 of 4 lost]"));
+
+        string folder = Path.Combine(tiny.Results, "s", "study");
+        using var json = JsonDocument.Parse(File.ReadAllText(Path.Combine(folder, "result.json")));
+        JsonElement risks = json.RootElement.GetProperty("scenarios")[0].GetProperty("rareCause");
+        JsonElement[] halts = [.. risks.GetProperty("risks").EnumerateArray()
+            .Concat(risks.GetProperty("totals").EnumerateArray())
+            .Where(risk => risk.GetProperty("outcome").GetString() is "halt")];
+        Assert.That(halts.Select(risk => risk.GetProperty("events").GetInt32()),
+            Is.EqualTo((int[])[1, 0, 0, 0, 1, 0]));
+        Assert.That(halts[^2..].Select(risk => risk.GetProperty("stratum").GetString()),
+            Is.EqualTo((string[])["total", "without-outcome"]));
+        Assert.That(File.ReadLines(Path.Combine(folder, "rare-cause-runs.csv")).Skip(1)
+            .Sum(line => double.Parse(line.Split(',')[4], CultureInfo.InvariantCulture)), Is.EqualTo(1).Within(1e-8));
+    }
+
+    private static OrderingOutcome OutcomeOf(DivergenceCase one, PlannedRun run, Measurement measured)
+    {
+        SimTime activation = measured.Upgrade!.Changes[0].PassedAt ?? SimTime.Never;
+        SimTime announcement = LostNodes.AnnouncementOf(run);
+        SimTime state = one.Group!.Value.IsStateOld == true ? SimTime.Min(one.BeganAt, announcement) : activation;
+        return OrderingOutcomes.Of(run.Scenario.OrderingArms[0], Ordering.Of(Role.Execution,
+            LostNodes.EventOf(one.Kind), one.BeganAt, one.Group.Value.IsImageNew, state, announcement, activation));
+    }
+}
