@@ -36,6 +36,9 @@ public sealed record Scenario
     /// <summary>The keys that its <c>upgrade-study</c> expands to, with its other keys; null without one.</summary>
     internal YamlMapping? Expansion { get; init; }
 
+    /// <summary>The strategies of its grid, if a study with <c>orderings</c> generated that; otherwise empty.</summary>
+    internal IReadOnlyList<OrderingArm> OrderingArms { get; init; } = [];
+
     /// <summary>When its <c>upgrade-study</c> plans the activation; null without one.</summary>
     internal SimTime? StudyActivation { get; init; }
 
@@ -45,8 +48,8 @@ public sealed record Scenario
     /// <summary>The arms of its <c>upgrade-study</c>, in the order of its sets; empty without one.</summary>
     internal IReadOnlyList<Analysis.Result.StudyArm> Arms { get; init; } = [];
 
-    /// <summary>What the orderings of each arm depend on.</summary>
-    internal IReadOnlyList<OrderingArm> OrderingArms { get; init; } = [];
+    /// <summary>What the orderings of each of those arms depend on.</summary>
+    internal IReadOnlyList<OrderingArm> ArmMechanisms { get; init; } = [];
 
     /// <summary>Whether its sets are compared with each other, unlike the cells of a map or a grid. The seeds of a
     /// study with a rare cause are not a random sample, so its arms are not either.</summary>

@@ -155,6 +155,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             ? new SnapshotLayer(snapshot, profile, named, text.World)
             : null;
         profile = saved?.Profile ?? profile;
+        if (OrderingExpansion.IsAsked(text)) text = OrderingExpansion.Of(text) with { Seeds = text.Seeds };
         if (text.Study is not null) text = StudyExpansion.Of(text, profile, files) with { Seeds = text.Seeds };
         OtherWorlds others = new(text, profile);
         (IReadOnlyList<OtherWorld> below, IReadOnlyList<OtherWorld> above) = others.LayersOf(otherwise);
@@ -194,6 +195,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             StudyActivation = text.Expanded?.Activation,
             ExpectedActivation = text.Expanded?.ExpectedActivation,
             Arms = text.Expanded?.Arms ?? [],
+            ArmMechanisms = text.Expanded?.ArmMechanisms ?? [],
             OrderingArms = text.Expanded?.OrderingArms ?? [],
             Network = network.Over(matrix),
             Written = world.Written,

@@ -69,7 +69,7 @@ internal static class OrderingStrata
     private static Candidate CandidateOf(Scenario scenario, int index)
     {
         PlannedRun run = Plan.BySeed(scenario, scenario.Sets[index], isWatched: false)(scenario.Seeds[0]);
-        OrderingArm arm = scenario.OrderingArms[index];
+        OrderingArm arm = scenario.ArmMechanisms[index];
         NoGain? reason = !arm.Strategy.HasActivation ? NoGain.NoActivation
             : run.Spec.Upgrade!.Images.Any(image => image.Bugs.Count > 0) ? NoGain.Bug
             : null;

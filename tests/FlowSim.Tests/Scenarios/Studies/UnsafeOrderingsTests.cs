@@ -128,7 +128,7 @@ public sealed class UnsafeOrderingsTests
         SimTime activation = measured.Upgrade!.Changes[0].PassedAt ?? SimTime.Never;
         SimTime announcement = LostNodes.AnnouncementOf(run);
         SimTime state = one.Group!.Value.IsStateOld == true ? SimTime.Min(one.BeganAt, announcement) : activation;
-        return OrderingOutcomes.Of(run.Scenario.OrderingArms[0], Ordering.Of(Role.Execution,
+        return OrderingOutcomes.Of(run.Scenario.ArmMechanisms[0], Ordering.Of(Role.Execution,
             LostNodes.EventOf(one.Kind), one.BeganAt, one.Group.Value.IsImageNew, state, announcement, activation));
     }
 }
