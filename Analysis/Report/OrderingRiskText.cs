@@ -126,13 +126,12 @@ internal sealed class OrderingRiskText(RareCauseResult result)
         return worst.Events == 0 ? $"{one}; no run halted."
             : !IsOnlyBounded(worst) ? $"{one} (95% CI {Ends(worst)})."
             : Statement.Fitting($"Under {worst.Strategy}, the {risk} is {Below(worst)}; "
-                + (Losing(worst) is { } lost ? $"upgrades that lose {lost}" : "the strata with a halt")
+                + (Losing(worst) is { } lost ? $"upgrades predicted to lose {lost}" : "the strata with a halt")
                 + $" contribute {Amount(worst.Risk.Value)}.", $"{one}.");
     }
 
     private IEnumerable<string> Details(string strategy)
     {
-        string under = Strategies.Length > 1 ? $"Under {strategy}, strata" : "Strata";
         foreach ((RiskOutcome outcome, string name) in (ValueTuple<RiskOutcome, string>[])
             [(RiskOutcome.Halt, "a halt"), (RiskOutcome.IncorrectSeal, $"an incorrect seal{SealMark}")])
         {
@@ -145,9 +144,12 @@ internal sealed class OrderingRiskText(RareCauseResult result)
                 continue;
             }
 
-            yield return $"{under} with {name} contribute {Amount(total.Risk.Value)}, which is only part of that risk: "
-                + $"the other {Percent(rest.Weight)} of upgrades showed none in {Count(rest.Runs, "run")}, and may add "
-                + $"up to {Amount(rest.Risk.High!.Value, Math.Ceiling)}.";
+            string part = Amount(total.Risk.Value);
+            yield return (Strategies.Length > 1 ? $"Under {strategy}, strata with {name} contribute {part}. "
+                    : outcome == RiskOutcome.Halt ? "" : $"Strata with {name} contribute {part}. ")
+                + $"Strata without {name} ({Percent(rest.Weight)} of upgrades, {Count(rest.Runs, "run")}) may add up "
+                + $"to {Amount(rest.Risk.High!.Value, Math.Ceiling)}"
+                + (IsOnlyBounded(total) ? $", so {part} is not the total risk." : ".");
         }
     }
 
@@ -206,6 +208,7 @@ internal sealed class OrderingRiskText(RareCauseResult result)
                 + (Strategies.Length > 1 ? " under any strategy. " : ". ")
                 + Invariant($"Shares of upgrades come from {screening.Schedules:N0} operator schedules, and the ")
                 + "intervals include their uncertainty.";
+            yield return "A total's interval holds for all strata at once, so it is wider than the sum of theirs.";
         }
 
         if (result.IsTruncated)

@@ -24,7 +24,10 @@ internal sealed class OrderingRiskOverview(RareCauseResult result)
         {
             yield return new KeyNumber(
                 $"Part of it: {(text.Losing(halts) is { } lost ? $"losing {lost}" : "the strata with a halt")}",
-                Amount(halts.Risk.Value), $"upgrades; from {DivergenceText.Count(halts.Events, "halted run")}")
+                Amount(halts.Risk.Value), $"from {DivergenceText.Count(halts.Events, "halted run")}"
+                + (text.Parts(strategy, RiskOutcome.Halt).Where(part => part.Events > 0).ToArray() is [var only]
+                    ? $"; 95% CI {Ends(only)}"
+                    : ""))
             { Tone = Tone.Bad };
         }
 
@@ -47,10 +50,11 @@ internal sealed class OrderingRiskOverview(RareCauseResult result)
         StratumRisk[] parts = result.Screening!.Strata.Count > 1 ? text.Parts(strategy, outcome) : [];
         StratumRisk[] small = [.. parts.Where(part => part.Events > 0 && 10 * part.Risk.High < total.Risk.High)];
         StratumRisk[][] facets = [small, [.. parts.Except(small), total]];
-        return new Intervals(outcome == RiskOutcome.Halt ? "Halts" : "Incorrect seals",
-            $"{strategy}: risk of {NameOf(outcome)} by execution nodes predicted lost, 95% CI", [new Series("risk", 2)],
-            [.. facets.Where(risks => risks.Length > 0).Select(risks =>
-                FacetOf("", risks, risk => risk.LostNodes?.ToString() ?? "total"))]);
+        string name = outcome == RiskOutcome.Halt ? "Halts" : $"Incorrect seals{text.SealMark}";
+        return new Intervals(name,
+            $"{strategy}: {name.ToLowerInvariant()} by nodes predicted lost, 95% CI", [new Series("risk", 2)],
+            [.. facets.Where(risks => risks.Length > 0).Select(risks => FacetOf("", risks,
+                risk => risk.LostNodes is { } lost ? $"{lost} ({Percent(risk.Weight)})" : "total"))]);
     }
 
     private Intervals Totals() => new("Totals", "Total risk by strategy, 95% CI", [new Series("risk", 2)],
@@ -72,17 +76,17 @@ internal sealed class OrderingRiskOverview(RareCauseResult result)
     {
         string size = risk.LostNodes is null ? text.SizeOf(risk)
             : risk.Events == 0 ? Below(risk) : Amount(risk.Risk.Value);
-        string runs = Invariant($"{risk.Events}/{risk.Runs} runs");
+        string runs = Invariant($"{risk.Events}/{risk.Runs}");
         int arm = risk.LostNodes != result.Leading!.LostNodes || risk.Events == 0 ? -1 : result.Leading.Result.Arms
             .ToList().FindIndex(one => one.Set.Equals(risk.Set, StringComparison.Ordinal));
         return new ChartRow(label, size,
         [
-            Mark.Of(0, risk.Risk, per, $"{label}: {Percent(risk.Weight)} of upgrades; risk {Ends(risk)}.") with
+            Mark.Of(0, risk.Risk, per, $"{label}: 95% CI {Ends(risk)}.") with
             {
                 Set = risk.Set,
                 Opens = arm < 0 ? null : new CaseFilter(arm, null, null),
             },
         ])
-        { Badge = risk.LostNodes is null ? "" : $"({runs})", IsTotal = label is "total" };
+        { Badge = risk.LostNodes is null ? "" : $"({runs} runs)", IsTotal = label is "total" };
     }
 }
