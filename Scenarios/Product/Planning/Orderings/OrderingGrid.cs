@@ -44,7 +44,7 @@ internal static class OrderingGrid
 
     /// <summary>The keys of a scenario after its name, question, profile and seeds.</summary>
     /// <param name="strategies">Written by <see cref="Strategy"/>.</param>
-    /// <param name="cases">Written by <see cref="Case"/> and <see cref="OtherCases"/>.</param>
+    /// <param name="cases">Written by <see cref="Case(Ordering)"/> and <see cref="OtherCases"/>.</param>
     public static YamlMapping Keys(IEnumerable<YamlMapping> strategies, IEnumerable<YamlMapping> cases) => Mapping(
         ("nodes", Mapping(("consensus", 4), ("collection", 1), ("execution", 3), ("verification", 4), ("access", 1))),
         ("pipeline", Mapping(("clusters", 1), ("workload", Mapping(("rate", 0.1))),
