@@ -30,7 +30,8 @@ internal sealed class OrderingRiskText(RareCauseResult result)
         return new Statement(Answer())
         {
             Size = Invariant($"{first.Nodes} nodes, ")
-                + (Strategies.Length > 1 ? Invariant($"{Strategies.Length} strategies, ") : "")
+                + (Strategies.Length == 1 ? ""
+                    : Invariant($"{Strategies.Length} {(first.ComparesStrategies ? "strategies" : "arms")}, "))
                 + Count(seeds.Sum(), "seed")
                 + (screening.Strata.Count > 1 ? Invariant($" in {screening.Strata.Count} strata") : "")
                 + CompressionText.Size(first),

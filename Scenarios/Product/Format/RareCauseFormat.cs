@@ -40,7 +40,8 @@ internal sealed record SeedStrata(
 internal static class RareCauseFormat
 {
     private static readonly Field<string> Event = new("event",
-        Scalars.OneOf("an event that seeds can be screened for", ["restore", "restart", "crash"]),
+        Scalars.OneOf("an event that seeds can be screened for", ["restore", "restart", "crash"],
+            meant: text => Nearest.Same(text, [Orderings]) is null ? null : $"write 'rare-cause: {Orderings}'"),
         "One of the study's random 'restores', or of its 'restarts'. crash is another word for restart.", true)
     {
         Synonyms = ["cause", "kind"],

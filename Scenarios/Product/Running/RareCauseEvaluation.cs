@@ -45,7 +45,9 @@ internal static class RareCauseEvaluation
         SimDuration tail = cause.Event != CaseKind.Restart && run.Spec.Upgrade!.Operators.Restores is { } restores
             ? restores.OldestBackup
             : SimDuration.Zero;
+        // The activation is rounded up to a view, and a study's own window is not.
+        SimDuration view = PlannedLength.TimeOf(1, run.Set) - SimTime.Zero;
         return PlannedWindow.ImageChanges([run])?.From < window.From
-            || PlannedWindow.ActivationOf(run) + tail > window.LastEntry;
+            || PlannedWindow.ActivationOf(run) + tail > window.LastEntry + view;
     }
 }
