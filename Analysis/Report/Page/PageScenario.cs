@@ -26,6 +26,10 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
     [JsonIgnore]
     public string? Subject { get; init; }
 
+    /// <summary>Its place in the overview of the file.</summary>
+    [JsonInclude]
+    internal Triage? Triage { get; init; }
+
     /// <summary>The rest of the result's statement.</summary>
     [JsonInclude]
     internal PageDetails? Details { get; init; }
@@ -52,7 +56,10 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
     {
         Statement statement = ResultText.Of(result), whole = ResultText.Of(result, isShort: false);
         Overview overview = Overview.Of(result, judged, Pictures);
-        if (Subject is { } set && result is { Sets.Count: > 2, Estimates.Count: > 0 }
+        if (Subject is { } own && result is { Arms.Count: > 0, Decision: not null, Divergence: not null }
+            && judged is not null)
+            overview = new ArmOverview(result).About(own, overview, judged);
+        else if (Subject is { } set && result is { Sets.Count: > 2, Estimates.Count: > 0 }
             && !ResultText.AsksForDivergence(result) && !set.Equals(result.Decision?.Leader, StringComparison.Ordinal))
             overview = overview with
             {
@@ -65,6 +72,7 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
         return this with
         {
             Failures = statement.Failures,
+            Triage = Triage.Of(result),
             Answer = [statement.Answer, .. footnote, .. statement.Details],
             Against = statement.Drawbacks.Count == 0 ? null : string.Join(' ', statement.Drawbacks.Take(2)),
             Details = new PageDetails(statement.Size, whole.Failures, whole.Details, whole.Drawbacks,

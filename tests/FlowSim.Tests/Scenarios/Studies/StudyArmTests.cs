@@ -26,7 +26,7 @@ public sealed class StudyArmTests
     [TestCase("", "", "hcu+all+0.01 protocol-version+all+0.01 rolling+all+0.01")]
     [TestCase("strategies: [hcu]", "sets: [ { name: a }, { name: b } ]", "a b")]
     [TestCase("strategies: [hcu]", "sets: [ { name: a }, { name: b, upgrade-study: { strategies: [rolling] } } ]",
-        "a+hcu b+rolling")]
+        "a b")]
     [TestCase("strategies: [hcu]", "sweep: { Backup_Age: [4m, 30s] }", "30s 4m")]
     [TestCase("strategies: [hcu]", "sweep: { restarts-every: [1h, none, 5m] }", "1h restarts-every=none 5m")]
     [TestCase("strategies: [hcu, rolling]", "sweep: { ki: [0.6, 0.1], staged: [1m] }",
@@ -188,8 +188,8 @@ public sealed class StudyArmTests
     {
         IReadOnlyList<PlannedRun> runs = Runs(Base, Sets("restarts: none", "max-version: true"),
             "sweep: { chunks-affected: [0.02%, 0.01%] }");
-        Assert.That(runs[0].Scenario.StudyAssumptions, Has.One.EqualTo("These values are those of "
-            + "s0+chunks-affected=0.01%. The sweep varies chunks-affected (0.01%, 0.02%). The other sets differ as "
+        Assert.That(runs[0].Scenario.StudyAssumptions, Has.One.EqualTo("These values are those of set "
+            + "'s0+chunks-affected=0.01%'. The sweep varies chunks-affected (0.01%, 0.02%). The other sets differ as "
             + "follows. s1: restarts none. s2: max-version true.").And.One.Contains("not in flow-go"));
         Assert.That(Warnings(runs).Single(), Does.Contain("fewer than one affected chunk"));
     }
