@@ -42,8 +42,14 @@ public sealed record Scenario
     /// <summary>When its <c>upgrade-study</c> plans the activation; null without one.</summary>
     internal SimTime? StudyActivation { get; init; }
 
+    /// <summary>When the chain is expected to reach it.</summary>
+    internal SimTime? ExpectedActivation { get; init; }
+
     /// <summary>The arms of its <c>upgrade-study</c>, in the order of its sets; empty without one.</summary>
     internal IReadOnlyList<Analysis.Result.StudyArm> Arms { get; init; } = [];
+
+    /// <summary>What the orderings of each of those arms depend on.</summary>
+    internal IReadOnlyList<OrderingArm> ArmMechanisms { get; init; } = [];
 
     /// <summary>Whether its sets are compared with each other, unlike the cells of a map or a grid. The seeds of a
     /// study with a rare cause are not a random sample, so its arms are not either.</summary>

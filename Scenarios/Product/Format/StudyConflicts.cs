@@ -13,6 +13,12 @@ internal sealed record ExpandedStudy(
     /// <summary>One for each set or cell of the expansion, in order.</summary>
     public IReadOnlyList<Analysis.Result.StudyArm> Arms { get; init; } = [];
 
+    /// <inheritdoc cref="Scenario.ArmMechanisms"/>
+    public IReadOnlyList<OrderingArm> ArmMechanisms { get; init; } = [];
+
+    /// <summary>The activation with the delay that restarts of consensus nodes cause.</summary>
+    public SimTime ExpectedActivation { get; init; }
+
     /// <inheritdoc cref="Scenario.OrderingArms"/>
     public IReadOnlyList<OrderingArm> OrderingArms { get; init; } = [];
 }

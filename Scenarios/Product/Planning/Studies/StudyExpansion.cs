@@ -44,6 +44,8 @@ internal static class StudyExpansion
                 SimTime.Zero + schedule.ActivationTime)
             {
                 Arms = arms,
+                ArmMechanisms = [.. planned.Select(one => OrderingArm.Of(one.Variant.Study, one.Strategy))],
+                ExpectedActivation = SimTime.Zero + schedule.ExpectedActivation,
             },
         };
     }
