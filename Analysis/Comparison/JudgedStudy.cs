@@ -194,13 +194,23 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
     public IReadOnlyList<Judged> Open =>
     [
         .. from metric in Metrics.Take(Decisive)
-           from set in metric.Others
+           from set in metric.Others.Concat(IsOfUpgrade ? OfLeader(metric) : [])
            where set.Claim is Claim.Undecided || set.IsOfMost
                || (set.Claim is Claim.Identical && Study.Seeds < SequentialTest.FewestForMean
                    && !(set.IsOfWindow && !set.Difference!.HasSpread))
            where !(metric.Metric == WindowMetrics.Halted && Decisive > 1 && IsRare(set.Sample!))
            select set,
     ];
+
+    /// <summary>The pairs of the set that is lowest in the first metric, other than that with the baseline.</summary>
+    private IEnumerable<Judged> OfLeader(JudgedMetric metric)
+    {
+        int leader = Enumerable.Range(0, Groups.Length).MinBy(set =>
+            FigureOf(Metrics[0], Groups[set].Name)?.Estimate?.Value ?? double.MaxValue);
+        return from set in Enumerable.Range(1, Groups.Length - 1)
+               where leader > 0 && set != leader
+               select metric.Against[Math.Min(set, leader)][Math.Abs(set - leader) - 1];
+    }
 
     /// <summary>Whether at most two pairs differ, or at most 10% of them.</summary>
     private static bool IsRare(PairedSample halts) => halts.Above + halts.Below <= Math.Max(2, halts.N / 10);
@@ -358,8 +368,8 @@ public sealed class Family
 
     private static double EvidenceFor(double weight) => 1 / (weight * Judgement.Alpha);
 
-    /// <remarks>A window metric in which fewer than five pairs differ cannot be significant whatever their signs, so
-    /// it takes no share of the error rate (Tarone 1990).</remarks>
+    /// <remarks>A window metric in which fewer than five pairs differ is not tested, and takes no share of the error
+    /// rate, as in Tarone's method (1990).</remarks>
     private static bool IsTested(Differences differences) => differences.Sample is { HasError: true } sample
         && !(differences.IsOfWindow && sample.Above + sample.Below < 5);
 

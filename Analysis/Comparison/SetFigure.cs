@@ -206,11 +206,15 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
 public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Unpaired, double? Margin, string Course)
 {
     /// <summary>p-value of a difference beyond the margin.</summary>
-    /// <remarks>In a window metric the confidence interval must be beyond the margin too: unlike the test, it allows
-    /// for rare runs that the sample has missed.</remarks>
+    /// <remarks>In a window metric the evidence is the average of the usual one and <see cref="Bet"/>, and the
+    /// confidence interval must be beyond the margin too: it allows for rare runs that the sample has missed.</remarks>
     public double P => !IsOfWindow ? SequentialTest.P(Sample!, Margin ?? 0)
-        : Typical!.High < -(Margin ?? 0) || Typical.Low > (Margin ?? 0) ? SequentialTest.POfCounts(Sample!, Margin ?? 0)
-        : 1;
+        : Typical!.High < -(Margin ?? 0) || Typical.Low > (Margin ?? 0)
+            ? Math.Min(1, 2 / (Bet + SequentialTest.AgainstMean(Sample!, Math.CopySign(Margin ?? 0, Sample!.Mean))))
+            : 1;
+
+    /// <summary>The distribution-free evidence of a mean beyond the margin.</summary>
+    private double Bet { get; init; }
 
     internal bool IsOfWindow { get; private init; }
 
@@ -228,13 +232,19 @@ public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Un
         Bounded[] differences = [.. pairs
             .Select(pair => criterion.Compared(pair.This).Less(criterion.Compared(pair.Other)))];
         var sample = PairedSample.Of(differences);
-        Estimate? typical = !metric.IsOfWindow ? TypicalOf(metric, differences) : BoundedMean.Of(
-            [.. differences.Select(one => one.Value)], -baseline.Ceiling(metric), set.Ceiling(metric), metric.Unit);
-        // Equal differences in a window metric may have other intervals, and so other verdicts.
-        string interval = metric.IsOfWindow ? FormattableString.Invariant($"{typical!.Low} {typical.High}") : "";
-        return new Differences(typical, sample! with { SameRuns = pairs.Count(pair => pair.IsSameRun) },
-            common - pairs.Count, margin, CourseOf(differences, margin ?? 0) + interval)
-        { IsOfWindow = metric.IsOfWindow };
+        PairedSample paired = sample! with { SameRuns = pairs.Count(pair => pair.IsSameRun) };
+        string course = CourseOf(differences, margin ?? 0);
+        if (!metric.IsOfWindow)
+            return new Differences(TypicalOf(metric, differences), paired, common - pairs.Count, margin, course);
+        double[] values = [.. differences.Select(one => one.Value)];
+        (double least, double most) = (-baseline.Ceiling(metric), set.Ceiling(metric));
+        // Equal differences within other bounds may get other verdicts.
+        return new Differences(BoundedMean.Of(values, least, most, metric.Unit), paired, common - pairs.Count, margin,
+            FormattableString.Invariant($"{course} {least} {most}"))
+        {
+            IsOfWindow = true,
+            Bet = BoundedMean.Evidence(values, paired.Mean < 0 ? most : least, Math.CopySign(margin ?? 0, paired.Mean)),
+        };
     }
 
     /// <summary>The median, or the mean of counted cases, whose median says nothing.</summary>

@@ -81,6 +81,10 @@ internal sealed class StructuralZeros
         && upgrade.Strategy is HeightCoordinatedUpgrade hcu && (hcu.Learning != BeaconKnowledge.MemoryOnly || !Joins)
         && (role == Role.Execution || hcu is { VerifierFlag: null, Others.Verification: { First: 0, Last: 0 } });
 
+    /// <summary>Whether something can delay the seal of the announcement until after the boundary.</summary>
+    private bool IsDisturbed =>
+        run is not { NodeFaults.Count: 0, LinkFaults.Count: 0, Liars.Count: 0, Outages: null };
+
     private bool IsStaged => upgrade.Acts.Any(act => act is OperatorAct.Stage or OperatorAct.ForgetMigration
             && Has(act.Nodes))
         || upgrade.Rollouts.Any(one => (!one.Restarts || one.Lead > SimDuration.Zero) && Has(one.Nodes));
@@ -115,12 +119,13 @@ internal sealed class StructuralZeros
             return StructuralZero.SameRules;
         if (HasBothRules && StopsBeforeVersion) return StructuralZero.RulesFollowVersion;
         if (IsRecovered) return null;
-        if (StopsAtBoundary && upgrade.Strategy.InitialRange is { } first && upgrade.Images[1].Exceeds(first))
+        if (StopsAtBoundary && !IsDisturbed && upgrade.Strategy.InitialRange is { } first
+            && upgrade.Images[1].Exceeds(first))
             return StructuralZero.VersionRanges;
         bool swapsAtBoundary = StopsAtBoundary && !IsSwappedByPlan;
         return kind switch
         {
-            _ when swapsAtBoundary && !(IsStaged || IsRewound || Joins || StartsOnNewImage) =>
+            _ when swapsAtBoundary && !(IsStaged || IsRewound || Joins || StartsOnNewImage || IsDisturbed) =>
                 StructuralZero.SwapAtBoundary,
             // An image that is staged while its node is offline makes the next start an upgrade.
             CaseKind.Upgrade when swapsAtBoundary && !IsStaged && !IsSwappedBack => StructuralZero.SwapAtBoundary,

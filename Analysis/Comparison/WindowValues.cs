@@ -23,7 +23,9 @@ public static class WindowValues
         {
             int diverged = Nodes(one => one.DivergedInWindow && one.Case.Role == role);
             sheet.Put(metric, (double)diverged / plan.Nodes.Count(node => node.Role == role));
-            if (diverged == 0 && StructuralZeros.Of([plan], role, null, null) is not null) ruledOut.Add(metric.Name);
+            StructuralZero? reason = StructuralZeros.Of([plan], role, null, null);
+            if (KindRate.Confirmed(reason, cases.Where(one => one.Case.Role == role)) is not null)
+                ruledOut.Add(metric.Name);
         }
 
         sheet.Put(WindowMetrics.Halted, RunHalt.Of(run, window) is { IsInWindow: true } ? 1 : 0);

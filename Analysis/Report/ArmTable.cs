@@ -8,13 +8,17 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The table of an upgrade study: a row per arm, with what decides and its price.</summary>
 internal static class ArmTable
 {
+    private const string Censored = "Values with * are lower bounds: halts cut runs short.";
+
     private static readonly (string Metric, string Heading)[] Usual =
     [
         (WindowMetrics.Diverged.Name, "diverged"), (WindowMetrics.Halted.Name, "halted"),
         (WindowMetrics.Paused.Name, "paused"), (WindowMetrics.Operators.Name, "operator"),
     ];
 
-    public static SummaryTable Of(ScenarioResult result)
+    /// <param name="result">The study.</param>
+    /// <param name="hasKinds">Whether the table of cases follows, which explains the mark of lower bounds.</param>
+    public static SummaryTable Of(ScenarioResult result, bool hasKinds = false)
     {
         string main = ArmText.MainMetric(result);
         string[] others = [.. result.PrimaryMetrics.Concat(Usual.Select(one => one.Metric))
@@ -33,12 +37,19 @@ internal static class ArmTable
             [.. rows.Select(row => (string[])
             [
                 result.Conditions.Count > 1 ? Digits.Heading(row.Condition) + PlainTable.GroupMark + row.Set : row.Set,
-                Cell(result, main, row.Set, row.Condition),
+                Marked(main, row.Set, row.Condition),
                 .. isPaired ? [Difference(result.Find(main, row.Set, row.Condition)?.VersusBaseline)] : (string[])[],
-                .. others.Select(metric => Cell(result, metric, row.Set, row.Condition)
+                .. others.Select(metric => Marked(metric, row.Set, row.Condition)
                     + (result.PrimaryMetrics.Contains(metric, StringComparer.Ordinal)
                         ? Word(result.Find(metric, row.Set, row.Condition)?.VersusBaseline) : "")),
-            ])], []);
+            ])], rows.Any(row => Halts(row.Set, row.Condition)) && !hasKinds ? [Censored] : []);
+
+        bool Halts(string set, string condition) =>
+            result.Find(WindowMetrics.Halted.Name, set, condition)?.Estimate?.Value > 0;
+
+        string Marked(string metric, string set, string condition) => Cell(result, metric, set, condition)
+            + (Halts(set, condition) && !metric.Equals(WindowMetrics.Halted.Name, StringComparison.Ordinal)
+                && MetricCatalogue.Named(metric).IsOfWindow ? "*" : "");
     }
 
     /// <summary>A mean; a share of nodes or runs has its counts too.</summary>

@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
@@ -17,6 +16,9 @@ internal sealed class ArmText(ScenarioResult result)
     private bool IsOfStrategies =>
         result.Arms.All(arm => Same(arm.Label, arm.Strategy)) && result.Conditions.Count == 1;
 
+    /// <summary>Whether the rates themselves are the answer until there is a verdict.</summary>
+    private bool AsksForRates => IsOfStrategies && Same(MainMetric(result), WindowMetrics.Diverged.Name);
+
     /// <summary>The metric that the answer is about.</summary>
     public static string MainMetric(ScenarioResult result) => result.PrimaryMetrics[0];
 
@@ -33,21 +35,22 @@ internal sealed class ArmText(ScenarioResult result)
             }).WithImpact(divergence);
         }
 
-        SweepText? sweep = result.Arms[0].Factors.Count > 0 ? new SweepText(result) : null;
+        SweepText? sweep = new SweepText(result) is { HasLines: true } lines ? lines : null;
         string? verdict = sweep is null ? Verdict(decision) : sweep.Answer();
         string open = verdict is null ? Inconclusive(decision) : "";
         return (rates with
         {
             Size = rates.Size.Replace(Invariant($"{divergence.Arms.Count} sets x"), Size(), StringComparison.Ordinal),
-            Answer = verdict ?? (IsOfStrategies ? rates.Answer : open),
+            Answer = verdict ?? (AsksForRates ? rates.Answer : open),
             Details =
             [
-                .. verdict is null ? [IsOfStrategies ? open : Advice()] : sweep?.Details() ?? Ties(decision),
+                .. verdict is null ? [AsksForRates ? open : Advice()] : sweep?.Details() ?? Ties(decision),
                 .. sweep is null && verdict is not null ? Unconfirmed() : [],
                 .. sweep is null ? InFlowGo() : [], .. LimitText.Exclusions(result, decision, isShort),
                 .. SingleSetText.Tally(result),
             ],
-            Tables = [.. sweep?.Tables() ?? [ArmTable.Of(result)], .. IsOfStrategies ? rates.Tables : []],
+            Tables = [.. sweep?.Tables() ?? [ArmTable.Of(result, IsOfStrategies)],
+                .. IsOfStrategies ? rates.Tables : []],
             Drawbacks = sweep is not null ? [] :
             [
                 .. DrawbackText.Lines(result, [.. result.Drawbacks.Where(IsTold)], isShort),
@@ -121,34 +124,40 @@ internal sealed class ArmText(ScenarioResult result)
         if (gain is null) return decision.Winners.Count > 0 ? DecisionText.Answer(result, decision) : null;
         string head = $"{Name(leader)} " + decision.Winners.Count switch
         {
-            0 => "leads",
             1 => "is best",
-            _ => "ties for best",
+            > 1 when decision.AreEquivalent => "ties for best",
+            _ => "leads",
         };
         string where = Digits.Under(gain.Condition, result);
         string? what = Same(gain.Metric, WindowMetrics.Diverged.Name) ? "of execution nodes diverge"
             : Same(gain.Metric, WindowMetrics.Halted.Name) ? "of runs halt"
             : null;
-        if (what is null) return $"{head}: it {ContrastText.Effect(gain)} vs {gain.Reference}{where}.";
+        // The primary metrics may leave out halts, which the answer must not hide.
+        string halts = HaltShare(leader) > HaltShare(gain.Reference)
+            ? $", but halts in {ArmTable.Cell(result, WindowMetrics.Halted.Name, leader)} runs"
+            : "";
+        if (what is null) return $"{head}: it {ContrastText.Effect(gain)} vs {gain.Reference}{where}{halts}.";
         bool isLeaderFirst = Same(leader, result.Sets[0]);
         if (!isLeaderFirst && !decision.Beats(leader, result.Sets[0])) head = $"{Name(leader)} leads";
         string start = $"{head}: {Value(gain.Metric, gain.SetValue!.Value)} {what}{where}, vs";
         return Statement.Fitting(
             [
-                .. result.Sets.Count > 3 ? (string[])[]
+                .. result.Sets.Count > 3 || halts.Length > 0 ? (string[])[]
                     : [$"{start} {Joined(result.Sets.Where(set => !Same(set, leader)).Select(Under), "and")}."],
-                $"{start} {Under(isLeaderFirst ? gain.Reference : result.Sets[0])}.",
+                $"{start} {Under(isLeaderFirst ? gain.Reference : result.Sets[0])}{halts}.",
             ]);
 
         string Under(string set) => (result.Find(gain.Metric, set, gain.Condition)?.Estimate is { } mean
             ? Value(gain.Metric, mean.Value) : "no result") + $" {(IsOfStrategies ? "under" : "with")} {set}";
     }
 
+    private double? HaltShare(string set) => result.Find(WindowMetrics.Halted.Name, set)?.Estimate?.Value;
+
     private string Inconclusive(Decision decision)
     {
         string leader = decision.Ranking[0].Set, metric = MainMetric(result), seeds = Count(result.Seeds, "seed");
         if (decision.At(SetPlace.MissingRuns).Count > 0) return DecisionText.Answer(result, decision);
-        if (IsOfStrategies) return $"With {seeds}, the sequential test shows no paired difference. {Advice()}";
+        if (AsksForRates) return $"With {seeds}, the sequential test shows no paired difference. {Advice()}";
         if (decision.Outcome is DecisionOutcome.Equivalent) return DecisionText.Answer(result, decision);
         string called = MetricCatalogue.Named(metric).Called;
         return result.Find(metric, leader) is { VersusBaseline: { SetValue: { } own, ReferenceValue: { } baseline } }
@@ -189,6 +198,7 @@ internal sealed class ArmText(ScenarioResult result)
     private IEnumerable<string> InFlowGo()
     {
         if (result.BestInFlowGo is not { Ranking: [{ Set: var best, Place: var place }, ..] } decision) yield break;
+        if (place is SetPlace.MissingRuns or SetPlace.LimitUnconfirmed) yield break;
         const string Start = "Without a flow-go release,";
         yield return place > SetPlace.Unbeaten ? $"{Start} no set is eligible."
             : decision.Ranking.Count == 1 ? $"{Start} only {best} remains."
@@ -196,6 +206,8 @@ internal sealed class ArmText(ScenarioResult result)
                 ? $"{Start} {Joined(decision.At(SetPlace.Unbeaten), "and")} each win in one primary metric."
             : Tied(decision) is { } tied ? $"{Start} {best} leads, but {tied}."
             : $"{Start} {best} is best.";
+        if (place <= SetPlace.Unbeaten && ArmOf(result, best).Strategy is "hcu")
+            yield return "That assumes that verification nodes stop at the height, which flow-go leaves to operators.";
     }
 
     private IEnumerable<string> Notes(bool isSweep)

@@ -141,7 +141,7 @@ public static class DivergenceText
             yield return Invariant($"Upgrades and joins outside the window, all roles: {outside}.");
         (int have, int planned) = (result.Arms.Sum(arm => arm.Runs), result.Arms.Sum(arm => arm.PlannedRuns));
         if (have < planned) yield return Invariant($"{have} of {planned} planned runs are counted.");
-        if (!DivergenceTable.HasRates(result))
+        if (hasKinds && !DivergenceTable.HasRates(result))
             yield return "Counts only: a rate with a confidence interval takes more seeds.";
         foreach (string assumption in result.Assumptions) yield return assumption;
     }

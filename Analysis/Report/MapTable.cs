@@ -1,6 +1,5 @@
 using System.IO;
 using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;

@@ -161,8 +161,9 @@ internal sealed class OrderingRiskText(RareCauseResult result)
                     let parts = line.Split("  ", 2)
                     let stratum = sample.LostNodes is not { } lost ? "[not screened] "
                         : screening.Strata.Count > 1 ? $"[{lost} lost] " : ""
-                    group $"{parts[0]}  {stratum}{parts[1]}" by parts[0];
-        return lines.OrderByDescending(same => Grave.Contains(same.Key, StringComparer.Ordinal)).SelectMany(same =>
+                    select (Label: parts[0], Text: $"{parts[0]}  {stratum}{parts[1]}");
+        return lines.GroupBy(line => line.Label, line => line.Text, StringComparer.Ordinal)
+            .OrderByDescending(same => Grave.Contains(same.Key, StringComparer.Ordinal)).SelectMany(same =>
             !isShort || Grave.Contains(same.Key, StringComparer.Ordinal) || same.Count() == 1 ? same.ToArray()
                 : [Invariant($"{same.First()} Also in {same.Count() - 1} more ")
                     + (same.Count() == 2 ? "stratum." : "strata.")]);

@@ -17,7 +17,8 @@ internal sealed class SweepText(ScenarioResult result)
     private string Called => MetricCatalogue.Named(metric).Called;
 
     /// <summary>The line whose ends differ most.</summary>
-    private StudyArm[] Steepest => lines.MaxBy(line => Math.Abs(Ends(line)?.Difference?.Value ?? 0))!;
+    private StudyArm[] Steepest =>
+        lines.MaxBy(line => Ends(line)?.Difference is { } known ? Math.Abs(known.Value) : -1)!;
 
     /// <summary>The metrics that a sweep's tables and plots show: halts too, if there are any.</summary>
     public static string[] Metrics(ScenarioResult result) =>
@@ -26,18 +27,25 @@ internal sealed class SweepText(ScenarioResult result)
             (metric, i) => i == 0 || result.Sets.Any(set => result.Find(metric, set)?.Estimate?.Value > 0)),
     ];
 
+    /// <summary>Whether the ends of any line have paired runs. Otherwise the sets are compared like any others.
+    /// </summary>
+    public bool HasLines => lines.Any(line => Ends(line)?.Difference is not null);
+
     public string Answer()
     {
         StudyArm[] line = Steepest;
-        if (Ends(line) is not { SetValue: { } last, ReferenceValue: { } first, Difference.Value: not 0 })
+        string subject = Digits.SubjectOf(MetricCatalogue.Named(metric));
+        if (Ends(line) is not { SetValue: { } last, ReferenceValue: { } first, Difference.Value: not 0 } ends)
         {
-            return $"{Digits.Capitalized(Digits.SubjectOf(MetricCatalogue.Named(metric)))} the same at {Factor} "
-                + $"{line[0].Factors[0].Text} and {line[^1].Factors[0].Text}, with "
-                + $"{DivergenceText.Count(result.Seeds, "seed")}.";
+            return $"With {DivergenceText.Count(result.Seeds, "seed")}, {subject} the same at {Factor} "
+                + $"{line[0].Factors[0].Text} and {line[^1].Factors[0].Text}"
+                + (lines.All(one => one.Select(Mean).Distinct().Count() == 1) ? "." : "; see the table for the rest.");
         }
 
-        string change = $"{Called} go from {ArmText.Value(metric, first)} at {Factor} {line[0].Factors[0].Text} to "
-            + $"{ArmText.Value(metric, last)} at {line[^1].Factors[0].Text}";
+        string change = $"{Called} {(subject.EndsWith("are", StringComparison.Ordinal) ? "go" : "goes")} from "
+            + $"{ArmText.Value(metric, first)} at {Factor} {line[0].Factors[0].Text} to "
+            + $"{ArmText.Value(metric, last)} at {line[^1].Factors[0].Text}"
+            + (ends.IsSignificant ? "" : " (not significant)");
         return Statement.Fitting($"Under {line[0].Series}{(line[0].Panel is "" ? "" : $" with {line[0].Panel}")}, "
             + $"{change}.", $"Under {line[0].Series}, {change}.");
     }
@@ -46,17 +54,17 @@ internal sealed class SweepText(ScenarioResult result)
     {
         if (Ends(Steepest) is { Difference: { Value: not 0, Level: { } level } } ends)
         {
-            yield return FormattableString.Invariant($"That is the largest change, paired by seed ({level * 100:0}% ")
-                + $"CI): {ArmTable.Difference(ends with { Verdict = Claim.Undecided })}. "
-                + (ends.IsSignificant ? "It is" : $"With {DivergenceText.Count(result.Seeds, "seed")} it is not")
-                + (ends.Difference is { Low: > 0 } or { High: < 0 }
-                    ? " significant after adjusting for all pairs of sets."
-                    : " significant.");
+            yield return FormattableString.Invariant(
+                $"That is the largest change end to end (paired, {level * 100:0}% ")
+                + $"CI): {ArmTable.Difference(ends with { Verdict = Claim.Undecided })}."
+                + (ends is { IsSignificant: false, Difference: { Low: > 0 } or { High: < 0 } }
+                    ? " Significance also allows for all other pairs of sets, which takes more seeds."
+                    : "");
         }
 
-        string[] flat = [.. lines.GroupBy(line => line[0].Series, StringComparer.Ordinal).Where(series => series
-                .SelectMany(line => line).All(arm => result.Find(metric, arm.Set)?.Estimate?.Value == 0))
-            .Select(series => series.Key + (series.First()[0].IsInFlowGo ? "" : " (not in flow-go)"))];
+        string[] flat = [.. result.Arms.GroupBy(arm => arm.Series, StringComparer.Ordinal)
+            .Where(series => series.All(arm => Mean(arm) == 0))
+            .Select(series => series.Key + (series.First().IsInFlowGo ? "" : " (not in flow-go)"))];
         if (flat.Length > 0) yield return $"Under {DivergenceText.Joined(flat, "and")}, it is 0 at every level.";
     }
 
@@ -89,6 +97,8 @@ internal sealed class SweepText(ScenarioResult result)
             ? new Digits(shown, [mean.Value]).CellWithInterval(mean with { Statistic = Statistic.Median })
         : high == 0 ? $"0 {DivergenceRows.ByConstruction}"
         : $"{ArmText.Value(shown, mean.Value)} ({DivergenceTable.Percent(low)}-{DivergenceTable.Percent(high)})";
+
+    private double? Mean(StudyArm arm) => result.Find(metric, arm.Set)?.Estimate?.Value;
 
     private Contrast? Ends(StudyArm[] line) => result.Contrasts.FirstOrDefault(one =>
         (one.Metric, one.Set, one.Reference) == (metric, line[^1].Set, line[0].Set));

@@ -55,7 +55,9 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
 
     internal bool IsCost => Verdict is Claim.Worse || IsMixed;
 
-    internal bool IsEqual => Verdict is Claim.Equivalent or Claim.Identical;
+    /// <remarks>Runs without any event are identical, and say little about how often one occurs.</remarks>
+    internal bool IsEqual => Verdict is Claim.Equivalent
+        || (Verdict is Claim.Identical && !(IsOfWindow && (Difference!.Low < -Margin || Difference.High > Margin)));
 
     internal bool IsSignificant => Verdict is Claim.Better or Claim.Worse or Claim.Differs;
 

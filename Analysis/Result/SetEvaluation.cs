@@ -59,8 +59,8 @@ public static class SetEvaluation
         string[] leaders = [.. ((Decision?[])[result.Decision, best]).OfType<Decision>()
             .Select(decision => decision.Ranking[0].Set)];
         // A sweep also compares the ends of each line.
-        IEnumerable<Contrast> ends = StudyArm.Lines(arms).Where(line => line.Length > 1).SelectMany(line =>
-            Contrast.Between(judged.Worlds, line[^1].Set, line[0].Set, Primary));
+        IEnumerable<Contrast> ends = StudyArm.Lines(arms.Where(arm => judged.IndexOf(arm.Set) >= 0))
+            .SelectMany(line => Contrast.Between(judged.Worlds, line[^1].Set, line[0].Set, Primary));
         return result with
         {
             Kind = StudyKind.Divergence,

@@ -20,6 +20,13 @@ internal static class BoundedMean
             0 - Upper([.. values.Select(value => -value), -least]), Upper([.. values, most]), unit, values.Count)
         { IsRange = true };
 
+    /// <summary>Evidence that the mean is further from the worst possible value than a limit is. If it is not, the
+    /// evidence ever reaches K with a probability of at most 1/K, whatever the distribution.</summary>
+    /// <remarks>It is the mean capital of three constant bets (Waudby-Smith and Ramdas 2024).</remarks>
+    public static double Evidence(IReadOnlyList<double> values, double worst, double limit) =>
+        ((double[])[0.2, 0.5, 0.999]).Average(stake => values.Aggregate(1.0, (capital, value) =>
+            capital * (1 - stake + stake * Math.Abs(worst - value) / Math.Max(Math.Abs(worst - limit), 1e-9))));
+
     /// <summary>Seeds in all with which 80% of studies would show the difference, if the estimates hold; null if it is
     /// within the margin, or needs more than <see cref="SeedsNeeded.Most"/>.</summary>
     /// <param name="sample">The differences so far.</param>

@@ -35,18 +35,6 @@ public static class SequentialTest
             ? Math.Min(1, 1 / AgainstMean(sample, End(sample, margin)))
             : 1;
 
-    /// <summary>The same for differences of counts that are mostly 0. The evidence is the average of that about the
-    /// mean and that about the signs of the pairs that differ, which keeps the bound of both.</summary>
-    internal static double POfCounts(PairedSample sample, double margin)
-    {
-        int differing = sample.Above + sample.Below, there = sample.Mean < 0 ? sample.Below : sample.Above;
-        // Beyond 1,000 pairs the evidence of signs overflows, and that about the mean suffices.
-        double signs = 2 * there > differing && differing <= 1000 ? OfSigns(differing, there) : 0;
-        return Math.Abs(sample.Mean) > margin
-            ? Math.Min(1, 2 / (AgainstMean(sample, End(sample, margin)) + signs))
-            : 1;
-    }
-
     /// <summary>Whether the differences are shown to lie within a margin.</summary>
     public static bool IsEquivalent(PairedSample sample, double margin) =>
         sample.N - sample.SameRuns >= FewestForMean && Math.Abs(sample.Mean) < margin

@@ -86,9 +86,9 @@ public sealed partial class ResultsFolder
     public string Write(string scenarioFile, SensitivityStudy study, SummaryTable table) =>
         Write(scenarioFile, Outcome(study.Scenario, ReportKind.Sensitivity, [], table) with { Sensitivity = study });
 
-    public string Write(string scenarioFile, RobustnessStudy study, SummaryTable sets) => Write(scenarioFile,
-        Outcome(study.Scenario, ReportKind.Robustness, [], sets, RobustnessTable.OfWorlds(study))
-            with { Robustness = study });
+    public string Write(string scenarioFile, RobustnessStudy study, SummaryTable sets) => Write(scenarioFile, Outcome(
+        study.Scenario, ReportKind.Robustness, [], sets, RobustnessTable.OfWorlds(study)) with
+    { Robustness = study });
 
     public string Write(string scenarioFile, MapStudy map, SummaryTable table, IReadOnlyList<Measurement> runs) =>
         Write(scenarioFile, Outcome(map.Scenario, ReportKind.Map, runs, table) with { Map = map });
@@ -150,7 +150,8 @@ public sealed partial class PageReport
 
     public void Add(OnRecord on, JudgedStudy study, RobustnessStudy robustness, IReadOnlyList<string> answer) => Add(on,
         Answered(on, study, Costs.Of(on.CostsOf([robustness.Metric]), study.Shortlist, robustness))
-            with { Answer = answer });
+            with
+        { Answer = answer });
 
     public void Add(OnRecord on, JudgedStudy study, Answer answer, Trades? trades)
     {

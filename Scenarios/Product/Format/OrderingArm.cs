@@ -1,5 +1,3 @@
-using FlowSim.Upgrades;
-
 namespace FlowSim.Scenarios.Format;
 
 /// <summary>All of a study arm that the outcome of an ordering depends on.</summary>

@@ -51,7 +51,8 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string name)
             Goals =
             [
                 All(1, limitations[0]), All(2, limitations[1], Scored(PlanCriteria.NoDivergence)),
-                All(3, limitations[2], limitations[3], Scored(PlanCriteria.NoAmbiguity)),
+                All(3, limitations[2], limitations[3], NoneAgainst(AllRoles, PlanCriteria.LateJoin),
+                    Scored(PlanCriteria.NoAmbiguity)),
             ],
             ExecutionPausedSeconds = planned is null ? null : PauseOf(planned),
             PlannedRun = planned is null ? null : Shown(planned),

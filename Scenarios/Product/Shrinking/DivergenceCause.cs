@@ -4,7 +4,6 @@ using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
-using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Shrinking;
 

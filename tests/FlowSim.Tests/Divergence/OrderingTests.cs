@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Planning;
 using static FlowSim.Analysis.Result.OrderingEvent;
 

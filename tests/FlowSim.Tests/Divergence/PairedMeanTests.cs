@@ -64,6 +64,32 @@ public sealed class PairedMeanTests
         Assert.That(wrong, Is.AtMost(0.05 * Studies));
     }
 
+    /// <remarks>Swapped labels make differences symmetric. Here most pairs gain, and a rare loss evens that out.
+    /// </remarks>
+    [Test]
+    public void A_common_gain_that_a_rare_loss_cancels_is_seldom_significant_however_often_one_looks()
+    {
+        const int Studies = 200;
+        Random random = new(1);
+        int wrong = Enumerable.Range(0, Studies).Count(_ =>
+        {
+            bool[] losses = [.. Enumerable.Range(0, 100).Select(_ => random.Next(9) < 2)];
+            Measurement[] first = Arm("a", losses.Select(loses => (loses ? 0 : 2 / 7.0, 0.0)));
+            Measurement[] second = Arm("b", losses.Select(loses => (loses ? 1 : 0.0, 0.0)));
+            return Enumerable.Range(1, 10).Any(look => Differences.Of(new SetOfRuns("b", second[..(10 * look)]),
+                new SetOfRuns("a", first[..(10 * look)]), 10 * look, WindowMetrics.Diverged, 0.01).P <= 0.01);
+        });
+        Assert.That(wrong, Is.AtMost(0.03 * Studies));
+    }
+
+    [Test]
+    public void Arms_without_any_event_are_not_equivalent()
+    {
+        IEnumerable<(double, double)> none = Enumerable.Repeat((0.0, 0.0), 4);
+        Assert.That(Decision.Of(Judge(Arm("a", none), Arm("b", none))).Outcome,
+            Is.EqualTo(DecisionOutcome.Inconclusive));
+    }
+
     [Test]
     public void Without_the_swap_a_real_difference_has_one() => Assert.That(HasVerdict(Pools["rolling"][..40]));
 

@@ -97,6 +97,25 @@ public sealed class StudyVerdictTests
                 [one, one])));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "sweep.svg")),
             Does.Contain("chunks-affected 10%").And.Contain("protocol-version"));
+
+        string[] sets = tiny.Result().Texts("sets");
+        tiny.Call("compare", "--sets", $"{sets[0]},{sets[^1]}");
+        Assert.That(tiny.Result().Text("answer"), Does.StartWith("Inconclusive"), "two lines, with one level each");
+    }
+
+    [Test]
+    [Long]
+    public void A_fault_that_can_delay_the_announcement_leaves_no_zero_by_construction()
+    {
+        using Tiny tiny = new(Short.Replace("1..2", "[1]", StringComparison.Ordinal)
+            .Replace("[hcu, protocol-version]", "[hcu]\n      max-version: true", StringComparison.Ordinal)
+            .Replace("10%", "0.01%", StringComparison.Ordinal) + """
+                faults: [ { crash: { role: verification }, during: 5s..150s } ]
+            """);
+        (_, _, string error) = tiny.Run();
+        JsonElement estimate = tiny.Result().All("estimates").First().GetProperty("estimate");
+        Assert.That((estimate.GetProperty("value").GetDouble(), estimate.GetProperty("high").GetDouble() > 0.5),
+            Is.EqualTo((0.0, true)), error);
     }
 
     [Test]

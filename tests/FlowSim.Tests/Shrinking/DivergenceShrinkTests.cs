@@ -1,5 +1,4 @@
 using System.Threading;
-using FlowSim.Analysis.Measures;
 using FlowSim.Specs;
 using FlowSim.Tests.Scenarios;
 
@@ -33,7 +32,7 @@ public sealed class DivergenceShrinkTests
         Attempt first = laboratory.Make(Beginning.Of(file.Files.Root, Plan.Of(file)[0], "Why?")
             .With("expect", Yaml.List(Yaml.Mapping(("metric", "diverged-execution-share"), ("max", 0)))),
             long.MaxValue)!;
-        Assert.That(first.Symptom, Has.Property("How").EqualTo(Symptom.Miss.Above));
+        Assert.That((first.Symptom as Symptom.Missed)?.How, Is.EqualTo(Symptom.Miss.Above));
         Attempt scripted = laboratory.Make(OldBackup.Scripted(first).First(), long.MaxValue)!;
         Assert.That(scripted.Run.Spec.Upgrade!.Operators.Restores, Is.Null);
         Assert.That(scripted.Run.Spec.Upgrade.Acts, Has.Count.EqualTo(1));

@@ -1,6 +1,5 @@
 using System.Reflection;
 using System.Text.RegularExpressions;
-using FlowSim.Analysis.Result;
 
 namespace FlowSim.Tests.Tidy;
 

@@ -65,7 +65,8 @@ public sealed class MaxVersionTests
             + $"{{ act: stage, of: {{ role: execution, except: [{Third}] }}, at: 50s, image: new }}{help} ]", 150);
         Assert.That(Images(run, Third), Is.EqualTo(isStuck ? "old" : "old new"));
         Assert.That(run.Skipped, Is.EqualTo(new[] { SkipReason.NoSuitableImage }));
-        Assert.That(run.Measured.Divergence!.Cases.Where(one => one.IsStuck).Select(one => one.Node).Distinct(),
+        Assert.That(run.Measured.Divergence!.Cases.Where(one => one.IsStuck).Select(one => one.Node)
+            .Distinct(StringComparer.Ordinal),
             Is.EqualTo(isStuck ? [Third] : Array.Empty<string>()));
         Assert.That(run.Measured["diverged-nodes"], Is.Zero);
     }
@@ -76,7 +77,8 @@ public sealed class MaxVersionTests
         OperatorWorld run = Run($"{Released}, mistakes: [ {{ act: swap, {OfThird}, at: 10s, image: new }} ]", 110,
             schema: 1);
         Assert.That(run.Measured["refused-starts"], Is.EqualTo(1));
-        Assert.That(run.Measured.Divergence!.Cases.Where(one => one.IsStuck).Select(one => one.Node).Distinct(),
+        Assert.That(run.Measured.Divergence!.Cases.Where(one => one.IsStuck).Select(one => one.Node)
+            .Distinct(StringComparer.Ordinal),
             Is.EqualTo(new[] { Third }));
     }
 

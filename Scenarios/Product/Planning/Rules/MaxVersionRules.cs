@@ -57,11 +57,11 @@ internal static class MaxVersionRules
     {
         if (run.Spec.Upgrade is not { Strategy.InitialRange: { } initial } upgrade) return [];
         return
-            from range in Boundaries(run).Prepend(initial)
             from image in upgrade.Images
-            where image.Exceeds(range) && image.Schema > ImageOf(upgrade, range)?.Schema
-            group range by image.Name into ranges
-            select new Note($"no downgrade {ranges.Key}", $"'{ranges.Key}' migrates the database before it checks its "
+            let ranges = Boundaries(run).Prepend(initial)
+                .Where(range => image.Exceeds(range) && image.Schema > ImageOf(upgrade, range)?.Schema)
+            where ranges.Any()
+            select new Note($"no downgrade {image.Name}", $"'{image.Name}' migrates the database before it checks its "
                 + $"version, so a node that stops as too new cannot start '{ImageOf(upgrade, ranges.First())!.Name}' "
                 + "and stays offline until it is restored from a backup");
     }

@@ -1,6 +1,5 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Faults;
-using FlowSim.Scenarios.Format;
 using FlowSim.Specs;
 using FlowSim.Upgrades;
 

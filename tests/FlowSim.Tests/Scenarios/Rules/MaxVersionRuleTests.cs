@@ -1,4 +1,3 @@
-using FlowSim.Scenarios.Shrinking;
 using FlowSim.Tests.Upgrades;
 
 namespace FlowSim.Tests.Scenarios.Rules;
