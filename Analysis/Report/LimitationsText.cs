@@ -46,7 +46,7 @@ internal static class LimitationsText
             : "shows no limitation in the runs so far";
         return Invariant($"{current.Name} {has}; {count} of {current.Orderings.Count} orderings ")
             + $"make{(count == 1 ? "s" : "")} a node diverge."
-            + (result.Repair is { } repair ? $" The smallest repair, {repair.Name}, makes all safe." : "");
+            + (result.Repair is { } repair ? $" The smallest repair, {repair.Name}, prevents these divergences." : "");
     }
 
     private static IEnumerable<string> Details(LimitationsResult result)

@@ -63,7 +63,8 @@ internal readonly record struct SafetyTally(int Count, int? Of)
 {
     public double Rate => (double)Count / (Of ?? 1);
 
-    public static SafetyTally operator +(SafetyTally one, SafetyTally other) => new(one.Count + other.Count, one.Of + other.Of);
+    public static SafetyTally operator +(SafetyTally one, SafetyTally other) =>
+        new(one.Count + other.Count, one.Of + other.Of);
 
     public override string ToString() => Of is null ? Invariant($"{Count}") : Invariant($"{Count} of {Of}");
 }

@@ -35,7 +35,7 @@ internal sealed class LiveScenario
         WrittenScenario text =
             ScenarioFormat.Section.Read(IsStudy ? written.With(SweepFormat.Sweep.Key, null) : written);
         WrittenSeeds = text.Seeds;
-        AddsSets = text.Study is { } study ? study.RareCause is null
+        AddsSets = text.Study is { } study ? study.RareCause is null && !HasOrderings
             : scenario.Grid is null && (scenario.Map is null || AxisOfSets is not null);
         sets = [.. text.Sets.Select(set => new NamedSet(set.Name, set.Parameters.With(set.Sections)))];
     }
@@ -52,14 +52,18 @@ internal sealed class LiveScenario
 
     public bool IsStudy => written.Find(StudyFormat.Key.Key) is not null;
 
-    public IReadOnlyList<LiveControl> Controls => IsStudy ? StudyControls.All : ParameterControls.All;
+    public IReadOnlyList<LiveControl> Controls =>
+        HasOrderings ? [] : IsStudy ? StudyControls.All : ParameterControls.All;
+
+    private bool HasOrderings => (written.Find(StudyFormat.Key.Key) as YamlMapping)?.Find("orderings") is not null;
 
     /// <summary>Whether a candidate is one more set. A grid, or a map without an axis of sets, has only one, and the
     /// screened seeds of a rare cause allow no paired verdict.</summary>
     public bool AddsSets { get; }
 
     /// <summary>What the page should know of how the controls apply; null for nothing.</summary>
-    public string? Remark => IsStudy && !AddsSets
+    public string? Remark => HasOrderings ? "'orderings' simulates fixed events, so there is nothing to control."
+        : IsStudy && !AddsSets
         ? "'rare-cause' allows no paired verdict. The controls change the study itself, so there is nothing to pin."
         : !AddsSets ? $"This {(scenario.Grid is null ? "map" : "grid")} has one parameter set. The controls change it, "
             + "so there is nothing to pin."

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Threading.Tasks;
-using FlowSim.Scenarios.Planning;
 using FlowSim.Tests.Divergence;
 using FlowSim.Tests.Scenarios;
 using PuppeteerSharp;

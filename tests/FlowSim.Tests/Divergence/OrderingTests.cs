@@ -1,4 +1,3 @@
-using FlowSim.Scenarios.Planning;
 using static FlowSim.Analysis.Result.OrderingEvent;
 
 namespace FlowSim.Tests.Divergence;

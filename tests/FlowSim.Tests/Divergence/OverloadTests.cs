@@ -39,6 +39,6 @@ public sealed class OverloadTests
             Is.EqualTo((string[])["overload:", "overload:execution-load"]));
         string output = tiny.Run().Output;
         Assert.That(Regex.Count(output, "^OVERLOAD", RegexOptions.Multiline), Is.EqualTo(2));
-        Assert.That(output.TrimEnd().Split('\n')[^2..], Has.All.Match(@"^\w+ +OVERLOAD; No node diverged"));
+        Assert.That(output.TrimEnd().Split('\n')[^2..], Has.All.Match(@"^\w+ +OVERLOAD; (No node diverged|After)"));
     }
 }

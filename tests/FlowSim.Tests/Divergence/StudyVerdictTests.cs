@@ -143,7 +143,7 @@ public sealed class StudyVerdictTests
             .Replace("consensus: 4", "consensus: 10", StringComparison.Ordinal)
             .Replace("over: 1m", "over: 2m", StringComparison.Ordinal)
             .Replace("restores: { every: 3m, backup-age: 1m }", "", StringComparison.Ordinal));
-        (int code, _, string error) = tiny.Call("sensitivity", "--workers", "1", "--no-oracles");
+        (int code, _, string error) = tiny.Call("sensitivity", "--workers", "1");
         Assert.That(code, Is.AnyOf(ExitCode.Ok, ExitCode.ExpectationMissed), error);
         Assert.That(tiny.Result().GetProperty("sensitivity").All("answers").Select(one => one.Text("metric")),
             Is.EquivalentTo(WindowMetrics.Primary));

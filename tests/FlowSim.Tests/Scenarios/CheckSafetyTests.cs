@@ -1,8 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
-using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Tests.Scenarios;
 

@@ -80,6 +80,8 @@ public sealed class LiveSessionTests
         foreach (LiveScenario scenario in session.State.Scenarios)
         {
             LiveDraft original = scenario.Draft(new LiveEdits());
+            Assert.That(scenario.Controls.Count == 0, Is.EqualTo(scenario.Name is "limitations"), scenario.Name);
+            if (scenario.Controls.Count == 0) continue;
             LiveControl control = scenario.Controls[6];
             LiveDraft edited = scenario.Draft(new LiveEdits().With(control, scenario.IsStudy ? "7%" : "2345ms"));
             Assert.That(edited.IsChanged(control), scenario.Name);

@@ -1,5 +1,4 @@
 using System.Threading;
-using FlowSim.Specs;
 using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Shrinking;
