@@ -39,6 +39,8 @@ public sealed class OverloadTests
             Is.EqualTo((string[])["overload:", "overload:execution-load"]));
         string output = tiny.Run().Output;
         Assert.That(Regex.Count(output, "^OVERLOAD", RegexOptions.Multiline), Is.EqualTo(2));
-        Assert.That(output.TrimEnd().Split('\n')[^2..], Has.All.Match(@"^\w+ +OVERLOAD; (No node diverged|After)"));
+        string[] summary = output.TrimEnd().Split('\n')[^2..];
+        Assert.That(summary[0], Does.Match("^slower +OVERLOAD; After the rollout, "));
+        Assert.That(summary[1], Does.Match("^grid +OVERLOAD; No node diverged in 1 run"));
     }
 }
