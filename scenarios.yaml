@@ -1,5 +1,5 @@
-# Example scenarios. `flowsim plan scenarios.yaml` lists the runs, and `flowsim schema` has the keys, units and
-# defaults. The network profiles and their sources are in Scenarios/Profiles.
+# Example scenarios, the three main questions first. `flowsim run scenarios.yaml --scenario NAME` prints one in full,
+# and `flowsim schema` has the keys, units and defaults. The network profiles are in Scenarios/Profiles.
 format: 2
 scenarios:
   # A staged upgrade: three waves across an epoch switchover, under three strategies, with restarts, restores and
@@ -18,12 +18,24 @@ scenarios:
       restores: { every: 15m, backup-age: 1m..4m }
       joiners: { share: 10%, on-old-image: 50% }
 
-  # The same study with the 409 nodes that mainnet had in 2025. One seed gives counts, not rates.
-  - name: staged-upgrade-mainnet
-    question: How many of mainnet's nodes diverge in the same upgrade?
-    profile: mainnet-2025
-    seeds: [1]
-    upgrade-study: *staged
+  # One factor: the cruise controller's integral gain. flow-go's default is 0.6, and its regression test uses 0.06. The
+  # epoch starts 20 s behind schedule, to show the recovery.
+  - name: integral-gain
+    question: Does flow-go's default integral gain of 0.6 recover from a 20 s delay better than 0.06?
+    profile: mainnet-2024
+    network: { broadcast: gossip }
+    nodes: &consensus-only { collection: 0, execution: 0, verification: 0, access: 0 }
+    epoch: { views: 2000, target-view-time: 800ms, behind-schedule: 20s }
+    seeds: 1..10
+    duration: { epochs: 1 }
+    decides: [wait-to-finality-p50]
+    sets:
+      - name: ki-shipped
+        constants: { KI: 0.6 }
+      - name: ki-test
+        constants: { KI: 0.06 }
+    expect:
+      - { metric: epoch-end-error, min: -1, max: 1 }
 
   # Every ordering of one node's events under four upgrade mechanisms; see docs/orderings.md.
   - name: limitations
@@ -43,7 +55,7 @@ scenarios:
     question: Does the cruise controller hold the mean view time at its target, both at 1,250 ms and at 800 ms?
     profile: mainnet-2024
     network: { broadcast: gossip }
-    nodes: &consensus-only { collection: 0, execution: 0, verification: 0, access: 0 }
+    nodes: *consensus-only
     epoch: { views: 2000, target-view-time: 800ms }
     parameters:
       hotstuff-min-timeout: 2500ms
@@ -60,25 +72,6 @@ scenarios:
     expect:
       - { metric: mean-view-time, set: tau0-1250, min: 1.2375, max: 1.2625 }  # within 1 % of τ0
       - { metric: mean-view-time, set: tau0-800, min: 0.792, max: 0.808 }
-      - { metric: epoch-end-error, min: -1, max: 1 }
-
-  # One factor: the integral gain. flow-go's default is 0.6, and its regression test uses 0.06. The epoch starts 20 s
-  # behind schedule, to show the recovery.
-  - name: integral-gain
-    question: Does flow-go's default integral gain of 0.6 recover from a 20 s delay better than 0.06?
-    profile: mainnet-2024
-    network: { broadcast: gossip }
-    nodes: *consensus-only
-    epoch: { views: 2000, target-view-time: 800ms, behind-schedule: 20s }
-    seeds: 1..10
-    duration: { epochs: 1 }
-    decides: [wait-to-finality-p50]
-    sets:
-      - name: ki-shipped
-        constants: { KI: 0.6 }
-      - name: ki-test
-        constants: { KI: 0.06 }
-    expect:
       - { metric: epoch-end-error, min: -1, max: 1 }
 
   # One factor: the integral gain, with 10 % of the committee offline. Each offline leader fails two views, which the
@@ -214,6 +207,13 @@ scenarios:
       - { metric: dkg-success, min: 1 }
       - { metric: joiners-late, max: 0 }
 
+  # The first study with the 409 nodes that mainnet had in 2025. One seed gives counts, not rates.
+  - name: staged-upgrade-mainnet
+    question: How many of mainnet's nodes diverge in the staged upgrade?
+    profile: mainnet-2025
+    seeds: [1]
+    upgrade-study: *staged
+
   # Upgrades. A version boundary is announced at 60 % of an epoch and falls in the next; an execution node on the old
   # image joins in between. The working group expects that it passes the boundary and diverges if beacons are held only
   # in memory, stops at the height if its snapshot carries the beacon, and stops at the activation view with a protocol
@@ -243,7 +243,7 @@ scenarios:
       releases: &out [ { image: new, at: 0s } ]
       operators: &prompt { downtime: 10s, swap-delay: { lognormal: { median: 20s, sigma: 0.6 } } }
     seeds: 1..2
-    duration: { time: 340s }
+    duration: { time: 480s }                          # as long as the divergence window
     sets: [ { name: base } ]
     expect:
       - { metric: outdated-joiners, min: 1, max: 1 }
@@ -264,7 +264,7 @@ scenarios:
       releases: *out
       operators: *prompt
     seeds: 1..2
-    duration: { time: 340s }
+    duration: { time: 480s }
     sets: [ { name: base } ]
     expect:
       - { metric: outdated-joiners, max: 0 }
@@ -298,7 +298,7 @@ scenarios:
       initial: [ { image: old, of: { nodes: [execution-004] } } ]
       operators: *prompt
     seeds: 1..2
-    duration: { time: 340s }
+    duration: { time: 400s }
     sets: [ { name: base } ]
     expect:
       - { metric: joined-early-outdated-starts, min: 1, max: 1 }
@@ -331,7 +331,7 @@ scenarios:
       mistakes: [ { act: restore-backup, of: { nodes: [execution-003] }, at: 110s, backup: 40s, image: new } ]
       operators: *prompt
     seeds: 1..2
-    duration: { time: 220s }
+    duration: { time: 230s }
     sets: [ { name: base } ]
     expect:
       - { metric: restored-backup-manifest, min: 1, max: 1 }
@@ -371,7 +371,7 @@ scenarios:
         - { image: new, of: { role: access }, from: 10s, window: 80s, max-offline: 50% }
       operators: { downtime: 3s }
     seeds: 1..2
-    duration: { time: 170s }
+    duration: { time: 210s }
     sets: [ { name: base } ]
     expect:
       - { metric: outdated-stops, min: 2 }
