@@ -1,4 +1,4 @@
-# The sets that set-to-run.yaml found with 24 nodes, tested with mainnet's 94. Takes several CPU-minutes.
+# Two tuned sets and a lower gain, tested with mainnet's 94 consensus nodes. Takes several CPU-minutes.
 format: 2
 scenarios:
   - name: proposed-set

@@ -1,5 +1,5 @@
 # Does time compression change divergence rates? The same two-hour rollout at factors 1, 5 and 20, with the study's
-# short downtimes and with the defaults of an 'upgrade' section. Results: docs/divergence-study.md.
+# short downtimes and with the defaults of an 'upgrade' section. See docs/evidence.md.
 #   flowsim run Scenarios/Library/Studies/time-compression.yaml --no-oracles
 # The share of chunks and the rates are chosen so that most outcomes are neither rare nor certain, where a bias shows.
 # Views take three times as long as on mainnet. That cuts the cost, and makes the test harder: sealing, which is not

@@ -14,6 +14,7 @@ public sealed partial class LinkTests
         "discrete-event", "divergence", "DKG", "EFM", "equivocation", "fault injection", "invariant", "latency",
         "liveness", "offline", "p-value", "p99", "pacemaker", "Pareto", "percentile", "PID", "regression",
         "sample size", "sensitivity analysis", "significant", "supermajority", "throughput", "TPS",
+        "exit code", "gossip", "seal", "seed", "upgrade",
     ];
 
     [Test]

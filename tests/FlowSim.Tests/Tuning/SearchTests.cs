@@ -6,7 +6,7 @@ public sealed class SearchTests
 {
     private const ulong Fresh = 1_000_000;
 
-    /// <summary>docs/compare-parameters.md quotes the same for 200 searches.</summary>
+    /// <summary>docs/evidence.md quotes the same for 200 searches.</summary>
     private const int Searches = 20;
 
     private const int Trials = 400;
