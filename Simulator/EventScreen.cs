@@ -55,6 +55,15 @@ public sealed class EventScreen
             { Restores = rate }
             : null;
 
+    /// <summary>When the first random outage of a run is due; null if it has none.</summary>
+    public static SimTime? FirstOutage(RunSpec spec)
+    {
+        if (spec.Outages is not { } outages) return null;
+        (EventTimes times, ulong[] keys) = (EventTimes.OfOutages(outages.Every), NodeSpec.Keys(spec.Nodes));
+        return outages.Nodes.Members.ToArray()
+            .Min(node => (SimTime?)times.Next(new Luck(spec.Seed), keys[node], SimTime.Zero, 0));
+    }
+
     /// <summary>Whether at least one event is due in the period.</summary>
     public bool IsDueUnder(ulong seed) => Find(new Luck(seed), null);
 

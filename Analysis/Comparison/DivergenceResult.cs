@@ -121,6 +121,9 @@ public sealed record DivergenceArm
     /// <summary>Runs without a halt in which a planned change of the rules never took effect.</summary>
     public required int RunsNotActivated { get; init; }
 
+    /// <summary>Runs in which a change of the rules was planned, and every planned one took effect.</summary>
+    internal int RunsActivated { get; init; }
+
     /// <summary>The most epoch switchovers that any run had in the window.</summary>
     public required int Switchovers { get; init; }
 
@@ -178,6 +181,8 @@ public sealed record DivergenceArm
             HasHarmfulExposure = runs.Any(run => run.Starts.Any(start => start.IsExposed && start.ManifestChance > 0)),
             RunsNotActivated = runs.Count(run =>
                 run.Halted is null && run.Upgrade!.Changes.Any(change => change.PassedAt is null)),
+            RunsActivated = runs.Count(run =>
+                run.Upgrade!.Changes is [_, ..] changes && changes.All(change => change.PassedAt is not null)),
             Switchovers = runs.Select(run => run.Divergence!.Switchovers
                 .Count(at => at >= window.From && at <= window.Until)).DefaultIfEmpty().Max(),
             EndedEarlyAt = runs.Where(run => window.Outlasts(run)

@@ -167,6 +167,10 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
         Assumed = Assumed,
     };
 
+    /// <summary>Some of the sets, judged by themselves with the first as the baseline.</summary>
+    internal JudgedStudy Among(IEnumerable<string> sets) =>
+        Of([.. sets.Select(IndexOf).Where(at => at >= 0).SelectMany(at => Groups[at].Runs)], Criteria);
+
     /// <summary>A set's position; -1 if it has no runs here.</summary>
     internal int IndexOf(string set) =>
         Array.FindIndex(Groups, group => group.Name.Equals(set, StringComparison.Ordinal));
@@ -202,11 +206,14 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
            select set,
     ];
 
-    /// <summary>The pairs of the set that is lowest in the first metric, other than that with the baseline.</summary>
+    /// <summary>The pairs of the set that is best in the first metric, other than that with the baseline.</summary>
     private IEnumerable<Judged> OfLeader(JudgedMetric metric)
     {
+        Criterion criterion = Metrics[0].Criterion;
         int leader = Enumerable.Range(0, Groups.Length).MinBy(set =>
-            FigureOf(Metrics[0], Groups[set].Name)?.Estimate?.Value ?? double.MaxValue);
+            FigureOf(Metrics[0], Groups[set].Name)?.Estimate is { } estimate
+                ? (criterion.IsHigherGood is true ? -1 : 1) * criterion.Compared(estimate.Value).Value
+                : double.MaxValue);
         return from set in Enumerable.Range(1, Groups.Length - 1)
                where leader > 0 && set != leader
                select metric.Against[Math.Min(set, leader)][Math.Abs(set - leader) - 1];
@@ -304,75 +311,4 @@ public sealed record Study(
             [.. (isOfUpgrade ? MetricCatalogue.Known : MetricCatalogue.All).Select(metric =>
                 new MetricComparison(metric, [.. sets.Select(set => SetFigure.Of(set, metric))]))]);
     }
-}
-
-/// <summary>All differences that a comparison tests, which share its chance of a false claim.</summary>
-/// <remarks>
-/// It covers every metric in every set, shown or not: what a reader chooses to look at changes no verdict. What tells
-/// the same counts once. Metrics that decide take four fifths of the chance, and pass it on when they are decided.
-/// </remarks>
-public sealed class Family
-{
-    private const double ShareOfDecisive = 0.8;
-
-    private readonly Dictionary<string, (double Weight, double AdjustedP)> claims = new(StringComparer.Ordinal);
-
-    /// <param name="differences">By metric, those that decide first, then by set.</param>
-    /// <param name="decisive">How many metrics decide.</param>
-    public Family(IReadOnlyList<IReadOnlyList<Differences>> differences, int decisive)
-    {
-        Differences[] first = Distinct(differences.Take(decisive));
-        Differences[] rest = [.. Distinct(differences.Skip(decisive))
-            .Where(one => !first.Any(other => string.Equals(other.Course, one.Course, StringComparison.Ordinal)))];
-        double share = first.Length == 0 ? 0 : rest.Length == 0 ? 1 : ShareOfDecisive;
-        int parts = rest.Sum(Parts);
-        (Differences Of, double Weight)[] weighted =
-        [
-            .. first.Select(one => (one, share / first.Length)),
-            .. rest.Select(one => (one, (1 - share) * Parts(one) / parts)),
-        ];
-        double[] adjusted = Holm.Adjusted([.. weighted.Select(one => (one.Of.P, one.Weight))]);
-        for (int i = 0; i < weighted.Length; i++)
-            claims.Add(weighted[i].Of.Course, (weighted[i].Weight, adjusted[i]));
-    }
-
-    /// <summary>How many claims there are.</summary>
-    public int Claims => claims.Count;
-
-    /// <summary>Evidence that the claim with the largest share needs.</summary>
-    public double LeastEvidence => EvidenceFor(claims.Count == 0 ? 1 : claims.Values.Max(claim => claim.Weight));
-
-    /// <summary>The p-value after Holm's adjustment; not a number if there is nothing to test.</summary>
-    public double AdjustedP(Differences differences) =>
-        IsTested(differences) ? claims[differences.Course].AdjustedP : double.NaN;
-
-    /// <summary>Evidence that a difference needs while no other is shown.</summary>
-    public double EvidenceFor(Differences differences) =>
-        IsTested(differences) ? EvidenceFor(claims[differences.Course].Weight) : double.PositiveInfinity;
-
-    /// <summary>The claim about measured pairs, and if it is undecided, the seeds that would likely decide.</summary>
-    public (Claim Claim, int? SeedsNeeded) Verdict(Differences pairs, Criterion criterion)
-    {
-        (double p, double evidence, double? margin) = (AdjustedP(pairs), EvidenceFor(pairs), pairs.Margin);
-        Claim claim = pairs.IsOfWindow ? Judgement.OfMean(pairs.Sample!, pairs.Typical!, p, margin ?? 0)
-            : Judgement.Of(pairs.Sample!, pairs.Typical!.Value, p, margin, criterion.IsHigherGood);
-        return (claim, claim != Claim.Undecided ? null
-            : pairs.IsOfWindow ? BoundedMean.SeedsFor(pairs.Sample!, pairs.Typical!, margin ?? 0,
-                double.IsFinite(evidence) ? evidence : LeastEvidence)
-            : SeedsNeeded.Of(pairs.Sample!, margin, evidence));
-    }
-
-    /// <summary>The few window metrics are the price of an upgrade, so they outweigh the many metrics of its runs.
-    /// </summary>
-    private static int Parts(Differences differences) => differences.IsOfWindow ? 100 : 1;
-
-    private static double EvidenceFor(double weight) => 1 / (weight * Judgement.Alpha);
-
-    /// <remarks>A window metric in which fewer than five pairs differ is not tested, and takes no share of the error
-    /// rate, as in Tarone's method (1990).</remarks>
-    private static bool IsTested(Differences differences) => differences.Sample is { HasError: true } sample
-        && !(differences.IsOfWindow && sample.Above + sample.Below < 5);
-
-    private static Differences[] Distinct(IEnumerable<IReadOnlyList<Differences>> differences) =>
-        [.. differences.SelectMany(sets => sets).Where(IsTested).DistinctBy(one => one.Course, StringComparer.Ordinal)];
 }

@@ -40,7 +40,18 @@ public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
     /// count in the rate of halts, which so does not depend on the duration.</summary>
     public bool IsInWindow { get; private init; }
 
-    internal static RunHalt? Of(Measurement run, DivergenceWindow window)
+    /// <summary>Messages that nodes dropped because they could not decode the format. It is 0 after an execution fork,
+    /// which is a cause by itself.</summary>
+    public long UnreadableMessages { get; private init; }
+
+    /// <summary>The messages that nodes dropped in a run because they could not decode the format.</summary>
+    public static long UnreadableIn(Measurement run) => (long)(run[UnreadableMessage.Kind.Name] ?? 0);
+
+    internal static RunHalt? Of(Measurement run, DivergenceWindow window) => InWindow(run, window) is { } halt
+        ? halt with { UnreadableMessages = halt.Kind is HaltKind.ExecutionFork ? 0 : UnreadableIn(run) }
+        : null;
+
+    private static RunHalt? InWindow(Measurement run, DivergenceWindow window)
     {
         UpgradeCourse course = run.Upgrade!;
         RunHalt? atEnd = AtEnd(run);

@@ -1,7 +1,6 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
-using FlowSim.Analysis.Statistics;
 using static System.FormattableString;
 using static FlowSim.Analysis.Report.DivergenceText;
 
@@ -30,7 +29,7 @@ internal sealed class ArmText(ScenarioResult result)
             return (rates with
             {
                 Details = [.. LimitText.Of(result, result.Sets[0]).Select(limit => LimitText.Sentence(result, limit)),
-                    .. SingleSetText.Tally(result)],
+                    .. ExpectationText.Tally(result)],
                 Tables = [.. result.Conditions.Count > 1 ? [ArmTable.Of(result)] : rates.Tables],
             }).WithImpact(divergence);
         }
@@ -40,21 +39,23 @@ internal sealed class ArmText(ScenarioResult result)
         string open = verdict is null ? Inconclusive(decision) : "";
         return (rates with
         {
-            Size = rates.Size.Replace(Invariant($"{divergence.Arms.Count} sets x"), Size(), StringComparison.Ordinal),
+            Size = Size(divergence, Invariant($"{result.Sets.Count} {(IsOfStrategies ? "strategies" : "sets")}")
+                + (result.Conditions.Count > 1 ? $" x {Count(result.Conditions.Count, "condition")}" : "")),
             Answer = verdict ?? (AsksForRates ? rates.Answer : open),
             Details =
             [
+                .. sweep is null && IsRankedAsUsual(decision) ? DecisionText.Second(result, decision) : [],
                 .. verdict is null ? [AsksForRates ? open : Advice()] : sweep?.Details() ?? Ties(decision),
                 .. sweep is null && verdict is not null ? Unconfirmed() : [],
-                .. sweep is null ? InFlowGo() : [], .. LimitText.Exclusions(result, decision, isShort),
-                .. SingleSetText.Tally(result),
+                .. sweep is null ? InFlowGo() : [], .. LimitText.Exclusions(result, decision.Ranking, isShort),
+                .. ExpectationText.Tally(result),
             ],
             Tables = [.. sweep?.Tables() ?? [ArmTable.Of(result, IsOfStrategies)],
                 .. IsOfStrategies ? rates.Tables : []],
             Drawbacks = sweep is not null ? [] :
             [
                 .. DrawbackText.Lines(result, [.. result.Drawbacks.Where(IsTold)], isShort),
-                .. result.Drawbacks.Any(IsTold) ? rates.Drawbacks.Select(Unprefixed) : rates.Drawbacks,
+                .. rates.Drawbacks,
             ],
             Notes = [.. Notes(sweep is not null), .. DecisionText.Model(result), .. Limits(divergence, IsOfStrategies)],
         }).WithImpact(divergence);
@@ -101,29 +102,25 @@ internal sealed class ArmText(ScenarioResult result)
         || contrast.Difference!.Low > 0 || Same(contrast.Metric, WindowMetrics.Halted.Name)
         || Same(contrast.Metric, WindowMetrics.IncorrectSeal.Name);
 
-    /// <summary>"Drawback of x: it is not" as "x is not", after a line that begins the same way.</summary>
-    private static string Unprefixed(string drawback) => drawback
-        .Replace("Drawback of ", "", StringComparison.Ordinal).Replace(": it is ", " is ", StringComparison.Ordinal);
-
-    private string Size() => Count(result.Sets.Count, IsOfStrategies ? "strategy" : "set")
-        .Replace("ys", "ies", StringComparison.Ordinal)
-        + (result.Conditions.Count > 1 ? $" x {Count(result.Conditions.Count, "condition")} x" : " x");
-
     private string Name(string set) => set + (ArmOf(result, set).IsInFlowGo ? "" : " (not in flow-go)");
+
+    /// <summary>Whether the outcome has no leading arm, so that it is worded like that of any comparison.</summary>
+    private static bool IsRankedAsUsual(Decision decision) =>
+        decision.Outcome is DecisionOutcome.TradeOff or DecisionOutcome.NoneEligible or DecisionOutcome.Unranked
+        || decision.Ranking[0].Place > SetPlace.Unbeaten || decision.Unmeasured.Count > 0;
 
     /// <summary>The answer; null if no difference is significant.</summary>
     private string? Verdict(Decision decision)
     {
-        if (decision.Outcome is DecisionOutcome.TradeOff or DecisionOutcome.NoneEligible or DecisionOutcome.Unranked
-            || decision.Ranking[0].Place > SetPlace.Unbeaten || decision.Unmeasured.Count > 0)
-            return DecisionText.Answer(result, decision);
-        string leader = decision.Ranking[0].Set;
+        if (IsRankedAsUsual(decision)) return DecisionText.Answer(result, decision);
+        string leader = DecisionText.Improvement(result, decision)?.Set ?? decision.Ranking[0].Set;
         Contrast? gain = result.Contrasts.Where(one => Same(one.Set, leader) && one.IsGain)
             .OrderByDescending(one => Same(one.Reference, result.Sets[0]))
             .ThenByDescending(one => Same(one.Metric, MainMetric(result))).FirstOrDefault();
         if (gain is null) return decision.Winners.Count > 0 ? DecisionText.Answer(result, decision) : null;
         string head = $"{Name(leader)} " + decision.Winners.Count switch
         {
+            _ when !Same(leader, decision.Ranking[0].Set) => $"beats {result.Sets[0]}",
             1 => "is best",
             > 1 when decision.AreEquivalent => "ties for best",
             _ => "leads",
@@ -133,10 +130,18 @@ internal sealed class ArmText(ScenarioResult result)
             : Same(gain.Metric, WindowMetrics.Halted.Name) ? "of runs halt"
             : null;
         // The primary metrics may leave out halts, which the answer must not hide.
-        string halts = HaltShare(leader) > HaltShare(gain.Reference)
-            ? $", but halts in {ArmTable.Cell(result, WindowMetrics.Halted.Name, leader)} runs"
+        string halts = result.Conditions.Where(one => HaltShare(leader, one) > HaltShare(gain.Reference, one))
+            .MaxBy(one => HaltShare(leader, one)) is { } worst
+            ? $", but halts in {ArmTable.Cell(result, WindowMetrics.Halted.Name, leader, worst)} runs"
+                + Digits.Under(worst, result)
             : "";
-        if (what is null) return $"{head}: it {ContrastText.Effect(gain)} vs {gain.Reference}{where}{halts}.";
+        if (what is null)
+        {
+            head += ContrastText.InTypicalRuns(gain);
+            return Statement.Fitting($"{head}: it {ContrastText.Effect(gain)} vs {gain.Reference}{where}{halts}.",
+                $"{head}: it {ContrastText.Effect(gain, hasAmount: false)}{halts}.");
+        }
+
         bool isLeaderFirst = Same(leader, result.Sets[0]);
         if (!isLeaderFirst && !decision.Beats(leader, result.Sets[0])) head = $"{Name(leader)} leads";
         string start = $"{head}: {Value(gain.Metric, gain.SetValue!.Value)} {what}{where}, vs";
@@ -145,13 +150,15 @@ internal sealed class ArmText(ScenarioResult result)
                 .. result.Sets.Count > 3 || halts.Length > 0 ? (string[])[]
                     : [$"{start} {Joined(result.Sets.Where(set => !Same(set, leader)).Select(Under), "and")}."],
                 $"{start} {Under(isLeaderFirst ? gain.Reference : result.Sets[0])}{halts}.",
+                $"{head}: it {ContrastText.Effect(gain, hasAmount: false)}{halts}.",
             ]);
 
         string Under(string set) => (result.Find(gain.Metric, set, gain.Condition)?.Estimate is { } mean
             ? Value(gain.Metric, mean.Value) : "no result") + $" {(IsOfStrategies ? "under" : "with")} {set}";
     }
 
-    private double? HaltShare(string set) => result.Find(WindowMetrics.Halted.Name, set)?.Estimate?.Value;
+    private double? HaltShare(string set, string condition) =>
+        result.Find(WindowMetrics.Halted.Name, set, condition)?.Estimate?.Value;
 
     private string Inconclusive(Decision decision)
     {
@@ -160,9 +167,9 @@ internal sealed class ArmText(ScenarioResult result)
         if (AsksForRates) return $"With {seeds}, the sequential test shows no paired difference. {Advice()}";
         if (decision.Outcome is DecisionOutcome.Equivalent) return DecisionText.Answer(result, decision);
         string called = MetricCatalogue.Named(metric).Called;
-        return result.Find(metric, leader) is { VersusBaseline: { SetValue: { } own, ReferenceValue: { } baseline } }
-            && own < baseline
-            ? $"Inconclusive with {seeds}: {Name(leader)} is lowest in {called}, at {Value(metric, own)} vs "
+        return result.Find(metric, leader)?.VersusBaseline
+            is { SetValue: { } own, ReferenceValue: { } baseline, MeanGain: > 0 }
+            ? $"Inconclusive with {seeds}: {Name(leader)} is ahead in {called}, at {Value(metric, own)} vs "
                 + $"{Value(metric, baseline)} with {result.Sets[0]}."
             : $"Inconclusive with {seeds}: no set is significantly better than {result.Sets[0]} in {called}.";
     }
@@ -174,13 +181,10 @@ internal sealed class ArmText(ScenarioResult result)
 
     /// <summary>Why a difference from the baseline has no verdict, although its interval excludes 0.</summary>
     private IEnumerable<string> Unconfirmed() =>
-        from contrast in result.Contrasts.Where(one => Same(one.Reference, result.Sets[0])
-                && one is { Verdict: Claim.Undecided, Difference: { Low: > 0 } or { High: < 0 } })
+        from contrast in result.Contrasts.Where(one => Same(one.Reference, result.Sets[0]) && one.IsOpenOffZero)
             .OrderByDescending(one => one.Size).Take(1)
-        select $"The CI of {contrast.Set} excludes 0, but a verdict also allows for the margin, for multiple "
-            + "comparisons and for added seeds" + (contrast.SeedsNeeded is { } needed
-                ? Invariant($": about {needed} seeds should give one.")
-                : ".");
+        select $"The CI of {contrast.Set} excludes 0, but a verdict also allows for the equivalence margin, for "
+            + $"multiple comparisons and for added seeds ({InconclusiveText.Hint(contrast)}).";
 
     private IEnumerable<string> Ties(Decision decision) =>
         Tied(decision) is { } tied ? [$"{Digits.Capitalized(tied)}."] : [];
@@ -188,8 +192,8 @@ internal sealed class ArmText(ScenarioResult result)
     /// <summary>For instance <c>20 seeds do not separate a from b</c>; null if the first set beats all others.
     /// </summary>
     private string? Tied(Decision decision) => decision.Ranking.Skip(1)
-        .Where(one => one.Place is SetPlace.Winner or SetPlace.Unbeaten or SetPlace.Beaten
-            && !decision.Beats(decision.Ranking[0].Set, one.Set)).Select(one => one.Set).ToArray() is [_, ..] others
+        .Where(one => one.IsEligible && !decision.Beats(decision.Ranking[0].Set, one.Set))
+        .Select(one => one.Set).ToArray() is [_, ..] others
         && decision.Outcome is not DecisionOutcome.TradeOff
             ? $"{Count(result.Seeds, "seed")} {(result.Seeds == 1 ? "does" : "do")} not separate "
                 + $"{decision.Ranking[0].Set} from {Joined(others, "or")}"

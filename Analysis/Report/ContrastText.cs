@@ -37,6 +37,9 @@ internal static class ContrastText
     public static string InPairs(Contrast contrast) =>
         Invariant($"in {(IsHigher(contrast) ? contrast.Higher : contrast.Lower)} of {contrast.Pairs} paired runs");
 
+    /// <summary>Qualifies a verdict from too few pairs to compare means.</summary>
+    public static string InTypicalRuns(Contrast contrast) => contrast.IsOfMostRuns ? " in typical runs" : "";
+
     /// <summary>For instance <c>1.83 s vs 0.59 s</c>.</summary>
     public static string Values(Contrast contrast) => contrast is { SetValue: { } set, ReferenceValue: { } reference }
         ? $"{new Digits(contrast).Text(set)} vs {new Digits(contrast).Text(reference)}"
@@ -105,10 +108,16 @@ internal static class DrawbackText
     /// <summary>So many drawbacks of a set get a sentence each on a screen; the others are named in one.</summary>
     private const int MostTold = 2;
 
+    /// <summary>A screen has the drawbacks of so many sets.</summary>
+    private const int MostSets = 3;
+
     /// <summary>The sentences for all sets that have a drawback.</summary>
     public static IEnumerable<string> Lines(ScenarioResult result, IReadOnlyList<Drawback> drawbacks, bool isShort)
     {
-        foreach (IGrouping<string, Drawback> set in drawbacks.GroupBy(one => one.Contrast.Set, StringComparer.Ordinal))
+        string[] untold = [.. drawbacks.Select(one => one.Contrast.Set).Distinct(StringComparer.Ordinal)
+            .Skip(isShort ? MostSets : int.MaxValue)];
+        foreach (var set in drawbacks.Where(one => !untold.Contains(one.Contrast.Set, StringComparer.Ordinal))
+            .GroupBy(one => (one.Contrast.Set, one.Contrast.Reference)))
         {
             // Rare harm is in no table of medians, so it always gets its sentence.
             Drawback[] told = [.. set.Where((one, i) => !isShort
@@ -122,10 +131,12 @@ internal static class DrawbackText
                 string[] more = [.. set.Except(told).Where(one => one.Kind == kind)
                     .Select(one => ContrastText.Called(one.Contrast))];
                 if (more.Length == 0) continue;
-                yield return $"Vs {set.First().Contrast.Reference}, {set.Key} {what} "
-                    + $"{DivergenceText.Joined(more, "and")}.";
+                yield return $"Vs {set.Key.Reference}, {set.Key.Set} {what} {DivergenceText.Joined(more, "and")}.";
             }
         }
+
+        if (untold.Length > 0)
+            yield return $"The Markdown report also has drawbacks of {DivergenceText.Joined(untold, "and")}.";
     }
 
     private static string Line(ScenarioResult result, Drawback drawback)
@@ -148,6 +159,7 @@ internal static class DrawbackText
             + (amounts.Interval(contrast.Difference!) is { } interval ? $", {interval}" : "")
             + (drawback.Kind is not DrawbackKind.NotSignificant ? ")."
                 : contrast.Verdict is Claim.Incomplete ? "; censored)."
+                : InconclusiveText.Hint(contrast) is { } hint ? $"; inconclusive: {hint})."
                 : "; inconclusive after adjustment).");
     }
 }

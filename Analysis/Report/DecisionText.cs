@@ -13,10 +13,18 @@ internal static class DecisionText
     public static Statement Of(ScenarioResult result, bool isShort)
     {
         Decision? decision = result.Decision;
-        Contrast? basis = decision?.Gains is [var first, ..] ? first : null;
-        return new Statement(decision is null ? Undecided(result) : Answer(result, decision))
+        string own = decision is null ? Undecided(result) : Answer(result, decision);
+        // Without 'decides', the scenario asks whether its expectations or limits hold.
+        string? asked = ExpectationText.Answer(result)
+            ?? (result.HasDefaultMetric && decision is not null ? LimitText.Answer(decision) : null);
+        Contrast? basis = decision is null ? null : Improvement(result, decision) ?? decision.Gains.FirstOrDefault();
+        return new Statement(asked ?? own)
         {
-            Details = [.. decision is null ? [] : Details(result, decision, isShort), .. SingleSetText.Tally(result)],
+            Details =
+            [
+                .. asked is null ? (string[])[] : [own], .. decision is null ? [] : Details(result, decision, isShort),
+                .. ExpectationText.Tally(result),
+            ],
             Tables = ResultTables.Of(result, isShort),
             Drawbacks =
             [
@@ -27,19 +35,111 @@ internal static class DecisionText
         };
     }
 
-    /// <summary>The decision in at most 25 words.</summary>
-    public static string Answer(ScenarioResult result, Decision decision) => decision.Outcome switch
+    /// <summary>The decision in at most 25 words. It compares with the baseline, if the ranking does not.</summary>
+    public static string Answer(ScenarioResult result, Decision decision) =>
+        OutageText.LeavingRoom(result, VersusBaseline(result, decision) ?? WithBaseline(result, decision));
+
+    /// <summary>The ranking of the other sets, where the answer is about the baseline instead.</summary>
+    public static IEnumerable<string> Second(ScenarioResult result, Decision decision) =>
+        decision.Winners.Count > 1 || VersusBaseline(result, decision) is null ? []
+        : decision.Outcome is DecisionOutcome.Inconclusive
+            ? [$"Which set is best is still open: {InconclusiveText.Reasons(result, decision)[0]}."]
+        : [Ranking(result, decision)[0]];
+
+    /// <summary>The largest gain over the baseline of the best eligible set that beats it; null if none does.</summary>
+    public static Contrast? Improvement(ScenarioResult result, Decision decision) =>
+        Improvers(result, decision) is [var best, ..]
+            ? result.Contrasts.Where(one => (one.Set, one.Reference) == (best, result.Sets[0]) && one.IsGain)
+                .MaxBy(one => one.Size)
+            : null;
+
+    /// <summary>Of the eligible sets that beat the baseline, those with the best place.</summary>
+    private static string[] Improvers(ScenarioResult result, Decision decision) =>
+    [
+        .. decision.Ranking.Where(set => set.IsEligible && decision.Beats(set.Set, result.Sets[0]))
+            .GroupBy(set => set.Place, set => set.Set).Take(1).SelectMany(sets => sets),
+    ];
+
+    /// <summary>Wordings of the comparison with the baseline; null if the ranking is one, or none is possible.
+    /// </summary>
+    private static string[]? VersusBaseline(ScenarioResult result, Decision decision)
+    {
+        string baseline = result.Sets[0];
+        if (decision.Unmeasured.Count > 0 || decision.At(SetPlace.MissingRuns).Count > 0) return null;
+        if (Improvement(result, decision) is { } gain && !(decision.Winners is [var only] && Same(only, gain.Set)))
+        {
+            string[] better = Improvers(result, decision);
+            string[] one = Compared(result, $"{gain.Set} is better than {baseline}", "it", gain);
+            return better.Length == 1 ? one :
+            [
+                .. Compared(result, $"{Joined(better, "and")} are better than {baseline}", gain.Set, gain)[..^1],
+                .. Compared(result, $"{Count(better.Length, "set")} beat {baseline}", gain.Set, gain)[..^1], .. one,
+            ];
+        }
+
+        if (decision.Winners.Count == 1 || !decision.PlaceOf(baseline).IsEligible) return null;
+        string none = $"No {(decision.Ranking.All(set => set.IsEligible) ? "" : "eligible ")}set is shown to beat "
+            + baseline;
+        if (decision.Winners.Count == 0) return IsAbout(decision, baseline) ? null : [$"{none}."];
+        string[] tied = [.. decision.Winners.Where(set => !Same(set, baseline))];
+        string tie = $"{none}: {Joined(tied, "and")} {(tied.Length == 1 ? "ties" : "tie")} with it";
+        return
+        [
+            .. result.Contrasts.Where(one => (one.Set, one.Reference) == (decision.Reference, baseline) && one.IsCost)
+                .OrderByDescending(one => one.Size).Take(1)
+                .Select(loss => $"{tie}, and {loss.Set} {Effect(loss)}{Digits.Under(loss.Condition, result)}."),
+            $"{tie}.", $"{none}: {Count(tied.Length, "set")} tie with it.",
+        ];
+    }
+
+    private static bool IsAbout(Decision decision, string set) =>
+        Same(decision.Leader, set) || Same(decision.Reference, set);
+
+    /// <summary>The wordings of the ranking, with the reason if it leaves out the baseline.</summary>
+    private static string[] WithBaseline(ScenarioResult result, Decision decision)
+    {
+        string[] wordings = Ranking(result, decision);
+        PlacedSet baseline = decision.PlaceOf(result.Sets[0]);
+        return decision.Leader is null || IsAbout(decision, baseline.Set) || GivesValue(decision)
+            || baseline.Place is not (SetPlace.BreaksLimit or SetPlace.Halts) ? wordings :
+        [
+            .. wordings.Take(2).Select(text =>
+                $"{text[..^1]}; {baseline.Set} {(baseline.Place is SetPlace.Halts ? "halts" : "breaks a limit")}."),
+            .. wordings,
+        ];
+    }
+
+    /// <summary>Wordings of the outcome, the fullest first.</summary>
+    private static string[] Ranking(ScenarioResult result, Decision decision) => decision.Outcome switch
     {
         DecisionOutcome.Winner => decision.Winners.Count > 1 ? Tie(result, decision) : Winner(result, decision),
         DecisionOutcome.TradeOff => TradeOff(result, decision),
         DecisionOutcome.Equivalent => Equivalent(result, decision),
-        DecisionOutcome.Inconclusive => $"Inconclusive: {WhyInconclusive(result, decision)}.",
-        DecisionOutcome.NoneEligible => decision.At(SetPlace.Halts).Count == 0 ? "No set meets the limits."
+        DecisionOutcome.Inconclusive =>
+            [.. InconclusiveText.Reasons(result, decision).Select(why => $"Inconclusive: {why}.")],
+        DecisionOutcome.NoneEligible => [decision.At(SetPlace.Halts).Count == 0 ? "No set meets the limits."
             : decision.At(SetPlace.BreaksLimit).Count == 0 ? AllHalt(result)
-            : "No set meets the limits without a halt.",
+            : "No set meets the limits without a halt."],
         DecisionOutcome.Unranked => Unranked(result, decision),
         var outcome => throw new InvalidOperationException($"{outcome} has no text"),
     };
+
+    /// <summary>Wordings of a verdict with its evidence. While the typical run has no outage, and there are too few
+    /// seeds for means, the sentence gives the effect and calls no set better.</summary>
+    private static string[] Compared(
+        ScenarioResult result, string verdict, string subject, Contrast change, string than = "")
+    {
+        string where = Digits.Under(change.Condition, result);
+        if (change.IsOfMostRuns && OutageText.AreRare(result))
+        {
+            return [$"In typical runs, {change.Set} {Effect(change)} vs {change.Reference}{where}.",
+                $"In typical runs, {change.Set} {Effect(change, hasAmount: false)} vs {change.Reference}."];
+        }
+
+        string start = $"{verdict}{InTypicalRuns(change)}: {subject}";
+        return [$"{start} {Effect(change)}{than}{where}, {InPairs(change)}.",
+            $"{start} {Effect(change)}{than}{where}.", $"{start} {Effect(change, hasAmount: false)}{than}."];
+    }
 
     public static string NotMeasured(string metric) =>
         $"no run measured {metric}; lengthen the runs, or remove it from 'decides'";
@@ -76,16 +176,18 @@ internal static class DecisionText
     private static string[] Rivals(Decision decision) =>
         [.. decision.At(SetPlace.LimitUnconfirmed).Where(set => decision.Beats(set, decision.Winners[0]))];
 
-    private static string Winner(ScenarioResult result, Decision decision)
+    private static string[] Winner(ScenarioResult result, Decision decision)
     {
         string winner = decision.Winners[0];
-        string value = ValueOf(result, winner);
         string[] rivals = Rivals(decision);
         if (rivals.Length > 0)
         {
-            string start = $"{winner} is the best set that meets the limits";
-            return Statement.Fitting($"{start}{value}; {Joined(rivals, "and")} is better but may break one.",
-                $"{start}; {Count(rivals.Length, "better set")} may break one.");
+            string start = $"{winner} is best within the limits";
+            string rest = $"{Joined(rivals, "and")} {(rivals.Length == 1 ? "is" : "are")} "
+                + $"{(result.Seeds < SequentialTest.FewestForMean ? "typically " : "")}better but may break one.";
+            return [$"{start}{ValueOf(result, winner, decision.Beats(winner, result.Sets[0]))}; {rest}",
+                $"{start}{ValueOf(result, winner)}; {rest}",
+                $"{start}; {Count(rivals.Length, "better set")} may break one."];
         }
 
         bool anyHalts = decision.At(SetPlace.Halts).Count > 0;
@@ -95,39 +197,43 @@ internal static class DecisionText
             string only = decision.At(SetPlace.Beaten).Count > 0 ? $"No set beats {winner}"
                 : !hasLimits ? $"Only {winner} avoids a halt"
                 : $"Only {winner} is shown to meet the limits{(anyHalts ? " without a halt" : "")}";
-            return Statement.Fitting($"{only}{value}.", $"{only}.");
+            return [$"{only}{ValueOf(result, winner)}.", $"{only}."];
         }
 
         Contrast gain = decision.Gains[0];
-        string where = Digits.Under(gain.Condition, result);
+        if (result.Sets.Count > 2)
+        {
+            return Compared(result, $"{winner} is best{(hasLimits ? " within the limits" : "")}", "it", gain,
+                $" vs {gain.Reference}");
+        }
+
         // Of two sets the sentence describes the change from the baseline, as the table does.
-        bool isKept = result.Sets is [var baseline, _] && baseline.Equals(winner, StringComparison.Ordinal);
+        bool isKept = Same(result.Sets[0], winner);
         if (isKept) gain = gain.Reversed;
-        (string head, string than) = result.Sets.Count == 2
-            ? ($"{gain.Set} is {(isKept ? "worse" : "better")} than {gain.Reference}", "")
-            : ($"{winner} is best{(hasLimits ? " within the limits" : "")}", $" vs {gain.Reference}");
-        return Statement.Fitting($"{head}: it {Effect(gain)}{than}{where}, {InPairs(gain)}.",
-            $"{head}: it {Effect(gain)}{than}{where}.", $"{head}: it {Effect(gain, hasAmount: false)}.");
+        return Compared(result, $"{gain.Set} is {(isKept ? "worse" : "better")} than {gain.Reference}", "it", gain);
     }
 
-    /// <summary>For instance <c> (median finality latency 1.97 s)</c>.</summary>
-    private static string ValueOf(ScenarioResult result, string set) =>
+    /// <summary>For instance <c> (median finality latency 1.97 s vs 2.75 s with today)</c>.</summary>
+    private static string ValueOf(ScenarioResult result, string set, bool hasBaseline = false) =>
         result.PrimaryMetrics is [var metric] && result.Find(metric, set)?.Estimate is { } estimate
             && new Digits(metric, [estimate.Value]) is var amounts
-            ? $" ({amounts.Called} {amounts.Text(estimate)})"
+            ? $" ({amounts.Called} {amounts.Text(estimate)}"
+                + (hasBaseline && result.Find(metric, result.Sets[0])?.Estimate is { } baseline
+                    ? $" vs {amounts.Text(baseline)} with {result.Sets[0]})"
+                    : ")")
             : "";
 
-    private static string Tie(ScenarioResult result, Decision decision)
+    private static string[] Tie(ScenarioResult result, Decision decision)
     {
-        string head = $"{Joined(decision.Winners, "and")} tie for best";
+        string tie = $"tie for best{(decision.Gains is [var first, ..] ? InTypicalRuns(first) : "")}";
+        string head = $"{Joined(decision.Winners, "and")} {tie}";
         string effect = decision.Gains is [var gain, ..]
             ? $"; {gain.Set} {Effect(gain)} vs {gain.Reference}{Digits.Under(gain.Condition, result)}"
             : "";
-        return Statement.Fitting($"{head}{effect}.", $"{head}.",
-            Invariant($"{decision.Winners.Count} sets tie for best."));
+        return [$"{head}{effect}.", $"{head}.", $"{Count(decision.Winners.Count, "set")} {tie}."];
     }
 
-    private static string TradeOff(ScenarioResult result, Decision decision)
+    private static string[] TradeOff(ScenarioResult result, Decision decision)
     {
         Contrast gain = decision.Gains.FirstOrDefault(one => !one.IsMixed, decision.Gains[0]);
         Contrast cost = decision.Costs.FirstOrDefault(one => !one.IsMixed, decision.Costs[0]);
@@ -138,18 +244,18 @@ internal static class DecisionText
             string average = $"{(mean > 0 ? "raises" : "lowers")} its mean by "
                 + new Digits(mixed.Metric, [], mean).Step(mean);
             string start = $"{head} {Effect(mixed, hasAmount: false)}";
-            return Statement.Fitting($"{start} {InPairs(mixed)}{Under(mixed)}, but {average}.",
-                $"{start} in most runs, but {average}.");
+            return [$"{start} {InPairs(mixed)}{Under(mixed)}, but {average}.", $"{start} in most runs, but {average}."];
         }
 
-        return Statement.Fitting($"{head} {Effect(gain)}{Under(gain)} but {Effect(cost)}{Under(cost)}.",
+        if (gain.IsOfMostRuns) head += " typically";
+        return [$"{head} {Effect(gain)}{Under(gain)} but {Effect(cost)}{Under(cost)}.",
             $"{head} {Effect(gain, false)}{Under(gain)} but {Effect(cost, false)}{Under(cost)}.",
-            $"{head} {Effect(gain, false)} but {Effect(cost, false)}.");
+            $"{head} {Effect(gain, false)} but {Effect(cost, false)}."];
 
         string Under(Contrast contrast) => Digits.Under(contrast.Condition, result);
     }
 
-    private static string Equivalent(ScenarioResult result, Decision decision)
+    private static string[] Equivalent(ScenarioResult result, Decision decision)
     {
         IReadOnlyList<string> sets = [.. result.Sets.Intersect(decision.At(SetPlace.Unbeaten), StringComparer.Ordinal)];
         bool isIdentical = sets.Count == result.Sets.Count && result.Estimates.All(one =>
@@ -158,70 +264,35 @@ internal static class DecisionText
         string what = isIdentical ? Invariant($"identical in all {result.Seeds} paired runs") : "equivalent";
         string metrics =
             result.PrimaryMetrics is [var only] ? MetricCatalogue.Named(only).Called : "all primary metrics";
-        return Statement.Fitting($"{Joined(sets, "and")} are {what}, in {metrics}.",
-            Invariant($"{sets.Count} sets are {what}, in {metrics}."));
+        return [$"{Joined(sets, "and")} are {what}, in {metrics}.",
+            Invariant($"{sets.Count} sets are {what}, in {metrics}.")];
     }
 
-    private static string Unranked(ScenarioResult result, Decision decision)
+    private static string[] Unranked(ScenarioResult result, Decision decision)
     {
         Contrast change = decision.Open.FirstOrDefault(one => one.IsSignificant, decision.Open[0]);
         string start = $"{change.Set} {Effect(change)} vs {change.Reference}";
-        return Statement.Fitting(
-            $"{start}{Digits.Under(change.Condition, result)}; this metric has no preferred direction.", $"{start}.");
-    }
-
-    private static string WhyInconclusive(ScenarioResult result, Decision decision)
-    {
-        if (decision.At(SetPlace.MissingRuns) is [var partial, ..])
-            return $"{partial} lacks some of the runs that other sets have";
-        if (decision.Unmeasured is [var unmeasured, ..]) return NotMeasured(unmeasured);
-        if (decision.Leader is null) return $"no set is shown to meet the limits; {LimitText.Advice(result)}";
-        if (decision.Open is not [var largest, ..])
-        {
-            return decision.Gains.Count > 0 ? "each set is beaten by another"
-                : "no run measured the primary metrics; name others under 'decides'";
-        }
-
-        if (decision.Gains is [var gain, ..])
-        {
-            return $"{gain.Set} {Effect(gain, hasAmount: false)} vs {gain.Reference} but may be worse in "
-                + $"{Called(decision.Open.FirstOrDefault(one => one.IsSuspect, largest))}; add seeds";
-        }
-
-        if (decision.Open.FirstOrDefault(one => one.Verdict is Claim.Incomplete) is { } censored)
-            return $"{new Digits(censored).Subject} censored, because runs halted or ended before it was measured";
-        if (result.Seeds < decision.FewestSeeds)
-        {
-            return $"{Count(result.Seeds, "seed")} cannot show a difference; use at least "
-                + Invariant($"{decision.FewestSeeds}, or {SequentialTest.FewestForMean} to show equivalence");
-        }
-
-        if (decision.Open.FirstOrDefault(one => one is { IsSignificant: true, IsHigherBetter: not null })
-            is { } unrated)
-        {
-            return $"{(unrated.MedianGain > 0 ? unrated.Set : unrated.Reference)} has better {Called(unrated)}, "
-                + "but stalls for longer";
-        }
-
-        int? needed = decision.Open.Min(one => one.SeedsNeeded);
-        return $"{largest.Set} and {largest.Reference} do not differ significantly in {Called(largest)}; "
-            + (needed is { } all ? Invariant($"about {Math.Max(all, result.Seeds + 1)} seeds in all should decide")
-                : Invariant($"even {SeedsNeeded.Most} seeds may not decide"));
+        return [$"{start}{Digits.Under(change.Condition, result)}; this metric has no preferred direction.",
+            $"{start}."];
     }
 
     private static IEnumerable<string> Details(ScenarioResult result, Decision decision, bool isShort)
     {
+        foreach (string line in Second(result, decision)) yield return line;
         if (result.HasDefaultMetric)
             yield return $"Ranked by {result.PrimaryMetrics[0]}, because the scenario has no 'decides'.";
         if (decision.Winners.Count > 1)
         {
-            yield return $"{Joined(decision.Winners, "and")} "
-                + (decision.AreEquivalent ? "are equivalent."
-                    : "do not differ significantly; more seeds may rank them.");
+            yield return $"{Joined(decision.Winners, "and")} tie for best: they " + (decision.AreEquivalent
+                ? "are equivalent."
+                : "do not differ significantly, and more seeds may rank them.");
         }
         else if (decision.At(SetPlace.Unbeaten) is { Count: > 1 } front && result.Sets.Count > 2)
         {
-            yield return $"No eligible set beats {Joined(front, "or")}.";
+            string[] behind = [.. front.Except(decision.Contenders, StringComparer.Ordinal)];
+            yield return $"In contention: {Joined(decision.Contenders, "and")}." + (behind.Length == 0 ? ""
+                : $" {Joined(behind, "and")} {(behind.Length == 1 ? "looks" : "look")} worse than {front[0]}, but not "
+                    + "significantly.");
         }
 
         if (decision.Outcome is DecisionOutcome.TradeOff)
@@ -235,7 +306,7 @@ internal static class DecisionText
             }
         }
 
-        foreach (string line in LimitText.Exclusions(result, decision, isShort)) yield return line;
+        foreach (string line in LimitText.Exclusions(result, decision.Ranking, isShort)) yield return line;
     }
 
     private static IEnumerable<string> NoDrawback(ScenarioResult result) =>
@@ -261,4 +332,6 @@ internal static class DecisionText
         : result is { Assumptions.Count: > 0, Challenges.Count: 0, Decision.Outcome: DecisionOutcome.Winner }
             ? [$"'flowsim robustness' varies the {Count(result.Assumptions.Count, "model assumption")} behind this."]
         : [];
+
+    private static bool Same(string? name, string other) => string.Equals(name, other, StringComparison.Ordinal);
 }

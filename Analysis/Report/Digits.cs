@@ -104,6 +104,7 @@ internal sealed class Digits
     public static string Under(string? condition, ScenarioResult result) =>
         condition is null || (result.Conditions is [var only] && only.Equals(condition, StringComparison.Ordinal)) ? ""
         : condition is JudgedThere.Calm ? " in the base case"
+        : result.Conditions.Contains(condition, StringComparer.Ordinal) ? $" under condition '{condition}'"
         : $" under {condition}";
 
     /// <summary>A metric with its verb, which follows the last word before any preposition or participle.</summary>

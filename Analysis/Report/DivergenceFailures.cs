@@ -8,6 +8,7 @@ namespace FlowSim.Analysis.Report;
 internal static class DivergenceFailures
 {
     private const string Halt = "HALT";
+    public const string IncorrectSeal = "INCORRECT SEAL";
     private const string Biased = "BIASED";
 
     /// <summary>Everything but halts, the gravest first. Each has one line for all arms.</summary>
@@ -15,11 +16,11 @@ internal static class DivergenceFailures
     [
         new("FORK", "The chain forked, and no rate counts those runs", arm => arm.ForkedRuns,
             (count, arm) => OfRuns(count, arm.Runs + count), Severity.Failure),
-        new("SEALED", "Incorrect results were sealed", arm => arm.RunsWithWrongSeal.Events + arm.LateWrongSeals,
+        new(IncorrectSeal, "Incorrect results were sealed", arm => arm.RunsWithWrongSeal.Events + arm.LateWrongSeals,
             (count, arm) => OfRuns(count, arm.Runs) + Late(arm.LateWrongSeals), Severity.Divergence),
         new("UNPLANNED CHANGE", "The rules changed at a height that nobody chose", arm => arm.UnplannedChanges.Count,
             (count, arm) => OfRuns(count, arm.Runs)),
-        new("EXPOSED", "Nodes ran the wrong rules, and only chance kept them from diverging", Unharmed,
+        new("WRONG RULES", "Nodes ran the wrong rules, and only chance kept them from diverging", Unharmed,
             (count, _) => Count(count, "node"), Severity.Exposure),
         new("STUCK", "Nodes never worked again, although the network did", arm => arm.StuckNodes,
             (count, arm) => StuckNodes(arm) + Late(count - arm.Roles.Sum(role => role.Stuck?.Events ?? 0))),
@@ -29,8 +30,8 @@ internal static class DivergenceFailures
             (count, arm) => OfRuns(count, arm.Runs)),
         new("OUTSIDE WINDOW", "Nodes diverged outside divergence-window, and no rate counts them",
             arm => arm.NodesOutsideWindow, (count, _) => Count(count, "node"), Severity.Divergence),
-        new("SKIPPED", "Operator actions were not carried out (flowsim replay says why)", arm => arm.SkippedActions,
-            (count, _) => Count(count, "action")),
+        new("PLAN DEVIATION", "Operator actions were not carried out (flowsim replay says why)",
+            arm => arm.SkippedActions, (count, _) => Count(count, "action")),
     ];
 
     /// <summary>The lines.</summary>
@@ -40,10 +41,11 @@ internal static class DivergenceFailures
     {
         DivergenceArm[] halted = [.. result.Arms.Where(arm => arm.Halts.Count > 0)];
         List<string> lines = [];
-        if (halted.Length > 1)
+        if (halted.Length > mostNamed && halted.MaxBy(arm => (double)arm.Halts.Count / arm.Runs) is { } worst)
         {
-            lines.Add($"{Halt}  The chain halted in {HaltedRuns(result)}"
-                + (halted.Length > mostNamed ? Invariant($", under {halted.Length} sets: see divergence.md.") : "."));
+            lines.Add(Invariant($"{Halt}  The chain halted under {halted.Length} of {Arms(result)}, most often under ")
+                + $"{worst.Name} ({OfRuns(worst.Halts.Count, worst.Runs)})"
+                + $"{ProblemText.Unreadable(worst.Halts.Sum(halt => halt.UnreadableMessages))}. See divergence.md.");
         }
 
         if (halted.Length <= mostNamed)
@@ -73,18 +75,31 @@ internal static class DivergenceFailures
     /// <summary>The same with divergence itself, which is no failure but ranks above most.</summary>
     /// <param name="result">The result.</param>
     /// <param name="hasCounts">Whether to say in how many runs.</param>
-    public static IEnumerable<TriageLabel> Ranked(DivergenceResult result, bool hasCounts)
+    public static IEnumerable<TriageLabel> Ranked(DivergenceResult result, bool hasCounts) =>
+    [
+        .. Failures(result, hasCounts),
+        .. Counted(result, new("DIVERGED", Severity.Divergence), arm => arm.RunsWithDivergence.Events, hasCounts),
+    ];
+
+    /// <summary>A label with the arms that have it; nothing if none does. Runs of different arms are never pooled.
+    /// </summary>
+    private static IEnumerable<TriageLabel> Counted(
+        DivergenceResult result, TriageLabel label, Func<DivergenceArm, int> runs, bool hasCounts)
     {
-        int runs = result.Arms.Sum(arm => arm.RunsWithDivergence.Events);
-        string count = hasCounts ? $" in {OfRuns(runs, result.Arms.Sum(arm => arm.Runs))}" : "";
-        return Failures(result, hasCounts).Concat(runs == 0 ? [] : [new($"DIVERGED{count}", Severity.Divergence)]);
+        DivergenceArm[] arms = [.. result.Arms.Where(arm => runs(arm) > 0)];
+        if (arms.Length == 0) yield break;
+        string where = arms switch
+        {
+            [var only] => $" in {OfRuns(runs(only), only.Runs)}{(result.Arms.Count > 1 ? $" under {only.Name}" : "")}",
+            [var first, var second] => $" under {first.Name} and {second.Name}",
+            _ => Invariant($" under {arms.Length} of {Arms(result)}"),
+        };
+        yield return hasCounts ? label with { Text = label.Text + where } : label;
     }
 
     private static IEnumerable<TriageLabel> Failures(DivergenceResult result, bool hasCounts) =>
     [
-        .. result.Arms.Any(arm => arm.Halts.Count > 0)
-            ? [new(hasCounts ? $"{Halt} in {HaltedRuns(result)}" : Halt, Severity.Halt)]
-            : (TriageLabel[])[],
+        .. Counted(result, new(Halt, Severity.Halt), arm => arm.Halts.Count, hasCounts),
         .. Problems.Where(problem => result.Arms.Any(arm => problem.CountOf(arm) > 0))
             .Select(one => new TriageLabel(one.Label, one.Severity)),
         .. result.Compression is { ExceedsRule: true } ? [new(Biased, Severity.Other)] : (TriageLabel[])[],
@@ -101,7 +116,7 @@ internal static class DivergenceFailures
             + CompressionText.Range(halts.Min(halt => halt.Since), halts.Max(halt => halt.Since))
             + (halts.Count(halt => !halt.IsInWindow) is > 0 and var late
                 ? Invariant($" ({late} not established by the end of the window)")
-                : "")
+                : "") + ProblemText.Unreadable(halts.Sum(halt => halt.UnreadableMessages))
         select halts.Key switch
         {
             HaltKind.ExecutionFork => $"finalization stopped {when} (execution fork).",
@@ -116,9 +131,6 @@ internal static class DivergenceFailures
     private static string StuckNodes(DivergenceArm arm) => Joined(arm.Cases.Where(one => one.Case.IsStuck)
         .DistinctBy(one => (one.Run, one.Case.Node)).CountBy(one => one.Case.Role).OrderBy(role => role.Key)
         .Select(role => Count(role.Value, $"{NameOf(role.Key)} node")), "and");
-
-    private static string HaltedRuns(DivergenceResult result) =>
-        OfRuns(result.Arms.Sum(arm => arm.Halts.Count), result.Arms.Sum(arm => arm.Runs));
 
     private static string Late(int runs) => runs == 0 ? "" : Invariant($" ({runs} after the window)");
 

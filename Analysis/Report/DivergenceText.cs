@@ -9,17 +9,18 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The sentences of a divergence result, shared by the terminal, Markdown and HTML.</summary>
 public static class DivergenceText
 {
-    private const int MostWords = 25;
-
     /// <summary>A short report names no more arms than these in one statement.</summary>
     private const int MostNamed = 4;
 
     /// <summary>For instance <c>40 nodes, 3 strategies x 20 seeds, 1 epoch switchover</c>.</summary>
-    public static string Size(DivergenceResult result)
+    public static string Size(DivergenceResult result) => Size(result, result.Arms.Count > 1 ? Arms(result) : null);
+
+    /// <summary>The same with other words for the arms; null for none.</summary>
+    internal static string Size(DivergenceResult result, string? arms)
     {
         int seeds = result.Arms.Max(arm => arm.Runs + arm.ForkedRuns);
         int switchovers = result.Arms.Max(arm => arm.Switchovers);
-        return Invariant($"{result.Nodes} nodes, ") + (result.Arms.Count > 1 ? $"{Arms(result)} x " : "")
+        return Invariant($"{result.Nodes} nodes, ") + (arms is null ? "" : $"{arms} x ")
             + Count(seeds, "seed") + (switchovers > 0 ? $", {Count(switchovers, "epoch switchover")}" : "")
             + CompressionText.Size(result);
     }
@@ -39,6 +40,13 @@ public static class DivergenceText
         if (counted.Length == 0) return "No run can be counted.";
         string none = "No node diverged" + (clean.Any(arm => arm.NodesOutsideWindow > 0) ? " in the window"
             : clean.Any(arm => arm.Halts.Count > 0) ? " before a halt" : "");
+        if (diverged.Length == 0 && result.Arms is [var sole]
+            && sole.Halts.Where(halt => halt.UnreadableMessages > 0).ToArray() is [_, ..] halts)
+        {
+            return (halts.All(halt => halt.Kind is HaltKind.Sealing) ? "Sealing stopped" : "The chain halted")
+                + Invariant($" in {halts.Length} of {Count(sole.Runs, "run")}, {ProblemText.FormatChange}. {none}.");
+        }
+
         DivergenceArm[] lucky = [.. clean.Where(arm => DivergenceFailures.Unharmed(arm) > 0)];
         if (diverged.Length == 0 && lucky.Length > 0)
         {
@@ -47,26 +55,31 @@ public static class DivergenceText
                     : Joined(lucky.Select(arm => arm.Name), "and"))) + " and could have.";
         }
 
-        clean = [.. clean.Except(lucky)];
         if (diverged.Length == 0)
         {
             int stuck = counted.Sum(arm => arm.StuckNodes);
-            return (counted.Length == 1 ? $"{none} in {Count(clean[0].Runs, "run")}"
-                    : $"{none} under {(counted.Length == 2 ? "either" : "any")} of the {Arms(result, counted.Length)}")
-                + (stuck > 0 ? $", but {Count(stuck, "node")} got stuck." : ".");
+            string start = counted.Length == 1 ? $"{none} in {Count(clean[0].Runs, "run")}"
+                : $"{none} under {(counted.Length == 2 ? "either" : "any")} of the {Arms(result, counted.Length)}";
+            string plain = start + (stuck > 0 ? $", but {Count(stuck, "node")} got stuck." : ".");
+            return counted is [var arm] && Course(arm) is { } course
+                ? Statement.Fitting($"{start}: {course}{(stuck > 0 ? $"; {Count(stuck, "node")} got stuck" : "")}.",
+                    $"{start}: {course}.", plain)
+                : plain;
         }
 
         if (result.Arms is [var only])
         {
             RoleDivergence role = Leading(result, only);
-            if (only.Cases.Where(one => one.DivergedInWindow).Select(one => one.Case.Node)
-                .Distinct(StringComparer.Ordinal).ToArray() is [var node])
+            DivergenceCase[] cases = [.. only.Cases.Where(one => one.DivergedInWindow).Select(one => one.Case)];
+            if (cases.Select(one => one.Node).Distinct(StringComparer.Ordinal).ToArray() is [var node])
             {
-                return Invariant($"{node} diverged{Cause(role)}, in {only.RunsWithDivergence.Events} of ")
-                    + Count(only.Runs, "run") + (role.MedianTimeToDetection is { Bound: Bound.None } time
-                        ? Invariant($"; the median time to detection is {time.Value:0} s")
-                            + $"{CompressionText.MarkOf(result, TimedFigure.Detection)}."
-                        : "; this was mostly not detected by the end of the run.");
+                string start = Invariant($"{node} diverged{Cause(role)}, in {only.RunsWithDivergence.Events} of ")
+                    + Count(only.Runs, "run");
+                if (role.MedianTimeToDetection is not { Bound: Bound.None } time)
+                    return $"{start}; this was mostly not detected by the end of the run.";
+                string after = Invariant($"{time.Value:0} s{CompressionText.MarkOf(result, TimedFigure.Detection)}");
+                return Statement.Fitting($"{start}; {Detectors(cases)} detected it after {after} (median).",
+                    $"{start}; the median time to detection is {after}.");
             }
 
             return Invariant($"{role.Nodes.Events} of {role.Nodes.Total} {NodesOf(role.Role)} diverged{Cause(role)}")
@@ -75,18 +88,42 @@ public static class DivergenceText
                     : ".");
         }
 
-        string first = clean.Length == 0 ? "" : $"{none} under " + Joined(
-            clean.Select(arm => arm.Name + (arm.Drawback is null ? "" : " (not in flow-go)")), "or") + ". ";
+        string first = clean.Length == 0 ? "" : $"{none} under " + Joined(clean.Select(arm => arm.Name
+            + (lucky.Contains(arm) ? " (by chance)" : arm.Drawback is null ? "" : " (not in flow-go)")), "or") + ". ";
         DivergenceArm worst = diverged.MaxBy(arm =>
             (Leading(result, arm).Role == result.MainRole, Leading(result, arm).Nodes.Rate!.Value))!;
         return ((string[])
         [
             first + Clauses(result, diverged, hasCauses: true),
             first + Clauses(result, diverged, hasCauses: false),
-        ]).FirstOrDefault(text => text.Split(' ').Length <= MostWords)
+        ]).FirstOrDefault(Statement.Fits)
             ?? Invariant($"Nodes diverged under {diverged.Length} of {Arms(result, counted.Length)}. Worst: ")
                 + $"{worst.Name}, with {Share(Leading(result, worst), isNamed: true)}.";
     }
+
+    /// <summary>Whether the upgrade activated, and whether the nodes that it left on the old version stopped. Null if
+    /// it activated in no run.</summary>
+    private static string? Course(DivergenceArm arm)
+    {
+        if (arm.RunsActivated == 0) return null;
+        DivergenceCase[] left = [.. arm.Cases.Select(one => one.Case).Where(one => one.Kind is CaseKind.OldVersion)];
+        int stopped = left.Count(one => one.Idle is not null);
+        return "the upgrade activated" + (arm.RunsActivated < arm.Runs ? Invariant($" in {arm.RunsActivated}") : "")
+            + (left.Length == 0 ? ""
+                : stopped == left.Length && left.DistinctBy(one => one.Node, StringComparer.Ordinal).Count() == 1
+                    ? $", and {left[0].Node} stopped on the old version"
+                : Invariant($", and {stopped} of {Count(left.Length, "node")} on the old version stopped"));
+    }
+
+    private static string Detectors(DivergenceCase[] cases) => Joined(cases.Select(one => one.Divergence!.DetectedBy)
+        .Where(by => by is not Detector.Nobody).Distinct().Order().Select(by => by switch
+        {
+            Detector.Checker => "its own check against the seals",
+            Detector.ChunkFault => "a verifier's chunk fault",
+            Detector.Suppressor => "conflicting seals",
+            Detector.StateMismatch => "a protocol state mismatch",
+            _ => throw new InvalidOperationException($"{by} has no text"),
+        }), "or");
 
     /// <summary>What speaks against the arms in which no node diverged.</summary>
     public static IEnumerable<string> Drawbacks(DivergenceResult result) => result.Arms
@@ -220,7 +257,7 @@ public static class DivergenceText
     internal static RoleDivergence Leading(DivergenceResult result, DivergenceArm arm) =>
         arm.Of(result.MainRole) is { Nodes.Events: > 0 } main ? main : arm.Roles.MaxBy(role => role.Nodes.Events)!;
 
-    private static string Arms(DivergenceResult result, int? count = null) =>
+    internal static string Arms(DivergenceResult result, int? count = null) =>
         Invariant($"{count ?? result.Arms.Count} {(result.ComparesStrategies ? "strategies" : "sets")}");
 
     internal static string Joined(IEnumerable<string> names, string word) => names.ToArray() is var all

@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
@@ -13,14 +14,31 @@ internal static class LimitText
 
     private const int MostNamed = 3;
 
+    /// <summary>Which sets meet the limits; null if none does, which the decision says itself.</summary>
+    public static string? Answer(Decision decision)
+    {
+        string[] met = [.. decision.Ranking.Where(set => set.IsEligible).Select(set => set.Set)];
+        if (met.Length == 0) return null;
+        string start = $"{DivergenceText.Joined(met, "and")} {(met.Length == 1 ? "meets" : "meet")} the limits";
+        return Statement.Fitting(start + Others(SetPlace.BreaksLimit, "breaks one", "break one")
+                + Others(SetPlace.LimitUnconfirmed, "may break one", "may break one")
+                + Others(SetPlace.Halts, "halts", "halt")
+                + Others(SetPlace.MissingRuns, "lacks runs", "lack runs") + ".",
+            Invariant($"{met.Length} of {decision.Ranking.Count} sets are shown to meet the limits."));
+
+        string Others(SetPlace place, string singular, string plural) => decision.At(place) is { Count: > 0 } sets
+            ? $"; {DivergenceText.Joined(sets, "and")} {(sets.Count == 1 ? singular : plural)}"
+            : "";
+    }
+
     /// <summary>Why sets are not eligible.</summary>
-    public static IEnumerable<string> Exclusions(ScenarioResult result, Decision decision, bool isShort)
+    public static IEnumerable<string> Exclusions(ScenarioResult result, IReadOnlyList<PlacedSet> sets, bool isShort)
     {
         foreach ((SetPlace place, string label) in ((SetPlace, string)[])
             [(SetPlace.LimitUnconfirmed, "Not confirmed"), (SetPlace.BreaksLimit, "Ruled out")])
         {
-            LimitResult[] limits = [.. decision.At(place).Select(set => Of(result, set).FirstOrDefault())
-                .OfType<LimitResult>()];
+            LimitResult[] limits = [.. sets.Where(set => set.Place == place)
+                .Select(set => Of(result, set.Set).FirstOrDefault()).OfType<LimitResult>()];
             foreach (LimitResult limit in limits.Take(isShort ? MostNamed : limits.Length))
                 yield return $"{label}: {Sentence(result, limit)}";
             if (isShort && limits.Length > MostNamed)
@@ -38,13 +56,17 @@ internal static class LimitText
             + $"{new Digits(limit.Metric, [limit.Worst]).Text(limit.Worst!.Value)}).";
 
     /// <summary>For instance <c>epoch end error is within 1 s</c>.</summary>
-    public static string Outcome(string metric, double? least, double? most)
+    public static string Outcome(string metric, double? least, double? most) =>
+        $"{Digits.SubjectOf(MetricCatalogue.Named(metric))} {Range(MetricCatalogue.Named(metric), least, most)}";
+
+    /// <summary>For instance <c>within 1 s</c>.</summary>
+    public static string Range(MetricDefinition metric, double? least, double? most, bool hasUnit = true)
     {
-        Limit limit = new(MetricCatalogue.Named(metric), least, most);
-        string unit = limit.Metric.Unit is "share" ? "" : $" {limit.Metric.Unit}";
-        return $"{Digits.SubjectOf(limit.Metric)} " + (least, most) switch
+        string unit = metric.Unit is "share" || !hasUnit ? "" : $" {metric.Unit}";
+        return (least, most) switch
         {
-            (_, { } max) when limit.IsDistance => Invariant($"within {max}{unit}"),
+            ({ } min, { } max) when min == max => Invariant($"{max}{unit}"),
+            ({ } min, { } max) when min == -max => Invariant($"within {max}{unit}"),
             ({ } min, { } max) => Invariant($"{min} to {max}{unit}"),
             ({ } min, null) => Invariant($"at least {min}{unit}"),
             _ => Invariant($"at most {most}{unit}"),

@@ -44,10 +44,23 @@ internal static class LimitationsText
         string has = left.Length > 0 ? $"still has limitation{(left.Length == 1 ? "" : "s")} {Listed(left)}"
             : current.Limitations.All(one => one.IsMet is true) ? "removes all four limitations"
             : "shows no limitation in the runs so far";
-        return Invariant($"{current.Name} {has}; {count} of {current.Orderings.Count} orderings ")
-            + $"make{(count == 1 ? "s" : "")} a node diverge."
-            + (result.Repair is { } repair ? $" The smallest repair, {repair.Name}, prevents these divergences." : "");
+        string start = Invariant($"{current.Name} {has}: {count} of {current.Orderings.Count} orderings diverge");
+        string[] repair = result.Repair is { } smallest && Removed(smallest) is [_, ..] removed
+            ? [$"the smallest repair, {smallest.Name}, removes "
+                + (removed.Length == left.Length ? "them" : $"limitation {Listed(removed)}")]
+            : [];
+        string[] all = [.. Complete(result).Where(one => !ReferenceEquals(one, result.Repair)).Take(1)
+            .Select(one => $"{one.Name} removes all")];
+        return Statement.Fitting([.. ((string[][])[[start, .. repair, .. all], [start, .. repair], [start]])
+            .Select(parts => $"{string.Join("; ", parts)}.")]);
+
+        string[] Removed(MechanismResult other) => [.. other.Limitations.Where(one => one.IsMet is true)
+            .Select(one => Invariant($"{one.Number}")).Intersect(left, StringComparer.Ordinal)];
     }
+
+    /// <summary>The other mechanisms that remove every limitation.</summary>
+    private static IEnumerable<MechanismResult> Complete(LimitationsResult result) => result.Mechanisms
+        .Where(one => !ReferenceEquals(one, result.Current) && one.Limitations.All(of => of.IsMet is true));
 
     private static IEnumerable<string> Details(LimitationsResult result)
     {
@@ -55,12 +68,14 @@ internal static class LimitationsText
         string[] causes = [.. current.With(OrderingOutcome.Diverges).CountBy(one => one.Limitation!.Value)
             .OrderByDescending(cause => cause.Value).Select(cause => Invariant($"{cause.Value} diverge because ")
                 + Invariant($"{Limitations[cause.Key - 1].Present} (limitation {cause.Key})"))];
-        if (causes.Length > 0) yield return $"Of these, {Listed(causes)}.";
-        if (result.Repair is { Assumes: [_, ..] changes } repair)
-            yield return $"In {repair.Name}, {string.Join(", and ", changes)}.";
-        string[] best = [.. result.Mechanisms
-            .Where(one => !ReferenceEquals(one, current) && one.Limitations.All(of => of.IsMet is true))
-            .Select(one => one.Name)];
+        if (causes.Length > 0) yield return $"Of these orderings, {Listed(causes)}.";
+        if (result.Repair is { } repair)
+        {
+            yield return $"{repair.Name} prevents these divergences"
+                + (repair.Assumes.Count == 0 ? "." : $": {string.Join(", and ", repair.Assumes)}.");
+        }
+
+        string[] best = [.. Complete(result).Select(one => one.Name)];
         if (best.Length > 0) yield return $"{Listed(best)} remove{(best.Length == 1 ? "s" : "")} all four limitations.";
     }
 

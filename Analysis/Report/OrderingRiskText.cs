@@ -13,7 +13,7 @@ internal sealed class OrderingRiskText(RareCauseResult result)
     private const int MostTables = 3;
 
     /// <summary>Failures that get a line for each stratum, also on a screen.</summary>
-    private static readonly string[] Grave = ["HALT", "FORK", "SEALED"];
+    private static readonly string[] Grave = ["HALT", "FORK", DivergenceFailures.IncorrectSeal];
 
     private readonly OrderingScreening screening = result.Screening!;
 
@@ -80,34 +80,26 @@ internal sealed class OrderingRiskText(RareCauseResult result)
 
     public static string Below(StratumRisk risk) => $"below {Amount(risk.Risk.High!.Value, Math.Ceiling)}";
 
-    /// <summary>For instance <c>1.8%</c>, or <c>2.2 in 10,000</c> below 1%.</summary>
+    /// <summary>For instance <c>0.022%</c>. Totals and their parts have one unit, so that they can be compared.
+    /// </summary>
     public static string Amount(double share, Func<double, double>? round = null) =>
-        TwoDigits(share * Per(share), round ?? Math.Round) + UnitOf(Per(share));
-
-    /// <summary>The number of upgrades per which a share is given.</summary>
-    public static double Per(double share) => share is 0 or >= 0.01 ? 100 : share >= 1e-5 ? 1e4 : 1e6;
+        $"{TwoDigits(100 * share, round ?? Math.Round)}%";
 
     public static string Percent(double share) => share is > 0.99 and < 1
         ? Invariant($"{Math.Floor(1e4 * share) / 100}%")
-        : $"{TwoDigits(100 * share, Math.Round)}%";
+        : Amount(share);
 
-    /// <summary>For instance <c>2.2 in 10,000 (1 to 3.8)</c>, or a bound without an event.</summary>
-    public static string WithInterval(StratumRisk risk)
-    {
-        double per = Per(risk.Risk.Value);
-        return risk.Events == 0 ? Below(risk) : $"{Amount(risk.Risk.Value)} ("
-            + $"{TwoDigits(per * risk.Risk.Low!.Value, Math.Floor)} to "
-            + $"{TwoDigits(per * risk.Risk.High!.Value, Math.Ceiling)})";
-    }
+    /// <summary>For instance <c>0.022% (0.01 to 0.038)</c>, or a bound without an event.</summary>
+    public static string WithInterval(StratumRisk risk) => risk.Events == 0 ? Below(risk)
+        : $"{Amount(risk.Risk.Value)} ({TwoDigits(100 * risk.Risk.Low!.Value, Math.Floor)} to "
+            + $"{TwoDigits(100 * risk.Risk.High!.Value, Math.Ceiling)})";
 
-    /// <summary>The interval of a total, whose ends may need different units.</summary>
+    /// <summary>The interval of a total.</summary>
     public static string Ends(StratumRisk total) =>
         $"{(total.Events == 0 ? "0" : Amount(total.Risk.Low!.Value, Math.Floor))} to "
         + Amount(total.Risk.High!.Value, Math.Ceiling);
 
     public string SealMark => CompressionText.MarkOf(result.Samples[0].Result, TimedFigure.IncorrectSeals);
-
-    private static string UnitOf(double per) => per == 100 ? "%" : Invariant($" in {per:N0}");
 
     private string Answer()
     {

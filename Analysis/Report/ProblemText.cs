@@ -12,6 +12,13 @@ public static class ProblemText
     /// <summary>A screen has no more lines than these for one kind of problem.</summary>
     private const int MostLines = 4;
 
+    internal const string FormatChange = "after a change of the message format";
+
+    /// <summary>That cause of a halt with its evidence; empty if no message was dropped.</summary>
+    internal static string Unreadable(long? messages) => messages > 0
+        ? Invariant($", {FormatChange}: nodes dropped {messages:N0} messages that they cannot decode")
+        : "";
+
     /// <summary>One problem, for instance <c>HALT  longer: finalization stopped in 5 of 5 runs, at 60 s.</c></summary>
     /// <param name="problem">The problem.</param>
     /// <param name="namesSet">Whether there are several sets to tell apart.</param>
@@ -67,7 +74,8 @@ public static class ProblemText
     private static string What(ResultProblem problem)
     {
         string runs = Invariant($"in {problem.Runs} of {Count(problem.OfRuns, "run")}");
-        string detail = problem.Detail is null ? "" : $"; {problem.Detail.TrimEnd('.')}";
+        string cause = Unreadable(problem.UnreadableMessages);
+        string detail = cause + (problem.Detail is null ? "" : $"; {problem.Detail.TrimEnd('.')}");
         return problem.Kind switch
         {
             ProblemKind.InternalError => $"FlowSim failed {runs}, so do not use this result{detail}",
@@ -78,7 +86,7 @@ public static class ProblemText
             ProblemKind.Halt => $"finalization stopped {runs}, {When(problem)}{detail}",
             ProblemKind.Stall => $"finalization stalled {runs}, {When(problem)}, until the end{detail}",
             ProblemKind.SealingStall => $"sealing stalled {runs}, {When(problem)}, until the end{detail}",
-            ProblemKind.ResumedHalt => $"the chain halted {runs}, {When(problem)}, and resumed",
+            ProblemKind.ResumedHalt => $"the chain halted {runs}, {When(problem)}{cause}, and resumed",
             ProblemKind.ExpectationMissed => Expectation(problem, runs),
             ProblemKind.EpochsUsedUp => $"the epochs were used up before the duration {runs}; write longer epochs",
             ProblemKind.FaultNotReached => $"a fault never began {runs}{detail}",

@@ -15,6 +15,16 @@ internal static class ResultTables
     /// <summary>Rows beside a table of divergence rates.</summary>
     private const int FewRows = 4;
 
+    /// <summary>Why two metrics of the same stage differ.</summary>
+    public const string TwoClocks = "A 'time to' a stage runs from a transaction's submission. A 'latency' is shorter: "
+        + "it starts once the transaction's collection is ready for inclusion in a block.";
+
+    public static bool IsAboutTransactions(ScenarioResult result) => result.PrimaryMetrics.Any(IsOfTransactions);
+
+    /// <summary>Whether a metric is a quantile of the time from submission to a stage.</summary>
+    private static bool IsOfTransactions(string metric) =>
+        metric.StartsWith("tx-", StringComparison.Ordinal) && MetricCatalogue.Named(metric).Unit is "s";
+
     public static IReadOnlyList<SummaryTable> Of(ScenarioResult result, bool isShort)
     {
         if (result.Sets.Count <= 2) return [ByMetric(result)];
@@ -39,7 +49,11 @@ internal static class ResultTables
         MetricEstimate[] printed = [.. result.Estimates.Where(one =>
             shown.Any(row => Same(row.Metric, one.Metric) && Same(row.Condition, one.Condition)))];
         return new SummaryTable(Title("Medians", result, printed), header, [.. shown.Select(Row)],
-            [.. Notes(result, printed)])
+        [
+            .. InconclusiveText.Note(shown.Select(one => one.VersusBaseline),
+                one => ContrastText.Called(one) + Digits.Under(one.Condition, result)),
+            .. Notes(result, printed),
+        ])
         {
             Tones = [.. shown.Select(one => ContrastText.ToneOf(one.VersusBaseline?.Verdict ?? Claim.Undecided))],
         };
@@ -96,6 +110,8 @@ internal static class ResultTables
                 .. sets.Length < ranked.Length
                     ? [Invariant($"{ranked.Length - sets.Length} more sets are in the Markdown report.")]
                     : (string[])[],
+                .. InconclusiveText.Note(all.Where(_ => !hasConditions).Select(one => one.VersusBaseline),
+                    one => one.Set),
                 .. Notes(result, all),
             ])
         {
@@ -185,6 +201,8 @@ internal static class ResultTables
             }
         }
 
+        if (!IsAboutTransactions(result) && shown.Any(one => IsOfTransactions(one.Metric))
+            && shown.Any(one => one.Metric.StartsWith("wait-to-", StringComparison.Ordinal))) yield return TwoClocks;
         if (result.Limits.Count > 0) yield return LimitText.Rule;
     }
 

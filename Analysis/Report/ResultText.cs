@@ -12,7 +12,7 @@ public static class ResultText
     /// <param name="isShort">Whether long lists of failures and sets are cut, as for a screen.</param>
     public static Statement Of(ScenarioResult result, bool isShort = true)
     {
-        Statement statement = Body(result, isShort);
+        Statement statement = Body(result, isShort).WithOutages(result);
         string[] missing = result.Runs < result.PlannedRuns && result.Divergence is null
             ? [Invariant($"{result.Runs} of {result.PlannedRuns} planned runs have a result.")]
             : [];
@@ -20,6 +20,8 @@ public static class ResultText
         {
             Title = $"{result.Scenario}: {result.Question}",
             Size = statement.Size.Length > 0 ? statement.Size : Size(result),
+            Details = [.. statement.Details,
+                .. ResultTables.IsAboutTransactions(result) ? [ResultTables.TwoClocks] : (string[])[]],
             // Halts lead, and a divergence result words its own.
             Failures =
             [
@@ -69,7 +71,7 @@ public static class ResultText
         if (result.Divergence is not { } divergence) return own;
         Statement rates = DivergenceAnswer.Of(divergence, isShort).WithImpact(divergence);
         if (!AsksForDivergence(result)) return own.Then(rates);
-        return rates.Then(own with { Answer = "", Details = [.. SingleSetText.Tally(result)], Notes = [] });
+        return rates.Then(own with { Answer = "", Details = [.. ExpectationText.Tally(result)], Notes = [] });
     }
 
     private static string Size(ScenarioResult result) => Invariant($"{result.Nodes} nodes, ")

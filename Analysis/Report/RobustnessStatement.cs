@@ -62,7 +62,9 @@ internal static class RobustnessStatement
         string names = Joined(sets, "and"), many = Count(sets.Count, "set");
         if (decision.Outcome is DecisionOutcome.Winner)
         {
-            string rest = sets.Count == 1 ? "is best, and no set beats it" : "tie for best, and no set beats them";
+            string best = decision.Gains is [var gain, ..] ? $"best{ContrastText.InTypicalRuns(gain)}" : "best";
+            string rest = sets.Count == 1 ? $"is {best}, and no set beats it"
+                : $"tie for {best}, and no set beats them";
             return Statement.Fitting($"Robust: {names} {rest} in any of {cases}.", $"Robust: {many} {rest} anywhere.");
         }
 

@@ -76,7 +76,10 @@ internal static class SensitivityStatement
             return Statement.Fitting($"{start}: it ranges from {Range(answer, answer.MostInfluential)}.", $"{start}.");
         }
 
-        string claim = $"{answer.Set} is {Relation(answer.Assumed)} {answer.Reference}";
+        bool isTypical = answer.Assumed is { Verdict: Claim.Better or Claim.Worse, Estimate: { } difference }
+            && difference.Runs < SequentialTest.FewestForMean && !MetricCatalogue.Named(answer.Metric).IsOfWindow;
+        string claim =
+            $"{answer.Set} is {(isTypical ? "typically " : "")}{Relation(answer.Assumed)} {answer.Reference}";
         string[] claims =
             [$"{claim} in {metric}", .. isSeveral ? [$"{claim} in {answer.Metric}"] : (string[])[], claim];
         if (answer.Variants.FirstOrDefault(one => one.Reverses) is { } reversed)

@@ -11,17 +11,14 @@ internal static class SingleSetText
 {
     public static Statement Of(ScenarioResult result)
     {
-        bool isAboutExpectations = result is { PrimaryMetrics.Count: 0, Expectations.Count: > 0 };
         LimitResult? limit = result.Limits.FirstOrDefault(one => one.State is not LimitState.Met);
-        string? failure = Halted(result) ?? (limit is { State: LimitState.Broken }
-            ? $"{limit.Set} breaks the limit {limit.Limit}{Digits.Under(limit.Condition, result)}."
-            : null);
-        return new Statement(failure ?? (isAboutExpectations ? Tally(result).Single() : Value(result)))
+        string? halted = Halted(result);
+        return new Statement(halted ?? Limits(result, limit) ?? ExpectationText.Answer(result) ?? Value(result))
         {
             Details =
             [
                 .. limit is null ? (string[])[] : [$"Limits: {LimitText.Sentence(result, limit)}"],
-                .. isAboutExpectations && failure is null ? [] : Tally(result),
+                .. ExpectationText.Tally(result),
             ],
             Tables = ResultTables.Of(result, isShort: true),
             Drawbacks = [.. LimitText.RareBreaches(result, result.Sets)],
@@ -29,19 +26,14 @@ internal static class SingleSetText
         };
     }
 
-    /// <summary>Whether the expectations hold; nothing without any.</summary>
-    public static IEnumerable<string> Tally(ScenarioResult result)
-    {
-        IReadOnlyList<ExpectationResult> all = result.Expectations;
-        if (all.Count == 0) yield break;
-        int missed = all.Count(one => one.Missed > 0), runs = all.Max(one => one.Runs);
-        string where = (runs == 1 ? "the one run" : Invariant($"all {runs} runs")) + " checked"
-            + (result.Conditions.Count > 1 ? " (base case only)" : "");
-        yield return missed > 0 ? Invariant($"Expectations missed: {missed} of {all.Count}.")
-            : runs == 0 ? "No expectation applies to the runs that were asked for."
-            : all is [var only] ? $"As expected, {LimitText.Outcome(only.Metric, only.Min, only.Max)} in {where}."
-            : Invariant($"{all.Count(one => one.Runs > 0)} of {all.Count} expectations hold in {where}.");
-    }
+    /// <summary>A broken limit is the answer. Without <c>decides</c>, the limits are the question in any case.
+    /// </summary>
+    private static string? Limits(ScenarioResult result, LimitResult? unmet) =>
+        unmet is { State: LimitState.Broken }
+            ? $"{unmet.Set} breaks the limit {unmet.Limit}{Digits.Under(unmet.Condition, result)}."
+        : !result.HasDefaultMetric || result.Problems.Any(problem => problem.IsHalt) ? null
+        : unmet is null ? $"{result.Sets[0]} meets the limits."
+        : $"Inconclusive: {unmet.Set} is not shown to meet the limits; {LimitText.Advice(result)}.";
 
     /// <summary>A halt in the base case is the answer: the estimates describe only the time before it.</summary>
     private static string? Halted(ScenarioResult result)
@@ -57,6 +49,7 @@ internal static class SingleSetText
             _ => "The chain halted",
         };
         string start = Invariant($"{what} in {halts[0].Runs} of {Count(halts[0].OfRuns, "run")}");
+        if (halts[0].UnreadableMessages is not null) return $"{start}, {ProblemText.FormatChange}.";
         if (MainOf(result) is not { Estimate: { } estimate } main) return $"{start}.";
         Digits amounts = new(main.Metric, [estimate.Value]);
         return estimate.Censoring is Bound.None && halts[0].Kind is not ProblemKind.Fork
@@ -72,7 +65,7 @@ internal static class SingleSetText
         if (main.Estimate is not { } estimate)
         {
             return others is [{ Estimate: { } only } there, ..] && new Digits(main.Metric, [only.Value]) is var alone
-                ? $"{Digits.Capitalized(alone.Subject)} {alone.Text(only)} under {there.Condition}."
+                ? $"{Digits.Capitalized(alone.Subject)} {alone.Text(only)}{Digits.Under(there.Condition, result)}."
                 : $"No run measured {main.Metric}; name another metric under 'decides'.";
         }
 
@@ -86,9 +79,9 @@ internal static class SingleSetText
         ResultProblem? halt = result.Problems.FirstOrDefault(problem => problem.IsHalt);
         MetricEstimate? furthest = others.MaxBy(one => Math.Abs(one.Estimate!.Value - estimate.Value));
         string under = halt is not null
-            ? Invariant($"; under {halt.Condition}, {halt.Runs} of {Count(halt.OfRuns, "run")} halted")
+            ? Invariant($";{Digits.Under(halt.Condition, result)}, {halt.Runs} of {Count(halt.OfRuns, "run")} halted")
             : furthest is null ? ""
-            : $", and {amounts.Text(furthest.Estimate!)} under {furthest.Condition}";
+            : $", and {amounts.Text(furthest.Estimate!)}{Digits.Under(furthest.Condition, result)}";
         return Statement.Fitting($"{start}{remark}{under}.", $"{start}{under}.");
     }
 

@@ -28,7 +28,9 @@ public sealed record Statement(string Answer)
 
     /// <summary>The first of some wordings that has at most 25 words, or else the last.</summary>
     internal static string Fitting(params IReadOnlyList<string> wordings) =>
-        wordings.FirstOrDefault(text => text.Split(' ').Length <= MostWords, wordings[^1]);
+        wordings.FirstOrDefault(Fits, wordings[^1]);
+
+    internal static bool Fits(string answer) => answer.Split(' ').Length <= MostWords;
 
     /// <summary>The same with a second statement after it, whose answer becomes a detail.</summary>
     internal Statement Then(Statement next) => this with

@@ -58,7 +58,8 @@ internal sealed class SweepText(ScenarioResult result)
                 $"That is the largest change end to end (paired, {level * 100:0}% ")
                 + $"CI): {ArmTable.Difference(ends with { Verdict = Claim.Undecided })}."
                 + (ends is { IsSignificant: false, Difference: { Low: > 0 } or { High: < 0 } }
-                    ? " Significance also allows for all other pairs of sets, which takes more seeds."
+                    ? " Significance also allows for all other pairs of sets "
+                        + $"({InconclusiveText.Hint(ends) ?? "it takes more seeds"})."
                     : "");
         }
 

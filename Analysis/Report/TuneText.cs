@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
@@ -16,7 +17,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 
     public Statement Of(bool isShort) => new(Answer())
     {
-        Details = [.. Details(isShort), .. SingleSetText.Tally(result)],
+        Details = [.. Details(isShort), .. ExpectationText.Tally(result)],
         Tables = [.. Values(), .. result.Estimates.Count > 0 ? ResultTables.Of(result, isShort) : []],
         Drawbacks =
         [
@@ -113,7 +114,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
             : today is SetPlace.Halts ? " Today's values halt."
             : today is SetPlace.BreaksLimit ? " Today's values break a limit."
             : gain is null ? ""
-            : $" It {Effect(gain)}{Where(gain)}.";
+            : $" It {(gain.IsOfMostRuns ? "typically " : "")}{Effect(gain)}{Where(gain)}.";
         return choice.Advice switch
         {
             TuneAdvice.Change => $"{name}.{why}",
@@ -141,9 +142,11 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         _ => "is ahead of today's values, but not significantly; add seeds.",
     };
 
+    /// <summary>The metric with the largest gain, in the base case if it gains there too.</summary>
     public static Contrast? Gain(TuneChoice choice) =>
-        choice.VersusToday.FirstOrDefault(aim => aim.IsGain && !aim.IsMixed)
-        ?? choice.VersusToday.FirstOrDefault(TuneEvaluation.MayGain);
+        choice.VersusToday.Where(aim => aim.IsGain && !aim.IsMixed).ToArray() is [var largest, ..] gains
+            ? gains.FirstOrDefault(aim => (aim.Metric, aim.Condition) == (largest.Metric, JudgedThere.Calm), largest)
+            : choice.VersusToday.FirstOrDefault(TuneEvaluation.MayGain);
 
     private Drawback? Harm(string set) => result.Drawbacks.Where(one => one.IsHarm && Same(one.Contrast.Set, set))
         .OrderByDescending(one => one.IsOffSchedule).FirstOrDefault();
@@ -183,7 +186,8 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 
         if (result.HasDefaultMetric)
             yield return $"Ranked by {result.PrimaryMetrics[0]}, because the scenario has no 'decides'.";
-        foreach (string line in LimitText.Exclusions(result, tune.Overall.Decision, isShort)) yield return line;
+        foreach (string line in LimitText.Exclusions(result, tune.Overall.Decision.Ranking, isShort))
+            yield return line;
     }
 
     private string WithoutRelease(TuneChoice? choice) => choice switch
@@ -209,7 +213,8 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
             + (gain is not { Difference: { } difference } ? "."
                 : $": {Called(gain)} {ContrastText.Values(gain)}{Digits.Under(gain.Condition, result)} ("
                     + new Digits(gain).Cell(difference, isSigned: true)
-                    + (new Digits(gain).Interval(difference) is { } interval ? $", {interval})." : ")."));
+                    + (new Digits(gain).Interval(difference) is { } interval ? $", {interval}" : "")
+                    + (InconclusiveText.Hint(gain) is { } hint ? $"; inconclusive: {hint})." : ")."));
         if (choice.Advice is TuneAdvice.NoSingleWinner)
         {
             yield return $"No eligible set beats {Joined(choice.Decision.At(SetPlace.Unbeaten), "or")}; "

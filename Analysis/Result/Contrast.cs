@@ -66,6 +66,9 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
     internal bool IsSuspect => Verdict is Claim.Undecided or Claim.Incomplete && -MedianGain > (Margin ?? 0)
         && (IsHigherBetter is true ? Difference!.High < 0 : Difference!.Low > 0);
 
+    /// <summary>Whether it is inconclusive although the interval of the difference excludes 0.</summary>
+    internal bool IsOpenOffZero => Verdict is Claim.Undecided && Difference is { Low: > 0 } or { High: < 0 };
+
     /// <summary>By how much the set is better in the typical pair; negative if it is worse.</summary>
     internal double MedianGain => Sign * (Difference?.Value ?? 0);
 

@@ -50,7 +50,10 @@ public enum SetPlace
 /// <param name="Set">Its name.</param>
 /// <param name="Place">Where it stands.</param>
 /// <param name="Beats">The sets than which it is better in a primary metric and worse in none.</param>
-public sealed record PlacedSet(string Set, SetPlace Place, IReadOnlyList<string> Beats);
+public sealed record PlacedSet(string Set, SetPlace Place, IReadOnlyList<string> Beats)
+{
+    internal bool IsEligible => Place is SetPlace.Winner or SetPlace.Unbeaten or SetPlace.Beaten;
+}
 
 /// <summary>The recommendation or tie. All commands decide by this one rule.</summary>
 /// <param name="Outcome">The kind of answer.</param>
@@ -81,6 +84,10 @@ public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> 
 
     /// <summary>Primary metrics that no run measured. With any there is no winner.</summary>
     public IReadOnlyList<string> Unmeasured { get; init; } = [];
+
+    /// <summary>The unbeaten sets, without those that only look worse than the first: by more than the margin, and
+    /// with an interval that excludes 0.</summary>
+    internal IReadOnlyList<string> Contenders { get; init; } = [];
 
     /// <summary>With fewer seeds no difference can be significant.</summary>
     public int FewestSeeds { get; init; }

@@ -63,6 +63,8 @@ internal sealed class DecisionRule
         ])
         {
             AreEquivalent = pairs.Length > 0 && pairs.All(pair => AreEqual(pair.Aims)),
+            Contenders = [.. front.Where(set => Aims(set, front[0]) is var versus
+                && (versus.Any(aim => aim.IsGain) || !versus.Any(aim => aim.IsSuspect)))],
             Leader = leader,
             Reference = reference,
             Gains = [.. aims.Where(aim => aim.IsGain)],

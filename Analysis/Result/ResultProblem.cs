@@ -91,6 +91,11 @@ public sealed record ResultProblem(ProblemKind Kind, int Runs, int OfRuns)
     /// <summary>The value furthest from an expectation, or a stage's load; null if it was not measured.</summary>
     public double? Value { get; init; }
 
+    /// <summary>For a halt, the messages that nodes dropped in its runs because they could not decode the format; null
+    /// for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public long? UnreadableMessages { get; init; }
+
     /// <summary>The cause, the place in the file or the fix, for people.</summary>
     public string? Detail { get; init; }
 

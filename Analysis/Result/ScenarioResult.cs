@@ -98,6 +98,11 @@ public sealed record ScenarioResult
     /// <summary>Distinct seeds that have a result.</summary>
     public required int Seeds { get; init; }
 
+    /// <summary>Those in which a random outage began during a run of the base case; null without <c>outages</c>.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? SeedsWithOutage { get; init; }
+
     /// <summary>Runs that have a result, over all sets and conditions.</summary>
     public required int Runs { get; init; }
 

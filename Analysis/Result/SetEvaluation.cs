@@ -123,20 +123,32 @@ public static class SetEvaluation
         }
     }
 
-    /// <summary>Each winner is compared with the baseline, which it would replace. If the baseline itself wins, it is
-    /// compared with the runner-up. Without a winner the leader's drawbacks are those of choosing it anyway.</summary>
+    /// <summary>Each winner is compared with the baseline, which it would replace. If the baseline itself wins, it and
+    /// the sets that tie with it are compared with the runner-up. Without a winner, the drawbacks of the sets in
+    /// contention are those of choosing them anyway.</summary>
     private static IEnumerable<Drawback> DrawbacksOf(IReadOnlyList<JudgedThere> worlds, Decision decision)
     {
         string baseline = worlds[0].Judged.Study.Sets[0];
         IReadOnlyList<string> sets = decision.Winners.Count > 0 ? decision.Winners
             : worlds[0].Judged.IsOfUpgrade ? [.. decision.At(SetPlace.Unbeaten).Take(1)]
-            : decision.Leader is { } leader ? [leader]
+            : decision.Leader is { } leader
+                ? [.. ((string[])[leader]).Union(decision.Contenders.Where(set => !IsBaseline(set)),
+                    StringComparer.Ordinal)]
             : [];
-        return from set in sets
-               let reference = set.Equals(baseline, StringComparison.Ordinal) ? decision.Reference : baseline
-               where reference is not null
-               from drawback in Drawback.Of(worlds, set, reference)
-               select drawback;
+        // Only primary metrics are tested between all sets, so a tie is judged again with the runner-up as baseline.
+        JudgedThere[]? tie = decision is { Winners.Count: > 1, Reference: { } runnerUp } && sets.Any(IsBaseline)
+            ? [.. worlds.Where(there => there.Judged.IndexOf(runnerUp) >= 0)
+                .Select(there => there with { Judged = there.Judged.Among([runnerUp, .. sets]) })]
+            : null;
+        return sets.SelectMany(set => (Drawback[])
+        [
+            .. decision.Reference is { } other && (tie is not null || IsBaseline(set))
+                ? Drawback.Of(tie ?? worlds, set, other)
+                : [],
+            .. Drawback.Of(worlds, set, baseline),
+        ]);
+
+        bool IsBaseline(string set) => set.Equals(baseline, StringComparison.Ordinal);
     }
 
     private static IEnumerable<ResultProblem> Overloads(JudgedThere there, bool isBase) =>

@@ -16,7 +16,7 @@ scenarios:
     conditions:                                        # every set runs in the base case and under each of these
       - name: tenth-offline
         faults: [ { crash: { role: consensus, share: 10% }, during: 0s.. } ]
-      - name: late
+      - name: behind-schedule
         epoch: { behind-schedule: 5s }
     limits:                                            # a set that breaks one is ruled out; calm is the base case
       - { metric: epoch-end-error, within: 2s, in: [calm] }

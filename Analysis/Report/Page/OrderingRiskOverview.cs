@@ -64,15 +64,10 @@ internal sealed class OrderingRiskOverview(RareCauseResult result)
                 risk => risk.Strategy)),
     ]);
 
-    private Facet FacetOf(string title, StratumRisk[] risks, Func<StratumRisk, string> label)
-    {
-        double per = Per(risks.Max(risk => risk.Risk.High!.Value));
-        return new Facet(title, per == 100 ? "% of upgrades" : Invariant($"per {per:N0} upgrades"),
-            [.. risks.Select(risk => Row(risk, label(risk), per))])
-        { IsDifference = true };
-    }
+    private Facet FacetOf(string title, StratumRisk[] risks, Func<StratumRisk, string> label) =>
+        new(title, "% of upgrades", [.. risks.Select(risk => Row(risk, label(risk)))]) { IsDifference = true };
 
-    private ChartRow Row(StratumRisk risk, string label, double per)
+    private ChartRow Row(StratumRisk risk, string label)
     {
         string size = risk.LostNodes is null ? text.SizeOf(risk)
             : risk.Events == 0 ? Below(risk) : Amount(risk.Risk.Value);
@@ -81,7 +76,7 @@ internal sealed class OrderingRiskOverview(RareCauseResult result)
             .ToList().FindIndex(one => one.Set.Equals(risk.Set, StringComparison.Ordinal));
         return new ChartRow(label, size,
         [
-            Mark.Of(0, risk.Risk, per, $"{label}: 95% CI {Ends(risk)}.") with
+            Mark.Of(0, risk.Risk, 100, $"{label}: 95% CI {Ends(risk)}.") with
             {
                 Set = risk.Set,
                 Opens = arm < 0 ? null : new CaseFilter(arm, null, null),

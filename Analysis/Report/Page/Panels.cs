@@ -140,7 +140,10 @@ public sealed record MarginRow(
                     amounts.CellWithInterval(IntervalEstimate.Of(other.Difference, of), isSigned: true),
                     PlaceOf(metric, other))
                 {
-                    Label = ContrastText.Verdict(other),
+                    Label = ContrastText.Verdict(other)
+                        + (other is { Claim: Claim.Undecided, Difference: { Low: > 0 } or { High: < 0 } }
+                            ? $" ({InconclusiveText.Hint(of.Name, metric.Margin, other.SeedsNeeded, other.Sample!.N)})"
+                            : ""),
                     Claim = DivergenceText.NameOf(other.Claim),
                     IsOfMostRuns = other.IsOfMost,
                     Value = ValueOf(other.Figure),

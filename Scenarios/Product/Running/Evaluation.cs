@@ -46,6 +46,7 @@ internal static class Evaluation
         {
             Question = frame.Question,
             Nodes = frame.Nodes,
+            SeedsWithOutage = frame.SeedsWithOutage,
             PlannedRuns = frame.PlannedRuns,
             Expectations = frame.Expectations,
             Divergence = frame.Divergence,
@@ -133,6 +134,9 @@ internal static class Evaluation
             Kind = kind,
             Nodes = scenario.Nodes.Count,
             Seeds = on.Runs.Select(run => run.Run.Spec.Seed).Distinct().Count(),
+            SeedsWithOutage = scenario is not { Outages: not null, Strata: null } ? null : on.Runs
+                .Where(run => EventScreen.FirstOutage(run.Run.Spec)?.Nanoseconds < run.Record.EndedAtNanoseconds)
+                .DistinctBy(run => run.Run.Spec.Seed).Count(),
             Runs = worlds.Sum(there => there.Runs.Count),
             PlannedRuns = worlds.Sum(there => there.Planned),
             Sets = [.. scenario.Sets.Select(set => set.Name)],

@@ -58,6 +58,7 @@ internal static class ProblemSearch
                     Status = StatusOf(
                         BrokenChains.IsMissed(scenario, [.. halted.Where(run => keys.Contains(run.Key))])),
                     Detail = DetailOf(scenario, kind.Key, halted),
+                    UnreadableMessages = kind.Key is ProblemKind.Fork ? null : Any(halted.Sum(RunHalt.UnreadableIn)),
                 };
             }
         }
@@ -146,8 +147,11 @@ internal static class ProblemSearch
             Set = arm.Set,
             Status = StatusOf(BrokenChains.IsMissed(records.Scenario, [.. records.OfAsked.Measured.Where(run =>
                 Same(run.Key.Set, arm.Set) && halts.Any(halt => halt.Seed == run.Key.Seed))])),
+            UnreadableMessages = Any(halts.Sum(halt => halt.UnreadableMessages)),
             IsInDivergence = true,
         };
+
+    private static long? Any(long count) => count > 0 ? count : null;
 
     private static ProblemKind KindOf(HaltKind kind) => kind switch
     {

@@ -203,14 +203,14 @@ public sealed class DecisionTests
         Assert.That(wrong, Is.LessThanOrEqualTo(Studies / 20));
     }
 
-    private static JudgedStudy Judged(string[] decides, params Measurement[][] sets) =>
+    internal static JudgedStudy Judged(string[] decides, params Measurement[][] sets) =>
         JudgedStudy.Of([.. sets.SelectMany(set => set)], Criteria.Usual with { Decides = decides });
 
     /// <summary>Ten runs about some values.</summary>
-    private static Measurement[] Set(string name, params (string Metric, double Value)[] values) =>
+    internal static Measurement[] Set(string name, params (string Metric, double Value)[] values) =>
         Runs(name, 10, seed => [.. values.Select(one => (one.Metric, one.Value + 0.002 * seed))]);
 
-    private static Measurement[] Runs(string name, int seeds, Func<int, (string Metric, double Value)[]> values) =>
+    internal static Measurement[] Runs(string name, int seeds, Func<int, (string Metric, double Value)[]> values) =>
     [
         .. Enumerable.Range(0, seeds).Select(seed => StudyTests.Run(name, (ulong)seed, null) with
         {

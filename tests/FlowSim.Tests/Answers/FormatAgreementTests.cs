@@ -56,7 +56,11 @@ public sealed partial class FormatAgreementTests
         if (code != 0) Assert.That(html.Texts("failures"), Is.Not.Empty);
         string[] winners = result.Part("decision")?.Texts("winners") ?? [];
         if (result.Text("kind") is "comparison")
-            Assert.That(winners.Where(set => !answer.Contains(set, StringComparison.Ordinal)), Is.Empty, answer);
+        {
+            string said = string.Join(' ', html.Texts("answer"));
+            Assert.That(winners.Where(set => !said.Contains(set, StringComparison.Ordinal)), Is.Empty, said);
+        }
+
         foreach (string pattern in NumbersOf(tiny, study, result))
             Assert.That(texts, Has.All.Match(pattern), study.Text);
     }

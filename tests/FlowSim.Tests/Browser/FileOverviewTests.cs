@@ -34,7 +34,7 @@ public sealed class FileOverviewTests
             await using OpenReport report = await OpenReport.Open(browser, Path.Combine(tiny.Results, "s.html"));
             Assert.That(await report.Text("#answer"), Is.EqualTo(answer));
             Assert.That(await report.Texts(".scenarios button"), Is.EqualTo(order));
-            Assert.That(await report.Texts(".scenarios li:last-child .tag"), Is.EqualTo((string[])["EXPOSED"]));
+            Assert.That(await report.Texts(".scenarios li:last-child .tag"), Is.EqualTo((string[])["WRONG RULES"]));
             Assert.That(await report.Texts(".scenarios li:last-child .tag:not(.minor)"), Is.Empty);
         }
     }

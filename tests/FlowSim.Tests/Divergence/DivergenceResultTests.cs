@@ -44,14 +44,15 @@ public sealed class DivergenceResultTests
     }
 
     [Test]
-    public void Halts_under_several_strategies_begin_with_their_total()
+    public void Halts_under_several_strategies_are_not_pooled()
     {
         DivergenceResult result = Result(Run([], haltedAt: 300), Run([], seed: 2), Run([], haltedAt: 200, set: "b"));
         Assert.That(DivergenceText.Failures(result, isShort: true), Is.EqualTo((string[])
         [
-            "HALT  The chain halted in 2 of 3 runs.", "HALT  a: finalization stopped in 1 of 2 runs, at 300 s.",
+            "HALT  a: finalization stopped in 1 of 2 runs, at 300 s.",
             "HALT  b: finalization stopped in 1 of 1 run, at 200 s.",
         ]));
+        Assert.That(DivergenceFailures.Labels(result), Is.EqualTo((string[])["HALT under a and b"]));
     }
 
     [Test]

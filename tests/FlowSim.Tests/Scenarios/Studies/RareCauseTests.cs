@@ -92,7 +92,7 @@ public sealed class RareCauseTests
         (int code, string output, string error) = tiny.Run();
         Assert.That(code, Is.Zero, error);
         Assert.That(output, Does.Match(Anyway).And.Contain("HALT  [with the restore] rolling")
-            .And.Match(@"(HALT|SEALED)  \[without the restore\]"));
+            .And.Match(@"(HALT|INCORRECT SEAL)  \[without the restore\]"));
         Assert.That(Directory.EnumerateFiles(folder).Select(Path.GetFileName), Is.EquivalentTo((string[])
         [
             "divergence.md", "result.json", "runs.csv", "divergence-cases.csv", "rare-cause.csv", "rare-cause-runs.csv",

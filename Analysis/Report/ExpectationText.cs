@@ -1,0 +1,74 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+using static FlowSim.Analysis.Report.DivergenceText;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>What the entries under <c>expect</c> say. Without a primary metric they are the scenario's question.
+/// </summary>
+internal static class ExpectationText
+{
+    /// <summary>The first expectation that is missed, or as many as fit of those that hold, in the order of the file.
+    /// Null if they are not the question, or hold only up to a halt.</summary>
+    public static string? Answer(ScenarioResult result)
+    {
+        ExpectationResult[] all = [.. result.Expectations.Where(one => one.Runs > 0)];
+        if (result.PrimaryMetrics.Count > 0 || all.Length == 0) return null;
+        if (result.Problems.FirstOrDefault(problem => problem.Kind is ProblemKind.ExpectationMissed) is { } miss)
+        {
+            string held = Clause(result, [new ExpectationResult(miss.Metric!, null, miss.Min, miss.Max, 0, 0)]);
+            string with = result.Sets.Count > 1 ? $"with {miss.Set}, " : "", runs = Count(miss.OfRuns, "run");
+            return OutageText.LeavingRoom(result,
+            [
+                .. miss.Runs == miss.OfRuns ? (string[])[]
+                    : [Invariant($"Not as expected: {with}{held} in only {miss.OfRuns - miss.Runs} of {runs}.")],
+                Invariant($"Not as expected: {with}{miss.Runs} of {runs} missed the expectation that {held}."),
+                Invariant($"Not as expected: {with}{miss.Runs} of {runs} missed the expectation on {miss.Metric}."),
+            ]);
+        }
+
+        if (result.Problems.Any(problem => problem is { IsHalt: true, Condition: null })) return null;
+        string[] clauses =
+            [.. all.GroupBy(one => one.Metric, StringComparer.Ordinal).Select(same => Clause(result, [.. same]))];
+        return OutageText.LeavingRoom(result,
+        [
+            .. clauses.Select((_, less) => $"In {Checked(result)}, {Joined(clauses[..^less], "and")}, as expected."),
+            $"In {Checked(result)}, the expectations hold.",
+        ]);
+    }
+
+    /// <summary>Whether the expectations hold; nothing without any, or if the answer is the only one.</summary>
+    public static IEnumerable<string> Tally(ScenarioResult result)
+    {
+        IReadOnlyList<ExpectationResult> all = result.Expectations;
+        if (all.Count == 0 || (all.Count == 1 && result.Divergence is null && Answer(result) is not null)) yield break;
+        int missed = all.Count(one => one.Missed > 0);
+        yield return missed > 0 ? Invariant($"Expectations missed: {missed} of {all.Count}.")
+            : all.All(one => one.Runs == 0) ? "No expectation applies to the runs that were asked for."
+            : all.Count == 1 ? $"As expected, {Clause(result, [all[0]])} in {Checked(result)}."
+            : Invariant($"{all.Count(one => one.Runs > 0)} of {all.Count} expectations hold in {Checked(result)}.");
+    }
+
+    private static string Checked(ScenarioResult result) => result.Expectations.Max(one => one.Runs) switch
+    {
+        1 => "the one run",
+        2 => "both runs",
+        var runs => Invariant($"all {runs} runs"),
+    } + (result.Conditions.Count > 1 ? " (base case)" : "");
+
+    /// <summary>The expectations on one metric, for instance <c>epoch end error is within 1 s</c>.</summary>
+    private static string Clause(ScenarioResult result, ExpectationResult[] same)
+    {
+        MetricDefinition metric = MetricCatalogue.Named(same[0].Metric);
+        string subject = Digits.SubjectOf(metric);
+        bool isPlural = subject.EndsWith(" are", StringComparison.Ordinal);
+        if (isPlural && same is [{ Max: 0, Min: null or 0 } none]) return $"there are no {metric.Called}{With(none)}";
+        bool isCount = isPlural && metric.Unit is not ("s" or "share" or "1/s" or "per 1000");
+        return $"{(isCount ? $"the number of {metric.Called} is" : subject)} "
+            + Joined(same.Select(one => LimitText.Range(metric, one.Min, one.Max, !isCount) + With(one)), "and");
+
+        string With(ExpectationResult one) => one.Set is null || result.Sets.Count == 1 ? "" : $" with {one.Set}";
+    }
+}

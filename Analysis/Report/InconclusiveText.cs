@@ -1,0 +1,96 @@
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static System.FormattableString;
+using static FlowSim.Analysis.Report.ContrastText;
+using static FlowSim.Analysis.Report.DivergenceText;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Why a decision or a contrast has no verdict, and what would give one.</summary>
+internal static class InconclusiveText
+{
+    /// <summary>Wordings of why a decision is inconclusive, the fullest first.</summary>
+    public static string[] Reasons(ScenarioResult result, Decision decision)
+    {
+        if (Obstacle(result, decision) is { } obstacle) return [obstacle];
+        if (decision.Open.FirstOrDefault(one => one.IsOpenOffZero) is not { } open)
+        {
+            Contrast largest = decision.Open[0];
+            return [$"{largest.Set} and {largest.Reference} do not differ significantly in {Called(largest)}; "
+                + Seeds(decision.Open.Min(one => one.SeedsNeeded), result.Seeds)];
+        }
+
+        double mean = open.MeanDifference!.Value;
+        string where = Digits.Under(open.Condition, result), seeds = Seeds(open.SeedsNeeded, open.Pairs);
+        bool isReversed = mean * open.Difference!.Value < 0;
+        string start = $"vs {open.Reference}, {open.Set}{(isReversed ? " typically" : "")}";
+        string why = isReversed ? "but rare runs reverse that on average"
+            : Math.Abs(mean) < open.Margin ? $"within the {MarginOf(open)} margin so far"
+            : $"not significantly beyond the {MarginOf(open)} margin";
+        return
+        [
+            $"{start} {Effect(open)}{where}, {why}; {seeds}",
+            $"{start} {Effect(open, hasAmount: false)}, {why}; {seeds}",
+            $"{start} {Effect(open, hasAmount: false)}, {why}",
+        ];
+    }
+
+    /// <summary>For instance <c>margin 0.10 s; about 68 seeds should decide</c>. Null unless the contrast is
+    /// inconclusive although its interval excludes 0.</summary>
+    public static string? Hint(Contrast? contrast) => contrast is { IsOpenOffZero: true }
+        ? Hint(contrast.Metric, contrast.Margin, contrast.SeedsNeeded, contrast.Pairs)
+        : null;
+
+    public static string Hint(string metric, double? margin, int? needed, int pairs) =>
+        $"margin {MarginOf(metric, margin)}; {Seeds(needed, pairs)}";
+
+    /// <summary>One note on all rows of a table that have a <see cref="Hint(Contrast?)"/>.</summary>
+    public static IEnumerable<string> Note(IEnumerable<Contrast?> rows, Func<Contrast, string> label) =>
+        rows.Where(one => one is { IsOpenOffZero: true }).Select(one => $"{label(one!)} ({Hint(one)})").ToArray()
+            is [_, ..] open
+            ? ["Inconclusive although the CI excludes 0, because the mean difference is not significantly beyond the "
+                + $"equivalence margin: {Joined(open, "and")}."]
+            : [];
+
+    private static string MarginOf(Contrast contrast) => MarginOf(contrast.Metric, contrast.Margin);
+
+    private static string MarginOf(string metric, double? margin) => new Digits(metric, [], margin).Step(margin ?? 0);
+
+    private static string Seeds(int? needed, int now) => needed is { } all
+        ? Invariant($"about {Math.Max(all, now + 1)} seeds should decide")
+        : Invariant($"{SeedsNeeded.Most} seeds may not decide");
+
+    /// <summary>Any reason other than that the difference is too small or too noisy; null for none.</summary>
+    private static string? Obstacle(ScenarioResult result, Decision decision)
+    {
+        if (decision.At(SetPlace.MissingRuns) is [var partial, ..])
+            return $"{partial} lacks some of the runs that other sets have";
+        if (decision.Unmeasured is [var unmeasured, ..]) return DecisionText.NotMeasured(unmeasured);
+        if (decision.Leader is null) return $"no set is shown to meet the limits; {LimitText.Advice(result)}";
+        if (decision.Open is not [var largest, ..])
+        {
+            return decision.Gains.Count > 0 ? "each set is beaten by another"
+                : "no run measured the primary metrics; name others under 'decides'";
+        }
+
+        if (decision.Gains is [var gain, ..])
+        {
+            return $"{gain.Set} {Effect(gain, hasAmount: false)} vs {gain.Reference} but may be worse in "
+                + $"{Called(decision.Open.FirstOrDefault(one => one.IsSuspect, largest))}; add seeds";
+        }
+
+        if (decision.Open.FirstOrDefault(one => one.Verdict is Claim.Incomplete) is { } censored)
+            return $"{new Digits(censored).Subject} censored, because runs halted or ended before it was measured";
+        if (result.Seeds < decision.FewestSeeds)
+        {
+            return $"{Count(result.Seeds, "seed")} cannot show a difference; use at least "
+                + Invariant($"{decision.FewestSeeds}, or {SequentialTest.FewestForMean} to show equivalence");
+        }
+
+        return decision.Open.FirstOrDefault(one => one is { IsSignificant: true, IsHigherBetter: not null })
+            is { } unrated
+            ? $"{(unrated.MedianGain > 0 ? unrated.Set : unrated.Reference)} has better {Called(unrated)}, "
+                + "but stalls for longer"
+            : null;
+    }
+}

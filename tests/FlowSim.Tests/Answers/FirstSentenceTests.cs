@@ -1,0 +1,161 @@
+using static FlowSim.Tests.Answers.DecisionTests;
+using MadeUpArms = FlowSim.Tests.Divergence.MadeUpArms;
+using MadeUpRuns = FlowSim.Tests.Divergence.MadeUpRuns;
+
+namespace FlowSim.Tests.Answers;
+
+/// <summary>The first sentence answers the scenario's question, on made-up runs.</summary>
+public sealed class FirstSentenceTests
+{
+    private const string P50 = "wait-to-finality-p50";
+    private const string P99 = "wait-to-finality-p99";
+    private const string Timeouts = "local-timeouts";
+    private const string EndError = "epoch-end-error";
+
+    [Test]
+    public void A_set_that_beats_the_baseline_leads_although_the_best_set_is_open()
+    {
+        ScenarioResult result = SetEvaluation.Of(Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)),
+            Runs("noisy", 10, seed => [(P50, seed % 2 == 0 ? 1 : 4)])));
+        Statement said = ResultText.Of(result);
+        Assert.That(result.Decision!.Outcome, Is.EqualTo(DecisionOutcome.Inconclusive));
+        Assert.That(said.Answer, Does.StartWith("a is better than today in typical runs: it lowers")
+            .And.EndWith("in 10 of 10 paired runs."));
+        Assert.That(said.Details[0], Does.StartWith("Which set is best is still open: a and noisy"));
+    }
+
+    [Test]
+    public void A_tie_among_better_sets_comes_second()
+    {
+        Statement said = Said(Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)), Set("b", (P50, 2.01))));
+        Assert.That(said.Answer, Does.StartWith("a and b are better than today in typical runs: a lowers"));
+        Assert.That(said.Details[0], Does.StartWith("a and b tie for best"));
+    }
+
+    [Test]
+    public void A_trade_off_among_better_sets_comes_second()
+    {
+        Statement said = Said(Judged([P50, P99], Set("today", (P50, 3), (P99, 9)), Set("a", (P50, 1), (P99, 7)),
+            Set("b", (P50, 2), (P99, 5))));
+        Assert.That(said.Answer, Does.Match("^[ab] and [ab] are better than today"));
+        Assert.That(said.Details[0], Does.StartWith("Trade-off: "));
+    }
+
+    [TestCase(39, true)]
+    [TestCase(40, false)]
+    public void Better_is_about_typical_runs_below_forty_seeds(int seeds, bool isTypical)
+    {
+        string answer = Said(Judged([P50], Runs("today", seeds, _ => [(P50, 3)]),
+            Runs("a", seeds, seed => [(P50, 2 + 0.001 * seed)]))).Answer;
+        Assert.That(answer, Does.StartWith($"a is better than today{(isTypical ? " in typical runs" : "")}: "));
+    }
+
+    [Test]
+    public void Tied_sets_get_the_same_drawbacks_in_any_order([Range(0, 1)] int first)
+    {
+        Measurement[][] twins = [Set("a", (P50, 2), (Timeouts, 300)), Set("b", (P50, 2.001), (Timeouts, 300))];
+        ScenarioResult result = SetEvaluation.Of(
+            Judged([P50], twins[first], twins[1 - first], Set("long", (P50, 3), (Timeouts, 200))));
+        Assert.That(result.Drawbacks.Select(one => (one.Contrast.Set, one.Contrast.Metric, one.Contrast.Reference)),
+            Is.EquivalentTo(new[] { ("a", Timeouts, "long"), ("b", Timeouts, "long") }));
+        Assert.That(ResultText.Of(result).Answer, Does.StartWith($"No set is shown to beat {result.Sets[0]}: "));
+    }
+
+    [Test]
+    public void Sets_in_contention_all_get_their_drawbacks()
+    {
+        ScenarioResult result = SetEvaluation.Of(Judged([P50], Set("today", (P50, 2), (Timeouts, 100)),
+            Set("a", (P50, 1.99), (Timeouts, 300)), Set("b", (P50, 1.995), (Timeouts, 300))));
+        Assert.That(result.Decision!.Outcome, Is.EqualTo(DecisionOutcome.Inconclusive));
+        Assert.That(result.Drawbacks.Select(one => one.Contrast.Set), Is.EqualTo((string[])["a", "b"]));
+    }
+
+    [Test]
+    public void Inconclusive_beside_an_interval_without_zero_gives_margin_and_seeds()
+    {
+        JudgedStudy judged = Judged([P50], Set("today", (P50, 2)),
+            Runs("a", 10, seed => [(P50, 1.9 + 0.01 * (seed * 7 % 10))]));
+        ScenarioResult result = SetEvaluation.Of(judged);
+        Contrast open = result.Decision!.Open.Single();
+        Assert.That((open.Verdict, open.Difference!.High < 0), Is.EqualTo((Claim.Undecided, true)));
+        string seeds = open.SeedsNeeded is { } needed
+            ? FormattableString.Invariant($"about {needed} seeds should decide")
+            : "500 seeds may not decide";
+        Statement said = ResultText.Of(result);
+        Assert.That(said.Answer, Does.StartWith("Inconclusive").And.Contain("0.050 s margin").And.Contain(seeds));
+        Assert.That(said.Tables[0].Notes[0], Does.EndWith($"median finality latency (margin 0.050 s; {seeds})."));
+        Assert.That(MarginRow.Of(judged.Metrics[0]).Cells[0].Label, Does.Contain(seeds));
+    }
+
+    [Test]
+    public void Without_a_primary_metric_the_expectations_are_the_question()
+    {
+        ScenarioResult result = SetEvaluation.Of(Judged([], Set("a", (P50, 3), (EndError, 0.1)),
+            Set("b", (P50, 2), (EndError, 0.2))));
+        result = result with { Expectations = [new ExpectationResult(EndError, null, -1, 1, 20, 0)] };
+        Assert.That(ResultText.Of(result).Answer,
+            Is.EqualTo("In all 20 runs, epoch end error is within 1 s, as expected."));
+        ResultProblem miss = new(ProblemKind.ExpectationMissed, 3, 10)
+        { Set = "b", Metric = EndError, Min = -1, Max = 1, Value = 4 };
+        Assert.That(ResultText.Of(result with { Problems = [miss] }).Answer,
+            Is.EqualTo("Not as expected: with b, epoch end error is within 1 s in only 7 of 10 runs."));
+    }
+
+    [Test]
+    public void Without_a_primary_metric_the_limits_are_the_question()
+    {
+        Measurement[] runs = [.. Set("slow", (P50, 3), (Timeouts, 5)), .. Set("fast", (P50, 1), (Timeouts, 90))];
+        SetLimit limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, 30), null, []);
+        Assert.That(Said(Judged([], runs) with
+        {
+            Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)], Criteria.Usual.Deciding),
+        }).Answer, Is.EqualTo("slow meets the limits; fast breaks one."));
+    }
+
+    [Test]
+    public void The_best_arm_does_not_hide_its_halts_under_any_condition([Values] bool isInBaseCase)
+    {
+        JudgedStudy judged = Study(isInBaseCase) with { Conditions = [new("slow", Study(!isInBaseCase))] };
+        Assert.That(OfArms(judged).Answer, Does.StartWith("safe is best").And.EndWith(
+            $"but halts in 2/20 runs {(isInBaseCase ? "in the base case" : "under condition 'slow'")}."));
+
+        static JudgedStudy Study(bool halts) => JudgedStudy.Of(
+        [
+            .. MadeUpArms.Arm("today", Enumerable.Repeat((0.75, 0.0), 20)),
+            .. MadeUpArms.Arm("safe", Enumerable.Range(0, 20).Select(i => (0.0, halts && i < 2 ? 1.0 : 0))),
+        ], Criteria.Usual with { Decides = [WindowMetrics.Diverged.Name] });
+    }
+
+    [Test]
+    public void An_arm_is_ahead_with_more_where_more_is_better()
+    {
+        const string Rate = "block-rate";
+        Measurement[] runs = [.. Runs("today", 2, _ => [(Rate, 1)]), .. Runs("fast", 2, seed => [(Rate, 2 + seed)])];
+        Assert.That(OfArms(Judged([Rate], [.. runs.Select(run => run with { RuledOut = [] })])).Answer,
+            Does.Contain("fast is ahead in block rate"));
+    }
+
+    [Test]
+    public void An_arm_that_escaped_by_chance_is_named()
+    {
+        DivergenceResult result = MadeUpRuns.Result(MadeUpRuns.Run([]), MadeUpRuns.Run([], set: "b"));
+        Frequency one = new(1, 1, Proportion.Exact(1, 1));
+        (DivergenceArm a, DivergenceArm b) = (result.Arms[0], result.Arms[1]);
+        Assert.That(DivergenceText.Answer(result with
+        {
+            Arms =
+            [
+                a with { HasHarmfulExposure = true, Roles = [a.Roles[0] with { Exposed = one }] },
+                b with { RunsWithDivergence = one, Roles = [b.Roles[0] with { Nodes = one }] },
+            ],
+        }), Does.StartWith("No node diverged under a (by chance). Under b, "));
+    }
+
+    private static Statement Said(JudgedStudy judged) => ResultText.Of(SetEvaluation.Of(judged));
+
+    private static Statement OfArms(JudgedStudy judged) => ResultText.Of(SetEvaluation.WithArms(
+        SetEvaluation.Of(judged), judged, [.. judged.Study.Sets.Select(set => new StudyArm(set, set, "hcu"))]) with
+    {
+        Divergence = MadeUpRuns.Result([.. judged.Study.Sets.Select(set => MadeUpRuns.Run([], set: set))]),
+    });
+}
