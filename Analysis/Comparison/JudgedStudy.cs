@@ -11,6 +11,15 @@ public sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictionary
 {
     public static readonly Criteria Usual = new([], new Dictionary<string, Margin>(StringComparer.Ordinal));
 
+    /// <summary>The committee of each set; empty unless their sizes differ.</summary>
+    public IReadOnlyList<CommitteeSize> Committees { get; init; } = [];
+
+    /// <summary>Whether two sets have the same committee, and so the same leaders under a seed.</summary>
+    internal bool ArePaired(string set, string other) => SizeOf(set) == SizeOf(other);
+
+    private int? SizeOf(string set) =>
+        Committees.FirstOrDefault(one => one.Set.Equals(set, StringComparison.Ordinal))?.ConsensusNodes;
+
     /// <summary>The same, where something has to: the median wait for finality if none is named.</summary>
     public Criteria Deciding => Decides.Count > 0 ? this : this with { Decides = [ArrivalObserver.FinalP50.Name] };
 
@@ -23,6 +32,12 @@ public sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictionary
     public double? MarginOf(MetricComparison metric) =>
         metric.Sets[0].Estimate is { } baseline ? Of(metric.Metric).Margin.InUnit(baseline.Value) : null;
 }
+
+/// <summary>The committee size of a parameter set.</summary>
+/// <param name="Set">The set.</param>
+/// <param name="ConsensusNodes">Its number of consensus nodes.</param>
+/// <param name="Settings">Its name without the size; empty if it has no other factor.</param>
+public sealed record CommitteeSize(string Set, int ConsensusNodes, string Settings);
 
 /// <summary>One set against another, mostly the baseline, by one metric.</summary>
 /// <param name="Figure">The set's own figure.</param>
@@ -43,6 +58,10 @@ public sealed record Judged(SetFigure Figure, Estimate? Difference, PairedSample
     public bool IsOfMost => !IsOfWindow && Judgement.IsOfMost(Claim, Sample?.N ?? 0);
 
     internal bool IsOfWindow { get; init; }
+
+    /// <summary>Whether the two sets have committees of different sizes, so that there is no difference to test.
+    /// </summary>
+    internal bool IsUnpaired { get; init; }
 }
 
 /// <summary>The sets of a scenario in another world.</summary>
@@ -120,10 +139,10 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
         MetricComparison[] metrics = [.. study.Metrics.OrderBy(metric => Decides(metric) ? 0 : 1)];
         int decisive = metrics.Count(Decides);
         Differences[][][] differences = [.. metrics.Select((metric, i) =>
-            Between(sets, metric.Metric, criteria.MarginOf(metric), i < decisive ? Math.Max(1, sets.Length - 1) : 1))];
+            Between(sets, metric, criteria, i < decisive ? Math.Max(1, sets.Length - 1) : 1))];
         Family family = new([.. differences.Select(metric => metric.SelectMany(pairs => pairs).ToArray())], decisive);
         JudgedMetric[] judged = [.. metrics.Select((metric, i) => Judge(metric, differences[i], family, criteria))];
-        return new JudgedStudy(study, Reserved(judged, sets), decisive, family.Claims,
+        return new JudgedStudy(study, Reserved(judged, study, sets, criteria), decisive, family.Claims,
             SequentialTest.Fewest(family.LeastEvidence),
             [.. sets.Select(set => BrokenRuns.Of(set.Runs))])
         {
@@ -145,6 +164,11 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
 
     /// <summary>The same runs by set.</summary>
     internal SetOfRuns[] Groups { get; private init; } = [];
+
+    /// <summary>The committees of its sets; empty unless their sizes differ.</summary>
+    public IReadOnlyList<CommitteeSize> Committees =>
+        Study.Sets.All(set => Criteria.ArePaired(set, Study.Sets[0])) ? [] :
+        [.. Study.Sets.Join(Criteria.Committees, set => set, one => one.Set, (_, one) => one, StringComparer.Ordinal)];
 
     /// <summary>The condition of these runs themselves.</summary>
     public string Condition { get; init; } = JudgedThere.Calm;
@@ -240,16 +264,18 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
     }
 
     /// <summary>Each of the first sets with all after it.</summary>
-    private static Differences[][] Between(SetOfRuns[] sets, MetricDefinition metric, double? margin, int first) =>
+    private static Differences[][] Between(SetOfRuns[] sets, MetricComparison metric, Criteria criteria, int first) =>
     [
-        .. sets.Take(first).Select((against, i) => sets.Skip(i + 1)
-            .Select(set => Differences.Of(set, against, set.CommonSeeds(against), metric, margin)).ToArray()),
+        .. sets.Take(first).Select((against, i) => sets.Skip(i + 1).Select(set =>
+            criteria.ArePaired(set.Name, against.Name)
+                ? Differences.Of(set, against, set.CommonSeeds(against), metric.Metric, criteria.MarginOf(metric))
+                : new Differences(null, null, 0, null, "")).ToArray()),
     ];
 
-    private static JudgedMetric[] Reserved(JudgedMetric[] judged, SetOfRuns[] sets)
+    private static JudgedMetric[] Reserved(JudgedMetric[] judged, Study study, SetOfRuns[] sets, Criteria criteria)
     {
-        double? margin = judged.Single(metric => metric.Metric == Standstill.Tells).Margin;
-        int[][] longer = [.. Between(sets, Standstill.Tells, margin, sets.Length - 1)
+        MetricComparison waits = study.Metrics.Single(metric => metric.Metric == Standstill.Tells);
+        int[][] longer = [.. Between(sets, waits, criteria, sets.Length - 1)
             .Select(against => against.Select(Standstill.Longer).ToArray())];
         return
         [
@@ -282,6 +308,7 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
             {
                 MeanBeside = pairs.Typical is { } typical ? SetFigure.Beside(typical, pairs.Sample!, margin) : null,
                 IsOfWindow = pairs.IsOfWindow,
+                IsUnpaired = !criteria.ArePaired(set.Set, against.Set),
             };
         }
     }

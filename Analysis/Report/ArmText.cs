@@ -61,29 +61,6 @@ internal sealed class ArmText(ScenarioResult result)
         }).WithImpact(divergence);
     }
 
-    /// <summary>A statement with the labels of arms instead of the names of their sets.</summary>
-    public static Statement Labelled(ScenarioResult result, Statement statement)
-    {
-        StudyArm[] renamed = [.. result.Arms.Where(arm => !Same(arm.Set, arm.Label))];
-        return renamed.Length == 0 ? statement : statement with
-        {
-            Answer = Text(statement.Answer),
-            Failures = [.. statement.Failures.Select(Text)],
-            Details = [.. statement.Details.Select(Text)],
-            Tables = [.. statement.Tables.Select(table => table with
-            {
-                Title = Text(table.Title),
-                Header = [.. table.Header.Select(Text)],
-                Rows = [.. table.Rows.Select(row => (string[])[.. row.Select(Text)])],
-            })],
-            Drawbacks = [.. statement.Drawbacks.Select(Text)],
-            Notes = [.. statement.Notes.Select(Text)],
-        };
-
-        string Text(string text) =>
-            renamed.Aggregate(text, (said, arm) => said.Replace(arm.Set, arm.Label, StringComparison.Ordinal));
-    }
-
     public static StudyArm ArmOf(ScenarioResult result, string set) => result.Arms.First(arm => Same(arm.Set, set));
 
     /// <summary>A mean for a sentence or a cell: whole percent for a share.</summary>

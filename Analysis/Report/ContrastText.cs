@@ -16,8 +16,9 @@ internal static class ContrastText
         contrast.MeanDifference ?? 0, contrast.Higher, contrast.Lower, contrast.Pairs);
 
     /// <inheritdoc cref="Verdict(Contrast)"/>
-    public static string Verdict(Judged judged) => Verdict(judged.Claim, judged.Difference?.Value,
-        judged.Sample?.Mean ?? 0, judged.Sample?.Above ?? 0, judged.Sample?.Below ?? 0, judged.Sample?.N ?? 0);
+    public static string Verdict(Judged judged) => judged.IsUnpaired ? CompareTable.Name(judged)
+        : Verdict(judged.Claim, judged.Difference?.Value, judged.Sample?.Mean ?? 0, judged.Sample?.Above ?? 0,
+            judged.Sample?.Below ?? 0, judged.Sample?.N ?? 0);
 
     public static Tone ToneOf(Claim verdict) =>
         verdict is Claim.Better ? Tone.Good : verdict is Claim.Worse ? Tone.Bad : Tone.Plain;

@@ -15,7 +15,11 @@ public static partial class ResultJson
     {
         // It is never embedded in HTML, and people read it too.
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
-        Converters = { new Names(), new Optional<Claim>(), new Optional<Stratum>(), new Optional<StructuralZero>() },
+        Converters =
+        {
+            new Names(), new Optional<Claim>(), new Optional<Stratum>(), new Optional<StructuralZero>(),
+            new Optional<SetPlace>(),
+        },
     };
 
     /// <summary>The document, which ends with a line break.</summary>

@@ -144,7 +144,9 @@ internal static class ResultTables
         }
     }
 
-    public static string PlaceText(ScenarioResult result, string set) => result.Decision!.PlaceOf(set).Place switch
+    public static string PlaceText(ScenarioResult result, string set) => PlaceText(result.Decision!.PlaceOf(set).Place);
+
+    public static string PlaceText(SetPlace place) => place switch
     {
         SetPlace.Winner => "best",
         SetPlace.Unbeaten => "unbeaten",
@@ -153,10 +155,10 @@ internal static class ResultTables
         SetPlace.Beaten => "beaten",
         SetPlace.BreaksLimit => "breaks limit",
         SetPlace.Halts => "halts",
-        var place => throw new InvalidOperationException($"{place} has no text"),
+        _ => throw new InvalidOperationException($"{place} has no text"),
     };
 
-    private static string Cell(ScenarioResult result, Digits amounts, MetricEstimate? one, bool hasInterval)
+    public static string Cell(ScenarioResult result, Digits amounts, MetricEstimate? one, bool hasInterval)
     {
         if (one?.Estimate is not { } estimate) return "-";
         string text = hasInterval ? amounts.CellWithInterval(estimate) : amounts.Cell(estimate);
@@ -170,7 +172,7 @@ internal static class ResultTables
             + (estimate.Runs == result.Seeds ? "" : Invariant($" (n={estimate.Runs})"));
     }
 
-    private static string Interval(ScenarioResult result) => result.Seeds < Median.Fewest ? "" : " (90% CI)";
+    public static string Interval(ScenarioResult result) => result.Seeds < Median.Fewest ? "" : " (90% CI)";
 
     private static string Title(string start, ScenarioResult result, MetricEstimate[] shown) =>
         $"{start} of {DivergenceText.Count(result.Seeds, "run")}"
@@ -179,7 +181,7 @@ internal static class ResultTables
             ? ", paired by seed"
             : "");
 
-    private static IEnumerable<string> Notes(ScenarioResult result, MetricEstimate[] shown)
+    public static IEnumerable<string> Notes(ScenarioResult result, MetricEstimate[] shown)
     {
         if (result.Seeds < Median.Fewest)
             yield return Invariant($"A confidence interval of a median needs {Median.Fewest} seeds.");

@@ -12,11 +12,12 @@ public static class ResultText
     /// <param name="isShort">Whether long lists of failures and sets are cut, as for a screen.</param>
     public static Statement Of(ScenarioResult result, bool isShort = true)
     {
+        result = new ArmLabels(result).Labelled();
         Statement statement = Body(result, isShort).WithOutages(result);
         string[] missing = result.Runs < result.PlannedRuns && result.Divergence is null
             ? [Invariant($"{result.Runs} of {result.PlannedRuns} planned runs have a result.")]
             : [];
-        return ArmText.Labelled(result, statement with
+        return statement with
         {
             Title = $"{result.Scenario}: {result.Question}",
             Size = statement.Size.Length > 0 ? statement.Size : Size(result),
@@ -30,7 +31,7 @@ public static class ResultText
                 .. ProblemText.Lines(result, problem => problem.Kind >= ProblemKind.ExpectationMissed, isShort),
             ],
             Notes = [.. missing, .. statement.Notes],
-        });
+        };
     }
 
     /// <summary>The same result with the first sentence of its statement.</summary>
@@ -65,6 +66,7 @@ public static class ResultText
             { Sensitivity: { } sensitivity } => SensitivityStatement.Of(result, sensitivity, isShort),
             { Robustness: { } robustness } => RobustnessStatement.Of(result, robustness, isShort),
             { Estimates.Count: 0 } => new Statement("") { Tables = ScoreTables(result.Scoreboard) },
+            { Committees: { } committees } => new CommitteeText(result, committees).Of(isShort),
             { Sets.Count: 1 } => SingleSetText.Of(result),
             _ => DecisionText.Of(result, isShort),
         };
@@ -74,7 +76,10 @@ public static class ResultText
         return rates.Then(own with { Answer = "", Details = [.. ExpectationText.Tally(result)], Notes = [] });
     }
 
-    private static string Size(ScenarioResult result) => Invariant($"{result.Nodes} nodes, ")
+    private static string Size(ScenarioResult result) =>
+        (result.Committees is { } all ? Invariant($"{all.Min(one => one.ConsensusNodes)} to ")
+            + Invariant($"{all.Max(one => one.ConsensusNodes)} consensus nodes, ")
+            : Invariant($"{result.Nodes} nodes, "))
         + (result.Sets.Count > 1
             ? $"{Count(result.Sets.Count, result.Kind is StudyKind.Map or StudyKind.Grid ? "cell" : "set")} x "
             : "")

@@ -246,7 +246,7 @@ public static class CompareTable
     }
 
     /// <summary>The name of a verdict, as files have it: a few seeds speak for most runs only.</summary>
-    public static string Name(Judged judged) => Name(judged.Claim, judged.IsOfMost);
+    public static string Name(Judged judged) => judged.IsUnpaired ? "unpaired" : Name(judged.Claim, judged.IsOfMost);
 
     /// <summary>The same of a verdict in another world.</summary>
     public static string Name(AnswerThere there) => Name(there.Claim ?? Claim.NotMeasured, there.IsOfMost);

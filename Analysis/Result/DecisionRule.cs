@@ -133,7 +133,8 @@ internal sealed class DecisionRule
     private Contrast[] Aims(string set, string other) =>
         [.. Contrast.Between(worlds, set, other, judged => judged.Metrics.Take(judged.Decisive))];
 
-    private SetPlace? Exclusion(string set)
+    /// <summary>Why a set is not eligible; null if it is.</summary>
+    public SetPlace? Exclusion(string set)
     {
         SetStanding? standing = limits?.Sets.FirstOrDefault(one => Same(one.Set, set));
         // Also if all sets halt: their metrics describe the time before it, and say nothing about the halts.

@@ -131,6 +131,11 @@ public sealed record ScenarioResult
     /// <summary>The recommendation or tie; null for one set, or without a primary metric.</summary>
     public Decision? Decision { get; init; }
 
+    /// <summary>Which committee sizes meet the limits; null unless the sizes differ. There is no decision then.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<CommitteeResult>? Committees { get; init; }
+
     /// <summary>The decision among the arms that flow-go has; null if the best arm is one of them.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Decision? BestInFlowGo { get; init; }

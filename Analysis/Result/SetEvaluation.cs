@@ -20,7 +20,8 @@ public static class SetEvaluation
         HashSet<string> wanted = new(
             (named ?? []).Concat(judged.Shortlist?.Limits.Select(limit => limit.Limit.Metric.Name) ?? []),
             StringComparer.Ordinal);
-        Decision? decision = sets.Count > 1 && judged.Decisive > 0 ? Decision.Of(judged) : null;
+        CommitteeResult[]? committees = CommitteeResult.Of(judged);
+        Decision? decision = sets.Count > 1 && judged.Decisive > 0 && committees is null ? Decision.Of(judged) : null;
         int runs = worlds.Sum(there => there.Judged.Runs.Count);
         return new ScenarioResult
         {
@@ -37,6 +38,7 @@ public static class SetEvaluation
             PrimaryMetrics = [.. judged.Metrics.Take(judged.Decisive).Select(metric => metric.Metric.Name)],
             HasDefaultMetric = hasDefault,
             Decision = decision,
+            Committees = committees,
             Drawbacks = decision is null ? [] : [.. DrawbacksOf(worlds, decision)],
             Limits = [.. judged.Shortlist?.Sets.SelectMany(LimitResult.Of) ?? []],
             Estimates = [.. InOrder(judged, wanted).SelectMany(metric => EstimatesOf(worlds, metric.Metric))],

@@ -21,12 +21,15 @@ public sealed record KeyNumber(string Label, string Value, string Note)
 internal sealed record SetBadge(string Set, string Text, Tone Tone)
 {
     public static IEnumerable<SetBadge> All(ScenarioResult result) =>
-        result.Decision?.Ranking.Select(one => Of(result, one.Set)) ?? [];
+        (result.Decision?.Ranking.Select(one => one.Set) ?? result.Committees?.Select(one => one.Set) ?? [])
+            .Select(set => Of(result, set)).Where(badge => badge.Text.Length > 0);
 
     public static SetBadge Of(ScenarioResult result, string set) =>
         result.Decision?.Ranking.FirstOrDefault(one => one.Set.Equals(set, StringComparison.Ordinal))?.Place switch
         {
-            null => new SetBadge(set, "", Tone.Plain),
+            null => result.Committees?.FirstOrDefault(one => one.Set.Equals(set, StringComparison.Ordinal)) is { } size
+                ? new SetBadge(set, CommitteeText.Standing(size), CommitteeText.ToneOf(size))
+                : new SetBadge(set, "", Tone.Plain),
             SetPlace.Winner => new SetBadge(set, $"★ {ResultTables.PlaceText(result, set)}", Tone.Good),
             SetPlace.BreaksLimit or SetPlace.Halts => new SetBadge(set, ResultTables.PlaceText(result, set), Tone.Bad),
             _ => new SetBadge(set, ResultTables.PlaceText(result, set), Tone.Plain),

@@ -56,7 +56,9 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     public Overview Whole(Lanes? lanes)
     {
         // Of two sets the answer describes the change from the baseline.
-        string subject = result.Sets.Count <= 2 ? result.Sets[^1] : result.Decision?.Leader ?? Ranked.First();
+        string subject = result.Committees?.MaxBy(one => (one.MeetsLimits, one.ConsensusNodes)) is { } largest
+            ? largest.Set
+            : result.Sets.Count <= 2 ? result.Sets[^1] : result.Decision?.Leader ?? Ranked.First();
         IEnumerable<KeyNumber> numbers = Numbers(subject, Basis);
         bool isAboutFinality = Metrics is [var first, ..]
             && (Same(first, ArrivalObserver.FinalP50.Name) || Same(first, ArrivalObserver.FinalP99.Name));
@@ -65,7 +67,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
         if (lanes is not null && lanes.Sets.Any(lane => lane.Halt is not null))
             return Overview.From(numbers, lanes, Values(), Differences(), limited, latency);
         if (result.Sets.Count == 1) return Overview.From(numbers, Values(), limited, Stages(), latency);
-        return result.Limits.Any(one => one.State is not LimitState.Met)
+        return result.Committees is not null || result.Limits.Any(one => one.State is not LimitState.Met)
             ? Overview.From(numbers, Values(), limited, Differences(), latency)
             : result.Sets.Count <= MostCurves && isAboutFinality && latency is not null
                 ? Overview.From(numbers, latency, Differences(), Values(), limited)
@@ -152,7 +154,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     public Intervals? Differences()
     {
         string[] sets = [.. Ranked.Where(set => !Same(set, Baseline))];
-        if (sets.Length == 0 || Metrics.Length == 0) return null;
+        if (sets.Length == 0 || Metrics.Length == 0 || result.Committees is not null) return null;
         bool isByCondition = sets.Length == 1 && result.Conditions.Count > 1;
         Series[] series = isByCondition ? [SeriesOf(sets[0])] : SeriesOfRows(sets);
         return new Intervals("Differences",

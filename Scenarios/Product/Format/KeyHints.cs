@@ -29,6 +29,7 @@ internal static class KeyHints
     /// <summary>A set has its flags and <c>constants</c> as keys of its own.</summary>
     public static string? InSet(YamlEntry entry)
     {
+        if (entry.Key.Text is "nodes") return "a set can vary only the committee size, as in 'consensus-nodes: 50'";
         if (entry is not { Key.Text: "parameters", Value: YamlMapping { Entries.Count: > 0 } written }) return null;
         ILookup<bool, YamlEntry> isConstant = written.Entries.ToLookup(one =>
             ParameterFormat.ConstantSettings.Any(setting => Nearest.IsSame(setting.Field.Key, one.Key.Text)));

@@ -139,7 +139,7 @@ public sealed record Scenario
 
     /// <summary>The scenario as one of its sets meets it.</summary>
     public Scenario In(ParameterSet set) =>
-        set is { Faults.Count: 0, Liars.Count: 0, Processing: null, Protocol: null, Upgrade: null }
+        set is { Faults.Count: 0, Liars.Count: 0, Processing: null, Protocol: null, Upgrade: null, Population: null }
             ? this
             : this with
             {
@@ -148,6 +148,8 @@ public sealed record Scenario
                 Processing = set.Processing ?? Processing,
                 Protocol = set.Protocol ?? Protocol,
                 Upgrade = set.Upgrade ?? Upgrade,
+                Nodes = set.Population?.Nodes ?? Nodes,
+                Network = set.Population?.Network ?? Network,
             };
 
     /// <summary>The metrics that answer its question, where they are written.</summary>
@@ -200,4 +202,10 @@ public sealed record ParameterSet(
 
     /// <summary>The software in this set; null for the scenario's.</summary>
     public WrittenUpgrade? Upgrade { get; init; }
+
+    /// <summary>The nodes of a set with its own committee size; null for the scenario's.</summary>
+    internal SetPopulation? Population { get; init; }
 }
+
+/// <summary>The nodes of one set, and the network between their regions.</summary>
+internal sealed record SetPopulation(IReadOnlyList<NodeSpec> Nodes, NetworkSpec Network);

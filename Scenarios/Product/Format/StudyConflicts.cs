@@ -65,6 +65,7 @@ internal static class StudyConflicts
                 + "screens are not a random sample; remove one of the two");
         foreach (YamlMapping set in scenario.Find("sets")?.Each.OfType<YamlMapping>() ?? []) RefuseInSet(set);
         RefuseDerivedProtocol(scenario.Find(SweepFormat.Sweep.Key));
+        RefuseCommittee(scenario.Find(SweepFormat.Sweep.Key));
         Refuse(scenario.Find(SweepFormat.Sweep.Key),
             key => EpochFormat.Section.Fields.Any(field => Nearest.IsSame(field.Key, key)), OneSchedule);
         foreach (YamlMapping condition in scenario.Find("conditions")?.Each.OfType<YamlMapping>() ?? [])
@@ -99,6 +100,7 @@ internal static class StudyConflicts
         Refuse(set, Derived.Contains,
             key => $"'upgrade-study' derives '{key}'; in a set, write what differs under 'upgrade-study'");
         Refuse(set, key => key is "epoch", OneSchedule);
+        RefuseCommittee(set);
         RefuseDerivedProtocol(set.Find("protocol"));
         YamlNode? study = set.Find(StudyFormat.InSet.Key);
         Refuse(study, CompressionFormat.InStudy.Key.Equals, key => $"'{key}' cannot differ between sets, as a "
@@ -106,6 +108,9 @@ internal static class StudyConflicts
         Refuse(study, RareCauseFormat.Key.Key.Equals, key => $"'{key}' cannot differ between sets, as it chooses the "
             + "seeds, which all sets share; write it in the scenario's 'upgrade-study'");
     }
+
+    private static void RefuseCommittee(YamlNode? section) =>
+        Refuse(section, key => Nearest.IsSame(SetFormat.ConsensusNodes.Key, key), _ => CommitteeFormat.NotInStudy);
 
     private static string OneSchedule(string key) => $"'{key}' cannot differ between the sets of an 'upgrade-study', "
         + "which share one activation time and height; write 'epoch: { target-view-time: … }' under the scenario, "

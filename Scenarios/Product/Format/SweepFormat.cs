@@ -27,7 +27,7 @@ public static class SweepFormat
     [
         .. EpochFields.Concat(ProtocolFormat.Single).Concat(ParameterFormat.FlagFields).Concat(Constants)
             .Select(field => field.Key),
-        .. StudyFactors.Names,
+        SetFormat.ConsensusNodes.Key, .. StudyFactors.Names,
     ]);
 
     public static readonly Field<IReadOnlyList<WrittenSet>> Sweep = new("sweep",
@@ -39,7 +39,8 @@ public static class SweepFormat
             (rows, node) => SetsOf(
                 [.. rows.Select(row => (row.Item1 with { Text = Parameter.Read(row.Item1) }, row.Item2))], node.At)),
         "One or two parameters with their values: { target-view-time: [600ms, 800ms] }. Every combination becomes a "
-        + "set that is named after its values and follows those under 'sets'. In an 'upgrade-study', every set and "
+        + "set that is named after its values and follows those under 'sets'. 'consensus-nodes' varies the committee "
+        + "size. In an 'upgrade-study', every set and "
         + $"strategy runs at every combination, and these are factors too: {string.Join(", ", StudyFactors.Names)}.");
 
     /// <summary>The name of the set that has some levels.</summary>
@@ -74,7 +75,7 @@ public static class SweepFormat
         entries.AddRange(Under(WorldFormat.Epoch, EpochFields));
         entries.AddRange(Under(WorldFormat.Protocol, ProtocolFormat.Single));
         entries.AddRange(Under(ParameterFormat.Constants, Constants));
-        entries.AddRange(chosen.Where(one => IsOf(one.Key, ParameterFormat.FlagFields))
+        entries.AddRange(chosen.Where(one => IsOf(one.Key, [.. ParameterFormat.FlagFields, SetFormat.ConsensusNodes]))
             .Select(one => new YamlEntry(one.Key, one.Value)));
         return SetFormat.Section.Read(
             new YamlMapping(at, entries).With(StudyFormat.InSet.Key, StudyFactors.Override(levels))) with
@@ -114,13 +115,16 @@ public sealed record WrittenSet(string Name, YamlScalar NameAt, YamlNode? Epoch,
     /// <summary>Its own <c>state</c>; null for the scenario's.</summary>
     internal YamlNode? State { get; init; }
 
+    /// <summary>Its own committee size; null for the scenario's.</summary>
+    internal YamlNode? ConsensusNodes { get; init; }
+
     /// <summary>Its value of each factor of a sweep; empty if it is in none.</summary>
     internal IReadOnlyList<YamlEntry> Levels { get; init; } = [];
 
     /// <summary>Its keys other than the name and the parameters.</summary>
     internal YamlMapping Sections => Yaml.Mapping((WorldFormat.Epoch.Key, Epoch), (WorldFormat.Protocol.Key, Protocol),
         (WorldFormat.Processing.Key, Processing), ("state", State), ("upgrade", Upgrade),
-        (StudyFormat.InSet.Key, Study));
+        (StudyFormat.InSet.Key, Study), (SetFormat.ConsensusNodes.Key, ConsensusNodes));
 }
 
 /// <summary>An entry of <c>sets</c>.</summary>
@@ -135,9 +139,15 @@ public static class SetFormat
     private static readonly Field<WrittenState> State = new("state", StateFormat.Shape,
         "Replaces the scenario's 'state'. A set takes values only, not a snapshot file.");
 
+    internal static readonly ScalarShape<long> Size = Scalars.Whole(1, 10_000);
+
+    internal static readonly Field<long> ConsensusNodes = new("consensus-nodes", Size,
+        "Overrides the number of consensus nodes. Sets of different sizes are not paired, so the answer says which "
+        + "meet the 'limits', and names no winner.");
+
     public static readonly Section<WrittenSet> Section = new("a parameter set",
         [Name, .. ParameterFormat.Written, WorldFormat.Epoch, WorldFormat.Protocol,
-            WorldFormat.Processing, State, Upgrade, StudyFormat.InSet], Build)
+            WorldFormat.Processing, State, Upgrade, StudyFormat.InSet, ConsensusNodes], Build)
     {
         KeyAdvice = KeyHints.InSet,
     };
@@ -161,6 +171,7 @@ public static class SetFormat
         {
             Notes = [.. Flags.Notes(parameters)],
             State = at.Node(State),
+            ConsensusNodes = at.Or(ConsensusNodes, 0) > 0 ? at.Node(ConsensusNodes) : null,
             Upgrade = at.Layer(Upgrade),
             Study = at.Layer(StudyFormat.InSet),
         };

@@ -88,8 +88,9 @@ public static class PlanText
             to.Write(Line($"  map: {map.X.Levels.Count} × {map.Y.Levels.Count} cells, {map.Outcome.Text}"));
     }
 
-    private static string NodesOf(Scenario scenario) => FormattableString.Invariant(
-        $"{scenario.Profile}, {Words.Count(scenario.Nodes.Count, "node")} ({ByRole(scenario.Nodes)})");
+    private static string NodesOf(Scenario scenario) => scenario.Sets.Any(set => set.Population is not null)
+        ? $"{scenario.Profile}, nodes by set"
+        : $"{scenario.Profile}, {Words.Count(scenario.Nodes.Count, "node")} ({ByRole(scenario.Nodes)})";
 
     private static void WriteWorld(TextWriter to, Scenario scenario)
     {
@@ -204,6 +205,7 @@ public static class PlanText
         (decimal target, ulong views) = (set.Epoch.TargetViewTime, set.Epoch.Views);
         to.Write(Line($"  {set.Name}: target view time {target:0.######} s, epochs of {views} views"));
         to.Write(seeds);
+        if (set.Population is { Nodes: var nodes }) to.Write(Line($"    nodes: {ByRole(nodes)}"));
         to.Write(Line($"    {Flags.Format(set.Parameters)}"));
         string constants = ChangedConstants(set.Parameters);
         if (constants.Length > 0) to.Write(Line($"    constants changed: {constants}"));

@@ -1,4 +1,5 @@
 using System.Text;
+using FlowSim.Analysis.Comparison;
 using FlowSim.HotStuff;
 using FlowSim.Network;
 using FlowSim.Scenarios.Format;
@@ -166,12 +167,21 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         RttMatrix matrix = Population.MatrixOf(network, files);
         WrittenNodes who = world.Read(NodesFormat.Shape, WorldFormat.Nodes);
         NodeList? list = who.List is { } path ? NodeList.Read(files.Include(path), text.Source) : null;
-        IReadOnlyList<NodeSpec> nodes = Population.Of(who, list, network, matrix, files);
-        if (!isOwn)
-            matrix = matrix.UpTo(text.Liars.Select(liar => liar.TwinRegion).OfType<YamlScalar>().Select(matrix.IndexOf)
-                .Concat(nodes.Select(node => node.Region)).Max());
+        CommitteeSize[] committees = text.Map is null ? CommitteeFormat.Of(text.Sets, who) : [];
+        CommitteeFormat.Check(text, format, committees, who);
+        RttMatrix Regions(IReadOnlyList<NodeSpec> all) => isOwn ? matrix : matrix.UpTo(text.Liars
+            .Select(liar => liar.TwinRegion).OfType<YamlScalar>().Select(matrix.IndexOf)
+            .Concat(all.Select(node => node.Region)).Max());
+        SetPopulation PopulationOf(WrittenSet set)
+        {
+            IReadOnlyList<NodeSpec> all =
+                Population.Of(CommitteeFormat.Resized(who, set), list, network, matrix, files);
+            return new SetPopulation(all, network.Over(Regions(all)));
+        }
+
+        (IReadOnlyList<NodeSpec> nodes, NetworkSpec links) = PopulationOf(text.Sets[0]);
         ScenarioGrid? grid = text.Grid is null ? null : ScenarioGrid.Of(text.Grid, world.Upgrade);
-        IReadOnlyList<ParameterSet> sets = CellsOf(text, grid, world);
+        IReadOnlyList<ParameterSet> sets = CellsOf(text, grid, world, PopulationOf);
         WrittenProtocol? protocol = text.Grid is null ? world.Protocol() : null;
         // What all sets override may be incomplete.
         WrittenUpgrade? upgrade = sets.Any(set => set.Upgrade is null) ? world.Upgrade() : null;
@@ -186,7 +196,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             Notes =
             [
                 .. YamlMistake.CutAt(files.Root, text.QuestionAt), .. matrix.Notes, .. list?.Notes ?? [],
-                .. network.Notes(matrix, nodes), .. text.Expanded?.Notes ?? [], .. saved?.Notes ?? [],
+                .. network.Notes(Regions(nodes), nodes), .. text.Expanded?.Notes ?? [], .. saved?.Notes ?? [],
                 .. Flags.Notes(text.World.Find(WorldFormat.Parameters.Key)), .. text.Sets.SelectMany(set => set.Notes),
                 .. AmbiguousNumbers.Notes(text.Source),
             ],
@@ -197,7 +207,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             Arms = text.Expanded?.Arms ?? [],
             ArmMechanisms = text.Expanded?.ArmMechanisms ?? [],
             OrderingArms = text.Expanded?.OrderingArms ?? [],
-            Network = network.Over(matrix),
+            Network = links,
             Written = world.Written,
             Processing = world.Processing(),
             Pipeline = world.PipelineFor(nodes, isNeeded: protocol is not null || grid is not null),
@@ -227,7 +237,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             MayHalt = text.MayHalt ?? format.MayHalt,
             Decides = text.Decides,
             Limits = text.Limits,
-            Criteria = text.Criteria,
+            Criteria = text.Criteria with { Committees = committees },
             Tune = text.Tune,
             Unchecked = skipped,
         };
@@ -235,7 +245,8 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         if (text.DivergenceWindow?.LastHeight is { } last
             && text.Source?.Find(DivergenceWindowFormat.Key.Key) is { } window)
             PlannedLength.Of(scenario).Refuse(window.At, "last height", last);
-        ParameterSet[] alike = [.. scenario.Sets.Where(set => set is { Protocol: null, Upgrade: null })];
+        ParameterSet[] alike =
+            [.. scenario.Sets.Where(set => set is { Protocol: null, Upgrade: null, Population: null })];
         if (alike.Length > 0) RefuseWorld(scenario with { Sets = alike });
         foreach (ParameterSet set in scenario.Sets)
         {
@@ -257,9 +268,12 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         foreach (ulong seed in scenario.Seeds.Take(1_000)) ResolvedScenario.Under(scenario, seed);
     }
 
-    private static IReadOnlyList<ParameterSet> CellsOf(WrittenScenario text, ScenarioGrid? grid, WorldLayers world)
+    private static IReadOnlyList<ParameterSet> CellsOf(
+        WrittenScenario text, ScenarioGrid? grid, WorldLayers world, Func<WrittenSet, SetPopulation> populationOf)
     {
-        List<ParameterSet> sets = SetsOf(text, world);
+        bool isResized = text.Sets.Any(set => set.ConsensusNodes is not null);
+        List<ParameterSet> sets = [.. SetsOf(text, world).Zip(text.Sets,
+            (set, written) => isResized ? set with { Population = populationOf(written) } : set)];
         return text.Map is { } map ? new ScenarioMap(map).Cells(sets)
             : grid?.Cells(sets[0], over => world.Protocol([text.Sets[0].Protocol, .. over]), world.Upgrade) ?? sets;
     }

@@ -1,6 +1,7 @@
 using System.Threading;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Report;
+using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Running;
@@ -29,6 +30,7 @@ public sealed class AuditCommand(
             if (on.Scenario is not { ComparesSets: true, Sets.Count: > 1 })
                 throw new ScenarioException(
                     $"scenario {on.Scenario.Name} has no sets to compare; choose another with --scenario");
+            CommitteeFormat.RefuseFor("An audit", on.Scenario);
             batch.Attempt(() =>
             {
                 var audit = Audit.Of(on.Comparable, on.Scenario.Criteria, studies, mostSeeds, cancel);

@@ -44,6 +44,7 @@ public sealed class CompareCommand(
         if (compare.MostSeeds is null) return Make(file, run.Selection, cancel).Code;
         int code = ExitCode.Ok;
         Scenario[] scenarios = [.. run.Selection.Of(Plan.Of(file)).Select(of => of.Scenario).Distinct()];
+        Array.ForEach(scenarios, scenario => CommitteeFormat.RefuseFor("--until-decided", scenario));
         if (Array.Find(scenarios, one => one.Criteria.Decides.Count == 0) is { } silent)
             throw new ScenarioException($"--until-decided: scenario {silent.Name} has no primary metric; "
                 + "add for instance 'decides: [wait-to-finality-p50]', or pick another with --scenario");

@@ -31,7 +31,7 @@ internal static class DivergenceEvaluation
             .. sets.Select(set => new ArmRuns(
                 scenario.Grid is null ? set.Key : string.Join('+', parts.Select(i => ScenarioGrid.PartsOf(set.Key)[i])),
                 [.. set.Select(run => run.Record.Measurement)], scenario.Seeds.Count, DrawbackOf(set.First().Run))
-            { Nodes = set.First().Run.Scenario.Nodes, Plans = [.. set.Select(run => run.Run.Spec)] }),
+            { Nodes = set.First().Run.Met.Nodes, Plans = [.. set.Select(run => run.Run.Spec)] }),
         ];
         var result = DivergenceResult.Of(scenario.Name, PlannedWindow.Of(planned), scenario.Nodes, arms) with
         {

@@ -118,7 +118,7 @@ internal static class ReportFiles
             reports.Figure("controller-error", () => ScenarioPlots.ControllerError(runs));
             reports.Figure("finality", () => ScenarioPlots.Finality(runs));
         }
-        else if (outcome is { Report: ReportKind.Compare, Tables: null })
+        else if (outcome is { Report: ReportKind.Compare, Tables: null, Result.Committees: null })
         {
             HashSet<MetricDefinition> drawn = outcome.Shown is { } isShown
                 ? [.. Listed(judged).Where(isShown.Invoke)]
@@ -129,7 +129,8 @@ internal static class ReportFiles
 
     /// <summary>The table of all metrics that some set measured.</summary>
     public static SummaryTable TableOf(JudgedStudy judged) =>
-        judged.Study.Sets.Count == 1 ? SummaryTable.Of(judged.Study) : CompareTable.Of(judged, Listed(judged).Contains);
+        judged.Study.Sets.Count == 1 || judged.Committees.Count > 0 ? SummaryTable.Of(judged.Study)
+        : CompareTable.Of(judged, Listed(judged).Contains);
 
     public static HashSet<MetricDefinition> Listed(JudgedStudy judged) =>
         [.. judged.Study.Metrics.Where(SummaryTable.IsListed).Select(comparison => comparison.Metric)];

@@ -150,6 +150,7 @@ internal sealed class VariedWorlds
         if (Array.Find(scenarios, one => !one.ComparesSets) is { } cells)
             throw new ScenarioException($"scenario {cells.Name} is a {cells.CellKind}, which has no single answer; "
                 + "choose another with --scenario");
+        Array.ForEach(scenarios, scenario => CommitteeFormat.RefuseFor("A test of the assumptions", scenario));
         Array.ForEach(scenarios, check);
         return scenarios.Aggregate(ExitCode.Ok, (code, scenario) =>
             code > ExitCode.ExpectationMissed ? code : Math.Max(code, vary(file, scenario)));

@@ -36,7 +36,7 @@ public static class Beginning
         foreach (string key in OfReports) written = written.With(key, null);
         return written
             .With("question", question)
-            .With("nodes", Nodes(scenario, written.Find("nodes")))
+            .With("nodes", Nodes(run.Met, written.Find("nodes")))
             .With("epoch", Epoch(run.Set.Epoch, set.Epoch, written.Find("epoch")))
             .With("seeds", Yaml.List(run.Spec.Seed))
             .With("warmup-views", scenario.WarmupViews)
@@ -89,7 +89,8 @@ public static class Beginning
         ("name", Is(set.Name, SetFormat.DefaultName)
             || written?.Each.OfType<YamlMapping>().Any(one => one.Find("name")?.At == set.NameAt.At) == true
                 ? set.Name
-                : "swept")).With(set.Sections.With("epoch", null)).With(set.Parameters);
+                : "swept")).With(set.Sections.With("epoch", null).With(SetFormat.ConsensusNodes.Key, null))
+        .With(set.Parameters);
 
     /// <summary>What is expected of the set, under any of its names.</summary>
     private static IEnumerable<YamlMapping> Expectations(YamlNode? written, params string[] names) =>

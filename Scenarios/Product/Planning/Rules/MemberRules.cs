@@ -82,7 +82,7 @@ internal static class MemberRules
             if (set.Epoch.Leaders is not { } leaders) continue;
             if (scenario.In(set).Protocol is not null)
                 throw leaders.At.Error("with a protocol section leaders are selected by weight; remove 'leaders'");
-            Turns.Of(leaders, scenario.Nodes, seed: 0);
+            Turns.Of(leaders, scenario.In(set).Nodes, seed: 0);
         }
     }
 

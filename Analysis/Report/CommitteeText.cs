@@ -1,0 +1,161 @@
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+using static FlowSim.Analysis.Report.DivergenceText;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The statement of a scenario that varies the committee size: which sizes meet the limits.</summary>
+internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<CommitteeResult> committees)
+{
+    private const int MostMetrics = 3;
+
+    /// <summary>The sets that differ only in size, each line by rising size.</summary>
+    private readonly CommitteeResult[][] lines =
+    [
+        .. committees.GroupBy(one => committees.DistinctBy(set => set.ConsensusNodes).Count() == committees.Count
+            ? "" : one.Settings, StringComparer.Ordinal)
+            .Select(line => line.OrderBy(one => one.ConsensusNodes).ToArray()),
+    ];
+
+    private bool HasLimits => committees[0].MeetsLimits is not null;
+
+    /// <summary>The metrics that the scenario names, or else the latency that users of the network notice.</summary>
+    private string[] Metrics =>
+    [
+        .. result.PrimaryMetrics.Append(result.PrimaryMetrics.Count > 0 ? null : ArrivalObserver.FinalP50.Name)
+            .Concat(result.Estimates.Select(one => one.Metric)).OfType<string>().Distinct(StringComparer.Ordinal)
+            .Where(metric => result.Find(metric, result.Sets[0]) is not null)
+            .Take(Math.Max(MostMetrics, result.PrimaryMetrics.Count)),
+    ];
+
+    /// <summary>How a set stands to the limits, for a cell or a badge; empty without limits and problems.</summary>
+    public static string Standing(CommitteeResult set) =>
+        set.Exclusion is { } place ? ResultTables.PlaceText(place) : set.MeetsLimits is true ? "meets limits" : "";
+
+    public static Tone ToneOf(CommitteeResult set) => set.Exclusion is SetPlace.BreaksLimit or SetPlace.Halts ? Tone.Bad
+        : set.MeetsLimits is true ? Tone.Good
+        : Tone.Plain;
+
+    public Statement Of(bool isShort) => new(HasLimits ? Supported() : ExpectationText.Answer(result) ?? Trend())
+    {
+        Details =
+        [
+            .. HasLimits && lines.Length > 1
+                ? lines.Select(line => $"With {line[0].Settings}, {Support(line)}.")
+                : [],
+            .. LimitText.Exclusions(result, [.. committees.Select(one => one.Placed)], isShort),
+            .. committees.Any(one => one.Exclusion is SetPlace.LimitUnconfirmed)
+                ? [$"Some limits are not confirmed: {LimitText.Advice(result)}."]
+                : (string[])[],
+            .. HasLimits ? (string[])[] : ["To see which sizes these settings support, add 'limits', such as "
+                + "{ metric: epoch-end-error, within: 1s }."],
+            .. ExpectationText.Tally(result),
+        ],
+        Tables = [Table()],
+        Drawbacks = [.. LimitText.RareBreaches(result,
+            [.. committees.Where(one => one.MeetsLimits is true).Select(one => one.Set)])],
+        Notes =
+        [
+            "Committees of different sizes have different leaders. Their runs are not paired, so no size wins.",
+            ContrastText.Evidence(null, result.Seeds),
+        ],
+    };
+
+    private static string Sizes(IEnumerable<CommitteeResult> sets, string word) =>
+        Joined(sets.Select(one => one.ConsensusNodes).Distinct().Select(size => Invariant($"{size}")), word);
+
+    private static CommitteeResult[] Met(IEnumerable<CommitteeResult> sets) =>
+        [.. sets.Where(one => one.MeetsLimits is true)];
+
+    /// <summary>For instance <c>the limits are met with 50 and 94 consensus nodes, but broken with 200</c>.</summary>
+    private static string Support(CommitteeResult[] line)
+    {
+        string[] others =
+        [
+            .. from same in line.Where(one => one.Exclusion is not null).GroupBy(one => one.Exclusion)
+               orderby same.Key
+               select same.Key switch
+               {
+                   SetPlace.BreaksLimit => "one is broken",
+                   SetPlace.Halts => "the chain halts",
+                   SetPlace.MissingRuns => "runs are missing",
+                   _ => "one is not confirmed",
+               } + $" with {Sizes(same, "and")}",
+        ];
+        return Met(line) is not [_, ..] met
+            ? $"no size is shown to meet the limits: {Joined(others, "and")} consensus nodes"
+            : others.Length == 0 ? $"the limits are met at every size: {Sizes(met, "and")} consensus nodes"
+            : $"the limits are met with {Sizes(met, "and")} consensus nodes, but {Joined(others, "and")}";
+    }
+
+    private string Supported()
+    {
+        CommitteeResult[] met = Met(committees);
+        if (met.Length == 0 && lines.Length > 1)
+            return "No size is shown to meet the limits, with any of the settings.";
+        string count = met.Length == 0 ? "No size is shown to meet the limits."
+            : Invariant($"{met.Length} of {committees.Count} {(lines.Length > 1 ? "combinations" : "sizes")} meet the ")
+                + Invariant($"limits; the largest has {met.Max(one => one.ConsensusNodes)} consensus nodes.");
+        if (lines is [var only])
+            return OutageText.LeavingRoom(result, [$"{Digits.Capitalized(Support(only))}.", count]);
+        IEnumerable<string> each =
+            from line in lines
+            group line[0].Settings by Met(line) is [_, ..] some ? $"{Sizes(some, "and")} nodes" : "no size" into same
+            select $"{same.Key} with {Joined(same, "or")}";
+        return OutageText.LeavingRoom(result,
+            [$"Committee sizes that meet the limits: {string.Join("; ", each)}.", count]);
+    }
+
+    /// <summary>Without limits: a halt, or else the first metric by size.</summary>
+    private string Trend()
+    {
+        if (committees.Where(one => one.Exclusion is SetPlace.Halts).ToArray() is [_, ..] halted)
+        {
+            return Statement.Fitting($"The chain halts in some runs of {Joined(halted.Select(one => one.Set), "and")}.",
+                Invariant($"The chain halts in some runs of {halted.Length} of {committees.Count} sets."));
+        }
+
+        string metric = Metrics[0];
+        (int Size, IntervalEstimate Value)[] points =
+        [
+            .. from one in lines[0]
+               let estimate = result.Find(metric, one.Set)?.Estimate
+               where estimate is not null
+               select (one.ConsensusNodes, estimate),
+        ];
+        if (points.Length == 0) return $"No run measured {metric}; name another metric under 'decides'.";
+        Digits amounts = new(metric, points.Select(one => (double?)one.Value.Value));
+        string start = lines.Length > 1 ? $"With {lines[0][0].Settings}, {amounts.Subject}"
+            : Digits.Capitalized(amounts.Subject);
+        return OutageText.LeavingRoom(result, [Sentence(points), Sentence([points[0], points[^1]])]);
+
+        string Sentence((int Size, IntervalEstimate Value)[] some) => $"{start} " + Joined(some.Select((one, i) =>
+            Invariant($"{amounts.Text(one.Value)} at {one.Size}{(i == 0 ? " consensus nodes" : "")}")), "and") + ".";
+    }
+
+    private SummaryTable Table()
+    {
+        string[] metrics = Metrics;
+        MetricEstimate[] shown =
+            [.. result.Estimates.Where(one => metrics.Contains(one.Metric, StringComparer.Ordinal))];
+        Digits[] amounts = [.. metrics.Select(metric => new Digits(metric, shown
+            .Where(one => one.Metric.Equals(metric, StringComparison.Ordinal)).Select(one => one.Estimate?.Value)))];
+        (string Condition, CommitteeResult Set)[] rows =
+            [.. result.Conditions.SelectMany(condition => lines.SelectMany(line => line), (one, set) => (one, set))];
+        bool hasStanding = committees.Any(one => Standing(one).Length > 0);
+        return new SummaryTable($"Medians of {Count(result.Seeds, "run")}{ResultTables.Interval(result)}, not paired",
+            ["", .. amounts.Select(one => one.Label), .. hasStanding ? ["overall"] : (string[])[]],
+            [
+                .. rows.Select(row => (string[])
+                [
+                    (result.Conditions.Count > 1 ? Digits.Heading(row.Condition) + PlainTable.GroupMark : "")
+                        + row.Set.Set,
+                    .. metrics.Select((metric, i) => ResultTables.Cell(
+                        result, amounts[i], result.Find(metric, row.Set.Set, row.Condition), hasInterval: true)),
+                    .. hasStanding ? [Standing(row.Set)] : (string[])[],
+                ]),
+            ], [.. ResultTables.Notes(result, [.. shown.Select(one => one with { VersusBaseline = null })])])
+        { Tones = [.. rows.Select(row => ToneOf(row.Set))] };
+    }
+}

@@ -1,0 +1,70 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>Sets with their own <c>consensus-nodes</c>. Committees of different sizes draw different leaders, so their
+/// runs are not paired.</summary>
+internal static class CommitteeFormat
+{
+    private const string Unpaired = "committees of different sizes have different leaders and are not paired";
+
+    private static string Key => SetFormat.ConsensusNodes.Key;
+
+    /// <summary>Why an upgrade study refuses the key.</summary>
+    public static string NotInStudy => $"'{Key}' cannot vary in an 'upgrade-study', whose arms share one rollout and "
+        + $"are compared seed by seed: {Unpaired}; write a scenario for each size";
+
+    /// <summary>The scenario's nodes with the committee size of a set.</summary>
+    public static WrittenNodes Resized(WrittenNodes nodes, WrittenSet set) => nodes with
+    {
+        Counts = [.. nodes.Counts.Select(one => one.Role == Role.Consensus ? (one.Role, SizeOf(set, nodes)) : one)],
+    };
+
+    /// <summary>The committee of each set; empty unless their sizes differ.</summary>
+    public static CommitteeSize[] Of(IReadOnlyList<WrittenSet> written, WrittenNodes nodes) =>
+        written.Select(set => new CommitteeSize(set.Name, SizeOf(set, nodes), SettingsOf(set))).ToArray() is var all
+            && all.DistinctBy(one => one.ConsensusNodes).Count() > 1 ? all : [];
+
+    /// <summary>Refuses what needs paired sets, or sets the size itself.</summary>
+    public static void Check(
+        WrittenScenario scenario, FileFormat format, IReadOnlyList<CommitteeSize> committees, WrittenNodes nodes)
+    {
+        if (scenario.Sets.FirstOrDefault(set => set.ConsensusNodes is not null) is not { ConsensusNodes.At: var at })
+            return;
+        if (format.Number == 1)
+            throw at.Error($"'{Key}' needs 'format: 2', as format 1 gives nodes the same numbers in all sets");
+        if (nodes.List is not null)
+            throw at.Error($"'{Key}' cannot resize the node list {nodes.List.Text}; write counts under 'nodes'");
+        if (scenario.Tune is not null)
+            throw at.Error($"'tune' searches with one committee; write its size under 'nodes', and remove '{Key}'");
+        foreach (OtherWorld condition in scenario.Conditions)
+        {
+            YamlNode? own = condition.World.Find(WorldFormat.Nodes.Key);
+            if ((own is YamlMapping counts ? counts.Find(NodesFormat.NameOf(Role.Consensus)) : own) is { } size)
+                throw size.At.Error($"'{Key}' sets the committee size under every condition; remove one of the two");
+        }
+
+        if (committees.Count == 0) return;
+        if (scenario.Challenge is [var challenge, ..])
+            throw challenge.At.Error($"'challenge' needs a verdict to test, but {Unpaired}; remove it");
+        if (scenario.Limits.Select(limit => limit.Than).OfType<YamlScalar>().FirstOrDefault() is { } than)
+            throw than.At.Error($"'than' limits a paired difference, but {Unpaired}; limit the metric itself");
+    }
+
+    /// <summary>Refuses a command that needs paired verdicts.</summary>
+    public static void RefuseFor(string command, Scenario scenario)
+    {
+        if (scenario.Criteria.Committees.Count > 0)
+            throw new ScenarioException($"scenario {scenario.Name} varies '{Key}'. {command} needs paired verdicts, "
+                + $"but {Unpaired}; use 'flowsim run', or write one size");
+    }
+
+    private static int SizeOf(WrittenSet set, WrittenNodes nodes) => set.ConsensusNodes is { } own
+        ? (int)SetFormat.Size.Read(own)
+        : nodes.Counts.FirstOrDefault(one => one.Role == Role.Consensus).Count;
+
+    /// <summary>What tells a set from the others of its size.</summary>
+    private static string SettingsOf(WrittenSet set) => set.Levels.Count == 0 ? set.Name
+        : SweepFormat.NameOf(set.Levels.Where(level => !level.Key.Text.Equals(Key, StringComparison.Ordinal)));
+}

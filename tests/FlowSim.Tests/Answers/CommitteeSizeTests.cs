@@ -1,0 +1,122 @@
+using System.Text.Json;
+using FlowSim.Tests.Scenarios;
+
+namespace FlowSim.Tests.Answers;
+
+/// <summary>A sweep of the committee size says which sizes meet the limits, and compares none with another.</summary>
+public sealed class CommitteeSizeTests
+{
+    private const string Base = """
+        format: 2
+        scenarios:
+          - name: tiny
+            question: Which committee sizes do these settings support?
+            profile: mainnet-2024
+            nodes: { collection: 0, execution: 0, verification: 0, access: 0 }
+            epoch: { views: 40, target-view-time: 800ms }
+            seeds: 1..5
+            duration: { epochs: 1 }
+
+        """;
+
+    private const string Sizes = Base + "    sweep: { consensus-nodes: [3, 5, 12] }\n";
+
+    /// <summary>Three nodes have no quorum without the offline one. Of five, it leads every fifth view.</summary>
+    private const string Limited = Sizes + """
+            faults: [ { crash: { role: consensus, count: 1 }, during: 5s.. } ]
+            may-halt: true
+            limits: [ { metric: messages-per-block, max: 60 } ]
+
+        """;
+
+    [Test]
+    public void A_size_has_the_runs_of_a_scenario_with_that_many_nodes()
+    {
+        IReadOnlyList<PlannedRun> swept = Plan.Of(ScenarioFile.Of("s.yaml", Sizes));
+        foreach (string size in (string[])["3", "12"])
+        {
+            string alone = Base.Replace("nodes: {", $"nodes: {{ consensus: {size},", StringComparison.Ordinal);
+            Assert.That(swept.Where(run => run.Set.Name.Equals($"consensus-nodes={size}", StringComparison.Ordinal))
+                .Select(run => run.Id), Is.EqualTo(Plan.Of(ScenarioFile.Of("s.yaml", alone)).Select(run => run.Id)));
+        }
+    }
+
+    [Test]
+    [Long]
+    public void Every_format_says_which_sizes_meet_the_limits()
+    {
+        using Tiny tiny = new(Limited);
+        foreach (string shard in (string[])["1/2", "2/2"]) tiny.Run("--shard", shard);
+        (int code, string output, string error) = tiny.Call("compare", "--workers", "1");
+        Assert.That(code, Is.Zero, error);
+        JsonElement result = tiny.Result();
+        Assert.That(result.All("committees").Select(one => (one.GetProperty("consensusNodes").GetInt32(),
+                one.GetProperty("meetsLimits").GetBoolean(), one.Text("exclusion"))),
+            Is.EqualTo(new[] { (3, false, "halts"), (5, true, null), (12, false, "breaks-limit") }), output);
+        Assert.That(result.Part("decision"), Is.Null);
+        Assert.That(result.All("contrasts"), Is.Empty);
+        Assert.That(result.All("estimates").Select(one => one.Part("versusBaseline")), Is.All.Null);
+        const string Answer =
+            "The limits are met with 5 consensus nodes, but one is broken with 12 and the chain halts with 3.";
+        Assert.That((result.Text("answer"), tiny.Html().Texts("answer")[0]), Is.EqualTo((Answer, Answer)));
+        Assert.That(output, Does.Contain(Answer).And.Contain("0 runs simulated"));
+        Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "compare.md")), Does.Contain(Answer));
+        Assert.That(File.ReadAllLines(Path.Combine(tiny.Derived, "compare.csv"))
+            .Where(line => line.Contains(",consensus-nodes=12,", StringComparison.Ordinal)),
+            Is.Not.Empty.And.All.Contain(",unpaired,"));
+    }
+
+    [Test]
+    [Long]
+    public void Crossed_with_a_parameter_only_equal_sizes_are_paired()
+    {
+        ScenarioResult result = Simulate.Yaml(Base + """
+                sweep: { consensus-nodes: [4, 7], target-view-time: [600ms, 800ms] }
+                limits: [ { metric: mean-view-time, max: 0.7 } ]
+            """).Scenarios.Single();
+        Assert.That(result.Answer,
+            Is.EqualTo("Committee sizes that meet the limits: 4 and 7 nodes with 600ms; no size with 800ms."));
+        Assert.That(result.Estimates.Select(one => one.VersusBaseline?.Set).OfType<string>(),
+            Is.Not.Empty.And.All.EqualTo("consensus-nodes=4+800ms"));
+    }
+
+    [Test]
+    [Long]
+    public void Without_limits_the_answer_gives_the_metric_by_size() => Assert.That(
+        Simulate.Yaml(Sizes.Replace("1..5", "[1]", StringComparison.Ordinal)).Scenarios.Single().Answer,
+        Does.Match(@"^Median finality latency is \S+ s at 3 consensus nodes, \S+ s at 5 and \S+ s at 12\.$"));
+
+    [Test]
+    public void A_live_candidate_keeps_the_sizes()
+    {
+        var file = ScenarioFile.Of("s.yaml", Sizes);
+        LiveDraft draft = new LiveScenario(file, file.Scenarios[0], Plan.Of(file)).Draft(new LiveEdits
+        {
+            Values = [new ControlValue(ParameterControls.All[0], "1")],
+            From = "consensus-nodes=5",
+        });
+        Assert.That(draft.Scenario.Criteria.Committees.Select(one => one.ConsensusNodes),
+            Is.EqualTo((int[])[3, 5, 12, 5]));
+    }
+
+    [TestCase("limits: [ { metric: lost-views, max: 0, than: consensus-nodes=5 } ]", "'than' limits a paired")]
+    [TestCase("conditions: [ { name: more, nodes: { consensus: 9 } } ]", "under every condition")]
+    [TestCase("faults: [ { crash: { nodes: [consensus-004] }, during: 0s.. } ]", "consensus-004")]
+    public void What_cannot_hold_at_every_size_is_refused(string key, string reason) => Assert.That(
+        () => Plan.Of(ScenarioFile.Of("s.yaml", $"{Sizes}    {key}\n")),
+        Throws.TypeOf<ScenarioException>().With.Message.Contain(reason));
+
+    [TestCase("sweep: { consensus-nodes: [5, 8] }")]
+    [TestCase("sets: [ { name: a }, { name: b, consensus-nodes: 8 } ]")]
+    public void An_upgrade_study_refuses_it_and_says_why(string key) => Assert.That(
+        () => ScenarioFile.Of("s.yaml", $$"""
+            format: 2
+            scenarios:
+              - name: tiny
+                question: Does it diverge?
+                profile: mainnet-2026
+                seeds: [1]
+                upgrade-study: { strategies: [hcu] }
+                {{key}}
+            """), Throws.TypeOf<ScenarioException>().With.Message.Contain("different leaders and are not paired"));
+}
