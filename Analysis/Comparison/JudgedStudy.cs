@@ -36,7 +36,7 @@ public sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictionary
 /// <summary>The committee size of a parameter set.</summary>
 /// <param name="Set">The set.</param>
 /// <param name="ConsensusNodes">Its number of consensus nodes.</param>
-/// <param name="Settings">Its name without the size; empty if it has no other factor.</param>
+/// <param name="Settings">A name for what else it overrides; empty for nothing.</param>
 public sealed record CommitteeSize(string Set, int ConsensusNodes, string Settings);
 
 /// <summary>One set against another, mostly the baseline, by one metric.</summary>

@@ -8,26 +8,27 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The statement of a scenario that varies the committee size: which sizes meet the limits.</summary>
 internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<CommitteeResult> committees)
 {
-    private const int MostMetrics = 3;
-
     /// <summary>The sets that differ only in size, each line by rising size.</summary>
     private readonly CommitteeResult[][] lines =
     [
-        .. committees.GroupBy(one => committees.DistinctBy(set => set.ConsensusNodes).Count() == committees.Count
-            ? "" : one.Settings, StringComparer.Ordinal)
+        .. committees.GroupBy(one => one.Settings, StringComparer.Ordinal)
             .Select(line => line.OrderBy(one => one.ConsensusNodes).ToArray()),
     ];
 
     private bool HasLimits => committees[0].MeetsLimits is not null;
 
-    /// <summary>The metrics that the scenario names, or else the latency that users of the network notice.</summary>
-    private string[] Metrics =>
-    [
-        .. result.PrimaryMetrics.Append(result.PrimaryMetrics.Count > 0 ? null : ArrivalObserver.FinalP50.Name)
-            .Concat(result.Estimates.Select(one => one.Metric)).OfType<string>().Distinct(StringComparer.Ordinal)
-            .Where(metric => result.Find(metric, result.Sets[0]) is not null)
-            .Take(Math.Max(MostMetrics, result.PrimaryMetrics.Count)),
-    ];
+    /// <summary>The primary metrics, or else the finality latency; then those whose limits some run breaks. At least
+    /// two.</summary>
+    private string[] Metrics
+    {
+        get
+        {
+            string[] named = [.. result.PrimaryMetrics.DefaultIfEmpty(ArrivalObserver.FinalP50.Name)
+                .Union(result.Limits.Select(limit => limit.Metric), StringComparer.Ordinal)];
+            return [.. named.Union(result.Estimates.Select(one => one.Metric), StringComparer.Ordinal)
+                .Take(Math.Max(2, named.Length))];
+        }
+    }
 
     /// <summary>How a set stands to the limits, for a cell or a badge; empty without limits and problems.</summary>
     public static string Standing(CommitteeResult set) =>
@@ -41,8 +42,8 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
     {
         Details =
         [
-            .. HasLimits && lines.Length > 1
-                ? lines.Select(line => $"With {line[0].Settings}, {Support(line)}.")
+            .. HasLimits && lines.Length > 1 && Met(committees).Length < committees.Count
+                ? lines.Select(line => $"With {NameOf(line)}, {Support(line)}.")
                 : [],
             .. LimitText.Exclusions(result, [.. committees.Select(one => one.Placed)], isShort),
             .. committees.Any(one => one.Exclusion is SetPlace.LimitUnconfirmed)
@@ -61,6 +62,9 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
             ContrastText.Evidence(null, result.Seeds),
         ],
     };
+
+    private static string NameOf(CommitteeResult[] line) =>
+        line[0].Settings is "" ? "the scenario's settings" : line[0].Settings;
 
     private static string Sizes(IEnumerable<CommitteeResult> sets, string word) =>
         Joined(sets.Select(one => one.ConsensusNodes).Distinct().Select(size => Invariant($"{size}")), word);
@@ -101,7 +105,7 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
             return OutageText.LeavingRoom(result, [$"{Digits.Capitalized(Support(only))}.", count]);
         IEnumerable<string> each =
             from line in lines
-            group line[0].Settings by Met(line) is [_, ..] some ? $"{Sizes(some, "and")} nodes" : "no size" into same
+            group NameOf(line) by Met(line) is [_, ..] some ? $"{Sizes(some, "and")} nodes" : "no size" into same
             select $"{same.Key} with {Joined(same, "or")}";
         return OutageText.LeavingRoom(result,
             [$"Committee sizes that meet the limits: {string.Join("; ", each)}.", count]);
@@ -126,7 +130,7 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
         ];
         if (points.Length == 0) return $"No run measured {metric}; name another metric under 'decides'.";
         Digits amounts = new(metric, points.Select(one => (double?)one.Value.Value));
-        string start = lines.Length > 1 ? $"With {lines[0][0].Settings}, {amounts.Subject}"
+        string start = lines.Length > 1 ? $"With {NameOf(lines[0])}, {amounts.Subject}"
             : Digits.Capitalized(amounts.Subject);
         return OutageText.LeavingRoom(result, [Sentence(points), Sentence([points[0], points[^1]])]);
 
@@ -139,23 +143,24 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
         string[] metrics = Metrics;
         MetricEstimate[] shown =
             [.. result.Estimates.Where(one => metrics.Contains(one.Metric, StringComparer.Ordinal))];
-        Digits[] amounts = [.. metrics.Select(metric => new Digits(metric, shown
-            .Where(one => one.Metric.Equals(metric, StringComparison.Ordinal)).Select(one => one.Estimate?.Value)))];
         (string Condition, CommitteeResult Set)[] rows =
             [.. result.Conditions.SelectMany(condition => lines.SelectMany(line => line), (one, set) => (one, set))];
         bool hasStanding = committees.Any(one => Standing(one).Length > 0);
         return new SummaryTable($"Medians of {Count(result.Seeds, "run")}{ResultTables.Interval(result)}, not paired",
-            ["", .. amounts.Select(one => one.Label), .. hasStanding ? ["overall"] : (string[])[]],
+            ["", .. metrics.Select(metric => new Digits(metric, []).Label),
+                .. hasStanding ? ["overall"] : (string[])[]],
             [
                 .. rows.Select(row => (string[])
                 [
                     (result.Conditions.Count > 1 ? Digits.Heading(row.Condition) + PlainTable.GroupMark : "")
                         + row.Set.Set,
-                    .. metrics.Select((metric, i) => ResultTables.Cell(
-                        result, amounts[i], result.Find(metric, row.Set.Set, row.Condition), hasInterval: true)),
+                    .. metrics.Select(metric => Cell(result.Find(metric, row.Set.Set, row.Condition))),
                     .. hasStanding ? [Standing(row.Set)] : (string[])[],
                 ]),
             ], [.. ResultTables.Notes(result, [.. shown.Select(one => one with { VersusBaseline = null })])])
         { Tones = [.. rows.Select(row => ToneOf(row.Set))] };
+
+        string Cell(MetricEstimate? one) => one is null ? "-"
+            : ResultTables.Cell(result, new Digits(one.Metric, [one.Estimate?.Value]), one, hasInterval: true);
     }
 }

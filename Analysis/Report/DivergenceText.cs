@@ -101,18 +101,22 @@ public static class DivergenceText
                 + $"{worst.Name}, with {Share(Leading(result, worst), isNamed: true)}.";
     }
 
-    /// <summary>Whether the upgrade activated, and whether the nodes that it left on the old version stopped. Null if
-    /// it activated in no run.</summary>
+    /// <summary>Whether the upgrade activated, and whether the joiners on the old version stopped, or else all nodes on
+    /// it. Null if it activated in no run.</summary>
     private static string? Course(DivergenceArm arm)
     {
         if (arm.RunsActivated == 0) return null;
-        DivergenceCase[] left = [.. arm.Cases.Select(one => one.Case).Where(one => one.Kind is CaseKind.OldVersion)];
-        int stopped = left.Count(one => one.Idle is not null);
+        var joined = arm.Cases.Where(one => one.Case.Kind is CaseKind.Join).Select(one => (one.Run, one.Case.Node))
+            .ToHashSet();
+        WindowedCase[] left = [.. arm.Cases.Where(one => one.Case.Kind is CaseKind.OldVersion)];
+        WindowedCase[] joiners = [.. left.Where(one => joined.Contains((one.Run, one.Case.Node)))];
         return "the upgrade activated" + (arm.RunsActivated < arm.Runs ? Invariant($" in {arm.RunsActivated}") : "")
-            + (left.Length == 0 ? ""
-                : stopped == left.Length && left.DistinctBy(one => one.Node, StringComparer.Ordinal).Count() == 1
-                    ? $", and {left[0].Node} stopped on the old version"
-                : Invariant($", and {stopped} of {Count(left.Length, "node")} on the old version stopped"));
+            + (Stopped(joiners, "joiner") ?? Stopped(left, "node"));
+
+        static string? Stopped(WindowedCase[] cases, string noun) =>
+            cases.Length > 0 && cases.All(one => one.Case.Idle is not null)
+                ? $", and every {noun} on the old version stopped"
+                : null;
     }
 
     private static string Detectors(DivergenceCase[] cases) => Joined(cases.Select(one => one.Divergence!.DetectedBy)

@@ -5,7 +5,7 @@ namespace FlowSim.Analysis.Result;
 /// <summary>A parameter set in a scenario that varies the committee size. Sizes are not paired, so none wins.</summary>
 /// <param name="Set">The set.</param>
 /// <param name="ConsensusNodes">Its committee size.</param>
-/// <param name="Settings">Its name without the size; empty if it has no other factor.</param>
+/// <param name="Settings">A name for what else it overrides; empty for nothing.</param>
 /// <param name="Exclusion">Why it is not eligible; null if it is.</param>
 /// <param name="MeetsLimits">Whether it is shown to meet all limits, without a halt; null without limits.</param>
 public sealed record CommitteeResult(

@@ -23,8 +23,8 @@ internal static class CommitteeFormat
 
     /// <summary>The committee of each set; empty unless their sizes differ.</summary>
     public static CommitteeSize[] Of(IReadOnlyList<WrittenSet> written, WrittenNodes nodes) =>
-        written.Select(set => new CommitteeSize(set.Name, SizeOf(set, nodes), SettingsOf(set))).ToArray() is var all
-            && all.DistinctBy(one => one.ConsensusNodes).Count() > 1 ? all : [];
+        written.Select(set => new CommitteeSize(set.Name, SizeOf(set, nodes), SettingsOf(set, written)))
+            .ToArray() is var all && all.DistinctBy(one => one.ConsensusNodes).Count() > 1 ? all : [];
 
     /// <summary>Refuses what needs paired sets, or sets the size itself.</summary>
     public static void Check(
@@ -64,7 +64,15 @@ internal static class CommitteeFormat
         ? (int)SetFormat.Size.Read(own)
         : nodes.Counts.FirstOrDefault(one => one.Role == Role.Consensus).Count;
 
-    /// <summary>What tells a set from the others of its size.</summary>
-    private static string SettingsOf(WrittenSet set) => set.Levels.Count == 0 ? set.Name
-        : SweepFormat.NameOf(set.Levels.Where(level => !level.Key.Text.Equals(Key, StringComparison.Ordinal)));
+    /// <summary>A name for what a set overrides besides the size: its other levels of the sweep, or else the name of
+    /// the first set that overrides the same. Empty for nothing.</summary>
+    private static string SettingsOf(WrittenSet set, IReadOnlyList<WrittenSet> all)
+    {
+        static YamlMapping Others(WrittenSet one) => one.Parameters.With(one.Sections.With(Key, null));
+        string own = FlowText.Of(Others(set));
+        WrittenSet first = all.First(one => FlowText.Of(Others(one)).Equals(own, StringComparison.Ordinal));
+        return Others(set).Entries.Count == 0 ? ""
+            : first.Levels.Count == 0 ? first.Name
+            : SweepFormat.NameOf(first.Levels.Where(level => !level.Key.Text.Equals(Key, StringComparison.Ordinal)));
+    }
 }

@@ -13,19 +13,19 @@ public sealed class CommitteeSizeTests
             question: Which committee sizes do these settings support?
             profile: mainnet-2024
             nodes: { collection: 0, execution: 0, verification: 0, access: 0 }
-            epoch: { views: 40, target-view-time: 800ms }
+            epoch: { views: 80, target-view-time: 800ms }
             seeds: 1..5
             duration: { epochs: 1 }
 
         """;
 
-    private const string Sizes = Base + "    sweep: { consensus-nodes: [3, 5, 12] }\n";
+    private const string Sizes = Base + "    sweep: { consensus-nodes: [3, 5, 24] }\n";
 
     /// <summary>Three nodes have no quorum without the offline one. Of five, it leads every fifth view.</summary>
     private const string Limited = Sizes + """
             faults: [ { crash: { role: consensus, count: 1 }, during: 5s.. } ]
             may-halt: true
-            limits: [ { metric: messages-per-block, max: 60 } ]
+            limits: [ { metric: lost-views, max: 170 } ]
 
         """;
 
@@ -33,7 +33,7 @@ public sealed class CommitteeSizeTests
     public void A_size_has_the_runs_of_a_scenario_with_that_many_nodes()
     {
         IReadOnlyList<PlannedRun> swept = Plan.Of(ScenarioFile.Of("s.yaml", Sizes));
-        foreach (string size in (string[])["3", "12"])
+        foreach (string size in (string[])["3", "24"])
         {
             string alone = Base.Replace("nodes: {", $"nodes: {{ consensus: {size},", StringComparison.Ordinal);
             Assert.That(swept.Where(run => run.Set.Name.Equals($"consensus-nodes={size}", StringComparison.Ordinal))
@@ -52,17 +52,17 @@ public sealed class CommitteeSizeTests
         JsonElement result = tiny.Result();
         Assert.That(result.All("committees").Select(one => (one.GetProperty("consensusNodes").GetInt32(),
                 one.GetProperty("meetsLimits").GetBoolean(), one.Text("exclusion"))),
-            Is.EqualTo(new[] { (3, false, "halts"), (5, true, null), (12, false, "breaks-limit") }), output);
+            Is.EqualTo(new[] { (3, false, "halts"), (5, false, "breaks-limit"), (24, true, null) }), output);
         Assert.That(result.Part("decision"), Is.Null);
         Assert.That(result.All("contrasts"), Is.Empty);
         Assert.That(result.All("estimates").Select(one => one.Part("versusBaseline")), Is.All.Null);
         const string Answer =
-            "The limits are met with 5 consensus nodes, but one is broken with 12 and the chain halts with 3.";
+            "The limits are met with 24 consensus nodes, but one is broken with 5 and the chain halts with 3.";
         Assert.That((result.Text("answer"), tiny.Html().Texts("answer")[0]), Is.EqualTo((Answer, Answer)));
         Assert.That(output, Does.Contain(Answer).And.Contain("0 runs simulated"));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "compare.md")), Does.Contain(Answer));
         Assert.That(File.ReadAllLines(Path.Combine(tiny.Derived, "compare.csv"))
-            .Where(line => line.Contains(",consensus-nodes=12,", StringComparison.Ordinal)),
+            .Where(line => line.Contains(",consensus-nodes=24,", StringComparison.Ordinal)),
             Is.Not.Empty.And.All.Contain(",unpaired,"));
     }
 
@@ -84,7 +84,7 @@ public sealed class CommitteeSizeTests
     [Long]
     public void Without_limits_the_answer_gives_the_metric_by_size() => Assert.That(
         Simulate.Yaml(Sizes.Replace("1..5", "[1]", StringComparison.Ordinal)).Scenarios.Single().Answer,
-        Does.Match(@"^Median finality latency is \S+ s at 3 consensus nodes, \S+ s at 5 and \S+ s at 12\.$"));
+        Does.Match(@"^Median finality latency is \S+ s at 3 consensus nodes, \S+ s at 5 and \S+ s at 24\.$"));
 
     [Test]
     public void A_live_candidate_keeps_the_sizes()
@@ -95,8 +95,8 @@ public sealed class CommitteeSizeTests
             Values = [new ControlValue(ParameterControls.All[0], "1")],
             From = "consensus-nodes=5",
         });
-        Assert.That(draft.Scenario.Criteria.Committees.Select(one => one.ConsensusNodes),
-            Is.EqualTo((int[])[3, 5, 12, 5]));
+        Assert.That(draft.Scenario.Criteria.Committees.Select(one => (one.ConsensusNodes, one.Settings)),
+            Is.EqualTo(new[] { (3, ""), (5, ""), (24, ""), (5, "candidate") }));
     }
 
     [TestCase("limits: [ { metric: lost-views, max: 0, than: consensus-nodes=5 } ]", "'than' limits a paired")]
