@@ -2,6 +2,7 @@ using System.Runtime;
 using System.Text;
 using FlowSim.Scenarios.Commands;
 
+ChildSignal.Restore();
 // No background collections: they would take a core from a worker.
 GCSettings.LatencyMode = GCLatencyMode.Batch;
 // Also where the system's own encoding is another, and output goes to a file.

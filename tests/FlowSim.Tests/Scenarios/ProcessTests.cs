@@ -27,6 +27,16 @@ public sealed class ProcessTests
     /// <summary>Far longer than any of these takes: a test that hangs says nothing.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(4);
 
+    /// <summary>Starts its arguments with no signal ignored or blocked, and with an empty standard input.</summary>
+    /// <remarks>A process inherits all three from whoever started the tests. A background job ignores SIGINT, for
+    /// example, and a shell cannot undo that. GNU env can, and where that is missing, as on macOS, Perl.</remarks>
+    private const string Afresh = """
+        exec </dev/null
+        env --default-signal true 2>/dev/null && exec env --default-signal "$@"
+        exec perl -MPOSIX -e '$SIG{$_} = "DEFAULT" for qw(HUP INT QUIT TERM CHLD);
+            sigprocmask(SIG_SETMASK, POSIX::SigSet->new); exec @ARGV' "$@"
+        """;
+
     [Test]
     public void Another_process_makes_the_same_bytes()
     {
@@ -61,6 +71,34 @@ public sealed class ProcessTests
         Assert.That(others.Where(Family.IsAlive), Is.Empty);
         Assert.That(tiny.Records(), Is.Empty);
         Assert.That(tiny.Leftovers(), Is.Empty);
+    }
+
+    /// <remarks>As under nohup. Had it handled one of the first two signals, the third would have killed it.</remarks>
+    [Test]
+    [Platform("Linux")]
+    public void A_background_job_keeps_ignoring_signals_and_needs_no_input()
+    {
+        using Tiny tiny = new(Endless);
+        (int code, _, string error) = Start("trap '' HUP INT; exec <&-;",
+            "run s.yaml --out results --seed 1 --workers 2", tiny, process =>
+            {
+                AwaitResults(process, tiny.Results);
+                Family.AwaitChild(process);
+                foreach (string signal in (string[])["HUP", "INT", "TERM"]) Signal(process.Id, signal);
+            });
+        Assert.That(error, Does.StartWith("interrupted: 0 of 2 runs"));
+        Assert.That(code, Is.EqualTo(ExitCode.Interrupted));
+    }
+
+    [TestCase("""$SIG{CHLD} = "IGNORE";""")]
+    [TestCase("sigprocmask(SIG_BLOCK, POSIX::SigSet->new(SIGCHLD));")]
+    [Long]
+    public void Workers_are_awaited_if_the_caller_disabled_sigchld(string disable)
+    {
+        using Tiny tiny = new();
+        (int code, _, string error) = Start("", "run s.yaml --out results --workers 2", tiny,
+            launcher: $"perl -MPOSIX -e '{disable} exec @ARGV'");
+        Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
     }
 
     [Test]
@@ -265,10 +303,10 @@ public sealed class ProcessTests
     }
 
     private static (int Code, string Output, string Error) Start(
-        string before, string arguments, Tiny folder, Action<Process>? meanwhile = null)
+        string before, string arguments, Tiny folder, Action<Process>? meanwhile = null, string launcher = "")
     {
-        string script = $"{before} exec '{Environment.ProcessPath}' exec '{Program}' {arguments}";
-        ProcessStartInfo start = new("bash", ["-c", script])
+        string script = $"{before} exec {launcher} '{Environment.ProcessPath}' exec '{Program}' {arguments}";
+        ProcessStartInfo start = new("bash", ["-c", Afresh, "afresh", "bash", "-c", script])
         {
             WorkingDirectory = Path.GetDirectoryName(folder.Scenario),
             RedirectStandardOutput = true,
@@ -281,7 +319,7 @@ public sealed class ProcessTests
         if (!process.WaitForExit(Patience))
         {
             process.Kill(entireProcessTree: true);
-            Assert.Fail("the program goes on; a job in the background of a shell has signals ignored");
+            Assert.Fail("the program did not exit");
         }
 
         process.WaitForExit();

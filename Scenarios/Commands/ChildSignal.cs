@@ -1,0 +1,39 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Runtime.InteropServices;
+
+namespace FlowSim.Scenarios.Commands;
+
+/// <summary>SIGCHLD, by which the runtime learns that a worker has exited.</summary>
+/// <remarks>A process inherits ignored and blocked signals. With this one ignored or blocked, as some supervisors leave
+/// it, waiting for a worker would never end. All other signals stay as the caller set them.</remarks>
+[SuppressMessage("Interoperability", "SYSLIB1054", Justification = "Generated imports need unsafe code.")]
+internal static class ChildSignal
+{
+    /// <summary>Restores its default. Call it before the console is used, when the runtime installs its handlers.
+    /// </summary>
+    public static void Restore()
+    {
+        if (!OperatingSystem.IsLinux() && !OperatingSystem.IsMacOS()) return;
+        (int child, int unblock) = OperatingSystem.IsLinux() ? (17, 1) : (20, 2);
+        // A sigset_t has at most 1,024 bits, and the lowest stands for signal 1.
+        uint[] set = new uint[32];
+        set[0] = 1u << (child - 1);
+        try
+        {
+            _ = Signal(child, handler: 0);
+            _ = Mask(unblock, set, before: 0);
+        }
+        catch (TypeLoadException)
+        {
+            // The C library has another name here. The signal is nearly always in its default state anyway.
+        }
+    }
+
+    [DllImport("libc", EntryPoint = "signal")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static extern nint Signal(int signal, nint handler);
+
+    [DllImport("libc", EntryPoint = "sigprocmask")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static extern int Mask(int how, [In] uint[] set, nint before);
+}
