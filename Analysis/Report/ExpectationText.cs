@@ -44,11 +44,12 @@ internal static class ExpectationText
     {
         IReadOnlyList<ExpectationResult> all = result.Expectations;
         if (all.Count == 0 || (all.Count == 1 && result.Divergence is null && Answer(result) is not null)) yield break;
-        int missed = all.Count(one => one.Missed > 0);
+        int missed = all.Count(one => one.Missed > 0), held = all.Count(one => one.Runs > 0);
         yield return missed > 0 ? Invariant($"Expectations missed: {missed} of {all.Count}.")
             : all.All(one => one.Runs == 0) ? "No expectation applies to the runs that were asked for."
             : all.Count == 1 ? $"As expected, {Clause(result, [all[0]])} in {Checked(result)}."
-            : Invariant($"{all.Count(one => one.Runs > 0)} of {all.Count} expectations hold in {Checked(result)}.");
+            : Invariant($"{held} of {held} expectations hold in {Checked(result)}")
+                + (held < all.Count ? Invariant($"; not checked: {all.Count - held} about other sets.") : ".");
     }
 
     private static string Checked(ScenarioResult result) => result.Expectations.Max(one => one.Runs) switch

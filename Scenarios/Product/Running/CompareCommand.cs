@@ -94,8 +94,9 @@ public sealed class CompareCommand(
         foreach (OnRecord all in batch.Simulate(runs, cancel))
         {
             IReadOnlyList<string> names = sets[all.Scenario];
-            if (all.Runs.Count > 0 && Ordered(all, names).Runs.Count == 0) continue;
-            ScenarioOutcome outcome = Evaluation.Of(all, _ => Compared(all, Ordered(all, names)));
+            OnRecord on = Ordered(compare.Sets is null ? all : all.OfSets(names, batch.Plan), names);
+            if (all.Runs.Count > 0 && on.Runs.Count == 0) continue;
+            ScenarioOutcome outcome = Evaluation.Of(all, _ => Compared(all, on));
             next = compare.MostSeeds is { } most ? outcome.Judged?.NextSeeds(most) : null;
             if (next is not null)
             {
@@ -134,7 +135,8 @@ public sealed class CompareCommand(
         return outcome with
         {
             Report = ReportKind.Compare,
-            Rates = on.IsStudy ? (outcome.Result, all.Measured) : Evaluation.Framed(all, StudyKind.Divergence).Rates,
+            Rates = on.IsStudy ? (outcome.Result with { Divergence = all.Divergence }, all.Measured)
+                : Evaluation.Framed(all, StudyKind.Divergence).Rates,
             Shown = compare is { Metrics: null, IsAll: false } ? null
                 : metric => metrics?.Contains(metric.Name, StringComparer.Ordinal) ?? listed.Contains(metric),
             Remark = compare.MostSeeds is null ? "" : FormattableString.Invariant(

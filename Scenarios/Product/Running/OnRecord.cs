@@ -109,6 +109,24 @@ public sealed record OnRecord(
         };
     }
 
+    /// <summary>The runs and failures of some sets, as if no other were cached.</summary>
+    /// <param name="sets">The sets.</param>
+    /// <param name="plan">All runs of its file.</param>
+    internal OnRecord OfSets(IReadOnlyList<string> sets, IReadOnlyList<PlannedRun> plan)
+    {
+        (PlannedRun Run, RunRecord Record)[] runs = [.. Runs.Where(run => IsWanted(run.Run))];
+        return (this with
+        {
+            Runs = runs,
+            Failures = [.. Failures.Where(done => IsWanted(done.Run))],
+            Others = [.. Others.Select(other => other.OfSets(sets, plan))],
+            Divergence = Divergence is null ? null
+                : DivergenceEvaluation.Of([.. plan.Where(run => run.Scenario == Scenario)], runs),
+        }).WithVariants(plan);
+
+        bool IsWanted(PlannedRun run) => sets.Contains(run.Set.Name, StringComparer.Ordinal);
+    }
+
     /// <summary>How often nodes diverged in all of the scenario's cached runs; null without an upgrade, and if its
     /// seeds are screened for a rare cause.</summary>
     public DivergenceResult? Divergence { get; private init; }

@@ -92,8 +92,10 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
     private void Add(OnRecord on, PageScenario scenario) =>
         made[on.Scenario.Name] = PageBlock.Of(scenario, KeyOf(on.Scenario));
 
+    private string KeyOf(Scenario scenario) => KeyOf(scenario, plan.Where(run => run.Scenario == scenario));
+
     /// <summary>The hash of what a scenario asks and of all that decides its runs.</summary>
-    private string KeyOf(Scenario scenario)
+    internal static string KeyOf(Scenario scenario, IEnumerable<PlannedRun> runs)
     {
         string[] lines =
         [
@@ -102,7 +104,7 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
             .. scenario.Expectations.Select(one => $"{one.Metric} {one.Set} {one.Min} {one.Max}"),
             .. scenario.Limits.Select(limit => limit.AsSetLimit.Text),
             .. scenario.Criteria.Margins.Select(margin => $"{margin.Key} {margin.Value}"),
-            .. plan.Where(run => run.Scenario == scenario).Select(run => $"{run.Set.Name} {run.Id}"),
+            .. runs.Select(run => $"{run.Set.Name} {run.Id}"),
         ];
         return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', lines))));
     }

@@ -28,7 +28,8 @@ internal static class ReportFiles
 
     public static void Markdown(ScenarioOutcome outcome, ReportFolder reports)
     {
-        string head = outcome.Tables is null ? HeadOf(outcome.Result) : "";
+        ComparedInputs.DeleteStale(outcome, reports);
+        string head = outcome.Tables is null ? HeadOf(outcome.Result) + ComparedInputs.Mark(outcome) : "";
         // Without runs the statement alone replaces the report of earlier ones.
         if (outcome.Runs.Count == 0 && outcome.Tables is null)
         {

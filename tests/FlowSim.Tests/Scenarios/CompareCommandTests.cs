@@ -60,6 +60,37 @@ public sealed class CompareCommandTests
         Assert.That(tiny.Run().Output, Does.Contain("0 runs simulated, 4 cached"), "same records as run");
     }
 
+    [Test]
+    public void A_later_run_deletes_a_comparison_only_if_the_scenario_changed()
+    {
+        using Tiny tiny = new();
+        tiny.Call("compare", "--baseline", "slow", "--workers", "1");
+        tiny.Run();
+        Assert.That(tiny.DerivedFiles().Keys, Is.SupersetOf((string[])["compare.md", "compare.csv"]));
+        File.WriteAllText(tiny.Scenario, Tiny.Text.Replace("timeout: 3s", "timeout: 2s", StringComparison.Ordinal));
+        tiny.Run();
+        Assert.That(tiny.DerivedFiles().Keys, Has.None.StartWith("compare."));
+    }
+
+    [Test]
+    public void An_expectation_of_an_excluded_set_is_not_checked()
+    {
+        using Tiny tiny = new(Tiny.Text.Replace("- name: slow", "- name: other\n      - name: slow",
+            StringComparison.Ordinal) + "\n      - { metric: mean-view-time, max: 5 }");
+        Assert.That(tiny.Call("compare", "--sets", "base,other", "--workers", "1").Output,
+            Does.Contain("1 of 1 expectations hold").And.Contain("not checked: 1 about other sets"));
+    }
+
+    [Test, Long]
+    public void A_halt_of_an_excluded_strategy_is_not_reported()
+    {
+        using Tiny tiny = new(RestoreStudy.Head
+            + RestoreStudy.Scenario("tiny", "4m", "[1]", "100%", "hcu, protocol-version, rolling"));
+        Assert.That(tiny.Run().Output, Does.Match("HALT.* rolling"));
+        Assert.That(tiny.Call("compare", "--sets", "hcu,protocol-version", "--workers", "1").Output,
+            Does.Contain("protocol-version").And.Not.Contain("HALT"));
+    }
+
     [Test, Long]
     public void The_reader_chooses_baseline_sets_and_metrics()
     {
