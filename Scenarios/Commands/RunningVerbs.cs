@@ -80,8 +80,8 @@ internal static class CheckVerb
         };
         Option<string?> seeds = new("--new-seeds")
         {
-            Description = "Also simulate each set with this many new seeds, derived from the date, to find invariant "
-                + "violations and halts.",
+            Description = "Also simulate each set with this many new seeds, derived from the date. Lists their "
+                + "halts, divergence and missed expectations, and pools them over the nights.",
         };
         Option<string?> budget = new("--budget")
         {

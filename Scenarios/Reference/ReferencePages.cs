@@ -322,6 +322,19 @@ internal static class FilesPage
         Fields(typeof(CheckJson.Figure));
         page.Line("Each of `safety`:");
         Fields(typeof(CheckJson.Count));
+        page.Line("Each of `newSeeds`:");
+        Fields(typeof(CheckJson.NewSeed));
+        page.Line("Each of `pooled`:");
+        Fields(typeof(CheckJson.Rate));
+        page.Heading("history/DATE.json");
+        page.Line("One night in the [history of checks](../run-nightly.md#try-new-seeds).");
+        Fields(typeof(HistoryEntry));
+        page.Line("Each of `scenarios`:");
+        Fields(typeof(HistoryEntry.Checked));
+        page.Line("Each of `sets`:");
+        Fields(typeof(HistoryEntry.OfSet));
+        page.Line("Each of a set's `newSeeds`:");
+        Fields(typeof(HistoryEntry.Run));
         return page.ToString();
 
         void Fields([DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicProperties)] Type of) =>

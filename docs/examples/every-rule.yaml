@@ -1,5 +1,5 @@
 # Every rule a little: small networks in trouble, one of each kind, so that a change of the program shows somewhere.
-# For `flowsim check` every night; docs/planted-changes.md says which changes it finds. 15 CPU-seconds in all.
+# For `flowsim check` every night; docs/run-nightly.md says which changes it finds. 15 CPU-seconds in all.
 format: 2
 scenarios:
   - name: leaders-away

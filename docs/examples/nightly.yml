@@ -6,6 +6,7 @@ on:
   workflow_dispatch:              # adds a button to start it by hand
 permissions:
   contents: read
+concurrency: nightly              # each check extends the history of the one before
 jobs:
   check:
     runs-on: ubuntu-latest
@@ -26,12 +27,14 @@ jobs:
           dotnet pack Scenarios -o packages -p:PublishAot=false
           dotnet tool install flowsim --tool-path "$RUNNER_TEMP/bin" --add-source packages
           echo "$RUNNER_TEMP/bin" >> "$GITHUB_PATH"
+      # The cache holds results/nightly/history. GitHub evicts a cache that is unused for seven days;
+      # to recover the history, copy it from the last artifact.
       - uses: actions/cache/restore@v5
         with:
           path: results
           key: results-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: results-
-      - run: flowsim check nightly.yaml --budget 100m
+      - run: flowsim check nightly.yaml --new-seeds 5 --budget 100m
       - run: cat results/nightly/check.md >> "$GITHUB_STEP_SUMMARY"
         if: always()
       - run: flowsim records --prune
@@ -48,3 +51,4 @@ jobs:
           path: |
             results/nightly.html
             results/nightly/check.*
+            results/nightly/history

@@ -24,13 +24,25 @@ public sealed record PageNews(string Answer, bool IsBad)
     /// <summary>For each scenario and set, how many of its runs differ from the baseline.</summary>
     public IReadOnlyList<(string Name, int Changed, int Runs)> Sets { get; init; } = [];
 
+    /// <summary>The primary metrics over the nights; null if there is only this check.</summary>
+    public History? History { get; init; }
+
+    /// <summary>The new seeds and their pools; null if there never were any.</summary>
+    public SeedPools? NewSeeds { get; init; }
+
     internal string Markup => $"<p id=\"news\"{(IsBad ? " class=\"worse\"" : "")}>{Plain(Answer)}</p>"
         + (Changes.Count == 0 ? "" : $"\n  <ul id=\"changes\" data-opens=\"{Plain(Opens ?? "")}\">"
             + $"{string.Concat(Changes.Select(line => $"<li>{Plain(line)}</li>"))}</ul>")
         + "\n  <script type=\"text/plain\" id=\"check\">"
         + $"{PageJson.Packed(Overview, PageJson.Default.Overview)}</script>";
 
-    internal Overview Overview => new(Numbers,
+    /// <summary>If no run differs, the first screen has room for the nights.</summary>
+    internal Overview Overview =>
+        new(Numbers, Nights.Length > 0 && Sets.All(set => set.Changed == 0) ? Nights : Differences) { More = Nights };
+
+    private Panel[] Nights => [.. ((Panel?[])[History, NewSeeds]).OfType<Panel>()];
+
+    private Panel[] Differences =>
     [
         .. Pictures.Count == 0 ? (Panel[])[] :
         [
@@ -39,7 +51,7 @@ public sealed record PageNews(string Answer, bool IsBad)
                 [new Series("before", 0), new Series("now", 1)], [.. Pictures.Select(one => one.Facet)]),
         ],
         .. Sets.Count == 0 ? (Panel[])[] : [ChangedRuns],
-    ]);
+    ];
 
     private Intervals ChangedRuns => new("Runs", "Runs that differ from the baseline", [new Series("runs", 2)],
     [
@@ -76,8 +88,7 @@ public sealed record TwoNights(
     internal Facet Facet => new(Caption, Amounts.Axis,
         [Row("before", 0, Before, Censoring.Before), Row("now", 1, Tonight, Censoring.Now)]);
 
-    /// <summary>The median of a count of failures is mostly 0.</summary>
-    internal string Centre => Metric.IsOfWindow || Metric.CountsCases ? "mean" : "median";
+    internal string Centre => MetricHistory.CentreOf(Metric);
 
     private Digits Amounts => new(Metric.Name, [.. Before, .. Tonight]);
 

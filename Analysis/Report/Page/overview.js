@@ -2,7 +2,7 @@
 
 /**
  * @typedef {{ label: string, value: string, note: string, change: string, tone: number }} KeyNumber
- * @typedef {{ numbers: KeyNumber[], charts: Panel[] }} Overview
+ * @typedef {{ numbers: KeyNumber[], charts: Panel[], more?: Panel[] }} Overview
  * @typedef {{ size: string, failures: string[], sentences: string[], drawbacks: string[], notes: string[],
  *   tables: Table[] }} Details
  * @typedef {{ rank: number, findings: number[], labels: { text: string, severity: number }[] }} Triage
@@ -140,7 +140,8 @@ const showFile = (scenarios, check) => {
     news ? [news.textContent ?? ''] : findingsOf(ranked, count));
   if (news?.className) byId('answer').classList.add('bad');
   const none = { ...scenarios[0], details: null, against: null };
-  showTabs([...(check ? overviewTabs(check, none) : []), {
+  const more = (check?.more ?? []).flatMap(panel => kinds[panel.kind](panel, none));
+  showTabs([...(check ? overviewTabs(check, none) : []), ...more, {
     title: 'Scenarios', hint: 'Click a scenario for its report.',
     draw: host => host.append(element('ul', { class: 'scenarios' },
       ...[...new Set([...changed, ...ranked])].map(summaryOf))),

@@ -60,6 +60,7 @@ public sealed class CheckCommand(
         Check check = Judged(tonight.Compared(options.Night, baseline) with
         {
             Found = seeds.Found,
+            NewRuns = seeds.Runs,
             Failed = [.. tonight.Failed.Concat(seeds.Failed).Select(RunNote.Of)],
             Unjudged = code is ExitCode.Inconsistent || tried is ExitCode.Inconsistent
                 ? Incomplete.InternalError
@@ -72,17 +73,27 @@ public sealed class CheckCommand(
         if (before is not null) check = check with { Edits = before.Edits(Path.GetFileName(run.File), text) };
         if (quiet?.Older is { } older && check.Asked is { } first)
             check = check with { Beginning = BeginningOf(tonight.Planned(first.Key), first, older, cancel) };
+        // The history takes the new seeds that were finished, but no median of some of the file's seeds.
+        string? unsaved = folder is null || check.Unjudged is Incomplete.InternalError or Incomplete.RunsMissing ? null
+            : Saved(() => check = WithHistory(check, file, tonight, folder));
         Tell(check, tonight.Notes);
         if (check.Unjudged is null && options.Accept is { } why)
             check = Judged(tonight.Compared(options.Night, Accept(path, tonight, check, why)) with
             {
                 Found = seeds.Found,
+                NewRuns = seeds.Runs,
+                History = check.History,
+                HistoryNotes = check.HistoryNotes,
             });
-        if (Keep(tonight, check, () =>
+        unsaved = Saved(() =>
         {
+            tonight.Keep(options.Night);
+            if (check is not { Unjudged: null, HasChanged: false } || run.Selection.Scenario is not null) return;
             quiet?.Keep();
             before?.Keep(text);
-        }) is { } full && check.IsUnchanged) check = check with { Unjudged = full };
+        }) ?? unsaved;
+        if (unsaved is not null && check.IsUnchanged) check = check with { Unjudged = unsaved };
+        else if (unsaved is not null) error.Write($"{unsaved}\n");
         CheckFiles.Write(run, check, tonight.Page!, line => error.Write(line + "\n"));
         if (check.Unjudged is { } unjudged) error.Write(Incomplete.Text(unjudged) + "\n");
         return code is ExitCode.Inconsistent || tried is ExitCode.Inconsistent ? ExitCode.Inconsistent
@@ -96,14 +107,28 @@ public sealed class CheckCommand(
             : one;
     }
 
-    /// <summary>Keeps what later nights ask for: how this one went, and if it was quiet, of what.</summary>
-    /// <returns>Why not; null if there was room.</returns>
-    private string? Keep(Tonight tonight, Check check, Action keepQuiet)
+    /// <summary>Adds a check to the history in the folder of its file.</summary>
+    private static Check WithHistory(Check check, ScenarioFile file, Tonight tonight, string folder)
+    {
+        PlannedRun[][] scenarios = [.. tonight.Chosen.GroupBy(one => one.Scenario).Select(one => one.ToArray())];
+        IReadOnlyList<RunLine> results = tonight.AsBaseline.Runs;
+        HistoryFolder history = new(Path.Combine(folder, HistoryFolder.Name));
+        IReadOnlyList<HistoryEntry> entries = history.Add(check.Night,
+            [.. scenarios.Select(planned => HistoryEntry.Checked.Of(file, planned, results, check.NewRuns))]);
+        return check with
+        {
+            History = [.. scenarios.Select(planned => new ScenarioHistory(planned, entries))],
+            HistoryNotes = history.Notes,
+        };
+    }
+
+    /// <summary>Writes something that later checks need.</summary>
+    /// <returns>Why that failed; null if it did not.</returns>
+    private string? Saved(Action write)
     {
         try
         {
-            tonight.Keep(options.Night);
-            if (check is { Unjudged: null, HasChanged: false } && run.Selection.Scenario is null) keepQuiet();
+            write();
             return null;
         }
         catch (Exception failed) when (failed is IOException or UnauthorizedAccessException)
@@ -147,6 +172,7 @@ public sealed class CheckCommand(
         foreach (string line in check.Searches) output.Write($"{line}\n");
         if (check.IsUnchanged)
         {
+            foreach (string line in NewSeedText.Terminal(check)) output.Write($"{line}\n");
             output.Write($"\n{answer}");
             return;
         }
@@ -165,6 +191,7 @@ public sealed class CheckCommand(
 
         foreach (string line in check.Missed.Concat(check.Found).Select(note => note.Line).Concat(check.Turned))
             told.Write($"{line}\n");
+        foreach (string line in NewSeedText.Terminal(check)) told.Write($"{line}\n");
         if (options.Accept is not null || check is not { Unjudged: null, HasChanged: true }) return;
         told.Write("\n");
         foreach (string line in check.Beginning) told.Write($"{line}\n");

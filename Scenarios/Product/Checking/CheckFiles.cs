@@ -76,6 +76,15 @@ public sealed partial record CheckJson(
     [Description("Changes in halts, incorrect seals and divergence, significant or not; rises first.")]
     public IReadOnlyList<Count> Safety { get; init; } = [];
 
+    [Description("Every run with a new seed that has a result.")]
+    public IReadOnlyList<NewSeed> NewSeeds { get; init; } = [];
+
+    [Description("The rates of events among the new seeds since the scenario or the simulator last changed.")]
+    public IReadOnlyList<Rate> Pooled { get; init; } = [];
+
+    [Description("A line for each file of the history that is damaged or newer, and was left out.")]
+    public IReadOnlyList<string> HistoryNotes { get; init; } = [];
+
     /// <summary>Writes it.</summary>
     public static void Write(Stream stream, Check check) =>
         JsonSerializer.Serialize(stream, Of(check), Readable.CheckJson);
@@ -86,7 +95,44 @@ public sealed partial record CheckJson(
         [.. check.Moved.OrderBy(one => ChangeTests.PlaceOf(one.Claim)).Select(Figure.Of)], check.Beginning,
         [.. check.Missed.Select(note => note.Line)], check.Turned, [.. check.Found.Select(note => note.Line)],
         [.. check.Failed.Select(note => note.Line)])
-    { Safety = [.. check.Safety.Select(Count.Of)] };
+    {
+        Safety = [.. check.Safety.Select(Count.Of)],
+        NewSeeds = [.. check.NewRuns.Select(run =>
+            new NewSeed(run.Key.Scenario, run.Key.Set, run.Key.Seed, run.Stored.Events, run.Finding, run.Replay))],
+        Pooled = [.. check.History.SelectMany(pool => pool.Rates, Rate.Of)],
+        HistoryNotes = check.HistoryNotes,
+    };
+
+    /// <summary>A run with a new seed.</summary>
+    public sealed record NewSeed(
+        [property: Description("The scenario.")] string Scenario,
+        [property: Description("The parameter set.")] string Set,
+        [property: Description("The seed.")] ulong Seed,
+        [property: Description("Its events, named as in the [history](#historydatejson); usually empty.")]
+        IReadOnlyList<string> Events,
+        [property: Description("The same as a line with the values; null without events.")] string? Finding,
+        [property: Description("The command that replays it.")] string Replay);
+
+    /// <summary>The rate of an event in the pooled runs of one set.</summary>
+    public sealed record Rate(
+        [property: Description("The scenario.")] string Scenario,
+        [property: Description("The parameter set.")] string Set,
+        [property: Description("The event.")] string Event,
+        [property: Description("Runs that had it.")] int Count,
+        [property: Description("Pooled runs. Violations and forks count only in their own rates.")] int Runs,
+        [property: Description("The lower end of the exact (Clopper-Pearson) interval, from 0 to 1.")] double Low,
+        [property: Description("Its upper end.")] double High,
+        [property: Description("Its two-sided confidence level.")] double Level,
+        [property: Description("The first pooled date.")] DateOnly Since,
+        [property: Description("The number of pooled dates.")] int Nights,
+        [property: Description("What changed before the pool began: `scenario`, `simulator`, "
+            + "`scenario and simulator`, or null.")]
+        string? Change)
+    {
+        internal static Rate Of(ScenarioHistory pool, PooledRate rate) => new(pool.Name, rate.Set, rate.Event.Name,
+            rate.Count, rate.Runs, rate.Share.Low, rate.Share.High, Estimate.Confidence, pool.Nights[0],
+            pool.Nights.Count, pool.Change);
+    }
 
     /// <summary>A change in halts, incorrect seals or divergence.</summary>
     public sealed record Count(
@@ -168,9 +214,12 @@ public static class CheckXml
                 [Incomplete.Text(why), .. check.Failed.Select(note => note.Line)])])] : (XElement[])[],
             .. CheckedSet.Of(check).GroupBy(set => set.Scenario, StringComparer.Ordinal).Select(scenario =>
                 Suite(scenario.Key, [.. scenario.Select(set => Case(set.Scenario, set.Set, "failure", set.Lines))])),
-            .. check.Found.GroupBy(note => note.Run.Scenario, StringComparer.Ordinal).Select(scenario =>
-                Suite($"{scenario.Key}, new seeds", [.. scenario.Select(note => Case(scenario.Key,
-                    FormattableString.Invariant($"{note.Run.Set}, seed {note.Run.Seed}"), "failure", [note.Line]))])),
+            .. check.Found.Select(note => (note.Run.Scenario, Test: Case(note.Run.Scenario,
+                    FormattableString.Invariant($"{note.Run.Set}, seed {note.Run.Seed}"), "failure", [note.Line])))
+                .Concat(check.NewRuns.GroupBy(run => (run.Key.Scenario, run.Key.Set))
+                    .Select(set => (set.Key.Scenario, Test: NewSeedCase(check, [.. set]))))
+                .GroupBy(one => one.Scenario, one => one.Test, StringComparer.Ordinal)
+                .Select(scenario => Suite($"{scenario.Key}, new seeds", [.. scenario])),
         ];
         using var xml = XmlWriter.Create(stream, new XmlWriterSettings
         {
@@ -190,6 +239,14 @@ public static class CheckXml
         new XAttribute("time", 0),
         lines.Count == 0 ? null : new XElement(kind, new XAttribute("message", Clean(lines[0])),
             Clean(string.Join('\n', lines))));
+
+    /// <summary>A case that always passes, with the findings and the pool of a set as its output.</summary>
+    private static XElement NewSeedCase(Check check, IReadOnlyList<NewRun> set)
+    {
+        XElement test = Case(set[0].Key.Scenario, $"{set[0].Key.Set}, new seeds", "failure", []);
+        test.Add(new XElement("system-out", Clean(string.Join('\n', NewSeedText.OfSet(check, set)))));
+        return test;
+    }
 
     /// <remarks>Some readers take a missing time for an error. Records say nothing of how long a run took.</remarks>
     private static XAttribute[] Counts(XElement[] within) =>
@@ -247,7 +304,7 @@ public static class CheckMarkdown
     {
         StringBuilder text = new();
         int bytes = 0, left = 0;
-        foreach (string line in Lines(check))
+        foreach (string line in Lines(check).Concat(NewSeedText.Markdown(check)))
         {
             int more = Encoding.UTF8.GetByteCount(line) + 1;
             if (left > 0 || bytes + more > MostBytes)

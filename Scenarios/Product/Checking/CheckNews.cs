@@ -30,12 +30,15 @@ internal static class CheckNews
             .DistinctBy(one => one.Metric.Name, StringComparer.Ordinal)];
         string why = check.Unjudged is { } unjudged ? $"{Incomplete.Text(unjudged)}; " : "";
         // The list and the key numbers have the rest of a long answer.
-        string answer = check.Safety.Count > 0 ? CheckText.Lead(check, most: 1) : CheckText.Answer(check);
+        string answer = check.Safety.Count > 0 ? CheckText.Lead(check, most: 1) + NewSeedText.Clause(check)
+            : CheckText.Answer(check);
+        MetricHistory[] charts = [.. check.History.Where(one => one.HasCourse).SelectMany(one => one.Charts())];
         return new PageNews($"Check of {check.Night:yyyy-MM-dd}: {why}{answer}", !check.IsUnchanged)
         {
             Changes = [.. wrong.Select(change => change.Text).Concat(InFile(check).Take(MostSentences))
                 .Concat(others.Take(MostSentences - wrong.Length).Select(change => change.Text))
-                .Concat(moved.Skip(MostPictures).Select(Line)).Take(MostLines), .. check.Searches],
+                .Concat(moved.Skip(MostPictures).Select(Line)).Take(MostLines), .. check.Searches,
+                .. check.HistoryNotes.Take(1)],
             Pictures = [.. moved.Take(MostPictures).Select(one => Picture(check, one))],
             Opens = (check.Safety.FirstOrDefault(one => one.IsRise)?.Run.Scenario
                 ?? wrong.Concat(others).FirstOrDefault().Scenario) is { } first
@@ -44,6 +47,13 @@ internal static class CheckNews
             Numbers = [.. Numbers(check)],
             Sets = [.. check.Runs.GroupBy(run => $"{run.Key.Scenario}, {run.Key.Set}", StringComparer.Ordinal)
                 .Select(set => (set.Key, set.Count(run => !run.IsUnchanged), set.Count()))],
+            History = charts.Length > 0 ? new History(charts) : null,
+            NewSeeds = check.NewRuns.Count + check.HistoryNotes.Count == 0 && !NewSeedText.Pools(check).Any() ? null
+                : new SeedPools(NewSeedText.Heading(check) ?? "",
+                    [.. NewSeedText.Findings(check.NewRuns).Select(run => new SeedFinding(run.Finding!, run.Replay))],
+                    [.. NewSeedText.Pools(check).Select(pool =>
+                        new SeedPool(pool.Heading, [.. pool.Rates.Select(NewSeedText.Line)]))],
+                    check.HistoryNotes),
         };
     }
 
@@ -69,9 +79,14 @@ internal static class CheckNews
         KeyNumber failures = new("Runs with a new failure", Invariant($"{failed}"),
             "halts, forks and missed expectations")
         { Tone = failed > 0 ? Tone.Bad : Tone.Plain };
+        int findings = NewSeedText.Findings(check.NewRuns).Count;
+        KeyNumber added = new("Findings in runs with new seeds", Invariant($"{findings} of {check.NewRuns.Count}"),
+            "halts, divergence and missed expectations")
+        { Tone = findings > 0 ? Tone.Bad : Tone.Plain };
         // There is room for three numbers.
         if (check.Safety.Count == 0 || failed == 0) yield return metrics;
-        if (check.Safety.Count == 0 || failed > 0) yield return failures;
+        if (check.Safety.Count == 0 || failed > 0)
+            yield return failed == 0 && check.NewRuns.Count > 0 ? added : failures;
     }
 
     /// <summary>The changes in safety after the first, which the answer has.</summary>
@@ -110,7 +125,7 @@ internal static class CheckNews
             .Select(run => CheckText.PlanChange(run.Before!.Plan, run.Now!.Plan)).Distinct(StringComparer.Ordinal);
 
     /// <summary>A figure that moved, with what that says of other seeds.</summary>
-    private static string Line(MovedFigure moved) => $"{Verdict(moved)}: "
+    private static string Line(MovedFigure moved) => $"{CheckText.Verdict(moved.Claim)}: "
         + PageNews.Moved(moved.Metric, moved.Before, moved.Now) + $" ({moved.Scenario}, set {moved.Set})";
 
     /// <summary>The same with a dot for each run.</summary>
@@ -122,7 +137,7 @@ internal static class CheckNews
         string scenario = check.Runs.All(run => run.Key.Scenario.Equals(moved.Scenario, StringComparison.Ordinal))
             ? ""
             : $"{moved.Scenario}, ";
-        return new TwoNights($"{Verdict(moved)}: {PageNews.NameOf(moved.Metric)} "
+        return new TwoNights($"{CheckText.Verdict(moved.Claim)}: {PageNews.NameOf(moved.Metric)} "
             + $"({scenario}set {moved.Set})", moved.Metric, Of(run => run.Before!), Of(run => run.Now!))
         { Censoring = (moved.Before.Bound, moved.Now.Bound) };
 
@@ -133,13 +148,6 @@ internal static class CheckNews
                select night(run).Figures[moved.Metric.Name].Value,
         ];
     }
-
-    private static string Verdict(MovedFigure moved) => moved.Claim switch
-    {
-        Claim.Undecided => "inconclusive",
-        Claim.Incomplete => "censored",
-        var claim => CompareTable.Name(claim),
-    };
 
     private static string NameOf(IReadOnlyList<ComparedRun> runs)
     {

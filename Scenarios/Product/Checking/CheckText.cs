@@ -11,7 +11,17 @@ public static class CheckText
     private const int MostLeading = 3;
 
     /// <summary>The answer in one sentence.</summary>
-    public static string Answer(Check check)
+    public static string Answer(Check check) => OfBaseline(check) + NewSeedText.Clause(check);
+
+    /// <summary>A verdict as prose has it. JSON keeps the names of <see cref="CompareTable"/>.</summary>
+    internal static string Verdict(Claim claim) => claim switch
+    {
+        Claim.Undecided => "inconclusive",
+        Claim.Incomplete => "censored",
+        _ => CompareTable.Name(claim),
+    };
+
+    private static string OfBaseline(Check check)
     {
         string baseline = Path.GetFileName(Baseline.PathOf(check.File));
         if (check is { Unjudged: not null, Runs.Count: 0 }) return $"no run was compared with {baseline}";
@@ -84,7 +94,7 @@ public static class CheckText
             return "; metrics of screened seeds are not compared, the report has the current risks";
         if (check.Moved.Count == 0) return "; no metric changed by more than its margin";
         // A primary metric that may be worse is not hidden behind others that are better.
-        string? open = Named("inconclusive",
+        string? open = Named(Verdict(Claim.Undecided),
             one => one is { IsPrimary: true, Claim: Claim.Undecided or Claim.Incomplete });
         return Significant(Claim.Worse) is { } worse ? worse + open
             : !check.Moved.Any(one => one.Claim is Claim.Better or Claim.Differs)
@@ -135,7 +145,7 @@ public static class CheckText
                     ? (string[])["for metrics of the divergence window, all three are means, with a 95% CI"]
                     : [],
                 .. check.Moved.Any(one => one.Claim is Claim.Undecided)
-                    ? (string[])["undecided: the change is not significant; +n: about n more seeds are needed"]
+                    ? (string[])["inconclusive: the change is not significant; +n: about n more seeds are needed"]
                     : [],
             ]);
 
@@ -259,7 +269,7 @@ public static class CheckText
             moved.Scenario, moved.Set, moved.Metric.Heading, moved.Before.ToValueText(decimals),
             moved.Now.ToValueText(decimals),
             moved.Metric.Reported(moved.Difference).ToSignedText(decimals),
-            CompareTable.Name(moved.Claim) + (moved.MoreSeeds is { } more ? Invariant($" +{more}") : ""),
+            Verdict(moved.Claim) + (moved.MoreSeeds is { } more ? Invariant($" +{more}") : ""),
         ];
     }
 

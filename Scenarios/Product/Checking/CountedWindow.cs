@@ -1,7 +1,10 @@
 using System.Text.RegularExpressions;
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Faults;
 using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Checking;
 
@@ -30,6 +33,13 @@ internal sealed record CountedWindow(string Period, int Executors, int Verifiers
 
         SimTime Real(SimTime at) => scenario.Compression?.RealTime(at) ?? at;
     }
+
+    /// <summary>A record with its window metrics; the same record without a window.</summary>
+    public static RunRecord Measured(PlannedRun run, RunRecord record, DivergenceWindow? window) =>
+        window is null || record.Measurement[WindowMetrics.Halted.Name] is not null ? record : record with
+        {
+            Measurement = WindowValues.Of(record.Measurement, run.Spec, window, run.Scenario.Compression),
+        };
 
     /// <summary>Null without an upgrade, and in baselines of 0.2.0 or earlier.</summary>
     public static CountedWindow? Of(RunLine run) =>

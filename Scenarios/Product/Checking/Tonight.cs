@@ -38,6 +38,9 @@ internal sealed class Tonight(
     /// <summary>Runs that have no result.</summary>
     public IReadOnlyList<FinishedRun> Failed { get; private set; } = [];
 
+    /// <summary>The selected runs, without those under conditions and challenges.</summary>
+    public IReadOnlyList<PlannedRun> Chosen { get; private set; } = [];
+
     /// <summary>What the runs came to.</summary>
     public Baseline AsBaseline => new([], files, [.. turned.Select(one => one.Key)],
         [.. asked.Where(planned => made.ContainsKey(planned.Key)).Select(planned => made[planned.Key])],
@@ -68,9 +71,9 @@ internal sealed class Tonight(
             IsKnownToBreak = planned => broken.Any(one => one.IsOf(planned)),
         };
         Page = batch.NewPage();
-        IReadOnlyList<PlannedRun> chosen = run.Selection.Of(batch.Plan);
-        asked = [.. chosen, .. OtherWorlds.Of(chosen, batch.Plan)];
-        foreach (OnRecord on in batch.Simulate(chosen, cancel))
+        Chosen = run.Selection.Of(batch.Plan);
+        asked = [.. Chosen, .. OtherWorlds.Of(Chosen, batch.Plan)];
+        foreach (OnRecord on in batch.Simulate(Chosen, cancel))
         {
             nights = new Nights(Path.Combine(batch.Folder.FolderOf(run.File), "nights"));
             foreach (OnRecord world in on.Others.Prepend(on)) Take(world.OfAsked, batch.Plan);
@@ -142,7 +145,7 @@ internal sealed class Tonight(
         if (made.Count == asked.Count && run.Selection.Scenario is null) nights?.Keep(night, AsBaseline);
     }
 
-    private static string HashOf(PackedFiles files)
+    internal static string HashOf(PackedFiles files)
     {
         using IncrementalHash hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         hash.AppendData(files.Root);
@@ -180,83 +183,12 @@ internal sealed class Tonight(
         {
             if (!plans.TryGetValue(planned.Set, out IReadOnlyList<string>? plan))
                 plans.Add(planned.Set, plan = [.. PlanOf(planned), .. counted]);
-            Measurement measured = window is null || record.Measurement[WindowMetrics.Halted.Name] is not null
-                ? record.Measurement
-                : WindowValues.Of(record.Measurement, planned.Spec, window, on.Scenario.Compression);
-            made[planned.Key] = RunLine.Of(planned, record with { Measurement = measured }, plan);
+            made[planned.Key] = RunLine.Of(planned, CountedWindow.Measured(planned, record, window), plan);
             missed[planned.Key] = on.Scenario.World is null
                 ? Expected.Missed(planned.Scenario, [record.Measurement])
                 : [];
         }
     }
-}
-
-/// <summary>Tries every set under seeds of the night, for chains that stop and checks that break.</summary>
-/// <remarks>Nobody knows what other figures should be there. The seeds are the date with a number, so that each run can
-/// be repeated by it.</remarks>
-/// <param name="file">The file.</param>
-/// <param name="run">What was asked of it.</param>
-/// <param name="tonight">What the file's own seeds came to: a set whose chain stops there is no finding here.</param>
-/// <param name="output">Gets progress.</param>
-/// <param name="error">Gets everything that is wrong; synchronized.</param>
-/// <param name="columns">Width of the terminal; null if output goes elsewhere.</param>
-internal sealed class NewSeeds(
-    ScenarioFile file, RunOptions run, Baseline tonight, TextWriter output, TextWriter error, int? columns)
-{
-    private readonly List<RunNote> found = [];
-
-    /// <summary>A line for each run whose chain or sealing stopped, or in which the protocol broke.</summary>
-    public IReadOnlyList<RunNote> Found => found;
-
-    /// <summary>Runs that have no result.</summary>
-    public IReadOnlyList<FinishedRun> Failed { get; private set; } = [];
-
-    /// <summary>The seeds of a night.</summary>
-    public static IReadOnlyList<ulong> Of(DateOnly night, int count)
-    {
-        const ulong PerNight = 1000;
-        ulong date = (ulong)(night.Year * 10_000 + night.Month * 100 + night.Day);
-        return [.. Enumerable.Range(1, count).Select(number => date * PerNight + (ulong)number)];
-    }
-
-    /// <summary>Makes the runs.</summary>
-    /// <returns>One of <see cref="ExitCode"/>.</returns>
-    public int Try(DateOnly night, int count, CancellationToken cancel)
-    {
-        IReadOnlyList<ulong> seeds = Of(night, count);
-        Batch batch = new(file.With(seeds), run, output, error, columns)
-        {
-            IsContinued = true,
-            Worlds = [],
-            IsKnownToBreak = planned => IsKnown(planned, WrongRun.Broken),
-        };
-        PlannedRun[] chosen = [.. run.Selection.Of(batch.Plan).Where(planned => seeds.Contains(planned.Spec.Seed))];
-        batch.Simulate(chosen, cancel);
-        int code = batch.Finish();
-        // Also if the time was up before the last of them: nobody tries these seeds again.
-        RecordStore records = new(Path.Combine(run.Out, RecordStore.Name), line => error.Write(line + "\n"));
-        foreach (PlannedRun planned in chosen)
-        {
-            if (records.Find(planned) is { } record && WrongRun.OfChain(planned, record) is { } word)
-                Find(planned, word);
-        }
-
-        foreach (FinishedRun done in batch.Broken) Find(done.Run, WrongRun.Broken);
-        Failed = batch.Failed;
-        return code;
-
-        void Find(PlannedRun planned, string word)
-        {
-            if (!IsKnown(planned, word))
-                found.Add(new RunNote(planned.Key,
-                    $"{planned.Name}: {WrongRun.Text(word)}; to reduce it: {batch.ShrinkLine(planned)}"));
-        }
-    }
-
-    /// <summary>Whether it happens to a set under every seed of the file. New seeds are there for what happens now and
-    /// then.</summary>
-    private bool IsKnown(PlannedRun planned, string word) => tonight.Runs
-        .Where(one => (one.Key with { Seed = 0 }) == (planned.Key with { Seed = 0 })).All(one => one.Is(word));
 }
 
 /// <summary>What each night's runs came to, as baselines in the results folder: they say since when a run goes as it

@@ -42,13 +42,14 @@ public static partial class Expected
     private static bool Holds(Expectation expectation, Bounded? value) =>
         value is { } measured && measured.IsWithin(expectation.Min, expectation.Max);
 
-    private static string Line(Expectation expectation, Measurement run)
-    {
-        string value = run.Find(expectation.Metric) is { } measured ? TextOf(expectation, measured) : "not measured";
-        return string.Create(CultureInfo.InvariantCulture,
-            $"{expectation.At}: expectation missed: {expectation.Metric} of set {run.Key.Set}, seed {run.Key.Seed} ")
-            + $"is {value}; expected {Range(expectation)}";
-    }
+    private static string Line(Expectation expectation, Measurement run) => string.Create(CultureInfo.InvariantCulture,
+        $"{expectation.At}: expectation missed: {expectation.Metric} of set {run.Key.Set}, seed {run.Key.Seed} ")
+        + Miss(expectation, run);
+
+    /// <summary>For instance <c>is 177.0; expected -2.5 to 2.5</c>.</summary>
+    internal static string Miss(Expectation expectation, Measurement run) =>
+        $"is {(run.Find(expectation.Metric) is { } measured ? TextOf(expectation, measured) : "not measured")}; "
+        + $"expected {Range(expectation)}";
 
     private static string TextOf(Expectation expectation, Bounded value)
     {

@@ -7,7 +7,7 @@ namespace FlowSim.Tests.Additions;
 [Long]
 public sealed class PlantedChangeTests
 {
-    /// <summary>Asks for all changes, each with a build of its own. The table in docs/planted-changes.md is from such a
+    /// <summary>Asks for all changes, each with a build of its own. The count in docs/run-nightly.md is from such a
     /// run.</summary>
     private const string AllVariable = "FLOWSIM_PLANTED";
 

@@ -1,0 +1,147 @@
+using System.ComponentModel;
+using System.Text;
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Checking;
+
+/// <summary>One night in the history of a scenario file, as it is stored.</summary>
+public sealed record HistoryEntry(
+    [property: Description($"`{HistoryEntry.Current}`.")] string Format,
+    [property: Description("The date of the check.")] DateOnly Night,
+    [property: Description("The scenarios that were checked on that date.")]
+    IReadOnlyList<HistoryEntry.Checked> Scenarios)
+{
+    internal const string Family = "flowsim-history/";
+    internal const string Current = Family + "1";
+
+    /// <summary>Keys of a scenario that change neither a run with a new seed nor its events.</summary>
+    private static readonly HashSet<string> Neutral =
+        new(["question", "seeds", "decides", "margins", "limits", "tune"], StringComparer.Ordinal);
+
+    private static readonly DurationHistogram Unused = new();
+
+    /// <summary>The metrics that the history follows: the primary ones and those with an expectation.</summary>
+    internal static IReadOnlyList<MetricDefinition> MetricsOf(PlannedRun run) =>
+    [
+        .. run.Scenario.Criteria.Decides.Concat(run.Scenario.Map is { } map ? [map.Text.Outcome.Metric.Name] : [])
+            .Concat(run.Spec.Upgrade is null ? [] : WindowMetrics.Primary)
+            .Concat(run.Scenario.Expectations.Select(one => one.Metric))
+            .Concat(run.Spec.Upgrade is null ? run.Scenario.Criteria.Deciding.Decides : [])
+            .Distinct(StringComparer.Ordinal).Select(MetricCatalogue.Named),
+    ];
+
+    /// <summary>Those of them that have a value, as text.</summary>
+    internal static IReadOnlyDictionary<string, string> ValuesOf(
+        PlannedRun run, Func<MetricDefinition, Bounded?> find) => MetricsOf(run)
+        .Select(metric => (metric.Name, Value: find(metric)))
+        .Where(one => one.Value is { } known && double.IsFinite(known.Value))
+        .ToDictionary(one => one.Name, one => FigureWord.Of(one.Value), StringComparer.Ordinal);
+
+    /// <summary>The median or mean of some runs, as other reports have it; null without runs.</summary>
+    internal static Bounded? Centre(MetricDefinition metric, IEnumerable<Bounded> runs) =>
+        SetFigure.Of(new SetOfRuns("", [.. runs.Select(value => new Measurement(default,
+            [new MetricValue(metric.Name, value.Value, value.Bound)], Unused, new ViewSeries(1, [])))]), metric)
+            .Estimate is { } centre ? new Bounded(centre.Value, centre.Bound) : null;
+
+    /// <summary>A scenario on one night.</summary>
+    public sealed record Checked(
+        [property: Description("The scenario.")] string Scenario,
+        [property: Description("A hash of its inputs and expectations.")] string Inputs,
+        [property: Description("A hash of the simulator's sources.")] string Simulator,
+        [property: Description("Rises with each check, whatever its date. Pools follow this order.")] long Order,
+        [property: Description("`scenario`, `simulator` or `scenario and simulator` if it replaced a check of the same "
+            + "date in which these differed; otherwise null.")]
+        string? Replaces,
+        [property: Description("Its parameter sets.")] IReadOnlyList<OfSet> Sets)
+    {
+        /// <param name="file">The scenario file.</param>
+        /// <param name="planned">The runs of one scenario with the file's seeds.</param>
+        /// <param name="results">Their results, and those of other scenarios.</param>
+        /// <param name="added">The runs with new seeds, of all scenarios.</param>
+        internal static Checked Of(ScenarioFile file, IReadOnlyList<PlannedRun> planned,
+            IReadOnlyList<RunLine> results, IReadOnlyList<NewRun> added)
+        {
+            Scenario scenario = planned[0].Scenario;
+            PlannedRun[] sets = [.. planned.DistinctBy(run => run.Set)];
+            ILookup<RunKey, RunLine> own = results.ToLookup(run => run.Key with { Seed = 0 });
+            ILookup<RunKey, Run> others = added.ToLookup(run => run.Key with { Seed = 0 }, run => run.Stored);
+            string? window = sets.SelectMany(set => own[set.Key with { Seed = 0 }]).Select(CountedWindow.Of)
+                .FirstOrDefault(one => one is not null)?.Period;
+            return new Checked(scenario.Name, InputsOf(file, sets, window), Build.ShortOf(Build.Hash), 0, null,
+            [
+                .. from set in sets
+                   let key = set.Key with { Seed = 0 }
+                   select new OfSet(key.Set, ValuesOf(set, metric => scenario.Strata is not null ? null
+                       : Centre(metric, own[key].Where(run => run.Figures.ContainsKey(metric.Name))
+                           .Select(run => run.Figures[metric.Name]))), [.. others[key]]),
+            ]);
+        }
+
+        /// <summary>What differs from another check of the scenario; null if their runs can be pooled.</summary>
+        internal string? ChangeFrom(Checked other)
+        {
+            bool hasInputs = Inputs.Equals(other.Inputs, StringComparison.Ordinal);
+            return Simulator.Equals(other.Simulator, StringComparison.Ordinal) ? hasInputs ? null : "scenario"
+                : hasInputs ? "simulator" : "scenario and simulator";
+        }
+
+        /// <summary>This check in place of an earlier one of the same date, whose new seeds stay if they can.</summary>
+        internal Checked Over(Checked? earlier) => earlier is null ? this
+            : ChangeFrom(earlier) is { } change ? this with { Replaces = change }
+            : this with
+            {
+                Replaces = earlier.Replaces,
+                Sets = [.. Sets.Select(set => set with
+                {
+                    NewSeeds = [.. set.NewSeeds.UnionBy(earlier.Find(set.Set)?.NewSeeds ?? [], run => run.Seed)
+                        .OrderBy(run => run.Seed)],
+                })],
+            };
+
+        internal OfSet? Find(string set) => Sets.FirstOrDefault(one => one.Set.Equals(set, StringComparison.Ordinal));
+
+        /// <remarks>The text covers what a single seed does not show, such as the rate of random outages. The first
+        /// run of each set covers the built-in profiles and the planning.</remarks>
+        private static string InputsOf(ScenarioFile file, PlannedRun[] sets, string? window)
+        {
+            YamlMapping written = LoneScenario.Of(file.Files.Root, sets[0].Scenario.NameInFile);
+            string text = BlockText.Of(written with
+            {
+                Entries = [.. written.Entries.Where(entry => !Neutral.Contains(entry.Key.Text))],
+            });
+            PackedFiles files = file.Files.Pack();
+            return Tonight.HashOf(files with
+            {
+                Root = Encoding.UTF8.GetBytes(string.Join('\n', [text, window, .. sets.Select(run => run.Asked)])),
+                Included = files.Included.Where(one => text.Contains(one.Key, StringComparison.Ordinal))
+                    .ToDictionary(StringComparer.Ordinal),
+            });
+        }
+    }
+
+    /// <summary>A parameter set on one night.</summary>
+    public sealed record OfSet(
+        [property: Description("The parameter set.")] string Set,
+        [property: Description("By primary or expected metric, the median (for failure counts and window metrics, the "
+            + "mean) over the file's seeds, as text. A leading `≥`, `≤` or `~` marks a censored value. Empty if the "
+            + "seeds are screened.")]
+        IReadOnlyDictionary<string, string> Values,
+        [property: Description("Its runs with new seeds.")] IReadOnlyList<Run> NewSeeds);
+
+    /// <summary>A run with a new seed.</summary>
+    public sealed record Run(
+        [property: Description("The seed.")] ulong Seed,
+        [property: Description("Any of `violation`, `fork`, `halt`, `incorrect-seal`, `divergence`, "
+            + "`missed-expectation` and `early-end`.")]
+        IReadOnlyList<string> Events,
+        [property: Description("The same metrics in this run.")] IReadOnlyDictionary<string, string> Values)
+    {
+        internal bool Has(RunEvent one) => Events.Contains(one.Name, StringComparer.Ordinal);
+    }
+}

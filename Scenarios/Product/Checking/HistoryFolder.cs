@@ -1,0 +1,144 @@
+using System.Text.Encodings.Web;
+using System.Text.Json.Serialization;
+using System.Threading;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Records;
+
+namespace FlowSim.Scenarios.Checking;
+
+/// <summary>The history of a scenario file on disk: a file per night, so that damage costs one night at most.</summary>
+/// <param name="folder">Where the files are.</param>
+internal sealed partial class HistoryFolder(string folder)
+{
+    public const string Name = "history";
+
+    private const string DateFormat = "yyyy-MM-dd";
+
+    private static readonly EntryJson Json = new(new JsonSerializerOptions(JsonSerializerDefaults.Web)
+    {
+        WriteIndented = true,
+        NewLine = "\n",
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+        RespectNullableAnnotations = true,
+        RespectRequiredConstructorParameters = true,
+        AllowDuplicateProperties = false,
+    });
+
+    private readonly List<string> notes = [];
+
+    /// <summary>A line for each file that was left out.</summary>
+    public IReadOnlyList<string> Notes => notes;
+
+    /// <summary>Adds scenarios to the entry of a night. A file that cannot be read is never lost.</summary>
+    /// <returns>All entries, by date.</returns>
+    /// <exception cref="IOException">The entry was not written; what was there stays.</exception>
+    public IReadOnlyList<HistoryEntry> Add(DateOnly night, IReadOnlyList<HistoryEntry.Checked> scenarios)
+    {
+        Directory.CreateDirectory(folder);
+        using FileStream held = Lock();
+        NewFile.RemoveLeftovers(folder, SearchOption.TopDirectoryOnly);
+        SortedDictionary<DateOnly, HistoryEntry> all = [];
+        bool mayWrite = true;
+        foreach (string path in Directory.GetFiles(folder, "*.json").Order(StringComparer.Ordinal))
+        {
+            if (!DateOnly.TryParseExact(Path.GetFileNameWithoutExtension(path), DateFormat,
+                CultureInfo.InvariantCulture, DateTimeStyles.None, out DateOnly date)) continue;
+            (HistoryEntry? read, string? newer) = Read(path, date);
+            if (read is not null)
+            {
+                all.Add(date, read);
+            }
+            else if (newer is not null)
+            {
+                mayWrite &= date != night;
+                notes.Add($"{path} has the format {newer}, and this build reads {HistoryEntry.Current}: that night is "
+                    + $"left out{(date == night ? ", and this check is not saved" : "")}. Update FlowSim");
+            }
+            else
+            {
+                notes.Add($"{path} {(date == night ? $"was damaged, and is now {SetAside(path)}" : "is damaged")}: its "
+                    + "runs are left out. To restore them, repeat the check with --new-seeds and --night "
+                    + Path.GetFileNameWithoutExtension(path));
+            }
+        }
+
+        long order = all.Values.SelectMany(one => one.Scenarios).Select(one => one.Order).DefaultIfEmpty().Max() + 1;
+        var merged = (all.GetValueOrDefault(night)?.Scenarios ?? []).ToDictionary(
+            one => one.Scenario, StringComparer.Ordinal);
+        foreach (HistoryEntry.Checked one in scenarios)
+            merged[one.Scenario] = one.Over(merged.GetValueOrDefault(one.Scenario)) with { Order = order };
+        all[night] = new HistoryEntry(HistoryEntry.Current, night,
+            [.. merged.Values.OrderBy(one => one.Scenario, StringComparer.Ordinal)]);
+        if (mayWrite)
+            NewFile.Replace(Path.Combine(folder, night.ToString(DateFormat, CultureInfo.InvariantCulture) + ".json"),
+                stream => JsonSerializer.Serialize(stream, all[night], Json.HistoryEntry));
+        return [.. all.Values];
+    }
+
+    /// <returns>The entry, or the name of its format if that is a later one; neither if the file is damaged.</returns>
+    private static (HistoryEntry? Entry, string? Newer) Read(string path, DateOnly night)
+    {
+        try
+        {
+            using var json = JsonDocument.Parse(
+                InputFile.Read(path, path, said => new ScenarioException(said), InputFile.MostData).Text);
+            if (json.RootElement.GetProperty("format").GetString() is { } format and not HistoryEntry.Current)
+                return (null, format.StartsWith(HistoryEntry.Family, StringComparison.Ordinal)
+                    && uint.TryParse(format.AsSpan(HistoryEntry.Family.Length), NumberStyles.None,
+                        CultureInfo.InvariantCulture, out uint version) && version > 1 ? format : null);
+            HistoryEntry entry = json.Deserialize(Json.HistoryEntry)!;
+            return (entry.Night == night && IsValid(entry) ? entry : null, null);
+        }
+        catch (Exception wrong) when (wrong is ScenarioException or JsonException or InvalidOperationException
+            or KeyNotFoundException or FormatException)
+        {
+            return (null, null);
+        }
+    }
+
+    /// <remarks>A night has only its own seeds, each once per set, so the seeds of a pool are distinct.</remarks>
+    /// <exception cref="FormatException">A value is no number.</exception>
+    private static bool IsValid(HistoryEntry entry)
+    {
+        return Each(entry.Scenarios, one => one.Scenario, scenario => scenario.Order is > 0 and < long.MaxValue - 1
+            && Each(scenario.Sets, set => set.Set, set => AreNumbers(set.Values)
+                && Each(set.NewSeeds, run => run.Seed, run => NewSeeds.IsOf(entry.Night, run.Seed)
+                    && AreNumbers(run.Values) && RunEvent.All.Count(run.Has) == run.Events.Count)));
+
+        static bool Each<T, TKey>(IReadOnlyList<T> all, Func<T, TKey> key, Func<T, bool> isValid) =>
+            all.All(one => one is not null && isValid(one)) && all.DistinctBy(key).Count() == all.Count;
+
+        static bool AreNumbers(IReadOnlyDictionary<string, string> values) => values.Values.All(word =>
+            word is not null && FigureWord.Parse(word) is { } number && double.IsFinite(number.Value));
+    }
+
+    /// <returns>The file's new name.</returns>
+    private static string SetAside(string path)
+    {
+        string aside = $"{path}.damaged";
+        while (Path.Exists(aside)) aside += "~";
+        File.Move(path, aside);
+        return Path.GetFileName(aside);
+    }
+
+    /// <summary>Waits until no other check reads or writes the folder. The lock ends with its process.</summary>
+    private FileStream Lock()
+    {
+        const int MostTries = 600;
+        string path = Path.Combine(folder, ".lock");
+        for (int tries = 1; ; tries++)
+        {
+            try
+            {
+                return new FileStream(path, FileMode.OpenOrCreate, FileAccess.Write, FileShare.None);
+            }
+            catch (IOException) when (tries < MostTries && File.Exists(path))
+            {
+                Thread.Sleep(100);
+            }
+        }
+    }
+
+    [JsonSerializable(typeof(HistoryEntry))]
+    private sealed partial class EntryJson : JsonSerializerContext;
+}

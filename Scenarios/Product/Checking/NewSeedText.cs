@@ -1,0 +1,88 @@
+using FlowSim.Analysis.Report;
+using FlowSim.Scenarios.Planning;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Checking;
+
+/// <summary>The new seeds of a check and their pools in words, for all formats.</summary>
+internal static class NewSeedText
+{
+    /// <summary>For instance <c>1 halted, 3 missed an expectation</c>; empty without events.</summary>
+    public static string Events(IReadOnlyList<HistoryEntry.Run> runs) => string.Join(", ",
+        from kind in RunEvent.All
+        let count = runs.Count(run => run.Has(kind))
+        where count > 0
+        select Invariant($"{count} {kind.Verb}"));
+
+    /// <summary>What the answer says of the new seeds; empty without any.</summary>
+    public static string Clause(Check check) => check.NewRuns.Count == 0 ? ""
+        : $"; of {Words.Count(check.NewRuns.Count, "run")} with new seeds, "
+            + (Events([.. check.NewRuns.Select(run => run.Stored)]) is { Length: > 0 } events ? events
+                : "none halted, diverged or missed an expectation");
+
+    /// <summary>For instance <c>New seeds 20261227001..20261227010</c>; null without any.</summary>
+    public static string? Heading(Check check) =>
+        check.NewRuns.Select(run => run.Key.Seed).Distinct().Order().ToArray() switch
+        {
+            [] => null,
+            [var only] => Invariant($"New seed {only}"),
+            var seeds => Invariant($"New seeds {seeds[0]}..{seeds[^1]}"),
+        };
+
+    /// <summary>The runs in which something went wrong, the gravest first.</summary>
+    public static IReadOnlyList<NewRun> Findings(IEnumerable<NewRun> runs) =>
+    [
+        .. runs.Where(run => run.Finding is not null)
+            .OrderBy(run => RunEvent.All.TakeWhile(kind => !run.Stored.Has(kind)).Count()),
+    ];
+
+    /// <summary>The scenarios that had new seeds on any night.</summary>
+    public static IEnumerable<ScenarioHistory> Pools(Check check) => check.History.Where(one => one.HasPool);
+
+    public static string Line(PooledRate rate) => $"set {rate.Set}: {rate.Text}";
+
+    /// <summary>The lines for a terminal. Without new seeds it gets only the notes.</summary>
+    public static IEnumerable<string> Terminal(Check check)
+    {
+        if (Heading(check) is { } heading)
+        {
+            IReadOnlyList<NewRun> findings = Findings(check.NewRuns);
+            yield return $"\n{heading}:{(findings.Count == 0 ? " no findings" : "")}";
+            foreach (NewRun run in findings) yield return $"  {run.Finding}\n    {run.Replay}";
+            foreach (ScenarioHistory pool in Pools(check))
+            {
+                yield return pool.Heading;
+                foreach (PooledRate rate in pool.Rates) yield return $"  {Line(rate)}";
+            }
+        }
+
+        foreach (string note in check.HistoryNotes) yield return $"note: {note}";
+    }
+
+    public static IEnumerable<string> Markdown(Check check)
+    {
+        foreach (string note in check.HistoryNotes) yield return $"\n**Note:** {Quote.Markdown(note)}";
+        foreach (ScenarioHistory pool in Pools(check))
+        {
+            yield return $"\n{Quote.Markdown(pool.Heading)}\n";
+            foreach (PooledRate rate in pool.Rates) yield return $"- {Quote.Markdown(Line(rate))}";
+        }
+
+        if (Heading(check) is not { } heading) yield break;
+        IReadOnlyList<NewRun> findings = Findings(check.NewRuns);
+        yield return $"\n{heading}:{(findings.Count == 0 ? " no findings" : "\n")}";
+        foreach (NewRun run in findings)
+            yield return $"- {Quote.Markdown(run.Finding!)}. Replay: {Quote.Markdown(run.Replay, MarkdownPlace.Code)}";
+    }
+
+    /// <summary>What is known of the new seeds of one set, for the output of its test case.</summary>
+    /// <param name="check">The check.</param>
+    /// <param name="set">The set's runs with new seeds.</param>
+    public static IEnumerable<string> OfSet(Check check, IReadOnlyList<NewRun> set) =>
+    [
+        .. Findings(set).Select(run => $"{run.Finding}\n  {run.Replay}"),
+        .. Pools(check).Where(pool => pool.Name.Equals(set[0].Key.Scenario, StringComparison.Ordinal))
+            .SelectMany(pool => pool.Rates.Where(rate => rate.Set.Equals(set[0].Key.Set, StringComparison.Ordinal))
+                .Select(Line).Prepend(pool.Heading)),
+    ];
+}

@@ -1,0 +1,165 @@
+using System.Threading;
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Records;
+using FlowSim.Scenarios.Running;
+
+namespace FlowSim.Scenarios.Checking;
+
+/// <summary>Simulates every set with seeds derived from the date.</summary>
+/// <remarks>These runs have no baseline. The seeds are the date with a number, so that each run can be repeated.
+/// </remarks>
+/// <param name="file">The file.</param>
+/// <param name="run">What was asked of it.</param>
+/// <param name="tonight">The results of the file's own seeds: a set that always halts there fails nothing here.</param>
+/// <param name="output">Gets progress.</param>
+/// <param name="error">Gets everything that is wrong; synchronized.</param>
+/// <param name="columns">Width of the terminal; null if output goes elsewhere.</param>
+internal sealed class NewSeeds(
+    ScenarioFile file, RunOptions run, Baseline tonight, TextWriter output, TextWriter error, int? columns)
+{
+    private const ulong PerNight = 1000;
+
+    private readonly List<RunNote> found = [];
+    private readonly List<NewRun> runs = [];
+
+    /// <summary>A line for each run that fails the check: it halted, forked or violated an invariant.</summary>
+    public IReadOnlyList<RunNote> Found => found;
+
+    /// <summary>Runs that have a result, in the order of the plan.</summary>
+    public IReadOnlyList<NewRun> Runs => runs;
+
+    /// <summary>Runs that have no result.</summary>
+    public IReadOnlyList<FinishedRun> Failed { get; private set; } = [];
+
+    /// <summary>The seeds of a night.</summary>
+    public static IReadOnlyList<ulong> Of(DateOnly night, int count) =>
+        [.. Enumerable.Range(1, count).Select(number => Number(night) * PerNight + (ulong)number)];
+
+    /// <summary>Whether a seed is one of a night's.</summary>
+    public static bool IsOf(DateOnly night, ulong seed) => seed / PerNight == Number(night);
+
+    /// <summary>Simulates the runs.</summary>
+    /// <returns>One of <see cref="ExitCode"/>.</returns>
+    public int Try(DateOnly night, int count, CancellationToken cancel)
+    {
+        IReadOnlyList<ulong> seeds = Of(night, count);
+        Batch batch = new(file.With(seeds), run, output, error, columns)
+        {
+            IsContinued = true,
+            Worlds = [],
+            IsKnownToBreak = planned => IsKnown(planned, WrongRun.Broken),
+        };
+        PlannedRun[] chosen = [.. run.Selection.Of(batch.Plan).Where(planned => seeds.Contains(planned.Spec.Seed))];
+        batch.Simulate(chosen, cancel);
+        int code = batch.Finish();
+        // Also if the time was up before the last of them: nobody tries these seeds again.
+        RecordStore records = new(Path.Combine(run.Out, RecordStore.Name), line => error.Write(line + "\n"));
+        HashSet<RunKey> broken = [.. batch.Broken.Select(done => done.Run.Key)];
+        foreach (PlannedRun[] all in chosen.GroupBy(planned => planned.Scenario).Select(one => one.ToArray()))
+        {
+            DivergenceWindow? window = all.Any(one => one.Spec.Upgrade is not null) ? PlannedWindow.Of(all) : null;
+            foreach (PlannedRun planned in all)
+            {
+                if (records.Find(planned) is { } record)
+                {
+                    runs.Add(NewRun.Of(planned, CountedWindow.Measured(planned, record, window),
+                        batch.TimelineLine(planned)));
+                    if (WrongRun.OfChain(planned, record) is { } word) Find(planned, word);
+                }
+                else if (broken.Contains(planned.Key))
+                {
+                    runs.Add(NewRun.OfViolation(planned, batch.TimelineLine(planned)));
+                }
+            }
+        }
+
+        foreach (FinishedRun done in batch.Broken) Find(done.Run, WrongRun.Broken);
+        Failed = batch.Failed;
+        return code;
+
+        void Find(PlannedRun planned, string word)
+        {
+            if (!IsKnown(planned, word))
+                found.Add(new RunNote(planned.Key,
+                    $"{planned.Name}: {WrongRun.Text(word)}; to reduce it: {batch.ShrinkLine(planned)}"));
+        }
+    }
+
+    private static ulong Number(DateOnly night) => (ulong)(night.Year * 10_000 + night.Month * 100 + night.Day);
+
+    /// <summary>Whether it happens to a set under every seed of the file. New seeds are there for what happens now and
+    /// then.</summary>
+    private bool IsKnown(PlannedRun planned, string word) => tonight.Runs
+        .Where(one => (one.Key with { Seed = 0 }) == (planned.Key with { Seed = 0 })).All(one => one.Is(word));
+}
+
+/// <summary>What can go wrong in a run with a new seed, whether or not it fails the check.</summary>
+/// <param name="Name">Its stored name.</param>
+/// <param name="Verb">What such runs did.</param>
+internal sealed record RunEvent(string Name, string Verb)
+{
+    public static readonly RunEvent Violation = new("violation", "violated an invariant");
+    public static readonly RunEvent Fork = new("fork", "forked");
+    public static readonly RunEvent Halt = new("halt", "halted");
+    public static readonly RunEvent IncorrectSeal = new("incorrect-seal", "sealed an incorrect result");
+    public static readonly RunEvent Divergence = new("divergence", "had a diverged node");
+    public static readonly RunEvent Miss = new("missed-expectation", "missed an expectation");
+    public static readonly RunEvent EarlyEnd = new("early-end", "ended early");
+
+    /// <summary>The gravest first.</summary>
+    public static readonly IReadOnlyList<RunEvent> All =
+        [Violation, Fork, Halt, IncorrectSeal, Divergence, Miss, EarlyEnd];
+}
+
+/// <summary>A run with a new seed.</summary>
+/// <param name="Key">Which run.</param>
+/// <param name="Stored">What the history keeps of it.</param>
+/// <param name="Finding">What went wrong, as a line; null if nothing did.</param>
+/// <param name="Replay">The command that replays it.</param>
+internal sealed record NewRun(RunKey Key, HistoryEntry.Run Stored, string? Finding, string Replay)
+{
+    /// <param name="run">The run.</param>
+    /// <param name="record">Its record, with window metrics if it has an upgrade.</param>
+    /// <param name="replay">The command that replays it.</param>
+    public static NewRun Of(PlannedRun run, RunRecord record, string replay) => Of(run, [.. EventsOf(run, record)],
+        HistoryEntry.ValuesOf(run, metric => record.Measurement.Find(metric.Name)), replay);
+
+    public static NewRun OfViolation(PlannedRun run, string replay) => Of(run,
+        [(RunEvent.Violation, WrongRun.Text(WrongRun.Broken))], HistoryEntry.ValuesOf(run, _ => null), replay);
+
+    private static NewRun Of(PlannedRun run, (RunEvent Event, string Text)[] events,
+        IReadOnlyDictionary<string, string> values, string replay) => new(run.Key,
+        new HistoryEntry.Run(run.Spec.Seed,
+            [.. events.Select(one => one.Event.Name).Distinct(StringComparer.Ordinal)], values),
+        events.Length == 0 ? null : $"{run.Name}: {string.Join("; ", events.Select(one => one.Text))}", replay);
+
+    /// <remarks>A halt counts even if the scenario allows it, as studies, maps and grids do.</remarks>
+    private static IEnumerable<(RunEvent Event, string Text)> EventsOf(PlannedRun run, RunRecord record)
+    {
+        Measurement measured = record.Measurement;
+        if (measured.ForkedSince is not null)
+        {
+            // Its other values mix two chains.
+            yield return (RunEvent.Fork, WrongRun.Text(WrongRun.Forked));
+            yield break;
+        }
+
+        if (measured.Halted is not null) yield return (RunEvent.Halt, WrongRun.Text(WrongRun.ChainStopped));
+        else if (measured.UnsealedSince is not null) yield return (RunEvent.Halt, "sealing halted");
+        else if (measured[WindowMetrics.Halted.Name] > 0)
+            yield return (RunEvent.Halt, "halted when the divergence window closed");
+        if (measured[WindowMetrics.IncorrectSeal.Name] > 0 || measured[ConsistentButWrong.Kind.Name] > 0)
+            yield return (RunEvent.IncorrectSeal, "an incorrect result was sealed");
+        if ((measured[DivergenceMetrics.DivergedNodes.Name] ?? measured[PipelineMetrics.DivergedExecutors.Name])
+            is > 0 and var nodes) yield return (RunEvent.Divergence, $"{Words.Count((int)nodes, "node")} diverged");
+        // Expectations apply to the base case.
+        foreach (Expectation missed in run.Scenario.World is null ? Expected.MissedBy(run.Scenario, measured) : [])
+            yield return (RunEvent.Miss, $"{missed.Metric} {Expected.Miss(missed, measured)}");
+        if (CutShort.IsCutShort(run, record)) yield return (RunEvent.EarlyEnd, WrongRun.Text("cut-short"));
+    }
+}

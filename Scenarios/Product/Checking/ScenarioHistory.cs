@@ -1,0 +1,151 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Report.Page;
+using FlowSim.Analysis.Statistics;
+using FlowSim.Scenarios.Planning;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Checking;
+
+/// <summary>The nights on which a scenario was checked: its pool of new seeds, and its metrics over time.</summary>
+internal sealed class ScenarioHistory
+{
+    private const int MostNights = 90;
+
+    /// <summary>More lines in one chart could not be told apart.</summary>
+    private const int MostSets = 6;
+
+    private readonly PlannedRun[] sets;
+
+    /// <summary>By date.</summary>
+    private readonly (DateOnly Night, HistoryEntry.Checked Check)[] nights;
+
+    /// <summary>The checks since the last change, by date.</summary>
+    private readonly (DateOnly Night, HistoryEntry.Checked Check)[] pooled;
+
+    /// <param name="planned">The current runs of a scenario.</param>
+    /// <param name="entries">The history by date, with the current check as the last that was added.</param>
+    public ScenarioHistory(IEnumerable<PlannedRun> planned, IReadOnlyList<HistoryEntry> entries)
+    {
+        sets = [.. planned.DistinctBy(run => run.Set)];
+        nights =
+        [
+            .. from entry in entries
+               from one in entry.Scenarios
+               where one.Scenario.Equals(Name, StringComparison.Ordinal)
+               select (entry.Night, one),
+        ];
+        // An old date can be checked again after a change, so dates do not tell what came first.
+        (DateOnly Night, HistoryEntry.Checked Check)[] latest = [.. nights.OrderByDescending(one => one.Check.Order)];
+        HistoryEntry.Checked now = latest[0].Check;
+        pooled = [.. latest.TakeWhile(one => now.ChangeFrom(one.Check) is null).OrderBy(one => one.Night)];
+        Change = pooled.Length < latest.Length ? now.ChangeFrom(latest[pooled.Length].Check) : pooled[0].Check.Replaces;
+        Rates = [.. sets.SelectMany(RatesOf)];
+    }
+
+    public string Name => sets[0].Scenario.Name;
+
+    /// <summary>What changed before the pool began; null if it has all nights.</summary>
+    public string? Change { get; }
+
+    /// <summary>The dates in the pool that have new seeds.</summary>
+    public IReadOnlyList<DateOnly> Nights =>
+        [.. pooled.Where(one => HasNewSeeds(one.Check)).Select(one => one.Night)];
+
+    /// <summary>The rates of each set in the pool. Sets share their seeds, so they are never added up.</summary>
+    public IReadOnlyList<PooledRate> Rates { get; }
+
+    /// <summary>Whether it had new seeds on any night.</summary>
+    public bool HasPool => Array.Exists(nights, one => HasNewSeeds(one.Check));
+
+    /// <summary>Whether a chart would show more than the current runs with the file's seeds.</summary>
+    public bool HasCourse => nights.Length > 1 || HasPool;
+
+    /// <summary>Which nights are pooled, and why no more.</summary>
+    public string Heading => Nights switch
+    {
+        [] => $"{Name}: no new seeds since the {Change} changed",
+        var dates => $"{Name}: new seeds of {Words.Count(dates.Count, "night")} pooled ("
+            + (dates.Count == 1 ? "" : Invariant($"{dates[0]:yyyy-MM-dd} to ")) + Invariant($"{dates[^1]:yyyy-MM-dd})")
+            + (Change is null ? "" : $"; the {Change} changed, which started a new pool"),
+    };
+
+    /// <summary>A chart for each primary or expected metric.</summary>
+    public IEnumerable<MetricHistory> Charts()
+    {
+        (DateOnly Night, HistoryEntry.Checked Check)[] shown = [.. nights.TakeLast(MostNights)];
+        return
+            from metric in sets.SelectMany(HistoryEntry.MetricsOf).Distinct()
+            from some in sets.Select(run => run.Set.Name).Chunk(MostSets)
+            let chart = MetricHistory.Of(
+                sets.Length <= MostSets ? Name : $"{Name}, {some[0]}{(some.Length > 1 ? $" to {some[^1]}" : "")}",
+                metric, some,
+                [
+                    .. shown.Select((one, i) => new HistoryNight(one.Night,
+                        i == 0 ? null : one.Check.ChangeFrom(shown[i - 1].Check),
+                        [.. some.Index().SelectMany(set => Marks(metric, set.Index, one.Check.Find(set.Item)))])),
+                ])
+            where chart.Nights.Any(night => night.Marks.Count > 0)
+            select chart;
+    }
+
+    private static bool HasNewSeeds(HistoryEntry.Checked check) => check.Sets.Any(set => set.NewSeeds.Count > 0);
+
+    private static IEnumerable<HistoryMark> Marks(MetricDefinition metric, int place, HistoryEntry.OfSet? set)
+    {
+        if (set is null) yield break;
+        if (Find(set.Values) is { } own) yield return HistoryMark.Of(metric, place, own, [], "");
+        Bounded[] runs = [.. set.NewSeeds.Select(run => Find(run.Values)).OfType<Bounded>()];
+        if (runs.Length > 0 && HistoryEntry.Centre(metric, runs) is { } centre)
+            yield return HistoryMark.Of(metric, place, centre, runs, NewSeedText.Events(set.NewSeeds));
+
+        Bounded? Find(IReadOnlyDictionary<string, string> values) =>
+            values.TryGetValue(metric.Name, out string? word) ? FigureWord.Parse(word) : null;
+    }
+
+    /// <remarks>A run that ended in a violation or a fork cannot tell whether it would have had another event.
+    /// </remarks>
+    private IEnumerable<PooledRate> RatesOf(PlannedRun set)
+    {
+        HistoryEntry.Run[] all = [.. pooled.SelectMany(one => one.Check.Find(set.Set.Name)?.NewSeeds ?? [])];
+        int whole = all.Count(run => !run.Has(RunEvent.Violation) && !run.Has(RunEvent.Fork));
+        bool expects = set.Scenario.World is null && set.Scenario.Expectations.Any(one =>
+            (one.Set ?? set.Set.Name).Equals(set.Set.Name, StringComparison.Ordinal));
+        return
+            from kind in RunEvent.All
+            let rate = new PooledRate(set.Set.Name, kind, all.Count(run => run.Has(kind)),
+                kind == RunEvent.Violation || kind == RunEvent.Fork ? all.Length : whole)
+            where rate.Runs > 0 && (rate.Count > 0 || kind == RunEvent.Halt || (kind == RunEvent.Miss && expects)
+                || (kind == RunEvent.Divergence && set.Spec.Upgrade is not null))
+            select rate;
+    }
+}
+
+/// <summary>How many of a set's pooled runs had an event.</summary>
+internal sealed record PooledRate(string Set, RunEvent Event, int Count, int Runs)
+{
+    public Estimate Share => Proportion.Exact(Count, Runs);
+
+    /// <summary>For instance <c>0 of 900 runs halted: below 0.41% (exact 95% CI)</c>.</summary>
+    public string Text
+    {
+        get
+        {
+            Estimate share = Share;
+            string level = Invariant($"exact {100 * Estimate.Confidence:0}% CI");
+            string low = Percent(share.Low, Math.Floor), high = Percent(share.High, Math.Ceiling);
+            return Invariant($"{Count} of {Words.Count(Runs, "run")} {Event.Verb}: ")
+                + (Count == 0 ? $"below {high} ({level})"
+                    : Count == Runs ? $"above {low} ({level})"
+                    : $"{Percent(share.Value, Math.Round)} ({level} {low} to {high})");
+        }
+    }
+
+    /// <summary>Two significant digits, and more near 100%. Bounds are rounded outwards, so that they stay true.
+    /// </summary>
+    private static string Percent(double share, Func<double, double> round)
+    {
+        double scale = 1;
+        while (share is > 0 and < 1 && (100 * share * scale < 10 || 100 * (1 - share) * scale < 1)) scale *= 10;
+        return Invariant($"{round(100 * share * scale) / scale:0.########}%");
+    }
+}
