@@ -66,10 +66,14 @@ public sealed record TuneStudy(IReadOnlyList<JudgedThere> Worlds, IReadOnlyList<
             : null;
 
     /// <summary>By how many margins a set is behind the best, summed over primary metrics and conditions.</summary>
-    private static double Behind(JudgedThere[] worlds, string set) => worlds.Select(world => world.Judged).Sum(there =>
+    /// <remarks>Nested lambdas in the many overloads of Sum and Min would be compiled over a thousand times.</remarks>
+    private static double Behind(JudgedThere[] worlds, string set) =>
+        worlds.Select(world => Behind(world.Judged, set)).Sum();
+
+    private static double Behind(JudgedStudy there, string set) =>
         there.Metrics.Take(there.Decisive).Where(metric => metric is { Margin: > 0, Criterion.IsHigherGood: not null })
-            .Sum(metric => (Figure(there, metric, set) - there.Study.Sets.Min(other => Figure(there, metric, other)))
-                / metric.Margin ?? 0));
+            .Select(metric => (Figure(there, metric, set)
+                - there.Study.Sets.Select(other => Figure(there, metric, other)).Min()) / metric.Margin ?? 0).Sum();
 }
 
 /// <summary>A set that a search found, or the one that it may replace.</summary>

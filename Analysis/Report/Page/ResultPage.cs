@@ -109,7 +109,7 @@ public sealed partial record PageBlock(string Scenario, string Key, string Data)
 }
 
 /// <summary>The data of a page as its script reads it.</summary>
-[JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
+[JsonSourceGenerationOptions(JsonSerializerDefaults.Web, GenerationMode = JsonSourceGenerationMode.Metadata)]
 [JsonSerializable(typeof(PageScenario))]
 [JsonSerializable(typeof(PageBlock[]))]
 [JsonSerializable(typeof(Overview))]

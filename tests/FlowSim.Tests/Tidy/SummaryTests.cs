@@ -9,6 +9,8 @@ public sealed class SummaryTests
     [TestCaseSource(typeof(Repository), nameof(Repository.Assemblies))]
     public void Every_public_type_has_a_summary(Assembly assembly)
     {
+        Assume.That(assembly.GetCustomAttribute<AssemblyConfigurationAttribute>()!.Configuration,
+            Is.Not.EqualTo("Release"), "a Release build has no documentation file");
         HashSet<string> told = Summaries(assembly);
         string[] types = [.. assembly.GetExportedTypes().Select(type => type.FullName!.Replace('+', '.'))];
         Assert.That(types, Is.Not.Empty);
