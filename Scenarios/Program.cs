@@ -1,6 +1,7 @@
 using System.Runtime;
 using System.Text;
 using FlowSim.Scenarios.Commands;
+using FlowSim.Scenarios.Running;
 
 ChildSignal.Restore();
 // No background collections: they would take a core from a worker.
@@ -10,4 +11,5 @@ Console.OutputEncoding = new UTF8Encoding(false);
 bool isTerminal = !Console.IsOutputRedirected && Environment.GetEnvironmentVariable("TERM") is not "dumb";
 bool hasColours = isTerminal && string.IsNullOrEmpty(Environment.GetEnvironmentVariable("NO_COLOR"));
 return CommandLine.Run(args, hasColours ? new Coloured(Console.Out) : Console.Out, Console.Error,
-    isTerminal ? Math.Max(1, Console.WindowWidth) : null);
+    isTerminal ? Math.Max(1, Console.WindowWidth) : null,
+    new ProgressOutput(Console.Error, isTerminal && !Console.IsErrorRedirected));

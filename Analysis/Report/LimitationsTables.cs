@@ -108,7 +108,7 @@ internal static class LimitationsTables
             + StoryOf(mechanism, shown.Run));
     }
 
-    private static MechanismCell Counted(
+    public static MechanismCell Counted(
         MechanismResult mechanism, OrderingOutcome outcome, IReadOnlyList<OrderingResult> all)
     {
         OrderingResult[] found = [.. all.Where(one => one.Outcome == outcome)];

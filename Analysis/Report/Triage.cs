@@ -35,6 +35,10 @@ internal sealed record Triage(IReadOnlyList<Severity> Findings, IReadOnlyList<Tr
     /// <summary>Scenarios are listed in ascending order of this: by their gravest finding, then by the next.</summary>
     public int Rank => -Findings.Sum(finding => 1 << (Severity.Other - finding));
 
+    /// <summary>Whether a check failed, or nodes diverged in a scenario that asks about something else. Any other
+    /// finding is part of its answer.</summary>
+    public bool IsUnexpected { get; init; }
+
     public static Triage Of(ScenarioResult result)
     {
         DivergenceResult[] samples = result.Divergence is { } divergence ? [divergence]
@@ -51,6 +55,12 @@ internal sealed record Triage(IReadOnlyList<Severity> Findings, IReadOnlyList<Tr
         if (result.Problems.Any(problem => problem is { IsHalt: true, Status: not ResultStatus.Ok }))
             findings.Remove(Severity.Halt);
         if (findings.Contains(Severity.Divergence)) findings.Remove(Severity.Exposure);
-        return new Triage([.. findings], labels);
+        bool studiesDivergence = ResultText.AsksForDivergence(result) || result.Divergence is null
+            || result.Kind is StudyKind.Map or StudyKind.Grid;
+        return new Triage([.. findings], labels)
+        {
+            IsUnexpected = findings.Contains(Severity.Failure)
+                || (findings.Contains(Severity.Divergence) && !studiesDivergence),
+        };
     }
 }

@@ -19,11 +19,13 @@ public sealed class CommandLine
     private readonly TextWriter output;
     private readonly TextWriter error;
     private readonly int? columns;
+    private readonly ProgressOutput? progress;
     private readonly RootCommand root = new(
         "FlowSim simulates the Flow network: consensus timing, finality, throughput and upgrades.");
 
-    private CommandLine(TextWriter output, TextWriter error, int? columns)
+    private CommandLine(TextWriter output, TextWriter error, int? columns, ProgressOutput? progress = null)
     {
+        this.progress = progress;
         this.output = output;
         this.error = error;
         this.columns = columns;
@@ -69,11 +71,16 @@ public sealed class CommandLine
     /// <param name="error">Gets mistakes.</param>
     /// <param name="columns">Width of the terminal, where progress may rewrite its line; null elsewhere.</param>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
-    public static int Run(IReadOnlyList<string> args, TextWriter output, TextWriter error, int? columns = null)
+    public static int Run(IReadOnlyList<string> args, TextWriter output, TextWriter error, int? columns = null) =>
+        Run(args, output, error, columns, null);
+
+    /// <summary>The same, with another place than the output for the progress of <c>run</c>.</summary>
+    public static int Run(
+        IReadOnlyList<string> args, TextWriter output, TextWriter error, int? columns, ProgressOutput? progress)
     {
         try
         {
-            return new CommandLine(output, error, columns).Run(args);
+            return new CommandLine(output, error, columns, progress).Run(args);
         }
         catch (ScenarioException mistake)
         {
@@ -163,6 +170,10 @@ public sealed class CommandLine
         {
             Description = "Simulate only this shard, as in 3/40, and write no reports. See 'flowsim shards --help'.",
         };
+        Option<bool> details = new("--details")
+        {
+            Description = "Print every table and note, also for a file with more than three scenarios.",
+        };
         Command verb = new("run", """
             Simulate a scenario file and print the answer to its question.
             Compares the parameter sets, checks the expectations and writes the reports. Cached runs are reused,
@@ -171,18 +182,22 @@ public sealed class CommandLine
             """)
         {
             file, which.Scenario, which.Set, which.Seed, making.Results, making.Workers, making.Fresh, making.Unwatched,
-            making.Engine, making.Figures, shard, json.Option,
+            making.Engine, making.Figures, details, shard, json.Option,
         };
         verb.SetAction(parsed =>
         {
             RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file), which.Of(parsed)) with
             {
                 Shard = parsed.GetValue(shard) is { } part ? Shard.Read(part) : null,
+                // A shard's output is its log, and a program that reads JSON gets no progress.
+                ProgressOutput = parsed.GetValue(shard) is not null
+                    || (parsed.GetValue(json.Option) && progress is { IsTerminal: false }) ? null : progress,
             };
             using Interruption interruption = new();
             return json.Run(parsed, options, output, (asked, text) => new RunCommand(asked, text, error, columns)
             {
                 Search = new TuneCommand(asked, text, error, columns).Run,
+                HasDetails = parsed.GetValue(details),
             }.Run(interruption.Token));
         });
         return verb;

@@ -18,6 +18,13 @@ internal sealed record Mechanisms(
             "The four limitations of height-coordinated upgrades (HCUs); click a cell for its run", columns,
             LimitationsTables.Main(result))])
         {
+            Listed =
+            [
+                .. from one in result.Mechanisms.OrderBy(one => one.InFlowGo is FlowGoSupport.Formerly)
+                       .Take(Overview.MostNumbers)
+                   let cell = LimitationsTables.Counted(one, OrderingOutcome.Diverges, one.Orderings)
+                   select new KeyNumber($"Unsafe orderings: {one.Name}", cell.Text, "") { Tone = cell.Tone },
+            ],
             More = [new Mechanisms("Orderings",
                 Invariant($"All {Ordering.All.Count} orderings; in brackets the limitation that a divergence shows"),
                 columns, LimitationsTables.Orderings(result, _ => true))],

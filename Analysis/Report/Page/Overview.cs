@@ -49,6 +49,9 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
     /// <summary>Charts that get a tab instead.</summary>
     public IReadOnlyList<Panel> More { get; init; } = [];
 
+    /// <summary>The key numbers in a list of scenarios; null for <see cref="Numbers"/>.</summary>
+    public IReadOnlyList<KeyNumber>? Listed { get; init; }
+
     /// <summary>The overview of any kind of result.</summary>
     /// <param name="result">The result.</param>
     /// <param name="judged">Its runs; null if it has no parameter sets to compare.</param>

@@ -65,15 +65,11 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
             {
                 Numbers = Overview.From(new SetOverview(result, judged).Numbers(set, [])).Numbers,
             };
-        IEnumerable<string> footnote = result.Divergence?.Compression is { } compression
-            && statement.Answer.Contains(CompressionText.Mark, StringComparison.Ordinal)
-                ? CompressionText.Notes(compression).Take(1)
-                : [];
         return this with
         {
             Failures = statement.Failures,
             Triage = Triage.Of(result),
-            Answer = [statement.Answer, .. footnote, .. statement.Details],
+            Answer = [statement.Answer, .. Footnote(result, statement), .. statement.Details],
             Against = statement.Drawbacks.Count == 0 ? null : string.Join(' ', statement.Drawbacks.Take(2)),
             Details = new PageDetails(statement.Size, whole.Failures, whole.Details, whole.Drawbacks,
                 [.. statement.Notes.Union(whole.Notes, StringComparer.Ordinal)],
@@ -91,6 +87,13 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
             Places = Sets.Count == 0 ? [] : [.. SetBadge.All(result)],
         };
     }
+
+    /// <summary>The note that a mark in the answer refers to, if it has one.</summary>
+    internal static IEnumerable<string> Footnote(ScenarioResult result, Statement statement) =>
+        result.Divergence?.Compression is { } compression
+            && statement.Answer.Contains(CompressionText.Mark, StringComparison.Ordinal)
+                ? CompressionText.Notes(compression).Take(1)
+                : [];
 
     /// <summary>The charts of a scenario with parameter sets.</summary>
     /// <param name="judged">Its verdicts.</param>

@@ -2,10 +2,11 @@
 
 /**
  * @typedef {{ label: string, value: string, note: string, change: string, tone: number }} KeyNumber
- * @typedef {{ numbers: KeyNumber[], charts: Panel[], more?: Panel[] }} Overview
+ * @typedef {{ numbers: KeyNumber[], listed?: KeyNumber[] | null, charts: Panel[], more?: Panel[] }} Overview
  * @typedef {{ size: string, failures: string[], sentences: string[], drawbacks: string[], notes: string[],
  *   tables: Table[] }} Details
- * @typedef {{ rank: number, findings: number[], labels: { text: string, severity: number }[] }} Triage
+ * @typedef {{ rank: number, findings: number[], labels: { text: string, severity: number }[],
+ *   isUnexpected?: boolean }} Triage
  */
 
 /** @param {KeyNumber} key */
@@ -99,51 +100,74 @@ const triageOf = ({ triage, failures }) => triage ?? {
   labels: [...new Set(failures.map(labelOf))].map(text => ({ text, severity: failure })),
 };
 
+/** @param {Scenario} scenario */
+const isUnexpected = scenario => {
+  const triage = triageOf(scenario);
+  return triage.isUnexpected ?? triage.labels.some(label => label.severity === failure);
+};
+
 /**
- * A sentence for each finding that some scenario has, the gravest first.
+ * The headline of a file, then a sentence for each finding, the gravest first. Only an unexpected finding leads.
  * @param {Scenario[]} scenarios
  * @param {string} count All of them, in words.
  */
 const findingsOf = (scenarios, count) => {
-  const names = findingLeads.map((_, finding) =>
-    scenarios.filter(one => triageOf(one).findings.includes(finding)).map(one => one.name));
-  const sentences = names.flatMap((some, finding) => some.length === 0 ? []
-    : [`${findingLeads[finding]} ${some.length} of ${count}${some.length > 3 ? '' : `: ${some.join(', ')}`}.`]);
-  if (sentences.length > 0) return names[failure].length > 0 ? sentences : [...sentences, 'No check failed.'];
-  const noted = scenarios.filter(one => triageOf(one).labels.length > 0).length;
-  return [`${count}, ${noted > 0 ? `${noted} with a warning` : 'none with a halt or a missed expectation'}.`];
+  /** @param {Scenario[]} among */
+  const sentencesOf = among => findingLeads.flatMap((lead, finding) => {
+    const names = among.filter(one => triageOf(one).findings.includes(finding)).map(one => one.name);
+    return names.length === 0 ? []
+      : [`${lead} ${names.length} of ${count}${names.length > 3 ? '' : `: ${names.join(', ')}`}.`];
+  });
+  const unexpected = scenarios.filter(isUnexpected), all = sentencesOf(scenarios);
+  if (unexpected.length === 0) return [`Answers to ${scenarios.length} questions`, 'No check failed.', ...all];
+  const [lead = `${unexpected.length} of ${count} with a warning.`] = sentencesOf(unexpected);
+  return [lead, ...all.filter(sentence => sentence !== lead)];
 };
 
-/** @param {Scenario} scenario */
-const summaryOf = scenario => element('li', {},
-  element('div', {},
-    element('p', {}, button(() => goTo(scenario.name), { class: 'link' }, scenario.name), ' ',
-      element('span', { class: 'soft' }, scenario.question)),
-    element('p', { class: 'said' }, ...triageOf(scenario).labels.flatMap(({ text, severity }) =>
-      [element('span', { class: severity < exposure ? 'tag' : 'tag minor' }, text), ' ']),
-    ...unbroken(scenario.answer[0] ?? ''))),
-  ...(scenario.overview?.numbers ?? []).map(key => element('div', {}, element('p', { class: 'soft' }, key.label),
-    element('b', { class: key.change ? '' : toneOf(key.tone) }, key.value), ' ',
-    element('span', { class: `whole ${toneOf(key.tone)}` }, key.change))));
+/** The first scenarios of a file are its main ones. */
+const mainScenarios = 3;
 
 /**
- * The overview of a file: what a check found, and each scenario's answer. The gravest come first.
+ * @param {Scenario} scenario
+ * @param {boolean} isMain Whether it is a card at the top instead of a row.
+ */
+const summaryOf = (scenario, isMain) => {
+  const tags = triageOf(scenario).labels.flatMap(({ text, severity }) =>
+    [element('span', { class: severity < exposure ? 'tag' : 'tag minor' }, text), ' ']);
+  const answer = unbroken(scenario.answer[0] ?? '');
+  return element('li', isMain ? { class: 'main card' } : {},
+    element('div', {},
+      element('p', {}, button(() => goTo(scenario.name), { class: 'link' }, scenario.name), ' ',
+        element('span', { class: 'soft' }, scenario.question)),
+      element('p', { class: 'said' }, ...(isMain ? answer : [...tags, ...answer])),
+      ...(isMain ? [element('p', {}, ...tags)] : [])),
+    ...(scenario.overview?.listed ?? scenario.overview?.numbers ?? []).map(key =>
+      element('div', {}, element('p', { class: 'soft' }, key.label),
+        element('b', { class: key.change ? '' : toneOf(key.tone) }, key.value), ' ',
+        element('span', { class: `whole ${toneOf(key.tone)}` }, key.change))));
+};
+
+/**
+ * The overview of a file: what a check found, and each scenario's answer. Unexpected findings come first, the gravest
+ * at the top. The other scenarios keep the order of the file.
  * @param {Scenario[]} scenarios
  * @param {Overview | null} check
  */
 const showFile = (scenarios, check) => {
-  const ranked = [...scenarios].sort((one, other) => triageOf(one).rank - triageOf(other).rank);
+  const unexpected = scenarios.filter(isUnexpected).sort((one, other) => triageOf(one).rank - triageOf(other).rank);
   const news = document.getElementById('news');
   const changed = scenarios.filter(one => one.name === document.getElementById('changes')?.dataset.opens);
   const count = `${scenarios.length} scenario${scenarios.length === 1 ? '' : 's'}`;
   showHeader(byId('file').textContent ?? '', news ? count : '', [],
-    news ? [news.textContent ?? ''] : findingsOf(ranked, count));
-  if (news?.className) byId('answer').classList.add('bad');
+    news ? [news.textContent ?? ''] : findingsOf(scenarios, count));
+  if (news ? news.className : unexpected.length > 0) byId('answer').classList.add('bad');
+  const hasCards = !news && unexpected.length === 0 && scenarios.length >= mainScenarios;
   const none = { ...scenarios[0], details: null, against: null };
   const more = (check?.more ?? []).flatMap(panel => kinds[panel.kind](panel, none));
   showTabs([...(check ? overviewTabs(check, none) : []), ...more, {
     title: 'Scenarios', hint: 'Click a scenario for its report.',
     draw: host => host.append(element('ul', { class: 'scenarios' },
-      ...[...new Set([...changed, ...ranked])].map(summaryOf))),
+      ...[...new Set([...changed, ...unexpected, ...scenarios])]
+        .map((scenario, i) => summaryOf(scenario, hasCards && i < mainScenarios)))),
   }]);
 };

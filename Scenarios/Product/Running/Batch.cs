@@ -31,9 +31,17 @@ public sealed partial class Batch(
     /// <summary>The exit code, if it was interrupted or could not write.</summary>
     private int? stopped;
 
-    internal TerminalExporter Terminal { get; } = new(output, columns);
+    /// <summary>What a caller threw while runs were simulated. It is no fault of the results folder.</summary>
+    private Exception? ofCaller;
 
-    internal FolderExporter Files => field ??= new FolderExporter(Folder, options, output);
+    internal TerminalExporter Terminal => field ??= new TerminalExporter(output, columns) { IsShort = IsShort };
+
+    internal FolderExporter Files => field ??= new FolderExporter(Folder, options, IsShort ? TextWriter.Null : output)
+    {
+        // The only scenario's example ends the output instead.
+        TellsExample = !HasSummary || runs.Any(run =>
+            !run.Scenario.NameInFile.Equals(runs[0].Scenario.NameInFile, StringComparison.Ordinal)),
+    };
 
     internal ResultsFolder Folder => field ??= new ResultsFolder(options.Out, line => error.Write(line + "\n"),
         options.HasFigures || file.Scenarios.Any(one => one.Format.HasFigures), options.Shard)
@@ -88,8 +96,14 @@ public sealed partial class Batch(
     /// <summary>Whether what is on record is reported. A part of a study says nothing by itself.</summary>
     public bool IsReported { get; init; } = true;
 
-    /// <summary>Whether it ends with a line for each scenario.</summary>
+    /// <summary>Whether it ends with a line for each scenario, the report's path and the next command.</summary>
     internal bool HasSummary { get; init; }
+
+    /// <inheritdoc cref="TerminalExporter.IsShort"/>
+    internal bool IsShort { get; init; }
+
+    /// <summary>Whether it was interrupted or could not write.</summary>
+    internal bool IsStopped => stopped is not null;
 
     /// <summary>Whether a scenario whose runs all failed gets a result too.</summary>
     internal bool PublishesFailures { get; init; }
@@ -97,8 +111,11 @@ public sealed partial class Batch(
     /// <summary>Simulates the runs that are not cached, at once; then loads them, one scenario at a time.</summary>
     /// <param name="chosen">The runs that are asked for. What the plan has of them in other worlds is made too.</param>
     /// <param name="cancel">Stops soon; finished runs stay.</param>
-    /// <returns>The scenarios that have runs; none if it was stopped.</returns>
-    internal IEnumerable<OnRecord> Simulate(IReadOnlyList<PlannedRun> chosen, CancellationToken cancel)
+    /// <param name="early">Gets each scenario that is complete while later ones are simulated, in order and one at a
+    /// time, on the thread of a worker; null to get them all afterwards.</param>
+    /// <returns>The other scenarios that have runs; none if it was stopped.</returns>
+    internal IEnumerable<OnRecord> Simulate(
+        IReadOnlyList<PlannedRun> chosen, CancellationToken cancel, Action<OnRecord>? early = null)
     {
         IReadOnlyList<PlannedRun> elsewhere = [.. OtherWorlds.Of(chosen, Plan).Where(run =>
             Worlds?.Contains(run.Scenario.World, StringComparer.Ordinal) ?? true)];
@@ -109,7 +126,31 @@ public sealed partial class Batch(
             PlanNotes.Tell(runs, error);
         }
 
-        return Attempt(() => Execute(Folder.Records, cancel)) && IsReported ? Load(chosen, elsewhere) : [];
+        if (early is not null)
+            runs = [.. runs.GroupBy(run => run.Scenario.NameInFile, StringComparer.Ordinal).SelectMany(own => own)];
+        HashSet<RunKey> asked = [.. runs.Select(run => run.Key)];
+        ILookup<string, Scenario> others = elsewhere.Select(run => run.Scenario).Distinct()
+            .ToLookup(scenario => scenario.NameInFile, StringComparer.Ordinal);
+        IEnumerable<Scenario> scenarios = chosen.Select(run => run.Scenario).Distinct();
+        ScenarioQueue? queue = early is null ? null : new ScenarioQueue(scenarios, Plan, runs);
+        return Attempt(() => Execute(Folder.Records, queue, Early, cancel)) && IsReported
+            ? (queue?.Rest ?? scenarios).TakeWhile(_ => stopped is null).Select(Loaded).OfType<OnRecord>()
+            : [];
+
+        OnRecord? Loaded(Scenario scenario) => Load(scenario, others[scenario.Name], asked);
+
+        void Early(Scenario scenario)
+        {
+            try
+            {
+                if (Loaded(scenario) is { } on) early!(on);
+            }
+            catch (IOException failed)
+            {
+                ofCaller = failed;
+                throw;
+            }
+        }
     }
 
     /// <summary>Has every exporter write an outcome, and counts it towards the exit code.</summary>
@@ -125,14 +166,15 @@ public sealed partial class Batch(
     internal int Finish(params IReadOnlyList<string> missed)
     {
         complaints.AddRange(missed);
-        if (!Page.IsEmpty && Attempt(() => PageFile = Folder.Write(PageOf ?? options.File, Page)) && TellsPage)
-            output.Write($"Report: {PageFile}\n");
+        string report = !Page.IsEmpty && Attempt(() => PageFile = Folder.Write(PageOf ?? options.File, Page))
+            && TellsPage ? $"Report: {PageFile}\n" : "";
+        if (!HasSummary) output.Write(report);
         if (stopped is { } early) return early;
         int code = Conclude();
         if (options.TellsCost)
             output.Write(Cost.Line(finished, Environment.CpuUsage.TotalTime - cpuBefore, cpuBeside,
                 Stopwatch.GetElapsedTime(begun)));
-        if (HasSummary) Terminal.Summarize();
+        if (HasSummary) Terminal.Summarize(report, options);
         return code;
     }
 
@@ -152,7 +194,7 @@ public sealed partial class Batch(
                 + "run the same command again to resume\n");
             stopped = ExitCode.Interrupted;
         }
-        catch (Exception failed) when (failed is IOException or UnauthorizedAccessException)
+        catch (Exception failed) when (failed is IOException or UnauthorizedAccessException && failed != ofCaller)
         {
             error.Write($"{options.Out}: results could not be written "
                 + $"({InputFile.Reason(failed, options.Out, options.Out)}); cached runs are kept\n");
@@ -162,7 +204,7 @@ public sealed partial class Batch(
         return stopped is null;
     }
 
-    private void Execute(RecordStore store, CancellationToken cancel)
+    private void Execute(RecordStore store, ScenarioQueue? queue, Action<Scenario> early, CancellationToken cancel)
     {
         if (options.Shard is not null) store.NameShardRuns(runs);
         ILookup<string, PlannedRun> planned = Plan.ToLookup(run => run.Scenario.Name, StringComparer.Ordinal);
@@ -174,27 +216,31 @@ public sealed partial class Batch(
         // Whoever repeats a part of a study need not see its runs break again.
         PlannedRun[] due = [.. runs.Where(run =>
             options.Shard is null || options.IsFresh || !store.HasViolation(run.Id))];
-        using var progress = new Progress(due.Length, output, columns is not null, options.Workers, Progressed);
-        CachedRuns source = new(store, options, progress);
+        ProgressOutput shown = options.ProgressOutput ?? new ProgressOutput(output, columns is not null);
+        using Progress progress = new(due.Length, shown.Writer, shown.IsTerminal, options.Workers, Progressed,
+            TimeProvider.System, queue is null ? null : due);
+        CachedRuns source = new(store, options, progress)
+        {
+            Between = () => queue?.Serve(scenario => progress.PauseFor(() => early(scenario))),
+        };
         source.Simulate(file, due, done =>
         {
             if (ViolationOf(done) is { } violation) store.Publish(violation);
-            finished.Add(done);
+            lock (finished) finished.Add(done);
+            queue?.Finished(done.Run);
         }, cancel);
         cpuBeside = source.CpuBeside;
     }
 
-    private IEnumerable<OnRecord> Load(IReadOnlyList<PlannedRun> chosen, IReadOnlyList<PlannedRun> elsewhere)
+    /// <summary>A scenario's runs; null if it has none to report.</summary>
+    private OnRecord? Load(Scenario scenario, IEnumerable<Scenario> variants, HashSet<RunKey> asked)
     {
-        HashSet<RunKey> asked = [.. runs.Select(run => run.Key)];
-        ILookup<string, Scenario> others = elsewhere.Select(run => run.Scenario).Distinct()
-            .ToLookup(scenario => scenario.NameInFile, StringComparer.Ordinal);
-        foreach (Scenario scenario in chosen.Select(run => run.Scenario).Distinct().TakeWhile(_ => stopped is null))
-        {
-            var on = OnRecord.Of(scenario, others[scenario.Name], Plan, Folder.Records.Find, finished, asked);
-            if (on.Runs.Count > 0 || (PublishesFailures && on.Failures.Count > 0)) yield return on;
-            else if (on.Violated.Count > 0) Terminal.Head(Evaluation.Framed(on, StudyKind.Single).Result);
-        }
+        FinishedRun[] known;
+        lock (finished) known = [.. finished];
+        var on = OnRecord.Of(scenario, variants, Plan, Folder.Records.Find, known, asked);
+        if (on.Runs.Count > 0 || (PublishesFailures && on.Failures.Count > 0)) return on;
+        if (on.Violated.Count > 0) Terminal.Head(Evaluation.Framed(on, StudyKind.Single).Result);
+        return null;
     }
 
     private int Conclude()

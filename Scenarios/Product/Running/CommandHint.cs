@@ -22,5 +22,14 @@ internal static class CommandHint
         + Options(new Selection(run.Scenario, run.Set, run.Seed), ResultsFolder.Usual)
         + Option("--out", hasFolder ? options.Out : null);
 
+    /// <summary>The line that says how to replay a run.</summary>
+    public static string Timeline(RunOptions options, RunKey run) =>
+        $"Timeline of one run: flowsim replay {OfRun(options, run)}\n";
+
+    /// <summary>The line that says how to print a scenario in full from the runs that are now cached.</summary>
+    public static string Details(RunOptions options, string scenario) => "Details of one scenario: flowsim run "
+        + Arguments(options with { Selection = options.Selection with { Scenario = scenario } })
+        + (options.IsWatched ? "\n" : " --no-oracles\n");
+
     private static string Option(string name, string? value) => value is null ? "" : $" {name} {Quote.Shell(value)}";
 }

@@ -36,6 +36,10 @@ public sealed class Execution(RecordStore store, ScenarioFile file, int workers,
     /// <summary>Processor time that other processes spent on runs.</summary>
     public TimeSpan CpuBeside { get; private set; }
 
+    /// <summary>What a worker's thread does after each run, instead of simulating. The other workers continue.
+    /// </summary>
+    internal Action? Between { get; init; }
+
     /// <summary>Makes the runs that are not on record, each once however many ask for it; a cancelled run leaves
     /// nothing behind.</summary>
     /// <param name="runs">The runs, in order.</param>
@@ -63,6 +67,7 @@ public sealed class Execution(RecordStore store, ScenarioFile file, int workers,
                     finished(done with { Run = same, Deliveries = 0, IsReused = true, Elapsed = TimeSpan.Zero });
             }
 
+            Between?.Invoke();
             return done.Failure is not { IsLost: true };
         }, cancel);
         CpuBeside = pool.CpuBeside;

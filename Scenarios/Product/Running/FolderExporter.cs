@@ -9,6 +9,9 @@ internal sealed class FolderExporter(ResultsFolder folder, RunOptions options, T
     /// <summary>The folder of the last outcome.</summary>
     public string Last { get; private set; } = "";
 
+    /// <summary>Whether each outcome ends with the command that replays one of its runs.</summary>
+    public bool TellsExample { get; init; } = true;
+
     public void Export(ScenarioOutcome outcome)
     {
         Last = folder.Write(options.File, outcome, ReportFiles.All);
@@ -23,7 +26,7 @@ internal sealed class FolderExporter(ResultsFolder folder, RunOptions options, T
                 + (options.HasFigures || outcome.On!.Scenario.Format.HasFigures ? ", plots" : "; --figures adds plots"),
         };
         output.Write($"Results: {Last} ({files})\n");
-        if (outcome is { IsOfVariants: false, Example: { } run })
-            output.Write($"Timeline of one run: flowsim replay {CommandHint.OfRun(options, run)}\n");
+        if (TellsExample && outcome is { IsOfVariants: false, Example: { } run })
+            output.Write(CommandHint.Timeline(options, run));
     }
 }

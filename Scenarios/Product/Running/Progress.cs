@@ -1,9 +1,14 @@
 using System.Threading;
+using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>How far the runs are: one line that is rewritten on a terminal; in a pipe, a line every ten seconds at
-/// most.</summary>
+/// <summary>Where progress is shown.</summary>
+/// <param name="Writer">Gets the lines.</param>
+/// <param name="IsTerminal">Whether a line can be rewritten.</param>
+public sealed record ProgressOutput(TextWriter Writer, bool IsTerminal);
+
+/// <summary>How far the runs are: one line that is rewritten on a terminal, or few lines in a pipe.</summary>
 /// <remarks>A failed run is not progress: it gets its line at once.</remarks>
 public sealed class Progress : IDisposable
 {
@@ -18,12 +23,16 @@ public sealed class Progress : IDisposable
     private readonly Lock gate = new();
     private readonly TimeProvider clock;
     private readonly ProgressThrottle pipe;
-    private readonly long begun;
+    private readonly Stage[] stages;
+    private long begun;
     private long last;
     private string note = "";
     private int done;
-    private int simulated;
+    private int current;
     private double share;
+
+    /// <summary>The lines that wait for the end of a pause; null if there is no pause.</summary>
+    private string? held;
 
     /// <param name="total">Runs.</param>
     /// <param name="output">Gets the lines.</param>
@@ -35,10 +44,14 @@ public sealed class Progress : IDisposable
     {
     }
 
-    /// <summary>The same with another clock.</summary>
-    internal Progress(
-        int total, TextWriter output, bool isTerminal, int workers, Action<string>? told, TimeProvider clock)
+    /// <summary>The same with another clock, and with the runs if each scenario's are counted by themselves. The time
+    /// left is then that until the next answer: runs of different scenarios say little of each other.</summary>
+    internal Progress(int total, TextWriter output, bool isTerminal, int workers, Action<string>? told,
+        TimeProvider clock, IReadOnlyList<PlannedRun>? byScenario = null)
     {
+        stages = byScenario is not { Count: > 0 } ? [new Stage(null, total)]
+            : [.. byScenario.CountBy(run => run.Scenario.NameInFile, StringComparer.Ordinal)
+                .Select(scenario => new Stage(scenario.Key, scenario.Value))];
         this.clock = clock;
         pipe = new ProgressThrottle(clock);
         begun = clock.GetTimestamp();
@@ -56,12 +69,13 @@ public sealed class Progress : IDisposable
         lock (gate)
         {
             done++;
-            if (!run.IsReused) simulated++;
+            Count(run);
             share = 0;
             Rewrite();
             if (isTerminal || run.IsReused) return;
-            if (run.Failure is not null) output.Write(Line(run));
-            else WriteIfDue();
+            if (run.Failure is null) WriteIfDue();
+            else if (held is null) output.Write(Line(run));
+            else held += Line(run);
         }
     }
 
@@ -70,7 +84,8 @@ public sealed class Progress : IDisposable
     {
         lock (gate)
         {
-            share = part;
+            // Once a later scenario has simulated runs, this process is no longer at the present one.
+            share = stages.Skip(current + 1).Any(stage => stage.Simulated > 0) ? 0 : part;
             if (clock.GetElapsedTime(last) >= Often) Rewrite();
             if (!isTerminal) WriteIfDue();
         }
@@ -86,14 +101,47 @@ public sealed class Progress : IDisposable
         }
     }
 
+    /// <summary>Shows no progress while something else is printed. Runs are counted meanwhile, and do not wait.
+    /// </summary>
+    internal void PauseFor(Action print)
+    {
+        lock (gate)
+        {
+            if (isTerminal) output.Write(ClearLine);
+            held = "";
+        }
+
+        print();
+        lock (gate)
+        {
+            output.Write(held);
+            held = null;
+            pipe.Restart();
+            Rewrite();
+        }
+    }
+
     public void Dispose()
     {
         if (isTerminal) output.Write(ClearLine);
     }
 
+    private void Count(FinishedRun run)
+    {
+        Stage own = stages.First(stage =>
+            stage.Scenario?.Equals(run.Run.Scenario.NameInFile, StringComparison.Ordinal) ?? true);
+        own.Done++;
+        if (!run.IsReused) own.Simulated++;
+        while (current < stages.Length - 1 && stages[current].Done >= stages[current].Runs)
+        {
+            stages[++current].Simulated = 0;
+            begun = clock.GetTimestamp();
+        }
+    }
+
     private void WriteIfDue()
     {
-        if (!pipe.TryPass()) return;
+        if (held is not null || !pipe.TryPass()) return;
         output.Write($"{Text}{note}\n");
         note = "";
     }
@@ -101,11 +149,12 @@ public sealed class Progress : IDisposable
     private void Rewrite()
     {
         last = clock.GetTimestamp();
-        if (isTerminal) output.Write(ClearLine + Text);
+        if (isTerminal && held is null) output.Write(ClearLine + Text);
         told?.Invoke(Text);
     }
 
-    private string Text => FormattableString.Invariant($"{done}/{total} runs")
+    private string Text => FormattableString.Invariant($"{stages[current].Done}/{stages[current].Runs} runs")
+        + (stages.Length > 1 ? FormattableString.Invariant($" of scenario {current + 1}/{stages.Length}") : "")
         + (share > 0 ? FormattableString.Invariant($", {100 * share:F0} % of the next") : "") + Remaining();
 
     private string Line(FinishedRun run) => FormattableString.Invariant(
@@ -115,9 +164,19 @@ public sealed class Progress : IDisposable
     /// to be as far as the one that is known.</summary>
     private string Remaining()
     {
-        double begunToo = share * Math.Min(workers, total - done);
-        if (simulated + begunToo == 0 || done == total) return "";
+        (int left, int simulated) = (stages[current].Runs - stages[current].Done, stages[current].Simulated);
+        double begunToo = share * Math.Min(workers, left);
+        if (simulated + begunToo == 0 || left == 0) return "";
         double pace = clock.GetElapsedTime(begun).TotalSeconds / (simulated + begunToo);
-        return FormattableString.Invariant($", about {Math.Ceiling(pace * (total - done - begunToo))} s left");
+        return FormattableString.Invariant($", about {Math.Ceiling(pace * (left - begunToo))} s left");
+    }
+
+    /// <summary>The runs of one scenario, or all runs if it has no name.</summary>
+    private sealed record Stage(string? Scenario, int Runs)
+    {
+        public int Done { get; set; }
+
+        /// <summary>Runs that were simulated since it became the present stage.</summary>
+        public int Simulated { get; set; }
     }
 }

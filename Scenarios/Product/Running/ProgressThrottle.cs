@@ -1,18 +1,24 @@
 namespace FlowSim.Scenarios.Running;
 
-/// <summary>Limits progress in a pipe to a line every ten seconds, the first after ten seconds.</summary>
+/// <summary>Limits progress in a pipe to few lines: the first after ten seconds, then at intervals that double, up to
+/// five minutes.</summary>
 /// <param name="clock">The wall clock.</param>
 public sealed class ProgressThrottle(TimeProvider clock)
 {
-    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan Longest = TimeSpan.FromMinutes(5);
 
+    private TimeSpan interval = TimeSpan.FromSeconds(10);
     private long last = clock.GetTimestamp();
 
     /// <summary>Whether a line may be written now; if so, the next interval begins.</summary>
     public bool TryPass()
     {
-        if (clock.GetElapsedTime(last) < Interval) return false;
-        last = clock.GetTimestamp();
+        if (clock.GetElapsedTime(last) < interval) return false;
+        interval = 2 * interval < Longest ? 2 * interval : Longest;
+        Restart();
         return true;
     }
+
+    /// <summary>Begins the present interval again, as other output has shown progress.</summary>
+    internal void Restart() => last = clock.GetTimestamp();
 }

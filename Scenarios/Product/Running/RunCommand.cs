@@ -13,6 +13,9 @@ namespace FlowSim.Scenarios.Running;
 /// <param name="columns">Width of the terminal; null if output goes elsewhere.</param>
 public sealed class RunCommand(RunOptions options, TextWriter output, TextWriter error, int? columns)
 {
+    /// <summary>More scenarios than these get short answers, unless details are asked for.</summary>
+    private const int MostInFull = 3;
+
     private readonly TextWriter error = TextWriter.Synchronized(error);
 
     /// <summary>Told how far the runs are; null for nobody.</summary>
@@ -20,6 +23,9 @@ public sealed class RunCommand(RunOptions options, TextWriter output, TextWriter
 
     /// <summary>Makes the search of a scenario that has one; null to make the runs of its sets instead.</summary>
     public Func<ScenarioFile, Scenario, CancellationToken, int>? Search { get; init; }
+
+    /// <summary>Whether every scenario is printed in full, however many there are.</summary>
+    public bool HasDetails { get; init; }
 
     /// <summary>The page that was written; null for none.</summary>
     public string? PageFile { get; private set; }
@@ -31,10 +37,14 @@ public sealed class RunCommand(RunOptions options, TextWriter output, TextWriter
     {
         var file = ScenarioFile.Load(options.File, options.Selection);
         if (options.Shard is { } shard) return RunShard(file, shard, cancel);
-        Batch batch = new(file, options, output, error, columns)
+        // The caller gets the results on its own thread, and none of an interrupted batch.
+        List<ScenarioResult> results = [];
+        Batch batch = new(file, options with { OnResult = results.Add }, output, error, columns)
         {
             Progressed = Progressed,
             HasSummary = true,
+            IsShort = !HasDetails && options.Selection.Scenario is null
+                && file.Scenarios.Count(scenario => scenario.World is null) > MostInFull,
             PublishesFailures = true,
         };
         IReadOnlyList<PlannedRun> asked = options.Selection.Of(batch.Plan);
@@ -45,7 +55,8 @@ public sealed class RunCommand(RunOptions options, TextWriter output, TextWriter
         int code = ExitCode.Ok;
         if (runs.Length > 0)
         {
-            foreach (OnRecord on in batch.Simulate(runs, cancel)) batch.Export(Evaluation.Of(on));
+            foreach (OnRecord on in batch.Simulate(runs, cancel, early: Answer)) Answer(on);
+            if (!batch.IsStopped && options.OnResult is { } told) results.ForEach(told);
             code = batch.Finish();
         }
 
@@ -58,6 +69,8 @@ public sealed class RunCommand(RunOptions options, TextWriter output, TextWriter
         }
 
         return code;
+
+        void Answer(OnRecord on) => batch.Export(Evaluation.Of(on));
     }
 
     private int RunShard(ScenarioFile file, Shard shard, CancellationToken cancel)
@@ -92,8 +105,11 @@ public sealed record RunOptions(
     string File, Selection Selection, string Out, int Workers, bool IsFresh, bool IsWatched,
     QueueKind Engine = QueueKind.Wheel, bool HasFigures = false, Shard? Shard = null)
 {
-    /// <summary>Gets the result of each scenario as soon as it is known; null for nobody.</summary>
+    /// <summary>Gets the result of each scenario once all runs have ended; null for nobody.</summary>
     public Action<ScenarioResult>? OnResult { get; init; }
+
+    /// <summary>Where progress is shown; null for the command's output.</summary>
+    public ProgressOutput? ProgressOutput { get; init; }
 
     /// <summary>Whether the output ends with the number of runs and their CPU time.</summary>
     internal bool TellsCost { get; init; } = true;

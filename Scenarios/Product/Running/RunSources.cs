@@ -33,12 +33,18 @@ internal sealed class CachedRuns(RecordStore store, RunOptions options, Progress
     /// <summary>CPU time of the worker processes.</summary>
     public TimeSpan CpuBeside { get; private set; }
 
+    /// <inheritdoc cref="Execution.Between"/>
+    public Action? Between { get; init; }
+
     public RunRecord? Find(PlannedRun run) => store.Find(run);
 
     public void Simulate(
         ScenarioFile file, IReadOnlyList<PlannedRun> runs, Action<FinishedRun> finished, CancellationToken cancel)
     {
-        Execution execution = new(store, file, options.Workers, options.IsFresh, options.IsWatched, options.Engine);
+        Execution execution = new(store, file, options.Workers, options.IsFresh, options.IsWatched, options.Engine)
+        {
+            Between = Between,
+        };
         execution.Run(runs, done =>
         {
             finished(done);

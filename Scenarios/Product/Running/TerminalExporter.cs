@@ -1,5 +1,7 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Report.Page;
 using FlowSim.Analysis.Result;
 
 namespace FlowSim.Scenarios.Running;
@@ -10,6 +12,10 @@ namespace FlowSim.Scenarios.Running;
 internal sealed class TerminalExporter(TextWriter output, int? columns) : IExporter
 {
     private readonly List<ScenarioResult> results = [];
+    private readonly Dictionary<string, RunKey> examples = new(StringComparer.Ordinal);
+
+    /// <summary>Whether each answer is printed with a few key numbers, instead of its tables and notes.</summary>
+    public bool IsShort { get; init; }
 
     /// <summary>The results so far. The exit code comes from them.</summary>
     public IReadOnlyList<ScenarioResult> Results => results;
@@ -17,7 +23,8 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
     public void Export(ScenarioOutcome outcome)
     {
         Statement statement = ResultText.Of(outcome.Result);
-        Print(outcome.Result, outcome.Shown is null ? statement : statement with { Tables = [] });
+        Print(outcome.Result, outcome.Shown is null ? statement : statement with { Tables = [] }, outcome.Judged);
+        if (outcome.Example is { } example) examples[outcome.Result.Scenario] = example;
         if (outcome is { Shown: { } isShown, Judged: { } judged, On: { } on })
         {
             foreach (CostStudy cost in outcome.Costs) Show(CostTable.Of(cost, judged.Shortlist, isShort: true));
@@ -46,20 +53,32 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
         else table.WriteText(output);
     }
 
-    /// <summary>Ends a run of several scenarios with one line for each, the gravest first.</summary>
-    public void Summarize()
+    /// <summary>Ends <c>run</c>: after several full answers a line for each, the gravest first; then the report's path
+    /// and one next command, for the scenario whose report a user should read first.</summary>
+    /// <param name="report">The line that names the report; empty for none.</param>
+    /// <param name="options">What was asked.</param>
+    public void Summarize(string report, RunOptions options)
     {
-        if (results.Count < 2) return;
-        int width = results.Max(result => result.Scenario.Length);
-        output.Write("\nSummary\n");
-        foreach (ScenarioResult result in results.OrderBy(ResultText.Rank))
-            output.Write($"{result.Scenario.PadRight(width)}  {ResultText.Summary(result)}\n");
+        if (results.Count > 1 && !IsShort)
+        {
+            int width = results.Max(result => result.Scenario.Length);
+            output.Write("\nSummary\n");
+            foreach (ScenarioResult result in results.OrderBy(ResultText.Rank))
+                output.Write($"{result.Scenario.PadRight(width)}  {ResultText.Summary(result)}\n");
+            output.Write("\n");
+        }
+
+        output.Write(report);
+        if (results.MaxBy(result => result.Status)?.Scenario is not { } next) return;
+        if (IsShort) output.Write(CommandHint.Details(options, next));
+        else if (examples.TryGetValue(next, out RunKey run)) output.Write(CommandHint.Timeline(options, run));
     }
 
-    private void Print(ScenarioResult result, Statement statement)
+    private void Print(ScenarioResult result, Statement statement, JudgedStudy? judged = null)
     {
         if (results.Count > 0) output.Write("\n");
         results.Add(result);
-        StatementWriter.WriteTerminal(output, statement, columns);
+        if (IsShort) ShortAnswer.Write(output, result, statement, judged, columns);
+        else StatementWriter.WriteTerminal(output, statement, columns);
     }
 }

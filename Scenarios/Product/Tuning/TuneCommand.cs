@@ -74,8 +74,9 @@ public sealed class TuneCommand(RunOptions options, TextWriter output, TextWrite
         TunedScenario tuned, TuneBudget budget, CancellationToken cancel)
     {
         Scenario scenario = tuned.Scenario;
+        ProgressOutput shown = options.ProgressOutput ?? new ProgressOutput(output, columns is not null);
         using Progress progress =
-            new(budget.Trials * budget.Worlds, output, columns is not null, options.Workers, Progressed);
+            new(budget.Trials * budget.Worlds, shown.Writer, shown.IsTerminal, options.Workers, Progressed);
         TrialRuns runs = new(tuned, TrialRuns.Cached(options, progress), options.IsWatched, cancel);
         return new Proposer(tuned, runs) { Leading = Tell }.Find();
 

@@ -23,6 +23,13 @@ internal static partial class Wording
     /// <summary>What a command printed about its scenarios, without progress, paths and timings.</summary>
     public static string Of(string output) => Varying().Replace(output, "").TrimEnd() + "\n";
 
+    /// <summary>Standard error of a process without the lines of progress, which depend on the machine's load.
+    /// </summary>
+    public static string WithoutProgress(string error) => ProgressLine().Replace(error, "");
+
+    [GeneratedRegex(@"^\d+/\d+ .*\n", RegexOptions.Multiline)]
+    private static partial Regex ProgressLine();
+
     [GeneratedRegex(@"^(\d+/\d+ runs|Results: |Report: |Timeline of one run: |\d+ runs simulated).*\n",
         RegexOptions.Multiline)]
     private static partial Regex Varying();

@@ -4,38 +4,40 @@ using PuppeteerSharp;
 
 namespace FlowSim.Tests.Browser;
 
-/// <summary>The overview of a file ranks failures, halts, divergence and exposure, in the terminal and the report.
-/// </summary>
+/// <summary>The report of a file opens on its answers, unless something unexpected happened. The terminal's summary
+/// ranks failures, halts, divergence and exposure.</summary>
 [Long]
 public sealed class FileOverviewTests
 {
     [Test]
-    public async Task Divergence_ranks_above_exposure_and_a_counted_halt_is_no_failure()
+    public async Task Only_an_unexpected_finding_leads()
     {
         string text = RestoreStudy.Head + RestoreStudy.Scenario("none-diverge", "4m", "[1]", chunks: "0.001%")
-            + RestoreStudy.Scenario("many-diverge", "4m", "[1]");
+            + RestoreStudy.Scenario("many-diverge", "4m", "[1]") + Halting("counted", "true");
         using Tiny tiny = new(text);
         await using IBrowser browser = await Chromium.Start();
-        await Shows(ExitCode.Ok, "Nodes diverged in 1 of 2 scenarios: many-diverge.", "many-diverge", "none-diverge");
-        File.WriteAllText(tiny.Scenario, text += Halting("counted", "true"));
-        await Shows(ExitCode.Ok, "The chain halted, as a measured result, in 1 of 3 scenarios: counted.",
-            "counted", "many-diverge", "none-diverge");
+        await Shows(ExitCode.Ok, "Answers to 3 questions", 3, "none-diverge", "many-diverge", "counted");
         File.WriteAllText(tiny.Scenario, text + Halting("failed", "false"));
-        await Shows(ExitCode.ExpectationMissed, "A check failed in 1 of 4 scenarios: failed.",
-            "failed", "counted", "many-diverge", "none-diverge");
+        await Shows(ExitCode.ExpectationMissed, "A check failed in 1 of 4 scenarios: failed.", 0,
+            "failed", "none-diverge", "many-diverge", "counted");
+        Assert.That(tiny.Run().Output, Does.Match(@"\nmany-diverge: .*\n(  .*\n)*  DIVERGED in 1 of 1 run")
+            .And.Match(@"^none-diverge: .*\n(  .*\n)*  WRONG RULES"));
 
-        async Task Shows(int exit, string answer, params string[] order)
+        async Task Shows(int exit, string answer, int cards, params string[] order)
         {
-            (int code, string output, _) = tiny.Run();
+            (int code, string output, _) = tiny.Run("--details");
             Assert.That(code, Is.EqualTo(exit));
             string[] summary = output.Split("\nSummary\n")[1].Split('\n')[..order.Length];
-            Assert.That(summary.Select(line => line.Split(' ')[0]), Is.EqualTo(order));
+            Assert.That(summary.Select(line => line.Split(' ')[0]),
+                Is.EqualTo(((string[])["failed", "counted", "many-diverge", "none-diverge"])[^order.Length..]));
             Assert.That(summary[^2], Does.Contain("  DIVERGED in 1 of 1 run; 2 of 6 execution nodes diverged"));
             await using OpenReport report = await OpenReport.Open(browser, Path.Combine(tiny.Results, "s.html"));
             Assert.That(await report.Text("#answer"), Is.EqualTo(answer));
+            Assert.That(await report.Text("#more-answers"), Does.Contain("scenarios: counted.")
+                .And.Contain("Nodes diverged in 1 of"));
             Assert.That(await report.Texts(".scenarios button"), Is.EqualTo(order));
-            Assert.That(await report.Texts(".scenarios li:last-child .tag"), Is.EqualTo((string[])["WRONG RULES"]));
-            Assert.That(await report.Texts(".scenarios li:last-child .tag:not(.minor)"), Is.Empty);
+            Assert.That(await report.Texts(".scenarios .main"), Has.Length.EqualTo(cards));
+            Assert.That(await report.Texts(".scenarios .tag.minor"), Is.EqualTo((string[])["WRONG RULES"]));
         }
     }
 

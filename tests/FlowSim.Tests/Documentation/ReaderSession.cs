@@ -75,7 +75,7 @@ internal sealed partial class ReaderSession : IDisposable
             return (0, "");
         }
 
-        string output = process.StandardOutput.ReadToEnd() + error.Result;
+        string output = process.StandardOutput.ReadToEnd() + Wording.WithoutProgress(error.Result);
         process.WaitForExit();
         return (process.ExitCode, output);
     }

@@ -28,7 +28,7 @@ public sealed class CommandLineTests
     [TestCase("plan GOOD other.yaml", "flowsim: plan takes one file at a time; remove 'other.yaml'")]
     [TestCase("run GOOD --freesh",
         "flowsim: run does not accept '--freesh'; allowed: --scenario, --set, --seed, --out, --workers, --fresh, "
-        + "--no-oracles, --engine, --figures, --shard, --json (did you mean '--fresh'?)")]
+        + "--no-oracles, --engine, --figures, --details, --shard, --json (did you mean '--fresh'?)")]
     [TestCase("plan GOOD --seed x", "--seed: 'x' is not a whole number")]
     [TestCase("plan GOOD --set oen", "--set oen matches no run; allowed: one, two (did you mean 'one'?)")]
     public void Usage_errors(string line, string message)

@@ -231,7 +231,7 @@ public sealed class ProcessTests
             Task<string> error = process.StandardError.ReadToEndAsync();
             string output = process.StandardOutput.ReadToEnd();
             process.WaitForExit();
-            Assert.That((process.ExitCode, error.Result), Is.EqualTo((ExitCode.Ok, "")));
+            Assert.That((process.ExitCode, Wording.WithoutProgress(error.Result)), Is.EqualTo((ExitCode.Ok, "")));
             Assert.That(output, Does.Contain("4 runs simulated"));
         }
         finally
@@ -323,7 +323,7 @@ public sealed class ProcessTests
         }
 
         process.WaitForExit();
-        return (process.ExitCode, output.Result, error.Result);
+        return (process.ExitCode, output.Result, Wording.WithoutProgress(error.Result));
     }
 
     /// <summary>Waits for the results folder, hence until the program listens.</summary>

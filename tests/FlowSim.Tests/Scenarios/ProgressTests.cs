@@ -1,13 +1,14 @@
 namespace FlowSim.Tests.Scenarios;
 
-/// <summary>In a pipe, progress is a line every ten seconds at most.</summary>
+/// <summary>In a pipe, progress is few lines, at growing intervals.</summary>
 public sealed class ProgressTests
 {
     private static readonly FinishedRun Run = new(Plan.Of(Written.Load(Tiny.Text))[0], 0, null, false, TimeSpan.Zero);
 
     [TestCase(90, new int[0])]
-    [TestCase(350, new[] { 29, 58, 87 })]
-    [TestCase(1_000, new[] { 10, 20, 30, 40, 50, 60, 70, 80, 90, 100 })]
+    [TestCase(350, new[] { 29, 87 })]
+    [TestCase(1_000, new[] { 10, 30, 70 })]
+    [TestCase(10_000, new[] { 1, 3, 7, 15, 31, 61, 91 })]
     public void Short_runs_share_a_line(int millisecondsPerRun, int[] reported)
     {
         ManualClock clock = new();
@@ -38,8 +39,7 @@ public sealed class ProgressTests
 
         Assert.That(LinesOf(pipe), Is.EqualTo(new[]
         {
-            "0/1 runs, 25 % of the next, about 30 s left", "0/1 runs, 50 % of the next, about 20 s left",
-            "0/1 runs, 75 % of the next, about 10 s left",
+            "0/1 runs, 25 % of the next, about 30 s left", "0/1 runs, 75 % of the next, about 10 s left",
         }));
     }
 
@@ -53,11 +53,28 @@ public sealed class ProgressTests
         progress.Note("second");
         for (int run = 0; run < 2; run++)
         {
-            clock.Milliseconds += 10_000;
+            clock.Milliseconds += 20_000;
             progress.Finished(Run);
         }
 
-        Assert.That(LinesOf(pipe), Is.EqualTo(new[] { "1/2 runs, about 10 s left; second", "2/2 runs" }));
+        Assert.That(LinesOf(pipe), Is.EqualTo(new[] { "1/2 runs, about 20 s left; second", "2/2 runs" }));
+    }
+
+    [Test]
+    public void A_failure_waits_for_the_end_of_an_answer()
+    {
+        ManualClock clock = new();
+        using StringWriter pipe = new();
+        using Progress progress = new(3, pipe, isTerminal: false, 1, null, clock);
+        progress.PauseFor(() =>
+        {
+            clock.Milliseconds += 20_000;
+            progress.Finished(Run);
+            progress.Finished(Run with { Failure = new Failure("broke", null, "") });
+            pipe.Write("answer\n");
+        });
+        progress.Finished(Run);
+        Assert.That(LinesOf(pipe), Is.EqualTo((string[])["answer", "2/3 tiny base seed 1: FAILED"]));
     }
 
     private static string[] LinesOf(StringWriter pipe) =>

@@ -164,13 +164,11 @@ public static class PlanNotes
     /// </summary>
     public static void Tell(IEnumerable<PlannedRun> runs, TextWriter error)
     {
-        HashSet<(string, string)> noted = [];
-        foreach (IGrouping<Scenario, PlannedRun> asked in runs.GroupBy(run => run.Scenario))
-        {
-            foreach (string note in Of(asked).Where(note => noted.Add((asked.Key.NameInFile, note))))
-                error.Write($"{asked.Key.Name}: note: {note}\n");
-        }
-
+        foreach (IGrouping<string, string> note in runs.GroupBy(run => run.Scenario)
+            .SelectMany(asked => Of(asked).Select(text => (Scenario: asked.Key, Text: text)))
+            .DistinctBy(one => (one.Scenario.NameInFile, one.Text))
+            .GroupBy(one => one.Text, one => one.Scenario.Name, StringComparer.Ordinal))
+            error.Write($"{string.Join(", ", note)}: note: {note.Key}\n");
         foreach (string note in StudyNotes.Incomparable(runs)) error.Write($"note: {note}\n");
     }
 

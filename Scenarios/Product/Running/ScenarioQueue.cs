@@ -1,0 +1,62 @@
+using System.Threading;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>The scenarios of a batch that await their evaluation, in the order of the file. Thread-safe.</summary>
+/// <remarks>A scenario is evaluated with every cached run of its plan. So it also waits for runs that only another
+/// scenario asked for, or its result would depend on the workers' speed.</remarks>
+/// <param name="scenarios">The scenarios.</param>
+/// <param name="plan">All runs of the file.</param>
+/// <param name="due">The runs that will finish.</param>
+internal sealed class ScenarioQueue(
+    IEnumerable<Scenario> scenarios, IReadOnlyList<PlannedRun> plan, IEnumerable<PlannedRun> due)
+{
+    private readonly Lock gate = new();
+    private readonly Queue<Scenario> waiting = new(scenarios);
+
+    private readonly ILookup<string, string> ids =
+        plan.ToLookup(run => run.Scenario.NameInFile, run => run.Id, StringComparer.Ordinal);
+
+    /// <summary>For each id, how many runs that have it are unfinished.</summary>
+    private readonly Dictionary<string, int> unfinished =
+        new(due.CountBy(run => run.Id, StringComparer.Ordinal), StringComparer.Ordinal);
+
+    /// <summary>The ids that the first scenario may still wait for.</summary>
+    private Queue<string>? awaited;
+    private bool isServing;
+
+    public void Finished(PlannedRun run)
+    {
+        lock (gate)
+        {
+            if (--unfinished[run.Id] == 0) unfinished.Remove(run.Id);
+        }
+    }
+
+    /// <summary>Hands over the scenarios that are complete while other runs are not. Returns at once if another thread
+    /// is doing so; that one then also takes what becomes complete meanwhile.</summary>
+    public void Serve(Action<Scenario> evaluate)
+    {
+        for (Scenario? next = Take(isServer: false); next is not null; next = Take(isServer: true)) evaluate(next);
+    }
+
+    /// <summary>The scenarios that were not handed over, once the workers have ended.</summary>
+    public IEnumerable<Scenario> Rest => waiting;
+
+    private Scenario? Take(bool isServer)
+    {
+        lock (gate)
+        {
+            if (isServing && !isServer) return null;
+            isServing = false;
+            if (unfinished.Count == 0 || !waiting.TryPeek(out Scenario? first)) return null;
+            awaited ??= new Queue<string>(ids[first.NameInFile]);
+            while (awaited.TryPeek(out string? id) && !unfinished.ContainsKey(id)) awaited.Dequeue();
+            if (awaited.Count > 0) return null;
+            (awaited, isServing) = (null, true);
+            return waiting.Dequeue();
+        }
+    }
+}

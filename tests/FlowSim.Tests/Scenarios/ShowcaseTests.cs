@@ -1,0 +1,38 @@
+using FlowSim.Tests.Tidy;
+
+namespace FlowSim.Tests.Scenarios;
+
+/// <summary>scenarios.yaml is what a new user runs first.</summary>
+public sealed class ShowcaseTests
+{
+    private static readonly string Text = Repository.Text("scenarios.yaml");
+
+    [Test]
+    public void It_opens_with_the_main_questions_and_keeps_the_released_names()
+    {
+        string[] names = [.. Written.Load(Text).Scenarios.Select(scenario => scenario.Name)];
+        Assert.That(names[..3], Is.EqualTo((string[])["staged-upgrade", "integral-gain", "limitations"]));
+        Assert.That(names, Is.SupersetOf((string[])
+        [
+            "staged-upgrade-mainnet", "view-time", "tenth-offline", "tenth-late", "partition", "seven-nodes",
+            "all-roles", "epoch-turnover", "joiner-memory-only", "joiner-snapshot", "joiner-protocol-version",
+            "restored-before-height", "rolling-with-laggards",
+        ]));
+    }
+
+    /// <summary>Studies choose their own duration. HopelessPlanTests checks the notes on the plan.</summary>
+    [TestCase("joiner-memory-only"), TestCase("joiner-snapshot"), TestCase("joiner-protocol-version")]
+    [TestCase("restored-before-height"), TestCase("rolling-with-laggards"), Long]
+    public void An_upgrade_outlasts_its_window_and_carries_out_its_plan(string name)
+    {
+        using Tiny tiny = new(Text);
+        List<ScenarioResult> results = [];
+        RunOptions options = new(tiny.Scenario, new Selection(name, null, null), tiny.Results, 1, IsFresh: false,
+            IsWatched: false);
+        new RunCommand(options with { OnResult = results.Add }, TextWriter.Null, TextWriter.Null, null).Run(default);
+        Assert.That(results.Single().Problems, Is.Empty);
+        DivergenceArm arm = results.Single().Divergence!.Arms.Single();
+        Assert.That((arm.EndedEarlyAt, arm.SkippedActions, arm.NodesOutsideWindow, arm.RunsNotActivated),
+            Is.EqualTo(((SimTime?)null, 0, 0, 0)));
+    }
+}
