@@ -3,7 +3,23 @@ namespace FlowSim.Analysis.Measures;
 /// <summary>The course of a run: every view, or every k-th of a long run.</summary>
 /// <param name="Stride">k, a power of two: the views kept are the first one plus its multiples.</param>
 /// <param name="Rows">The views kept, ascending.</param>
-public sealed record ViewSeries(int Stride, IReadOnlyList<ViewRow> Rows);
+public sealed record ViewSeries(int Stride, IReadOnlyList<ViewRow> Rows)
+{
+    /// <summary>Each change of the leaders' controller settings; empty in records of earlier releases.</summary>
+    public IReadOnlyList<ControllerSetting> Settings { get; init; } = [];
+}
+
+/// <summary>How the leaders' cruise control is set from a view on.</summary>
+/// <param name="View">The first view with a block under this setting.</param>
+/// <param name="TargetSeconds">The epoch's target view time.</param>
+/// <param name="MinSeconds">cruise-ctl-min-view-duration.</param>
+/// <param name="MaxSeconds">cruise-ctl-max-view-duration.</param>
+/// <param name="Kp">The proportional gain.</param>
+/// <param name="Ki">The integral gain.</param>
+/// <param name="Kd">The derivative gain.</param>
+/// <param name="IsEnabled">cruise-ctl-enabled; limits and gains have no effect without it.</param>
+public sealed record ControllerSetting(ulong View, double TargetSeconds, double MinSeconds, double MaxSeconds,
+    double Kp, double Ki, double Kd, bool IsEnabled);
 
 /// <summary>Collects rows in ascending order of views and thins them out when there are too many.</summary>
 public sealed class ViewSeriesBuilder(int capacity = ViewSeriesBuilder.DefaultCapacity)
@@ -59,6 +75,33 @@ public readonly record struct ViewRow(
     ulong View, string Leader, double PublishedSeconds, double EnteredSeconds, double DurationSeconds,
     double ErrorSeconds, double TargetSeconds, double DelaySeconds, double FinalitySeconds, bool Finalized)
 {
+    /// <summary>Mean over nodes of KP times the controller's proportional error, to the microsecond. The controller
+    /// subtracts the sum of its three terms from the target view time, and clamps the result.</summary>
+    public double PTermSeconds { get; init; } = double.NaN;
+
+    /// <summary>The same of KI times the integral error.</summary>
+    public double ITermSeconds { get; init; } = double.NaN;
+
+    /// <summary>The same of KD times the derivative error.</summary>
+    public double DTermSeconds { get; init; } = double.NaN;
+
+    /// <summary>How many nodes timed out in the view; null in records of earlier releases.</summary>
+    public int? Timeouts { get; init; }
+
+    /// <summary>Whether some node left it by a timeout certificate; null in records of earlier releases.</summary>
+    public bool? EndedByTc { get; init; }
+
+    /// <summary>The duration without nodes that left three or more views late; not a number if there were none.
+    /// </summary>
+    public double PromptDurationSeconds { get; init; } = double.NaN;
+
+    /// <summary>How long the view took for the network: the downtime of a crashed node is not in it.</summary>
+    public double ViewTimeSeconds => double.IsNaN(PromptDurationSeconds) ? DurationSeconds : PromptDurationSeconds;
+
+    /// <summary>The most consensus nodes that were offline while it was the newest view; null in records of earlier
+    /// releases, and if no node entered it.</summary>
+    public int? Offline { get; init; }
+
     /// <summary>When the leader had made the block: the time that its header has.</summary>
     public double MadeSeconds => PublishedSeconds - DelaySeconds;
 

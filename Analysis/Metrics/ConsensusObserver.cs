@@ -36,7 +36,7 @@ public sealed class ConsensusObserver : IMeter
 
     /// <summary>A node that observes a block so many views late is catching up: by then the block is final if all is
     /// well.</summary>
-    private const ulong CatchingUpViews = 3;
+    internal const ulong CatchingUpViews = 3;
 
     private readonly Cast directory;
     private readonly ObservedCommittee committee;
@@ -50,6 +50,7 @@ public sealed class ConsensusObserver : IMeter
     private readonly EpochEnds epochEnds;
     private readonly ControllerErrors errors;
     private readonly ControllerLimits limits;
+    private readonly ControllerRecorder controller;
     private readonly Recovery recovery;
     private readonly HaltWatch halt;
     private readonly ForkWatch fork;
@@ -68,6 +69,7 @@ public sealed class ConsensusObserver : IMeter
         epochEnds = new EpochEnds(committee);
         errors = new ControllerErrors(committee, epochEnds);
         limits = new ControllerLimits(committee);
+        controller = new ControllerRecorder(directory, committee, window);
         recovery = new Recovery(committee);
         halt = new HaltWatch(committee, directory);
         fork = new ForkWatch(directory);
@@ -81,7 +83,7 @@ public sealed class ConsensusObserver : IMeter
     public DurationHistogram Finality => finality.Waits.Over;
 
     /// <summary>The run view by view, the warm-up included.</summary>
-    public ViewSeries Views => series.Build();
+    public ViewSeries Views => series.Build() with { Settings = controller.Settings };
 
     /// <summary>How the chain stood still at the end of the run; null if it did not.</summary>
     public Halt? Halted(SimTime end) => halt.At(end);
@@ -108,7 +110,7 @@ public sealed class ConsensusObserver : IMeter
                 epochEnds.Incorporated(node, incorporated.Block.View, entry.At);
                 break;
             case Notice.ControllerUpdated updated:
-                Observed(updated.Observation);
+                Observed(node, updated.Observation);
                 break;
             case Notice.EnteredView entered:
                 Entered(node, entered, entry.At);
@@ -118,9 +120,11 @@ public sealed class ConsensusObserver : IMeter
                 break;
             case Notice.TimedOut timedOut:
                 viewTimes.TimedOut(node, timedOut.Timeout);
+                controller.TimedOut(timedOut.Timeout);
                 break;
             case Notice.Published published:
                 Published(published, entry.At);
+                controller.Published(node, published.Block.View);
                 break;
             case Notice.Bootstrapped joined:
                 epochEnds.Joined(node, joined.Head);
@@ -129,6 +133,10 @@ public sealed class ConsensusObserver : IMeter
                 halt.Heard(node, entry.Notice, entry.At);
                 finality.Heard(node, entry.Notice, entry.At);
                 fork.Heard(node, entry.Notice, entry.At);
+                controller.Heard(node, entry.Notice);
+                break;
+            case Notice.Runs or Notice.ParametersAgreed:
+                controller.Heard(node, entry.Notice);
                 break;
         }
     }
@@ -176,17 +184,20 @@ public sealed class ConsensusObserver : IMeter
         viewTimes.Entered(node, entered, at, window);
         blockRate.Entered(node, entered.View, at);
         chain.Entered(entered.View, at);
+        controller.Entered(entered);
     }
 
     /// <remarks>
     /// A node that catches up observes blocks long after the others and takes the time that it was away for its error.
     /// It steers nothing by that, and the error of a view would say nothing with hours of two nodes in its mean.
     /// </remarks>
-    private void Observed(in ControllerObservation observation)
+    private void Observed(int node, in ControllerObservation observation)
     {
         newestObserved = ulong.Max(newestObserved, observation.View.Value);
         if (observation.View.Value + CatchingUpViews <= newestObserved) return;
-        ControllerErrors.Observed(ref window.At(observation.View.Value), in observation);
+        ref ViewSlot slot = ref window.At(observation.View.Value);
+        ControllerErrors.Observed(ref slot, in observation);
+        controller.Observed(node, ref slot, in observation);
         limits.Observed(in observation);
     }
 

@@ -142,6 +142,8 @@ public sealed class ViewTimes(ObservedCommittee committee)
         ref ViewSlot slot = ref window.At(view[node]);
         slot.Stays++;
         slot.StaySum += stay;
+        if (view[node] + ConsensusObserver.CatchingUpViews <= Newest)
+            (slot.LateStays, slot.LateStaySum) = (slot.LateStays + 1, slot.LateStaySum + stay);
         if (view[node] < committee.FirstCounted) return;
         left++;
         if (byTc) leftByTc++;
@@ -172,6 +174,14 @@ public struct ViewSlot
     public int Finalities;
     public long FinalitySum;
     public bool IsFinalized;
+    internal double PTermSum;
+    internal double ITermSum;
+    internal double DTermSum;
+    internal int Timeouts;
+    internal int Offline;
+    internal bool EndedByTc;
+    internal int LateStays;
+    internal long LateStaySum;
 
     /// <summary>Mean error e over the nodes that observed the view's block.</summary>
     public readonly double MeanError => Observations == 0 ? double.NaN : ErrorSum / Observations;
@@ -184,7 +194,20 @@ public struct ViewSlot
     public readonly ViewRow ToRow(string leader) => new(
         View, leader, Mean(Publications == 0 ? 0 : 1, PublishedAt),
         Mean(Entries, EntrySum), MeanStay, MeanError, Mean(Observations, TargetSum),
-        Mean(Publications == 0 ? 0 : 1, Delay), Mean(Finalities, FinalitySum), IsFinalized);
+        Mean(Publications == 0 ? 0 : 1, Delay), Mean(Finalities, FinalitySum), IsFinalized)
+    {
+        PTermSeconds = MeanTerm(PTermSum),
+        ITermSeconds = MeanTerm(ITermSum),
+        DTermSeconds = MeanTerm(DTermSum),
+        Timeouts = Timeouts,
+        EndedByTc = EndedByTc,
+        PromptDurationSeconds = LateStays == 0 ? double.NaN : Mean(Stays - LateStays, StaySum - LateStaySum),
+        Offline = Entries == 0 ? null : Offline,
+    };
+
+    /// <remarks>Whole microseconds halve its length in a record. Adding 0 turns -0 into 0.</remarks>
+    private readonly double MeanTerm(double sum) =>
+        Observations == 0 ? double.NaN : Math.Round(sum / Observations * 1e6) / 1e6 + 0.0;
 
     private static double Mean(int count, long nanoseconds) =>
         count == 0 ? double.NaN : nanoseconds / (double)count / SimDuration.NanosecondsPerSecond;

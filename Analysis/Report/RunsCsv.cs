@@ -87,6 +87,9 @@ public static class ValuesCsv
 /// </summary>
 public static class ViewsCsv
 {
+    /// <summary>How many of the columns 0.2.0 had. The others follow <c>file</c> and <c>program</c>.</summary>
+    private const int ColumnsOf020 = 14;
+
     public static readonly IReadOnlyList<Column<(Measurement Run, ViewRow View)>> Columns =
     [
         .. Column<(Measurement Run, ViewRow View)>.OfRun(row => row.Run.Key),
@@ -109,6 +112,16 @@ public static class ViewsCsv
         new("finality [s]", "From the block's publication to its finalization at a node, on average.",
             row => row.View.FinalitySeconds),
         new("finalized", "1 if the block was finalized, else 0.", row => row.View.Finalized),
+        new("p-term [s]", "KP times the controllers' proportional error, on average. A controller subtracts the sum "
+            + "of its three terms from the epoch's target view time, and then clamps.", row => row.View.PTermSeconds),
+        new("i-term [s]", "KI times their integral error.", row => row.View.ITermSeconds),
+        new("d-term [s]", "KD times their derivative error.", row => row.View.DTermSeconds),
+        new("timeouts", "How many consensus nodes timed out in the view.", row => (double?)row.View.Timeouts),
+        new("offline", "How many consensus nodes were offline in it.", row => (double?)row.View.Offline),
+        new("ended-by-tc", "1 if a node left it by a timeout certificate, else 0.",
+            row => row.View.EndedByTc is { } isSo ? (isSo ? 1 : 0) : (double?)null),
+        new("view-time [s]", "`duration` without the nodes that left three or more views late, as after a crash. The "
+            + "HTML report plots this.", row => row.View.ViewTimeSeconds),
     ];
 
     /// <summary>The rows of some runs.</summary>
@@ -116,7 +129,16 @@ public static class ViewsCsv
         runs.SelectMany(run => run.Views.Rows.Select(view => (run, view)));
 
     public static void Write(TextWriter text, IReadOnlyList<Measurement> runs) =>
-        CsvFormat.Write(text, Columns, Rows(runs));
+        CsvFormat.Write(text, Columns, ColumnsOf020, ColumnsOf020, Rows(runs));
+
+    /// <summary>The same with other columns in the place of those that 0.2.0 had.</summary>
+    public static void Write(TextWriter text, IReadOnlyList<Measurement> runs,
+        Func<IReadOnlyList<Column<(Measurement Run, ViewRow View)>>,
+            IReadOnlyList<Column<(Measurement Run, ViewRow View)>>> replace)
+    {
+        IReadOnlyList<Column<(Measurement Run, ViewRow View)>> first = replace([.. Columns.Take(ColumnsOf020)]);
+        CsvFormat.Write(text, [.. first, .. Columns.Skip(ColumnsOf020)], first.Count, first.Count, Rows(runs));
+    }
 }
 
 /// <summary>A file with a line per run and start of a process; first starts only where they were exposed or wrong.

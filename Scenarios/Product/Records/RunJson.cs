@@ -129,12 +129,37 @@ internal sealed record ViewsJson(
     List<double> Duration_s, List<double> Error_s, List<double> Target_s, List<double> Delay_s,
     List<double> Finality_s, List<int> Finalized)
 {
+    // Records of earlier releases lack these, and a column without any value is left out.
+    public List<double>? PTerm_s { get; init; }
+    public List<double>? ITerm_s { get; init; }
+    public List<double>? DTerm_s { get; init; }
+    public List<int?>? Timeouts { get; init; }
+    public List<int?>? EndedByTc { get; init; }
+    public List<double>? PromptDuration_s { get; init; }
+    public List<int?>? Offline { get; init; }
+    public IReadOnlyList<ControllerSetting>? Settings { get; init; }
+
     public static ViewsJson Of(ViewSeries views)
     {
         return new ViewsJson(views.Stride, Column(row => row.View), Column(row => row.Leader),
             Column(row => row.PublishedSeconds), Column(row => row.EnteredSeconds),
             Column(row => row.DurationSeconds), Column(row => row.ErrorSeconds), Column(row => row.TargetSeconds),
-            Column(row => row.DelaySeconds), Column(row => row.FinalitySeconds), Column(row => row.Finalized ? 1 : 0));
+            Column(row => row.DelaySeconds), Column(row => row.FinalitySeconds), Column(row => row.Finalized ? 1 : 0))
+        {
+            PTerm_s = Reals(row => row.PTermSeconds),
+            ITerm_s = Reals(row => row.ITermSeconds),
+            DTerm_s = Reals(row => row.DTermSeconds),
+            Timeouts = Count(row => row.Timeouts),
+            EndedByTc = Count(row => row.EndedByTc is { } isSo ? (isSo ? 1 : 0) : null),
+            PromptDuration_s = Reals(row => row.PromptDurationSeconds),
+            Offline = Count(row => row.Offline),
+            Settings = views.Settings.Count == 0 ? null : views.Settings,
+        };
+
+        List<double>? Reals(Func<ViewRow, double> of) =>
+            views.Rows.All(row => double.IsNaN(of(row))) ? null : Column(of);
+
+        List<int?>? Count(Func<ViewRow, int?> of) => views.Rows.All(row => of(row) is null) ? null : Column(of);
 
         List<T> Column<T>(Func<ViewRow, T> of) => [.. views.Rows.Select(of)];
     }
@@ -145,10 +170,19 @@ internal sealed record ViewsJson(
         for (int i = 0; i < rows.Length; i++)
         {
             rows[i] = new ViewRow(View[i], Leader[i], Published_s[i], Entered_s[i], Duration_s[i], Error_s[i],
-                Target_s[i], Delay_s[i], Finality_s[i], Finalized[i] != 0);
+                Target_s[i], Delay_s[i], Finality_s[i], Finalized[i] != 0)
+            {
+                PTermSeconds = PTerm_s?[i] ?? double.NaN,
+                ITermSeconds = ITerm_s?[i] ?? double.NaN,
+                DTermSeconds = DTerm_s?[i] ?? double.NaN,
+                Timeouts = Timeouts?[i],
+                EndedByTc = EndedByTc?[i] is { } ended ? ended != 0 : null,
+                PromptDurationSeconds = PromptDuration_s?[i] ?? double.NaN,
+                Offline = Offline?[i],
+            };
         }
 
-        return new ViewSeries(Stride, rows);
+        return new ViewSeries(Stride, rows) { Settings = Settings ?? [] };
     }
 }
 

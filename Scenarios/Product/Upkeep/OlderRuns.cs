@@ -113,8 +113,7 @@ public sealed class OlderRuns(string results, TextWriter output, TextWriter erro
     private void List(ReportFolder reports, Measurement[] runs)
     {
         reports.Text("runs.csv", text => CsvFormat.Write(text, Anonymous(RunsCsv.Columns, run => run), runs));
-        reports.Text("views.csv", text =>
-            CsvFormat.Write(text, Anonymous(ViewsCsv.Columns, row => row.Run), ViewsCsv.Rows(runs)));
+        reports.Text("views.csv", text => ViewsCsv.Write(text, runs, first => Anonymous(first, row => row.Run)));
         reports.Delete("summary.md", "compare.csv");
         output.Write($"\n{Count(runs.Length, "run")} not compared: no runs.csv, baseline file or scenario file here "
             + "gives the scenario, set and seed (trials of a 'tune' search have none). Name their scenario file "

@@ -33,10 +33,11 @@ public sealed class ReportTests
         string[] leaders = ObservedRun.Leaders(1, 3);
         Assert.That(text.ToString(), Is.EqualTo(
             "scenario,set,seed,stride,view,leader,published [s],entered [s],duration [s],"
-            + "controller-error [s],target-view-duration [s],publication-delay [s],finality [s],finalized\n"
-            + $"scenario,set,7,1,1,{leaders[0]},1.25,0,2.5,,,0.25,2.75,1\n"
-            + $"scenario,set,7,1,2,{leaders[1]},,,,,,,,0\n"
-            + $"scenario,set,7,1,3,{leaders[2]},,2.5,,,,,,0\n"));
+            + "controller-error [s],target-view-duration [s],publication-delay [s],finality [s],finalized,"
+            + "p-term [s],i-term [s],d-term [s],timeouts,offline,ended-by-tc,view-time [s]\n"
+            + $"scenario,set,7,1,1,{leaders[0]},1.25,0,2.5,,,0.25,2.75,1,,,,0,0,0,2.5\n"
+            + $"scenario,set,7,1,2,{leaders[1]},,,,,,,,0,,,,0,,0,\n"
+            + $"scenario,set,7,1,3,{leaders[2]},,2.5,,,,,,0,,,,0,0,0,\n"));
     }
 
     [Test]

@@ -1,0 +1,100 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.HotStuff;
+using FlowSim.Oracles;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>Records what the controller chart needs beyond the metrics: the terms, the settings and the offline nodes.
+/// </summary>
+internal sealed class ControllerRecorder
+{
+    private readonly Cast cast;
+    private readonly ViewWindow window;
+    private readonly CruiseControlConfig[] configs;
+    private readonly bool[] isOffline;
+    private readonly List<ControllerSetting> settings = [];
+    private int offline;
+    private ulong newest;
+
+    public ControllerRecorder(Cast cast, ObservedCommittee committee, ViewWindow window)
+    {
+        (this.cast, this.window, newest) = (cast, window, committee.FirstView);
+        configs = new CruiseControlConfig[committee.Population];
+        isOffline = new bool[committee.Population];
+        for (int node = 0; node < configs.Length; node++)
+        {
+            configs[node] = cast.ParametersOf(new NodeId(node)).CruiseControl;
+            // A node that is down from the start never reports a stop.
+            SetOffline(node, committee.Contains(node) && cast.Spec.NodeFaults.Any(fault =>
+                fault.Effect.IsDown && fault.During.Contains(SimTime.Zero) && fault.Nodes.Contains(node)));
+        }
+    }
+
+    public IReadOnlyList<ControllerSetting> Settings => [.. settings];
+
+    /// <summary>A node's controller took an observation. Images may have gains of their own.</summary>
+    public void Observed(int node, ref ViewSlot slot, in ControllerObservation observation)
+    {
+        CruiseControlConfig config = configs[node];
+        slot.PTermSum += config.Kp * observation.ProportionalSeconds;
+        slot.ITermSum += config.Ki * observation.IntegralSeconds;
+        slot.DTermSum += config.Kd * observation.DerivativeSeconds;
+    }
+
+    /// <summary>Some node entered a view.</summary>
+    public void Entered(Notice.EnteredView entry)
+    {
+        if (entry.ByTc) window.At(entry.View.Value - 1).EndedByTc = true;
+        if (entry.View.Value <= newest) return;
+        newest = entry.View.Value;
+        window.At(newest).Offline = offline;
+    }
+
+    /// <summary>A node sent a timeout object.</summary>
+    public void TimedOut(Message.Timeout timeout)
+    {
+        if (timeout.Tick == 0) window.At(timeout.View.Value).Timeouts++;
+    }
+
+    /// <summary>A leader sent a block.</summary>
+    public void Published(int leader, View view)
+    {
+        ControllerSetting? last = settings.Count == 0 ? null : settings[^1];
+        if (view.Value <= last?.View || cast.Epochs.Of(view) is not { } epoch) return;
+        CruiseControlConfig own = configs[leader];
+        ControllerSetting now = new(view.Value, epoch.Timing.TargetViewTimeSeconds, own.MinViewDuration.TotalSeconds,
+            own.MaxViewDuration.TotalSeconds, own.Kp, own.Ki, own.Kd, own.Enabled);
+        if (last is null || now != last with { View = now.View }) settings.Add(now);
+    }
+
+    /// <summary>A node started, stopped or changed its parameters.</summary>
+    public void Heard(int node, Notice notice)
+    {
+        switch (notice)
+        {
+            case Notice.Started or Notice.Stopped:
+                SetOffline(node, notice is Notice.Stopped);
+                break;
+            case Notice.Runs runs:
+                configs[node] = cast.Spec.ParametersOf(runs.Image).CruiseControl;
+                break;
+            case Notice.ParametersAgreed agreed:
+                CruiseControlConfig limits = cast.Spec.AgreedParameters[agreed.Number].CruiseControl;
+                configs[node] = configs[node] with
+                {
+                    MinViewDuration = limits.MinViewDuration,
+                    MaxViewDuration = limits.MaxViewDuration,
+                };
+                break;
+        }
+    }
+
+    private void SetOffline(int node, bool isNow)
+    {
+        if (isOffline[node] == isNow) return;
+        isOffline[node] = isNow;
+        offline += isNow ? 1 : -1;
+        ref ViewSlot slot = ref window.At(newest);
+        slot.Offline = Math.Max(slot.Offline, offline);
+    }
+}
