@@ -47,6 +47,38 @@ internal sealed class ArmOverview(ScenarioResult result)
         };
     }
 
+    /// <summary>The arms at one point of a sweep. Their charts have the same axes at every point.</summary>
+    public Overview At(IReadOnlyList<string> sets)
+    {
+        StudyArm[] own = [.. sets.Select(set => ArmText.ArmOf(result, set))];
+        return Overview.From(own.Select(arm => Number(arm with { Label = arm.Series }, metric, null)),
+            [.. SweepText.Metrics(result).Select(Chart)]);
+
+        Intervals Chart(string shown)
+        {
+            Digits amounts = new(shown, []);
+            return new Intervals(amounts.Called, $"{Digits.Capitalized(amounts.Called)}: {amounts.Summary}",
+                [.. own.Select((arm, i) => new Series(arm.Series, i + 1))],
+            [
+                new Facet("", amounts.Axis,
+                [
+                    .. from arm in own
+                       let mean = result.Find(shown, arm.Set)?.Estimate
+                       let text = ArmTable.Cell(result, shown, arm.Set)
+                       where mean is not null
+                       select new ChartRow(Marked(arm.Series, arm), ArmText.Value(shown, mean.Value),
+                       [
+                           MarkOf(Array.IndexOf(own, arm), arm, shown, mean, $"{Name(arm)}: {amounts.Called} {text}."),
+                       ]),
+                ])
+                {
+                    Spans = [.. Arms.Select(arm => result.Find(shown, arm.Set)?.Estimate)
+                        .Select(one => amounts.Scale * (one?.High ?? one?.Value ?? 0)).OrderDescending().Take(1), 0],
+                },
+            ]);
+        }
+    }
+
     /// <remarks>Each arm is compared with the first that has the same strategy and levels, so that a difference is
     /// the set's own.</remarks>
     private IEnumerable<KeyNumber> Numbers(string set, StudyArm[] own, JudgedStudy judged)

@@ -29,6 +29,9 @@ internal sealed record Facet(string Title, string Axis, IReadOnlyList<ChartRow> 
     /// <summary>Whether the values are differences, so that the axis includes 0.</summary>
     public bool IsDifference { get; init; }
 
+    /// <summary>Values that the axis includes whatever the rows have.</summary>
+    public IReadOnlyList<double> Spans { get; init; } = [];
+
     /// <summary>A shaded range; null for none.</summary>
     public Zone? Band { get; init; }
 }

@@ -18,7 +18,7 @@ public sealed record Lanes(IReadOnlyList<Course> Quantities, double Seconds, IRe
 
     private static readonly (Course Name, Func<ViewRow, double> Value)[] All =
     [
-        (new Course("View time", "s"), row => row.DurationSeconds),
+        (new Course("View time", "s"), row => row.ViewTimeSeconds),
         (new Course("Block finality", "s"), row => row.FinalitySeconds),
         (new Course("Controller error", "s"), row => row.ErrorSeconds),
     ];
@@ -30,9 +30,12 @@ public sealed record Lanes(IReadOnlyList<Course> Quantities, double Seconds, IRe
         SeenView[][] views = [.. sets.Select(SeenView.Of)];
         if (views.All(set => set.Length == 0)) return null;
         Func<ViewRow, double>[] values = [.. All.Select(one => one.Value)];
-        double seconds = views.SelectMany(set => set).Max(view => view.Row.EnteredSeconds + view.Length);
+        double[][] ends = [.. views.Select(EndsOf)];
+        SeenView[][] typical =
+            [.. views.Select((set, i) => set.Where(view => view.Row.EnteredSeconds <= MostEnded(ends[i])).ToArray())];
+        double seconds = typical.SelectMany(set => set).Max(view => view.Row.EnteredSeconds + view.Length);
         // A halted chain has no more views, so the axis gets room in which the halt shows.
-        seconds = Math.Max(seconds, 1.2 * (runs.Max(run => LaneHalt.SinceOf(run)?.Seconds) ?? 0));
+        seconds = Math.Max(seconds, 1.2 * (runs.Max(run => ControllerRun.SinceOf(run)?.Seconds) ?? 0));
         int most = views.Max(set => set.Length);
         int coarsest = Math.Clamp(most / ViewsInColumn, 20, 160);
         int finest = Math.Max(coarsest, Math.Min(most / FewestInColumn, MostColumns / sets.Length));
@@ -43,11 +46,27 @@ public sealed record Lanes(IReadOnlyList<Course> Quantities, double Seconds, IRe
                 set.Name, LostOf(views[i]), [.. values.Select(value => SpreadOf(views[i], value))],
             [
                 .. Enumerable.Range(0, levels)
-                    .Select(level => Columns.Of(views[i], values, seconds, coarsest << level)),
+                    .Select(level => Columns.Of(typical[i], values, seconds, coarsest << level)),
             ])
-            { Halt = LaneHalt.Of(set) }),
+            {
+                Halt = LaneHalt.Of(set),
+                Target = set.Runs[0].Views.Settings is [var first, ..] ? first.TargetSeconds : null,
+                Later = LaterOf(ends[i]),
+            }),
         ]);
     }
+
+    /// <summary>When each run's last view ended, ascending.</summary>
+    private static double[] EndsOf(SeenView[] views) => [.. views.GroupBy(view => view.Seed)
+        .Select(run => run.Max(view => view.Row.EnteredSeconds + view.Length)).Order()];
+
+    /// <summary>When more than half of the runs have ended. A band beyond that would describe only the late ones.
+    /// </summary>
+    private static double MostEnded(double[] ends) => ends[ends.Length / 2];
+
+    private static string LaterOf(double[] ends) => ends.Count(end => end > 1.02 * MostEnded(ends)) is > 0 and var late
+        ? FormattableString.Invariant($"band ends with most runs; {late} of {ends.Length} ran on, up to {ends[^1]:0} s")
+        : "";
 
     private static double LostOf(SeenView[] views) =>
         views.Length == 0 ? 0 : (double)views.Count(view => view.IsLost) / views.Length;
@@ -73,6 +92,14 @@ public sealed record Lane(
     /// <summary>The runs that ended halted; null for none.</summary>
     [JsonInclude]
     internal LaneHalt? Halt { get; init; }
+
+    /// <summary>The target view time at the start, in seconds; null if it is not known.</summary>
+    [JsonInclude]
+    internal double? Target { get; init; }
+
+    /// <summary>How many runs lasted clearly longer than the band; empty for none.</summary>
+    [JsonInclude]
+    internal string Later { get; init; } = "";
 }
 
 /// <summary>The runs of a set that ended halted, forked or without seals.</summary>
@@ -82,18 +109,13 @@ internal sealed record LaneHalt(double From, string Text)
 {
     public static LaneHalt? Of(SetOfRuns set)
     {
-        (double Seconds, string What)[] halts = [.. set.Runs.Select(SinceOf).OfType<(double, string)>()];
+        (double Seconds, string What)[] halts =
+            [.. set.Runs.Select(ControllerRun.SinceOf).OfType<(double, string)>()];
         return halts.Length == 0 ? null : new LaneHalt(halts.Min(halt => halt.Seconds),
             string.Join(", ", halts.CountBy(halt => halt.What, StringComparer.Ordinal).Select(kind =>
                 FormattableString.Invariant($"{kind.Key} in {kind.Value} of ")
                 + DivergenceText.Count(set.Runs.Count, "run"))));
     }
-
-    public static (double Seconds, string What)? SinceOf(Measurement run) =>
-        run.ForkedSince is { } fork ? (fork.TotalSeconds, "forked")
-        : run.Halted is { } halt ? (halt.Since.TotalSeconds, halt.Timeout is null ? "halted" : "stalled")
-        : run.UnsealedSince is { } unsealed ? (unsealed.TotalSeconds, "sealing stalled")
-        : null;
 }
 
 /// <summary>The views of a set in columns of equal time.</summary>
@@ -192,7 +214,7 @@ public readonly record struct SeenView(ulong Seed, ViewRow Row, bool IsLost, str
     private const double LateFactor = 1.5;
 
     /// <summary>How long nodes stayed in it, as far as that is known.</summary>
-    public double Length => double.IsNaN(Row.DurationSeconds) ? 0 : Row.DurationSeconds;
+    public double Length => double.IsNaN(Row.ViewTimeSeconds) ? 0 : Row.ViewTimeSeconds;
 
     /// <summary>The views of a set, by the time when they began.</summary>
     public static SeenView[] Of(SetOfRuns set) =>
@@ -200,7 +222,8 @@ public readonly record struct SeenView(ulong Seed, ViewRow Row, bool IsLost, str
         .. set.Runs.SelectMany(Of).OrderBy(view => view.Row.EnteredSeconds).ThenBy(view => view.Seed),
     ];
 
-    private static IEnumerable<SeenView> Of(Measurement run)
+    /// <summary>The views of a run, in order.</summary>
+    internal static IEnumerable<SeenView> Of(Measurement run)
     {
         IReadOnlyList<ViewRow> rows = run.Views.Rows;
         int final = rows.Count - 1;
@@ -225,7 +248,7 @@ public readonly record struct SeenView(ulong Seed, ViewRow Row, bool IsLost, str
                 : $"Failed: {Published(row)}, but the block was orphaned.";
         }
 
-        return row.DurationSeconds > LateFactor * row.TargetSeconds
+        return row.ViewTimeSeconds > LateFactor * row.TargetSeconds
             ? FormattableString.Invariant($"Slow: the target view duration was {row.TargetSeconds:0.00} s; ")
                 + $"{Published(row)}."
             : "";

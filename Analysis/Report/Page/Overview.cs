@@ -59,7 +59,7 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
     public static Overview Of(ScenarioResult result, JudgedStudy? judged, IReadOnlyList<Panel> pictures)
     {
         if (result.Runs == 0) return new Overview([], []);
-        SetOverview sets = new(result, judged);
+        SetOverview sets = new(result, judged) { Sweep = pictures.OfType<Sliders>().FirstOrDefault() };
         DivergenceOverview? rates = result.Divergence is null ? null : new DivergenceOverview(result.Divergence);
         bool isImpact = result.RareCause is null && ResultText.AsksForDivergence(result)
             && ImpactText.Leads(result.Divergence!);

@@ -78,7 +78,8 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
             Pictures =
             [
                 .. Pictures.Where(one => one is not (Map or Trades or Lanes or Journey)
-                    || !overview.Charts.Concat(overview.More).Any(chart => chart.GetType() == one.GetType())),
+                    || !overview.Charts.Concat(overview.More).Any(chart => chart.GetType() == one.GetType()))
+                    .Select(one => one is Sliders sweep && judged is not null ? sweep.With(result, judged) : one),
                 .. overview.More,
             ],
             Divergences = (result.Divergence ?? RiskOverview.WithCause(result.RareCause)) is { } divergence

@@ -8,6 +8,7 @@ using FlowSim.Analysis.Statistics;
 namespace FlowSim.Analysis.Report.Page;
 
 /// <summary>A kind of picture on the page, as the data of one. The script of the same name draws it.</summary>
+[JsonDerivedType(typeof(Controller))]
 [JsonDerivedType(typeof(Costs))]
 [JsonDerivedType(typeof(Curves))]
 [JsonDerivedType(typeof(Distribution))]
@@ -21,6 +22,7 @@ namespace FlowSim.Analysis.Report.Page;
 [JsonDerivedType(typeof(Mechanisms))]
 [JsonDerivedType(typeof(SeedPools))]
 [JsonDerivedType(typeof(Settings))]
+[JsonDerivedType(typeof(Sliders))]
 [JsonDerivedType(typeof(Software))]
 [JsonDerivedType(typeof(Tables))]
 [JsonDerivedType(typeof(Trades))]

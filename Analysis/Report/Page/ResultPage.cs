@@ -26,7 +26,11 @@ public static class ResultPage
     /// <summary>The colours, fonts and controls that all pages share, as CSS.</summary>
     public static string Theme { get; } = Template.Resource("theme.css");
 
-    private static readonly string Style = Theme + Template.Resource("page.css");
+    /// <summary>The sliders and fields that the report shares with <c>flowsim watch</c>.</summary>
+    public static (string Script, string Style) Controls { get; } =
+        (Template.Resource("controls.js"), Template.Resource("controls.css"));
+
+    private static readonly string Style = Theme + Controls.Style + Template.Resource("page.css");
 
     /// <summary>The scenarios as the JSON that <c>FlowSim.show</c> draws in a page that is already open.</summary>
     public static string Data(IEnumerable<PageBlock> blocks) =>

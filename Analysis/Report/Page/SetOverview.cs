@@ -20,6 +20,16 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     /// <summary>More runs than these would hide the estimate.</summary>
     private const int MostDots = 200;
 
+    /// <summary>More rows than these may not fit the first screen, which drops the last ones.</summary>
+    private const int MostUnranked = 9;
+
+    /// <summary>The sweep that the sets are from; null for none.</summary>
+    public Sliders? Sweep { get; init; }
+
+    /// <summary>The set that the answer describes. Of two sets it describes the change from the baseline.</summary>
+    public string Subject => result.Committees?.MaxBy(one => (one.MeetsLimits, one.ConsensusNodes))?.Set
+        ?? (result.Sets.Count <= 2 ? result.Sets[^1] : result.Decision?.Leader ?? Ranked.First());
+
     private string Baseline => result.Sets[0];
 
     private string BaseCase => result.Conditions[0];
@@ -50,20 +60,21 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
 
     private IEnumerable<string> Ranked => result.Decision?.Ranking.Select(one => one.Set) ?? result.Sets;
 
+    /// <summary>The order of rows: a small sweep by its values, so that a trend shows, and all else by rank.</summary>
+    private IEnumerable<string> Listed => Sweep is null || result.Sets.Count > MostUnranked ? Ranked
+        : result.Sets.OrderBy(set =>
+            Sweep.Points.ToList().FindIndex(point => point.Sets.Contains(set, StringComparer.Ordinal)));
+
     private IReadOnlyList<SetLimit> Limits => judged?.Shortlist?.Limits ?? [];
 
     /// <param name="lanes">The views over time, which lead if the base case halts; null if there are none.</param>
     public Overview Whole(Lanes? lanes)
     {
-        // Of two sets the answer describes the change from the baseline.
-        string subject = result.Committees?.MaxBy(one => (one.MeetsLimits, one.ConsensusNodes)) is { } largest
-            ? largest.Set
-            : result.Sets.Count <= 2 ? result.Sets[^1] : result.Decision?.Leader ?? Ranked.First();
-        IEnumerable<KeyNumber> numbers = Numbers(subject, Basis);
+        IEnumerable<KeyNumber> numbers = Numbers(Subject, Basis);
         bool isAboutFinality = Metrics is [var first, ..]
             && (Same(first, ArrivalObserver.FinalP50.Name) || Same(first, ArrivalObserver.FinalP99.Name));
         Distribution? latency = Latency();
-        Intervals? limited = LimitChart.Of(result, judged, [.. Ranked]);
+        Intervals? limited = LimitChart.Of(result, judged, [.. Listed]);
         if (lanes is not null && lanes.Sets.Any(lane => lane.Halt is not null))
             return Overview.From(numbers, lanes, Values(), Differences(), limited, latency);
         if (result.Sets.Count == 1) return Overview.From(numbers, Values(), limited, Stages(), latency);
@@ -77,8 +88,11 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     /// <summary>A number for each metric.</summary>
     /// <param name="set">The set that they describe.</param>
     /// <param name="basis">Contrasts to show rather than those of the base case.</param>
+    /// <remarks>All compare with the same set: the baseline, or for the baseline itself the one that the answer does.
+    /// </remarks>
     public IEnumerable<KeyNumber> Numbers(string set, IReadOnlyList<Contrast> basis)
     {
+        string? versus = Same(set, Baseline) ? result.Decision?.Reference : Baseline;
         foreach (string metric in basis.Take(1).Select(one => one.Metric).Union(Metrics, StringComparer.Ordinal))
         {
             if (!result.PrimaryMetrics.Contains(metric, StringComparer.Ordinal)
@@ -88,12 +102,12 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
                 continue;
             }
 
-            Contrast? contrast = basis.FirstOrDefault(one => Same(one.Metric, metric) && Same(one.Set, set));
-            string condition = contrast?.Condition ?? BaseCase;
+            Contrast? named = basis.FirstOrDefault(one => Same(one.Metric, metric) && Same(one.Set, set));
+            string condition = named?.Condition ?? BaseCase;
             MetricEstimate? own = result.Find(metric, set, condition);
-            contrast ??= own?.VersusBaseline ?? (Same(set, Baseline) && result.Decision?.Reference is { } other
-                ? result.Find(metric, other)?.VersusBaseline?.Reversed
-                : null);
+            Contrast? contrast = versus is null ? null
+                : named is not null && Same(named.Reference, versus) ? named
+                : own?.VersusBaseline ?? result.Find(metric, versus, condition)?.VersusBaseline?.Reversed;
             if (own?.Estimate is not { } estimate) continue;
             IntervalEstimate? reference =
                 contrast is null ? null : result.Find(metric, contrast.Reference, condition)?.Estimate;
@@ -102,7 +116,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
                 + (result.Sets.Count > 1 ? $": {set}" : "");
             yield return contrast is null ? new KeyNumber(label, amounts.Cell(estimate), Uncertainty(own, amounts))
                 : new KeyNumber(label, amounts.Cell(estimate),
-                    $"paired vs {contrast.Reference} ({amounts.Cell(reference)}): {ContrastText.Verdict(contrast)}")
+                    $"{Versus(contrast, amounts.Cell(reference))}: {ContrastText.Verdict(contrast)}")
                 {
                     Change = contrast.Verdict is Claim.Identical || contrast.Difference is null ? "="
                         : amounts.Cell(contrast.Difference, isSigned: true)
@@ -112,12 +126,21 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
         }
     }
 
+    /// <remarks>The median of paired differences can be far from the difference of two medians. Beside both medians it
+    /// would look like a wrong subtraction.</remarks>
+    private static string Versus(Contrast contrast, string reference) =>
+        contrast is { Difference: { Censoring: Bound.None, Value: var paired }, Verdict: not Claim.Identical }
+        && Math.Abs((contrast.SetValue - contrast.ReferenceValue - paired) ?? 0) > Math.Abs(paired) / 2
+        && MetricCatalogue.Named(contrast.Metric).Criterion.Good is not Good.Zero
+            ? $"median of paired differences from {contrast.Reference}"
+            : $"paired vs {contrast.Reference} ({reference})";
+
     /// <summary>The estimates of the first metrics.</summary>
     public Intervals? Values()
     {
         if (Metrics.Length == 0) return null;
         bool isSingle = result.Sets.Count == 1;
-        string[] sets = [.. Ranked], metrics = Fitting(isSingle ? result.Conditions.Count : sets.Length);
+        string[] sets = [.. Listed], metrics = Fitting(isSingle ? result.Conditions.Count : sets.Length);
         return new Intervals("Values", $"{(isSingle ? "Results" : "Each set")}: median{Level}", isSingle
             ? [.. result.Conditions.Select((one, i) => new Series(Digits.Heading(one), i + 1))]
             : SeriesOfRows(sets), [.. metrics.Select(FacetOf)]);
@@ -153,7 +176,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     /// <summary>The paired differences from the baseline, by condition.</summary>
     public Intervals? Differences()
     {
-        string[] sets = [.. Ranked.Where(set => !Same(set, Baseline))];
+        string[] sets = [.. Listed.Where(set => !Same(set, Baseline))];
         if (sets.Length == 0 || Metrics.Length == 0 || result.Committees is not null) return null;
         bool isByCondition = sets.Length == 1 && result.Conditions.Count > 1;
         Series[] series = isByCondition ? [SeriesOf(sets[0])] : SeriesOfRows(sets);
@@ -199,17 +222,19 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     }
 
     /// <summary>The latency by set under the condition that the answer names, or of one set by condition.</summary>
-    public Distribution? Latency()
+    /// <param name="only">The one set to draw beside the baseline, in the base case; null for the leading ones.</param>
+    public Distribution? Latency(string? only = null)
     {
-        string condition = Basis.FirstOrDefault()?.Condition ?? BaseCase;
+        string condition = (only is null ? Basis.FirstOrDefault()?.Condition : null) ?? BaseCase;
         LatencyCurve[] curves = result.Sets.Count == 1
             ? [.. result.Conditions.Select((one, i) =>
                 CurveOf(new Series(Digits.Heading(one), i + 1), RunsOf(Baseline, one)))]
-            : [.. Ranked.Prepend(Baseline).Distinct(StringComparer.Ordinal).Take(MostCurves)
-                .Select(set => CurveOf(SeriesOf(set) with { Name = NameOf(set) }, RunsOf(set, condition)))];
+            : [.. (only is null ? Ranked : [only]).Prepend(Baseline).Distinct(StringComparer.Ordinal).Take(MostCurves)
+                .Select((set, i) => CurveOf(
+                    new Series(NameOf(set), only is null ? SeriesOf(set).Colour : i), RunsOf(set, condition)))];
         return curves.All(curve => curve.Seconds.Count < 2) ? null : new Distribution(
-            $"Finality latency{(result.Sets.Count > 1 ? Digits.Under(condition, result) : "")}: distribution "
-            + "(median of runs)", Measurement.LatencyShares, curves);
+            $"Finality latency{(result.Sets.Count > 1 ? Digits.Under(condition, result) : "")}"
+            + $"{(only is null ? ": distribution" : "")} (median of runs)", Measurement.LatencyShares, curves);
     }
 
     private static LatencyCurve CurveOf(Series series, SetOfRuns? set)

@@ -1,6 +1,11 @@
 // Cumulative distributions of the finality latency. The further left a curve, the better.
 
-/** @param {{ title: string, shares: number[], curves: { series: Series, seconds: number[] }[] }} panel */
+/**
+ * @typedef {{ title: string, shares: number[], curves: { series: Series, seconds: number[] }[], spans?: number[] }}
+ *   Distribution Its axis includes the latencies of `spans`.
+ */
+
+/** @param {Distribution} panel */
 kinds.distribution = panel => {
   const left = 50, right = 12;
 
@@ -15,9 +20,10 @@ kinds.distribution = panel => {
       symbol: (x, y) => shape('path', { d: `M${x - 14} ${y}h28`, class: `curve ${colourClass(series.colour)}`,
         'stroke-dasharray': dash(series.colour) }),
     })), width, 28);
-    const x = scaleOf(panel.curves.flatMap(curve => curve.seconds), left, width - right, 0.04);
+    const x = scaleOf([...panel.curves.flatMap(curve => curve.seconds), ...panel.spans ?? []],
+      left, width - right, 0.04);
     const y = scaleOf([0, 100], bottom, legend.height + 6, 0), chart = chartOf(width, height, panel.title);
-    chart.append(legend.group, yAxis(y, left, width - right, 'transactions finalized (%)'),
+    chart.append(legend.group, yAxis(y, left, width - right, 'percentile'),
       xAxis(x, y.to, bottom, 'finality latency (s)', width));
     for (const { series, seconds } of panel.curves.filter(curve => curve.seconds.length > 0)) {
       const points = seconds.map((value, i) => ({ value, percent: Math.round(1000 * panel.shares[i]) / 10 }));
@@ -25,7 +31,7 @@ kinds.distribution = panel => {
         { class: `curve ${colourClass(series.colour)}`, 'stroke-dasharray': dash(series.colour),
         d: `M${points.map(point => `${x.at(point.value)} ${y.at(point.percent)}`).join('L')}` }));
       for (const { value, percent } of points.filter(point => [50, 90, 99].includes(point.percent))) {
-        const story = `${series.name}: ${percent}% of transactions are finalized within ${number(value)} s.`;
+        const story = `${series.name}: p${percent} finality latency is ${number(value)} s.`;
         chart.append(pressable(colourClass(series.colour), story, () => tell(story, ''),
           shape('circle', { cx: x.at(value), cy: y.at(percent), r: 10, class: 'field' }),
           marker(series.colour, x.at(value), y.at(percent), false, 4)));

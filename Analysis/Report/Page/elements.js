@@ -1,29 +1,4 @@
-// HTML and SVG elements, cards and controls. Text only ever becomes a text node.
-
-/**
- * @typedef {Record<string, string | number | boolean>} Attributes
- * @typedef {Node | string} Content
- */
-
-/**
- * @template {Element} T
- * @param {T} made
- * @param {Attributes} attributes
- * @param {Content[]} inside
- */
-const fill = (made, attributes, inside) => {
-  for (const [key, value] of Object.entries(attributes)) made.setAttribute(key, String(value));
-  made.append(...inside);
-  return made;
-};
-
-/**
- * @template {keyof HTMLElementTagNameMap} K
- * @param {K} name
- * @param {Attributes} attributes
- * @param {Content[]} inside
- */
-const element = (name, attributes = {}, ...inside) => fill(document.createElement(name), attributes, inside);
+// SVG elements, cards and buttons. Text only ever becomes a text node.
 
 /**
  * @template {keyof SVGElementTagNameMap} K

@@ -5,7 +5,8 @@
  *   isCensored: boolean, runs: number[], set: string | null, scenario: string | null, opens: CaseFilter | null }} Mark
  * @typedef {{ label: string, text: string, badge: string, tone: number, isTotal: boolean, marks: Mark[] }} ChartRow
  * @typedef {{ label: string, low: number | null, high: number | null }} Band
- * @typedef {{ title: string, axis: string, rows: ChartRow[], isDifference: boolean, band: Band | null }} Facet
+ * @typedef {{ title: string, axis: string, rows: ChartRow[], isDifference: boolean, band: Band | null,
+ *   spans?: number[] }} Facet
  * @typedef {{ name: string, title: string, series: Series[], facets: Facet[], isRates: boolean }} Intervals
  */
 
@@ -49,7 +50,7 @@ kinds.intervals = (panel, scenario) => {
     const values = among.flatMap(mark => [mark.value, mark.low ?? mark.value, mark.high ?? mark.value, ...mark.runs]);
     if (panel.isRates) return scaleOf([0, [1, 2, 5, 10, 20, 50].find(top => values.every(one => one <= top)
       && values.some(one => one > 0)) ?? 100], from, to, 0);
-    const ends = [facet.band?.low, facet.band?.high, facet.isDifference ? 0 : null];
+    const ends = [facet.band?.low, facet.band?.high, facet.isDifference ? 0 : null, ...facet.spans ?? []];
     return scaleOf([...values, ...ends.filter(end => typeof end === 'number')], from + 6, to - 6);
   };
 

@@ -91,6 +91,14 @@ kinds.lanes = (panel, scenario) => {
           shape('path', { d: points.filter(point => point.lost > 0).map(point => 'M' + x(point.time).toFixed(1) + ' ' + (top + tall + foot - 4)
             + 'v' + -Math.max(3, point.lost * (foot - 8)).toFixed(1)).join(''), class: 'lost', 'stroke-width': Math.max(2, 0.8 * wide).toFixed(1) }),
           shape('text', { x: left - 7, y: top + tall + foot - 6, 'text-anchor': 'end', class: 'small' }, 'failed')]));
+      if (quantity === 0 && lane.target > least && lane.target < most)
+        group.append(shape('path', { d: 'M' + left + ' ' + y(lane.target) + 'H' + (width - right), class: 'target' }),
+          shape('text', { x: left + 4, y: y(lane.target) + 14, class: 'halo small' }, 'target'));
+      if (lane.later && !lane.halt) {
+        const isBeside = widthOf(lane.set + ' (baseline) ' + spread(lane, quantity) + lane.later) < width - left - right;
+        group.append(clipped({ x: width - right, y: isBeside ? top - 8 : top + 12, 'text-anchor': 'end', class: 'halo small' },
+          lane.later, width - left - right, 12));
+      }
       if (lane.halt && lane.halt.from < until) {
         const at = x(Math.max(from, lane.halt.from)), text = lane.halt.text;
         group.append(shape('rect', { x: at, y: top, width: width - right - at, height: tall, class: 'halt' }),

@@ -72,12 +72,14 @@ const detailsTab = details => {
 
 /** @param {Scenario} scenario */
 const tabsOf = scenario => {
-  const { overview, details, beside } = scenario, order = ['software', 'lanes'];
+  const { overview, details, beside } = scenario, order = ['sliders', 'software', 'lanes', 'controller'];
   const panels = [...order.flatMap(kind => scenario.pictures.filter(panel => panel.kind === kind)),
     ...scenario.pictures.filter(panel => !order.includes(panel.kind)), ...(beside ? [beside] : [])];
+  const first = overview ? overviewTabs(overview, scenario) : [];
+  const others = panels.flatMap(panel => kinds[panel.kind](panel, scenario));
+  const sliders = panels[0]?.kind === 'sliders' ? 1 : 0;
   const tabs = [
-    ...(overview ? overviewTabs(overview, scenario) : []),
-    ...panels.flatMap(panel => kinds[panel.kind](panel, scenario)),
+    ...first.slice(0, 1), ...others.slice(0, sliders), ...first.slice(1), ...others.slice(sliders),
     ...(details ? [detailsTab(details)] : []),
   ];
   // A tab is known by its title.

@@ -107,7 +107,7 @@ const redraw = () => {
   const picture = byId('picture'), tab = page.tabs.find(one => one.title === page.tab);
   /** @param {string} selector */
   const all = selector => [.../** @type {NodeListOf<HTMLElement>} */ (picture.querySelectorAll(selector))];
-  const stops = '[tabindex], button, select', scrollers = '.plot, #cases';
+  const stops = '[tabindex], button, select, input', scrollers = '.plot, #cases';
   const held = all(stops).findIndex(one => one === document.activeElement);
   const places = all(scrollers).map(one => [one.scrollLeft, one.scrollTop]), [x, y] = [scrollX, scrollY];
   byId('story').dataset.hint = tab?.hint ?? '';

@@ -129,6 +129,9 @@ public static class BinnedCurves
         var points = new List<CurvePoint>();
         for (int bin = 0; bin < bins; bin++)
         {
+            // Once most runs have ended, a mean would describe only those that got furthest.
+            ulong start = first + (ulong)bin * width;
+            if (2 * set.Runs.Count(run => run.Views.Rows is [.., var end] && end.View >= start) < set.Runs.Count) break;
             var measured = new List<double>();
             foreach (double[] run in means)
             {

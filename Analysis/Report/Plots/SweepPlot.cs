@@ -16,6 +16,9 @@ public sealed record SweepPlot(ScenarioResult Result) : Picture
 
     private const float MarkerSize = 16;
 
+    /// <summary>About so many letters of tick labels fit below all panels.</summary>
+    private const double LettersAcross = 100;
+
     private readonly StudyArm[][] lines = [.. StudyArm.Lines(Result.Arms)];
     private readonly string[] metrics = SweepText.Metrics(Result);
 
@@ -25,7 +28,31 @@ public sealed record SweepPlot(ScenarioResult Result) : Picture
 
     private string[] Panels => [.. lines.Select(line => line[0].Panel).Distinct(StringComparer.Ordinal)];
 
-    private int Levels => lines.Max(line => line.Length);
+    private FactorLevel[] Stops => [.. lines.MaxBy(line => line.Length)!.Select(arm => arm.Factors[0])];
+
+    private int Levels => Stops.Length;
+
+    /// <summary>Where each level lies, from 0 to the number of levels minus one, and the name of that scale.</summary>
+    /// <remarks>Levels are evenly spaced only if they are no numbers, or if their labels would overlap otherwise.
+    /// </remarks>
+    internal (double[] Places, string Scale) Axis
+    {
+        get
+        {
+            double[] even = [.. Enumerable.Range(0, Levels).Select(level => (double)level)];
+            if (Levels < 3 || Stops.Any(stop => stop.Value is null)) return (even, "");
+            double[] values = [.. Stops.Select(stop => stop.Value!.Value)];
+            double least = Panels.Length * (Levels + 0.5) * (Stops.Max(stop => stop.Text.Length) + 0.5) / LettersAcross;
+            return Spread(values) is var linear && Gap(linear) >= least ? (linear, "")
+                : values[0] > 0 && Spread([.. values.Select(Math.Log10)]) is var log && Gap(log) >= least
+                    ? (log, " (log scale)")
+                : (even, " (not to scale)");
+
+            double[] Spread(double[] all) => [.. all.Select(one => (Levels - 1) * (one - all[0]) / (all[^1] - all[0]))];
+
+            static double Gap(double[] all) => all.Zip(all.Skip(1), (one, next) => next - one).Min();
+        }
+    }
 
     protected override Plot Draw(bool isSvg)
     {
@@ -33,10 +60,12 @@ public sealed record SweepPlot(ScenarioResult Result) : Picture
         Plot plot = new();
         NumericManual xs = new(), ys = new();
         for (int row = 0; row < metrics.Length; row++) DrawRow(plot, metrics[row], -row * RowStep, ys);
-        foreach ((int panel, string title) in Panels.Index())
+        foreach ((int panel, StudyArm[] line) in lines.DistinctBy(one => one[0].Panel, StringComparer.Ordinal).Index())
         {
-            foreach ((int level, StudyArm arm) in lines.MaxBy(line => line.Length)!.Index())
-                xs.AddMajor(X(panel, level), arm.Factors[0].Text);
+            foreach ((FactorLevel stop, double place) in Stops.Zip(Axis.Places))
+                xs.AddMajor(X(panel, place), stop.Text);
+            string title = string.Join(", ",
+                line[0].Factors.Skip(1).Select(level => $"{FactorLabels.Of(level.Factor)} {level.Text}"));
             AddText(plot, title, X(panel, (Levels - 1) / 2.0), 1.04, Alignment.LowerCenter);
         }
 
@@ -56,7 +85,7 @@ public sealed record SweepPlot(ScenarioResult Result) : Picture
         string statistic = MetricCatalogue.Named(metrics[0]).IsOfWindow ? "means with 95%" : "medians with 90%";
         PlotFrame.Apply(plot, Result.Scenario,
             FormattableString.Invariant($"{statistic} confidence intervals, {Result.Seeds} seeds"),
-            lines[0][0].Factors[0].Factor,
+            FactorLabels.Of(Stops[0].Factor) + Axis.Scale,
             string.Join("      ", Enumerable.Reverse(metrics).Select(metric => new Digits(metric, []).Axis)));
         (plot.Axes.Bottom.TickGenerator, plot.Axes.Left.TickGenerator) = (xs, ys);
         plot.Axes.Bottom.TickLabelStyle.FontSize = Panels.Length * Levels > 16 ? 16 : PlotFrame.TickSize;
@@ -93,8 +122,9 @@ public sealed record SweepPlot(ScenarioResult Result) : Picture
         var style = SetStyle.Of(series + 1);
         double shift = 0.4 * (series - (Series.Length - 1) / 2.0) / Math.Max(3, Series.Length);
         (double X, double Y)? last = null;
-        foreach ((int level, StudyArm arm) in line.Index())
+        foreach (StudyArm arm in line)
         {
+            double level = Axis.Places[Math.Max(0, Array.IndexOf(Stops, arm.Factors[0]))];
             if (Result.Find(metric, arm.Set)?.Estimate is not { } mean) continue;
             (double X, double Y) point = (X(Array.IndexOf(Panels, arm.Panel), level + shift), height(mean.Value));
             if (last is { } before) AddLine(plot, before, point, style.Color, style.LineWidth);

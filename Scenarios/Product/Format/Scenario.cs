@@ -205,6 +205,9 @@ public sealed record ParameterSet(
 
     /// <summary>The nodes of a set with its own committee size; null for the scenario's.</summary>
     internal SetPopulation? Population { get; init; }
+
+    /// <summary>Its value of each parameter of a sweep; empty if it is in none.</summary>
+    internal IReadOnlyList<YamlEntry> Swept { get; init; } = [];
 }
 
 /// <summary>The nodes of one set, and the network between their regions.</summary>

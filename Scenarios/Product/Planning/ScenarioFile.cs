@@ -296,6 +296,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
                 Protocol = set.Protocol is null ? null : world.Protocol(set.Protocol),
                 Processing = set.Processing is null ? null : world.Processing(set.Processing),
                 Upgrade = set.Upgrade is null ? null : world.Upgrade(set.Upgrade),
+                Swept = set.Levels,
             });
         }
 

@@ -82,12 +82,22 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
             [
                 outcome.Result.Tune is { } tune ? Trades.Of(study, tune) : null,
                 .. PageScenario.PicturesOf(study, runs, Costs.Of(outcome.Costs, study.Shortlist, outcome.Robustness)),
+                outcome.Controller is { } single ? new Controller(single) : null,
             ],
         };
         return new PageScenario(on.Scenario.Name, on.Scenario.Question, [], null, study?.Study.Sets ?? [], repeat,
-            [.. pictures.OfType<Panel>()], study is null ? null : Margins.Of(study, on.ExpectedMetrics))
+            [.. pictures.Append(SlidersOf(outcome)).OfType<Panel>()],
+            study is null ? null : Margins.Of(study, on.ExpectedMetrics))
         { Subject = Subject };
     }
+
+    private static Sliders? SlidersOf(ScenarioOutcome outcome) => outcome switch
+    {
+        { Judged: null } or { Map: not null } or { Result.RareCause: not null } => null,
+        { Result.Arms: [_, ..] arms } => Sliders.Of(arms.Select(arm => (arm.Set, arm.Factors))),
+        _ => Sliders.Of(outcome.On!.Scenario.Sets.Select(set =>
+            (set.Name, (IReadOnlyList<FactorLevel>)[.. set.Swept.Select(StudyFactors.LevelOf)]))),
+    };
 
     private void Add(OnRecord on, PageScenario scenario) =>
         made[on.Scenario.Name] = PageBlock.Of(scenario, KeyOf(on.Scenario));

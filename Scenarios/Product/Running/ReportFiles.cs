@@ -113,6 +113,7 @@ internal static class ReportFiles
             reports.Figure("divergence", () => new DivergencePlot(rates));
         if (outcome is not { Judged: { } judged, Result.Arms.Count: 0 }) return;
         reports.Figure("decides", () => DecidesPlot.Of(judged, runs));
+        if (outcome.Controller is { } single) reports.Figure("controller", () => new ControllerPlot(single));
         if (outcome.Report is ReportKind.Summary)
         {
             reports.Figure("view-duration", () => ScenarioPlots.ViewDuration(runs));

@@ -49,6 +49,17 @@ internal sealed record ScenarioOutcome(ScenarioResult Result, ReportKind Report,
     /// <summary>The run that is most worth replaying; null for none.</summary>
     public RunKey? Example { get; init; }
 
+    /// <summary>The runs for the controller chart; null without views. A call for one seed chooses that one.</summary>
+    public ControllerRuns? Controller
+    {
+        get
+        {
+            var specs = (On?.Runs ?? []).ToDictionary(one => one.Run.Key, one => one.Run.Spec);
+            return ControllerRuns.Of(Runs.Select(run => (run, specs.GetValueOrDefault(run.Key))),
+                On?.Asked?.Select(key => key.Seed).Distinct().ToArray() is [var only] ? only : null);
+        }
+    }
+
     public string ReportFile => $"{Report.ToString().ToLowerInvariant()}.md";
 
     /// <summary>Whether its runs come from several model variants.</summary>

@@ -25,7 +25,9 @@ internal sealed class LiveRoutes(LiveSession session, string fileName)
     {
         "" => new PageResponse(PageResponse.Html, Resource("live.html")) { Policy = Policy },
         "live/live.js" => new PageResponse("text/javascript", Resource("live.js")),
-        "live/live.css" => new PageResponse("text/css", ResultPage.Theme + Resource("live.css")),
+        "live/controls.js" => new PageResponse("text/javascript", ResultPage.Controls.Script),
+        "live/live.css" =>
+            new PageResponse("text/css", ResultPage.Theme + ResultPage.Controls.Style + Resource("live.css")),
         "live/frame" => Frame(),
         "live/state" => await Poll(Number(query("after")), Number(query("drawn"))).ConfigureAwait(false),
         "live/scenario" => session.State is { IsValid: true, Draft: { } draft }

@@ -161,6 +161,7 @@ internal sealed class LiveScenario
         YamlMapping keys = Applied(written.With(TuneFormat.Tune.Key, null), ofSet[false]);
         if (AddsSets) keys = Added(keys, changed is null ? edits.Pins : [.. edits.Pins, changed]);
         else if (changed is not null) keys = keys.With(SweepFormat.Sweep.Key, null).With(Sets, WrittenOut([changed]));
+        if (QuestionAfter(edits, from) is { } question) keys = keys.With("question", Yaml.Quoted(question));
         if (edits.FirstFreshSeed is { } first) keys = keys.With("seeds", Yaml.Word(SeedsFrom(first)));
 
         string text = BlockText.Of(Yaml.Mapping(
@@ -188,6 +189,22 @@ internal sealed class LiveScenario
                     .Where(note => !known.Contains(WithoutPlaces(note))),
             ],
         };
+    }
+
+    /// <summary>What replaces the file's question once the scenario that it asks about has changed; otherwise null.
+    /// </summary>
+    private string? QuestionAfter(LiveEdits edits, NamedSet set)
+    {
+        ControlSource start = new(written, scenario, Find(scenario, set.Name) ?? scenario.Sets[0], set);
+        string[] changes =
+        [
+            .. from value in edits.Values
+               where !value.Control.IsOfSet || !AddsSets
+               let was = value.Control.Read(start)
+               where !was.Equals(value.Text, StringComparison.Ordinal)
+               select $"{value.Control.Label}: {value.Text} (the file has {was})",
+        ];
+        return changes.Length == 0 ? null : $"Changed scenario. {string.Join("; ", changes)}";
     }
 
     /// <summary>Whether the baseline of a study has other runs than in the user's file, given the same seed.</summary>

@@ -1,4 +1,5 @@
 using System.Numerics;
+using FlowSim.Analysis.Report;
 using FlowSim.HotStuff;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
@@ -19,7 +20,8 @@ internal static class ParameterControls
         Gain("KP", [.. Steps(0, 6, 0.1m)]),
         Gain("KI", [.. Steps(0, 0.19m, 0.01m), .. Steps(0.2m, 2, 0.05m)]),
         Gain("KD", [.. Steps(0, 8, 0.1m)]),
-        new(EpochFormat.TargetViewTime.Key, "Target view time", at => GoDuration.FormatFlag(at.Set.Epoch.TargetView),
+        new(EpochFormat.TargetViewTime.Key, FactorLabels.Of(EpochFormat.TargetViewTime.Key),
+            at => GoDuration.FormatFlag(at.Set.Epoch.TargetView),
             (set, value) => Put(Put(set, null, "epoch", "target-duration"), Yaml.Word(value), "epoch",
                 EpochFormat.TargetViewTime.Key))
         {
@@ -33,9 +35,9 @@ internal static class ParameterControls
                 ? "This also overrides the target that a condition sets."
                 : null,
         },
-        Flag("cruise-ctl-min-view-duration", "Min view duration", 2_000) with { Disabled = WithoutCruiseControl },
-        Flag("cruise-ctl-max-view-duration", "Max view duration", 2_000) with { Disabled = WithoutCruiseControl },
-        Flag("hotstuff-min-timeout", "Min timeout", 4_000),
+        Flag("cruise-ctl-min-view-duration", 2_000) with { Disabled = WithoutCruiseControl },
+        Flag("cruise-ctl-max-view-duration", 2_000) with { Disabled = WithoutCruiseControl },
+        Flag("hotstuff-min-timeout", 4_000),
         new("offline", "Nodes offline", at => Invariant($"{OfflineIn(at)}"), WithOffline)
         {
             Stops = at => Steps(0, ConsensusNodes(at) / 2, 1),
@@ -72,8 +74,8 @@ internal static class ParameterControls
             Caveat = at => Overridden(at, key),
         };
 
-    private static LiveControl Flag(string key, string label, long milliseconds) =>
-        new(key, label, ValueOf(key), (set, value) => set.With(key, Yaml.Word(value)))
+    private static LiveControl Flag(string key, long milliseconds) =>
+        new(key, FactorLabels.Of(key), ValueOf(key), (set, value) => set.With(key, Yaml.Word(value)))
         {
             IsOfSet = true,
             Most = LongestView,

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
 using static FlowSim.Scenarios.Watching.LiveControl;
@@ -28,7 +29,7 @@ internal static class StudyControls
         {
             IsSwitch = true,
         },
-        Of("backup-age", "Backup age", AgeOf, (study, value) => Put(study, Yaml.Word(value), "restores", "backup-age"))
+        Factor("backup-age", AgeOf, (study, value) => Put(study, Yaml.Word(value), "restores", "backup-age"))
             with
         {
             Stops = at => StudyOf(at).RestoreRate is { } rate && rate.YoungestBackup != rate.OldestBackup
@@ -37,7 +38,7 @@ internal static class StudyControls
             Caveat = at => StudyOf(at).Restores is null ? "A backup age turns restores on." : null,
             Most = "168h",
         },
-        Of("staged", "Staged for", study => Text(study.Rollout.Staged ?? SimDuration.Zero),
+        Factor("staged", study => Text(study.Rollout.Staged ?? SimDuration.Zero),
             (study, value) => Put(study, Yaml.Word(value), "rollout", "staged"), ["0s", .. Ages]) with
         {
             Most = "168h",
@@ -49,7 +50,7 @@ internal static class StudyControls
         },
         Of("waves", "Waves", WavesOf, (study, value) => Put(study,
             value.All(char.IsAsciiDigit) ? Yaml.Word(value) : ListOf(value), "rollout", "waves")),
-        Of("over", "Rollout time", study => study.Rollout.Over is { } over ? Text(over.Time) : Automatic,
+        Factor("over", study => study.Rollout.Over is { } over ? Text(over.Time) : Automatic,
             (study, value) => Put(study, value is Automatic ? null : Yaml.Word(value), "rollout", "over")) with
         {
             // A set cannot take back a time that the study gives.
@@ -62,15 +63,15 @@ internal static class StudyControls
         },
         Of("never", "Miss their wave", study => Percent(study.Rollout.Never),
             (study, value) => Put(study, Yaml.Word(value), "rollout", "never"), [.. Steps(0, 50, 1, "%")]),
-        Of("chunks-affected", "Chunks affected", study => Percent(study.Change.ChunksAffected),
+        Factor("chunks-affected", study => Percent(study.Change.ChunksAffected),
             (study, value) => Put(study, Yaml.Word(value), "change", "chunks-affected"), Shares),
         Of("bug", "Buggy chunks", study => study.Change.Bug is { } bug ? Percent(bug.ChunksAffected) : None,
             (study, value) => value is None
                 ? Put(study, Yaml.Word(None), "change", "bug")
                 : Put(study, Yaml.Word(value), "change", "bug", "chunks-affected"), [None, .. Shares]),
-        Of("restarts-every", "Restart every", study => study.RestartsEvery is { } every ? Text(every) : None,
+        Factor("restarts-every", study => study.RestartsEvery is { } every ? Text(every) : None,
             Optional("restarts", "every"), Intervals),
-        Of("restores-every", "Restore every",
+        Factor("restores-every",
             study => study.Restores?.Find("every") is { } every ? Text(RestoreFormat.Interval.Read(every)) : None,
             Optional("restores", "every"), Intervals),
         Of("joiners", "Joining nodes", study => study.Joiners is { } joiners ? Percent(joiners.Share) : None,
@@ -88,7 +89,11 @@ internal static class StudyControls
         },
     ];
 
-    /// <remarks>A control that is also a factor of a sweep has the factor's name as its id.</remarks>
+    /// <summary>A control that is also a factor of a sweep, and has the factor's name as its id.</summary>
+    private static LiveControl Factor(string id, Func<WrittenStudy, string> read,
+        Func<YamlMapping, string, YamlMapping> write, string[]? stops = null) =>
+        Of(id, FactorLabels.Of(id), read, write, stops);
+
     private static LiveControl Of(string id, string label, Func<WrittenStudy, string> read,
         Func<YamlMapping, string, YamlMapping> write, string[]? stops = null)
     {

@@ -1,21 +1,7 @@
+/// <reference path="../../../Analysis/Report/Page/controls.js" />
 'use strict';
 // The controls of `flowsim watch`. The server holds all state, and validates every value. This script sends changes,
 // shows the state that comes back, and hands each result to the report in the frame.
-
-/**
- * @typedef {object} Control
- * @property {string} id
- * @property {string} label
- * @property {string} value The effective value, or the typed one while it is invalid.
- * @property {string} start The value in the file.
- * @property {string[]} stops The slider's positions; empty for no slider.
- * @property {number} position
- * @property {string[]} choices Check boxes instead of a field, if there are any.
- * @property {boolean} isSwitch One check box instead of a field.
- * @property {boolean} isDisabled
- * @property {string | null} hint
- * @property {string | null} error
- */
 
 /**
  * @typedef {object} Panel
@@ -75,24 +61,6 @@ const updaters = new Map();
 /** @param {string} id */
 const byId = id => /** @type {HTMLElement} */ (document.getElementById(id));
 
-/**
- * @template {keyof HTMLElementTagNameMap} K
- * @param {K} name
- * @param {Record<string, string>} attributes
- * @param {...(Node | string)} children
- */
-const make = (name, attributes, ...children) => {
-  const made = document.createElement(name);
-  for (const [key, value] of Object.entries(attributes)) made.setAttribute(key, value);
-  made.append(...children);
-  return made;
-};
-
-/** Leaves equal text alone, so that screen readers do not repeat it. @param {Element} target @param {string} text */
-const write = (target, text) => {
-  if (target.textContent !== text) target.textContent = text;
-};
-
 /** @param {number} number @param {string} noun */
 const count = (number, noun) => `${number} ${noun}${number === 1 ? '' : 's'}`;
 
@@ -124,98 +92,10 @@ const send = async change => {
   render();
 };
 
-/**
- * @param {Control} control
- * @param {HTMLElement} box
- * @returns {(now: Control) => void}
- */
-const buildChoices = (control, box) => {
-  const boxes = control.choices.map(choice => make('input', { type: 'checkbox', value: choice }));
-  /** @type {string[]} */
-  let chosen = [];
-  for (const one of boxes) {
-    one.addEventListener('change', () => {
-      // The file's order stays. An empty value would put the control back.
-      chosen = one.checked ? [...chosen, one.value] : chosen.filter(name => name !== one.value);
-      send({ action: 'set', name: control.id, value: chosen.join(', ') || '[]' });
-    });
-  }
-  box.append(make('fieldset', { 'aria-describedby': `${control.id}-error` }, make('legend', {}, control.label),
-    ...boxes.map(one => make('label', {}, one, one.value))));
-  return now => {
-    chosen = now.value.split(', ').filter(name => now.choices.includes(name));
-    for (const one of boxes) one.checked = chosen.includes(one.value);
-  };
-};
-
-/**
- * @param {Control} control
- * @param {HTMLElement} box
- * @returns {(now: Control) => void}
- */
-const buildSwitch = (control, box) => {
-  const id = `${control.id}-field`;
-  const one = make('input', { type: 'checkbox', id, 'aria-describedby': `${control.id}-error` });
-  one.addEventListener('change', () => send({ action: 'set', name: control.id, value: String(one.checked) }));
-  box.append(make('label', { for: id, class: 'switch' }, one, control.label));
-  return now => { one.checked = now.value === 'true'; };
-};
-
-/**
- * @param {Control} control
- * @param {HTMLElement} box
- * @returns {(now: Control) => void}
- */
-const buildField = (control, box) => {
-  const described = { 'aria-describedby': `${control.id}-error ${control.id}-hint` };
-  const field = make('input', {
-    type: 'text', id: `${control.id}-field`, maxlength: '200', autocomplete: 'off', spellcheck: 'false', ...described,
-  });
-  const slider = make('input',
-    { type: 'range', id: `${control.id}-slider`, min: '0', 'aria-label': control.label, ...described });
-  const was = make('span', { class: 'was' });
-  let { stops } = control, isTyping = false;
-  field.addEventListener('input', () => { isTyping = true; });
-  field.addEventListener('blur', () => { isTyping = false; });
-  field.addEventListener('change', () => {
-    isTyping = false;
-    send({ action: 'set', name: control.id, value: field.value });
-  });
-  slider.addEventListener('input', () => {
-    field.value = stops[slider.valueAsNumber];
-    slider.setAttribute('aria-valuetext', field.value);
-    send({ action: 'set', name: control.id, value: field.value });
-  });
-  box.classList.toggle('plain', stops.length === 0);
-  box.append(make('div', { class: 'row' }, make('label', { for: field.id }, control.label), was, field));
-  if (stops.length > 0) box.append(slider);
-  return now => {
-    stops = now.stops;
-    if (!isTyping) field.value = now.value;
-    slider.max = String(stops.length - 1);
-    slider.value = String(now.position);
-    slider.setAttribute('aria-valuetext', now.value);
-    field.disabled = slider.disabled = now.isDisabled;
-    field.setAttribute('aria-invalid', String(now.error !== null));
-    field.title = `Starts at ${now.start}`;
-    write(was, now.value !== now.start && now.label.length < 4 ? `was ${now.start}` : '');
-  };
-};
-
 /** @param {Control} control */
-const buildControl = control => {
-  const box = make('div', { class: 'control' });
-  const update = (control.isSwitch ? buildSwitch : control.choices.length > 0 ? buildChoices : buildField)(
-    control, box);
-  const error = make('p', { class: 'error', id: `${control.id}-error`, role: 'alert' });
-  const hint = make('p', { class: 'hint', id: `${control.id}-hint` });
-  box.append(error, hint);
-  updaters.set(control.id, now => {
-    update(now);
-    box.classList.toggle('changed', now.value !== now.start);
-    write(error, now.error ?? '');
-    write(hint, now.hint ?? '');
-  });
+const addControl = control => {
+  const { box, update } = buildControl(control, value => send({ action: 'set', name: control.id, value }));
+  updaters.set(control.id, update);
   return box;
 };
 
@@ -235,19 +115,19 @@ const showList = (list, texts, itemOf) => {
 /** @param {string} id @param {string[]} options @param {string} chosen */
 const showSelect = (id, options, chosen) => {
   const select = /** @type {HTMLSelectElement} */ (byId(id));
-  showList(select, options, option => make('option', { value: option }, option));
+  showList(select, options, option => element('option', { value: option }, option));
   select.value = chosen;
   byId(`${id}-row`).hidden = options.length < 2;
 };
 
 /** @param {string} name */
 const buildPin = name => {
-  const remove = make('button', { type: 'button', 'aria-label': `Unpin ${name}` }, 'Unpin');
+  const remove = element('button', { type: 'button', 'aria-label': `Unpin ${name}` }, 'Unpin');
   remove.addEventListener('click', () => {
     send({ action: 'unpin', name });
     byId('pin').focus();
   });
-  return make('li', {}, name, remove);
+  return element('li', {}, name, remove);
 };
 
 /** @param {Panel} panel */
@@ -260,7 +140,7 @@ const triedText = panel => {
 /** @param {Panel} panel @param {State} now */
 const showPanel = (panel, now) => {
   const wanted = JSON.stringify([panel.scenario, panel.isStudy]);
-  if (wanted !== layout) byId('controls').replaceChildren(...panel.controls.map(buildControl));
+  if (wanted !== layout) byId('controls').replaceChildren(...panel.controls.map(addControl));
   layout = wanted;
   for (const control of panel.controls) updaters.get(control.id)?.(control);
   write(byId('heading'), panel.addsSets ? 'Candidate' : panel.isStudy ? 'Upgrade study' : 'Parameters');
@@ -270,7 +150,7 @@ const showPanel = (panel, now) => {
   showList(byId('pins'), panel.pins, buildPin);
   const needs = panel.needs.length > 0 ? [`The download needs these files: ${panel.needs.join(', ')}.`] : [];
   showList(byId('notes'), [...now.elsewhere ? [now.elsewhere] : [], ...panel.notes, ...needs],
-    note => make('li', {}, note));
+    note => element('li', {}, note));
   byId('pin').hidden = !panel.addsSets;
   byId('flags').hidden = panel.isStudy;
   const enabled =
@@ -369,7 +249,7 @@ onClick('pin', () => send({ action: 'pin' }));
 onClick('reset', () => send({ action: 'reset' }));
 onClick('confirm', () => send({ action: 'confirm' }));
 onClick('download', panel => {
-  make('a', { href: 'live/scenario', download: panel.fileName }).click();
+  element('a', { href: 'live/scenario', download: panel.fileName }).click();
   write(byId('said'), `To reproduce: ${panel.command}`);
 });
 onClick('flags', async panel => {

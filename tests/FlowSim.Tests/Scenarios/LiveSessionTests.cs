@@ -106,6 +106,10 @@ public sealed class LiveSessionTests
         session.Set("offline", "1");
         Assert.That(Values(session), Is.EqualTo("1.5|0.6|3|600ms|125ms|710ms|3000ms|1"));
         Assert.That(Valid(session).Scenario.Faults, Has.Count.EqualTo(1));
+        Assert.That(Valid(session).Scenario.Question,
+            Is.EqualTo("Changed scenario. Nodes offline: 1 (the file has 2)"));
+        session.Set("offline", "2");
+        Assert.That(Valid(session).Scenario.Question, Is.EqualTo("Does it run: yes # or no?"));
         session.Set("offline", "0");
         Assert.That(Valid(session).Scenario.Faults, Is.Empty);
     }

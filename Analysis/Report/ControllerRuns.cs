@@ -1,0 +1,161 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Faults;
+using FlowSim.Specs;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The single runs that the controller chart shows, in the HTML report and as a figure.</summary>
+public sealed class ControllerRuns
+{
+    /// <summary>So many views are told apart in a chart of a few hundred pixels.</summary>
+    internal const int ViewsAtFirst = 300;
+
+    /// <summary>The quantities of the chart: view time, schedule error, and the P, I and D terms.</summary>
+    internal static readonly IReadOnlyList<Func<ViewRow, double>> Quantities =
+    [
+        row => row.ViewTimeSeconds, row => row.ErrorSeconds, row => row.PTermSeconds, row => row.ITermSeconds,
+        row => row.DTermSeconds,
+    ];
+
+    private readonly ILookup<ulong, ControllerRun> bySeed;
+
+    private ControllerRuns(ControllerRun[] runs, ulong? chosen)
+    {
+        bySeed = runs.ToLookup(one => one.Run.Key.Seed);
+        Seeds = [.. bySeed.OrderByDescending(seed => (seed.Key == chosen, seed.Any(one => one.Halt is not null)))
+            .ThenBy(seed => seed.Key).Select(seed => seed.Key)];
+    }
+
+    /// <summary>The chosen seed, then those with a halt, then the others.</summary>
+    internal IReadOnlyList<ulong> Seeds { get; }
+
+    /// <summary>The runs of a scenario; null if none has views.</summary>
+    /// <param name="runs">The runs, the baseline's first, with what was simulated where that is known.</param>
+    /// <param name="chosen">The seed to show first; null for any.</param>
+    public static ControllerRuns? Of(IEnumerable<(Measurement Run, RunSpec? Spec)> runs, ulong? chosen = null) =>
+        runs.Where(one => one.Run.Views.Rows.Count > 0).Select(one => new ControllerRun(one.Run, one.Spec)).ToArray()
+            is { Length: > 0 } known ? new ControllerRuns(known, chosen) : null;
+
+    /// <summary>The run of each set under a seed.</summary>
+    internal ControllerRun[] With(ulong seed) => [.. bySeed[seed]];
+
+    /// <summary>The views that a chart opens on: those before the first halt, else those around the first fault that
+    /// begins in the run, else the first ones.</summary>
+    internal (ulong From, ulong Until) WindowOf(ulong seed)
+    {
+        ControllerRun[] runs = With(seed);
+        ulong first = runs.Min(one => one.First), last = runs.Max(one => one.Last);
+        ulong length = ViewsAtFirst * (ulong)runs.Max(one => one.Run.Views.Stride);
+        if (last - first <= length + length / 3) return (first, last);
+        ulong? until = runs.Min(one => one.Halt?.View) + length / 5
+            ?? runs.SelectMany(one => one.Faults).Where(fault => fault.From > first).Min(fault => (ulong?)fault.From)
+                + length * 4 / 5;
+        ulong end = Math.Clamp(until ?? 0, first + length, last);
+        return (end - length, end);
+    }
+}
+
+/// <summary>A fault, in the views that it overlaps. One that never ends reaches far beyond the run.</summary>
+internal sealed record FaultSpan(ulong From, ulong Until, string Text);
+
+/// <summary>The view in which a run stopped making progress, and how.</summary>
+internal sealed record HaltMark(ulong View, string Text);
+
+/// <summary>One run with its faults and its halt placed among its views.</summary>
+internal sealed class ControllerRun(Measurement run, RunSpec? spec)
+{
+    public Measurement Run => run;
+
+    public ulong First => Rows[0].View;
+
+    public ulong Last => Rows[^1].View;
+
+    /// <summary>Null if the run stayed live.</summary>
+    public HaltMark? Halt => SinceOf(run) is var (seconds, what)
+        ? new HaltMark(ViewAt(seconds), Invariant($"{what} after {seconds:0} s"))
+        : null;
+
+    /// <summary>The scenario's faults, and the times in which outages or an upgrade kept nodes offline.</summary>
+    public IReadOnlyList<FaultSpan> Faults => field ??= [.. Injected().Distinct().Concat(Outages())];
+
+    /// <summary>For instance <c>KP 2, KI 0.6, KD 3</c>.</summary>
+    public string Gains => run.Views.Settings
+        .Select(one => one.IsEnabled ? Invariant($"KP {one.Kp}, KI {one.Ki}, KD {one.Kd}") : "cruise control disabled")
+        .Distinct(StringComparer.Ordinal).ToArray() switch
+    {
+        [] => "",
+        [var only] => only,
+        _ => "gains change during the run",
+    };
+
+    private IReadOnlyList<ViewRow> Rows => run.Views.Rows;
+
+    /// <summary>When a run forked, halted or stopped sealing; null if it did none of these.</summary>
+    public static (double Seconds, string What)? SinceOf(Measurement run) =>
+        run.ForkedSince is { } fork ? (fork.TotalSeconds, "forked")
+        : run.Halted is { } halt ? (halt.Since.TotalSeconds, halt.Timeout is null ? "halted" : "stalled")
+        : run.UnsealedSince is { } unsealed ? (unsealed.TotalSeconds, "sealing stalled")
+        : null;
+
+    private IEnumerable<FaultSpan> Injected()
+    {
+        if (spec is null) return [];
+        // A run that stays live ends in its last view.
+        double end = run.Halted is not null ? double.PositiveInfinity
+            : Rows.LastOrDefault(row => double.IsFinite(row.EnteredSeconds)).EnteredSeconds;
+        Window always = new(SimTime.Zero, SimTime.Never);
+        return
+            from fault in spec.NodeFaults.Where(one => one.Nodes.Members.Length > 0)
+                .Select(one => (one.During, Text: $"{NameOf(one)} of {Nodes(one.Nodes)}"))
+                .Concat(spec.LinkFaults.Select(one => (one.During, Text: NameOf(one))))
+                .Concat(spec.Liars.Select(one => (During: always, Text: $"Byzantine: {Nodes(one.Nodes)}")))
+            let start = fault.During.From.TotalSeconds
+            let stop = fault.During.Until.TotalSeconds
+            let until = fault.During.Until == SimTime.Never ? Last + int.MaxValue : ViewAt(stop)
+            where start <= end
+            select new FaultSpan(ViewAt(start), until, fault.Text + (fault.During == always ? ""
+                : fault.During.Until == SimTime.Never ? Invariant($" from {start:0.#} s")
+                : Invariant($", {start:0.#} to {stop:0.#} s")));
+
+        static string Nodes(NodeSet nodes) => DivergenceText.Count(nodes.Members.Length, "node");
+    }
+
+    private IEnumerable<FaultSpan> Outages()
+    {
+        if (spec is { Outages: null, Upgrade: null }) yield break;
+        FaultSpan? open = null;
+        int count = 0;
+        foreach (ViewRow row in Rows)
+        {
+            if (row.Offline is { } now && now != count)
+            {
+                if (open is not null) yield return open;
+                (count, open) = (now, now == 0 ? null : new FaultSpan(row.View, row.View, Invariant($"{now} offline")));
+            }
+
+            if (open is not null) open = open with { Until = row.View };
+        }
+
+        if (open is not null) yield return open;
+    }
+
+    private ulong ViewAt(double seconds) => Rows.LastOrDefault(row => row.EnteredSeconds <= seconds, Rows[0]).View;
+
+    private static string NameOf(NodeFault fault) => fault.Effect switch
+    {
+        { IsDown: true } => "crash",
+        { IsFrozen: true } => "pause",
+        { CostPerMillion: not Impairment.UsualCost } => "slowdown",
+        _ => "clock skew",
+    };
+
+    private static string NameOf(LinkFault fault) => fault switch
+    {
+        LinkFault.Cut => "partition",
+        LinkFault.Loss => "packet loss",
+        LinkFault.Slow => "slow links",
+        LinkFault.Duplicate => "duplicate messages",
+        _ => "link fault",
+    };
+}

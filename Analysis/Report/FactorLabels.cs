@@ -1,0 +1,22 @@
+namespace FlowSim.Analysis.Report;
+
+/// <summary>What sliders and axes call the keys that a sweep can vary.</summary>
+public static class FactorLabels
+{
+    /// <summary>The label of a key; the key itself if it has none.</summary>
+    public static string Of(string key) => key switch
+    {
+        "target-view-time" => "Target view time",
+        "cruise-ctl-min-view-duration" => "Min view duration",
+        "cruise-ctl-max-view-duration" => "Max view duration",
+        "hotstuff-min-timeout" => "Min timeout",
+        "consensus-nodes" => "Consensus nodes",
+        "backup-age" => "Backup age",
+        "staged" => "Staged for",
+        "over" => "Rollout time",
+        "chunks-affected" => "Chunks affected",
+        "restarts-every" => "Restart every",
+        "restores-every" => "Restore every",
+        _ => key,
+    };
+}

@@ -1,0 +1,119 @@
+using System.Text.Json.Serialization;
+using FlowSim.Analysis.Measures;
+
+namespace FlowSim.Analysis.Report.Page;
+
+/// <summary>Cruise control in single runs, view by view.</summary>
+public sealed record Controller : Panel
+{
+    /// <summary>Further seeds join while the chart has no more views than these.</summary>
+    private const int ViewsOfAllSeeds = 48_000;
+
+    /// <summary>The most views of one seed, over all sets: 2 to 4 MB. Longer runs are cut, never merged.</summary>
+    private const int ViewsOfOneSeed = 150_000;
+
+    /// <summary>The chart of some runs.</summary>
+    public Controller(ControllerRuns runs)
+    {
+        TextTable leaders = new(), stories = new();
+        List<ControllerSeed> seeds = [];
+        int views = 0;
+        foreach (ulong seed in runs.Seeds)
+        {
+            ControllerRun[] sets = runs.With(seed);
+            views += sets.Sum(one => one.Run.Views.Rows.Count);
+            if (seeds.Count > 0 && views > ViewsOfAllSeeds) break;
+            (ulong from, ulong until) = runs.WindowOf(seed);
+            int most = Math.Max(ControllerRuns.ViewsAtFirst, ViewsOfOneSeed / sets.Length);
+            seeds.Add(new ControllerSeed(seed, from, until,
+                [.. sets.Select(one => ControllerLane.Of(one, from, most, leaders, stories))]));
+        }
+
+        (Seeds, AllSeeds, Leaders, Stories) = (seeds, runs.Seeds.Count, leaders.All, stories.All);
+    }
+
+    /// <summary>The seeds that the page has room for; it opens on the first.</summary>
+    [JsonInclude]
+    internal IReadOnlyList<ControllerSeed> Seeds { get; }
+
+    /// <summary>How many seeds were simulated.</summary>
+    [JsonInclude]
+    internal int AllSeeds { get; }
+
+    [JsonInclude]
+    internal IReadOnlyList<string> Leaders { get; }
+
+    /// <summary>Why views failed; an empty text for those that did not.</summary>
+    [JsonInclude]
+    internal IReadOnlyList<string> Stories { get; }
+}
+
+/// <summary>The sets under one seed, and the views that the chart opens on.</summary>
+internal sealed record ControllerSeed(ulong Seed, ulong From, ulong Until, IReadOnlyList<ControllerLane> Sets);
+
+/// <summary>A run. The lists have an entry for each view.</summary>
+/// <param name="Set">Its set.</param>
+/// <param name="First">The view of the first entry.</param>
+/// <param name="Stride">Views from one entry to the next.</param>
+/// <param name="Values">By <see cref="ControllerRuns.Quantities"/>, in milliseconds; null where not observed.</param>
+/// <param name="Timeouts">How many nodes timed out.</param>
+/// <param name="Leaders">Places in <see cref="Controller.Leaders"/>.</param>
+/// <param name="Stories">Places in <see cref="Controller.Stories"/>.</param>
+internal sealed record ControllerLane(string Set, ulong First, int Stride, IReadOnlyList<long?[]> Values,
+    IReadOnlyList<int> Timeouts, IReadOnlyList<int> Leaders, IReadOnlyList<int> Stories)
+{
+    /// <summary>Whether the run has more views than the page has room for.</summary>
+    public bool IsCut { get; init; }
+
+    /// <summary>The views that ended with a timeout certificate.</summary>
+    public IReadOnlyList<ulong> Tcs { get; init; } = [];
+
+    public string Gains { get; init; } = "";
+
+    public IReadOnlyList<ControllerSetting> Settings { get; init; } = [];
+
+    public IReadOnlyList<FaultSpan> Faults { get; init; } = [];
+
+    public HaltMark? Halt { get; init; }
+
+    /// <param name="run">The run.</param>
+    /// <param name="from">The first view that must be kept.</param>
+    /// <param name="most">How many views may be kept.</param>
+    /// <param name="leaders">Gets the names of leaders.</param>
+    /// <param name="stories">Gets the causes of failed views.</param>
+    public static ControllerLane Of(ControllerRun run, ulong from, int most, TextTable leaders, TextTable stories)
+    {
+        ViewSeries views = run.Run.Views;
+        int before = views.Rows.Count(row => row.View < from);
+        int skipped = Math.Clamp(before - (most - ControllerRuns.ViewsAtFirst) / 2, 0,
+            Math.Max(0, views.Rows.Count - most));
+        ViewRow[] rows = [.. views.Rows.Skip(skipped).Take(most)];
+        var failed = SeenView.Of(run.Run).Where(view => view.IsLost).ToDictionary(view => view.Row.View,
+            view => view.Story);
+        return new ControllerLane(run.Run.Key.Set, rows[0].View, views.Stride,
+            [.. ControllerRuns.Quantities.Select(of => Array.ConvertAll(rows, row => Milliseconds(of(row))))],
+            Array.ConvertAll(rows, row => row.Timeouts ?? 0),
+            Array.ConvertAll(rows, row => leaders.PlaceOf(row.Leader)),
+            Array.ConvertAll(rows, row => stories.PlaceOf(failed.GetValueOrDefault(row.View, ""))))
+        {
+            IsCut = rows.Length < views.Rows.Count,
+            Tcs = [.. rows.Where(row => row.EndedByTc is true).Select(row => row.View)],
+            Gains = run.Gains,
+            Settings = views.Settings,
+            Faults = run.Faults,
+            Halt = run.Halt,
+        };
+
+        static long? Milliseconds(double seconds) => double.IsFinite(seconds) ? (long)Math.Round(seconds * 1e3) : null;
+    }
+}
+
+/// <summary>Texts that recur, each stored once.</summary>
+internal sealed class TextTable
+{
+    private readonly OrderedDictionary<string, int> places = new(StringComparer.Ordinal);
+
+    public IReadOnlyList<string> All => [.. places.Keys];
+
+    public int PlaceOf(string text) => places.TryAdd(text, places.Count) ? places.Count - 1 : places[text];
+}

@@ -1,0 +1,98 @@
+using System.Text.Json.Serialization;
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report.Page;
+
+/// <summary>A sweep to explore: a slider for each parameter, and the result at each combination of values.</summary>
+public sealed record Sliders : Panel
+{
+    private Sliders(IReadOnlyList<Slider> factors, IReadOnlyList<SweepPoint> points) =>
+        (Factors, Points) = (factors, points);
+
+    [JsonInclude]
+    internal IReadOnlyList<Slider> Factors { get; }
+
+    /// <summary>The combinations, in the order of the sliders' positions.</summary>
+    [JsonInclude]
+    internal IReadOnlyList<SweepPoint> Points { get; init; }
+
+    /// <summary>The index of the point that the sliders start at.</summary>
+    [JsonInclude]
+    internal int Start { get; init; }
+
+    /// <summary>The sliders of a scenario; null if it sweeps nothing.</summary>
+    /// <param name="sets">Its sets, each with its level of every factor; no levels for a set outside the sweep.</param>
+    public static Sliders? Of(IEnumerable<(string Set, IReadOnlyList<FactorLevel> Levels)> sets)
+    {
+        (string Set, IReadOnlyList<FactorLevel> Levels)[] swept = [.. sets.Where(set => set.Levels.Count > 0)];
+        if (swept.Length < 2) return null;
+        Slider[] factors = [.. swept[0].Levels.Select((_, i) => Slider.Of([.. swept.Select(set => set.Levels[i])]))];
+        return new Sliders(factors,
+        [
+            .. from set in swept
+               group set.Set by (First: PlaceOf(set.Levels, 0), Last: PlaceOf(set.Levels, factors.Length - 1)) into same
+               orderby same.Key
+               select new SweepPoint([.. same],
+                   factors.Length == 1 ? [same.Key.First] : [same.Key.First, same.Key.Last]),
+        ]);
+
+        int PlaceOf(IReadOnlyList<FactorLevel> levels, int i) => SetOverview.IndexIn(factors[i].Stops, levels[i].Text);
+    }
+
+    /// <summary>The same with what each point shows, starting at the set that the answer describes.</summary>
+    internal Sliders With(ScenarioResult result, JudgedStudy judged)
+    {
+        SetOverview sets = new(result, judged);
+        string? subject = result is { Arms: [], Sets: [_, ..] } ? sets.Subject : null;
+        return this with
+        {
+            Points = [.. Points.Select(point => point with
+            {
+                Overview = point.Sets.Intersect(result.Sets, StringComparer.Ordinal).ToArray() switch
+                {
+                    [] => null,
+                    var arms when result.Arms.Count > 0 => new ArmOverview(result).At(arms),
+                    var own => Overview.From(sets.Numbers(own[0], []).Select(number => number with
+                    {
+                        Label = number.Label.Replace($": {own[0]}", "", StringComparison.Ordinal),
+                    }), sets.Latency(own[0])),
+                },
+                Halts = string.Join("; ",
+                    from world in judged.Worlds
+                    from set in world.Judged.Groups
+                    where point.Sets.Contains(set.Name, StringComparer.Ordinal)
+                    let halt = LaneHalt.Of(set)
+                    where halt is not null && result.Arms.Count == 0
+                    select halt.Text + Digits.Under(world.Name, result)),
+            })],
+            Start = Math.Max(0, Points.ToList().FindIndex(point =>
+                point.Sets.Contains(subject, StringComparer.Ordinal))),
+        };
+    }
+}
+
+/// <summary>A swept parameter.</summary>
+/// <param name="Label">Its name.</param>
+/// <param name="Stops">Its simulated values as written: ascending if all are numbers, else in the file's order.</param>
+internal sealed record Slider(string Label, IReadOnlyList<string> Stops)
+{
+    public static Slider Of(FactorLevel[] levels)
+    {
+        bool isNumeric = levels.All(level => level.Value is not null);
+        return new Slider(FactorLabels.Of(levels[0].Factor), [.. levels.OrderBy(level => isNumeric ? level.Value : 0)
+            .Select(level => level.Text).Distinct(StringComparer.Ordinal)]);
+    }
+}
+
+/// <summary>One combination of the swept values.</summary>
+/// <param name="Sets">Its set; in an upgrade study, its arms.</param>
+/// <param name="Place">The position of each slider.</param>
+internal sealed record SweepPoint(IReadOnlyList<string> Sets, IReadOnlyList<int> Place)
+{
+    /// <summary>Its key numbers and charts; null without runs.</summary>
+    public Overview? Overview { get; init; }
+
+    /// <summary>How many of its runs halted, by condition; empty for none.</summary>
+    public string Halts { get; init; } = "";
+}

@@ -1,0 +1,284 @@
+using FlowSim.Analysis.Measures;
+using ScottPlot;
+using ScottPlot.Plottables;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report.Plots;
+
+/// <summary>Cruise control under one seed, as the HTML report opens on it: a column per set with view time, schedule
+/// error and the three terms of every view, above a strip with the whole run.</summary>
+/// <remarks>The plot's coordinates are pixels, with y pointing down.</remarks>
+/// <param name="Runs">The runs.</param>
+public sealed record ControllerPlot(ControllerRuns Runs) : Picture
+{
+    private const int MostSets = 30;
+    private const int Top = 70;
+    private const int BlockHeight = 1000;
+    private const int Left = 100;
+    private const int Gap = 30;
+    private const float SmallText = 20;
+
+    /// <summary>The rows: their quantities, and their top and bottom within a block.</summary>
+    private static readonly (string Title, int[] Quantities, int Top, int Bottom)[] Rows =
+    [
+        ("View time (s)", [0], 115, 395), ("Schedule error (s), late is positive", [1], 440, 615),
+        ("Controller terms (s)", [2, 3, 4], 660, 870),
+    ];
+
+    private static readonly Color Ink = new(30, 30, 30), Back = new(244, 245, 247), Fault = new(251, 227, 189);
+    private static readonly Color Alarm = new(184, 32, 47), Limit = new(0, 158, 115);
+
+    /// <summary>By quantity. The terms differ in width and lightness too, for print without colour.</summary>
+    private static readonly (string Name, Color Color, float Width)[] Pens =
+    [
+        ("", new Color(0, 114, 178), 2), ("", new Color(0, 114, 178), 2), ("P", new Color(230, 159, 0), 2.5f),
+        ("I", new Color(90, 40, 150), 4), ("D", new Color(0, 117, 122), 1.5f),
+    ];
+
+    private readonly ControllerRun[] sets = [.. Runs.With(Runs.Seeds[0]).Take(MostSets)];
+    private readonly (ulong From, ulong Until) window = Runs.WindowOf(Runs.Seeds[0]);
+
+    public override int Height => Top + BlockHeight * ((sets.Length + Across - 1) / Across);
+
+    private int Across => sets.Length == 4 ? 2 : Math.Min(3, sets.Length);
+
+    /// <summary>The views that a line goes through, with their values.</summary>
+    internal (ulong View, double Value)[] PointsOf(int set, int quantity) =>
+        [.. All(sets[set], quantity).Where(point => point.View >= window.From && point.View <= window.Until)];
+
+    protected override Plot Draw(bool isSvg)
+    {
+        EmbeddedFont.Register();
+        Plot plot = new();
+        int all = Runs.With(Runs.Seeds[0]).Length, stride = sets.Max(set => set.Run.Views.Stride);
+        Write(plot, Invariant($"{sets[0].Run.Key.Scenario}: cruise control, seed {Runs.Seeds[0]}, ")
+            + (stride == 1 ? "every view" : Invariant($"one view in {stride}"))
+            + (all > sets.Length ? Invariant($", first {sets.Length} of {all} sets") : ""),
+            Width / 2.0, 35, Alignment.MiddleCenter, 30);
+        ValueAxis[] axes = [.. Rows.Select((row, i) =>
+        {
+            double[] values = [.. from set in Enumerable.Range(0, sets.Length)
+                                  from quantity in row.Quantities
+                                  from point in PointsOf(set, quantity)
+                                  select point.Value];
+            return i == 0 ? ValueAxis.OfViewTimes(values, sets) : ValueAxis.OfSigned(values);
+        })];
+        for (int set = 0; set < sets.Length; set++) DrawColumn(plot, set, axes);
+        plot.HideGrid();
+        plot.Layout.Frameless();
+        plot.Axes.SetLimits(0, Width, Height, 0);
+        return plot;
+    }
+
+    private static IEnumerable<(ulong View, double Value)> All(ControllerRun run, int quantity) => run.Run.Views.Rows
+        .Select(row => (row.View, Value: ControllerRuns.Quantities[quantity](row)))
+        .Where(point => double.IsFinite(point.Value));
+
+    private void DrawColumn(Plot plot, int set, ValueAxis[] axes)
+    {
+        ControllerRun run = sets[set];
+        double width = (Width - Left) / (double)Across - Gap, left = Left + set % Across * (width + Gap);
+        double top = Top + set / Across * BlockHeight;
+        // A halted chain has no more views, so it gets room in which the halt shows.
+        ulong room = sets.Any(one => one.Halt?.View >= window.Until - Math.Min(3, window.Until))
+            ? (window.Until - window.From) / 5 + 1
+            : 0;
+        ViewAxis x = new(window.From, Math.Max(window.From + 1, window.Until + room), left, left + width);
+        Write(plot, run.Run.Key.Set, left, top + 6, size: PlotFrame.TickSize);
+        Write(plot, run.Gains, left, top + 34);
+        DrawFaultNames(plot, run, x, top + 52);
+        foreach ((int i, (string title, int[] quantities, int from, int to)) in Rows.Index())
+        {
+            (double upper, double lower) = (top + from, top + to);
+            Func<double, double> y = value => axes[i].At(value, upper, lower);
+            Shade(plot, run, x, upper, lower);
+            foreach (double tick in axes[i].Ticks(lower - upper))
+            {
+                Line(plot, [(left, y(tick)), (x.Right, y(tick))], tick == 0 ? Colors.Gray : Colors.LightGray, 1);
+                if (set % Across == 0 && (i > 0 || tick > 0))
+                    Write(plot, Invariant($"{tick:0.####}"), left - 8, y(tick), Alignment.MiddleRight);
+            }
+
+            foreach (int quantity in quantities)
+            {
+                Line(plot, [.. PointsOf(set, quantity).Select(point => (x.At(point.View), y(point.Value)))],
+                    Pens[quantity].Color, Pens[quantity].Width);
+            }
+
+            if (i == 0) DrawMarks(plot, set, x, y, axes[0].High);
+            string named = axes[i].IsLog ? title.Replace("(s)", "(s, symlog)", StringComparison.Ordinal) : title;
+            if (set % Across == 0) DrawTitle(plot, i, named, upper - 20);
+        }
+
+        if (run.Halt is { } halt)
+            Write(plot, halt.Text, x.Right - 6, top + Rows[1].Top + 18, Alignment.MiddleRight, color: Alarm);
+        DrawViews(plot, run, x, top + Rows[^1].Bottom, isFirst: set % Across == 0);
+    }
+
+    /// <summary>The target, the limits, the timeouts, and the highest peak that leaves the row.</summary>
+    private void DrawMarks(Plot plot, int set, ViewAxis x, Func<double, double> y, double high)
+    {
+        IReadOnlyList<ControllerSetting> settings = sets[set].Run.Views.Settings;
+        foreach ((int i, ControllerSetting one) in settings.Index())
+        {
+            double from = i == 0 ? x.Left : x.At(one.View);
+            double to = i + 1 < settings.Count ? x.At(settings[i + 1].View) : x.Right;
+            if (to <= from) continue;
+            Line(plot, [(from, y(one.TargetSeconds)), (to, y(one.TargetSeconds))], Ink, 1.5f);
+            foreach (double limit in one.IsEnabled ? [one.MinSeconds, one.MaxSeconds] : (double[])[])
+                Line(plot, [(from, y(limit)), (to, y(limit))], Limit, 3);
+        }
+
+        DrawTimeouts(plot, sets[set], x, y(0), 14);
+        (ulong view, double peak) = PointsOf(set, 0).DefaultIfEmpty().MaxBy(point => point.Value);
+        if (peak > high)
+            Write(plot, Invariant($"↑ {peak:0.0} s"), Math.Min(x.At(view) + 8, x.Right - 110), y(high) + 16);
+    }
+
+    /// <summary>The axis of views, and the whole run in a strip with a frame around the views above.</summary>
+    private void DrawViews(Plot plot, ControllerRun run, ViewAxis x, double top, bool isFirst)
+    {
+        int digits = x.Until.ToString(CultureInfo.InvariantCulture).Length;
+        foreach (double view in ValueAxis.Round(x.From, x.Until, (x.Right - x.Left) / (13 * digits + 40))
+            .Where(view => double.IsInteger(view) && x.At((ulong)view) < x.Right - 6 * digits + Gap / 2.0))
+            Write(plot, Invariant($"{view:0}"), x.At((ulong)view), top + 18, Alignment.MiddleCenter);
+        (double upper, double lower) = (top + 45, top + 100);
+        ViewAxis whole = new(sets.Min(one => one.First), Math.Max(x.Until, sets.Max(one => one.Last)), x.Left, x.Right);
+        (ulong View, double Value)[] points = [.. All(run, 0)];
+        var y = ValueAxis.OfViewTimes([.. points.Select(point => point.Value)], [run]);
+        Shade(plot, run, whole, upper, lower);
+        Line(plot, [.. points.Select(point => (whole.At(point.View), y.At(point.Value, upper, lower)))],
+            Colors.Gray, 1);
+        DrawTimeouts(plot, run, whole, lower, 8);
+        (double from, double to) = (whole.At(x.From), whole.At(x.Until));
+        Line(plot, [(from, upper), (to, upper), (to, lower), (from, lower), (from, upper)], Pens[0].Color, 3);
+        if (!isFirst) return;
+        Write(plot, "View", 10, top + 18);
+        Write(plot, "Run", 10, (upper + lower) / 2);
+    }
+
+    private static void DrawTitle(Plot plot, int row, string title, double y)
+    {
+        Write(plot, title, 10, y, size: PlotFrame.TickSize);
+        (string Name, Color Color, float Width)[] keys = row == 0
+            ? [("target", Ink, 1.5f), ("limits", Limit, 3), ("timeout (TC)", Alarm, 10)]
+            : [.. Rows[row].Quantities.Select(quantity => Pens[quantity]).Where(pen => pen.Name.Length > 0)];
+        double x = 40 + 13 * title.Length;
+        foreach ((string name, Color color, float width) in keys)
+        {
+            Line(plot, color == Alarm ? [(x + 30, y - 8), (x + 30, y + 8)] : [(x, y), (x + 36, y)], color,
+                Math.Min(width, 4));
+            Write(plot, name, x + 42, y);
+            x += 66 + 12 * name.Length;
+        }
+    }
+
+    private static void DrawFaultNames(Plot plot, ControllerRun run, ViewAxis x, double top)
+    {
+        FaultSpan[] faults = [.. run.Faults.Where(x.Shows).OrderBy(fault => fault.Until - fault.From)];
+        foreach (FaultSpan fault in faults) Box(plot, x.At(fault.From), x.At(fault.Until + 1), top, top + 26, Fault);
+        List<(double From, double To)> taken = [];
+        foreach (FaultSpan fault in faults)
+        {
+            double width = 11 * fault.Text.Length, left = Math.Max(x.Left, Math.Min(x.At(fault.From), x.Right - width));
+            if (taken.Exists(other => left < other.To && left + width > other.From)) continue;
+            taken.Add((left, left + width));
+            Write(plot, fault.Text, left + 4, top + 13);
+        }
+    }
+
+    /// <summary>The background of a row, with the faults that do not last throughout, and the halt.</summary>
+    private static void Shade(Plot plot, ControllerRun run, ViewAxis x, double top, double bottom)
+    {
+        Box(plot, x.Left, x.Right, top, bottom, Back);
+        foreach (FaultSpan fault in run.Faults.Where(one => x.Shows(one) && (one.From > x.From || one.Until < x.Until)))
+            Box(plot, x.At(fault.From), x.At(fault.Until + 1), top, bottom, Fault.WithAlpha(0.6));
+        if (run.Halt is { } halt && halt.View <= x.Until)
+            Box(plot, x.At(halt.View), x.Right, top, bottom, Alarm.WithAlpha(0.13));
+    }
+
+    private static void DrawTimeouts(Plot plot, ControllerRun run, ViewAxis x, double bottom, double height)
+    {
+        foreach (double at in run.Run.Views.Rows.Where(row => row.EndedByTc is true && row.View >= x.From
+            && row.View <= x.Until).Select(row => Math.Round(x.At(row.View))).Distinct())
+            Line(plot, [(at, bottom), (at, bottom - height)], Alarm, 2);
+    }
+
+    private static void Line(Plot plot, (double X, double Y)[] points, Color color, float width)
+    {
+        if (points.Length == 0) return;
+        Coordinates[] corners = Array.ConvertAll(points, point => new Coordinates(point.X, point.Y));
+        plot.Add.ScatterLine(corners, color).LineWidth = width;
+    }
+
+    private static void Box(Plot plot, double left, double right, double top, double bottom, Color color)
+    {
+        Rectangle box = plot.Add.Rectangle(left, Math.Max(left + 3, right), top, bottom);
+        (box.FillColor, box.LineWidth) = (color, 0);
+    }
+
+    private static void Write(Plot plot, string text, double x, double y, Alignment alignment = Alignment.MiddleLeft,
+        float size = SmallText, Color? color = null)
+    {
+        Text label = plot.Add.Text(text, x, y);
+        (label.LabelFontSize, label.LabelFontName) = (size, EmbeddedFont.Family);
+        (label.LabelAlignment, label.LabelFontColor) = (alignment, color ?? Ink);
+    }
+
+    private sealed record ViewAxis(ulong From, ulong Until, double Left, double Right)
+    {
+        public double At(ulong view) => Left + (Right - Left) * (Math.Clamp(view, From, Until) - From) / (Until - From);
+
+        public bool Shows(FaultSpan fault) => fault.Until >= From && fault.From <= Until;
+    }
+}
+
+/// <summary>A vertical scale of the controller's figure, by the rules of traces.js.</summary>
+internal sealed record ValueAxis(double Low, double High, bool IsLog)
+{
+    /// <summary>A few timeouts may leave the scale, or they would flatten the rest.</summary>
+    public static ValueAxis OfViewTimes(double[] values, IEnumerable<ControllerRun> runs)
+    {
+        double[] sorted = [.. values.DefaultIfEmpty().Order()];
+        double limit = runs.SelectMany(run => run.Run.Views.Settings)
+            .Select(one => Math.Max(one.TargetSeconds, one.IsEnabled ? one.MaxSeconds : 0)).DefaultIfEmpty().Max();
+        double most = Math.Max(3 * limit, 1.5 * sorted[sorted.Length * 9 / 10]);
+        double high = Math.Max(limit, sorted.Last(value => value <= most));
+        return new ValueAxis(0, high > 0 ? 1.08 * high : 1, IsLog: false);
+    }
+
+    /// <summary>Symmetric-logarithmic if a large excursion would flatten the rest.</summary>
+    public static ValueAxis OfSigned(double[] values)
+    {
+        double[] sizes = [.. values.Select(Math.Abs).DefaultIfEmpty().Order()];
+        return new ValueAxis(1.1 * values.Append(-0.01).Min(), 1.1 * values.Append(0.01).Max(),
+            sizes[^1] > 5 && sizes[^1] > 10 * sizes[sizes.Length / 2]);
+    }
+
+    /// <summary>At most about so many round numbers between two ends.</summary>
+    public static IEnumerable<double> Round(double low, double high, double about)
+    {
+        double least = (high - low) / Math.Max(1, about), power = Math.Pow(10, Math.Floor(Math.Log10(least)));
+        double step = power * ((double[])[1, 2, 5]).FirstOrDefault(factor => factor * power >= least, 10);
+        for (double i = Math.Ceiling(low / step); i * step <= high; i++) yield return i * step + 0.0;
+    }
+
+    public double At(double value, double top, double bottom) =>
+        bottom + (top - bottom) * (Bent(Math.Clamp(value, Low, High)) - Bent(Low)) / (Bent(High) - Bent(Low));
+
+    /// <summary>The values to label on a scale of some pixels.</summary>
+    public List<double> Ticks(double height)
+    {
+        IEnumerable<double> all = !IsLog ? Round(Low, High, height / 32) : Enumerable.Range(0, 12)
+            .SelectMany(i => (double[])[Math.Pow(10, i), -Math.Pow(10, i)]).Prepend(0);
+        List<double> ticks = [];
+        foreach (double tick in all.Where(tick => tick >= Low && tick <= High))
+        {
+            if (ticks.TrueForAll(other => Math.Abs(At(other, 0, height) - At(tick, 0, height)) >= 20)) ticks.Add(tick);
+        }
+
+        return ticks;
+    }
+
+    private double Bent(double value) => IsLog ? Math.Asinh(4 * value) : value;
+}
