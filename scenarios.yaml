@@ -21,7 +21,7 @@ scenarios:
   # One factor: the cruise controller's integral gain. flow-go's default is 0.6, and its regression test uses 0.06. The
   # epoch starts 20 s behind schedule, to show the recovery.
   - name: integral-gain
-    question: Does flow-go's default integral gain of 0.6 recover from a 20 s delay better than 0.06?
+    question: After a 20 s delay, does an integral gain of 0.06 (ki-test) finalize faster than flow-go's 0.6?
     profile: mainnet-2024
     network: { broadcast: gossip }
     nodes: &consensus-only { collection: 0, execution: 0, verification: 0, access: 0 }
@@ -63,7 +63,6 @@ scenarios:
       cruise-ctl-max-view-duration: 1600ms
     seeds: 1..10
     duration: { epochs: 1 }
-    decides: [wait-to-finality-p50]
     sets:
       - name: tau0-1250
         epoch: { target-view-time: 1250ms }
@@ -86,7 +85,6 @@ scenarios:
     duration: { epochs: 1 }
     faults:
       - { crash: { role: consensus, share: 10% }, during: 0s.. }
-    decides: [wait-to-finality-p50]
     sets:
       - name: ki-shipped
       - name: ki-test
@@ -105,7 +103,6 @@ scenarios:
     duration: { epochs: 1 }
     liars:
       - { late-leader: { role: consensus, share: 10% } }
-    decides: [wait-to-finality-p50]
     sets:
       - name: ki-shipped
       - name: ki-test
@@ -116,7 +113,7 @@ scenarios:
   # A 100 s partition into Virginia, Frankfurt and the rest: no side has a quorum. See recovery-time, which is long if
   # the controller oscillates, because the error keeps leaving the ±1.25 s band.
   - name: partition
-    question: How long does the controller take to get back on schedule after a 100 s partition?
+    question: Does an integral gain of 0.06 (ki-test) get back on schedule sooner after a 100 s partition?
     profile: mainnet-2024
     network: { broadcast: gossip }
     nodes: *consensus-only
@@ -136,7 +133,7 @@ scenarios:
   # instead of at publication, and in a small committee a leader often succeeds itself. See target-view-duration: the
   # controller output that is needed to hold 0.80 s.
   - name: seven-nodes
-    question: How far below its target view duration does a small committee run if leaders observe their blocks early?
+    question: How much does a small committee's target view duration change if leaders observe their blocks early?
     profile: testnet-2024
     network: { broadcast: gossip }
     epoch: { views: 2000, target-view-time: 800ms }
@@ -219,7 +216,7 @@ scenarios:
   # in memory, stops at the height if its snapshot carries the beacon, and stops at the activation view with a protocol
   # version. More cases: Scenarios/Library/upgrades-*.yaml.
   - name: joiner-memory-only
-    question: Does a node that joins after the announcement stop at the boundary if beacons are held only in memory?
+    question: Does a node that joins after the announcement diverge if beacons are held only in memory?
     profile: mainnet-2025
     network: { broadcast: gossip }
     nodes: &upgraded { consensus: 7, collection: 4, execution: 4, verification: 5, access: 2 }

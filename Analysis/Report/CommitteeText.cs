@@ -72,7 +72,8 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
     private static CommitteeResult[] Met(IEnumerable<CommitteeResult> sets) =>
         [.. sets.Where(one => one.MeetsLimits is true)];
 
-    /// <summary>For instance <c>the limits are met with 50 and 94 consensus nodes, but broken with 200</c>.</summary>
+    /// <summary>For instance <c>the limits are met with 50 consensus nodes, but a limit is broken with 94</c>.
+    /// </summary>
     private static string Support(CommitteeResult[] line)
     {
         string[] others =
@@ -81,10 +82,10 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
                orderby same.Key
                select same.Key switch
                {
-                   SetPlace.BreaksLimit => "one is broken",
+                   SetPlace.BreaksLimit => "a limit is broken",
                    SetPlace.Halts => "the chain halts",
                    SetPlace.MissingRuns => "runs are missing",
-                   _ => "one is not confirmed",
+                   _ => "a limit is not confirmed",
                } + $" with {Sizes(same, "and")}",
         ];
         return Met(line) is not [_, ..] met

@@ -28,7 +28,10 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
 
     /// <summary>The set that the answer describes. Of two sets it describes the change from the baseline.</summary>
     public string Subject => result.Committees?.MaxBy(one => (one.MeetsLimits, one.ConsensusNodes))?.Set
-        ?? (result.Sets.Count <= 2 ? result.Sets[^1] : result.Decision?.Leader ?? Ranked.First());
+        ?? (result.Sets.Count <= 2 ? result.Sets[^1] : Improvement?.Set ?? result.Decision?.Leader ?? Ranked.First());
+
+    private Contrast? Improvement =>
+        result.Decision is { } decision ? DecisionText.Improvement(result, decision) : null;
 
     private string Baseline => result.Sets[0];
 
@@ -37,7 +40,8 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
     /// <summary>The contrasts that the answer rests on, the largest effect first.</summary>
     private Contrast[] Basis => result.Decision is not { } decision ? [] :
     [
-        .. decision.Gains.Concat(decision.Costs).Concat(decision.Open)
+        .. ((Contrast?[])[Improvement]).OfType<Contrast>()
+            .Union([.. decision.Gains, .. decision.Costs, .. decision.Open])
             .Where(one => !DecisionText.GivesValue(decision) || Same(one.Condition, BaseCase))
             .Select(one => result.Sets.Count == 2 && Same(one.Set, Baseline) ? one.Reversed : one),
     ];

@@ -57,7 +57,7 @@ public sealed class CommitteeSizeTests
         Assert.That(result.All("contrasts"), Is.Empty);
         Assert.That(result.All("estimates").Select(one => one.Part("versusBaseline")), Is.All.Null);
         const string Answer =
-            "The limits are met with 24 consensus nodes, but one is broken with 5 and the chain halts with 3.";
+            "The limits are met with 24 consensus nodes, but a limit is broken with 5 and the chain halts with 3.";
         Assert.That((result.Text("answer"), tiny.Html().Texts("answer")[0]), Is.EqualTo((Answer, Answer)));
         Assert.That(output, Does.Contain(Answer).And.Contain("0 runs simulated"));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "compare.md")), Does.Contain(Answer));

@@ -25,6 +25,17 @@ public sealed class FirstSentenceTests
     }
 
     [Test]
+    public void The_key_numbers_describe_the_set_that_beats_the_baseline()
+    {
+        JudgedStudy judged = Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)),
+            Runs("noisy", 10, seed => [(P50, seed < 6 ? 1 : 6)]));
+        ScenarioResult result = SetEvaluation.Of(judged);
+        Assert.That(result.Decision!.Leader, Is.EqualTo("noisy"));
+        KeyNumber first = Overview.Of(result, judged, []).Numbers[0];
+        Assert.That((first.Label, first.Tone), Is.EqualTo(("Median finality latency: a", Tone.Good)));
+    }
+
+    [Test]
     public void A_tie_among_better_sets_comes_second()
     {
         Statement said = Said(Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)), Set("b", (P50, 2.01))));
