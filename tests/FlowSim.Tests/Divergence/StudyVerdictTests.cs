@@ -96,7 +96,7 @@ public sealed class StudyVerdictTests
             Is.EquivalentTo(((string[])["30 0.01", "60 0.01", "30 0.1", "60 0.1"]).SelectMany(one => (string[])
                 [one, one])));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "sweep.svg")),
-            Does.Contain("chunks-affected 10%").And.Contain("protocol-version"));
+            Does.Contain("Chunks affected 10%").And.Contain("protocol-version"));
 
         string[] sets = tiny.Result().Texts("sets");
         tiny.Call("compare", "--sets", $"{sets[0]},{sets[^1]}");
