@@ -33,6 +33,7 @@ public sealed class AccessEngine : IEngine
     /// <summary>Finalized blocks above the sealed one: they have its receipts.</summary>
     private readonly Queue<Block> unsealed = new();
     private readonly List<NodeId> executors = [];
+    private ResultId? executorsOf;
     private Block finalized;
     private Seal lastSeal;
 
@@ -218,15 +219,16 @@ public sealed class AccessEngine : IEngine
 
     private List<NodeId> Executors()
     {
-        executors.Clear();
-        foreach (ExecutionReceipt receipt in unsealed.SelectMany(block => ((Payload.Main)block.Payload!).Receipts))
+        // No block has receipts for a result that is sealed, so one scan is enough for each seal.
+        if (executorsOf != lastSeal.Result.Id)
         {
-            if (receipt.Result.Id == lastSeal.Result.Id && !executors.Contains(receipt.Executor)
-                && Roster.May(receipt.Executor, Role.Execution, finalized.State))
-                executors.Add(receipt.Executor);
+            executorsOf = lastSeal.Result.Id;
+            executors.Clear();
+            executors.AddRange(unsealed.SelectMany(block => ((Payload.Main)block.Payload!).Receipts)
+                .Where(receipt => receipt.Result.Id == executorsOf).Select(receipt => receipt.Executor).Distinct());
         }
 
-        return [.. executors];
+        return executors.FindAll(executor => Roster.May(executor, Role.Execution, finalized.State));
     }
 }
 

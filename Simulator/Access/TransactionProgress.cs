@@ -18,6 +18,7 @@ internal sealed class TransactionProgress(ulong expiry, Height alreadySealed)
     private IdMap<bool> pending = new();
     private IdMap<Landed> awaited = new();
     private IdMap<SimTime> executed = new();
+    private IdMap<Landed> lacksReceipt = new();
     private Height newest;
 
     /// <summary>Height of the newest sealed block, as of the finalized chain.</summary>
@@ -47,6 +48,7 @@ internal sealed class TransactionProgress(ulong expiry, Height alreadySealed)
         if (block.Payload is not Payload.Main payload) return;
         var landed = new Landed(block);
         if (executed.TryGet(block.Id.Value, out SimTime at)) landed.ExecutedAt = at;
+        else lacksReceipt.At(block.Id.Value) = landed;
         unsealed.Enqueue(landed);
         newest = block.Height;
         foreach (Guarantee guarantee in payload.Guarantees.Items()) awaited.At(guarantee.CollectionId.Value) = landed;
@@ -81,11 +83,7 @@ internal sealed class TransactionProgress(ulong expiry, Height alreadySealed)
         if (!Awaits(block, height)) return;
         executed.At(block.Value) = now;
         executedByAge.Enqueue((block, height));
-        if (height > newest) return;
-        foreach (Landed landed in unsealed)
-        {
-            if (landed.Block.Id == block) MarkExecuted(now, landed, into);
-        }
+        if (height <= newest && lacksReceipt.Remove(block.Value) is { } landed) MarkExecuted(now, landed, into);
     }
 
     private void MarkExecuted(SimTime now, Landed landed, Effects into)
@@ -106,7 +104,7 @@ internal sealed class TransactionProgress(ulong expiry, Height alreadySealed)
         while (unsealed.TryPeek(out Landed? oldest) && oldest.Block.Height <= Sealed)
         {
             unsealed.Dequeue();
-            if (oldest.ExecutedAt is null) MarkExecuted(now, oldest, into);
+            if (lacksReceipt.Remove(oldest.Block.Id.Value) is not null) MarkExecuted(now, oldest, into);
             foreach (TransactionId own in oldest.Own.Items()) State(own, TransactionStatus.Sealed, now, into);
         }
 

@@ -6,13 +6,12 @@ namespace FlowSim.Oracles;
 /// </remarks>
 internal sealed class ExecutionFollowsTheChain : Oracle
 {
-    /// <summary>Blocks remembered per node: half a day of mainnet.</summary>
+    /// <summary>Heights remembered at least: half a day of mainnet.</summary>
     private const int Remembered = 1 << 16;
 
     private readonly Record?[] records;
     private readonly Dictionary<(NodeId Node, int Backup), Record> backups = [];
-    private readonly HashSet<BlockId> certified = [];
-    private readonly Queue<BlockId> order = new();
+    private readonly BlockTable<bool> certified = new();
     private Block? last;
 
     public ExecutionFollowsTheChain(Cast cast)
@@ -73,10 +72,11 @@ internal sealed class ExecutionFollowsTheChain : Oracle
     {
         if (ReferenceEquals(block, last)) return;
         last = block;
-        if (!certified.Add(block.ParentId)) return;
-        order.Enqueue(block.ParentId);
-        if (order.Count > Remembered) certified.Remove(order.Dequeue());
+        certified.At(Below(block.Height), block.ParentId) = true;
+        certified.Keep(Remembered);
     }
+
+    private static Height Below(Height height) => new(ulong.Max(height.Value, 1) - 1);
 
     private void Judge(in TraceEvent entry, Record record, ExecutionResult result)
     {
@@ -89,11 +89,11 @@ internal sealed class ExecutionFollowsTheChain : Oracle
             return;
         }
 
-        if (record.Find(result.BlockId) is not { } block)
+        if (record.Find(result.Height, result.BlockId)?.Block is not { } block)
             throw Broken(entry, default, "executed a block", "it never incorporated that block");
-        if (!certified.Contains(result.BlockId))
+        if (result.Height >= certified.KeptFrom && certified.Find(result.Height, result.BlockId) is null)
             throw Broken(entry, block.View, "executed the block", "no node has a QC for it");
-        if (record.ResultOf(block.ParentId) is not { } previous)
+        if (record.Find(Below(result.Height), block.ParentId)?.Result is not { } previous)
             throw Broken(entry, block.View, "executed the block", "it has not executed the parent");
         if (previous != result.PreviousId && !record.MayBeGiven)
             throw Broken(entry, block.View, "executed the block", "not from its own parent result");
@@ -103,10 +103,7 @@ internal sealed class ExecutionFollowsTheChain : Oracle
     /// <summary>What one node has taken in and executed.</summary>
     private sealed class Record
     {
-        private Dictionary<BlockId, (View View, BlockId ParentId)> taken = [];
-        private Dictionary<BlockId, ResultId> results = [];
-        private Queue<(BlockId Id, Height Height)> order = new();
-        private Height? forgotten;
+        private BlockTable<Known> blocks = new();
         private Height segmentEnd;
         private bool isRestored;
 
@@ -123,18 +120,16 @@ internal sealed class ExecutionFollowsTheChain : Oracle
         /// <summary>The node begins with a sealed result and the blocks from there to a head.</summary>
         public void Begin(Block head, Seal seal)
         {
-            taken.Clear();
-            results.Clear();
-            order.Clear();
-            Take(head);
+            blocks = new BlockTable<Known>();
             Complete(seal.Result);
+            Take(head);
             segmentEnd = head.Height;
         }
 
         /// <summary>Whether a block came with the snapshot that the node began with.</summary>
         public bool IsOfSegment(Height height) => height <= segmentEnd;
 
-        public bool HasResult(ResultId id) => results.ContainsValue(id);
+        public bool HasResult(ResultId id) => blocks.Any(known => known.Result == id);
 
         /// <summary>The node has an earlier disk again, and may execute once more, with another result.</summary>
         /// <param name="isGiven">Whether it may have been given a result.</param>
@@ -143,36 +138,29 @@ internal sealed class ExecutionFollowsTheChain : Oracle
         /// <summary>The node has another one's disk: it has taken in and executed what that one has.</summary>
         public void Copy(Record other)
         {
-            taken = new Dictionary<BlockId, (View, BlockId)>(other.taken);
-            results = new Dictionary<BlockId, ResultId>(other.results);
-            order = new Queue<(BlockId, Height)>(other.order);
-            (forgotten, segmentEnd, MayBeGiven) = (other.forgotten, other.segmentEnd, other.MayBeGiven);
+            blocks = other.blocks.Copy();
+            (segmentEnd, MayBeGiven) = (other.segmentEnd, other.MayBeGiven);
         }
 
         public void Take(Block block)
         {
-            if (!taken.TryAdd(block.Id, (block.View, block.ParentId))) return;
-            order.Enqueue((block.Id, block.Height));
-            if (order.Count <= Remembered) return;
-            (BlockId oldest, Height height) = order.Dequeue();
-            taken.Remove(oldest);
-            results.Remove(oldest);
-            if (forgotten is null || forgotten < height) forgotten = height;
+            blocks.At(block.Height, block.Id).Block = (block.View, block.ParentId);
+            blocks.Keep(Remembered);
         }
 
         /// <summary>Whether a block of this height, or its parent, may be out of memory.</summary>
-        public bool HasForgotten(Height height) => forgotten is { } below && height <= below.Next;
+        public bool HasForgotten(Height height) => blocks.KeptFrom != default && height <= blocks.KeptFrom;
 
-        public (View View, BlockId ParentId)? Find(BlockId id) =>
-            taken.TryGetValue(id, out (View View, BlockId ParentId) found) ? found : null;
-
-        public ResultId? ResultOf(BlockId id) => results.TryGetValue(id, out ResultId found) ? found : null;
+        public Known? Find(Height height, BlockId id) => blocks.Find(height, id);
 
         public void Complete(ExecutionResult result)
         {
             MayBeGiven = false;
-            if (isRestored) results[result.BlockId] = result.Id;
-            else results.TryAdd(result.BlockId, result.Id);
+            ref Known known = ref blocks.At(result.Height, result.BlockId);
+            if (isRestored || known.Result is null) known.Result = result.Id;
         }
     }
+
+    /// <summary>A block if the node has taken it in, and its result if the node has one.</summary>
+    private record struct Known((View View, BlockId ParentId)? Block, ResultId? Result);
 }

@@ -13,12 +13,12 @@ internal sealed class SealsAreEarned : Oracle
     /// <summary>The result of a block is incorporated above it, and sealed above a child of that.</summary>
     private const ulong LeastDistance = 3;
 
-    private readonly Dictionary<BlockId, Block> blocks = [];
-    private readonly PriorityQueue<BlockId, ulong> blocksByHeight = new();
-    private readonly Dictionary<ResultId, Merits> merits = [];
-    private readonly PriorityQueue<ResultId, ulong> meritsByHeight = new();
+    private readonly HeightQueue<BlockId> blocksByHeight = new();
+    private readonly HeightQueue<ResultId> meritsByHeight = new();
     private readonly Seal ofRoot;
     private readonly ChunkAssignments assignments;
+    private IdMap<Block> blocks = new();
+    private IdMap<Merits> merits = new();
     private Block final;
     private Height lastSealed;
 
@@ -27,7 +27,7 @@ internal sealed class SealsAreEarned : Oracle
     "Blocks are sealed in height order, and an honest leader's seals have enough receipts and approvals.", cast)
     {
         ofRoot = Seal.OfRoot(cast.Root);
-        blocks.Add(cast.Root.Id, cast.Root);
+        blocks.At(cast.Root.Id.Value) = cast.Root;
         final = cast.Root;
         assignments = new ChunkAssignments(new Roster(cast.Spec.Nodes, NodeSpec.Keys(cast.Spec.Nodes)),
             cast.Spec.Pipeline!.Verification.PerChunk);
@@ -45,14 +45,14 @@ internal sealed class SealsAreEarned : Oracle
         switch (entry.Notice)
         {
             case Notice.Executed { Result: var result }:
-                MeritsOf(result.Id, result.Height)?.Executors.Add(Cast.IdentityOf(entry.Node));
+                if (MeritsOf(result.Id, result.Height)?.Executors is { } executors
+                    && !executors.Contains(Cast.IdentityOf(entry.Node))) executors.Add(Cast.IdentityOf(entry.Node));
                 break;
             case Notice.Approved { Approval: var approval }:
-                if (merits.TryGetValue(approval.ResultId, out Merits? known))
-                    known.Approvals.Add((approval.Chunk, approval.Approver));
+                merits.Find(approval.ResultId.Value)?.Approvals.Add(KeyOf(approval.Chunk, approval.Approver));
                 break;
             case Notice.Incorporated { Block: var block } when Cast.IsHonest(entry.Node):
-                if (block.Height > final.Height && blocks.TryAdd(block.Id, block)) Take(entry, block);
+                if (block.Height > final.Height && blocks.TryAdd(block.Id.Value, block)) Take(entry, block);
                 break;
             case Notice.Finalized { Block: var block } when Cast.IsHonest(entry.Node):
                 if (block.Height > final.Height) Prune(block);
@@ -60,20 +60,21 @@ internal sealed class SealsAreEarned : Oracle
         }
     }
 
+    private static long KeyOf(int chunk, NodeId verifier) => ((long)chunk << 32) + verifier.Index;
+
     private Merits? MeritsOf(ResultId id, Height height)
     {
-        if (height <= lastSealed || merits.TryGetValue(id, out Merits? known))
-            return merits.GetValueOrDefault(id);
-        merits.Add(id, known = new Merits());
-        meritsByHeight.Enqueue(id, height.Value);
-        return known;
+        Merits? known = merits.Find(id.Value);
+        if (height <= lastSealed || known is not null) return known;
+        meritsByHeight.Add(height, id);
+        return merits.At(id.Value) = new Merits();
     }
 
     private void Take(in TraceEvent entry, Block block)
     {
-        blocksByHeight.Enqueue(block.Id, block.Height.Value);
+        blocksByHeight.Add(block.Height, block.Id);
         if (block.Payload is not Payload.Main { Seals: { Count: > 0 } seals }) return;
-        if (!blocks.TryGetValue(block.ParentId, out Block? parent) || !IsOnFinal(parent)) return;
+        if (blocks.Find(block.ParentId.Value) is not { } parent || !IsOnFinal(parent)) return;
         Seal last = Seal.LastAsOf(parent, ofRoot);
         foreach (Seal seal in seals)
         {
@@ -86,7 +87,7 @@ internal sealed class SealsAreEarned : Oracle
     /// still can propose seals of which the merits are forgotten.</summary>
     private bool IsOnFinal(Block? tip)
     {
-        while (tip?.Height > final.Height) tip = blocks.GetValueOrDefault(tip.ParentId);
+        while (tip?.Height > final.Height) tip = blocks.Find(tip.ParentId.Value);
         return tip?.Id == final.Id;
     }
 
@@ -109,60 +110,62 @@ internal sealed class SealsAreEarned : Oracle
 
     private void JudgeMerits(in TraceEvent entry, Block block, Block incorporating, ExecutionResult result, string what)
     {
-        merits.TryGetValue(result.Id, out Merits? known);
+        Merits? known = merits.Find(result.Id.Value);
         int executors = known?.Executors.Count(node => Roster.May(node, Role.Execution, result.State)) ?? 0;
         if (executors < Cast.Spec.Pipeline!.Sealing.RequiredExecutors)
             throw Broken(entry, block.View, what, $"only {executors} execution nodes produced it");
         if (!assignments.ArePossible(result))
             throw Broken(entry, block.View, what, "there are too few verification nodes to check it");
-        IReadOnlyList<IReadOnlyList<NodeId>> assigned = assignments.Of(incorporating.Id, result);
-        for (int chunk = 0; chunk < assigned.Count; chunk++)
+        NodeId[][] assigned = assignments.Verifiers(incorporating.Id, result);
+        for (int chunk = 0; chunk < assigned.Length; chunk++)
         {
             int approvals = 0;
             foreach (NodeId verifier in assigned[chunk])
-                if (known!.Approvals.Contains((chunk, verifier))) approvals++;
+                if (known!.Approvals.Contains(KeyOf(chunk, verifier))) approvals++;
             if (approvals < Cast.Spec.Pipeline.Sealing.RequiredApprovals)
                 throw Broken(entry, block.View, what, $"chunk {chunk} has {approvals} valid approvals");
         }
     }
 
-    /// <summary>The lowest block up to a tip with a receipt for a result.</summary>
+    /// <summary>The lowest block up to a tip with a receipt for a result. The tip leads down to the final block.
+    /// </summary>
     private Block? FirstWith(ResultId result, Block tip)
     {
+        if (merits.Find(result.Value)?.FinalIn is { } finalIn) return finalIn;
         Block? first = null;
-        for (Block? at = tip; at is not null; at = blocks.GetValueOrDefault(at.ParentId))
+        for (Block? at = tip; at?.Height > final.Height; at = blocks.Find(at.ParentId.Value))
         {
-            foreach (ExecutionReceipt receipt in ((at.Payload as Payload.Main)?.Receipts).Items())
+            foreach (ExecutionReceipt receipt in ReceiptsOf(at))
                 if (receipt.Result.Id == result) first = at;
         }
 
         return first;
     }
 
+    private static ReadOnlySpan<ExecutionReceipt> ReceiptsOf(Block block) =>
+        ((block.Payload as Payload.Main)?.Receipts).Items();
+
     /// <summary>What lies below the highest final seal nobody may refer to.</summary>
     private void Prune(Block block)
     {
         final = block;
         lastSealed = Seal.LastAsOf(block, ofRoot).Height;
-        while (blocksByHeight.TryPeek(out BlockId id, out ulong height) && height < lastSealed.Value)
-        {
-            blocksByHeight.Dequeue();
-            blocks.Remove(id);
-        }
-
-        while (meritsByHeight.TryPeek(out ResultId id, out ulong height) && height < lastSealed.Value)
-        {
-            meritsByHeight.Dequeue();
-            merits.Remove(id);
-        }
+        foreach (ExecutionReceipt receipt in ReceiptsOf(block))
+            MeritsOf(receipt.Result.Id, receipt.Result.Height)?.FinalIn ??= block;
+        while (blocksByHeight.TryTakeBelow(lastSealed, out BlockId id)) blocks.Remove(id.Value);
+        while (meritsByHeight.TryTakeBelow(lastSealed, out ResultId id)) merits.Remove(id.Value);
     }
 
     /// <summary>Who stands behind a result.</summary>
     private sealed class Merits
     {
-        public HashSet<NodeId> Executors { get; } = [];
+        public List<NodeId> Executors { get; } = new(8);
 
-        public HashSet<(int Chunk, NodeId Verifier)> Approvals { get; } = [];
+        /// <summary>Chunk and verifier of each approval, in one number.</summary>
+        public List<long> Approvals { get; } = new(8);
+
+        /// <summary>The lowest finalized block with a receipt for it.</summary>
+        public Block? FinalIn { get; set; }
     }
 }
 
@@ -211,7 +214,7 @@ internal sealed class SealedBelowFinal : Oracle
 internal sealed class NoConflictingSeals(Cast cast) : Oracle(
     "No block has two sealed results, and no node with evidence of an execution fork includes seals.", cast)
 {
-    private readonly Dictionary<BlockId, ResultId> results = [];
+    private readonly BlockTable<ResultId> results = new();
     private readonly HashSet<NodeId> warned = [];
 
     public override IReadOnlyList<Type> Hears { get; } =
@@ -241,15 +244,17 @@ internal sealed class NoConflictingSeals(Cast cast) : Oracle(
                 throw Broken(entry, block.View, "it builds a block with seals", "it has found an execution fork");
             case Notice.Finalized { Block: { Payload: Payload.Main { Seals: var seals } } block }
                 when Cast.IsHonest(block.Proposer):
-                foreach (Seal seal in seals) Judge(entry, block, seal);
+                foreach (Seal seal in seals.Items()) Judge(entry, block, seal);
                 break;
         }
     }
 
     private void Judge(in TraceEvent entry, Block block, Seal seal)
     {
-        if (seal.IsEmergency || results.TryAdd(seal.BlockId, seal.Result.Id)) return;
-        if (results[seal.BlockId] != seal.Result.Id)
+        if (seal.IsEmergency) return;
+        if (results.Find(seal.Height, seal.BlockId) is not { } before)
+            results.At(seal.Height, seal.BlockId) = seal.Result.Id;
+        else if (before != seal.Result.Id)
             throw Broken(entry, block.View, $"a result of height {seal.Height.Value} is sealed",
                 "a different result for the same block was sealed before");
     }

@@ -3,7 +3,11 @@ namespace FlowSim.Sealing;
 /// <summary>A block of the tree and what it incorporates.</summary>
 internal sealed class TreeBlock(Block block, TreeBlock? parent, Seal lastSeal)
 {
+    /// <summary>Up to so many receipts, a scan is faster than a set.</summary>
+    private const int ScannedReceipts = 32;
+
     private HashSet<ulong>? receipts;
+    private Few<IncorporatedResult> incorporated;
 
     public Block Block => block;
 
@@ -16,7 +20,7 @@ internal sealed class TreeBlock(Block block, TreeBlock? parent, Seal lastSeal)
     public Seal LastSeal => lastSeal;
 
     /// <summary>Results whose first receipt on this fork the block carries.</summary>
-    public List<IncorporatedResult> Incorporated { get; } = [];
+    public ReadOnlySpan<IncorporatedResult> Incorporated => incorporated.Items;
 
     public Payload.Main? Payload => block.Payload as Payload.Main;
 
@@ -25,11 +29,20 @@ internal sealed class TreeBlock(Block block, TreeBlock? parent, Seal lastSeal)
     /// <summary>Whether finality has passed it by.</summary>
     public bool IsOrphaned { get; set; }
 
+    public void Add(IncorporatedResult result) => incorporated.Add(result);
+
     /// <summary>Whether the block has a receipt.</summary>
     public bool Includes(ExecutionReceipt receipt)
     {
         if (receipts is not null) return receipts.Contains(receipt.Key);
         ReadOnlySpan<ExecutionReceipt> all = (Payload?.Receipts).Items();
+        if (all.Length <= ScannedReceipts)
+        {
+            foreach (ExecutionReceipt included in all)
+                if (included.Key == receipt.Key) return true;
+            return false;
+        }
+
         receipts = new HashSet<ulong>(all.Length);
         foreach (ExecutionReceipt included in all) receipts.Add(included.Key);
         return receipts.Contains(receipt.Key);

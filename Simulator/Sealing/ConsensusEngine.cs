@@ -104,8 +104,10 @@ public sealed class ConsensusEngine : IEngine, IPayloads
                 receipts.Answered(now, response);
                 alarm.Within(receipts.Deadline, into);
                 break;
-            case Message.Pipeline.Approval { Signed: var approval }:
-                if (!IsSealed(approval.BlockId)) core.Receive(approval, into);
+            case Message.Pipeline.Approval { Signed: var approval, Nonce: var request }:
+                if (IsSealed(approval.BlockId)) break;
+                if (request != 0) approvals.Answered();
+                core.Receive(approval, into);
                 break;
         }
     }
@@ -227,7 +229,7 @@ public sealed class ConsensusEngine : IEngine, IPayloads
 
     private bool HasReceipts(Block block)
     {
-        foreach (KnownResult result in core.Results.At(block.Height).Items())
+        foreach (KnownResult result in core.Results.At(block.Height))
         {
             if (result.Result.BlockId == block.Id && result.Receipts.Count >= spec.RequiredExecutors) return true;
         }

@@ -73,7 +73,7 @@ internal sealed class PayloadBuilder(
     ResultTree results)
 {
     private readonly HashSet<CollectionId> onFork = [];
-    private readonly Queue<KnownResult> toVisit = new();
+    private readonly ReceiptSearch receipts = new(spec, tree, rules, results);
 
     /// <summary>The payload of a block.</summary>
     /// <param name="parent">The block below.</param>
@@ -82,7 +82,7 @@ internal sealed class PayloadBuilder(
     {
         IReadOnlyList<Seal> chosen = seals ? Seals(parent) : [];
         return new Payload.Main(
-            Guarantees(parent), Receipts(parent), chosen, chosen.Count > 0 ? chosen[^1] : parent.LastSeal);
+            Guarantees(parent), receipts.Above(parent), chosen, chosen.Count > 0 ? chosen[^1] : parent.LastSeal);
     }
 
     private List<Guarantee> Guarantees(TreeBlock parent)
@@ -97,32 +97,6 @@ internal sealed class PayloadBuilder(
             if (rules.IsExpired(guarantee, parent.Height.Next)) pool.Remove(guarantee.CollectionId);
             else if (!onFork.Contains(guarantee.CollectionId) && !ledger.Contains(guarantee.CollectionId)
                 && rules.IsReferenceFit(guarantee, parent)) chosen.Add(guarantee);
-        }
-
-        return chosen;
-    }
-
-    /// <summary>Receipts that can be reached from the last sealed result: a result comes after the one it builds on.
-    /// </summary>
-    private List<ExecutionReceipt> Receipts(TreeBlock parent)
-    {
-        List<ExecutionReceipt> chosen = [];
-        toVisit.Clear();
-        if (results.Find(parent.LastSeal.Result.Id) is { } last) toVisit.Enqueue(last);
-        while (toVisit.TryDequeue(out KnownResult? result))
-        {
-            foreach (KnownResult child in result.Children.Items())
-            {
-                if (!rules.IsUnsealedOn(child.Result, parent)) continue;
-                foreach (ExecutionReceipt receipt in child.Receipts.Items())
-                {
-                    if (child.IsIncludedOn(parent, receipt)) continue;
-                    if (chosen.Count == spec.MaxReceipts) return chosen;
-                    chosen.Add(receipt);
-                }
-
-                toVisit.Enqueue(child);
-            }
         }
 
         return chosen;
@@ -143,11 +117,11 @@ internal sealed class PayloadBuilder(
 
     private Seal? Next(Seal last, TreeBlock parent)
     {
-        foreach (KnownResult result in results.At(last.Height.Next).Items())
+        foreach (KnownResult result in results.At(last.Height.Next))
         {
             if (result.Result.PreviousId != last.Result.Id || result.Receipts.Count < spec.RequiredExecutors) continue;
             if (tree.Find(result.Result.BlockId) is not { } executed || !BlockTree.IsOnFork(executed, parent)) continue;
-            foreach (IncorporatedResult incorporated in result.Incorporations.Items())
+            foreach (IncorporatedResult incorporated in result.Incorporations)
             {
                 if (incorporated.IsSealable && PayloadRules.MaySeal(incorporated, parent))
                     return incorporated.IsApproved ? result.Seal : result.Seal with { IsEmergency = true };

@@ -1,10 +1,12 @@
+using System.Runtime.InteropServices;
+
 namespace FlowSim.Sealing;
 
 /// <summary>The results of blocks from the last final seal upwards (module/mempool/consensus/execution_tree.go).
 /// </summary>
 internal sealed class ResultTree
 {
-    private readonly List<List<KnownResult>> byHeight = [];
+    private readonly List<Few<KnownResult>> byHeight = [];
     private IdMap<KnownResult> known = new();
     private ulong lowest;
 
@@ -15,12 +17,24 @@ internal sealed class ResultTree
         Add(lastSealed.Result);
     }
 
+    /// <summary>The lowest height that has got a result since <see cref="ForgetChanges"/>.</summary>
+    public Height LowestAdded { get; private set; }
+
+    /// <summary>The results that were settled and have got a receipt since then.</summary>
+    public List<KnownResult> Reopened { get; } = [];
+
+    public void ForgetChanges()
+    {
+        LowestAdded = new Height(ulong.MaxValue);
+        Reopened.Clear();
+    }
+
     public KnownResult? Find(ResultId id) => known.Find(id.Value);
 
     /// <summary>The results of a height's blocks in the order in which they became known.</summary>
-    public IReadOnlyList<KnownResult> At(Height height) =>
+    public ReadOnlySpan<KnownResult> At(Height height) =>
         height.Value >= lowest && height.Value - lowest < (ulong)byHeight.Count
-            ? byHeight[(int)(height.Value - lowest)]
+            ? byHeight.Items()[(int)(height.Value - lowest)].Items
             : [];
 
     /// <summary>Adds a result of a height that is not pruned.</summary>
@@ -29,10 +43,20 @@ internal sealed class ResultTree
         var added = new KnownResult(result);
         known.At(result.Id.Value) = added;
         int place = (int)(result.Height.Value - lowest);
-        while (byHeight.Count <= place) byHeight.Add(new(1));
-        byHeight[place].Add(added);
-        Find(result.PreviousId)?.Children.Add(added);
+        while (byHeight.Count <= place) byHeight.Add(default);
+        CollectionsMarshal.AsSpan(byHeight)[place].Add(added);
+        Find(result.PreviousId)?.AddChild(added);
+        if (result.Height < LowestAdded) LowestAdded = result.Height;
         return added;
+    }
+
+    /// <summary>Adds a receipt to its result, unless the result has one of that execution node.</summary>
+    public bool TryAddReceipt(KnownResult to, ExecutionReceipt receipt)
+    {
+        if (!to.TryAddReceipt(receipt)) return false;
+        if (to.IsSettled) Reopened.Add(to);
+        to.IsSettled = false;
+        return true;
     }
 
     /// <summary>Forgets results below a sealed height.</summary>
@@ -43,10 +67,10 @@ internal sealed class ResultTree
         int count = (int)ulong.Min(lastSealed.Value - lowest, (ulong)byHeight.Count);
         for (int i = 0; i < count; i++)
         {
-            foreach (KnownResult old in byHeight[i].Items())
+            foreach (KnownResult old in byHeight.Items()[i].Items)
             {
                 known.Remove(old.Result.Id.Value);
-                foreach (IncorporatedResult incorporated in old.Incorporations.Items())
+                foreach (IncorporatedResult incorporated in old.Incorporations)
                     if (incorporated.IsSealable) seals++;
             }
         }
@@ -63,8 +87,10 @@ internal sealed class KnownResult(ExecutionResult result)
     private readonly int chunks = result.Chunks.Items().Length;
 
     /// <summary>The blocks that have receipts for it.</summary>
-    private readonly List<TreeBlock> includedIn = new(2);
+    private Few<TreeBlock> includedIn;
 
+    private Few<KnownResult> children;
+    private Few<IncorporatedResult> incorporations;
     private NodeBits signers;
 
     /// <summary>Chunk and approver of each approval, in one number.</summary>
@@ -72,7 +98,7 @@ internal sealed class KnownResult(ExecutionResult result)
 
     public ExecutionResult Result => result;
 
-    public Height Height => result.Height;
+    public Height Height { get; } = result.Height;
 
     /// <summary>The seal that the result would get.</summary>
     public Seal Seal => field ??= new(result.BlockId, result.Height, result);
@@ -81,25 +107,37 @@ internal sealed class KnownResult(ExecutionResult result)
     public List<ExecutionReceipt> Receipts { get; } = new(8);
 
     /// <summary>Results that build on this one.</summary>
-    public List<KnownResult> Children { get; } = new(1);
+    public ReadOnlySpan<KnownResult> Children => children.Items;
 
     /// <summary>Where it is incorporated, once per fork at most.</summary>
-    public List<IncorporatedResult> Incorporations { get; } = new(1);
+    public ReadOnlySpan<IncorporatedResult> Incorporations => incorporations.Items;
 
     /// <summary>Whether a seal for it was ever possible.</summary>
     public bool IsCandidate { get; set; }
 
+    /// <summary>Whether the <see cref="ReceiptSearch"/> has found its block and all its receipts finalized.</summary>
+    public bool IsSettled { get; set; }
+
+    /// <summary>Its place in that search; 0 if it has none.</summary>
+    public long SearchOrder { get; set; }
+
     public bool IsSignedBy(NodeId executor) => signers.Contains(executor);
 
-    public void AddReceipt(ExecutionReceipt receipt)
+    public bool TryAddReceipt(ExecutionReceipt receipt)
     {
-        if (signers.Add(receipt.Executor)) Receipts.Add(receipt);
+        if (!signers.Add(receipt.Executor)) return false;
+        Receipts.Add(receipt);
+        return true;
     }
+
+    public void AddChild(KnownResult child) => children.Add(child);
+
+    public void AddIncorporation(IncorporatedResult incorporation) => incorporations.Add(incorporation);
 
     /// <summary>A block has receipts for it; false if that is known.</summary>
     public bool Include(TreeBlock block)
     {
-        if (includedIn.Count > 0 && includedIn[^1] == block) return false;
+        if (includedIn.Count > 0 && includedIn.Items[^1] == block) return false;
         includedIn.Add(block);
         return true;
     }
@@ -120,7 +158,7 @@ internal sealed class KnownResult(ExecutionResult result)
     /// <summary>Whether a receipt for it is in a block up to a tip.</summary>
     public bool IsIncludedOn(TreeBlock tip, ExecutionReceipt receipt)
     {
-        foreach (TreeBlock block in includedIn.Items())
+        foreach (TreeBlock block in includedIn.Items)
         {
             if (BlockTree.IsOnFork(block, tip) && block.Includes(receipt)) return true;
         }
@@ -131,7 +169,7 @@ internal sealed class KnownResult(ExecutionResult result)
     /// <summary>Its incorporation in a block up to a tip; null if there is none.</summary>
     public IncorporatedResult? On(TreeBlock tip)
     {
-        foreach (IncorporatedResult incorporation in Incorporations.Items())
+        foreach (IncorporatedResult incorporation in Incorporations)
         {
             if (BlockTree.IsOnFork(incorporation.Block, tip)) return incorporation;
         }
@@ -199,99 +237,4 @@ internal sealed class IncorporatedResult(KnownResult of, TreeBlock block, int re
 
         return false;
     }
-}
-
-/// <summary>Two seals for one block that contradict each other, both with what an honest seal needs.</summary>
-public sealed record ExecutionForkEvidence(Seal Seal, Seal Other);
-
-/// <summary>Looks for execution forks among the seals that could be made.</summary>
-/// <remarks>
-/// flow-go module/mempool/consensus/exec_fork_suppressor.go. Seals contradict each other when their results start or
-/// end in different states. It looks only when somebody asks for a seal.
-/// </remarks>
-internal sealed class ForkSuppressor(SealingSpec spec, ResultTree results)
-{
-    private readonly List<(KnownResult One, KnownResult Other)> contested = [];
-
-    /// <summary>The same by height: in a long stall, a scan at every finalized block would take quadratic time.
-    /// </summary>
-    private readonly Dictionary<Height, List<(KnownResult One, KnownResult Other)>> byHeight = [];
-
-    private Height pruned;
-
-    /// <summary>Whether there is anything to look at.</summary>
-    public bool IsIdle => contested.Count == 0;
-
-    /// <summary>A seal for a result has become possible.</summary>
-    public void Add(KnownResult candidate)
-    {
-        foreach (KnownResult other in results.At(candidate.Height).Items())
-        {
-            if (other == candidate || !other.IsCandidate || !Contradict(candidate.Result, other.Result)) continue;
-            contested.Add((other, candidate));
-            if (!byHeight.TryAdd(candidate.Height, [(other, candidate)]))
-                byHeight[candidate.Height].Add((other, candidate));
-        }
-    }
-
-    /// <summary>The first contradiction among the seals that somebody asks for; null if there is none.</summary>
-    /// <param name="isAskedFor">Which incorporated results are looked up.</param>
-    /// <param name="lastFinal">The last final seal.</param>
-    /// <param name="height">The only height of those results; null if they may have any.</param>
-    public ExecutionForkEvidence? Find(Predicate<IncorporatedResult> isAskedFor, Seal lastFinal, Height? height)
-    {
-        foreach ((KnownResult one, KnownResult other) in
-            (height is { } only ? byHeight.GetValueOrDefault(only) : contested).Items())
-        {
-            if (!IsGrounded(one, lastFinal) || !IsGrounded(other, lastFinal)) continue;
-            if ((IsOffered(one, isAskedFor) && Counts(other)) || (IsOffered(other, isAskedFor) && Counts(one)))
-                return new ExecutionForkEvidence(one.Seal, other.Seal);
-        }
-
-        return null;
-    }
-
-    /// <summary>Forgets blocks below a sealed height: a conflict at that height can still be found.</summary>
-    public void Prune(Height lastSealed)
-    {
-        if (lastSealed == pruned) return;
-        pruned = lastSealed;
-        for (int i = contested.Count - 1; i >= 0; i--)
-        {
-            if (contested[i].One.Height >= lastSealed) continue;
-            byHeight.Remove(contested[i].One.Height);
-            contested.RemoveAt(i);
-        }
-    }
-
-    private bool IsOffered(KnownResult result, Predicate<IncorporatedResult> isAskedFor)
-    {
-        if (result.Receipts.Count < spec.RequiredExecutors) return false;
-        foreach (IncorporatedResult incorporation in result.Incorporations)
-        {
-            if (incorporation.IsSealable && isAskedFor(incorporation)) return true;
-        }
-
-        return false;
-    }
-
-    private bool Counts(KnownResult result) =>
-        spec.ForkRule == ForkRule.PreFix || result.Receipts.Count >= spec.RequiredExecutors;
-
-    /// <summary>Whether a result counts as approved although one that it builds on may not be.</summary>
-    private bool IsGrounded(KnownResult result, Seal lastFinal)
-    {
-        if (spec.DescendantApproval) return true;
-        ExecutionResult at = result.Result;
-        while (at.PreviousId != lastFinal.Result.Id && at.PreviousId != lastFinal.Result.PreviousId)
-        {
-            if (results.Find(at.PreviousId) is not { IsCandidate: true } previous) return false;
-            at = previous.Result;
-        }
-
-        return true;
-    }
-
-    private static bool Contradict(ExecutionResult one, ExecutionResult other) =>
-        one.BlockId == other.BlockId && (one.Start != other.Start || one.End != other.End);
 }

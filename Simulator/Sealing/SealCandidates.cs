@@ -75,7 +75,7 @@ internal sealed class SealCandidates
             || !Roster.May(receipt.Executor, Role.Execution, executed.Block.State)) return;
         if (Results.Find(result.Id) is { } known)
         {
-            known.AddReceipt(receipt);
+            AddReceipt(known, receipt);
         }
         else if (Results.Find(result.PreviousId) is not { } previous)
         {
@@ -83,16 +83,21 @@ internal sealed class SealCandidates
         }
         else if (PayloadRules.Follows(result, previous.Result, executed.Block))
         {
-            Results.Add(result).AddReceipt(receipt);
+            AddReceipt(Results.Add(result), receipt);
             foreach (ExecutionReceipt next in pending.Take(result.Id).Items()) arrived.Enqueue(next);
         }
+    }
+
+    private void AddReceipt(KnownResult known, ExecutionReceipt receipt)
+    {
+        if (Results.TryAddReceipt(known, receipt) && known.IsCandidate) Suppressor.Review(known.Height);
     }
 
     /// <summary>An approval has come.</summary>
     public void Receive(ResultApproval approval, Effects into)
     {
         if (roster.RoleOf(approval.Approver) != Role.Verification) return;
-        if (Results.Find(approval.ResultId) is { Incorporations.Count: > 0 } known) Count(known, approval, into);
+        if (Results.Find(approval.ResultId) is { Incorporations.IsEmpty: false } known) Count(known, approval, into);
         else cache.Add(approval);
     }
 
@@ -103,14 +108,14 @@ internal sealed class SealCandidates
         {
             if (receipt.Result.Height <= Sealed) continue;
             KnownResult known = Results.Find(receipt.Result.Id) ?? Results.Add(receipt.Result);
-            known.AddReceipt(receipt);
+            AddReceipt(known, receipt);
             if (known.Include(block) && known.On(block) is null) Incorporate(known, block, into);
             if (pending.Count == 0) continue;
             foreach (ExecutionReceipt next in pending.Take(receipt.Result.Id)) arrived.Enqueue(next);
             TakeArrived();
         }
 
-        foreach (IncorporatedResult incorporated in (block.Parent?.Incorporated).Items())
+        foreach (IncorporatedResult incorporated in block.Parent is { } parent ? parent.Incorporated : [])
         {
             if (incorporated.IsAssigned) continue;
             if (!assignments.ArePossible(incorporated.Of.Result))
@@ -137,8 +142,8 @@ internal sealed class SealCandidates
     private void Incorporate(KnownResult known, TreeBlock block, Effects into)
     {
         var incorporated = new IncorporatedResult(known, block, spec.RequiredApprovals);
-        known.Incorporations.Add(incorporated);
-        block.Incorporated.Add(incorporated);
+        known.AddIncorporation(incorporated);
+        block.Add(incorporated);
         if (cache.Take(known.Result.Id) is not { } cached) return;
         foreach (ResultApproval approval in cached.Items()) Count(known, approval, into);
     }
@@ -147,7 +152,7 @@ internal sealed class SealCandidates
     {
         if (known.IsApprovedBy(approval.Chunk, approval.Approver)) return;
         known.AddApproval(approval.Chunk, approval.Approver);
-        foreach (IncorporatedResult incorporated in known.Incorporations.Items())
+        foreach (IncorporatedResult incorporated in known.Incorporations)
         {
             bool was = incorporated.IsApproved;
             incorporated.Count(approval.Chunk, approval.Approver);
@@ -184,7 +189,7 @@ internal sealed class SealCandidates
         for (ulong above = 1; above <= heights; above++)
         {
             foreach (KnownResult known in Results.At(new Height(Sealed.Value + above)))
-                foreach (IncorporatedResult incorporated in known.Incorporations.Items())
+                foreach (IncorporatedResult incorporated in known.Incorporations)
                 {
                     if (incorporated.IsSealable || !incorporated.Block.IsFinal
                         || incorporated.Block.Height.Value + spec.EmergencyAfterIncorporated > finalized) continue;

@@ -72,6 +72,10 @@ public sealed record SealingSpec
     /// <summary>The longest time between two requests about a chunk (engine/consensus/sealing/core.go).</summary>
     public SimDuration LongestBlackout { get; init; } = SimDuration.FromSeconds(30);
 
+    /// <summary>Whether no approval request is suspended, as in flow-go. A sealing stall then takes quadratic time.
+    /// </summary>
+    public bool RepeatsAllRequests { get; init; }
+
     /// <summary>Receipts are asked for when as many finalized heights as this are unsealed, or more
     /// (engine/consensus/matching/core.go: SealingThreshold).</summary>
     public ulong ReceiptRequestThreshold { get; init; } = 10;

@@ -1,0 +1,31 @@
+using System.Diagnostics.CodeAnalysis;
+
+namespace FlowSim.Chain;
+
+/// <summary>A priority queue by height, then by insertion, for items that come in nearly ascending order.</summary>
+internal sealed class HeightQueue<T>
+{
+    private (Height Height, T Item)[] ring = new (Height, T)[16];
+    private int first;
+    private int count;
+
+    public void Add(Height height, T item)
+    {
+        if (count == ring.Length) (ring, first) = ([.. ring[first..], .. ring[..first], .. new (Height, T)[count]], 0);
+        int place = count++;
+        for (; place > 0 && At(place - 1).Height > height; place--) At(place) = At(place - 1);
+        At(place) = (height, item);
+    }
+
+    /// <summary>Removes the lowest item, if it is below a height.</summary>
+    public bool TryTakeBelow(Height height, [MaybeNullWhen(false)] out T item)
+    {
+        item = ring[first].Item;
+        if (count == 0 || ring[first].Height >= height) return false;
+        ring[first] = default;
+        (first, count) = ((first + 1) & (ring.Length - 1), count - 1);
+        return true;
+    }
+
+    private ref (Height Height, T Item) At(int place) => ref ring[(first + place) & (ring.Length - 1)];
+}

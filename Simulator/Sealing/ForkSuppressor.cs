@@ -1,0 +1,116 @@
+namespace FlowSim.Sealing;
+
+/// <summary>Two seals for one block that contradict each other, both with what an honest seal needs.</summary>
+public sealed record ExecutionForkEvidence(Seal Seal, Seal Other);
+
+/// <summary>Looks for execution forks among the seals that could be made.</summary>
+/// <remarks>
+/// flow-go module/mempool/consensus/exec_fork_suppressor.go. Seals contradict each other when their results start or
+/// end in different states. It looks only when somebody asks for a seal.
+/// </remarks>
+internal sealed class ForkSuppressor(SealingSpec spec, ResultTree results)
+{
+    /// <summary>The conflicts by height: in a long stall, a scan at every block would take quadratic time.</summary>
+    private readonly Dictionary<Height, List<Conflict>> byHeight = [];
+    private readonly HeightQueue<Height> heights = new();
+
+    /// <summary>Those whose results have enough receipts to be an execution fork, in the order of their discovery.
+    /// </summary>
+    private readonly List<Conflict> contested = [];
+
+    private long discovered;
+
+    /// <summary>Whether there is anything to look at.</summary>
+    public bool IsIdle => contested.Count == 0;
+
+    /// <summary>A seal for a result has become possible.</summary>
+    public void Add(KnownResult candidate)
+    {
+        foreach (KnownResult other in results.At(candidate.Height))
+        {
+            if (other == candidate || !other.IsCandidate || !Contradict(candidate.Result, other.Result)) continue;
+            if (byHeight.TryAdd(candidate.Height, [])) heights.Add(candidate.Height, candidate.Height);
+            byHeight[candidate.Height].Add(new Conflict(other, candidate, discovered++));
+        }
+
+        Review(candidate.Height);
+    }
+
+    /// <summary>A result of a height has a new rival or a new receipt.</summary>
+    public void Review(Height height)
+    {
+        if (byHeight.Count == 0) return;
+        foreach (Conflict conflict in byHeight.GetValueOrDefault(height).Items())
+        {
+            if (conflict.IsContested || !Counts(conflict.One) || !Counts(conflict.Other)) continue;
+            conflict.IsContested = true;
+            int place = contested.Count;
+            while (place > 0 && contested[place - 1].Order > conflict.Order) place--;
+            contested.Insert(place, conflict);
+        }
+    }
+
+    /// <summary>The first contradiction among the seals that somebody asks for; null if there is none.</summary>
+    /// <param name="isAskedFor">Which incorporated results are looked up.</param>
+    /// <param name="lastFinal">The last final seal.</param>
+    /// <param name="height">The only height of those results; null if they may have any.</param>
+    public ExecutionForkEvidence? Find(Predicate<IncorporatedResult> isAskedFor, Seal lastFinal, Height? height)
+    {
+        foreach ((KnownResult one, KnownResult other, _) in
+            (height is { } only ? byHeight.GetValueOrDefault(only) : contested).Items())
+        {
+            if (((IsOffered(one, isAskedFor) && Counts(other)) || (IsOffered(other, isAskedFor) && Counts(one)))
+                && IsGrounded(one, lastFinal) && IsGrounded(other, lastFinal))
+                return new ExecutionForkEvidence(one.Seal, other.Seal);
+        }
+
+        return null;
+    }
+
+    /// <summary>Forgets blocks below a sealed height: a conflict at that height can still be found.</summary>
+    public void Prune(Height lastSealed)
+    {
+        int before = byHeight.Count;
+        while (heights.TryTakeBelow(lastSealed, out Height height)) byHeight.Remove(height);
+        if (byHeight.Count == before) return;
+        for (int i = contested.Count - 1; i >= 0; i--)
+            if (contested[i].One.Height < lastSealed) contested.RemoveAt(i);
+    }
+
+    private bool IsOffered(KnownResult result, Predicate<IncorporatedResult> isAskedFor)
+    {
+        if (result.Receipts.Count < spec.RequiredExecutors) return false;
+        foreach (IncorporatedResult incorporation in result.Incorporations)
+        {
+            if (incorporation.IsSealable && isAskedFor(incorporation)) return true;
+        }
+
+        return false;
+    }
+
+    private bool Counts(KnownResult result) =>
+        spec.ForkRule == ForkRule.PreFix || result.Receipts.Count >= spec.RequiredExecutors;
+
+    /// <summary>Whether a result counts as approved although one that it builds on may not be.</summary>
+    private bool IsGrounded(KnownResult result, Seal lastFinal)
+    {
+        if (spec.DescendantApproval) return true;
+        ExecutionResult at = result.Result;
+        while (at.PreviousId != lastFinal.Result.Id && at.PreviousId != lastFinal.Result.PreviousId)
+        {
+            if (results.Find(at.PreviousId) is not { IsCandidate: true } previous) return false;
+            at = previous.Result;
+        }
+
+        return true;
+    }
+
+    private static bool Contradict(ExecutionResult one, ExecutionResult other) =>
+        one.BlockId == other.BlockId && (one.Start != other.Start || one.End != other.End);
+
+    /// <summary>Two candidates for a seal that contradict each other.</summary>
+    private sealed record Conflict(KnownResult One, KnownResult Other, long Order)
+    {
+        public bool IsContested { get; set; }
+    }
+}

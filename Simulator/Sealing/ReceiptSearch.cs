@@ -1,0 +1,95 @@
+namespace FlowSim.Sealing;
+
+/// <summary>Finds the receipts for a leader's block, breadth first from the last sealed result: a result comes after
+/// the one it builds on (module/builder/consensus/builder.go).</summary>
+/// <remarks>In a sealing stall, nearly all unsealed results have all their receipts in finalized blocks. The search
+/// keeps its order of the finalized heights from one block to the next, and looks only at the other results, so that a
+/// stall takes linear time.</remarks>
+internal sealed class ReceiptSearch(SealingSpec spec, BlockTree tree, PayloadRules rules, ResultTree results)
+{
+    /// <summary>The results in the order of the search. Between searches, only those of finalized blocks.</summary>
+    private readonly List<KnownResult> visited = [];
+
+    /// <summary>Those of them that are not <see cref="KnownResult.IsSettled"/>.</summary>
+    private readonly List<KnownResult> open = [];
+
+    private long visits;
+
+    /// <summary>The receipts that a child of a block may include.</summary>
+    public List<ExecutionReceipt> Above(TreeBlock parent)
+    {
+        List<ExecutionReceipt> chosen = [];
+        if (results.Find(parent.LastSeal.Result.Id) is not { } lastSealed) return chosen;
+        Resume(lastSealed);
+        for (int next = FirstFrom(visited[^1].Height); next < visited.Count; next++)
+        {
+            foreach (KnownResult child in visited[next].Children)
+                if (child.IsSettled || rules.IsUnsealedOn(child.Result, parent)) Visit(child);
+        }
+
+        for (int i = 0; i < open.Count && chosen.Count < spec.MaxReceipts; i++) Choose(open[i], parent, chosen);
+        open.RemoveAll(static result => result.IsSettled);
+        Drop(FirstFrom(tree.Finalized.Height.Next), visited.Count);
+        return chosen;
+    }
+
+    /// <summary>Takes in what has changed since the last search, and drops what was sealed.</summary>
+    private void Resume(KnownResult lastSealed)
+    {
+        Drop(FirstFrom(results.LowestAdded), visited.Count);
+        int below = 0;
+        while (below < visited.Count && visited[below].Height < lastSealed.Height) below++;
+        Drop(0, below);
+
+        // The higher results are known to descend from the sealed one only if it had no rival.
+        if (visited.Count == 0 || visited[0] != lastSealed
+            || (visited.Count > 1 && visited[1].Height == lastSealed.Height))
+        {
+            Drop(0, visited.Count);
+            visited.Add(lastSealed);
+        }
+
+        lastSealed.SearchOrder = 0;
+        open.RemoveAll(static result => result.SearchOrder == 0);
+        if (results.Reopened.Count > 0)
+        {
+            open.AddRange(results.Reopened.FindAll(static result => result.SearchOrder > 0));
+            open.Sort(static (one, other) => one.SearchOrder.CompareTo(other.SearchOrder));
+        }
+
+        results.ForgetChanges();
+    }
+
+    private void Visit(KnownResult result)
+    {
+        result.SearchOrder = ++visits;
+        visited.Add(result);
+        if (!result.IsSettled) open.Add(result);
+    }
+
+    private void Choose(KnownResult result, TreeBlock parent, List<ExecutionReceipt> chosen)
+    {
+        bool isSettled = result.Height <= tree.Finalized.Height;
+        foreach (ExecutionReceipt receipt in result.Receipts.Items())
+        {
+            if (result.IsIncludedOn(tree.Finalized, receipt)) continue;
+            isSettled = false;
+            if (chosen.Count < spec.MaxReceipts && !result.IsIncludedOn(parent, receipt)) chosen.Add(receipt);
+        }
+
+        result.IsSettled = isSettled;
+    }
+
+    private void Drop(int from, int to)
+    {
+        for (int i = from; i < to; i++) visited[i].SearchOrder = 0;
+        visited.RemoveRange(from, to - from);
+    }
+
+    private int FirstFrom(Height height)
+    {
+        int first = visited.Count;
+        while (first > 0 && visited[first - 1].Height >= height) first--;
+        return first;
+    }
+}
