@@ -176,9 +176,14 @@ internal sealed class Boot
     private int Readers()
     {
         int readers = 0;
-        for (int node = 0; node < spec.Nodes.Count; node++) readers += joining?.IsLater(node) == true ? 0 : 1;
+        for (int node = 0; node < spec.Nodes.Count; node++)
+            readers += joining?.IsLater(node) == true || Orders.IsGone(node, SimTime.Zero, spec) ? 0 : 1;
         foreach (NodeFault fault in spec.NodeFaults)
-            if (fault.Effect.Loses == DiskLoss.Everything) readers += fault.Nodes.Members.Length;
+        {
+            if (fault.Effect.Loses == DiskLoss.Everything && fault.During.Until != SimTime.Never)
+                readers += fault.Nodes.Members.Length;
+        }
+
         return readers;
     }
 }

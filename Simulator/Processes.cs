@@ -82,6 +82,7 @@ internal sealed class Processes
             case Order.Stop stop:
                 startUps?.End(node);
                 if (fleet.IsUp(node)) Stop(now, node, stop.Cause);
+                if (Orders.IsGone(node, now, spec)) fleet.ChainOf(node)?.Discard();
                 break;
             case Order.Freeze freeze:
                 fleet.Freeze(node, freeze.Until);
@@ -303,6 +304,12 @@ internal static class Orders
 
         return false;
     }
+
+    /// <summary>Whether a fault keeps a node down from an instant to the end, and nobody copies its disk.</summary>
+    public static bool IsGone(int node, SimTime at, RunSpec spec) => IsHeldDown(node, at, spec.NodeFaults)
+        && spec.NodeFaults.All(fault => !fault.Effect.IsDown || !fault.Nodes.Contains(node)
+            || fault.During.Until == SimTime.Never || fault.During.Until < at)
+        && spec.Upgrade?.Acts.Any(act => act is OperatorAct.CopyDisk copy && copy.From == node) != true;
 
     private static void Schedule(Agenda agenda, int node, NodeFault fault)
     {

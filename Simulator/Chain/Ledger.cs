@@ -10,6 +10,7 @@ public sealed class Ledger(Archive archive)
 {
     private List<Message.Proposal>? branch;
     private Height branchStart;
+    private bool isDiscarded;
 
     /// <summary>The ledger of a node that starts from a block which others have finalized.</summary>
     public Ledger(Archive archive, Height from)
@@ -26,15 +27,24 @@ public sealed class Ledger(Archive archive)
     private Height Common => branch is null ? Height : new Height(branchStart.Value - 1);
 
     /// <summary>The same chain for another disk, which goes on by itself.</summary>
-    public Ledger Copy() => new(archive, Common)
+    public Ledger Copy()
     {
-        Height = Height,
-        branch = branch is null ? null : [.. branch],
-        branchStart = branchStart,
-    };
+        if (!isDiscarded) archive.Admit(Common);
+        return new Ledger(archive)
+        {
+            Height = Height,
+            branch = branch is null ? null : [.. branch],
+            branchStart = branchStart,
+            isDiscarded = isDiscarded,
+        };
+    }
 
-    /// <summary>The node has lost it: nothing is kept on its account any longer.</summary>
-    public void Discard() => archive.Release(Common);
+    /// <summary>The node has lost it or will never start again: nothing is kept on its account any longer.</summary>
+    public void Discard()
+    {
+        if (!isDiscarded) archive.Release(Common);
+        isDiscarded = true;
+    }
 
     /// <summary>Appends the next finalized block.</summary>
     public void Append(Message.Proposal proposal)
