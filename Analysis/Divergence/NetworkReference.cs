@@ -149,7 +149,22 @@ internal sealed class NetworkReference
         public SortedList<int, int> Members { get; } = [];
 
         /// <summary>The rules that most of them used; on a tie, the older ones.</summary>
-        public int Rules => Members.Values.CountBy(rules => rules).MinBy(same => (-same.Value, same.Key)).Key;
+        public int Rules
+        {
+            get
+            {
+                (int most, int chosen) = (0, 0);
+                for (int i = 0; i < Members.Count; i++)
+                {
+                    (int rules, int count) = (Members.GetValueAtIndex(i), 0);
+                    for (int k = i; k < Members.Count; k++) count += Members.GetValueAtIndex(k) == rules ? 1 : 0;
+                    if (count > most || (count == most && rules < chosen)) (most, chosen) = (count, rules);
+                    if (2 * most > Members.Count) break;
+                }
+
+                return chosen;
+            }
+        }
     }
 
     /// <summary>The heights at which the network applied an image's rules, or newer ones.</summary>

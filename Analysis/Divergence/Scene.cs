@@ -10,6 +10,7 @@ public sealed class Scene
 {
     private static readonly SimDuration Grace = SimDuration.FromSeconds(60);
 
+    private readonly Role[] roles;
     private readonly bool[] isUp;
     private readonly int[] images;
     private readonly Dictionary<SpecifiedChange, Progress> progress = [];
@@ -19,6 +20,7 @@ public sealed class Scene
     {
         Run = run;
         specification = Specification.Of(run);
+        roles = [.. run.Nodes.Select(node => node.Role)];
         isUp = new bool[run.Nodes.Count];
         images = new int[run.Nodes.Count];
         for (int node = 0; node < images.Length && node < run.Upgrade!.Initial.Count; node++)
@@ -56,7 +58,7 @@ public sealed class Scene
     /// <summary>Version boundaries whose announcement is sealed, as last heard.</summary>
     public IReadOnlyList<VersionBoundary> Boundaries { get; private set; } = [];
 
-    public Role RoleOf(int node) => Run.Nodes[node].Role;
+    public Role RoleOf(int node) => roles[node];
 
     public bool IsUp(int node) => isUp[node];
 

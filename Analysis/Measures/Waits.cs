@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Measures;
@@ -83,7 +84,7 @@ public sealed class WaitingTimes
     private const double PerSecond = 1000;
 
     /// <summary>By how much the number of ranges changes at a wait, in milliseconds.</summary>
-    private readonly SortedDictionary<long, int> changes = [];
+    private readonly Dictionary<long, int> changes = [];
     private long total;
     private long shortestOpen = long.MaxValue;
 
@@ -112,7 +113,7 @@ public sealed class WaitingTimes
     {
         double rank = q * total;
         (long below, long from, int ranges) = (0, 0, 0);
-        foreach ((long at, int change) in changes)
+        foreach ((long at, int change) in Ascending())
         {
             long here = ranges * (at - from);
             if (here > 0 && below + here >= rank)
@@ -133,7 +134,7 @@ public sealed class WaitingTimes
     {
         List<int> found = [];
         (long below, long from, int ranges) = (0, 0, 0);
-        foreach ((long at, int change) in changes)
+        foreach ((long at, int change) in Ascending())
         {
             long here = ranges * (at - from);
             while (here > 0 && found.Count < shares.Count && below + here >= shares[found.Count] * total)
@@ -156,7 +157,7 @@ public sealed class WaitingTimes
         if (total == 0) return null;
         long limit = wait.Nanoseconds / SimDuration.NanosecondsPerMillisecond;
         (long beyond, long from, int ranges) = (0, 0, 0);
-        foreach ((long at, int change) in changes)
+        foreach ((long at, int change) in Ascending())
         {
             beyond += ranges * Math.Max(0, at - Math.Max(from, limit));
             (from, ranges) = (at, ranges + change);
@@ -165,10 +166,10 @@ public sealed class WaitingTimes
         return new Bounded(beyond / (double)total, shortestOpen < limit ? Bound.AtLeast : Bound.None);
     }
 
+    private IEnumerable<KeyValuePair<long, int>> Ascending() => changes.OrderBy(change => change.Key);
+
     private void Change(long wait, int by)
     {
-        int sum = changes.GetValueOrDefault(wait) + by;
-        if (sum == 0) changes.Remove(wait);
-        else changes[wait] = sum;
+        if ((CollectionsMarshal.GetValueRefOrAddDefault(changes, wait, out _) += by) == 0) changes.Remove(wait);
     }
 }

@@ -5,6 +5,10 @@ namespace FlowSim.Chain;
 /// <summary>A set of nodes as one bit each. A mutable struct; the default is empty.</summary>
 internal struct NodeBits
 {
+    /// <summary>The word of the first member is kept inline: the nodes of a role are neighbours, and often share it.
+    /// </summary>
+    private ulong near;
+    private int nearWord;
     private ulong[]? words;
 
     public static NodeBits Of(IReadOnlyList<NodeId> nodes)
@@ -15,18 +19,20 @@ internal struct NodeBits
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public readonly bool Contains(NodeId node) => words is { } all && node.Index >> 6 is var word
-        && unchecked((uint)word < (uint)all.Length) && (all[word] >> node.Index & 1) != 0;
+    public readonly bool Contains(NodeId node) => node.Index >> 6 is var word && word == nearWord
+        ? (near >> node.Index & 1) != 0
+        : words is { } all && unchecked((uint)word < (uint)all.Length) && (all[word] >> node.Index & 1) != 0;
 
     /// <summary>Adds a node; false if it was there.</summary>
     public bool Add(NodeId node)
     {
         int word = node.Index >> 6;
-        if (words is null) words = new ulong[word + 3];
-        else if (word >= words.Length) Array.Resize(ref words, word + 3);
-        ulong before = words[word];
-        return (words[word] = before | (1UL << node.Index)) != before;
+        if (near == 0) nearWord = word;
+        if (word != nearWord && !(word < words?.Length)) Array.Resize(ref words, word + 3);
+        ref ulong bits = ref word == nearWord ? ref near : ref words![word];
+        ulong before = bits;
+        return (bits |= 1UL << node.Index) != before;
     }
 
-    public readonly NodeBits Copy() => new() { words = words is null ? null : [.. words] };
+    public readonly NodeBits Copy() => this with { words = words is null ? null : [.. words] };
 }

@@ -7,14 +7,23 @@ namespace FlowSim.Chain;
 public sealed class NoticeTable<T>(IReadOnlyList<T> listeners, Func<int, Type, bool> hears)
 {
     private readonly T[]?[] frequent = new T[]?[FrequentNotices.Count];
-    private readonly Dictionary<Type, T[]> rare = [];
+    private (Type Type, T[] Listeners)[] rare = [];
 
     /// <summary>The listeners of a notice.</summary>
     public T[] For(Notice notice) => FrequentNotices.IndexOf(notice) is var index and >= 0
         ? frequent[index] ??= Select(notice.GetType())
         : ForRare(notice.GetType());
 
-    private T[] ForRare(Type type) => rare.TryGetValue(type, out T[]? known) ? known : rare[type] = Select(type);
+    /// <remarks>A type moves ahead at each use, so the scan is short.</remarks>
+    private T[] ForRare(Type type)
+    {
+        int place = 0;
+        while (place < rare.Length && !ReferenceEquals(rare[place].Type, type)) place++;
+        if (place == rare.Length) rare = [.. rare, (type, Select(type))];
+        T[] found = rare[place].Listeners;
+        if (place > 3) (rare[place - 1], rare[place]) = (rare[place], rare[place - 1]);
+        return found;
+    }
 
     private T[] Select(Type type) => [.. listeners.Where((_, index) => hears(index, type))];
 }

@@ -178,30 +178,35 @@ internal sealed record ExecutionDisk(
 internal sealed class ContractHistory(ulong heights, IReadOnlyList<ContractHistory.Entry> written)
 {
     private readonly Queue<Entry> entries = new(written);
-    private readonly Dictionary<BlockId, ContractState> byBlock = Index(written);
+
+    /// <summary>Made for the first question, as most processes get none.</summary>
+    private Dictionary<BlockId, ContractState>? byBlock;
 
     /// <summary>The contracts after a block; null when they are not kept.</summary>
-    public ContractState? Find(BlockId id) => byBlock.GetValueOrDefault(id);
+    public ContractState? Find(BlockId id) => (byBlock ??= Index(entries)).GetValueOrDefault(id);
 
     /// <summary>Keeps the contracts after a finalized block that goes out of the plan; heights rise.</summary>
     public void Add(PlannedBlock past)
     {
         if (!past.IsFinalized || past.Result?.Contracts is not { } contracts) return;
         entries.Enqueue(new Entry(past.Block.Id, past.Block.Height, contracts));
-        byBlock.Add(past.Block.Id, contracts);
+        byBlock?.Add(past.Block.Id, contracts);
     }
 
     /// <summary>Lets go of what lies too far below a sealed height.</summary>
     public void Prune(ulong sealedHeight)
     {
         while (entries.TryPeek(out Entry oldest) && oldest.Height.Value + heights < sealedHeight)
-            byBlock.Remove(entries.Dequeue().Block);
+        {
+            entries.Dequeue();
+            byBlock?.Remove(oldest.Block);
+        }
     }
 
     /// <summary>All of it, ascending.</summary>
     public IReadOnlyList<Entry> Written() => entries.ToArray();
 
-    private static Dictionary<BlockId, ContractState> Index(IReadOnlyList<Entry> written)
+    private static Dictionary<BlockId, ContractState> Index(Queue<Entry> written)
     {
         Dictionary<BlockId, ContractState> index = [];
         foreach (Entry entry in written) index.Add(entry.Block, entry.Contracts);

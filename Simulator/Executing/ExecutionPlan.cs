@@ -6,7 +6,7 @@ namespace FlowSim.Executing;
 internal sealed class ExecutionPlan
 {
     private readonly ulong threshold;
-    private readonly PriorityQueue<PlannedBlock, ulong> byHeight = new();
+    private readonly HeightQueue<PlannedBlock> byHeight = new();
     private readonly Queue<PlannedBlock> ready = new();
     private readonly Queue<PlannedBlock> finalized = new();
     private readonly Queue<PlannedBlock> unloadedFinalized = new();
@@ -90,7 +90,7 @@ internal sealed class ExecutionPlan
     public void Complete(PlannedBlock planned, ExecutionResult result)
     {
         planned.Result = result;
-        foreach (PlannedBlock child in planned.Children.Items()) Consider(child);
+        foreach (PlannedBlock child in planned.Children) Consider(child);
         Advance();
     }
 
@@ -98,8 +98,7 @@ internal sealed class ExecutionPlan
     /// <returns>The forgotten one; null when there is none left.</returns>
     public PlannedBlock? Prune(ulong below)
     {
-        if (!byHeight.TryPeek(out PlannedBlock? lowest, out ulong height) || height >= below) return null;
-        byHeight.Dequeue();
+        if (!byHeight.TryTakeBelow(new Height(below), out PlannedBlock? lowest)) return null;
         blocks.Remove(lowest.Block.Id.Value);
         lowest.IsDropped = true;
         return lowest;
@@ -143,7 +142,7 @@ internal sealed class ExecutionPlan
     {
         var planned = new PlannedBlock(block, added++);
         blocks.At(block.Id.Value) = planned;
-        byHeight.Enqueue(planned, block.Height.Value);
+        byHeight.Add(block.Height, planned);
         return planned;
     }
 
@@ -159,7 +158,7 @@ internal sealed class ExecutionPlan
 /// <param name="order">Counts the blocks in the order in which the node heard of them.</param>
 internal sealed class PlannedBlock(Block block, long order)
 {
-    private List<PlannedBlock>? children;
+    private Few<PlannedBlock> children;
 
     public Block Block { get; } = block;
 
@@ -184,7 +183,7 @@ internal sealed class PlannedBlock(Block block, long order)
     /// <summary>What executing it came to; null until then.</summary>
     public ExecutionResult? Result { get; set; }
 
-    public IReadOnlyList<PlannedBlock> Children => children ?? [];
+    public ReadOnlySpan<PlannedBlock> Children => children.Items;
 
-    public void Add(PlannedBlock child) => (children ??= []).Add(child);
+    public void Add(PlannedBlock child) => children.Add(child);
 }

@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Numerics;
+using System.Runtime.CompilerServices;
 
 namespace FlowSim.Kernel;
 
@@ -98,7 +99,6 @@ public sealed class ChaCha20
     private const int BlockBytes = 64;
 
     private readonly uint[] state = new uint[16];
-    private readonly uint[] working = new uint[16];
     private readonly byte[] block = new byte[BlockBytes];
     private int used = BlockBytes;
 
@@ -131,38 +131,35 @@ public sealed class ChaCha20
 
     private void NextBlock()
     {
-        state.CopyTo(working, 0);
+        Span<uint> w = stackalloc uint[16];
+        state.CopyTo(w);
         for (int i = 0; i < 10; i++)
         {
-            Quarter(0, 4, 8, 12);
-            Quarter(1, 5, 9, 13);
-            Quarter(2, 6, 10, 14);
-            Quarter(3, 7, 11, 15);
-            Quarter(0, 5, 10, 15);
-            Quarter(1, 6, 11, 12);
-            Quarter(2, 7, 8, 13);
-            Quarter(3, 4, 9, 14);
+            Quarter(ref w[0], ref w[4], ref w[8], ref w[12]);
+            Quarter(ref w[1], ref w[5], ref w[9], ref w[13]);
+            Quarter(ref w[2], ref w[6], ref w[10], ref w[14]);
+            Quarter(ref w[3], ref w[7], ref w[11], ref w[15]);
+            Quarter(ref w[0], ref w[5], ref w[10], ref w[15]);
+            Quarter(ref w[1], ref w[6], ref w[11], ref w[12]);
+            Quarter(ref w[2], ref w[7], ref w[8], ref w[13]);
+            Quarter(ref w[3], ref w[4], ref w[9], ref w[14]);
         }
 
         for (int i = 0; i < 16; i++)
-            BinaryPrimitives.WriteUInt32LittleEndian(block.AsSpan(4 * i), unchecked(working[i] + state[i]));
+            BinaryPrimitives.WriteUInt32LittleEndian(block.AsSpan(4 * i), unchecked(w[i] + state[i]));
         state[12]++;
         used = 0;
     }
 
-    private void Quarter(int a, int b, int c, int d)
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static void Quarter(ref uint a, ref uint b, ref uint c, ref uint d)
     {
-        uint[] w = working;
         unchecked
         {
-            w[a] += w[b];
-            w[d] = BitOperations.RotateLeft(w[d] ^ w[a], 16);
-            w[c] += w[d];
-            w[b] = BitOperations.RotateLeft(w[b] ^ w[c], 12);
-            w[a] += w[b];
-            w[d] = BitOperations.RotateLeft(w[d] ^ w[a], 8);
-            w[c] += w[d];
-            w[b] = BitOperations.RotateLeft(w[b] ^ w[c], 7);
+            d = BitOperations.RotateLeft(d ^ (a += b), 16);
+            b = BitOperations.RotateLeft(b ^ (c += d), 12);
+            d = BitOperations.RotateLeft(d ^ (a += b), 8);
+            b = BitOperations.RotateLeft(b ^ (c += d), 7);
         }
     }
 }
@@ -273,45 +270,50 @@ internal static class KeccakPermutation
     public static void Apply(Span<ulong> state)
     {
         Span<ulong> scratch = stackalloc ulong[25];
-        for (int round = 0; round < Rounds; round++)
+        for (int round = 0; round < Rounds; round += 2)
         {
-            Theta(state);
-            RhoAndPi(state, scratch);
-            Chi(scratch, state);
-            state[0] ^= Constants[round];
+            Round(state, scratch, Constants[round]);
+            Round(scratch, state, Constants[round + 1]);
         }
     }
 
-    private static void Theta(Span<ulong> a)
+    /// <summary>Theta, then rho and pi by the order and rotation of the arguments, then chi and iota.</summary>
+    private static void Round(ReadOnlySpan<ulong> a, Span<ulong> b, ulong constant)
     {
-        Span<ulong> column = stackalloc ulong[5];
-        for (int x = 0; x < 5; x++) column[x] = a[x] ^ a[x + 5] ^ a[x + 10] ^ a[x + 15] ^ a[x + 20];
-        for (int x = 0; x < 5; x++)
-        {
-            ulong d = column[(x + 4) % 5] ^ BitOperations.RotateLeft(column[(x + 1) % 5], 1);
-            for (int y = 0; y < 25; y += 5) a[x + y] ^= d;
-        }
+        a = a[..25];
+        b = b[..25];
+        (ulong c0, ulong c1, ulong c2) = (Column(a, 0), Column(a, 1), Column(a, 2));
+        (ulong c3, ulong c4) = (Column(a, 3), Column(a, 4));
+        (ulong d0, ulong d1, ulong d2) = (c4 ^ Rotate(c1, 1), c0 ^ Rotate(c2, 1), c1 ^ Rotate(c3, 1));
+        (ulong d3, ulong d4) = (c2 ^ Rotate(c4, 1), c3 ^ Rotate(c0, 1));
+        Chi(b[0..], a[0] ^ d0, Rotate(a[6] ^ d1, 44), Rotate(a[12] ^ d2, 43),
+            Rotate(a[18] ^ d3, 21), Rotate(a[24] ^ d4, 14));
+        Chi(b[5..], Rotate(a[3] ^ d3, 28), Rotate(a[9] ^ d4, 20), Rotate(a[10] ^ d0, 3),
+            Rotate(a[16] ^ d1, 45), Rotate(a[22] ^ d2, 61));
+        Chi(b[10..], Rotate(a[1] ^ d1, 1), Rotate(a[7] ^ d2, 6), Rotate(a[13] ^ d3, 25),
+            Rotate(a[19] ^ d4, 8), Rotate(a[20] ^ d0, 18));
+        Chi(b[15..], Rotate(a[4] ^ d4, 27), Rotate(a[5] ^ d0, 36), Rotate(a[11] ^ d1, 10),
+            Rotate(a[17] ^ d2, 15), Rotate(a[23] ^ d3, 56));
+        Chi(b[20..], Rotate(a[2] ^ d2, 62), Rotate(a[8] ^ d3, 55), Rotate(a[14] ^ d4, 39),
+            Rotate(a[15] ^ d0, 41), Rotate(a[21] ^ d1, 2));
+        b[0] ^= constant;
     }
 
-    private static void RhoAndPi(ReadOnlySpan<ulong> a, Span<ulong> b)
-    {
-        b[0] = a[0];
-        int x = 1;
-        int y = 0;
-        for (int t = 0; t < 24; t++)
-        {
-            int turned = (2 * x + 3 * y) % 5;
-            b[y + 5 * turned] = BitOperations.RotateLeft(a[x + 5 * y], (t + 1) * (t + 2) / 2 % 64);
-            x = y;
-            y = turned;
-        }
-    }
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static ulong Rotate(ulong word, int bits) => BitOperations.RotateLeft(word, bits);
 
-    private static void Chi(ReadOnlySpan<ulong> b, Span<ulong> a)
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static ulong Column(ReadOnlySpan<ulong> a, int x) =>
+        unchecked(a[x] ^ a[x + 5] ^ a[x + 10] ^ a[x + 15] ^ a[x + 20]);
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static void Chi(Span<ulong> row, ulong b0, ulong b1, ulong b2, ulong b3, ulong b4)
     {
-        for (int y = 0; y < 25; y += 5)
-            for (int x = 0; x < 5; x++)
-                a[x + y] = b[x + y] ^ (~b[(x + 1) % 5 + y] & b[(x + 2) % 5 + y]);
+        row[0] = b0 ^ (~b1 & b2);
+        row[1] = b1 ^ (~b2 & b3);
+        row[2] = b2 ^ (~b3 & b4);
+        row[3] = b3 ^ (~b4 & b0);
+        row[4] = b4 ^ (~b0 & b1);
     }
 
     private static ulong[] RoundConstants()

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace FlowSim.Network;
 
 /// <summary>The priority queue of a route search: members by arrival time, then by position.</summary>
@@ -24,6 +26,7 @@ internal sealed class Frontier
     private int end;
     private int current = -1;
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void Add(long time, int member)
     {
         long key = (Math.Min(time, LatestTime) << MemberBits) | (uint)member;
@@ -41,6 +44,7 @@ internal sealed class Frontier
     }
 
     /// <summary>Takes the earliest entry. An empty queue is ready for the next search.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public bool TryTake(out int member)
     {
         if (first == end && !TryOpenNextBucket())
@@ -62,8 +66,7 @@ internal sealed class Frontier
             return false;
         }
 
-        do current++;
-        while (heads[current] == 0);
+        current += 1 + heads.AsSpan(current + 1).IndexOfAnyExcept(0);
         for (int entry = heads[current]; entry != 0; entry = entries[entry].Next)
         {
             Insert(entries[entry].Key);
@@ -74,6 +77,7 @@ internal sealed class Frontier
         return true;
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void Insert(long key)
     {
         if (end == sorted.Length) Array.Resize(ref sorted, 2 * end);

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Runtime.CompilerServices;
 using FlowSim.Faults;
 
 namespace FlowSim.Network;
@@ -48,6 +49,7 @@ public sealed class Links
     internal long BaseLatency(int from, int to) => oneWay[regions[from]][regions[to]];
 
     /// <summary>The same from one node to every node.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal ReadOnlySpan<long> BaseLatenciesFrom(int from) => toNodes[regions[from]] ??= LatenciesOf(regions[from]);
 
     private long[] LatenciesOf(int region) => Array.ConvertAll(regions, other => oneWay[region][other]);

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using FlowSim.Faults;
 
 namespace FlowSim.Network;
@@ -25,6 +26,7 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, Weather weather,
     private readonly Frontier frontier = new();
     private readonly long[] times = new long[peers.Keys.Length];
     private readonly bool[] isSettled = new bool[peers.Keys.Length];
+    private readonly (int Peer, int Turn)[] faster = new (int, int)[peers.Keys.Length + 1];
     private readonly List<int> missing = [];
     private RouteQuery query;
     private Route[] routes = [];
@@ -111,30 +113,41 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, Weather weather,
             ? OnlineMembersOf(chosen)
             : query.Mesh.PeersOf(holder);
         int[] members = query.Mesh.Members;
-        long[] best = times;
+        (long[] best, (int Peer, int Turn)[] edges) = (times, faster);
         ReadOnlySpan<long> latencies = links.BaseLatenciesFrom(members[holder]);
-        (int via, long wire) = (routes[holder].Via, query.Wire);
+        (Route held, long wire, bool isCalm) = (routes[holder], query.Wire, weather.IsCalm);
 
         // Without faults, most edges are ruled out by their base latency. A fault may also shorten one.
-        long earliest = weather.IsCalm ? best[holder] + pause + hopCost : long.MinValue / 2;
-        int turn = 0;
-        foreach (int peer in targets)
+        long earliest = isCalm ? best[holder] + pause + hopCost : long.MinValue / 2;
+        (int turn, int count) = (0, 0);
+        unchecked
         {
-            turn += peer == via ? 0 : 1;
-            long latency = latencies[members[peer]];
-            if (unchecked(earliest + (turn * wire) + latency) < best[peer]) Send(holder, peer, pause, turn, latency);
+            // Which edges are faster is hard to predict, so this loop has no branch on it.
+            foreach (int peer in targets)
+            {
+                turn += peer == held.Via ? 0 : 1;
+                edges[count] = (peer, turn);
+                count += earliest + (turn * wire) + latencies[members[peer]] < best[peer] ? 1 : 0;
+            }
+
+            foreach ((int peer, int turns) in edges.AsSpan(0, count))
+            {
+                if (isSettled[peer]) continue;
+                long latency = latencies[members[peer]];
+                if (!isCalm) Send(holder, peer, pause, turns, latency);
+                else Take(peer, earliest + (turns * wire) + latency,
+                    new Route(held.Latency + latency, held.Wait + pause + hopCost, held.Turns + turns, holder), false);
+            }
         }
 
         return turn;
     }
 
+    /// <summary>Sends a copy over a link that faults may affect.</summary>
     private void Send(int holder, int peer, long pause, int turn, long latency)
     {
-        if (isSettled[peer]) return;
         long departure = times[holder] + pause + (turn * query.Wire);
-        long arrival = weather.IsCalm
-            ? departure + latency
-            : Cross(NodeOf(holder), NodeOf(peer), departure, latency, 0);
+        long arrival = Cross(NodeOf(holder), NodeOf(peer), departure, latency, 0);
         if (arrival == Unreached) return;
         ref readonly Route held = ref routes[holder];
         long wait = pause + (arrival - departure - latency) + hopCost;
@@ -187,7 +200,12 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, Weather weather,
     private void Offer(int member, Route route, bool announced)
     {
         long time = route.Duration(query.Wire);
-        if (time >= times[member]) return;
+        if (time < times[member]) Take(member, time, route, announced);
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void Take(int member, long time, in Route route, bool announced)
+    {
         (routes[member], times[member]) = (route, time);
         if (isAnnounced is not null) isAnnounced[member] = announced;
         frontier.Add(time, member);

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace FlowSim.Network;
 
 /// <summary>The GossipSub mesh of one topic: which members forward its messages to which.</summary>
@@ -81,6 +83,7 @@ internal sealed class TopicMesh
     public int PositionOf(int node) => positions[node];
 
     /// <summary>A member's mesh peers, in the order in which it sends to them.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public ReadOnlySpan<int> PeersOf(int member)
     {
         if (packedVersion != Version) Pack();
@@ -145,7 +148,9 @@ internal sealed class TopicMesh
     {
         for (int member = 0; member < edges.Length; member++) starts[member + 1] = starts[member] + edges[member].Count;
         if (packed.Length < starts[^1]) packed = new int[2 * starts[^1]];
-        for (int member = 0; member < edges.Length; member++) edges[member].CopyTo(packed, starts[member]);
+        int place = 0;
+        foreach (List<int> ofMember in edges)
+            foreach (int peer in ofMember.Items()) packed[place++] = peer;
         packedVersion = Version;
     }
 

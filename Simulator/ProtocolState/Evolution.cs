@@ -90,9 +90,10 @@ public readonly record struct SealedEvents(Height Height, IReadOnlyList<ServiceE
     public static IReadOnlyList<ServiceEvent> InOrder(IReadOnlyList<SealedEvents> seals)
     {
         if (seals.Count == 0) return [];
-        ulong lowest = seals.Min(seal => seal.Height.Value);
+        ulong lowest = ulong.MaxValue;
+        foreach (SealedEvents seal in seals.Items()) lowest = ulong.Min(lowest, seal.Height.Value);
         var ordered = new IReadOnlyList<ServiceEvent>?[seals.Count];
-        foreach ((Height height, IReadOnlyList<ServiceEvent> events) in seals)
+        foreach ((Height height, IReadOnlyList<ServiceEvent> events) in seals.Items())
         {
             ulong place = height.Value - lowest;
             if (place >= (ulong)ordered.Length)
@@ -102,7 +103,9 @@ public readonly record struct SealedEvents(Height Height, IReadOnlyList<ServiceE
             ordered[place] = events;
         }
 
-        return [.. ordered.SelectMany(events => events!)];
+        List<ServiceEvent> all = [];
+        foreach (IReadOnlyList<ServiceEvent>? events in ordered) all.AddRange(events.Items());
+        return all;
     }
 
     private static ProtocolStateException Fault(ProtocolStateFault fault, string what, Height height) =>

@@ -6,7 +6,7 @@ namespace FlowSim.Verifying;
 /// <summary>The results that a verification node has found on its finalized chain, down to the sealed height.</summary>
 internal sealed class ResultFiles
 {
-    private readonly PriorityQueue<ResultFile, ulong> byHeight = new();
+    private readonly HeightQueue<ResultFile> byHeight = new();
     private IdMap<ResultFile> files = new();
 
     /// <summary>The newest file of each block; it leads to the others.</summary>
@@ -62,9 +62,8 @@ internal sealed class ResultFiles
     public void Seal(Seal seal)
     {
         LastSeal = seal;
-        while (byHeight.TryPeek(out ResultFile? lowest, out ulong height) && height < seal.Height.Value)
+        while (byHeight.TryTakeBelow(seal.Height, out ResultFile? lowest))
         {
-            byHeight.Dequeue();
             files.Remove(lowest.Result.Id.Value);
             byBlock.Remove(lowest.Result.BlockId.Value);
         }
@@ -94,7 +93,7 @@ internal sealed class ResultFiles
     private void Add(ResultFile file)
     {
         files.At(file.Result.Id.Value) = file;
-        byHeight.Enqueue(file, file.Result.Height.Value);
+        byHeight.Add(file.Result.Height, file);
         ref ResultFile? newest = ref byBlock.At(file.Result.BlockId.Value);
         (file.Rival, newest) = (newest, file);
     }
