@@ -1,0 +1,78 @@
+# The workloads of tests/paired-benchmarks. Use only keys that 0.2.0 has, so that it can run them too.
+format: 2
+scenarios:
+  - name: healthy
+    question: What do 30 minutes of a small network cost?
+    profile: mainnet-2026
+    nodes: &small { consensus: 8, collection: 2, execution: 6, verification: 5, access: 2 }
+    seeds: 1
+    duration: { time: 30m }
+    pipeline: &load { workload: { rate: 0.5 } }
+
+  - name: stall
+    question: What do they cost if sealing stalls?
+    profile: mainnet-2026
+    nodes: *small
+    seeds: 1
+    duration: { time: 30m }
+    may-halt: true
+    pipeline: *load
+    faults: &verifiers-offline [ { crash: { role: verification }, during: 60s.. } ]
+
+  - name: stall-5h
+    question: Does a stall that is ten times as long cost ten times as much?
+    profile: mainnet-2026
+    nodes: *small
+    seeds: 1
+    duration: { time: 5h }
+    may-halt: true
+    pipeline: *load
+    faults: *verifiers-offline
+
+  - name: offline
+    question: How much memory do 40,000 views take while a node is offline?
+    profile: mainnet-2026
+    nodes: &five { consensus: 5, collection: 0, execution: 0, verification: 0, access: 0 }
+    seeds: 1
+    duration: { views: 40000 }
+    faults: &one-offline [ { crash: { role: consensus, count: 1 }, during: 0s.. } ]
+
+  - name: offline-long
+    question: How much memory do 400,000 such views take?
+    profile: mainnet-2026
+    nodes: *five
+    seeds: 1
+    duration: { views: 400000 }
+    faults: *one-offline
+
+  - name: two-days
+    question: What do four runs of a two-day upgrade cost on the reduced network?
+    profile: mainnet-2026
+    nodes: { consensus: 8, collection: 2, access: 2 }
+    seeds: 1..2
+    upgrade-study:
+      strategies: [hcu, rolling]
+      change: { chunks-affected: 0.001% }
+      rollout: { waves: [25%, 40%, rest], over: 2d, across: epoch-switchover }
+      restarts: { every: 10d }
+      restores: { every: 30d, backup-age: 1d }
+      joiners: { share: 10%, on-old-image: 50% }
+
+  - name: full-size
+    question: What does a three-minute upgrade cost with all 260 nodes?
+    profile: mainnet-2026
+    seeds: 1..1
+    upgrade-study:
+      strategies: [hcu]
+      change: { chunks-affected: 1% }
+      rollout: { waves: [25%, 40%, rest], over: 3m, across: epoch-switchover }
+      restarts: { every: 30m }
+      restores: { every: 15m, backup-age: 1m..4m }
+      joiners: { share: 10%, on-old-image: 50% }
+
+  - name: consensus
+    question: What do 6,000 views of 94 consensus nodes cost?
+    profile: mainnet-2026
+    nodes: { consensus: 94, collection: 0, execution: 0, verification: 0, access: 0 }
+    seeds: 1
+    duration: { views: 6000 }
