@@ -29,7 +29,7 @@ internal static class StudyText
     public static IReadOnlyList<string> Assumptions(WrittenScenario text, RealStudy real) =>
         [
             string.Join(' ', Events(real)), string.Join(' ', Timing(real)), .. StudyDifferences.Of(text),
-            .. Strategies(real), Counts(real.World), .. Clock(real),
+            .. Strategies(real), Counts(real.World), .. Reduction(real.World), .. Clock(real),
         ];
 
     private static IEnumerable<string> Events(RealStudy real)
@@ -139,6 +139,19 @@ internal static class StudyText
             .Select(role => FormattableString.Invariant($"the {role.Second}"))];
         return $"{counts}, as in {world.Profile.Name}" + (assumed.Length == 0 ? "."
             : $"; {Words.List(assumed)} {(assumed.Length == 1 ? "is an assumption" : "are assumptions")}.");
+    }
+
+    /// <summary>What a network with fewer nodes in the other roles cannot tell (docs/evidence.md).</summary>
+    private static IEnumerable<string> Reduction(StudyWorld world)
+    {
+        Role[] roles = [Role.Consensus, Role.Collection, Role.Access];
+        int CountOf(Role role) => world.Nodes.Count(node => node.Role == role);
+        string[] fewer = [.. roles.Where(role => CountOf(role) < world.CountInProfile(role)).Select(role =>
+            FormattableString.Invariant($"{CountOf(role)} of {world.CountInProfile(role)} ")
+                + NodesFormat.NameOf(role))];
+        if (fewer.Length == 0) yield break;
+        yield return $"Reduced network ({string.Join(", ", fewer)} nodes): quorum loss, DKG failure and stall times "
+            + "need the full one.";
     }
 
     private static IEnumerable<string> Clock(RealStudy real)

@@ -25,6 +25,16 @@ public sealed class StudyAssumptionTests
             .Replace("mainnet-2025", profile, StringComparison.Ordinal)).Scenarios[0].StudyAssumptions,
             Has.Member(sentence));
 
+    [TestCase("nodes: { consensus: 8, collection: 2, access: 2 }",
+        "8 of 94 consensus, 2 of 25 collection, 2 of 115 access")]
+    [TestCase("nodes: { access: 2, execution: 5 }", "2 of 115 access")]
+    [TestCase("nodes: { consensus: 100, execution: 5 }", null)]
+    public void A_reduced_study_says_so(string nodes, string? counts) => Assert.That(
+        ScenarioFile.Of("s.yaml", Text("", nodes).Replace("mainnet-2025", "mainnet-2026", StringComparison.Ordinal))
+            .Scenarios[0].StudyAssumptions
+            .SingleOrDefault(line => line.StartsWith("Reduced", StringComparison.Ordinal)),
+        counts is null ? Is.Null : Does.StartWith($"Reduced network ({counts} nodes): quorum loss"));
+
     /// <summary>An early joiner with the new image diverges at the first affected chunk. Governance transactions give
     /// the strategies different blocks, so only a chunk that one of them lacks can make the heights differ.</summary>
     [Test]

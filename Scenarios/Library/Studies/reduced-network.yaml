@@ -1,0 +1,23 @@
+# The same short study on mainnet and on a network that keeps only its execution and verification nodes. Draws are keyed
+# by node name, so these nodes have the same restarts, restores and joins in both. docs/evidence.md has the result.
+#   flowsim run Scenarios/Library/Studies/reduced-network.yaml
+format: 2
+scenarios:
+  - name: reduced
+    question: How often do nodes diverge in a network of 38 nodes?
+    profile: mainnet-2026
+    nodes: { consensus: 8, collection: 2, access: 2 }
+    seeds: 1..30
+    upgrade-study: &study
+      strategies: [hcu, rolling]
+      change: { chunks-affected: 1% }
+      rollout: { waves: [25%, 40%, rest], over: 3m, across: epoch-switchover }
+      restarts: { every: 30m }
+      restores: { every: 15m, backup-age: 1m..4m }
+      joiners: { share: 10%, on-old-image: 50% }
+
+  - name: full
+    question: How often do nodes diverge among all 260 nodes?
+    profile: mainnet-2026
+    seeds: 1..30
+    upgrade-study: *study
