@@ -145,7 +145,7 @@ scenarios:
       - name: at-construction
         constants: { observe-own-block: at-construction }
 
-  # All five roles at mainnet's size: 409 nodes and 5 transactions per second, from submission to seal. The working
+  # All five roles of mainnet in 2025: 409 nodes and 5 transactions per second, from submission to seal. The working
   # group projected that block finalization time falls by 36 % and a transaction's time to finality by 15 to 18 %.
   - name: all-roles
     question: How much does the shorter view time reduce transaction latency?

@@ -4,7 +4,7 @@ scenarios:
   - name: compare
     question: Does a longer timeout help when 10% of nodes are offline?    # printed above the answer
     profile: mainnet-2026                              # the network; 'flowsim schema' lists all profiles
-    nodes: { consensus: 20, collection: 0, execution: 0, verification: 0, access: 0 }   # remove for mainnet's size
+    nodes: { consensus: 20, collection: 0, execution: 0, verification: 0, access: 0 }   # remove for the full network
     epoch: { views: 500, target-view-time: 800ms }     # short: most questions do not need a week
     faults:                                            # the same for all sets
       - { crash: { role: consensus, share: 10% }, during: 0s.. }
