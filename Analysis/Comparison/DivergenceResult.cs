@@ -136,6 +136,9 @@ public sealed record DivergenceArm
     /// <summary>Planned operator actions that were not carried out, over all runs.</summary>
     public required int SkippedActions { get; init; }
 
+    /// <summary>The first run with such an action; null for none.</summary>
+    internal RunKey? RunWithSkippedAction { get; init; }
+
     /// <summary>What the release cost; null unless an image has costs of its own and the window outlasts its rollout.
     /// </summary>
     public RolloutImpact? Impact { get; init; }
@@ -192,6 +195,7 @@ public sealed record DivergenceArm
                 .GroupBy(layer => layer.Name, StringComparer.Ordinal)
                 .Select(layer => LayerStalls.Of(layer.Key, layer, window))],
             SkippedActions = (int)runs.Sum(run => run[Metrics.SkippedActions.Count.Name] ?? 0),
+            RunWithSkippedAction = runs.FirstOrDefault(run => run[Metrics.SkippedActions.Count.Name] > 0)?.Key,
         };
     }
 }

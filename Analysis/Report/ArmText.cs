@@ -75,7 +75,7 @@ internal sealed class ArmText(ScenarioResult result)
     private static bool Same(string name, string other) => string.Equals(name, other, StringComparison.Ordinal);
 
     /// <summary>A price is told if it is more than chance, and any additional halt or incorrect seal is.</summary>
-    private static bool IsTold(Drawback drawback) => drawback.Contrast is not { IsOfWindow: true } contrast
+    public static bool IsTold(Drawback drawback) => drawback.Contrast is not { IsOfWindow: true } contrast
         || contrast.Difference!.Low > 0 || Same(contrast.Metric, WindowMetrics.Halted.Name)
         || Same(contrast.Metric, WindowMetrics.IncorrectSeal.Name);
 

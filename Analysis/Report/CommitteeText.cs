@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
 using static System.FormattableString;
 using static FlowSim.Analysis.Report.DivergenceText;
 
@@ -16,6 +17,9 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
     ];
 
     private bool HasLimits => committees[0].MeetsLimits is not null;
+
+    /// <summary>One or two limits by name; otherwise <c>the limits</c>.</summary>
+    private string Limits => committees[0].Limits is { Count: 1 or 2 } few ? Joined(few, "and") : "the limits";
 
     /// <summary>The primary metrics, or else the finality latency; then those whose limits some run breaks. At least
     /// two.</summary>
@@ -43,7 +47,7 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
         Details =
         [
             .. HasLimits && lines.Length > 1 && Met(committees).Length < committees.Count
-                ? lines.Select(line => $"With {NameOf(line)}, {Support(line)}.")
+                ? lines.Select(line => $"With {NameOf(line)}, {Support(line)[0]}.")
                 : [],
             .. LimitText.Exclusions(result, [.. committees.Select(one => one.Placed)], isShort),
             .. committees.Any(one => one.Exclusion is SetPlace.LimitUnconfirmed)
@@ -72,44 +76,71 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
     private static CommitteeResult[] Met(IEnumerable<CommitteeResult> sets) =>
         [.. sets.Where(one => one.MeetsLimits is true)];
 
-    /// <summary>For instance <c>the limits are met with 50 consensus nodes, but a limit is broken with 94</c>.
-    /// </summary>
-    private static string Support(CommitteeResult[] line)
+    /// <summary>Wordings of which sizes meet the limits, the fullest first. For instance <c>the limit lost-views ≤ 9
+    /// per 1000 is met with 50 consensus nodes; broken with 94</c>.</summary>
+    private string[] Support(CommitteeResult[] line)
     {
-        string[] others =
-        [
-            .. from same in line.Where(one => one.Exclusion is not null).GroupBy(one => one.Exclusion)
-               orderby same.Key
-               select same.Key switch
-               {
-                   SetPlace.BreaksLimit => "a limit is broken",
-                   SetPlace.Halts => "the chain halts",
-                   SetPlace.MissingRuns => "runs are missing",
-                   _ => "a limit is not confirmed",
-               } + $" with {Sizes(same, "and")}",
-        ];
-        return Met(line) is not [_, ..] met
-            ? $"no size is shown to meet the limits: {Joined(others, "and")} consensus nodes"
-            : others.Length == 0 ? $"the limits are met at every size: {Sizes(met, "and")} consensus nodes"
-            : $"the limits are met with {Sizes(met, "and")} consensus nodes, but {Joined(others, "and")}";
+        CommitteeResult[] met = Met(line);
+        int limits = committees[0].Limits.Count;
+        string others = string.Join("; ", line.Where(one => one.Exclusion is not null).GroupBy(one => one.Exclusion)
+            .OrderBy(same => same.Key).Select((same, i) => same.Key switch
+            {
+                SetPlace.BreaksLimit => limits == 1 ? "broken" : "one is broken",
+                SetPlace.Halts => "the chain halts",
+                SetPlace.MissingRuns => "runs are missing",
+                _ => "not confirmed",
+            } + $" with {Sizes(same, "and")}{(i == 0 && met.Length == 0 ? " nodes" : "")}{WhyUnconfirmed(same)}"));
+        if (met.Length == 0)
+        {
+            string none = $"no size is shown to meet {Limits}";
+            return [$"{none}: {others}", none + WhyUnconfirmed(line)];
+        }
+
+        string start = limits switch
+        {
+            1 => $"the limit {Limits} is met",
+            2 => $"the limits {Limits} are met",
+            _ => "the limits are met",
+        };
+        string some = $"{start} with {Sizes(met, "and")} consensus nodes";
+        return others.Length == 0 ? [$"{start} at every size: {Sizes(met, "and")} consensus nodes", some]
+            : [$"{some}; {others}", some];
+    }
+
+    /// <summary>For instance <c> (too few seeds)</c>; empty unless one of the sets is not confirmed.</summary>
+    private string WhyUnconfirmed(IEnumerable<CommitteeResult> sets)
+    {
+        LimitResult[] open = [.. sets.Where(one => one.Exclusion is SetPlace.LimitUnconfirmed)
+            .SelectMany(one => LimitText.Of(result, one.Set)).Where(limit => limit.State is LimitState.Unconfirmed)];
+        return open.Length == 0 ? ""
+            : !open.Any(limit => limit.Estimate?.Censoring is Bound.None) ? " (censored or unmeasured)"
+            : result.Seeds < Median.Fewest ? " (too few seeds)"
+            : " (CI too wide)";
     }
 
     private string Supported()
     {
         CommitteeResult[] met = Met(committees);
-        if (met.Length == 0 && lines.Length > 1)
-            return "No size is shown to meet the limits, with any of the settings.";
-        string count = met.Length == 0 ? "No size is shown to meet the limits."
-            : Invariant($"{met.Length} of {committees.Count} {(lines.Length > 1 ? "combinations" : "sizes")} meet the ")
-                + Invariant($"limits; the largest has {met.Max(one => one.ConsensusNodes)} consensus nodes.");
+        string[] counts = [Counted(Limits), Counted("the limits")];
         if (lines is [var only])
-            return OutageText.LeavingRoom(result, [$"{Digits.Capitalized(Support(only))}.", count]);
+        {
+            return OutageText.LeavingRoom(result,
+                [.. Support(only).Select(text => $"{Digits.Capitalized(text)}."), .. counts]);
+        }
+
+        if (met.Length == 0) return OutageText.LeavingRoom(result, counts);
         IEnumerable<string> each =
             from line in lines
             group NameOf(line) by Met(line) is [_, ..] some ? $"{Sizes(some, "and")} nodes" : "no size" into same
             select $"{same.Key} with {Joined(same, "or")}";
         return OutageText.LeavingRoom(result,
-            [$"Committee sizes that meet the limits: {string.Join("; ", each)}.", count]);
+            [$"Committee sizes that meet {Limits}: {string.Join("; ", each)}.", .. counts]);
+
+        string Counted(string limits) => met.Length == 0
+            ? $"No size is shown to meet {limits}{(lines.Length > 1 ? ", with any of the settings" : "")}"
+                + $"{WhyUnconfirmed(committees)}."
+            : Invariant($"{met.Length} of {committees.Count} {(lines.Length > 1 ? "combinations" : "sizes")} meet ")
+                + Invariant($"{limits}; the largest has {met.Max(one => one.ConsensusNodes)} consensus nodes.");
     }
 
     /// <summary>Without limits: a halt, or else the first metric by size.</summary>

@@ -77,7 +77,8 @@ internal static class DecisionText
             ];
         }
 
-        if (decision.Winners.Count == 1 || !decision.PlaceOf(baseline).IsEligible) return null;
+        if (decision.Winners.Count == 1) return null;
+        if (!decision.PlaceOf(baseline).IsEligible) return VersusIneligible(result, decision);
         string none = $"No {(decision.Ranking.All(set => set.IsEligible) ? "" : "eligible ")}set is shown to beat "
             + baseline;
         if (decision.Winners.Count == 0) return IsAbout(decision, baseline) ? null : [$"{none}."];
@@ -90,6 +91,22 @@ internal static class DecisionText
                 .Select(loss => $"{tie}, and {loss.Set} {Effect(loss)}{Digits.Under(loss.Condition, result)}."),
             $"{tie}.", $"{none}: {Count(tied.Length, "set")} tie with it.",
         ];
+    }
+
+    /// <summary>The same if no eligible set beats a baseline that is not shown to meet the limits.</summary>
+    private static string[]? VersusIneligible(ScenarioResult result, Decision decision)
+    {
+        string baseline = result.Sets[0];
+        string? breaks = (decision.PlaceOf(baseline).Place, decision.Outcome) switch
+        {
+            (SetPlace.LimitUnconfirmed, _) => "may break",
+            (SetPlace.BreaksLimit, DecisionOutcome.Inconclusive) => "breaks",
+            _ => null,
+        };
+        if (breaks is null || decision.Leader is not { } leader) return null;
+        string text = $"{baseline} {breaks} the limits; {leader} meets them but is "
+            + (decision.Beats(baseline, leader) ? "otherwise worse" : "not shown to beat it");
+        return [$"{text}{ValueOf(result, leader, hasBaseline: true)}.", $"{text}."];
     }
 
     private static bool IsAbout(Decision decision, string set) =>

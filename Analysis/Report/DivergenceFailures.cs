@@ -30,8 +30,8 @@ internal static class DivergenceFailures
             (count, arm) => OfRuns(count, arm.Runs)),
         new("OUTSIDE WINDOW", "Nodes diverged outside divergence-window, and no rate counts them",
             arm => arm.NodesOutsideWindow, (count, _) => Count(count, "node"), Severity.Divergence),
-        new("PLAN DEVIATION", "Operator actions were not carried out (flowsim replay says why)",
-            arm => arm.SkippedActions, (count, _) => Count(count, "action")),
+        new("PLAN DEVIATION", "Operator actions were not carried out", arm => arm.SkippedActions,
+            (count, _) => Count(count, "action"), Hint: ReplayHint),
     ];
 
     /// <summary>The lines.</summary>
@@ -60,7 +60,8 @@ internal static class DivergenceFailures
                 problem.TextOf(problem.CountOf(arm), arm) + (result.Arms.Count > 1 ? $" under {arm.Name}" : ""))];
             if (counts.Length == 0) continue;
             lines.Add($"{problem.Label}  {problem.What}: {string.Join(", ", counts.Take(mostNamed))}"
-                + (counts.Length > mostNamed ? Invariant($", and under {counts.Length - mostNamed} more.") : "."));
+                + (counts.Length > mostNamed ? Invariant($", and under {counts.Length - mostNamed} more.") : ".")
+                + problem.Hint?.Invoke(result.Arms.First(arm => problem.CountOf(arm) > 0)));
         }
 
         if (result.Compression is { ExceedsRule: true, Factor: var factor })
@@ -132,6 +133,11 @@ internal static class DivergenceFailures
         .DistinctBy(one => (one.Run, one.Case.Node)).CountBy(one => one.Case.Role).OrderBy(role => role.Key)
         .Select(role => Count(role.Value, $"{NameOf(role.Key)} node")), "and");
 
+    /// <summary>Names an affected run, because the one that ends the output may show a graver problem.</summary>
+    private static string ReplayHint(DivergenceArm arm) => arm.RunWithSkippedAction is { } run
+        ? Invariant($" To see why, replay --set {Quote.Shell(run.Set)} --seed {run.Seed}.")
+        : "";
+
     private static string Late(int runs) => runs == 0 ? "" : Invariant($" ({runs} after the window)");
 
     private static string OfRuns(int count, int runs) => Invariant($"{count} of {Count(runs, "run")}");
@@ -142,6 +148,8 @@ internal static class DivergenceFailures
     /// <param name="CountOf">How often it did under an arm.</param>
     /// <param name="TextOf">That number with its unit.</param>
     /// <param name="Severity">How it ranks in the overview of a file.</param>
+    /// <param name="Hint">What follows the line, for the first arm that has the failure.</param>
     private sealed record Problem(string Label, string What, Func<DivergenceArm, int> CountOf,
-        Func<int, DivergenceArm, string> TextOf, Severity Severity = Severity.Other);
+        Func<int, DivergenceArm, string> TextOf, Severity Severity = Severity.Other,
+        Func<DivergenceArm, string>? Hint = null);
 }

@@ -11,6 +11,9 @@ namespace FlowSim.Analysis.Result;
 public sealed record CommitteeResult(
     string Set, int ConsensusNodes, string Settings, SetPlace? Exclusion, bool? MeetsLimits)
 {
+    /// <summary>The scenario's limits as text.</summary>
+    internal IReadOnlyList<string> Limits { get; init; } = [];
+
     internal PlacedSet Placed => new(Set, Exclusion ?? SetPlace.Unbeaten, []);
 
     /// <summary>One for each set; null unless the sizes differ.</summary>
@@ -18,12 +21,14 @@ public sealed record CommitteeResult(
     {
         if (judged.Committees is not [_, ..] committees) return null;
         DecisionRule rule = new(judged.Worlds, judged.Shortlist, competes: _ => false);
+        string[] limits = [.. judged.Shortlist?.Limits.Select(limit => limit.Text) ?? []];
         return
         [
             .. from one in committees
                let exclusion = rule.Exclusion(one.Set)
                select new CommitteeResult(one.Set, one.ConsensusNodes, one.Settings, exclusion,
-                   judged.Shortlist is null ? null : exclusion is null),
+                   judged.Shortlist is null ? null : exclusion is null)
+               { Limits = limits },
         ];
     }
 }

@@ -5,7 +5,8 @@ using FlowSim.Analysis.Result;
 namespace FlowSim.Analysis.Report.Page;
 
 /// <summary>A result in a few lines of a terminal, as the overview of the HTML report lists it: the question, the
-/// answer, the key numbers and the problems. An unexpected problem comes before the answer.</summary>
+/// answer, the key numbers and the problems. An unexpected problem comes before the answer. The drawbacks of a
+/// recommended set replace the key numbers.</summary>
 public static class ShortAnswer
 {
     private const int MostColumns = 120;
@@ -30,9 +31,17 @@ public static class ShortAnswer
         foreach (string problem in triage.IsUnexpected ? problems : []) Line(problem, Tone.Bad, Indent);
         Line(statement.Answer, Tone.Strong, Indent);
         foreach (string note in PageScenario.Footnote(result, statement)) Line(note, Tone.Plain, Indent);
-        Overview overview = Overview.Of(result, judged, []);
-        Line(Numbers(overview.Listed ?? overview.Numbers, result.Sets, width - Indent.Length), Tone.Plain, Indent);
+        Line(Drawbacks() ?? KeyNumbers(), Tone.Plain, Indent);
         foreach (string problem in triage.IsUnexpected ? [] : problems) Line(problem, Tone.Bad, Indent);
+
+        string? Drawbacks() => statement.Drawbacks.Count == 0 ? null
+            : DrawbackSummary.Of(new ArmLabels(result).Labelled(), width - Indent.Length);
+
+        string KeyNumbers()
+        {
+            Overview overview = Overview.Of(result, judged, []);
+            return Numbers(overview.Listed ?? overview.Numbers, result.Sets, width - Indent.Length);
+        }
 
         void Line(string line, Tone tone, string indent)
         {

@@ -234,7 +234,8 @@ const rowHead = (row, isLog, hasTimeouts, width) => {
     shape('path', { d: name === 'timeout' ? `M${x + 5} ${y - 5}v10` : `M${x - 9} ${y}h18`, class: name }) });
   const { title, lines } = controllerRows[row], text = isLog ? title.replace('(s)', '(s, symlog)') : title;
   const keys = row === 0
-    ? [key('target', 'target'), key('limits', 'limit'), ...hasTimeouts ? [key('timeout (TC)', 'timeout')] : []]
+    ? [key('target', 'target'), key('min/max duration', 'limit'),
+      ...hasTimeouts ? [key('timeout (TC)', 'timeout')] : []]
     : lines.filter(line => line.name).map(line => key(line.name, `trace ${line.style}`));
   return shape('g', {}, clipped({ y: 13.5, class: 'label axis-label' }, text, width),
     fill(legendOf(keys, Infinity).group, { transform: `translate(${widthOf(text) + 12} 0)` }, []));

@@ -161,7 +161,7 @@ public sealed record ControllerPlot(ControllerRuns Runs) : Picture
     {
         Write(plot, title, 10, y, size: PlotFrame.TickSize);
         (string Name, Color Color, float Width)[] keys = row == 0
-            ? [("target", Ink, 1.5f), ("limits", Limit, 3), ("timeout (TC)", Alarm, 10)]
+            ? [("target", Ink, 1.5f), ("min/max duration", Limit, 3), ("timeout (TC)", Alarm, 10)]
             : [.. Rows[row].Quantities.Select(quantity => Pens[quantity]).Where(pen => pen.Name.Length > 0)];
         double x = 40 + 13 * title.Length;
         foreach ((string name, Color color, float width) in keys)

@@ -73,6 +73,7 @@ internal static class CommitteeFormat
         WrittenSet first = all.First(one => FlowText.Of(Others(one)).Equals(own, StringComparison.Ordinal));
         return Others(set).Entries.Count == 0 ? ""
             : first.Levels.Count == 0 ? first.Name
-            : SweepFormat.NameOf(first.Levels.Where(level => !level.Key.Text.Equals(Key, StringComparison.Ordinal)));
+            : string.Join('+', first.Levels.Where(level => !level.Key.Text.Equals(Key, StringComparison.Ordinal))
+                .Select(level => $"{level.Key.Text}={FlowText.Of(level.Value)}"));
     }
 }

@@ -53,9 +53,9 @@ public static class LimitFormat
     private static readonly Field<Amount> Within = new("within", AmountFormat.InUnit,
         "Met if the absolute value is at most this: 1s, or a number in the metric's unit.");
 
-    private static readonly Field<double> Min = new("min", Scalars.Real(-1e15, 1e15), "Lower bound, inclusive.");
+    private static readonly Field<double> Min = new("min", new BoundShape(), "Lower bound, inclusive.");
 
-    private static readonly Field<double> Max = new("max", Scalars.Real(-1e15, 1e15), "Upper bound, inclusive.");
+    private static readonly Field<double> Max = new("max", new BoundShape(), "Upper bound, inclusive.");
 
     private static readonly Field<YamlScalar> Than = new("than", Word("a set", Scalars.SetCalled),
         "A reference set: the limit applies to the paired difference from it, seed by seed.");
@@ -112,6 +112,33 @@ public readonly record struct Amount(string Text, double Value, bool IsDuration,
     }
 }
 
+/// <summary>A bound on a metric. Whether it may have a unit depends on the metric, so only
+/// <see cref="AmountFormat.Bound"/> can refuse one.</summary>
+internal sealed class BoundShape : Shape<double>
+{
+    private readonly ScalarShape<double> number = Scalars.Real(-1e15, 1e15);
+
+    public override string Expected => number.Expected;
+
+    public override string Allowed => number.Allowed;
+
+    public static bool HasUnit(YamlNode node) =>
+        node is YamlScalar { Text: var text } && Regex.IsMatch(text, "^[-+0-9.,].*[%A-Za-zµ]\\z");
+
+    public override JsonObject Schema(bool isPartial) => number.Schema(isPartial);
+
+    public override double Read(YamlNode node) => number.Read(node);
+
+    public override string TextOf(double value) => number.TextOf(value);
+
+    public override void Check(YamlNode node)
+    {
+        if (!HasUnit(node)) Read(node);
+    }
+
+    internal override void Examine(YamlNode node, bool isComplete) => Check(node);
+}
+
 /// <summary>Amounts of metrics, and the metrics' names.</summary>
 public static class AmountFormat
 {
@@ -138,8 +165,7 @@ public static class AmountFormat
     public static double? Bound(Values at, Field<double> field, MetricDefinition metric)
     {
         if (at.Node(field) is not { } node) return null;
-        if (node is not YamlScalar { Text: var text } || !Regex.IsMatch(text, "^[-+0-9.,].*[%A-Za-zµ]\\z"))
-            return at.Get(field);
+        if (node is not YamlScalar { Text: var text } || !BoundShape.HasUnit(node)) return at.Get(field);
         try
         {
             if (!text.EndsWith('%') && metric.Unit is "s")
@@ -240,10 +266,10 @@ public static class ExpectationFormat
     public static readonly Field<string> Set = new("set", Scalars.SetName,
         "The parameter set to check. Default every set.");
 
-    private static readonly Field<double> Min = new("min", Scalars.Real(-1e15, 1e15),
+    private static readonly Field<double> Min = new("min", new BoundShape(),
         "Smallest value allowed.");
 
-    private static readonly Field<double> Max = new("max", Scalars.Real(-1e15, 1e15),
+    private static readonly Field<double> Max = new("max", new BoundShape(),
         "Largest value allowed.");
 
     public static readonly Section<Expectation> Section = new("an expectation", [MetricName, Set, Min, Max],

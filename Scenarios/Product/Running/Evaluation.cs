@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
@@ -160,12 +161,13 @@ internal static class Evaluation
         : Framed(on, on.IsStudy ? StudyKind.Divergence : StudyKind.Grid,
             on.Scenario.Grid is null ? ReportKind.Divergence : ReportKind.Grid);
 
-    /// <summary>The first run that diverged, halted or got stuck; null for none.</summary>
+    /// <summary>The first run that diverged, halted, got stuck or deviated from its plan; null for none.</summary>
     private static RunKey? FirstTroubled(OnRecord on) =>
         on.Divergence?.Arms.SelectMany(arm => arm.Cases).FirstOrDefault(one => one.Case.Divergence is not null)?.Run
         ?? on.Others.Prepend(on).SelectMany(there => there.Measured)
             .FirstOrDefault(run => (run.Halted?.Since ?? run.UnsealedSince ?? run.ForkedSince) is not null)?.Key
-        ?? on.Divergence?.Arms.SelectMany(arm => arm.Cases).FirstOrDefault(one => one.Case.IsStuck)?.Run;
+        ?? on.Divergence?.Arms.SelectMany(arm => arm.Cases).FirstOrDefault(one => one.Case.IsStuck)?.Run
+        ?? on.Measured.FirstOrDefault(run => run[SkippedActions.Count.Name] > 0)?.Key;
 
     private static ExpectationResult Checked(Scenario scenario, Expectation expectation, Measurement[] runs) => new(
         expectation.Metric, expectation.Set, expectation.Min, expectation.Max,

@@ -56,10 +56,10 @@ public sealed class CommitteeSizeTests
         Assert.That(result.Part("decision"), Is.Null);
         Assert.That(result.All("contrasts"), Is.Empty);
         Assert.That(result.All("estimates").Select(one => one.Part("versusBaseline")), Is.All.Null);
-        const string Answer =
-            "The limits are met with 24 consensus nodes, but a limit is broken with 5 and the chain halts with 3.";
+        const string Answer = "The limit lost-views ≤ 170 per 1000 is met with 24 consensus nodes; broken with 5; "
+            + "the chain halts with 3.";
         Assert.That((result.Text("answer"), tiny.Html().Texts("answer")[0]), Is.EqualTo((Answer, Answer)));
-        Assert.That(output, Does.Contain(Answer).And.Contain("0 runs simulated"));
+        Assert.That(output.Replace('\n', ' '), Does.Contain(Answer).And.Contain("0 runs simulated"));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "compare.md")), Does.Contain(Answer));
         Assert.That(File.ReadAllLines(Path.Combine(tiny.Derived, "compare.csv"))
             .Where(line => line.Contains(",consensus-nodes=24,", StringComparison.Ordinal)),
@@ -74,8 +74,8 @@ public sealed class CommitteeSizeTests
                 sweep: { consensus-nodes: [4, 7], target-view-time: [600ms, 800ms] }
                 limits: [ { metric: mean-view-time, max: 0.7 } ]
             """).Scenarios.Single();
-        Assert.That(result.Answer,
-            Is.EqualTo("Committee sizes that meet the limits: 4 and 7 nodes with 600ms; no size with 800ms."));
+        Assert.That(result.Answer, Is.EqualTo("Committee sizes that meet mean-view-time ≤ 0.7 s: 4 and 7 nodes with "
+            + "target-view-time=600ms; no size with target-view-time=800ms."));
         Assert.That(result.Estimates.Select(one => one.VersusBaseline?.Set).OfType<string>(),
             Is.Not.Empty.And.All.EqualTo("consensus-nodes=4+800ms"));
     }
@@ -85,6 +85,22 @@ public sealed class CommitteeSizeTests
     public void Without_limits_the_answer_gives_the_metric_by_size() => Assert.That(
         Simulate.Yaml(Sizes.Replace("1..5", "[1]", StringComparison.Ordinal)).Scenarios.Single().Answer,
         Does.Match(@"^Median finality latency is \S+ s at 3 consensus nodes, \S+ s at 5 and \S+ s at 24\.$"));
+
+    [Test]
+    public void A_size_that_is_not_confirmed_gets_the_limit_and_the_reason()
+    {
+        const string P50 = "wait-to-finality-p50";
+        Measurement[] runs =
+            [.. DecisionTests.Runs("a", 3, _ => [(P50, 2)]), .. DecisionTests.Runs("b", 3, _ => [(P50, 2)])];
+        Criteria criteria = Criteria.Usual.Deciding with { Committees = [new("a", 4, ""), new("b", 7, "")] };
+        SetLimit limit = new(new Limit(MetricCatalogue.Named(P50), null, 1), null, []);
+        JudgedStudy judged = JudgedStudy.Of(runs, criteria) with
+        {
+            Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)], criteria),
+        };
+        Assert.That(ResultText.Of(SetEvaluation.Of(judged)).Answer, Is.EqualTo(
+            $"No size is shown to meet {P50} ≤ 1 s: not confirmed with 4 and 7 nodes (too few seeds)."));
+    }
 
     [Test]
     public void A_live_candidate_keeps_the_sizes()

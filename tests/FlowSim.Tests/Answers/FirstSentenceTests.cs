@@ -36,6 +36,46 @@ public sealed class FirstSentenceTests
     }
 
     [Test]
+    public void A_baseline_that_may_break_a_limit_comes_before_the_open_tie()
+    {
+        Measurement[] runs =
+        [
+            .. Runs("today", 10, seed => [(P50, 2), (Timeouts, seed % 2 == 0 ? 10 : 50)]),
+            .. Set("a", (P50, 2), (Timeouts, 5)),
+            .. Runs("noisy", 10, seed => [(P50, seed % 2 == 0 ? 1 : 4), (Timeouts, 5)]),
+        ];
+        SetLimit limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, 30), null, []);
+        Statement said = Said(Judged([P50], runs) with
+        {
+            Shortlist = Shortlist.Of([limit], [new RunsThere("calm", runs)], Criteria.Usual.Deciding),
+        });
+        Assert.That(said.Answer, Does.StartWith("today may break the limits; a meets them but is not shown to beat it")
+            .And.EndWith(" s with today)."));
+        Assert.That(said.Details[0], Does.StartWith("Which set is best is still open: "));
+    }
+
+    [Test]
+    public void The_short_answer_names_the_drawbacks_of_the_recommended_set([Values(70, 120)] int columns)
+    {
+        JudgedStudy judged = Judged([P50], Set("today", (P50, 3), (Timeouts, 100), (EndError, 0.1)),
+            Set("fast", (P50, 2), (Timeouts, 300), (EndError, -35)));
+        ScenarioResult result = SetEvaluation.Of(judged);
+        using StringWriter text = new();
+        ShortAnswer.Write(text, result, ResultText.Of(result), judged, columns);
+        Assert.That(text.ToString(), Does.EndWith("runs.\n  Drawbacks of fast: epochs end 35.0 s early; "
+            + (columns == 70 ? "1 more\n" : "local timeouts 300 vs 100 per 1000\n")));
+    }
+
+    [Test]
+    public void A_plan_deviation_names_a_run_that_has_it()
+    {
+        DivergenceResult result = MadeUpRuns.Result(MadeUpRuns.Run([]), MadeUpRuns.Run([], set: "b"),
+            MadeUpRuns.Run([], seed: 2, set: "b") with { Values = [new MetricValue(SkippedActions.Count.Name, 1)] });
+        Assert.That(DivergenceFailures.Lines(result, 3),
+            Has.One.EndsWith("1 action under b. To see why, replay --set b --seed 2."));
+    }
+
+    [Test]
     public void A_tie_among_better_sets_comes_second()
     {
         Statement said = Said(Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)), Set("b", (P50, 2.01))));

@@ -49,6 +49,10 @@ public sealed class MistakeTests
         + "it belongs under 'sizes' in 'network' (or did you mean 'hotstuff-min-timeout'?)")]
     [TestCase("warmup-views: 10", "target-view-time: 1s",
         "s.yaml:17:5: unknown key 'target-view-time' in a scenario; it belongs under 'epoch'")]
+    [TestCase("warmup-views: 10", "target-view-time: 1s\n    limits: [ { metric: mean-view-time, max: 5s } ]",
+        "s.yaml:17:5: unknown key 'target-view-time' in a scenario; it belongs under 'epoch'")]
+    [TestCase("max: 1 }", "max: 5s }\n    target-view-time: 1s",
+        "s.yaml:26:5: unknown key 'target-view-time' in a scenario; it belongs under 'epoch'")]
     [TestCase("hotstuff-min-timeout: 1045ms", "KI: 0.6", "s.yaml:20:9: unknown key 'KI' in a parameter set; it belongs "
         + "under 'constants' in 'parameters' or 'constants' in 'sets'")]
     [TestCase("epochs: 1", "target-view-time: 1s",

@@ -1,0 +1,56 @@
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The drawbacks of the sets that an answer recommends, in one line.</summary>
+internal static class DrawbackSummary
+{
+    /// <summary>As many as fit the width, at least one, and the number of the others; null for none.</summary>
+    public static string? Of(ScenarioResult result, int width)
+    {
+        if (result.Decision is not { } decision) return null;
+        IEnumerable<string> sets = DecisionText.Improvement(result, decision) is { } gain
+            ? decision.Winners.Prepend(gain.Set).Distinct(StringComparer.Ordinal)
+            : decision.Winners;
+        // The gravest of every set comes before the second of any.
+        (int Rank, string Set, string Text)[] all =
+            [.. sets.SelectMany(set => Phrases(result, set).Select((text, i) => (i, set, text))).OrderBy(one => one.i)];
+        if (all.Length == 0) return null;
+        string[] lines = [.. Enumerable.Range(1, all.Length).Select(count =>
+            $"Drawback{(all.Length > 1 ? "s" : "")} "
+            + string.Join("; ", all.Take(count).GroupBy(one => one.Set, one => one.Text, StringComparer.Ordinal)
+                .Select(set => $"of {set.Key}: {string.Join("; ", set)}"))
+            + (count < all.Length ? Invariant($"; {all.Length - count} more") : ""))];
+        return lines.LastOrDefault(line => line.Length <= width, lines[0]);
+    }
+
+    private static IEnumerable<string> Phrases(ScenarioResult result, string set) =>
+    [
+        .. result.Drawbacks.Where(one => one.Kind is not DrawbackKind.LargeChange && ArmText.IsTold(one)
+                && one.Contrast.Set.Equals(set, StringComparison.Ordinal))
+            .OrderBy(one => one.Kind).ThenByDescending(one => one.IsOffSchedule).ThenByDescending(one => one.IsHarm)
+            .Select(one => Phrase(result, one)),
+        .. LimitText.Of(result, set).Where(one => one.State is LimitState.Met).Select(one =>
+            Invariant($"{one.Limit} is broken in {one.Runs} of {one.OfRuns} runs")
+            + Digits.Under(one.Condition, result)),
+    ];
+
+    private static string Phrase(ScenarioResult result, Drawback drawback)
+    {
+        Contrast contrast = drawback.Contrast;
+        Digits amounts = new(contrast);
+        return drawback switch
+        {
+            { Kind: DrawbackKind.RareHarm } => $"worse {amounts.Called} in rare runs",
+            { IsOffSchedule: true, Contrast.SetValue: { } error } =>
+                $"epochs end {new Digits(contrast.Metric, [error]).Step(error)} {(error < 0 ? "early" : "late")}",
+            { Contrast: { SetValue: { } value, ReferenceValue: { } reference } } =>
+                $"{amounts.Called} {amounts.Number(value)} vs {amounts.Text(reference)}"
+                + (contrast.Reference.Equals(result.Sets[0], StringComparison.Ordinal) ? ""
+                    : $" with {contrast.Reference}"),
+            _ => $"worse {amounts.Called}",
+        } + Digits.Under(contrast.Condition, result)
+            + (drawback.Kind is DrawbackKind.NotSignificant ? " (inconclusive)" : "");
+    }
+}
