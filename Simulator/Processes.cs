@@ -305,10 +305,12 @@ internal static class Orders
         return false;
     }
 
-    /// <summary>Whether a fault keeps a node down from an instant to the end, and nobody copies its disk.</summary>
+    /// <summary>Whether a fault keeps a node down from an instant to the end, and no copy or spork reads its disk.
+    /// </summary>
     public static bool IsGone(int node, SimTime at, RunSpec spec) => IsHeldDown(node, at, spec.NodeFaults)
         && spec.NodeFaults.All(fault => !fault.Effect.IsDown || !fault.Nodes.Contains(node)
             || fault.During.Until == SimTime.Never || fault.During.Until < at)
+        && spec.Upgrade?.Strategy.Spork is null
         && spec.Upgrade?.Acts.Any(act => act is OperatorAct.CopyDisk copy && copy.From == node) != true;
 
     private static void Schedule(Agenda agenda, int node, NodeFault fault)

@@ -79,7 +79,7 @@ public sealed class Ledger(Archive archive)
 /// <remarks>
 /// Every node of flow-go stores them; here they are content-addressed, immutable and appended by whoever finalizes
 /// first, and a node reads them through its <see cref="Ledger"/> only, which shows it nothing that it has not finalized
-/// itself. What lies far below the slowest node, stopped ones included, nobody can ask for any more and is forgotten.
+/// itself. What lies far below the slowest node that may run again, and below its sealed height, is forgotten.
 /// </remarks>
 public sealed class Archive
 {
@@ -149,7 +149,12 @@ public sealed class Archive
     {
         while (readers[slowest] == 0) slowest++;
         if (slowest < 2 * Margin) return;
-        int count = slowest - Margin;
+
+        // Snapshots and sporks read the chain from the last sealed block on.
+        ulong needed = (proposals[slowest].Block.Payload as Payload.Main)?.LastSeal.Height.Value
+            ?? lowest + (ulong)slowest;
+        if (needed < lowest + (2 * Margin)) return;
+        int count = (int)(needed - lowest) - Margin;
         for (int i = 0; i < count; i++) byId.Remove(proposals[i].Block.Id);
         proposals.RemoveRange(0, count);
         readers.RemoveRange(0, count);

@@ -80,7 +80,13 @@ internal sealed class ExecutionFollowsTheChain : Oracle
 
     private void Judge(in TraceEvent entry, Record record, ExecutionResult result)
     {
-        if (record.HasForgotten(result.Height)) return;
+        if (record.HasForgotten(result.Height))
+        {
+            // A node that catches up from far behind reaches the remembered heights on top of this result.
+            if (!record.HasForgotten(result.Height.Next)) record.Complete(result);
+            return;
+        }
+
         if (record.IsOfSegment(result.Height))
         {
             if (!record.HasResult(result.PreviousId))

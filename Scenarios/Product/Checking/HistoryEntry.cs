@@ -106,8 +106,8 @@ public sealed record HistoryEntry(
 
         internal OfSet? Find(string set) => Sets.FirstOrDefault(one => one.Set.Equals(set, StringComparison.Ordinal));
 
-        /// <remarks>The text covers what a single seed does not show, such as the rate of random outages. The first
-        /// run of each set covers the built-in profiles and the planning.</remarks>
+        /// <remarks>The text covers what a single seed does not show, such as the rate of random outages. Each set's
+        /// run with seed 1, whether the file lists it or not, covers the built-in profiles and the planning.</remarks>
         private static string InputsOf(ScenarioFile file, PlannedRun[] sets, string? window)
         {
             YamlMapping written = LoneScenario.Of(file.Files.Root, sets[0].Scenario.NameInFile);
@@ -118,7 +118,8 @@ public sealed record HistoryEntry(
             PackedFiles files = file.Files.Pack();
             return Tonight.HashOf(files with
             {
-                Root = Encoding.UTF8.GetBytes(string.Join('\n', [text, window, .. sets.Select(run => run.Asked)])),
+                Root = Encoding.UTF8.GetBytes(string.Join('\n',
+                    [text, window, .. sets.Select(run => Plan.BySeed(run.Scenario, run.Set, true)(1).Asked)])),
                 Included = files.Included.Where(one => text.Contains(one.Key, StringComparison.Ordinal))
                     .ToDictionary(StringComparer.Ordinal),
             });

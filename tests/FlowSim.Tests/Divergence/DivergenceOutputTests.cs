@@ -137,11 +137,11 @@ public sealed class DivergenceOutputTests
     }
 
     [Test]
-    public void A_file_of_several_scenarios_ends_with_a_line_for_each()
+    public void A_file_of_several_scenarios_has_a_summary_line_for_each()
     {
         using Tiny two = new(UpgradeTexts.Restored + "\n" + Tiny.Text.But(("format: 2\nscenarios:\n", ""))
             .But(("name: tiny", "name: timeouts\n    decides: [finality-p50]"), ("min: 0.5", "min: 1.4")));
-        Assert.That(two.Run().Output.TrimEnd().Split('\n')[^2..], Has.ItemAt(0)
+        Assert.That(two.Run().Output.Split("\nSummary\n")[1].Split('\n'), Has.ItemAt(0)
             .StartsWith("timeouts  MISSED; ")
             .And.ItemAt(1).StartsWith("tiny      DIVERGED").And.ItemAt(1).Contains("execution-003 diverged"));
     }

@@ -32,12 +32,13 @@ public sealed class HistoryTests : AcceptedNight
         Assert.That(Pool(29, 1), Is.EqualTo((2, "scenario")));
     }
 
-    [Test]
-    public void Comments_questions_and_more_seeds_keep_the_pool()
+    [TestCase("1..3")]
+    [TestCase("2..3")]
+    public void Comments_questions_and_more_seeds_keep_the_pool(string seeds)
     {
         Pool(27, 1);
         Edit(Night.Scenario, "Does it run?", "Is it live? # reworded");
-        Edit(Night.Scenario, "seeds: 1..2", "seeds: 1..3");
+        Edit(Night.Scenario, "seeds: 1..2", $"seeds: {seeds}");
         Check("--accept", "more seeds", "--night", "2026-12-27");
         Assert.That(Pool(28, 1), Is.EqualTo((2, null as string)));
     }

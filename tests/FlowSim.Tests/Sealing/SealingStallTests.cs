@@ -21,7 +21,7 @@ public sealed class SealingStallTests
         List<ExecutionResult> results = [Bench.RootResult];
         HashSet<ResultId> diverged = [];
         int receipts = 0;
-        for (int step = 0; step < 50; step++)
+        for (int step = 0; step < 70; step++)
         {
             for (int i = chance.Next(6); i > 0; i--)
             {

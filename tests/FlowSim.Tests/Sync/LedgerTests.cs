@@ -56,6 +56,16 @@ public sealed class LedgerTests
     }
 
     [Test]
+    public void Unsealed_blocks_are_kept_however_long_sealing_stalls()
+    {
+        var ledger = new Ledger(new Archive(Root, 1));
+        Block tip = Root;
+        for (int i = 0; i < 10_000; i++)
+            ledger.Append(new Message.Proposal(tip = Sealing.Bench.On(tip), null));
+        Assert.That(ledger.At(new Height(1)), Is.Not.Null);
+    }
+
+    [Test]
     public void What_a_stopped_node_lacks_is_kept_until_it_is_back()
     {
         Message.Proposal[] chain = Chain(20_000);

@@ -20,6 +20,33 @@ public sealed class OfflineArchiveTests
         Assert.That(block.IsAliveAtEnd, Is.EqualTo(isKept));
     }
 
+    /// <summary>A spork prepares every disk, and a collection node's needs the blocks since its last one.</summary>
+    [Test]
+    [Long]
+    public void A_spork_still_finds_the_blocks_of_a_node_that_never_returns()
+    {
+        RunSpec spec = Plan.Of(ScenarioFile.Of("s.yaml", """
+            format: 2
+            scenarios:
+              - name: gone-collector
+                question: Does a spork work while a collection node is offline for good?
+                profile: mainnet-2026
+                nodes: { consensus: 3, collection: 4, execution: 2, verification: 3, access: 1 }
+                pipeline: { clusters: 1, workload: { rate: 0.01 } }
+                epoch: { views: 100000, target-view-time: 800ms }
+                protocol: { staking-views: 90000, dkg-phase-views: 1000, safety-threshold: 100, extension-views: 1000 }
+                seeds: 1
+                duration: { time: 6900s }
+                may-halt: true
+                faults: [ { crash: { role: collection, count: 1 }, during: 30s.. } ]
+                upgrade:
+                  images: [ { name: old, version: 0.41.0 }, { name: new, version: 0.42.0 } ]
+                  strategy: { name: spork, image: new, at: 6800s }
+                  operators: { downtime: 5s, swap-delay: 5s }
+            """))[0].Spec;
+        Assert.That(Simulation.Run(spec, []).EndedAt, Is.GreaterThan(SimTime.FromSeconds(6_800)));
+    }
+
     private sealed class EarlyBlock : IProbe
     {
         private WeakReference? seen;

@@ -150,7 +150,7 @@ internal static class StudyText
             FormattableString.Invariant($"{CountOf(role)} of {world.CountInProfile(role)} ")
                 + NodesFormat.NameOf(role))];
         if (fewer.Length == 0) yield break;
-        yield return $"Reduced network ({string.Join(", ", fewer)} nodes): quorum loss, DKG failure and stall times "
+        yield return $"Reduced network ({string.Join(", ", fewer)} nodes): quorum loss, DKG failure and halt times "
             + "need the full one.";
     }
 
