@@ -51,6 +51,25 @@ public sealed class ExecutionOracleTests
         Assert.That(mended, Does.Contain("not from its own parent result").And.Not.EqualTo(usual));
     }
 
+    /// <summary>A node with an old backup takes in more blocks than the check remembers before it executes them.
+    /// </summary>
+    [Test]
+    public void ExecutionFollowsTheChain_lets_a_node_catch_up_from_far_behind_and_then_checks_it_again()
+    {
+        var cast = new Cast(ExecutionWorld.Spec);
+        var oracle = new ExecutionFollowsTheChain(cast);
+        var node = new NodeId(Enumerable.Range(0, cast.Nodes).First(i => cast.Spec.Nodes[i].Role == Role.Execution));
+        void Tell(Notice notice) => oracle.On(new TraceEvent(SimTime.Zero, node, notice));
+
+        List<Block> chain = [cast.Root];
+        while (chain.Count < 140_000) chain.Add(Sealing.Bench.On(chain[^1]));
+        foreach (Block block in chain.Skip(1)) Tell(new Notice.Incorporated(block));
+        ExecutionResult result = ExecutionResult.OfRoot(cast.Root);
+        foreach (Block block in chain[1..^3]) Tell(new Notice.Executed(result = Sealing.Bench.Execute(block, result)));
+        Assert.That(() => Tell(new Notice.Executed(Sealing.Bench.Execute(chain[^2], result))),
+            Throws.TypeOf<InvariantViolation>().With.Message.Contain("it has not executed the parent"));
+    }
+
     private static string Broken(Func<ExecutionResult, ExecutionResult?> said, ulong mendedAt = 0) =>
         Watched.Break<ExecutionFollowsTheChain>(
             ExecutionWorld.Spec, ExecutionWorld.Seams(honest => new PlantedEngine(honest,
