@@ -26,6 +26,7 @@ public sealed class OrderStatisticTests
     private static IEnumerable<Expected> ViewTimes => Expected.Rows("VIEW-ERL2");
 
     [TestCaseSource(nameof(ExponentialMeans))]
+    [Long]
     public void The_kth_node_has_the_proposal_after_the_kth_exponential(Expected row) =>
         AssertMean(row, MeansOfKth(row, Legs.Exponential), Margin);
 
@@ -61,6 +62,7 @@ public sealed class OrderStatisticTests
     }
 
     [Test]
+    [Long]
     public void One_node_more_or_less_is_another_number()
     {
         Expected row = Expected.Rows("OS-EXP-94-63").Single();

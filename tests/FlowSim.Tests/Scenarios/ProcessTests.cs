@@ -256,6 +256,7 @@ public sealed class ProcessTests
     }
 
     [Test]
+    [Long]
     public void The_program_of_the_last_quiet_night_is_asked_where_a_change_begins()
     {
         const string check = "check s.yaml --out results --workers 1";

@@ -27,6 +27,7 @@ public sealed class ViewAlgebraTests
     [TestCase(14)]
     [TestCase(19)]
     [TestCase(31)]
+    [Long]
     public void View_time_block_rate_and_finality_are_those_of_the_closed_forms(int offline)
     {
         OfflineWorld[] worlds =
@@ -50,6 +51,7 @@ public sealed class ViewAlgebraTests
     /// </summary>
     [TestCase(14)]
     [TestCase(19)]
+    [Long]
     public void With_growth_on_views_are_dearer_than_the_closed_form(int offline)
     {
         double[] ratios =

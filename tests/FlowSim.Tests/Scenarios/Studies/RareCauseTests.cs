@@ -12,6 +12,7 @@ public sealed class RareCauseTests
         + "restores: { every: 1800h, backup-age: 3m }, rare-cause: { event: restore }";
 
     [Test]
+    [Long]
     public void The_risk_of_a_rare_restore_is_that_of_the_closed_form()
     {
         ScenarioResult result = Simulate.Yaml(Text($"strategies: hcu, {Restores}", Tiniest, "seeds: 1..16"))
