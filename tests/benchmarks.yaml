@@ -46,12 +46,12 @@ scenarios:
     faults: *one-offline
 
   - name: two-days
-    question: What do four runs of a two-day upgrade cost on the reduced network?
+    question: What do two runs of a two-day upgrade cost on the reduced network?
     profile: mainnet-2026
     nodes: { consensus: 8, collection: 2, access: 2 }
     seeds: 1..2
     upgrade-study:
-      strategies: [hcu, rolling]
+      strategies: [hcu]                 # under rolling, builds can halt at different times and then do unequal work
       change: { chunks-affected: 0.001% }
       rollout: { waves: [25%, 40%, rest], over: 2d, across: epoch-switchover }
       restarts: { every: 10d }

@@ -129,10 +129,10 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
         }
 
         if (met.Length == 0) return OutageText.LeavingRoom(result, counts);
-        IEnumerable<string> each =
-            from line in lines
-            group NameOf(line) by Met(line) is [_, ..] some ? $"{Sizes(some, "and")} nodes" : "no size" into same
-            select $"{same.Key} with {Joined(same, "or")}";
+        IEnumerable<string> each = lines
+            .GroupBy(line => Met(line) is [_, ..] some ? $"{Sizes(some, "and")} nodes" : "no size", NameOf,
+                StringComparer.Ordinal)
+            .Select(same => $"{same.Key} with {Joined(same, "or")}");
         return OutageText.LeavingRoom(result,
             [$"Committee sizes that meet {Limits}: {string.Join("; ", each)}.", .. counts]);
 

@@ -94,7 +94,8 @@ public sealed class ControllerChartTests
         ControllerSeed first =
             new Controller(ControllerRuns.Of([(Noisy("a", 1, 1_000), null), (halted, null)])!).Seeds[0];
         Assert.That((first.Seed, first.Sets[0].Halt), Is.EqualTo((3, new HaltMark(800, "halted after 800 s"))));
-        Assert.That(800, Is.InRange((int)first.From, (int)first.Until));
+        Assert.That((int)first.From, Is.AtMost(800));
+        Assert.That((int)first.Until, Is.AtLeast(800));
     }
 
     [Test]

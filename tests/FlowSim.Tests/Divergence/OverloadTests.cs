@@ -39,7 +39,7 @@ public sealed class OverloadTests
             Is.EqualTo((string[])["overload:", "overload:execution-load"]));
         string output = tiny.Run().Output;
         Assert.That(Regex.Count(output, "^OVERLOAD", RegexOptions.Multiline), Is.EqualTo(2));
-        string[] summary = output.TrimEnd().Split('\n')[^2..];
+        string[] summary = output.Split("\nSummary\n")[1].Split('\n');
         Assert.That(summary[0], Does.Match("^slower +OVERLOAD; After the rollout, "));
         Assert.That(summary[1], Does.Match("^grid +OVERLOAD; No node diverged in 1 run"));
     }
