@@ -35,15 +35,14 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
         if (figure is null) return new Breach(this, there.Condition, null, IsShown: false);
         // A few seeds have no interval, and so can rule nothing in or out.
         if (!figure.HasInterval) return new Breach(this, there.Condition, figure, IsShown: false);
-        return !(figure.Low < Limit.Min) && !(figure.High > Limit.Max) ? null
+        return (!(figure.Low < Limit.Min) && !(figure.High > Limit.Max)) || IsUnbrokenZero(set, there) ? null
             : new Breach(this, there.Condition, figure,
                 IsShown: figure.High < Limit.Min || figure.Low > Limit.Max);
     }
 
     /// <summary>The estimate that the limit is compared with; null if it was not measured.</summary>
     internal Estimate? EstimateOf(string set, RunsThere there) => !Limit.Metric.IsOfWindow
-        ? Differences.TypicalOf(Limit.Metric,
-            [.. FiguresOf(set, there).Select(one => Limit.IsDistance ? one.Magnitude : one)])
+        ? Typical([.. FiguresOf(set, there).Select(one => Limit.IsDistance ? one.Magnitude : one)])
         : Find(set, there) is not { } runs ? null
         : Than is null ? SetFigure.Of(runs, Limit.Metric).Estimate
         : Find(Than, there) is { } other ? Differences.Of(runs, other, 0, Limit.Metric, null).Typical : null;
@@ -58,6 +57,29 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
             one.Value - (Limit.Max ?? double.PositiveInfinity), (Limit.Min ?? double.NegativeInfinity) - one.Value))];
         return beyond.Length == 0 ? null : new RareBreach(this, there.Condition, beyond.Length, all.Length, beyond[0]);
     }
+
+    /// <summary>The median, or the mean of a count of failures. A t interval of runs without a failure has no width,
+    /// so the mean gets an interval that allows for a failure which the sample missed.</summary>
+    private Estimate? Typical(Bounded[] runs)
+    {
+        Estimate? usual = Differences.TypicalOf(Limit.Metric, runs);
+        if (!Limit.Metric.CountsCases || usual is not { HasInterval: true }) return usual;
+        double most = runs.Select(run => Math.Abs(run.Value)).Append(1).Max();
+        Estimate wide = BoundedMean.Of([.. runs.Select(run => run.Value)],
+            Than is null || Limit.IsDistance ? 0 : -most, most, usual.Unit)!;
+        return usual with
+        {
+            Low = double.IsFinite(usual.Low) ? wide.Low : usual.Low,
+            High = double.IsFinite(usual.High) ? wide.High : usual.High,
+            IsRange = true,
+        };
+    }
+
+    /// <summary>No sample can confirm a mean of zero failures, so such a limit asks only that no run breaks it.
+    /// </summary>
+    private bool IsUnbrokenZero(string set, RunsThere there) =>
+        Limit is { Max: 0, Metric: { CountsCases: true, IsOfWindow: false } }
+        && FiguresOf(set, there).All(run => Limit.IsMet(run));
 
     /// <summary>What the limit is held against, run by run.</summary>
     private IEnumerable<Bounded> FiguresOf(string set, RunsThere there)

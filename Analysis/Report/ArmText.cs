@@ -52,10 +52,11 @@ internal sealed class ArmText(ScenarioResult result)
             ],
             Tables = [.. sweep?.Tables() ?? [ArmTable.Of(result, IsOfStrategies)],
                 .. IsOfStrategies ? rates.Tables : []],
-            Drawbacks = sweep is not null ? [] :
+            Drawbacks =
             [
-                .. DrawbackText.Lines(result, [.. result.Drawbacks.Where(IsTold)], isShort),
-                .. rates.Drawbacks,
+                .. LimitText.RareBreaches(result, DecisionText.Recommended(result, decision)),
+                .. sweep is null ? DrawbackText.Lines(result, [.. result.Drawbacks.Where(IsTold)], isShort) : [],
+                .. sweep is null ? rates.Drawbacks : [],
             ],
             Notes = [.. Notes(sweep is not null), .. DecisionText.Model(result), .. Limits(divergence, IsOfStrategies)],
         }).WithImpact(divergence);

@@ -16,7 +16,7 @@ internal static class DecisionText
         string own = decision is null ? Undecided(result) : Answer(result, decision);
         // Without 'decides', the scenario asks whether its expectations or limits hold.
         string? asked = ExpectationText.Answer(result)
-            ?? (result.HasDefaultMetric && decision is not null ? LimitText.Answer(decision) : null);
+            ?? (result.HasDefaultMetric && decision is not null ? LimitText.Answer(result, decision) : null);
         Contrast? basis = decision is null ? null : Improvement(result, decision) ?? decision.Gains.FirstOrDefault();
         return new Statement(asked ?? own)
         {
@@ -28,12 +28,23 @@ internal static class DecisionText
             Tables = ResultTables.Of(result, isShort),
             Drawbacks =
             [
-                .. LimitText.RareBreaches(result, decision?.Winners ?? []),
+                .. LimitText.RareBreaches(result, decision is null ? [] : Recommended(result, decision)),
                 .. DrawbackText.Lines(result, result.Drawbacks, isShort),
             ],
             Notes = [.. NoDrawback(result), .. Unrated(result), Evidence(basis, result.Seeds), .. Model(result)],
         };
     }
+
+    /// <summary>The sets that the answer names as better or best, or that meet the limits only in typical runs.
+    /// </summary>
+    public static string[] Recommended(ScenarioResult result, Decision decision) =>
+    [
+        .. (Improvement(result, decision) is { } gain ? [gain.Set] : (string[])[])
+            .Concat(decision.Winners)
+            .Concat(decision.Ranking.Where(set => set.IsEligible && result.HasDefaultMetric
+                && LimitText.RarelyBroken(result, set.Set).Any()).Select(set => set.Set))
+            .Distinct(StringComparer.Ordinal),
+    ];
 
     /// <summary>The decision in at most 25 words. It compares with the baseline, if the ranking does not.</summary>
     public static string Answer(ScenarioResult result, Decision decision) =>

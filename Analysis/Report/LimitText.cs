@@ -10,21 +10,28 @@ namespace FlowSim.Analysis.Report;
 /// <summary>What limits say about parameter sets.</summary>
 internal static class LimitText
 {
-    public const string Rule = "A limit is met if the median's 90% CI is within it, and broken if the CI is beyond it.";
-
     private const int MostNamed = 3;
 
+    /// <summary>How the limits of a result were judged.</summary>
+    public static string Rule(ScenarioResult result) =>
+        "A limit is met if the median's 90% CI is within it, and broken if the CI is beyond it."
+        + (result.Limits.Select(limit => MetricCatalogue.Named(limit.Metric))
+            .Any(metric => metric.CountsCases || metric.IsOfWindow)
+            ? " Failure counts and upgrade metrics use the mean's 95% CI."
+            : "");
+
     /// <summary>Which sets meet the limits; null if none does, which the decision says itself.</summary>
-    public static string? Answer(Decision decision)
+    public static string? Answer(ScenarioResult result, Decision decision)
     {
         string[] met = [.. decision.Ranking.Where(set => set.IsEligible).Select(set => set.Set)];
         if (met.Length == 0) return null;
-        string start = $"{DivergenceText.Joined(met, "and")} {(met.Length == 1 ? "meets" : "meet")} the limits";
+        string limits = met.Any(set => RarelyBroken(result, set).Any()) ? "the limits in typical runs" : "the limits";
+        string start = $"{DivergenceText.Joined(met, "and")} {(met.Length == 1 ? "meets" : "meet")} {limits}";
         return Statement.Fitting(start + Others(SetPlace.BreaksLimit, "breaks one", "break one")
                 + Others(SetPlace.LimitUnconfirmed, "may break one", "may break one")
                 + Others(SetPlace.Halts, "halts", "halt")
                 + Others(SetPlace.MissingRuns, "lacks runs", "lack runs") + ".",
-            Invariant($"{met.Length} of {decision.Ranking.Count} sets are shown to meet the limits."));
+            Invariant($"{met.Length} of {decision.Ranking.Count} sets are shown to meet {limits}."));
 
         string Others(SetPlace place, string singular, string plural) => decision.At(place) is { Count: > 0 } sets
             ? $"; {DivergenceText.Joined(sets, "and")} {(sets.Count == 1 ? singular : plural)}"
@@ -48,12 +55,20 @@ internal static class LimitText
 
     /// <summary>The limits that single runs of some sets break, although their medians meet them.</summary>
     public static IEnumerable<string> RareBreaches(ScenarioResult result, IReadOnlyList<string> sets) =>
-        from set in sets
-        from limit in Of(result, set).Where(one => one.State is LimitState.Met)
-            .OrderByDescending(one => (double)one.Runs / one.OfRuns).Take(1)
-        select $"Drawback of {set}: its median meets {limit.Limit}{Digits.Under(limit.Condition, result)}, but "
-            + Invariant($"{limit.Runs} of {limit.OfRuns} runs {(limit.Runs == 1 ? "does" : "do")} not (worst: ")
-            + $"{new Digits(limit.Metric, [limit.Worst]).Text(limit.Worst!.Value)}).";
+        from limit in sets.SelectMany(set => RarelyBroken(result, set).Take(1))
+        let average = MetricCatalogue.Named(limit.Metric).CountsCases ? "mean" : "median"
+        select $"Drawback of {limit.Set}: its {average} meets {limit.Limit}{Digits.Under(limit.Condition, result)}, "
+            + Invariant($"but {limit.Runs} of {limit.OfRuns} runs {(limit.Runs == 1 ? "does" : "do")} not ")
+            + $"({Worst(limit)}).";
+
+    /// <summary>The limits that a set meets although single runs break them, the most often broken first.</summary>
+    public static IEnumerable<LimitResult> RarelyBroken(ScenarioResult result, string set) => Of(result, set)
+        .Where(one => one.State is LimitState.Met).OrderByDescending(one => (double)one.Runs / one.OfRuns);
+
+    /// <summary>For instance <c>worst: at least 40.2 s</c>.</summary>
+    public static string Worst(LimitResult limit) => limit.WorstCensoring is Bound.InPart ? "censored by a halt"
+        : "worst: " + new Digits(limit.Metric, [limit.Worst])
+            .Text(new IntervalEstimate(limit.Worst!.Value, Statistic.Median, 1) { Censoring = limit.WorstCensoring });
 
     /// <summary>For instance <c>epoch end error is within 1 s</c>.</summary>
     public static string Outcome(string metric, double? least, double? most) =>

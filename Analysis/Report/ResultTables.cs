@@ -205,7 +205,7 @@ internal static class ResultTables
 
         if (!IsAboutTransactions(result) && shown.Any(one => IsOfTransactions(one.Metric))
             && shown.Any(one => one.Metric.StartsWith("wait-to-", StringComparison.Ordinal))) yield return TwoClocks;
-        if (result.Limits.Count > 0) yield return LimitText.Rule;
+        if (result.Limits.Count > 0) yield return LimitText.Rule(result);
     }
 
     private static bool Same(string name, string other) => string.Equals(name, other, StringComparison.Ordinal);

@@ -32,8 +32,11 @@ internal static class SingleSetText
         unmet is { State: LimitState.Broken }
             ? $"{unmet.Set} breaks the limit {unmet.Limit}{Digits.Under(unmet.Condition, result)}."
         : !result.HasDefaultMetric || result.Problems.Any(problem => problem.IsHalt) ? null
-        : unmet is null ? $"{result.Sets[0]} meets the limits."
-        : $"Inconclusive: {unmet.Set} is not shown to meet the limits; {LimitText.Advice(result)}.";
+        : unmet is not null ? $"Inconclusive: {unmet.Set} is not shown to meet the limits; {LimitText.Advice(result)}."
+        : LimitText.RarelyBroken(result, result.Sets[0]).FirstOrDefault() is { } rare
+            ? Invariant($"{rare.Set} meets the limits in typical runs, but breaks one in {rare.Runs} of {rare.OfRuns} ")
+                + $"runs{Digits.Under(rare.Condition, result)}."
+        : $"{result.Sets[0]} meets the limits.";
 
     /// <summary>A halt in the base case is the answer: the estimates describe only the time before it.</summary>
     private static string? Halted(ScenarioResult result)

@@ -48,6 +48,12 @@ public sealed record IntervalEstimate(double Value, Statistic Statistic, int Run
     public static IntervalEstimate? OfShare(Estimate? share) =>
         share is null ? null : Of(share, Statistic.Share, Estimate.Confidence);
 
+    /// <summary>What a limit is compared with. For a count of failures, that has a valid interval.</summary>
+    internal static IntervalEstimate? OfLimited(Estimate? estimate, MetricDefinition metric) =>
+        estimate is not null && metric is { CountsCases: true, IsOfWindow: false }
+            ? Of(estimate, Statistic.Mean, Estimate.Confidence)
+            : Of(estimate, metric);
+
     internal static IntervalEstimate OfMedian(Estimate median) => Of(median, Statistic.Median, Median.Confidence);
 
     private static IntervalEstimate Of(Estimate estimate, Statistic statistic, double? level)
@@ -155,6 +161,9 @@ public sealed record LimitResult(string Set, string Condition, string Metric, st
     /// <summary>The run furthest beyond the limit.</summary>
     public double? Worst { get; init; }
 
+    /// <summary>Whether that value is only a bound, because its run halted or ended first.</summary>
+    public Bound WorstCensoring { get; init; }
+
     internal static IEnumerable<LimitResult> Of(SetStanding set) =>
         from at in set.Breaches.Select(one => (one.Limit, one.Condition))
             .Union(set.Rare.Select(one => (one.Limit, one.Condition)))
@@ -165,9 +174,10 @@ public sealed record LimitResult(string Set, string Condition, string Metric, st
         select new LimitResult(set.Set, at.Condition, at.Limit.Limit.Metric.Name, (at.Limit with { In = [] }).Text,
             state)
         {
-            Estimate = IntervalEstimate.Of(breach?.Figure, at.Limit.Limit.Metric),
+            Estimate = IntervalEstimate.OfLimited(breach?.Figure, at.Limit.Limit.Metric),
             Runs = rare?.Runs ?? 0,
             OfRuns = rare?.Of ?? 0,
             Worst = rare?.Worst.Value,
+            WorstCensoring = rare?.Worst.Bound ?? Bound.None,
         };
 }

@@ -74,7 +74,7 @@ internal static class LimitChart
     [
         .. from world in judged.Worlds.Index()
            where limit.HoldsIn(world.Item.Condition) && !set.Equals(limit.Than, StringComparison.Ordinal)
-           let estimate = IntervalEstimate.Of(
+           let estimate = IntervalEstimate.OfLimited(
                limit.EstimateOf(set, new RunsThere(world.Item.Condition, world.Item.Judged.Runs)), limit.Limit.Metric)
            where estimate is not null
            select new LimitedValue(world.Index, world.Item.Condition, estimate),

@@ -1,0 +1,74 @@
+using static FlowSim.Tests.Answers.DecisionTests;
+
+namespace FlowSim.Tests.Answers;
+
+/// <summary>Limits and the rare runs that break them, on made-up runs.</summary>
+public sealed class RareBreachTests
+{
+    private const string P99 = "wait-to-finality-p99";
+    private const string Forks = "execution-forks";
+
+    [TestCase(Bound.None, "worst: 40.0 s"), TestCase(Bound.AtLeast, "worst: at least 40.0 s")]
+    [TestCase(Bound.InPart, "censored by a halt")]
+    public void The_short_answer_of_one_set_counts_the_runs_that_break_a_limit(Bound bound, string worst) =>
+        Assert.That(Short(Limited(P99, 25, null, Spiking("base", bound))), Does.Contain(
+            "  base meets the limits in typical runs, but breaks one in 2 of 20 runs.\n"
+            + $"  Drawback of base: {P99} ≤ 25 s is broken in 2 of 20 runs ({worst})\n"));
+
+    [Test]
+    public void A_set_that_meets_the_limits_has_its_breach_told_although_it_does_not_win()
+    {
+        string said = Short(Limited(P99, 25, null,
+            [.. Runs("steady", 20, _ => [(P99, 1)]), .. Spiking("spiky", Bound.None)]));
+        Assert.That(said, Does.Contain("steady and spiky meet the limits in typical runs.")
+            .And.Contain($"of spiky: {P99} ≤ 25 s is broken in 2 of 20 runs"));
+    }
+
+    /// <summary>With no failure in n runs, the exact upper 97.5% bound is 1 - 0.025^(1/n).</summary>
+    [TestCase(5, false), TestCase(35, false), TestCase(36, true)]
+    public void Runs_without_a_failure_confirm_a_failure_rate_only_if_they_are_enough(int runs, bool isMet)
+    {
+        SetStanding set = Limited(Forks, 0.1, null, Runs("base", runs, _ => [(Forks, 0)])).Shortlist!.Sets.Single();
+        Assert.That((set.IsIn, set.IsOut), Is.EqualTo((isMet, false)));
+        Assert.That(LimitResult.Of(set).SingleOrDefault()?.Estimate!.High,
+            isMet ? Is.Null : Is.EqualTo(1 - Math.Pow(0.025, 1.0 / runs)).Within(1e-9));
+    }
+
+    [TestCase(0, true), TestCase(1, false)]
+    public void A_limit_of_no_failures_is_broken_by_one_run(int failures, bool isMet)
+    {
+        SetStanding set = Limited(Forks, 0, null, Runs("base", 20, seed => [(Forks, seed < failures ? 1 : 0)]))
+            .Shortlist!.Sets.Single();
+        Assert.That((set.IsIn, set.IsOut), Is.EqualTo((isMet, !isMet)));
+    }
+
+    [Test]
+    public void No_more_failures_than_another_set_is_met_if_no_seed_has_more()
+    {
+        JudgedStudy judged = Limited(Forks, 0, "today",
+        [
+            .. Runs("today", 10, seed => [(Forks, seed == 0 ? 1 : 0)]), .. Runs("fewer", 10, _ => [(Forks, 0)]),
+            .. Runs("other", 10, seed => [(Forks, seed == 1 ? 1 : 0)]),
+        ]);
+        Assert.That(judged.Shortlist!.Sets.Select(set => (set.Set, set.IsIn, set.IsOut)),
+            Is.EqualTo(new[] { ("today", true, false), ("fewer", true, false), ("other", false, false) }));
+    }
+
+    private static Measurement[] Spiking(string set, Bound bound) => [.. Runs(set, 20, _ => [(P99, 5)])
+        .Select((run, i) => i < 2 ? run with { Values = [new MetricValue(P99, 40, bound)] } : run)];
+
+    private static JudgedStudy Limited(string metric, double max, string? than, Measurement[] runs) =>
+        JudgedStudy.Of(runs, Criteria.Usual) with
+        {
+            Shortlist = Shortlist.Of([new SetLimit(new Limit(MetricCatalogue.Named(metric), null, max), than, [])],
+                [new RunsThere("calm", runs)], Criteria.Usual.Deciding),
+        };
+
+    private static string Short(JudgedStudy judged)
+    {
+        ScenarioResult result = SetEvaluation.Of(judged);
+        using StringWriter text = new();
+        ShortAnswer.Write(text, result, ResultText.Of(result), judged, null);
+        return text.ToString();
+    }
+}
