@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;
 using FlowSim.Specs;
 
@@ -144,8 +145,17 @@ public sealed record DivergenceArm
     public RolloutImpact? Impact { get; init; }
 
     /// <summary>Nodes that diverged only before or after the window, over all runs.</summary>
-    public int NodesOutsideWindow => Cases.Where(one => one.Case.Divergence is not null)
-        .GroupBy(one => (one.Run, one.Case.Node)).Count(node => !node.Any(one => one.DivergedInWindow));
+    public int NodesOutsideWindow => OutsideWindow.Count();
+
+    /// <summary>Whether those nodes could change a conclusion: they are the only ones that diverged, or they would
+    /// raise a role's rate by more than the equivalence margin. Where an old image never stops, any window misses some.
+    /// </summary>
+    internal bool WindowMisleads => OutsideWindow.CountBy(role => role).Any(role => RunsWithDivergence.Events == 0
+        || role.Value > WindowMetrics.ShareMargin * Of(role.Key)!.Nodes.Total);
+
+    private IEnumerable<Role> OutsideWindow => Cases.Where(one => one.Case.Divergence is not null)
+        .GroupBy(one => (one.Run, one.Case.Node)).Where(node => !node.Any(one => one.DivergedInWindow))
+        .Select(node => node.First().Case.Role);
 
     /// <summary>Nodes that were stuck at the end of a run, also if that began after the window, over all runs.
     /// </summary>

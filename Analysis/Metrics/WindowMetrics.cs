@@ -7,6 +7,9 @@ namespace FlowSim.Analysis.Metrics;
 /// <summary>The metrics by which an upgrade study decides. They are counted within its divergence window.</summary>
 public static class WindowMetrics
 {
+    /// <summary>The default equivalence margin of a share.</summary>
+    internal const double ShareMargin = 0.01;
+
     public static readonly MetricDefinition Diverged = Share("diverged-execution-share", "diverged execution nodes",
         "Share of the execution nodes that diverged. A node counts once.");
 
@@ -38,7 +41,7 @@ public static class WindowMetrics
     public static readonly IReadOnlyList<string> Primary = [Diverged.Name, Halted.Name];
 
     private static MetricDefinition Share(string name, string label, string meaning) =>
-        Of(name, "share", label, meaning, Absolute(Good.Lower, 0.01, OneInHundred));
+        Of(name, "share", label, meaning, Absolute(Good.Lower, ShareMargin, OneInHundred));
 
     private static MetricDefinition Of(string name, string unit, string label, string meaning, Criterion criterion) =>
         new(name, unit, meaning, criterion, Unfinished.Nothing, unit is "share" ? 3 : 1)

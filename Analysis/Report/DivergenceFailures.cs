@@ -9,6 +9,7 @@ internal static class DivergenceFailures
 {
     private const string Halt = "HALT";
     public const string IncorrectSeal = "INCORRECT SEAL";
+    public const string Diverged = "DIVERGED";
     private const string Biased = "BIASED";
 
     /// <summary>Everything but halts, the gravest first. Each has one line for all arms.</summary>
@@ -29,7 +30,8 @@ internal static class DivergenceFailures
         new("NOT ACTIVATED", "The new rules never took effect", arm => arm.RunsNotActivated,
             (count, arm) => OfRuns(count, arm.Runs)),
         new("OUTSIDE WINDOW", "Nodes diverged outside divergence-window, and no rate counts them",
-            arm => arm.NodesOutsideWindow, (count, _) => Count(count, "node"), Severity.Divergence),
+            arm => arm.WindowMisleads ? arm.NodesOutsideWindow : 0, (count, _) => Count(count, "node"),
+            Severity.Divergence),
         new("PLAN DEVIATION", "Operator actions were not carried out", arm => arm.SkippedActions,
             (count, _) => Count(count, "action"), Hint: ReplayHint),
     ];
@@ -79,7 +81,7 @@ internal static class DivergenceFailures
     public static IEnumerable<TriageLabel> Ranked(DivergenceResult result, bool hasCounts) =>
     [
         .. Failures(result, hasCounts),
-        .. Counted(result, new("DIVERGED", Severity.Divergence), arm => arm.RunsWithDivergence.Events, hasCounts),
+        .. Counted(result, new(Diverged, Severity.Divergence), arm => arm.RunsWithDivergence.Events, hasCounts),
     ];
 
     /// <summary>A label with the arms that have it; nothing if none does. Runs of different arms are never pooled.

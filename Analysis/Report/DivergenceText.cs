@@ -163,6 +163,11 @@ public static class DivergenceText
             ? $", for restarts and restores to {CompressionText.Time(window.LastEntry)}. Their rates depend on it."
             : (result.PlannedActivation is null ? Invariant($", to height {window.LastHeight}") : "")
                 + ". Its blocks count whenever they are executed. Rates of restarts, restores and bugs depend on it.");
+        string[] missed = [.. result.Arms.Where(arm => arm is { NodesOutsideWindow: > 0, WindowMisleads: false })
+            .Select(arm => Count(arm.NodesOutsideWindow, "node")
+                + (result.Arms.Count > 1 ? $" under {arm.Name}" : ""))];
+        if (missed.Length > 0)
+            yield return $"Diverged outside the window, and not counted: {string.Join(", ", missed)}.";
         if (result.Arms.Min(arm => arm.EndedEarlyAt) is { } end)
         {
             yield return $"Runs ended at {Seconds(end)} s, before the window did, so rates may still change. "

@@ -43,6 +43,19 @@ public sealed class DivergenceResultTests
         Assert.That(DivergenceText.Answer(result), Does.Contain("in the window"));
     }
 
+    /// <summary>Every run has a divergence in the window, and the first has another after it.</summary>
+    [TestCase(1, true), TestCase(40, false)]
+    public void A_later_divergence_leads_only_if_it_would_move_a_rate_beyond_the_margin(int runs, bool leads)
+    {
+        DivergenceResult result = Result([.. Enumerable.Range(1, runs).Select(seed => Run(
+            [Case(CaseKind.Upgrade, 200, 210), Case(CaseKind.Upgrade, 200, seed == 1 ? 450 : null, node: 2)],
+            seed: (ulong)seed))]);
+        Assert.That(DivergenceText.Failures(result, isShort: true),
+            Has.Exactly(leads ? 1 : 0).StartsWith("OUTSIDE WINDOW"));
+        Assert.That(DivergenceText.Limits(result),
+            Has.Exactly(leads ? 0 : 1).EqualTo("Diverged outside the window, and not counted: 1 node."));
+    }
+
     [Test]
     public void Halts_under_several_strategies_are_not_pooled()
     {
