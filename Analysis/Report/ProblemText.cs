@@ -50,6 +50,7 @@ public static class ProblemText
         Own(result).Union(result.Problems.Where(problem => problem.Kind == ProblemKind.Overload))
             .Select(problem => new TriageLabel(Label(problem.Kind), problem.Status != ResultStatus.Ok ? Severity.Failure
                 : problem.IsHalt ? Severity.Halt
+                : problem.Kind is ProblemKind.Divergence ? Severity.Divergence
                 : Severity.Other));
 
     private static IEnumerable<ResultProblem> Own(ScenarioResult result) =>
@@ -68,6 +69,7 @@ public static class ProblemText
         ProblemKind.Overload => "OVERLOAD",
         ProblemKind.MessageTooLarge => "TOO LARGE",
         ProblemKind.MeshSplit => "SPLIT MESH",
+        ProblemKind.Divergence => DivergenceFailures.Diverged,
         _ => throw new ArgumentOutOfRangeException(nameof(kind)),
     };
 
@@ -96,6 +98,7 @@ public static class ProblemText
                 + "that stage grow with the length of the run and are marked ≥",
             ProblemKind.MessageTooLarge => $"messages were not sent {runs}, {From(problem)}{detail}",
             ProblemKind.MeshSplit => $"a gossip mesh stayed split {runs}, {From(problem)}{detail}",
+            ProblemKind.Divergence => $"execution nodes detected that their state differs from the sealed one {runs}",
             var kind => throw new InvalidOperationException($"{kind} has no text"),
         };
     }

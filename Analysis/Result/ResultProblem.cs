@@ -48,6 +48,9 @@ public enum ProblemKind
 
     /// <summary>A gossip mesh stayed split, so messages cross between its parts only by announcements.</summary>
     MeshSplit,
+
+    /// <summary>Execution nodes detected their divergence in a scenario without an upgrade.</summary>
+    Divergence,
 }
 
 /// <summary>One kind of failure in the runs of one set under one condition.</summary>

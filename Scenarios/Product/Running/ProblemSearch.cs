@@ -107,7 +107,7 @@ internal static class ProblemSearch
         return
         [
             .. OfFailures(records), .. OfEarlyEnds(records), .. arms.SelectMany(arm => OfArm(records, arm)),
-            .. OfGossip(records),
+            .. OfGossip(records), .. OfDivergence(records),
             .. OverloadSearch.Of(records, arms),
             .. chains.Where(problem => problem.Kind is ProblemKind.ProtocolViolation or ProblemKind.Fork
                 || !arms.Any(arm => problem.Set is null || Same(arm.Set, problem.Set))),
@@ -139,6 +139,14 @@ internal static class ProblemSearch
                 Detail = detail(set.First(run => since(run) is not null)),
             };
     }
+
+    /// <summary>Runs with an upgrade have divergence rates instead.</summary>
+    private static IEnumerable<ResultProblem> OfDivergence(OnRecord records) =>
+        from set in records.Runs.Where(run => run.Run.Spec.Upgrade is null).Select(run => run.Record.Measurement)
+            .GroupBy(run => GroupOf(records.Scenario, run.Key.Set), StringComparer.Ordinal)
+        let diverged = set.Count(run => run[PipelineMetrics.DivergedExecutors.Name] > 0)
+        where diverged > 0
+        select new ResultProblem(ProblemKind.Divergence, diverged, set.Count()) { Set = set.Key };
 
     private static IEnumerable<ResultProblem> OfArm(OnRecord records, DivergenceArm arm) =>
         from halts in arm.Halts.GroupBy(halt => KindOf(halt.Kind))

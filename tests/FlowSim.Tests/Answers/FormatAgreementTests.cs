@@ -20,6 +20,7 @@ public sealed partial class FormatAgreementTests
         ["fault-not-reached"] = "ENDED EARLY",
         ["verdict-reversed"] = "NOT ROBUST",
         ["mesh-split"] = "SPLIT MESH",
+        ["divergence"] = "DIVERGED",
     };
 
     [TestCaseSource(nameof(Numbers))]
