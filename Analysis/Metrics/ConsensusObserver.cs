@@ -129,6 +129,9 @@ public sealed class ConsensusObserver : IMeter
             case Notice.Bootstrapped joined:
                 epochEnds.Joined(node, joined.Head);
                 break;
+            case Notice.ExecutionFork:
+                halt.Heard(node, entry.Notice, entry.At);
+                break;
             case Notice.Ending or Notice.Stopped or Notice.Started or Notice.RefusedToStart:
                 halt.Heard(node, entry.Notice, entry.At);
                 finality.Heard(node, entry.Notice, entry.At);

@@ -40,6 +40,11 @@ public sealed class HaltWatch(ObservedCommittee committee, NodeDirectory directo
 
     private readonly bool[] isDown = new bool[committee.Population];
     private readonly bool[] isAwaited = new bool[committee.Population];
+
+    /// <summary>When each node last exited over an execution fork; null if it never did, or has been repaired.
+    /// </summary>
+    private readonly SimTime?[] forkedAt = new SimTime?[committee.Population];
+
     private View finalized = directory.Root.View;
     private View certified = directory.Root.View;
     private SimTime finalizedAt;
@@ -82,12 +87,17 @@ public sealed class HaltWatch(ObservedCommittee committee, NodeDirectory directo
             case Notice.Stopped:
                 isDown[node] = true;
                 break;
+            case Notice.ExecutionFork:
+                forkedAt[node] = at;
+                break;
             case Notice.RefusedToStart:
                 isAwaited[node] = false;
                 break;
             case Notice.Started:
                 if (isAwaited[node]) backAt = at;
                 isDown[node] = isAwaited[node] = false;
+                // Unless it was repaired, it reports the fork again.
+                if (forkedAt[node] < finalizedAt) forkedAt[node] = null;
                 break;
         }
     }
@@ -98,6 +108,9 @@ public sealed class HaltWatch(ObservedCommittee committee, NodeDirectory directo
         var stopped = new Halt(finalizedAt, null);
         if (IsGivenUp) return stopped;
         CommittedEpoch epoch = directory.Epochs.Of(Entered) ?? directory.Epochs.Newest;
+        // These nodes exit again at every start, so waiting cannot help.
+        if (Share(epoch.Committee, node => forkedAt[node] is null || (!isDown[node] && forkedAt[node] < finalizedAt))
+            * epoch.Committee.TotalWeight < epoch.Committee.WeightToCertify - 0.5) return stopped;
         SimDuration soon = directory.Spec.Parameters.Pacemaker.MinTimeout;
         if (HasLostQuorum(epoch.Committee, end))
             return (end - finalizedAt).TotalSeconds > Math.Min(Timeouts * soon.TotalSeconds, OnTheWaySeconds)

@@ -9,12 +9,13 @@ internal static class DrawbackSummary
     /// <summary>As many as fit the width, at least one, and the number of the others; null for none.</summary>
     public static string? Of(ScenarioResult result, int width)
     {
+        if (result.Decision is not { } decision) return null;
+        IEnumerable<string> sets = DecisionText.Improvement(result, decision) is { } gain
+            ? decision.Winners.Prepend(gain.Set).Distinct(StringComparer.Ordinal)
+            : decision.Winners;
         // The gravest of every set comes before the second of any.
         (int Rank, string Set, string Text)[] all =
-        [
-            .. Recommended(result).Distinct(StringComparer.Ordinal)
-                .SelectMany(set => Phrases(result, set).Select((text, i) => (i, set, text))).OrderBy(one => one.i),
-        ];
+            [.. sets.SelectMany(set => Phrases(result, set).Select((text, i) => (i, set, text))).OrderBy(one => one.i)];
         if (all.Length == 0) return null;
         string[] lines = [.. Enumerable.Range(1, all.Length).Select(count =>
             $"Drawback{(all.Length > 1 ? "s" : "")} "
@@ -24,26 +25,15 @@ internal static class DrawbackSummary
         return lines.LastOrDefault(line => line.Length <= width, lines[0]);
     }
 
-    /// <summary>The sets that the answer recommends, or says to meet the limits.</summary>
-    private static IEnumerable<string> Recommended(ScenarioResult result) => result switch
-    {
-        { Tune: { } tune } => tune.Chosen.Select(one => one.Set),
-        { Committees: { } committees } => committees.Where(one => one.MeetsLimits is true).Select(one => one.Set),
-        { Decision: { } decision } => DecisionText.Recommended(result, decision),
-        { Sets.Count: 1 } => result.Sets,
-        _ => [],
-    };
-
-    /// <summary>A limit is the user's own, so its breach comes first.</summary>
     private static IEnumerable<string> Phrases(ScenarioResult result, string set) =>
     [
-        .. LimitText.RarelyBroken(result, set).Select(one =>
-            Invariant($"{one.Limit} is broken in {one.Runs} of {one.OfRuns} runs")
-            + $"{Digits.Under(one.Condition, result)} ({LimitText.Worst(one)})"),
         .. result.Drawbacks.Where(one => one.Kind is not DrawbackKind.LargeChange && ArmText.IsTold(one)
                 && one.Contrast.Set.Equals(set, StringComparison.Ordinal))
             .OrderBy(one => one.Kind).ThenByDescending(one => one.IsOffSchedule).ThenByDescending(one => one.IsHarm)
             .Select(one => Phrase(result, one)),
+        .. LimitText.Of(result, set).Where(one => one.State is LimitState.Met).Select(one =>
+            Invariant($"{one.Limit} is broken in {one.Runs} of {one.OfRuns} runs")
+            + Digits.Under(one.Condition, result)),
     ];
 
     private static string Phrase(ScenarioResult result, Drawback drawback)
