@@ -197,6 +197,7 @@ public sealed class CommandLine
             return json.Run(parsed, options, output, (asked, text) => new RunCommand(asked, text, error, columns)
             {
                 Search = new TuneCommand(asked, text, error, columns).Run,
+                CheckSearch = scenario => new TuneBudget(scenario).Refuse(),
                 HasDetails = parsed.GetValue(details),
             }.Run(interruption.Token));
         });

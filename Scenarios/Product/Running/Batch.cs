@@ -75,6 +75,9 @@ public sealed partial class Batch(
     /// <summary>The file whose page it is; null for that of the runs.</summary>
     public string? PageOf { get; init; }
 
+    /// <summary>That file, if this batch reports one of its searches.</summary>
+    internal ScenarioFile? Searched { get; init; }
+
     /// <summary>Whether the page is named in the output.</summary>
     public bool TellsPage { get; init; } = true;
 
@@ -291,7 +294,14 @@ public sealed partial class Batch(
 
     /// <summary>A page of the file that has nothing yet.</summary>
     public PageReport NewPage() =>
-        new(Plan, new PageCommand(Quote.Shell(options.File), CommandHint.Options(null, options.Out)));
+        new(Plan, new PageCommand(Quote.Shell(options.File), CommandHint.Options(null, options.Out)))
+        {
+            FilePlan = Searched is null ? null : Planning.Plan.Of(Searched, options.IsWatched),
+            SavedKeys = [.. SavedSearch.Scenarios(Searched ?? file)
+                .Select(scenario => SavedSearch.Find(options.Out, Searched ?? file, scenario)?.PageKey)
+                .OfType<string>()],
+            Earlier = Searched is null ? [] : [.. options.Reports.SelectMany(report => report.Judged)],
+        };
 
     /// <summary>What a failed run leaves behind, if the simulation itself found the fault.</summary>
     private Violation? ViolationOf(FinishedRun done) => done.Failure is { Digest: { } digest }

@@ -31,6 +31,16 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
     /// <inheritdoc cref="PageScenario.Subject"/>
     internal string? Subject { get; init; }
 
+    /// <summary>All runs of the user's file, if this call's are those of a search's proposals; otherwise null.
+    /// </summary>
+    internal IReadOnlyList<PlannedRun>? FilePlan { get; init; }
+
+    /// <summary>The keys of the file's finished searches, which stay unless this call replaces them.</summary>
+    internal IReadOnlyList<string> SavedKeys { get; init; } = [];
+
+    /// <summary>What earlier batches of the same command judged.</summary>
+    internal IReadOnlyList<(JudgedStudy Judged, IReadOnlyList<Measurement> Runs)> Earlier { get; init; } = [];
+
     /// <summary>Whether this call has nothing to show.</summary>
     public bool IsEmpty => made.Count == 0;
 
@@ -52,11 +62,13 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
     public IEnumerable<PageBlock> Beside(IEnumerable<PageBlock> before)
     {
         ILookup<string, PageBlock> old = before.ToLookup(block => block.Scenario, StringComparer.Ordinal);
-        return plan.Select(run => run.Scenario).Distinct().Select(scenario =>
+        IReadOnlyList<PlannedRun> all = FilePlan ?? plan;
+        return all.Select(run => run.Scenario).Distinct().Select(scenario =>
             old[scenario.Name].FirstOrDefault(block => searches.Contains(block.Key))
                 ?? made.GetValueOrDefault(scenario.Name)
-                ?? old[scenario.Name].FirstOrDefault(block =>
-                    string.Equals(block.Key, KeyOf(scenario), StringComparison.Ordinal)))
+                ?? old[scenario.Name].FirstOrDefault(block => SavedKeys.Contains(block.Key, StringComparer.Ordinal)
+                    || block.Key.Equals(KeyOf(scenario, all.Where(run => run.Scenario == scenario)),
+                        StringComparison.Ordinal)))
             .OfType<PageBlock>();
     }
 

@@ -75,7 +75,7 @@ public sealed partial class ResultsFolder
             Attempt(Path.ChangeExtension(page, "csv"), stream =>
             {
                 using ReportText text = new(stream, name, Build.Name);
-                ValuesCsv.Write(text, report.Judged);
+                ValuesCsv.Write(text, [.. report.Earlier, .. report.Judged]);
             });
         }
 

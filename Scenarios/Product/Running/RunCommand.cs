@@ -24,6 +24,10 @@ public sealed class RunCommand(RunOptions options, TextWriter output, TextWriter
     /// <summary>Makes the search of a scenario that has one; null to make the runs of its sets instead.</summary>
     public Func<ScenarioFile, Scenario, CancellationToken, int>? Search { get; init; }
 
+    /// <summary>Throws a <see cref="ScenarioException"/> for a search that cannot start, before anything is simulated.
+    /// </summary>
+    public Action<Scenario>? CheckSearch { get; init; }
+
     /// <summary>Whether every scenario is printed in full, however many there are.</summary>
     public bool HasDetails { get; init; }
 
@@ -52,6 +56,8 @@ public sealed class RunCommand(RunOptions options, TextWriter output, TextWriter
             Search is not null && run.Scenario is { Tune: not null, World: null }
             && options.Selection is { Set: null, Seed: null });
         PlannedRun[] runs = [.. chosen[false]];
+        Scenario[] searched = [.. chosen[true].Select(run => run.Scenario).Distinct()];
+        foreach (Scenario scenario in searched) CheckSearch?.Invoke(scenario);
         int code = ExitCode.Ok;
         if (runs.Length > 0)
         {
@@ -61,7 +67,9 @@ public sealed class RunCommand(RunOptions options, TextWriter output, TextWriter
         }
 
         PageFile = batch.PageFile;
-        foreach (Scenario scenario in chosen[true].Select(run => run.Scenario).Distinct())
+        options.Reports.Clear();
+        if (searched.Length > 0) options.Reports.Add(batch.Page);
+        foreach (Scenario scenario in searched)
         {
             if (code > ExitCode.ExpectationMissed) return code;
             code = Math.Max(code,
@@ -110,6 +118,10 @@ public sealed record RunOptions(
 
     /// <summary>Where progress is shown; null for the command's output.</summary>
     public ProgressOutput? ProgressOutput { get; init; }
+
+    /// <summary>The reports of this command so far. Its searches follow its other scenarios, and add to their CSV file.
+    /// </summary>
+    internal List<PageReport> Reports { get; } = [];
 
     /// <summary>Whether the output ends with the number of runs and their CPU time.</summary>
     internal bool TellsCost { get; init; } = true;

@@ -59,6 +59,7 @@ public sealed class TuneCommand(RunOptions options, TextWriter output, TextWrite
         {
             Progressed = Progressed,
             PageOf = options.File,
+            Searched = file,
             PublishesFailures = true,
         };
         SearchEvaluation evaluation =
@@ -67,6 +68,7 @@ public sealed class TuneCommand(RunOptions options, TextWriter output, TextWrite
             batch.Attempt(() => Report(batch, Evaluation.Of(on, evaluation.Of), path));
         int code = batch.Finish();
         PageFile = batch.PageFile;
+        options.Reports.Add(batch.Page);
         return code;
     }
 
