@@ -6,7 +6,7 @@ scenarios:
   # joiners. It keeps mainnet's 7 execution and 19 verification nodes, and shrinks the other roles to afford enough
   # seeds. The keys are explained in docs/divergence-study.md.
   - name: staged-upgrade
-    question: How often do rolling or rejoining nodes diverge?
+    question: How often do rolling or rejoining nodes diverge in a three-minute upgrade with frequent restores?
     profile: mainnet-2026
     nodes: { consensus: 8, collection: 2, access: 2 }
     seeds: 1..20
@@ -206,7 +206,7 @@ scenarios:
 
   # The first study with the 409 nodes that mainnet had in 2025. One seed gives counts, not rates.
   - name: staged-upgrade-mainnet
-    question: How many of mainnet's nodes diverge in the staged upgrade?
+    question: How many of the 409 nodes that mainnet had in 2025 diverge in the same upgrade?
     profile: mainnet-2025
     seeds: [1]
     upgrade-study: *staged

@@ -78,7 +78,7 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
     /// <summary>No sample can confirm a mean of zero failures, so such a limit asks only that no run breaks it.
     /// </summary>
     private bool IsUnbrokenZero(string set, RunsThere there) =>
-        Limit is { Max: 0, Metric: { CountsCases: true, IsOfWindow: false } }
+        Limit is { Max: 0, Metric: { CountsCases: true } or { IsOfWindow: true } }
         && FiguresOf(set, there).All(run => Limit.IsMet(run));
 
     /// <summary>What the limit is held against, run by run.</summary>

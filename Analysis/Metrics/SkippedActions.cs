@@ -18,7 +18,10 @@ public sealed class SkippedActions : IMeter
 
     private int skipped;
 
-    public void On(in TraceEvent entry) => skipped += entry.Notice is Notice.Skipped ? 1 : 0;
+    /// <remarks>A node that a random restore took out of its version range just before the end is no deviation.
+    /// </remarks>
+    public void On(in TraceEvent entry) => skipped += entry.Notice is Notice.Skipped
+        and not Notice.Skipped { Action.Kind: ActionKind.VersionSwap, Reason: SkipReason.RunEnded } ? 1 : 0;
 
     public void Report(MetricSheet sheet, SimTime end, RunResult? result) => sheet.Put(Count, skipped);
 }

@@ -28,8 +28,7 @@ internal sealed class ArmText(ScenarioResult result)
         {
             return (rates with
             {
-                Details = [.. LimitText.Of(result, result.Sets[0]).Select(limit => LimitText.Sentence(result, limit)),
-                    .. ExpectationText.Tally(result)],
+                Details = [.. ExpectationText.Tally(result)],
                 Tables = [.. result.Conditions.Count > 1 ? [ArmTable.Of(result)] : rates.Tables],
             }).WithImpact(divergence);
         }
@@ -52,11 +51,10 @@ internal sealed class ArmText(ScenarioResult result)
             ],
             Tables = [.. sweep?.Tables() ?? [ArmTable.Of(result, IsOfStrategies)],
                 .. IsOfStrategies ? rates.Tables : []],
-            Drawbacks =
+            Drawbacks = sweep is not null ? [] :
             [
-                .. LimitText.RareBreaches(result, DecisionText.Recommended(result, decision)),
-                .. sweep is null ? DrawbackText.Lines(result, [.. result.Drawbacks.Where(IsTold)], isShort) : [],
-                .. sweep is null ? rates.Drawbacks : [],
+                .. DrawbackText.Lines(result, [.. result.Drawbacks.Where(IsTold)], isShort),
+                .. rates.Drawbacks,
             ],
             Notes = [.. Notes(sweep is not null), .. DecisionText.Model(result), .. Limits(divergence, IsOfStrategies)],
         }).WithImpact(divergence);
@@ -122,7 +120,7 @@ internal sealed class ArmText(ScenarioResult result)
 
         bool isLeaderFirst = Same(leader, result.Sets[0]);
         if (!isLeaderFirst && !decision.Beats(leader, result.Sets[0])) head = $"{Name(leader)} leads";
-        string start = $"{head}: {Value(gain.Metric, gain.SetValue!.Value)} {what}{where}, vs";
+        string start = $"{head}: {AtLeast(leader)}{Value(gain.Metric, gain.SetValue!.Value)} {what}{where}, vs";
         return Statement.Fitting(
             [
                 .. result.Sets.Count > 3 || halts.Length > 0 ? (string[])[]
@@ -132,7 +130,12 @@ internal sealed class ArmText(ScenarioResult result)
             ]);
 
         string Under(string set) => (result.Find(gain.Metric, set, gain.Condition)?.Estimate is { } mean
-            ? Value(gain.Metric, mean.Value) : "no result") + $" {(IsOfStrategies ? "under" : "with")} {set}";
+            ? AtLeast(set) + Value(gain.Metric, mean.Value) : "no result")
+            + $" {(IsOfStrategies ? "under" : "with")} {set}";
+
+        // A halt ends a run before all its nodes could diverge.
+        string AtLeast(string set) =>
+            Same(gain.Metric, WindowMetrics.Diverged.Name) && HaltShare(set, gain.Condition) > 0 ? "at least " : "";
     }
 
     private double? HaltShare(string set, string condition) =>

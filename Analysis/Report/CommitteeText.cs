@@ -58,8 +58,6 @@ internal sealed class CommitteeText(ScenarioResult result, IReadOnlyList<Committ
             .. ExpectationText.Tally(result),
         ],
         Tables = [Table()],
-        Drawbacks = [.. LimitText.RareBreaches(result,
-            [.. committees.Where(one => one.MeetsLimits is true).Select(one => one.Set)])],
         Notes =
         [
             "Committees of different sizes have different leaders. Their runs are not paired, so no size wins.",

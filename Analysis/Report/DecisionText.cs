@@ -26,23 +26,15 @@ internal static class DecisionText
                 .. ExpectationText.Tally(result),
             ],
             Tables = ResultTables.Of(result, isShort),
-            Drawbacks =
-            [
-                .. LimitText.RareBreaches(result, decision is null ? [] : Recommended(result, decision)),
-                .. DrawbackText.Lines(result, result.Drawbacks, isShort),
-            ],
+            Drawbacks = [.. DrawbackText.Lines(result, result.Drawbacks, isShort)],
             Notes = [.. NoDrawback(result), .. Unrated(result), Evidence(basis, result.Seeds), .. Model(result)],
         };
     }
 
-    /// <summary>The sets that the answer names as better or best, or that meet the limits only in typical runs.
-    /// </summary>
+    /// <summary>The sets that the answer names as better or best.</summary>
     public static string[] Recommended(ScenarioResult result, Decision decision) =>
     [
-        .. (Improvement(result, decision) is { } gain ? [gain.Set] : (string[])[])
-            .Concat(decision.Winners)
-            .Concat(decision.Ranking.Where(set => set.IsEligible && result.HasDefaultMetric
-                && LimitText.RarelyBroken(result, set.Set).Any()).Select(set => set.Set))
+        .. (Improvement(result, decision) is { } gain ? decision.Winners.Prepend(gain.Set) : decision.Winners)
             .Distinct(StringComparer.Ordinal),
     ];
 

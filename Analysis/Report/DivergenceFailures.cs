@@ -31,7 +31,7 @@ internal static class DivergenceFailures
             (count, arm) => OfRuns(count, arm.Runs)),
         new("OUTSIDE WINDOW", "Nodes diverged outside divergence-window, and no rate counts them",
             arm => arm.WindowMisleads ? arm.NodesOutsideWindow : 0, (count, _) => Count(count, "node"),
-            Severity.Divergence),
+            Severity.Divergence, _ => " To count them, write a longer 'divergence-window'."),
         new("PLAN DEVIATION", "Operator actions were not carried out", arm => arm.SkippedActions,
             (count, _) => Count(count, "action"), Hint: ReplayHint),
     ];
@@ -137,7 +137,8 @@ internal static class DivergenceFailures
 
     /// <summary>Names an affected run, because the one that ends the output may show a graver problem.</summary>
     private static string ReplayHint(DivergenceArm arm) => arm.RunWithSkippedAction is { } run
-        ? Invariant($" To see why, replay --set {Quote.Shell(run.Set)} --seed {run.Seed}.")
+        ? Invariant($" To see why, look for 'skips' in: flowsim replay FILE --set {Quote.Shell(run.Set)} ")
+            + Invariant($"--seed {run.Seed}")
         : "";
 
     private static string Late(int runs) => runs == 0 ? "" : Invariant($" ({runs} after the window)");

@@ -60,9 +60,11 @@ public static class DivergenceText
             int stuck = counted.Sum(arm => arm.StuckNodes);
             string start = counted.Length == 1 ? $"{none} in {Count(clean[0].Runs, "run")}"
                 : $"{none} under {(counted.Length == 2 ? "either" : "any")} of the {Arms(result, counted.Length)}";
-            string plain = start + (stuck > 0 ? $", but {Count(stuck, "node")} got stuck." : ".");
+            string gotStuck = $"{Count(stuck, "node")} got stuck"
+                + (stuck > 1 && counted.Sum(arm => arm.Runs) > 1 ? " in total" : "");
+            string plain = start + (stuck > 0 ? $", but {gotStuck}." : ".");
             return counted is [var arm] && Course(arm) is { } course
-                ? Statement.Fitting($"{start}: {course}{(stuck > 0 ? $"; {Count(stuck, "node")} got stuck" : "")}.",
+                ? Statement.Fitting($"{start}: {course}{(stuck > 0 ? $"; {gotStuck}" : "")}.",
                     $"{start}: {course}.", plain)
                 : plain;
         }

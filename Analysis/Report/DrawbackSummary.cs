@@ -10,9 +10,7 @@ internal static class DrawbackSummary
     public static string? Of(ScenarioResult result, int width)
     {
         if (result.Decision is not { } decision) return null;
-        IEnumerable<string> sets = DecisionText.Improvement(result, decision) is { } gain
-            ? decision.Winners.Prepend(gain.Set).Distinct(StringComparer.Ordinal)
-            : decision.Winners;
+        string[] sets = DecisionText.Recommended(result, decision);
         // The gravest of every set comes before the second of any.
         (int Rank, string Set, string Text)[] all =
             [.. sets.SelectMany(set => Phrases(result, set).Select((text, i) => (i, set, text))).OrderBy(one => one.i)];
@@ -26,15 +24,10 @@ internal static class DrawbackSummary
     }
 
     private static IEnumerable<string> Phrases(ScenarioResult result, string set) =>
-    [
-        .. result.Drawbacks.Where(one => one.Kind is not DrawbackKind.LargeChange && ArmText.IsTold(one)
+        result.Drawbacks.Where(one => one.Kind is not DrawbackKind.LargeChange && ArmText.IsTold(one)
                 && one.Contrast.Set.Equals(set, StringComparison.Ordinal))
             .OrderBy(one => one.Kind).ThenByDescending(one => one.IsOffSchedule).ThenByDescending(one => one.IsHarm)
-            .Select(one => Phrase(result, one)),
-        .. LimitText.Of(result, set).Where(one => one.State is LimitState.Met).Select(one =>
-            Invariant($"{one.Limit} is broken in {one.Runs} of {one.OfRuns} runs")
-            + Digits.Under(one.Condition, result)),
-    ];
+            .Select(one => Phrase(result, one));
 
     private static string Phrase(ScenarioResult result, Drawback drawback)
     {

@@ -53,22 +53,9 @@ internal static class LimitText
         }
     }
 
-    /// <summary>The limits that single runs of some sets break, although their medians meet them.</summary>
-    public static IEnumerable<string> RareBreaches(ScenarioResult result, IReadOnlyList<string> sets) =>
-        from limit in sets.SelectMany(set => RarelyBroken(result, set).Take(1))
-        let average = MetricCatalogue.Named(limit.Metric).CountsCases ? "mean" : "median"
-        select $"Drawback of {limit.Set}: its {average} meets {limit.Limit}{Digits.Under(limit.Condition, result)}, "
-            + Invariant($"but {limit.Runs} of {limit.OfRuns} runs {(limit.Runs == 1 ? "does" : "do")} not ")
-            + $"({Worst(limit)}).";
-
     /// <summary>The limits that a set meets although single runs break them, the most often broken first.</summary>
     public static IEnumerable<LimitResult> RarelyBroken(ScenarioResult result, string set) => Of(result, set)
         .Where(one => one.State is LimitState.Met).OrderByDescending(one => (double)one.Runs / one.OfRuns);
-
-    /// <summary>For instance <c>worst: at least 40.2 s</c>.</summary>
-    public static string Worst(LimitResult limit) => limit.WorstCensoring is Bound.InPart ? "censored by a halt"
-        : "worst: " + new Digits(limit.Metric, [limit.Worst])
-            .Text(new IntervalEstimate(limit.Worst!.Value, Statistic.Median, 1) { Censoring = limit.WorstCensoring });
 
     /// <summary>For instance <c>epoch end error is within 1 s</c>.</summary>
     public static string Outcome(string metric, double? least, double? most) =>

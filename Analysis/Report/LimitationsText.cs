@@ -32,6 +32,20 @@ internal static class LimitationsText
         };
     }
 
+    /// <summary>Explains the answer where the table is not shown.</summary>
+    public static IEnumerable<string> Legend(LimitationsResult result)
+    {
+        string[] left = [.. result.Current.Limitations.Where(one => one.IsMet is false)
+            .Select(one => Invariant($"({one.Number}) {Limitations[one.Number - 1].Present}"))];
+        return left.Length == 0 ? []
+            : [string.Join(' ', [$"Limitations: {string.Join("; ", left)}.", .. Repair(result)])];
+    }
+
+    private static IEnumerable<string> Repair(LimitationsResult result) => result.Repair is { } repair
+        ? [$"{repair.Name} prevents these divergences"
+            + (repair.Assumes.Count == 0 ? "." : $": {string.Join(", and ", repair.Assumes)}.")]
+        : [];
+
     private static string Answer(LimitationsResult result)
     {
         MechanismResult current = result.Current;
@@ -69,12 +83,7 @@ internal static class LimitationsText
             .OrderByDescending(cause => cause.Value).Select(cause => Invariant($"{cause.Value} diverge because ")
                 + Invariant($"{Limitations[cause.Key - 1].Present} (limitation {cause.Key})"))];
         if (causes.Length > 0) yield return $"Of these orderings, {Listed(causes)}.";
-        if (result.Repair is { } repair)
-        {
-            yield return $"{repair.Name} prevents these divergences"
-                + (repair.Assumes.Count == 0 ? "." : $": {string.Join(", and ", repair.Assumes)}.");
-        }
-
+        foreach (string line in Repair(result)) yield return line;
         string[] best = [.. Complete(result).Select(one => one.Name)];
         if (best.Length > 0) yield return $"{Listed(best)} remove{(best.Length == 1 ? "s" : "")} all four limitations.";
     }

@@ -98,7 +98,7 @@ public static class ProblemText
                 + "that stage grow with the length of the run and are marked ≥",
             ProblemKind.MessageTooLarge => $"messages were not sent {runs}, {From(problem)}{detail}",
             ProblemKind.MeshSplit => $"a gossip mesh stayed split {runs}, {From(problem)}{detail}",
-            ProblemKind.Divergence => $"execution nodes detected that their state differs from the sealed one {runs}",
+            ProblemKind.Divergence => $"nodes reported chunk faults, or a state that differs from the seals, {runs}",
             var kind => throw new InvalidOperationException($"{kind} has no text"),
         };
     }

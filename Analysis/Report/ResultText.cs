@@ -29,6 +29,7 @@ public static class ResultText
                 .. ProblemText.Lines(result, problem => problem.Kind < ProblemKind.ExpectationMissed, isShort),
                 .. statement.Failures,
                 .. ProblemText.Lines(result, problem => problem.Kind >= ProblemKind.ExpectationMissed, isShort),
+                .. LimitWarnings.Lines(result, isShort),
             ],
             Notes = [.. missing, .. statement.Notes],
         };

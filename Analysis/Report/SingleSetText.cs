@@ -15,13 +15,8 @@ internal static class SingleSetText
         string? halted = Halted(result);
         return new Statement(halted ?? Limits(result, limit) ?? ExpectationText.Answer(result) ?? Value(result))
         {
-            Details =
-            [
-                .. limit is null ? (string[])[] : [$"Limits: {LimitText.Sentence(result, limit)}"],
-                .. ExpectationText.Tally(result),
-            ],
+            Details = [.. ExpectationText.Tally(result)],
             Tables = ResultTables.Of(result, isShort: true),
-            Drawbacks = [.. LimitText.RareBreaches(result, result.Sets)],
             Notes = [ContrastText.Evidence(null, result.Seeds)],
         };
     }

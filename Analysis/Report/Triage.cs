@@ -48,6 +48,7 @@ internal sealed record Triage(IReadOnlyList<Severity> Findings, IReadOnlyList<Tr
             // The seeds of a study with a rare cause are screened, so a share of its runs would mislead.
             .. ProblemText.Labels(result)
                 .Concat(samples.SelectMany(one => DivergenceFailures.Ranked(one, hasCounts: result.RareCause is null)))
+                .Concat(LimitWarnings.Labels(result))
                 .OrderBy(label => label.Severity).DistinctBy(label => label.Text, StringComparer.Ordinal),
         ];
         SortedSet<Severity> findings = [.. labels.Select(label => label.Severity)];

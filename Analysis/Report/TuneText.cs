@@ -22,7 +22,6 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         Drawbacks =
         [
             .. DrawbackText.Lines(result, result.Drawbacks, isShort),
-            .. LimitText.RareBreaches(result, [.. tune.Chosen.Select(one => one.Set)]),
             .. tune.Chosen.SelectMany(Fragility),
         ],
         Notes =

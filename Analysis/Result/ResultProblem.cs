@@ -49,7 +49,7 @@ public enum ProblemKind
     /// <summary>A gossip mesh stayed split, so messages cross between its parts only by announcements.</summary>
     MeshSplit,
 
-    /// <summary>Execution nodes detected their divergence in a scenario without an upgrade.</summary>
+    /// <summary>Nodes detected a divergence in a scenario without an upgrade.</summary>
     Divergence,
 }
 

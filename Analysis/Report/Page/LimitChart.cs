@@ -59,14 +59,18 @@ internal static class LimitChart
             Math.Max(one.Estimate.Value - (limit.Limit.Max ?? double.PositiveInfinity),
                 (limit.Limit.Min ?? double.NegativeInfinity) - one.Estimate.Value)));
         if (worst is null) return null;
+        RareBreach? rare = judged.Shortlist.Sets.Where(one => one.Set.Equals(set, StringComparison.Ordinal))
+            .SelectMany(one => one.Rare).FirstOrDefault(one => one.Limit == limit);
         Digits amounts = new(metric, [worst.Estimate.Value]);
         return new KeyNumber(
             Digits.Capitalized(Named(limit, amounts.Label)) + (result.Sets.Count > 1 ? $": {set}" : ""),
             amounts.Cell(worst.Estimate), $"limit {(limit with { In = [] }).Text}"
                 + (result.Conditions.Count > 1 ? $"; worst: {Digits.Heading(worst.Condition)}" : ""))
         {
-            Change = breach is null ? "within limit" : breach.IsShown ? "breaks limit" : "may break limit",
-            Tone = breach is null ? Tone.Good : breach.IsShown ? Tone.Bad : Tone.Plain,
+            Change = breach is not null ? breach.IsShown ? "breaks limit" : "may break limit"
+                : rare is null ? "within limit"
+                : FormattableString.Invariant($"breaks limit in {rare.Runs}/{rare.Of}"),
+            Tone = (breach, rare) is (null, null) ? Tone.Good : breach is { IsShown: true } ? Tone.Bad : Tone.Plain,
         };
     }
 

@@ -30,6 +30,10 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
     [JsonInclude]
     internal Triage? Triage { get; init; }
 
+    /// <summary>What follows its answer in the overview of the file.</summary>
+    [JsonInclude]
+    internal IReadOnlyList<string> Remarks { get; init; } = [];
+
     /// <summary>The rest of the result's statement.</summary>
     [JsonInclude]
     internal PageDetails? Details { get; init; }
@@ -69,6 +73,7 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
         {
             Failures = statement.Failures,
             Triage = Triage.Of(result),
+            Remarks = ShortAnswer.Remarks(result, statement),
             Answer = [statement.Answer, .. Footnote(result, statement), .. statement.Details],
             Against = statement.Drawbacks.Count == 0 ? null : string.Join(' ', statement.Drawbacks.Take(2)),
             Details = new PageDetails(statement.Size, whole.Failures, whole.Details, whole.Drawbacks,

@@ -30,12 +30,9 @@ public static class ShortAnswer
         Line(statement.Title, Tone.Plain, "");
         foreach (string problem in triage.IsUnexpected ? problems : []) Line(problem, Tone.Bad, Indent);
         Line(statement.Answer, Tone.Strong, Indent);
-        foreach (string note in PageScenario.Footnote(result, statement)) Line(note, Tone.Plain, Indent);
-        Line(Drawbacks() ?? KeyNumbers(), Tone.Plain, Indent);
+        foreach (string note in Notes(result, statement)) Line(note, Tone.Plain, Indent);
+        Line(Drawbacks(result, statement, width - Indent.Length) ?? KeyNumbers(), Tone.Plain, Indent);
         foreach (string problem in triage.IsUnexpected ? [] : problems) Line(problem, Tone.Bad, Indent);
-
-        string? Drawbacks() => statement.Drawbacks.Count == 0 ? null
-            : DrawbackSummary.Of(new ArmLabels(result).Labelled(), width - Indent.Length);
 
         string KeyNumbers()
         {
@@ -52,6 +49,17 @@ public static class ShortAnswer
             }
         }
     }
+
+    /// <summary>What the overview of the HTML report says below the answer.</summary>
+    internal static string[] Remarks(ScenarioResult result, Statement statement) =>
+        [.. Notes(result, statement).Append(Drawbacks(result, statement, MostColumns)).OfType<string>()];
+
+    /// <summary>What the marks and numbers in an answer refer to.</summary>
+    private static IEnumerable<string> Notes(ScenarioResult result, Statement statement) =>
+        result.Limitations is { } table ? LimitationsText.Legend(table) : PageScenario.Footnote(result, statement);
+
+    private static string? Drawbacks(ScenarioResult result, Statement statement, int width) =>
+        statement.Drawbacks.Count == 0 ? null : DrawbackSummary.Of(new ArmLabels(result).Labelled(), width);
 
     /// <summary>Failures and halts in full, then the labels of all other problems on one line.</summary>
     private static IEnumerable<string> Problems(Triage triage, Statement statement)

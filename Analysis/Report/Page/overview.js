@@ -142,6 +142,7 @@ const summaryOf = (scenario, isMain) => {
       element('p', {}, button(() => goTo(scenario.name), { class: 'link' }, scenario.name), ' ',
         element('span', { class: 'soft' }, scenario.question)),
       element('p', { class: 'said' }, ...(isMain ? answer : [...tags, ...answer])),
+      ...(scenario.remarks ?? []).map(remark => element('p', { class: 'soft' }, remark)),
       ...(isMain ? [element('p', {}, ...tags)] : [])),
     ...(scenario.overview?.listed ?? scenario.overview?.numbers ?? []).map(key =>
       element('div', {}, element('p', { class: 'soft' }, key.label),

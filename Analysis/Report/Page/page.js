@@ -19,6 +19,7 @@
  * @property {Panel[]} pictures
  * @property {Panel | null} beside
  * @property {Triage | null} [triage]
+ * @property {string[]} [remarks] What follows the answer in the overview of the file.
  * @property {Overview | null} [overview]
  * @property {Details | null} [details]
  * @property {DivergenceList | null} [divergences]

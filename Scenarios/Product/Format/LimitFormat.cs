@@ -190,7 +190,11 @@ public static class AmountFormat
         "latency" or "delay" or "speed" or "wait" => Advice(ArrivalObserver.FinalP50),
         "throughput" or "tps" => Advice(BlockRate.Rate),
         "divergence" => Advice(WindowMetrics.Diverged),
-        // What reports call a metric, as in "finality-latency".
+        // What reports call a metric, as in "finality-latency-p99" or "finality-latency".
+        var text when MetricCatalogue.All.FirstOrDefault(metric =>
+            metric.Called.Split(' ').Order(StringComparer.Ordinal).SequenceEqual(
+                text.Split('-', ' ', '_').Select(one => one is "p50" ? "median" : one).Order(StringComparer.Ordinal),
+                StringComparer.Ordinal)) is { } same => Advice(same),
         var text => MetricCatalogue.All.FirstOrDefault(metric => metric.IsHeadline
             && $" {metric.Called}".EndsWith($" {text.Replace('-', ' ')}", StringComparison.OrdinalIgnoreCase)
             && text.AsSpan().ContainsAny('-', ' ')) is { } called ? Advice(called) : null,

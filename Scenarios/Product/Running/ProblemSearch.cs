@@ -144,7 +144,8 @@ internal static class ProblemSearch
     private static IEnumerable<ResultProblem> OfDivergence(OnRecord records) =>
         from set in records.Runs.Where(run => run.Run.Spec.Upgrade is null).Select(run => run.Record.Measurement)
             .GroupBy(run => GroupOf(records.Scenario, run.Key.Set), StringComparer.Ordinal)
-        let diverged = set.Count(run => run[PipelineMetrics.DivergedExecutors.Name] > 0)
+        let diverged = set.Count(run =>
+            run[PipelineMetrics.DivergedExecutors.Name] > 0 || run[PipelineMetrics.ChunkFaults.Name] > 0)
         where diverged > 0
         select new ResultProblem(ProblemKind.Divergence, diverged, set.Count()) { Set = set.Key };
 

@@ -72,7 +72,7 @@ public sealed class FirstSentenceTests
         DivergenceResult result = MadeUpRuns.Result(MadeUpRuns.Run([]), MadeUpRuns.Run([], set: "b"),
             MadeUpRuns.Run([], seed: 2, set: "b") with { Values = [new MetricValue(SkippedActions.Count.Name, 1)] });
         Assert.That(DivergenceFailures.Lines(result, 3),
-            Has.One.EndsWith("1 action under b. To see why, replay --set b --seed 2."));
+            Has.One.Contains("1 action under b. ").And.EndsWith("flowsim replay FILE --set b --seed 2"));
     }
 
     [Test]

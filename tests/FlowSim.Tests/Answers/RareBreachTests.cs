@@ -11,9 +11,9 @@ public sealed class RareBreachTests
     [TestCase(Bound.None, "worst: 40.0 s"), TestCase(Bound.AtLeast, "worst: at least 40.0 s")]
     [TestCase(Bound.InPart, "censored by a halt")]
     public void The_short_answer_of_one_set_counts_the_runs_that_break_a_limit(Bound bound, string worst) =>
-        Assert.That(Short(Limited(P99, 25, null, Spiking("base", bound))), Does.Contain(
-            "  base meets the limits in typical runs, but breaks one in 2 of 20 runs.\n"
-            + $"  Drawback of base: {P99} ≤ 25 s is broken in 2 of 20 runs ({worst})\n"));
+        Assert.That(Short(Limited(P99, 25, null, Spiking("base", bound))),
+            Does.Contain("base meets the limits in typical runs, but breaks one in 2 of 20 runs.")
+                .And.Contain($"LIMIT base breaks {P99} ≤ 25 s in 2 of 20 runs ({worst}), although its median meets"));
 
     [Test]
     public void A_set_that_meets_the_limits_has_its_breach_told_although_it_does_not_win()
@@ -21,8 +21,24 @@ public sealed class RareBreachTests
         string said = Short(Limited(P99, 25, null,
             [.. Runs("steady", 20, _ => [(P99, 1)]), .. Spiking("spiky", Bound.None)]));
         Assert.That(said, Does.Contain("steady and spiky meet the limits in typical runs.")
-            .And.Contain($"of spiky: {P99} ≤ 25 s is broken in 2 of 20 runs"));
+            .And.Contain($"LIMIT spiky breaks {P99} ≤ 25 s in 2 of 20 runs"));
     }
+
+    [Test]
+    public void Without_a_winner_every_set_has_its_breach_told()
+    {
+        JudgedStudy judged = Limited(P99, 25, null, [.. Spiking("a", Bound.None), .. Spiking("b", Bound.None)], P99);
+        ScenarioResult result = SetEvaluation.Of(judged);
+        Assert.That(result.Decision!.Winners, Is.Empty);
+        Assert.That(Short(judged), Does.Contain("LIMIT a breaks").And.Contain("LIMIT b breaks"));
+        Assert.That(Triage.Of(result).Labels.Single().Text, Is.EqualTo("LIMIT broken in 2 of 20 runs"));
+        Assert.That(LimitChart.Number(result, judged, P99, "a")!.Change, Is.EqualTo("breaks limit in 2/20"));
+    }
+
+    [Test]
+    public void An_unconfirmed_limit_is_told_although_the_answer_is_about_a_primary_metric() => Assert.That(
+        Short(Limited(P99, 25, null, Spiking("base", Bound.None)[..3], P99)),
+        Does.Contain($"LIMIT base may break {P99} ≤ 25 s").And.Contain("It is broken in 2 of 3 runs."));
 
     /// <summary>With no failure in n runs, the exact upper 97.5% bound is 1 - 0.025^(1/n).</summary>
     [TestCase(5, false), TestCase(35, false), TestCase(36, true)]
@@ -34,12 +50,12 @@ public sealed class RareBreachTests
             isMet ? Is.Null : Is.EqualTo(1 - Math.Pow(0.025, 1.0 / runs)).Within(1e-9));
     }
 
-    [TestCase(0, true), TestCase(1, false)]
-    public void A_limit_of_no_failures_is_broken_by_one_run(int failures, bool isMet)
+    [Test]
+    public void One_run_breaks_a_limit_of_no_failures([Values(Forks, "halted")] string metric, [Values] bool fails)
     {
-        SetStanding set = Limited(Forks, 0, null, Runs("base", 20, seed => [(Forks, seed < failures ? 1 : 0)]))
+        SetStanding set = Limited(metric, 0, null, Runs("base", 20, seed => [(metric, fails && seed == 0 ? 1 : 0)]))
             .Shortlist!.Sets.Single();
-        Assert.That((set.IsIn, set.IsOut), Is.EqualTo((isMet, !isMet)));
+        Assert.That((set.IsIn, set.IsOut), Is.EqualTo((!fails, fails)));
     }
 
     [Test]
@@ -57,8 +73,9 @@ public sealed class RareBreachTests
     private static Measurement[] Spiking(string set, Bound bound) => [.. Runs(set, 20, _ => [(P99, 5)])
         .Select((run, i) => i < 2 ? run with { Values = [new MetricValue(P99, 40, bound)] } : run)];
 
-    private static JudgedStudy Limited(string metric, double max, string? than, Measurement[] runs) =>
-        JudgedStudy.Of(runs, Criteria.Usual) with
+    private static JudgedStudy Limited(
+        string metric, double max, string? than, Measurement[] runs, params string[] decides) =>
+        Judged(decides, runs) with
         {
             Shortlist = Shortlist.Of([new SetLimit(new Limit(MetricCatalogue.Named(metric), null, max), than, [])],
                 [new RunsThere("calm", runs)], Criteria.Usual.Deciding),
@@ -69,6 +86,6 @@ public sealed class RareBreachTests
         ScenarioResult result = SetEvaluation.Of(judged);
         using StringWriter text = new();
         ShortAnswer.Write(text, result, ResultText.Of(result), judged, null);
-        return text.ToString();
+        return string.Join(' ', text.ToString().Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries));
     }
 }

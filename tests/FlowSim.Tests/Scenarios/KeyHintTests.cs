@@ -31,6 +31,8 @@ public sealed class KeyHintTests
     [TestCase(Upgrade + "restores: { every: 1h } }", "write it under 'operators'")]
     [TestCase("sets: [ { name: a, parameters: { KP: 1.0 } } ]", "write 'constants: { KP: 1.0 }'")]
     [TestCase("sets: [ { name: a, parameters: { hotstuff-min-timeout: 2s } } ]", "write 'hotstuff-min-timeout: 2s'")]
+    [TestCase("decides: [finality-latency-p99]",
+        "write wait-to-finality-p99 for the p99 finality latency; 'flowsim schema' lists all metrics")]
     [TestCase("processing: { build: 5ms..9ms }", "write { uniform: [5ms, 9ms] }")]
     public void In_a_scenario(string key, string end) => Assert.That(
         Error("format: 2\nscenarios:\n  - name: a\n    question: Why?\n    profile: mainnet-2025\n    seeds: 1..2\n"

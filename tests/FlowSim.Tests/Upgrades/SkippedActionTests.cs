@@ -42,6 +42,17 @@ public sealed class SkippedActionTests
             ", access-crash-every: 2s, restores: { every: 2s, backup-age: 1s, of: { role: access } }")
             .Measured["skipped-operator-actions"], Is.Zero);
 
+    [TestCase(SkipReason.RunEnded, 0), TestCase(SkipReason.NoSuitableImage, 1)]
+    public void A_swap_into_the_version_range_is_not_skipped_just_because_the_run_ends(SkipReason reason, int count)
+    {
+        SkippedActions meter = new();
+        MetricSheet sheet = new();
+        meter.On(new TraceEvent(SimTime.Zero, default,
+            new Notice.Skipped(new OperatorAction(ActionKind.VersionSwap), reason)));
+        meter.Report(sheet, SimTime.Zero, null);
+        Assert.That(sheet.Measured([SkippedActions.Count]).Single().Value, Is.EqualTo(count));
+    }
+
     /// <summary>Each rollout has an image of its own, so that the trace alone tells what was carried out.</summary>
     [Test]
     public void Every_action_of_a_random_plan_is_either_carried_out_or_reported()
