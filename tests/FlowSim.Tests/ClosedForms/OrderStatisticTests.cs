@@ -42,6 +42,7 @@ public sealed class OrderStatisticTests
 
     /// <summary>One node more than in the row: proposer, collector, and n − 1 who vote by the network.</summary>
     [TestCaseSource(nameof(ViewTimes))]
+    [Long]
     public void The_votes_of_a_quorum_are_with_the_next_leader_after_two_legs(Expected row) =>
         AssertMean(row,
             [.. Runs(row["n"] + 1, Legs.Exponential).Select(run =>

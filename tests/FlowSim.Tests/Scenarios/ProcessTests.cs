@@ -103,6 +103,7 @@ public sealed class ProcessTests
 
     [Test]
     [Platform("Linux")]
+    [Long]
     public void A_worker_that_is_killed_costs_its_run_only()
     {
         using Tiny tiny = new(Long);
@@ -189,6 +190,7 @@ public sealed class ProcessTests
 
     /// <remarks>A limit on the size of files fails a write as a full disk does.</remarks>
     [Test]
+    [Long]
     public void Reports_that_do_not_fit_cost_the_exit_code()
     {
         using Tiny tiny = new();
@@ -203,6 +205,7 @@ public sealed class ProcessTests
     }
 
     [Test]
+    [Long]
     public void Output_is_utf8_whatever_the_system_writes()
     {
         using Tiny tiny = new();
@@ -212,6 +215,7 @@ public sealed class ProcessTests
 
     /// <remarks>Without a host on the path nobody else could start its workers.</remarks>
     [Test]
+    [Long]
     public void The_program_may_have_another_name()
     {
         using Tiny tiny = new();
