@@ -38,6 +38,13 @@ internal static class LimitText
             : "";
     }
 
+    /// <summary>The sets that break a limit, in one line; nothing if none does, or all do.</summary>
+    public static IEnumerable<string> RuledOut(ScenarioResult result) =>
+        result.Decision?.At(SetPlace.BreaksLimit) is { Count: > 0 } sets && sets.Count < result.Sets.Count
+            ? ["Ruled out by the limits: " + (sets.Count > MostNamed ? DivergenceText.Count(sets.Count, "set")
+                : DivergenceText.Joined(sets, "and")) + "."]
+            : [];
+
     /// <summary>Why sets are not eligible.</summary>
     public static IEnumerable<string> Exclusions(ScenarioResult result, IReadOnlyList<PlacedSet> sets, bool isShort)
     {
@@ -89,7 +96,7 @@ internal static class LimitText
     /// </summary>
     public static string Sentence(ScenarioResult result, LimitResult limit)
     {
-        Digits amounts = new(limit.Metric, [limit.Estimate?.Value]);
+        Digits amounts = new(limit.Metric, [limit.Estimate is { Value: 0 } zero ? zero.High : limit.Estimate?.Value]);
         return $"{limit.Set} {(limit.State is LimitState.Broken ? "breaks" : "may break")} {limit.Limit}"
             + $"{Digits.Under(limit.Condition, result)}: " + (limit.Estimate is not { } value ? "not measured"
                 : amounts.Text(value) + (amounts.Interval(value) is { } interval ? $" ({interval})"

@@ -69,7 +69,7 @@ internal static class LimitChart
         {
             Change = breach is not null ? breach.IsShown ? "breaks limit" : "may break limit"
                 : rare is null ? "within limit"
-                : FormattableString.Invariant($"breaks limit in {rare.Runs}/{rare.Of}"),
+                : FormattableString.Invariant($"{rare.Runs}/{rare.Of} past limit"),
             Tone = (breach, rare) is (null, null) ? Tone.Good : breach is { IsShown: true } ? Tone.Bad : Tone.Plain,
         };
     }

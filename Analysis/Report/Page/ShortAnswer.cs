@@ -54,9 +54,10 @@ public static class ShortAnswer
     internal static string[] Remarks(ScenarioResult result, Statement statement) =>
         [.. Notes(result, statement).Append(Drawbacks(result, statement, MostColumns)).OfType<string>()];
 
-    /// <summary>What the marks and numbers in an answer refer to.</summary>
+    /// <summary>What the marks and numbers in an answer refer to, and the sets that it leaves out.</summary>
     private static IEnumerable<string> Notes(ScenarioResult result, Statement statement) =>
-        result.Limitations is { } table ? LimitationsText.Legend(table) : PageScenario.Footnote(result, statement);
+        result.Limitations is { } table ? LimitationsText.Legend(table)
+        : PageScenario.Footnote(result, statement).Concat(LimitText.RuledOut(new ArmLabels(result).Labelled()));
 
     private static string? Drawbacks(ScenarioResult result, Statement statement, int width) =>
         statement.Drawbacks.Count == 0 ? null : DrawbackSummary.Of(new ArmLabels(result).Labelled(), width);

@@ -32,13 +32,18 @@ public sealed class RareBreachTests
         Assert.That(result.Decision!.Winners, Is.Empty);
         Assert.That(Short(judged), Does.Contain("LIMIT a breaks").And.Contain("LIMIT b breaks"));
         Assert.That(Triage.Of(result).Labels.Single().Text, Is.EqualTo("LIMIT broken in 2 of 20 runs"));
-        Assert.That(LimitChart.Number(result, judged, P99, "a")!.Change, Is.EqualTo("breaks limit in 2/20"));
+        Assert.That(LimitChart.Number(result, judged, P99, "a")!.Change, Is.EqualTo("2/20 past limit"));
     }
 
     [Test]
     public void An_unconfirmed_limit_is_told_although_the_answer_is_about_a_primary_metric() => Assert.That(
         Short(Limited(P99, 25, null, Spiking("base", Bound.None)[..3], P99)),
         Does.Contain($"LIMIT base may break {P99} ≤ 25 s").And.Contain("It is broken in 2 of 3 runs."));
+
+    [Test]
+    public void The_short_answer_names_the_sets_that_a_limit_rules_out() => Assert.That(
+        Short(Limited(P99, 25, null, [.. Set("a", (P99, 5)), .. Set("b", (P99, 9)), .. Set("c", (P99, 40))], P99)),
+        Does.Contain("Ruled out by the limits: c."));
 
     /// <summary>With no failure in n runs, the exact upper 97.5% bound is 1 - 0.025^(1/n).</summary>
     [TestCase(5, false), TestCase(35, false), TestCase(36, true)]
