@@ -77,9 +77,12 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
 
     /// <summary>No sample can confirm a mean of zero failures, so such a limit asks only that no run breaks it.
     /// </summary>
+    /// <remarks>The window metrics of a halted run are only lower bounds, so they confirm nothing.</remarks>
     private bool IsUnbrokenZero(string set, RunsThere there) =>
-        Limit is { Max: 0, Metric: { CountsCases: true } or { IsOfWindow: true } }
-        && FiguresOf(set, there).All(run => Limit.IsMet(run));
+        Limit.Max is 0 && FiguresOf(set, there).All(run => Limit.IsMet(run))
+        && (!Limit.Metric.IsOfWindow ? Limit.Metric.CountsCases
+            : FiguresOf(set, there).Count() >= Median.Fewest
+                && Find(set, there)!.Values(WindowMetrics.Halted.Name).All(halted => halted.Value == 0));
 
     /// <summary>What the limit is held against, run by run.</summary>
     private IEnumerable<Bounded> FiguresOf(string set, RunsThere there)

@@ -63,6 +63,16 @@ public sealed class RareBreachTests
         Assert.That((set.IsIn, set.IsOut), Is.EqualTo((!fails, fails)));
     }
 
+    [TestCase(5, 0, true), TestCase(5, 1, false), TestCase(4, 0, false)]
+    public void No_divergence_is_not_confirmed_by_halted_runs_or_too_few(int runs, int halts, bool isMet)
+    {
+        string diverged = WindowMetrics.Diverged.Name;
+        SetStanding set = Limited(diverged, 0, null,
+            Runs("base", runs, seed => [(diverged, 0), (WindowMetrics.Halted.Name, seed < halts ? 1 : 0)]))
+            .Shortlist!.Sets.Single();
+        Assert.That((set.IsIn, set.IsOut), Is.EqualTo((isMet, false)));
+    }
+
     [Test]
     public void No_more_failures_than_another_set_is_met_if_no_seed_has_more()
     {
