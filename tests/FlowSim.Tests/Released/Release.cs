@@ -14,6 +14,9 @@ public sealed class Release : IDisposable
     /// <summary>Version 0.2.0.</summary>
     public static readonly string Fourth = "59b6fc07";
 
+    /// <summary>Version 0.3.0.</summary>
+    public static readonly string Fifth = "a25a2a3a";
+
     private readonly Written folder = new();
 
     public Release(string commit) => ZipFile.ExtractToDirectory(ArchiveOf(commit), PathOf("."), overwriteFiles: true);

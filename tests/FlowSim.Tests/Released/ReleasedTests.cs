@@ -8,7 +8,8 @@ namespace FlowSim.Tests.Released;
 /// <summary>What was released works on, and what was stored opens.</summary>
 public sealed class ReleasedTests
 {
-    private static readonly string[] Commits = [Release.First, Release.Second, Release.Third, Release.Fourth];
+    private static readonly string[] Commits =
+        [Release.First, Release.Second, Release.Third, Release.Fourth, Release.Fifth];
 
     [TestCaseSource(nameof(Commits))]
     public void Every_command_flag_and_exit_code_is_there(string commit)
@@ -33,7 +34,8 @@ public sealed class ReleasedTests
 
     [Test]
     public void Every_released_name_remains(
-        [Values("f6adba19", "59b6fc07")] string commit, [Values("choice", "metric", "word")] string kind)
+        [Values("f6adba19", "59b6fc07", "a25a2a3a")] string commit,
+        [Values("choice", "metric", "word")] string kind)
     {
         string[] released = [.. Release.Offered(commit, kind).Select(line => $"{kind} {line}")];
         Assert.That(released, Is.Not.Empty);

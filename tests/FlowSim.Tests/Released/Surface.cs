@@ -19,7 +19,7 @@ internal static class Surface
                 .Select(code => $"word exit {code.Name} = {code.GetRawConstantValue()}"),
             .. keys.Select(key => $"key {key}"),
             .. values.Select(value => $"value {value}"),
-            .. MetricCatalogue.All.Select(metric => $"metric {metric.Heading}"),
+            .. MetricCatalogue.Known.Select(metric => $"metric {metric.Heading}"),
             .. Words<Claim>("verdict", CompareTable.Name),
             .. Words<RejoinClass>("class", ClassMetrics.NameOf),
             .. Words<Detector>("detected-by", DivergenceCsv.NameOf),

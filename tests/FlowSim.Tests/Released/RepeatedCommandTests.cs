@@ -2,14 +2,17 @@ using System.Text.Json.Nodes;
 
 namespace FlowSim.Tests.Released;
 
-/// <summary>Repeats the commands that produced the archive of 0.2.0 and compares the output, value by value.</summary>
-/// <remarks>Apart from <c>defaults</c> and <c>study</c>, its scenarios have no disk latency.</remarks>
+/// <summary>Repeats the commands that produced the archive of a release and compares the output, value by value.
+/// </summary>
 [Long]
-public sealed class FourthReleaseTests
+[TestFixture("59b6fc07")]
+[TestFixture("a25a2a3a")]
+public sealed class RepeatedCommandTests(string commit)
 {
     /// <summary>Scenarios, or single files, whose results were corrected since. Their columns, JSON fields and names of
     /// runs are still compared, and <see cref="StoredRunsTests"/> compares their stored values.</summary>
-    private static readonly string[] Corrected =
+    /// <remarks>Apart from <c>defaults</c> and <c>study</c>, the scenarios of 0.2.0 have no disk latency.</remarks>
+    private readonly string[] corrected = commit is not "59b6fc07" ? [] :
     [
         // A view change costs a disk write.
         "defaults", "study",
@@ -19,13 +22,16 @@ public sealed class FourthReleaseTests
         "upgrade/upgrade/divergence-rates.csv", "upgrade/upgrade/result.json",
     ];
 
+    /// <summary>Members of a JSON document that name the file or the build, or are prose.</summary>
+    private static readonly string[] Free = ["file", "program", "answer", "build", "simulator"];
+
     private readonly List<(string[] Words, int Code, string Error)> calls = [];
     private Release then = null!;
 
     [OneTimeSetUp]
     public void RepeatCommands()
     {
-        then = new Release(Release.Fourth);
+        then = new Release(commit);
         foreach (string[] words in File.ReadLines(then.PathOf("commands.txt")).Select(line => line.Split(' ')))
         {
             (int code, _, string error) = then.Call(
@@ -53,41 +59,44 @@ public sealed class FourthReleaseTests
     /// <remarks>Only a check that passes keeps a copy of the scenario file.</remarks>
     [Test]
     public void Every_released_file_is_written() => Assert.That(
-        Files("").Except(Corrected.Select(name => $"{name}/accepted.yaml"), StringComparer.Ordinal)
+        Files("").Except(corrected.Select(name => $"{name}/accepted.yaml"), StringComparer.Ordinal)
             .Where(name => !File.Exists(then.PathOf($"now/{name}"))), Is.Empty);
 
-    [TestCaseSource(nameof(CsvFiles))]
-    public void Csv_cells_keep_their_positions_and_values(string name) =>
-        Assert.That(Kept.CsvChanges(Exact("results", name), Exact("now", name)).Take(10), Is.Empty);
+    [Test]
+    public void Csv_cells_keep_their_positions_and_values() =>
+        AssertUnchanged(".csv", name => Kept.CsvChanges(Exact("results", name), Exact("now", name)));
 
-    [TestCaseSource(nameof(RunsFiles))]
-    public void Runs_keep_their_names(string name) =>
-        Assert.That(Kept.Cells(Text($"now/{name}"), "scenario", "set", "seed"),
-            Is.EqualTo(Kept.Cells(Text($"results/{name}"), "scenario", "set", "seed")).And.Not.Empty);
+    [Test]
+    public void Runs_keep_their_names() => AssertUnchanged("/runs.csv", name =>
+        Kept.Cells(Text($"now/{name}"), "scenario", "set", "seed") is [_, ..] names
+        && names.SequenceEqual(Kept.Cells(Text($"results/{name}"), "scenario", "set", "seed"), StringComparer.Ordinal)
+            ? []
+            : ["the names differ"]);
 
-    [TestCaseSource(nameof(JsonFiles))]
-    public void Json_files_keep_their_fields_and_values(string name)
+    [Test]
+    public void Json_files_keep_their_fields_and_values()
     {
-        (JsonNode released, JsonNode today) = (Json($"results/{name}"), Json($"now/{name}"));
-        HashSet<string> metrics = new(
-            Release.Offered(Release.Fourth, "metric").Select(heading => heading.Split(' ')[0]), StringComparer.Ordinal);
-        bool isCorrected = IsCorrected(name) || IsCorrected(name.Split('/')[^2]);
-        Assert.That(Kept.JsonChanges(released, WithOnly(metrics, today), "file", "program", "answer")
-            .Where(change => !change.Contains("].answer: ", StringComparison.Ordinal))
-            .Where(change => !isCorrected || change.EndsWith(" is missing", StringComparison.Ordinal)).Take(10),
-            Is.Empty);
+        HashSet<string> metrics =
+            new(Release.Offered(commit, "metric").Select(heading => heading.Split(' ')[0]), StringComparer.Ordinal);
+        AssertUnchanged(".json", name =>
+            Kept.JsonChanges(WithOnly(metrics, Json($"results/{name}")), WithOnly(metrics, Json($"now/{name}")), Free)
+                .Where(change => !change.Contains("].answer: ", StringComparison.Ordinal))
+                .Where(change => !(IsCorrected(name) || IsCorrected(name.Split('/')[^2]))
+                    || change.EndsWith(" is missing", StringComparison.Ordinal)));
     }
 
-    private static IEnumerable<string> CsvFiles => Files(".csv");
+    private void AssertUnchanged(string ending, Func<string, IEnumerable<string>> changesIn)
+    {
+        Assert.That(Files(ending), Is.Not.Empty);
+        string[] changes =
+            [.. Files(ending).SelectMany(name => changesIn(name).Take(5), (name, one) => $"{name}: {one}")];
+        Assert.That(changes, Is.Empty, string.Join('\n', changes));
+    }
 
-    private static IEnumerable<string> RunsFiles => Files("runs.csv");
+    private IEnumerable<string> Files(string ending) =>
+        Release.Offered(commit, "file").Where(name => name.EndsWith(ending, StringComparison.Ordinal));
 
-    private static IEnumerable<string> JsonFiles => Files(".json");
-
-    private static IEnumerable<string> Files(string ending) =>
-        Release.Offered(Release.Fourth, "file").Where(name => name.EndsWith(ending, StringComparison.Ordinal));
-
-    private static bool IsCorrected(string name) => Corrected.Contains(name, StringComparer.Ordinal);
+    private bool IsCorrected(string name) => corrected.Contains(name, StringComparer.Ordinal);
 
     /// <summary>Removes the array elements of metrics that were added since.</summary>
     private static JsonNode? WithOnly(HashSet<string> metrics, JsonNode? node)
