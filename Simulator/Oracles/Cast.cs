@@ -17,6 +17,7 @@ public sealed class Cast : NodeDirectory
     private readonly bool[] isHonest;
     private readonly bool[] isPunctual;
     private readonly View[] knownUntil;
+    private readonly List<(View After, SimTime At)>?[] lessons;
     private readonly Parameters[] parameters;
     private readonly Dictionary<Committee, HashSet<NodeId>> keyHolders = [];
     private View? unsafeFrom;
@@ -31,6 +32,7 @@ public sealed class Cast : NodeDirectory
         for (int node = 0; node < Nodes; node++)
             parameters[node] = spec.ParametersOf(node < spec.Upgrade?.Initial.Count ? spec.Upgrade.Initial[node] : 0);
         knownUntil = new View[Nodes];
+        lessons = new List<(View, SimTime)>?[Nodes];
         Array.Fill(knownUntil, spec.Protocol is null ? new View(ulong.MaxValue) : Epochs.Newest.Timing.FinalView);
         foreach (CommittedEpoch epoch in Epochs.All) Judge(epoch);
     }
@@ -48,6 +50,21 @@ public sealed class Cast : NodeDirectory
 
     /// <summary>Whether a node has heard of the epoch of a view, so that it knows whether it is a member.</summary>
     public bool Knows(NodeId node, View view) => view <= knownUntil[node.Index];
+
+    /// <summary>Since when a node has known the epoch of a view; never, if it does not know it.</summary>
+    /// <remarks>An invariant that judges a past instant, such as a deadline, must ask this and not <see cref="Knows"/>.
+    /// </remarks>
+    internal SimTime KnownSince(NodeId node, View view)
+    {
+        if (!Knows(node, view)) return SimTime.Never;
+        List<(View After, SimTime At)>? learned = lessons[node.Index];
+        for (int i = (learned?.Count ?? 0) - 1; i >= 0; i--)
+        {
+            if (view > learned![i].After) return learned[i].At;
+        }
+
+        return SimTime.Zero;
+    }
 
     /// <summary>Whether a member of a committee has a private key of the random beacon.</summary>
     public bool HoldsKey(Committee committee, int member) => committee.HasBeaconKey(member)
@@ -80,9 +97,13 @@ public sealed class Cast : NodeDirectory
     /// <summary>A node has the disk of an earlier time: what it knows is open until it hears of an epoch.</summary>
     internal void Unteach(NodeId node) => knownUntil[node.Index] = default;
 
-    /// <summary>A node knows the epochs up to a view.</summary>
-    internal void Teach(NodeId node, View final) =>
-        knownUntil[node.Index] = View.Max(knownUntil[node.Index], final);
+    /// <summary>A node knows the epochs up to a view, from an instant on.</summary>
+    internal void Teach(NodeId node, View final, SimTime at)
+    {
+        if (Knows(node, final)) return;
+        (lessons[node.Index] ??= []).Add((knownUntil[node.Index], at));
+        knownUntil[node.Index] = final;
+    }
 
     private void Judge(CommittedEpoch epoch)
     {

@@ -47,19 +47,19 @@ public sealed class EpochRegister : Watcher
             case Notice.StateChanged { Before: KeyValueSnapshot before, After: KeyValueSnapshot after } changed:
                 states[entry.Node.Index] = after;
                 Register(before.Epochs.Current, after.Epochs);
-                Tell(entry.Node, before.Epochs, after.Epochs);
+                Tell(entry, before.Epochs, after.Epochs);
                 break;
             case Notice.Bootstrapped { Head.State: KeyValueSnapshot state }:
                 states[entry.Node.Index] = state;
                 Register(state.Epochs.Current, state.Epochs);
-                Tell(entry.Node, state.Epochs);
+                Tell(entry, state.Epochs);
                 break;
             case Notice.Restored:
                 states[entry.Node.Index] = null;
                 Cast.Unteach(entry.Node);
                 break;
             case Notice.Started:
-                if (states[entry.Node.Index] is KeyValueSnapshot known) Tell(entry.Node, known.Epochs);
+                if (states[entry.Node.Index] is KeyValueSnapshot known) Tell(entry, known.Epochs);
                 break;
             case Notice.DkgEnded { HasShare: true } ended:
                 made[(entry.Node, ended.Epoch)] = ended.GroupKey;
@@ -95,16 +95,16 @@ public sealed class EpochRegister : Watcher
     }
 
     /// <summary>What a running node is told of.</summary>
-    private void Tell(NodeId node, EpochState before, EpochState after)
+    private void Tell(in TraceEvent entry, EpochState before, EpochState after)
     {
         foreach (EpochChange change in EpochChanges.Between(before, after))
         {
-            if (change == EpochChange.CommittedPhaseStarted) Cast.Teach(node, after.Next!.FinalView);
-            else if (change == EpochChange.Extended) Cast.Teach(node, after.Current.FinalView);
+            if (change == EpochChange.CommittedPhaseStarted) Cast.Teach(entry.Node, after.Next!.FinalView, entry.At);
+            else if (change == EpochChange.Extended) Cast.Teach(entry.Node, after.Current.FinalView, entry.At);
         }
     }
 
     /// <summary>What a node that starts finds on its disk.</summary>
-    private void Tell(NodeId node, EpochState known) =>
-        Cast.Teach(node, known.Next is { Commit: not null } next ? next.FinalView : known.Current.FinalView);
+    private void Tell(in TraceEvent entry, EpochState known) => Cast.Teach(
+        entry.Node, known.Next is { Commit: not null } next ? next.FinalView : known.Current.FinalView, entry.At);
 }

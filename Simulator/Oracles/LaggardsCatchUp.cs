@@ -11,7 +11,7 @@ namespace FlowSim.Oracles;
 /// that synchronisation may take for what it lacks, and may stay behind by as many heights as synchronisation
 /// tolerates: a follower does not ask for less, and a participant's requests by identity are given up after some
 /// attempts. What is final at an ejected node promises nothing: it collects votes, but nobody takes its proposals, so
-/// that the others may lack the certificate.
+/// that the others may lack the certificate. A node is held only to blocks whose epoch it knew when they became final.
 /// </remarks>
 internal sealed class LaggardsCatchUp(Cast cast, Calm calm) : Oracle(
     "Once the network is stable, every healthy node soon finalizes what one node has finalized.", cast)
@@ -20,7 +20,7 @@ internal sealed class LaggardsCatchUp(Cast cast, Calm calm) : Oracle(
 
     private readonly Block[] finalized = Repeated(cast.Root, cast.Nodes);
     private readonly SimTime[] joined = new SimTime[cast.Nodes];
-    private readonly Queue<(Block Block, SimTime By)> promises = new();
+    private readonly Queue<(Block Block, SimTime Made, SimTime By)> promises = new();
     private readonly Queue<(Block Block, SimTime Made, SimTime By)> latePromises = new();
     private readonly ulong tolerance = (ulong)(cast.Spec.Sync?.Tolerance ?? 0);
     private ulong promised;
@@ -56,7 +56,7 @@ internal sealed class LaggardsCatchUp(Cast cast, Calm calm) : Oracle(
         if (block.Height.Value < promised + HeightsBetween || !IsHeard(entry.Node)) return;
         promised = block.Height.Value;
         SimTime from = SimTime.Max(entry.At, calm.OwedFrom);
-        promises.Enqueue((block, from + calm.LongestView));
+        promises.Enqueue((block, entry.At, from + calm.LongestView));
         if (calm.CatchUp is { } catchUp)
             latePromises.Enqueue((block, entry.At, from + catchUp.Longest(block.Height.Value - LeastOfAway())));
     }
@@ -67,10 +67,10 @@ internal sealed class LaggardsCatchUp(Cast cast, Calm calm) : Oracle(
     {
         while (promises.TryPeek(out var promise) && promise.By < at)
         {
-            Block block = promises.Dequeue().Block;
+            (Block block, SimTime made, _) = promises.Dequeue();
             for (int node = 0; node < finalized.Length; node++)
             {
-                if (calm.WasThere(new NodeId(node)) && Cast.Knows(new NodeId(node), block.View)
+                if (calm.WasThere(new NodeId(node)) && Cast.KnownSince(new NodeId(node), block.View) <= made
                     && finalized[node].View < block.View) throw Behind(at, node, block);
             }
         }
@@ -81,7 +81,7 @@ internal sealed class LaggardsCatchUp(Cast cast, Calm calm) : Oracle(
             for (int node = 0; node < finalized.Length; node++)
             {
                 if (!calm.WasAway(new NodeId(node)) || joined[node] > made
-                    || !Cast.Knows(new NodeId(node), block.View)) continue;
+                    || Cast.KnownSince(new NodeId(node), block.View) > made) continue;
                 JudgedAfterAbsence++;
                 if (finalized[node].Height.Value + tolerance < block.Height.Value) throw Behind(at, node, block);
             }

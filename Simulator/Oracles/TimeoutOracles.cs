@@ -6,7 +6,8 @@ namespace FlowSim.Oracles;
 /// So a failed view lasts at least its timeout at whoever starts the failure. That a good view lasts between the time
 /// its work takes and the controller's maximum is no rule for a single node, which may enter late and leave at once;
 /// <c>PublicationTimes</c> binds the leaders instead. A paused node may be late, and one outside the view's committee
-/// does not give up, nor one that has not heard of the view's epoch.
+/// does not give up, nor one that has not heard of the view's epoch. If it hears of it after the timer expired, it
+/// times out when the timer next fires, within one rebroadcast interval.
 /// </remarks>
 internal sealed class TimeoutsAreDue : Oracle
 {
@@ -64,10 +65,15 @@ internal sealed class TimeoutsAreDue : Oracle
     private void EnsureNotLate(in TraceEvent entry, View view)
     {
         int node = entry.Node.Index;
-        if (entry.At > due[node] && !hasGivenUp[node] && Cast.IsPunctual(entry.Node)
-            && Cast.IsMember(entry.Node, view) && Cast.Knows(entry.Node, view))
+        if (entry.At <= due[node] || hasGivenUp[node] || !Cast.IsPunctual(entry.Node)
+            || !Cast.IsMember(entry.Node, view) || !Cast.Knows(entry.Node, view)) return;
+        SimTime learned = Cast.KnownSince(entry.Node, view);
+        SimTime deadline = learned < due[node]
+            ? due[node]
+            : learned + Cast.ParametersOf(entry.Node).Pacemaker.MaxRebroadcastInterval;
+        if (entry.At > deadline)
             throw Broken(entry, view, "is still in the view and has not timed out",
-                FormattableString.Invariant($"its timeout was at {due[node].TotalSeconds:F9} s"));
+                FormattableString.Invariant($"its timeout was at {deadline.TotalSeconds:F9} s"));
     }
 }
 
