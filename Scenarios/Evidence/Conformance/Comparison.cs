@@ -36,7 +36,7 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
             Tally = Tally with { Refusals = Tally.Refusals + 1 };
             if (Tally.Refusals > MostTold) return;
             string place = recording.Length == 0 ? "" : Place + ": ";
-            error.WriteLine(place + e.Message.ReplaceLineEndings(" "));
+            error.Write(place + e.Message.ReplaceLineEndings(" ") + "\n");
         }
     }
 
@@ -125,11 +125,11 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
     public void KnownDifference(string what)
     {
         Tally = Tally with { Known = Tally.Known + 1 };
-        output.WriteLine($"known difference: {recording}: case {name}: {what}");
+        output.Write($"known difference: {recording}: case {name}: {what}\n");
     }
 
     /// <summary>Reports something about the case that is no mismatch.</summary>
-    public void Remark(string what) => output.WriteLine($"note: {recording}: case {name}: {what}");
+    public void Remark(string what) => output.Write($"note: {recording}: case {name}: {what}\n");
 
     /// <summary>Where the replay stands, for a message.</summary>
     private string Place => !insideCase ? recording
@@ -142,8 +142,8 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
         if (same) return;
         Tally = Tally with { Mismatches = Tally.Mismatches + 1 };
         if (Tally.Mismatches > MostTold) return;
-        output.WriteLine(string.Create(CultureInfo.InvariantCulture,
-            $"mismatch: {Place} field {field}: expected {expected ?? "null"}, actual {actual ?? "null"}"));
+        output.Write(string.Create(CultureInfo.InvariantCulture,
+            $"mismatch: {Place} field {field}: expected {expected ?? "null"}, actual {actual ?? "null"}\n"));
     }
 }
 

@@ -44,7 +44,7 @@ public static class ConformCommand
                 });
             }
         }));
-        output.WriteLine(total.Tally.ToString());
+        output.Write($"{total.Tally}\n");
         return total.Tally.Refusals > 0 ? NotReplayable : total.Tally.Mismatches > 0 ? Differed : Agreed;
     }
 
@@ -83,7 +83,7 @@ public static class ConformCommand
         networks.Replay(folder, total);
         Tally own = total.Tally.Since(before);
         if (own is { Cases: 0, Refusals: 0 }) throw new RecordingException("no case was replayed");
-        output.WriteLine($"{networks.Name}  {own}");
+        output.Write($"{networks.Name}  {own}\n");
     }
 
     private static void Replay(RecordedFolder folder, Comparison total, TextWriter output)
@@ -98,8 +98,8 @@ public static class ConformCommand
         total.Enter(folder.Family.Name);
         Tally own = total.Tally.Since(before);
         if (own is { Cases: 0, Refusals: 0 }) throw new RecordingException("no case was replayed");
-        output.WriteLine(string.Create(CultureInfo.InvariantCulture,
-            $"{folder.Family.Name}  {folder.Files.Count} files  {own}"));
+        output.Write(string.Create(CultureInfo.InvariantCulture,
+            $"{folder.Family.Name}  {folder.Files.Count} files  {own}\n"));
     }
 
     private static void ReplayFile(IRecordings family, string path, Comparison comparison)

@@ -25,6 +25,7 @@ public static class LoneScenario
         string Folder(string file) => Path.GetDirectoryName(Path.GetFullPath(file))!;
         return TextOf(scenario.Reworded((_, text) => files.Included.ContainsKey(text)
             ? Path.GetRelativePath(Folder(to), Path.Combine(Folder(from), text))
+                .Replace(Path.DirectorySeparatorChar, '/')
             : text));
     }
 }

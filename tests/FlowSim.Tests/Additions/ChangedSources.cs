@@ -76,7 +76,7 @@ public sealed class ChangedSources : IDisposable
 
     private (int Code, string Output) Start(params string[] arguments)
     {
-        ProcessStartInfo start = new(Environment.ProcessPath!, arguments)
+        ProcessStartInfo start = new("dotnet", arguments)
         {
             WorkingDirectory = root,
             RedirectStandardOutput = true,

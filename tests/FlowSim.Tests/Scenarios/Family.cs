@@ -3,7 +3,7 @@ using System.Threading;
 
 namespace FlowSim.Tests.Scenarios;
 
-/// <summary>What Linux says of processes and their children.</summary>
+/// <summary>What Linux and macOS say of processes and their children.</summary>
 internal static class Family
 {
     private const string Processes = "/" + "proc";
@@ -13,9 +13,9 @@ internal static class Family
     {
         while (true)
         {
-            foreach (int child in Process.GetProcesses().Select(process => process.Id))
+            foreach ((int child, int itsParent, _) in All())
             {
-                if (string.Equals(StatusOf(child, "PPid:"), $"{parent.Id}", StringComparison.Ordinal)) return child;
+                if (itsParent == parent.Id) return child;
             }
 
             if (parent.HasExited) throw new InvalidOperationException("it ended without a child");
@@ -24,18 +24,37 @@ internal static class Family
     }
 
     /// <summary>Whether a process still does anything; one that nobody has buried does not.</summary>
-    public static bool IsAlive(int process) => StatusOf(process, "State:") is { } state && !state.StartsWith('Z');
+    public static bool IsAlive(int process) => All().Any(one => one.Id == process && !one.State.StartsWith('Z'));
 
-    private static string? StatusOf(int process, string key)
+    /// <remarks>macOS has no files about processes, and a small Linux has no <c>ps</c>.</remarks>
+    private static IEnumerable<(int Id, int Parent, string State)> All() =>
+        from line in OperatingSystem.IsLinux() ? Process.GetProcesses().Select(one => LineOf(one.Id)) : Listed()
+        let words = line.Split(' ', StringSplitOptions.RemoveEmptyEntries)
+        where words.Length >= 3
+        select (int.Parse(words[0], CultureInfo.InvariantCulture), int.Parse(words[1], CultureInfo.InvariantCulture),
+            words[2]);
+
+    private static string[] Listed()
+    {
+        using Process list = Process.Start(new ProcessStartInfo("ps", "-A -o pid= -o ppid= -o stat=")
+        {
+            RedirectStandardOutput = true,
+        })!;
+        return list.StandardOutput.ReadToEnd().Split('\n');
+    }
+
+    private static string LineOf(int process)
     {
         try
         {
-            return File.ReadLines(Path.Combine(Processes, $"{process}", "status"))
-                .FirstOrDefault(line => line.StartsWith(key, StringComparison.Ordinal))?[key.Length..].Trim();
+            string[] lines = File.ReadAllLines(Path.Combine(Processes, $"{process}", "status"));
+            string? Value(string key) =>
+                lines.FirstOrDefault(line => line.StartsWith(key, StringComparison.Ordinal))?[key.Length..].Trim();
+            return $"{process} {Value("PPid:")} {Value("State:")}";
         }
         catch (IOException)
         {
-            return null;
+            return "";
         }
     }
 }

@@ -92,7 +92,7 @@ public sealed class ResultsFolderTests
         using Tiny tiny = new();
         tiny.Run();
         int gone;
-        using (Process process = Process.Start(Environment.ProcessPath!, ["--version"]))
+        using (Process process = Process.Start("dotnet", ["--list-sdks"]))
         {
             process.WaitForExit();
             gone = process.Id;

@@ -56,7 +56,7 @@ public sealed class WorkerTests
         using Tiny tiny = new(Tiny.Text.Replace("views: 60", "views: 10000000", StringComparison.Ordinal));
         var file = ScenarioFile.Load(tiny.Scenario);
         using var worker = System.Diagnostics.Process.Start(new System.Diagnostics.ProcessStartInfo(
-            Environment.ProcessPath!, ["exec", typeof(CommandLine).Assembly.Location, Worker.Verb])
+            "dotnet", ["exec", typeof(CommandLine).Assembly.Location, Worker.Verb])
         {
             RedirectStandardInput = true,
             RedirectStandardOutput = true,

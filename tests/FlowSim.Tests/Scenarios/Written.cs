@@ -67,7 +67,7 @@ public sealed class Written : IDisposable
 
     public string Root => folder;
 
-    public string PathOf(string name) => Path.Combine(folder, name);
+    public string PathOf(string name) => Path.Combine(folder, name.Replace('/', Path.DirectorySeparatorChar));
 
     public ScenarioFile Load() => ScenarioFile.Load(PathOf("s.yaml"));
 
