@@ -137,7 +137,7 @@ internal static class DivergenceFailures
 
     /// <summary>Names an affected run, because the one that ends the output may show a graver problem.</summary>
     private static string ReplayHint(DivergenceArm arm) => arm.RunWithSkippedAction is { } run
-        ? Invariant($" To see why, look for 'skips' in: flowsim replay FILE --set {Quote.Shell(run.Set)} ")
+        ? Invariant($" To see why, look for 'skips' in: flowsim replay FILE --set {Quote.Argument(run.Set)} ")
             + Invariant($"--seed {run.Seed}")
         : "";
 

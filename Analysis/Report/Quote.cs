@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.Text;
 
 namespace FlowSim.Analysis.Report;
@@ -20,15 +19,12 @@ public enum MarkdownPlace
 /// <summary>Keeps users' text literal in what FlowSim writes. There is one function per target.</summary>
 public static class Quote
 {
-    private static readonly SearchValues<char> ShellSafe =
-        SearchValues.Create("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789/._-+,=:@");
-
     /// <summary>One word for a POSIX shell, quoted only if it needs to be.</summary>
-    /// <remarks>zsh expands a leading <c>=</c>.</remarks>
-    public static string Shell(string word) =>
-        word is [not '=', ..] && !word.AsSpan().ContainsAnyExcept(ShellSafe)
-            ? word
-            : $"'{word.Replace("'", "'\\''", StringComparison.Ordinal)}'";
+    public static string Shell(string word) => ShellQuoting.Posix.Spell(word);
+
+    /// <summary>One word of a command that the user will paste into their own shell, which may be PowerShell or cmd.
+    /// </summary>
+    public static string Argument(string word) => ShellQuoting.Current.Spell(word);
 
     /// <summary>A quoted YAML scalar on one line, valid as a key or a value, in block or flow style.</summary>
     public static string Yaml(string text)

@@ -67,12 +67,13 @@ public static class NewVerb
         if (!isNew)
             throw new ScenarioException(
                 $"{path}: already exists; name another file, as in 'flowsim new {kind} mine.yaml'");
-        string file = Quote.Shell(path);
-        output.Write($"Wrote {path}. Next:\n  flowsim plan {file}  # check the file and list its runs\n");
+        string file = Quote.Argument(path);
+        // No comment follows a command: cmd and an interactive zsh would pass it on as arguments.
+        output.Write($"Wrote {path}. Next:\n  check the file and list its runs:  flowsim plan {file}\n");
         output.Write(kind is "nightly"
-            ? $"  flowsim check {file} --accept \"first baseline\"  # save the results as the baseline\n"
-                + $"  flowsim check {file}  # later: compare with the baseline\n"
-            : $"  flowsim run {file}  # simulate and print the answer\n");
+            ? $"  save the results as the baseline:  flowsim check {file} --accept \"first baseline\"\n"
+                + $"  later, compare with the baseline:  flowsim check {file}\n"
+            : $"  simulate and print the answer:     flowsim run {file}\n");
     }
 
     private static string QuestionOf(string kind) =>

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Briefing;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
@@ -122,7 +121,7 @@ internal static class BriefVerb
             };
             foreach (string note in order.Epoch?.Notes ?? []) output.Write($"note: {note}\n");
             using Interruption interruption = new();
-            string command = $"flowsim {string.Join(' ', parsed.Tokens.Select(word => Quote.Shell(word.Value)))}";
+            string command = CommandLine.AsTyped(parsed);
             return new BriefCommand(order, options, output, error, columns).Run(command, interruption.Token);
         });
         return verb;

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Help;
+using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Evidence.Conformance;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
@@ -99,6 +100,10 @@ public sealed class CommandLine
             return Tell(error, $"{line}\n{failure.Trace}".TrimEnd(), ExitCode.Inconsistent);
         }
     }
+
+    /// <summary>A command line, for the user to repeat.</summary>
+    internal static string AsTyped(ParseResult parsed) =>
+        $"flowsim {string.Join(' ', parsed.Tokens.Select(word => Quote.Argument(word.Value)))}";
 
     private static int Tell(TextWriter error, string line, int code)
     {

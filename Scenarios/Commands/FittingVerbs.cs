@@ -1,5 +1,4 @@
 using System.CommandLine;
-using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Fitting;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
@@ -106,7 +105,7 @@ internal static class FittingVerbs
             if (other is not null) Flags.Shape.Check(new YamlScalar(new Place(flags.Name, 1, 1), other, true));
             string named = ProfileName.IsPath(world) ? Path.GetRelativePath(folder, world).Replace('\\', '/') : world;
             using Interruption interruption = new();
-            string command = $"flowsim {string.Join(' ', parsed.Tokens.Select(word => Quote.Shell(word.Value)))}";
+            string command = CommandLine.AsTyped(parsed);
             int times = (int)CommandLine.Number(seeds.Name, parsed.GetValue(seeds), 1, 1000, other is null ? 3 : 8);
             return new ReliveCommand(data, (named, ProfileOf(world)), other, times, options, output, error, columns)
                 .Run(command, interruption.Token);

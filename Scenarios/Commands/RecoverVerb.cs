@@ -1,5 +1,4 @@
 using System.CommandLine;
-using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Briefing;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
@@ -99,7 +98,7 @@ internal static class RecoverVerb
             }.ToOrder();
             RunOptions options = making.Of(parsed, "recover.yaml", new Selection(null, null, null));
             using Interruption interruption = new();
-            string command = $"flowsim {string.Join(' ', parsed.Tokens.Select(word => Quote.Shell(word.Value)))}";
+            string command = CommandLine.AsTyped(parsed);
             return new RecoverCommand(order, options, output, error, columns).Run(command, interruption.Token);
 
             long? Whole(Option<string?> option, long least) =>

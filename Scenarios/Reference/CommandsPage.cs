@@ -11,6 +11,9 @@ internal static class CommandsPage
     {
         Page page = new("Commands and exit codes", """
             `flowsim` is the installed command, or `./flowsim` in a clone: [Install](../../README.md).
+
+            FlowSim quotes the commands that it prints for your shell. If it guesses the shell wrongly, set
+            `FLOWSIM_SHELL` to `sh`, `pwsh`, `powershell` (5.1) or `cmd`.
             """);
         page.Table(["group", "command", "purpose"],
         [

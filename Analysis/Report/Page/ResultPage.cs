@@ -51,6 +51,7 @@ public static class ResultPage
             "news" => news?.Markup ?? "",
             "policy" => $"default-src 'none'; script-src {Template.Hash(Script)}; style-src {Template.Hash(Style)}; "
                 + "base-uri 'none'; form-action 'none'",
+            "quoting" => WebUtility.HtmlEncode(PageJson.Of(ShellQuoting.Current)),
             "style" => Style,
             "script" => Script,
             "scenarios" => string.Join('\n', blocks.Select(block => block.Markup)),
@@ -117,8 +118,12 @@ public sealed partial record PageBlock(string Scenario, string Key, string Data)
 [JsonSerializable(typeof(PageScenario))]
 [JsonSerializable(typeof(PageBlock[]))]
 [JsonSerializable(typeof(Overview))]
+[JsonSerializable(typeof(ShellQuoting))]
 internal sealed partial class PageJson : JsonSerializerContext
 {
+    /// <summary>The rules by which the script quotes the words of a command.</summary>
+    public static string Of(ShellQuoting quoting) => JsonSerializer.Serialize(quoting, Default.ShellQuoting);
+
     /// <summary>A value as JSON, deflated, in Base64.</summary>
     public static string Packed<T>(T value, JsonTypeInfo<T> type)
     {

@@ -68,8 +68,16 @@ const tell = (story, command) => {
   if (story !== '' && footer?.offsetHeight !== height) requestAnimationFrame(redraw);
 };
 
-/** @param {string} word */
-const quoted = word => /^[\w./,+=:@-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
+/**
+ * One word of a command, by the rules of `ShellQuoting` in C#.
+ * @param {string} word
+ */
+const quoted = word => {
+  /** @type {{ forms: { unfit: string | null, mark: string, escapes: { pattern: string, with: string }[] }[] }} */
+  const { forms } = JSON.parse(byId('command').dataset.quoting ?? '');
+  const [{ mark, escapes }] = forms.filter(({ unfit }) => unfit === null || !new RegExp(unfit).test(word));
+  return mark + escapes.reduce((text, one) => text.replace(new RegExp(one.pattern, 'g'), one.with), word) + mark;
+};
 
 /**
  * The command that repeats the runs of a set, explains a view of one, or replays a node.

@@ -91,7 +91,7 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
             .OrderBy(run => run.Key.Scenario, StringComparer.Ordinal)];
         if (selected.Length == 0)
             throw new ScenarioException($"{options.Out} has no selected run of {options.File} by build {build}. To see "
-                + $"what it has: flowsim records --out {Quote.Shell(options.Out)} --program {build}");
+                + $"what it has: flowsim records --out {Quote.Argument(options.Out)} --program {build}");
         (long rows, long views) = WriteTables(selected, cancel);
         output.Write(FormattableString.Invariant($"{to}: runs.parquet with {rows:N0} runs of build {build}, ")
             + FormattableString.Invariant($"views.parquet with {views:N0} views, and dictionary.csv\n"));
@@ -127,7 +127,7 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
         output.Write(FormattableString.Invariant($"{to}: {samples:N0} samples of {runs.Count:N0} runs, starting at ")
             + FormattableString.Invariant($"{begin:yyyy-MM-dd HH:mm} UTC\n")
             + "To import them into Prometheus's data folder DATA: "
-            + $"promtool tsdb create-blocks-from openmetrics {Quote.Shell(to)} DATA\n");
+            + $"promtool tsdb create-blocks-from openmetrics {Quote.Argument(to)} DATA\n");
         return ExitCode.Ok;
     }
 

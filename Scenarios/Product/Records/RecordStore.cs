@@ -57,7 +57,7 @@ public sealed class RecordStore(string folder, Action<string> damaged, Shard? sh
             : FormattableString.Invariant($"{programs.Length} other builds");
         int runs = others.SelectMany(file => file.ShortIds).Distinct().Count();
         output.Write(FormattableString.Invariant($"{runs:N0} cached runs of {whose} ")
-            + $"are not reused by this build. To list them: flowsim records --out {Quote.Shell(results)}"
+            + $"are not reused by this build. To list them: flowsim records --out {Quote.Argument(results)}"
             + (programs.Length == 1 ? $" --program {programs[0]}\n" : "\n"));
     }
 

@@ -294,7 +294,7 @@ public sealed partial class Batch(
 
     /// <summary>A page of the file that has nothing yet.</summary>
     public PageReport NewPage() =>
-        new(Plan, new PageCommand(Quote.Shell(options.File), CommandHint.Options(null, options.Out)))
+        new(Plan, new PageCommand(Quote.Argument(options.File), CommandHint.Options(null, options.Out)))
         {
             FilePlan = Searched is null ? null : Planning.Plan.Of(Searched, options.IsWatched),
             SavedKeys = [.. SavedSearch.Scenarios(Searched ?? file)

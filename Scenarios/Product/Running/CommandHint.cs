@@ -7,20 +7,22 @@ namespace FlowSim.Scenarios.Running;
 /// <summary>Arguments for commands that FlowSim prints, so that a pasted command acts on the same runs.</summary>
 internal static class CommandHint
 {
-    /// <summary>The file, the selection and the results folder, quoted for a shell.</summary>
+    /// <summary>The file, the selection and the results folder, quoted for the user's shell.</summary>
     public static string Arguments(RunOptions options) =>
-        Quote.Shell(options.File) + Options(options.Selection, options.Out);
+        Quote.Argument(options.File) + Options(options.Selection, options.Out);
+
+    /// <summary>The same for a script that runs on Linux, whichever system writes it.</summary>
+    public static string PosixArguments(RunOptions options) =>
+        Quote.Shell(options.File.Replace(Path.DirectorySeparatorChar, '/'))
+        + Options(options.Selection, options.Out.Replace(Path.DirectorySeparatorChar, '/'), Quote.Shell);
 
     /// <summary>The options that differ from their defaults, each after a space.</summary>
-    public static string Options(Selection? selection, string results) =>
-        Option("--scenario", selection?.Scenario) + Option("--set", selection?.Set)
-        + Option("--seed", selection?.Seed?.ToString(CultureInfo.InvariantCulture))
-        + Option("--out", results is ResultsFolder.Usual ? null : results);
+    public static string Options(Selection? selection, string results) => Options(selection, results, Quote.Argument);
 
     /// <summary>The arguments that select one run.</summary>
-    public static string OfRun(RunOptions options, RunKey run, bool hasFolder = true) => Quote.Shell(options.File)
+    public static string OfRun(RunOptions options, RunKey run, bool hasFolder = true) => Quote.Argument(options.File)
         + Options(new Selection(run.Scenario, run.Set, run.Seed), ResultsFolder.Usual)
-        + Option("--out", hasFolder ? options.Out : null);
+        + Option("--out", hasFolder ? options.Out : null, Quote.Argument);
 
     /// <summary>The line that says how to replay a run.</summary>
     public static string Timeline(RunOptions options, RunKey run) =>
@@ -31,5 +33,11 @@ internal static class CommandHint
         + Arguments(options with { Selection = options.Selection with { Scenario = scenario } })
         + (options.IsWatched ? "\n" : " --no-oracles\n");
 
-    private static string Option(string name, string? value) => value is null ? "" : $" {name} {Quote.Shell(value)}";
+    private static string Options(Selection? selection, string results, Func<string, string> quote) =>
+        Option("--scenario", selection?.Scenario, quote) + Option("--set", selection?.Set, quote)
+        + Option("--seed", selection?.Seed?.ToString(CultureInfo.InvariantCulture), quote)
+        + Option("--out", results is ResultsFolder.Usual ? null : results, quote);
+
+    private static string Option(string name, string? value, Func<string, string> quote) =>
+        value is null ? "" : $" {name} {quote(value)}";
 }

@@ -71,7 +71,7 @@ public sealed class ShardedStudy
             : "");
 
     /// <summary>What every command on the study has.</summary>
-    public string Words => CommandHint.Arguments(options);
+    public string Words => CommandHint.PosixArguments(options);
 
     /// <summary>The command that makes a part.</summary>
     /// <param name="number">Its number, or what a shell puts there.</param>

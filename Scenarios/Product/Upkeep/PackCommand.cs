@@ -49,7 +49,7 @@ public sealed class PackCommand(string file, string results, TextWriter output, 
             .Concat(ShardFile.With(store.Folder, made).Select(file => file.Path))];
         if (records.Length == 0)
             throw new ScenarioException($"{results} has no runs of {file} by this build. "
-                + $"Simulate them first: flowsim run {Quote.Shell(file)}{CommandHint.Options(null, results)}");
+                + $"Simulate them first: flowsim run {Quote.Argument(file)}{CommandHint.Options(null, results)}");
         (string scenario, IReadOnlyList<(string, Func<byte[]>)> inputs) = Inputs(read.Files.Pack());
         Bundle bundle = new(scenario, made.Length, plan.Length, Build.Name, Build.Hash);
         // Records have no names, and a later build cannot derive them from the scenario file.
@@ -63,7 +63,7 @@ public sealed class PackCommand(string file, string results, TextWriter output, 
         ]));
         output.Write(FormattableString.Invariant(
             $"{zip}: {file} with {bundle.RunsText}, {new FileInfo(zip).Length / 1e6:F1} MB\n")
-            + $"To open it: flowsim unpack {Quote.Shell(zip)}\n");
+            + $"To open it: flowsim unpack {Quote.Argument(zip)}\n");
         foreach ((Scenario one, SavedSearch? search) in tuned)
             output.Write(search is null
                 ? $"{SavedSearch.Missing(results, read, one)}\n"

@@ -92,8 +92,10 @@ public sealed class UnpackCommand(string zip, TextWriter output)
         bool isThis = bundle.Sources.Equals(Build.Hash, StringComparison.Ordinal);
         string whose = bundle.Program.Equals(Build.Name, StringComparison.Ordinal) ? "this build"
             : "a build with the same simulator";
-        string results = $"--out {Quote.Shell(Path.Combine(folder, bundle.Results))}";
-        string words = $"{Quote.Shell(Path.Combine(folder, bundle.Scenario))} {results}";
+        string Word(string entry) =>
+            Quote.Argument(Path.Combine(folder, entry.Replace('/', Path.DirectorySeparatorChar)));
+        string results = $"--out {Word(bundle.Results)}";
+        string words = $"{Word(bundle.Scenario)} {results}";
         output.Write($"{folder}: {bundle.Scenario} with {bundle.RunsText}; all checksums match\n");
         output.Write(isThis
             ? $"""

@@ -45,9 +45,9 @@ internal static class LiveJson
         ["freshSeeds"] = state.Edits.FirstFreshSeed is { } first ? scenario.SeedsFrom(first) : null,
         ["flags"] = ParameterControls.FlagsOf(draft.Now.Set),
         ["fileName"] = scenario.FileName,
-        ["command"] = $"flowsim run {Quote.Shell(scenario.FileName)}"
+        ["command"] = $"flowsim run {Quote.Argument(scenario.FileName)}"
             + (draft.Scenario.World is not null || draft.File.Scenarios.Count(one => one.World is null) > 1
-                ? $" --scenario {Quote.Shell(scenario.Name)}"
+                ? $" --scenario {Quote.Argument(scenario.Name)}"
                 : ""),
         ["needs"] = Texts(draft.Needs),
     };

@@ -145,8 +145,8 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
             run => keys.Contains(run.Key) ? finished[run.Key].Record : null,
             [.. runs.Select(run => new FinishedRun(run, 0, finished[run.Key].Failure, false, TimeSpan.Zero))], null);
         PageReport page = new(draft.Plan, draft.IsOriginal
-            ? new PageCommand(Quote.Shell(options.File), CommandHint.Options(null, options.Out))
-            : new PageCommand(Quote.Shell(scenario.FileName), ""))
+            ? new PageCommand(Quote.Argument(options.File), CommandHint.Options(null, options.Out))
+            : new PageCommand(Quote.Argument(scenario.FileName), ""))
         {
             // Whoever moves a slider wants that set's numbers, even if another set leads.
             Subject = scenario.SubjectOf(draft),

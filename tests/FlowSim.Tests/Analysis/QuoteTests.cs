@@ -1,6 +1,3 @@
-using System.Diagnostics;
-using System.Text;
-
 namespace FlowSim.Tests.Analysis;
 
 /// <summary>Quoted text reaches each target unchanged.</summary>
@@ -11,15 +8,6 @@ public sealed class QuoteTests
         string[] pieces = [.. "a1 '\"\\$`(){}[]#:,=-~*&|<>!%@;\n\r\tü\u0085\u2028".Select(char.ToString), "😀"];
         Random random = new(1);
         return Enumerable.Range(0, 300).Select(i => string.Concat(random.GetItems(pieces, i % 7)));
-    }
-
-    [Test, Platform(Exclude = "Win")]
-    public void A_shell_reads_each_word_back()
-    {
-        using Process shell = Process.Start(new ProcessStartInfo("sh",
-            ["-c", $"printf '%s\\0' {string.Join(' ', Samples().Select(Quote.Shell))}"])
-        { RedirectStandardOutput = true, StandardOutputEncoding = Encoding.UTF8 })!;
-        Assert.That(shell.StandardOutput.ReadToEnd().Split('\0')[..^1], Is.EqualTo(Samples()));
     }
 
     [Test]

@@ -1,5 +1,6 @@
 using System.Threading.Tasks;
 using System.Xml.Linq;
+using FlowSim.Tests.Analysis;
 using PuppeteerSharp;
 
 namespace FlowSim.Tests.Browser;
@@ -24,6 +25,21 @@ public sealed class PageInBrowserTests
     {
         if (browser is not null) await browser.DisposeAsync();
         Directory.Delete(folder, recursive: true);
+    }
+
+    [Test]
+    public async Task Commands_are_quoted_as_in_the_terminal()
+    {
+        await using OpenReport report = await Open("comparison");
+        string[] words = ShellQuotingTests.Words();
+        Task<string[]> Quoted() => report.Page.EvaluateFunctionAsync<string[]>("all => all.map(quoted)", [words]);
+        Assert.That(await Quoted(), Is.EqualTo(words.Select(Quote.Argument)));
+        foreach ((string name, ShellQuoting shell) in ShellQuotingTests.Shells)
+        {
+            await report.Page.EvaluateFunctionAsync("rules => { byId('command').dataset.quoting = rules; }",
+                PageJson.Of(shell));
+            Assert.That(await Quoted(), Is.EqualTo(words.Select(shell.Spell)), name);
+        }
     }
 
     [Test]

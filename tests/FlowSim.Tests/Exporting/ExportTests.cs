@@ -43,7 +43,7 @@ public sealed class ExportTests
         CommandLine.Run(["export", "parquet", tiny.Scenario, "--out", tiny.Results, "--to", folder], output, output);
         Assert.That(output.ToString(), Does.Contain("with 4 of 8 runs").And
             .EndsWith("\nnot cached: tiny, set slow (2 runs); tiny@away, set slow (2 runs). "
-                + $"To simulate them: flowsim run {tiny.Scenario} --out {tiny.Results}\n"));
+                + $"To simulate them: flowsim run {tiny.ScenarioWord} --out {tiny.ResultsWord}\n"));
     }
 
     [Test]

@@ -87,7 +87,7 @@ public sealed class AnswersAsReadyTests
         Assert.That(answers[2], Does.StartWith("missed: Does it run?\n  MISSED  "));
         Assert.That(answers[3], Does.StartWith("halted: Does it run?\n  HALT  "));
         Assert.That(output, Does.EndWith($"Report: {Path.Combine(tiny.Results, "s.html")}\nDetails of one scenario: "
-            + $"flowsim run {tiny.Scenario} --scenario missed --out {tiny.Results}\n"));
+            + $"flowsim run {tiny.ScenarioWord} --scenario missed --out {tiny.ResultsWord}\n"));
 
         string page = File.ReadAllText(Path.Combine(tiny.Results, "s.html"));
         (int again, string details, _) = tiny.Run("--details");

@@ -12,8 +12,8 @@ public sealed class BeginningTests
         (int code, string next, string error) = Call("new", kind, path);
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
         string file = Quote.Shell(path);
-        Assert.That(next, Does.Contain($"flowsim plan {file} ")
-            .And.Contain(kind is "nightly" ? $"flowsim check {file} --accept " : $"flowsim run {file} "));
+        Assert.That(next, Does.Contain($"flowsim plan {file}\n")
+            .And.Contain(kind is "nightly" ? $"flowsim check {file} --accept " : $"flowsim run {file}\n"));
         (code, string plan, error) = Call("plan", path);
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
         Assert.That(WithoutFlowGoNotes(plan), Does.Not.Contain("note:"));

@@ -102,10 +102,10 @@ public sealed class RunCommandTests
         Assert.That(code, Is.EqualTo(ExitCode.Inconsistent));
         Assert.That(error, Is.EqualTo(
             $"invariant violated: the same run gave two results: {path} differs from what was just simulated\n"
-            + $"  repeat: flowsim run {tiny.Scenario} --scenario tiny --set {key.Set} --seed {key.Seed} "
-            + $"--out {tiny.Results} --fresh\n"
-            + $"  timeline: flowsim replay {tiny.Scenario} --scenario tiny --set {key.Set} --seed {key.Seed} "
-            + $"--out {tiny.Results}\n"));
+            + $"  repeat: flowsim run {tiny.ScenarioWord} --scenario tiny --set {key.Set} --seed {key.Seed} "
+            + $"--out {tiny.ResultsWord} --fresh\n"
+            + $"  timeline: flowsim replay {tiny.ScenarioWord} --scenario tiny --set {key.Set} --seed {key.Seed} "
+            + $"--out {tiny.ResultsWord}\n"));
         Assert.That(output, Does.Contain($"tiny {key.Set} seed {key.Seed}: FAILED\n"));
     }
 

@@ -33,6 +33,12 @@ public sealed class Tiny : IDisposable
     /// <summary>The results folder.</summary>
     public string Results => files.PathOf("results");
 
+    /// <summary>The scenario file in a printed command.</summary>
+    public string ScenarioWord => Quote.Argument(Scenario);
+
+    /// <summary>The results folder in a printed command.</summary>
+    public string ResultsWord => Quote.Argument(Results);
+
     /// <summary>Where a scenario's derived files are.</summary>
     public string Derived => Path.Combine(Results, "s", "tiny");
 

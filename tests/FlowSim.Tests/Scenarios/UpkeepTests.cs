@@ -90,7 +90,8 @@ public sealed class UpkeepTests
         string folder = tiny.PathOf("opened");
         (int code, string output, string error) = Call(["unpack", zip, "--to", folder]);
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
-        string words = $"{folder}/s.yaml --out {folder}/results";
+        string words = $"{Quote.Argument(Path.Combine(folder, "s.yaml"))} "
+            + $"--out {Quote.Argument(Path.Combine(folder, "results"))}";
         Assert.That(output, Is.EqualTo($"""
             {folder}: s.yaml with 4 of 4 runs; all checksums match
             simulated by this build, {Build.Name}
@@ -123,7 +124,7 @@ public sealed class UpkeepTests
         Assert.That(File.ReadAllText(folder.PathOf("opened/night/s.baseline")), Is.EqualTo("as it was"));
         Edit(folder.PathOf("n.zip"), Bundle.Name, text => text.Replace(Build.Hash, Other, StringComparison.Ordinal));
         Assert.That(Call(["unpack", folder.PathOf("n.zip"), "--to", folder.PathOf("older")]).Output,
-            Does.Contain($"flowsim check {folder.PathOf("older/night/s.yaml")} --out "));
+            Does.Contain($"flowsim check {Quote.Argument(folder.PathOf("older/night/s.yaml"))} --out "));
         Assert.That(Call(["plan", folder.PathOf("opened/night/s.yaml")]).Code, Is.EqualTo(ExitCode.Ok));
     }
 
@@ -195,8 +196,8 @@ public sealed class UpkeepTests
         (int code, _, string error) = Call(["pack", tiny.Scenario, "--out", folder.PathOf("no"), "--to",
             folder.PathOf("no.zip")]);
         Assert.That((code, error), Is.EqualTo((ExitCode.BadInput, $"{folder.PathOf("no")} has no runs of "
-            + $"{tiny.Scenario} by this build. Simulate them first: flowsim run {tiny.Scenario} "
-            + $"--out {folder.PathOf("no")}\n")));
+            + $"{tiny.Scenario} by this build. Simulate them first: flowsim run {tiny.ScenarioWord} "
+            + $"--out {Quote.Argument(folder.PathOf("no"))}\n")));
         Assert.That(File.Exists(folder.PathOf("no.zip")), Is.False);
     }
 

@@ -1,0 +1,115 @@
+using System.Text.RegularExpressions;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>How a shell takes one argument literally. The rules are data, which the HTML report applies too, so their
+/// patterns must mean the same in .NET and JavaScript.</summary>
+/// <remarks>The shells of a system share their spellings wherever possible: single quotes on Unix, double quotes on
+/// Windows. They differ only for words that have no common spelling, so a wrong guess of the shell rarely matters.
+/// </remarks>
+/// <param name="Forms">The spellings, the simplest first. The last one takes any word.</param>
+internal sealed record ShellQuoting(IReadOnlyList<WordForm> Forms)
+{
+    /// <summary>The environment variable that names the shell, and so replaces the guess.</summary>
+    public const string Setting = "FLOWSIM_SHELL";
+
+    /// <summary>The end of a word. In .NET, <c>$</c> also matches before a final line break.</summary>
+    private const string End = @"(?![\s\S])";
+
+    /// <summary>A percent sign that cmd may take for the start of a variable.</summary>
+    private const string Variable = "%(?=[A-Za-z_=][^%]*%)";
+
+    /// <summary>What PowerShell takes for a single quote.</summary>
+    private const string Apostrophes = @"'\u2018-\u201b";
+
+    /// <summary>zsh expands a leading <c>=</c>.</summary>
+    private static readonly WordForm PosixBare = new($"^{End}|^=|[^A-Za-z0-9/._+,=:@-]", "");
+
+    /// <summary>PowerShell also interprets commas, a leading <c>@</c>, <c>--</c>, <c>-x.y</c>, <c>-x:y</c>, and numbers
+    /// such as <c>1kb</c> or <c>007</c>.</summary>
+    private static readonly WordForm Bare = new(
+        $"{PosixBare.Unfit}|,|^@|^--$|^-.*[.:]|^(?!(0|[1-9][0-9]*)$)[+-]?[.]?[0-9]", "");
+
+    private static readonly WordForm PosixQuoted = new(null, "'", new WordEscape("'", @"'\''"));
+
+    private static readonly WordEscape[] LineBreaks = [new(@"\n", "`n"), new(@"\r", "`r")];
+
+    private static readonly WordForm PowerShellQuoted =
+        new(null, "\"", [new(@"[""$`\u201c-\u201e]", "`$&"), .. LineBreaks]);
+
+    /// <summary>sh, bash and zsh.</summary>
+    public static ShellQuoting Posix { get; } = new([PosixBare, PosixQuoted]);
+
+    /// <summary>PowerShell 7 on Linux and macOS.</summary>
+    public static ShellQuoting UnixPowerShell { get; } =
+        new([Bare, new($@"[{Apostrophes}\r\n]", "'"), PowerShellQuoted]);
+
+    /// <summary>PowerShell 7.3 and later on Windows.</summary>
+    public static ShellQuoting PowerShell { get; } = new([Bare, PowerShellQuoted]);
+
+    /// <summary>Windows PowerShell 5.1. It escapes nothing for the program, so a word that is empty, has a double quote
+    /// or ends in a backslash needs the program's own quotes inside PowerShell's.</summary>
+    public static ShellQuoting WindowsPowerShell { get; } = new(
+    [
+        Bare,
+        PowerShellQuoted with { Unfit = $@"^{End}|""|\\{End}" },
+        new(null, "'", new WordEscape($@"\\+(?=""|{End})", "$&$&"), new("\"", "\"\""), new(@"^[\s\S]*", "\"$&\""),
+            new($"[{Apostrophes}]", "$&$&")),
+    ]);
+
+    /// <summary>cmd.exe, which has no way to write a line break.</summary>
+    public static ShellQuoting Cmd { get; } = new(
+    [
+        Bare,
+        new(null, "\"", new WordEscape(@"[\r\n]", " "), new($@"\\+(?=""|{Variable}|{End})", "$&$&"), new("\"", "\"\""),
+            new(Variable, "\"^%\"")),
+    ]);
+
+    /// <summary>Git Bash, and other POSIX shells on Windows.</summary>
+    public static ShellQuoting GitBash { get; } = new([Bare, new(@"[""$`!\r\n]|\\\\|\\$", "\""), PosixQuoted]);
+
+    /// <summary>The shell that started this process.</summary>
+    public static ShellQuoting Current => field ??= Of(OperatingSystem.IsWindows(), Environment.GetEnvironmentVariable);
+
+    /// <summary>The shell that an environment names, or else the one that left its traces in it.</summary>
+    public static ShellQuoting Of(bool isWindows, Func<string, string?> variable)
+    {
+        bool Has(string name) => !string.IsNullOrEmpty(variable(name));
+        switch (variable(Setting)?.ToLowerInvariant())
+        {
+            case "sh" or "bash" or "zsh": return Posix;
+            case "pwsh": return isWindows ? PowerShell : UnixPowerShell;
+            case "powershell": return WindowsPowerShell;
+            case "cmd": return Cmd;
+        }
+
+        if (!isWindows) return Has("PSModulePath") ? UnixPowerShell : Posix;
+        if (Has("MSYSTEM")) return GitBash;
+
+        // Every Windows process has PSModulePath. PowerShell adds the user's own folder, named after its edition. That
+        // comes before cmd's PROMPT, which a batch file that PowerShell starts also sets.
+        string[] modules = (variable("PSModulePath") ?? "").Split(';');
+        if (modules.Any(path => path.EndsWith(@"\PowerShell\Modules", StringComparison.OrdinalIgnoreCase)))
+            return PowerShell;
+        bool hasOwnModules = variable("USERPROFILE") is { Length: > 0 } home
+            && modules.Any(path => path.StartsWith(home, StringComparison.OrdinalIgnoreCase));
+        return Has("PROMPT") && !hasOwnModules ? Cmd : WindowsPowerShell;
+    }
+
+    /// <summary>A word in its simplest spelling.</summary>
+    public string Spell(string word)
+    {
+        WordForm form = Forms.First(one => one.Unfit is null || !Regex.IsMatch(word, one.Unfit));
+        return form.Mark + form.Escapes.Aggregate(word, (text, one) => Regex.Replace(text, one.Pattern, one.With))
+            + form.Mark;
+    }
+}
+
+/// <summary>One way to spell a word.</summary>
+/// <param name="Unfit">Matches the words that cannot be spelled so; null for none.</param>
+/// <param name="Mark">The quotation mark on both sides.</param>
+/// <param name="Escapes">Applied to the word in this order.</param>
+internal sealed record WordForm(string? Unfit, string Mark, params IReadOnlyList<WordEscape> Escapes);
+
+/// <summary>Replaces every match of a pattern; <c>$&amp;</c> stands for the match.</summary>
+internal sealed record WordEscape(string Pattern, string With);
