@@ -30,7 +30,9 @@ public static class WindowValues
 
         sheet.Put(WindowMetrics.Halted, RunHalt.Of(run, window) is { IsInWindow: true } ? 1 : 0);
         sheet.Put(WindowMetrics.IncorrectSeal, window.HasIncorrectSeal(run.Divergence) ? 1 : 0);
-        sheet.Put(WindowMetrics.Stuck, Nodes(one => one.StuckInWindow));
+        // Records of 0.2.0 have no groups, and do not say which nodes were stuck.
+        if (cases.All(one => one.Case.Group is not null))
+            sheet.Put(WindowMetrics.Stuck, Nodes(one => one.StuckInWindow));
         sheet.Put(WindowMetrics.Operators, run.Starts.Count(start => start.EndedBy == StopCause.Outdated
             && start.StartedAtSeconds <= window.Until.TotalSeconds));
         if (compression?.Withheld.Contains(TimedFigure.Stalls) != true)

@@ -56,6 +56,10 @@ public sealed record Measurement(
     /// first quantile that is censored. Empty in records of earlier releases.</summary>
     public IReadOnlyList<int> LatencyQuantiles { get; init; } = [];
 
+    /// <summary>The factor of its time compression, 1 for none; null unless the caller has set it from the plan.
+    /// </summary>
+    public int? CompressionFactor { get; init; }
+
     /// <summary>The window metrics that its plan holds at 0; null if it was not measured by window metrics.</summary>
     internal IReadOnlyList<string>? RuledOut { get; init; }
 

@@ -4,6 +4,7 @@ using CsvHelper;
 using CsvHelper.Configuration;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
@@ -59,7 +60,7 @@ public static class CsvFormat
             [
                 .. columns.Take(beforeOrigin), .. (text as ReportText)?.Origin<TRow>() ?? [],
                 .. columns.Take(beforeOrigin..beforeClock), .. (text as ReportText)?.Clock<TRow>() ?? [],
-                .. columns.Skip(beforeClock),
+                .. columns.Skip(beforeClock), .. (text as ReportText)?.Gaps<TRow>() ?? [],
             ], rows);
 
     /// <summary>Writes these columns and no others.</summary>
@@ -160,6 +161,9 @@ public sealed class ReportText(Stream stream, string file, string program)
     /// <summary>The time compression of its scenario; null for none.</summary>
     public TimeCompression? Compression { get; init; }
 
+    /// <summary>What the file lacks because another build did not store it.</summary>
+    public IReadOnlyList<NotStored> NotStored { get; init; } = [];
+
     /// <summary>Ends a page of tables.</summary>
     public void Sign(string scenario) => Write($"\nScenario {scenario} of {Quote.Markdown(file)}, by {program}\n");
 
@@ -170,4 +174,8 @@ public sealed class ReportText(Stream stream, string file, string program)
     /// <summary>The column that only the tables of a compressed scenario have.</summary>
     internal IReadOnlyList<Column<TRow>> Clock<TRow>() =>
         Compression is { Factor: var factor } ? [new("time-compression", "", _ => (long)factor)] : [];
+
+    /// <summary>The column that only tables of incompletely stored runs have.</summary>
+    internal IReadOnlyList<Column<TRow>> Gaps<TRow>() =>
+        NotStoredText.Cell(NotStored) is { Length: > 0 } gaps ? [new("not-stored", "", _ => gaps)] : [];
 }

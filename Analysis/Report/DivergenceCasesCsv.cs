@@ -43,7 +43,7 @@ public static class DivergenceCasesCsv
             row => row.Case.StateHeight?.ToString(CultureInfo.InvariantCulture)),
         .. GroupColumns<WindowedCase>(row => row.Case.Group),
         new("stuck", "1 if the node was stuck when the window closed, even if the case began outside the window.",
-            row => row.StuckInWindow),
+            row => row.Case.Group is null ? null : row.StuckInWindow ? "1" : "0"),
         new("idle-from [s]", "Since when the node had exited by itself, or ran without working; empty if neither.",
             row => row.Case.Idle?.From.TotalSeconds),
         new("idle-until [s]", "When it worked again.", row => row.Case.Idle?.Until?.TotalSeconds),

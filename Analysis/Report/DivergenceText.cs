@@ -151,8 +151,6 @@ public static class DivergenceText
                 + $"block: {string.Join("; ", uncounted)}.";
         }
 
-        if (result.Arms.Any(arm => arm.Roles.Any(role => role.Stuck is null)))
-            yield return "Runs recorded by FlowSim 0.2.0 lack the split by image and state, and show no stuck nodes.";
         int unlisted = result.Arms.SelectMany(arm => arm.Cases)
             .Count(one => one is { DivergedInWindow: true, IsCounted: false });
         if (hasKinds && unlisted > 0)

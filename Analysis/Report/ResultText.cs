@@ -31,7 +31,7 @@ public static class ResultText
                 .. ProblemText.Lines(result, problem => problem.Kind >= ProblemKind.ExpectationMissed, isShort),
                 .. LimitWarnings.Lines(result, isShort),
             ],
-            Notes = [.. missing, .. statement.Notes],
+            Notes = [.. NotStoredText.Lines(result.NotStored ?? []), .. missing, .. statement.Notes],
         };
     }
 
@@ -56,6 +56,8 @@ public static class ResultText
     private static Statement Body(ScenarioResult result, bool isShort)
     {
         if (result.Runs == 0) return new Statement("No run has a result.");
+        if (result is { Estimates.Count: 0, NotStored: [NotStored.ScenarioFile, ..] })
+            return new Statement("These runs have no answer without their scenario file.");
         if (result is { Arms.Count: > 0, Kind: StudyKind.Divergence, Divergence: not null })
             return new ArmText(result).Of(isShort);
         Statement own = result switch

@@ -195,6 +195,10 @@ public sealed record ScenarioResult
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public TimeCompression? TimeCompression { get; init; }
 
+    /// <summary>What the result lacks because another build did not store it; null if it lacks nothing.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<NotStored>? NotStored { get; init; }
+
     /// <summary>An estimate; null if the result lacks it.</summary>
     /// <param name="metric">The metric's name.</param>
     /// <param name="set">The parameter set.</param>

@@ -20,12 +20,12 @@ internal static class UpkeepVerbs
         };
         Option<string?> program = new("--program")
         {
-            Description = "Compare and write reports for the cached runs of this build, as listed.",
+            Description = "Print the answers and write the reports of this build's cached runs, as listed.",
         };
         Option<string?> file = new("--file")
         {
-            Description = "With --program: the scenario file of runs that have no report (default: the files beside "
-                + "the results folder and in the current folder).",
+            Description = "With --program: the scenario file, as it was simulated (default: search the results "
+                + "folder, its parent and the current folder).",
         };
         Command verb = new("records", """
             List or prune the cached runs in the results folder.

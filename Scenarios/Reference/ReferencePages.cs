@@ -281,7 +281,8 @@ internal static class FilesPage
         Page page = new("CSV and JSON files", """
             The columns of the files in `results/`. Points in time count from the start of the run. Each file also has
             `file` and `program`, which name the scenario file and the build. New columns are appended, so existing ones
-            keep their positions. See also
+            keep their positions. Reports on another build's runs may end with
+            [`not-stored`](../upgrading.md#open-an-earlier-releases-results). See also
             [Use the CSV files](../read-results.md#use-the-csv-files).
             """);
         Write("FILE.csv", "Next to the scenario file's HTML report: one row per run and metric, for all scenarios that "

@@ -59,7 +59,10 @@ public sealed class ExportCommand(RunOptions options, string to, TextWriter outp
                     .Except([Build.Hash], StringComparer.Ordinal).Order(StringComparer.Ordinal)
                     .Select(other => $"; for those of another build, add --program {Build.ShortOf(other)}").Take(1)));
         (long rows, long views) = WriteTables(
-            Until(known, cancel).Select(store.Find).OfType<RunRecord>().Select(run => run.Measurement), cancel);
+            from run in Until(known, cancel)
+            let record = store.Find(run)
+            where record is not null
+            select record.Measurement with { CompressionFactor = run.Scenario.Compression?.Factor ?? 1 }, cancel);
         output.Write(FormattableString.Invariant($"{to}: runs.parquet with {rows:N0} of {runs.Count:N0} runs, ")
             + FormattableString.Invariant($"views.parquet with {views:N0} views, and dictionary.csv\n"));
         foreach (Scenario screened in known.Select(run => run.Scenario).Distinct().Where(one => one.Strata is not null))

@@ -15,11 +15,20 @@ public static class RunTables
         new("bounds", "The censored columns of this row (the run ended first): the true value is "
             + "at least (>=) or at most (<=) the one given, or unknown (?).", BoundsOf),
         .. RunsCsv.Columns.Skip(RunsCsv.ColumnsOf020),
+        Compression<Measurement>(run => run),
     ]);
 
     /// <summary>A row for each view of a run.</summary>
-    public static readonly ParquetTable<(Measurement Run, ViewRow View)> Views =
-        new("views", WithWorld(ViewsCsv.Columns, view => view.Run.Key));
+    public static readonly ParquetTable<(Measurement Run, ViewRow View)> Views = new("views",
+    [
+        .. WithWorld(ViewsCsv.Columns, view => view.Run.Key),
+        Compression<(Measurement Run, ViewRow View)>(view => view.Run),
+    ]);
+
+    private static Column<TRow> Compression<TRow>(Func<TRow, Measurement> run) => new("time-compression",
+        "Real seconds of operator time per simulated second; 1 without compression. Times in this table are "
+            + "simulated. Null if another build did not store it.",
+        row => run(row).CompressionFactor is { } factor ? new Bounded(factor, Bound.None) : (Bounded?)null);
 
     private static IReadOnlyList<Column<TRow>> WithWorld<TRow>(
         IReadOnlyList<Column<TRow>> columns, Func<TRow, RunKey> key) =>

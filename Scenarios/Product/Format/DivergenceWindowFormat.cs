@@ -25,9 +25,12 @@ internal static class DivergenceWindowFormat
             + "are not counted, unless it has a 'last-height', which an 'upgrade-study' derives. Default: around the "
             + "planned steps of the upgrade, whatever the duration.");
 
-    /// <summary>The value of <see cref="Key"/> for a window of blocks.</summary>
-    public static YamlMapping Written(DivergenceWindow window) => Yaml.Mapping(
-        (During.Key, WindowFormat.Format(new Window(window.From, window.Until))), (LastHeight.Key, window.LastHeight));
+    /// <summary>The value of <see cref="Key"/>: a text, or a mapping for a window of blocks.</summary>
+    public static object Written(DivergenceWindow window)
+    {
+        string during = WindowFormat.Format(new Window(window.From, window.Until));
+        return window.LastHeight is { } last ? Yaml.Mapping((During.Key, during), (LastHeight.Key, last)) : during;
+    }
 
     private static DivergenceWindow OfTimes(Window window, YamlNode written) =>
         window.Until == SimTime.Never || window.Until - window.From > DivergenceWindow.FollowUp

@@ -59,6 +59,10 @@ public sealed record WrittenScenario(
     /// <summary>Its <c>upgrade-study</c>; null without one, and after the expansion.</summary>
     internal WrittenStudy? Study { get; init; }
 
+    /// <summary>Whether its study is expanded as release 0.2.0 did, to open the runs which that release stored.
+    /// </summary>
+    internal bool IsOfRelease020 { get; init; }
+
     /// <summary>How its times have been compressed; null if they have not.</summary>
     internal TimeCompression? Compression { get; init; }
 

@@ -32,6 +32,11 @@ internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChang
     public static readonly StrategySetup Rolling =
         new("rolling", (plan, change) => plan with { New = change.Rules() }) { HasActivation = false };
 
+    /// <summary>Release 0.2.0 took the new rules for the right ones from the planned activation on.</summary>
+    public static readonly StrategySetup RollingOfRelease020 = new(Rolling.Name, (plan, change) =>
+        Rolling.Complete(plan, change)
+            .With("specified", List(Mapping(("image", "new"), ("from-height", change.Activation)))));
+
     /// <summary>The strategies that a study can plan.</summary>
     public static readonly IReadOnlyList<StrategySetup> All =
     [

@@ -71,6 +71,14 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         return Of(files, FileFormat.Of(written), TextsOf(written, files), 0, others, null, screens: false);
     }
 
+    /// <summary>A file whose upgrade studies have the runs that release 0.2.0 stored for them.</summary>
+    internal static ScenarioFile OfRelease020(Closure files, IReadOnlyList<string> others)
+    {
+        YamlNode written = YamlText.Parse(files.Root);
+        return Of(files, FileFormat.Of(written),
+            [.. TextsOf(written, files).Select(text => text with { IsOfRelease020 = true })], 0, others, null);
+    }
+
     /// <summary>One scenario in place of those of a file, without some plan rules.</summary>
     internal static ScenarioFile Of(
         Closure files, FileFormat format, YamlMapping scenario, IReadOnlyList<string> skipped) =>

@@ -73,11 +73,17 @@ internal static class Evaluation
         };
     }
 
-    /// <summary>The outcome of runs whose plan is unknown, such as those of another build.</summary>
+    /// <summary>What runs show without their plan: the metrics of their sets, and their halts.</summary>
+    /// <remarks>An upgrade gets no estimate or decision, as its answer depends on the plan's window.</remarks>
     public static ScenarioOutcome OfStored(IReadOnlyList<Measurement> runs, Criteria criteria)
     {
         var judged = JudgedStudy.Of(runs, criteria);
-        return new ScenarioOutcome(SetEvaluation.Of(judged), ReportKind.Summary, runs) { Judged = judged };
+        ScenarioResult sets = SetEvaluation.Of(judged);
+        if (runs.Any(run => run.Upgrade is not null))
+            sets = sets with { PrimaryMetrics = [], Decision = null, Contrasts = [], Drawbacks = [], Estimates = [] };
+        return new ScenarioOutcome(sets with { Problems = [.. ProblemSearch.OfUnplanned(runs), .. sets.Problems] },
+            ReportKind.Summary, runs)
+        { Judged = judged };
     }
 
     public static ScenarioOutcome Of(OnRecord on, MapStudy map)

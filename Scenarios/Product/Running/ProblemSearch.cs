@@ -64,6 +64,13 @@ internal static class ProblemSearch
         }
     }
 
+    /// <summary>Forks and halts by set, in simulated time, of runs whose scenario is unknown.</summary>
+    public static IEnumerable<ResultProblem> OfUnplanned(IReadOnlyList<Measurement> runs) =>
+        from set in runs.GroupBy(run => run.Key.Set, StringComparer.Ordinal)
+        from kind in set.SelectMany(HaltsOf).GroupBy(halt => halt.Kind)
+        orderby kind.Key
+        select Timed(kind.Key, [.. kind.Select(halt => halt.Since)], set.Count()) with { Set = set.Key };
+
     /// <summary>Runs that used up their epochs or ended before a fault.</summary>
     public static IEnumerable<ResultProblem> OfEarlyEnds(OnRecord records)
     {

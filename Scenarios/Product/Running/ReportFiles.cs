@@ -24,7 +24,7 @@ internal static class ReportFiles
     public static IReadOnlyList<Action<ScenarioOutcome, ReportFolder>> All { get; } = [Json, Markdown, Csv, Plots];
 
     public static void Json(ScenarioOutcome outcome, ReportFolder reports) => reports.Bytes("result.json",
-        Encoding.UTF8.GetBytes(ResultJson.Of(new FileResult(reports.Source, Build.Name, [outcome.Result]))));
+        Encoding.UTF8.GetBytes(ResultJson.Of(new FileResult(reports.Source, reports.Program, [outcome.Result]))));
 
     public static void Markdown(ScenarioOutcome outcome, ReportFolder reports)
     {

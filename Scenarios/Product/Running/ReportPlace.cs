@@ -2,6 +2,7 @@ using System.Text;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Report.Plots;
+using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
 
@@ -168,6 +169,9 @@ public sealed class ReportFolder(string path, string file, string scenario, bool
     /// <summary>The time compression of the scenario; null for none.</summary>
     internal TimeCompression? Compression { get; init; }
 
+    /// <summary>What another build did not store of the runs. Each file says what concerns it.</summary>
+    internal IReadOnlyList<NotStored> NotStored { get; init; } = [];
+
     /// <summary>The CSV files that the scenario's format promises.</summary>
     internal CsvFiles Csv { get; init; } = CsvFiles.Today;
 
@@ -190,6 +194,8 @@ public sealed class ReportFolder(string path, string file, string scenario, bool
     /// <summary>Writes Markdown paragraphs, and then tables.</summary>
     internal void Page(string name, string head, IReadOnlyList<SummaryTable> tables) => Text(name, text =>
     {
+        // A head is a statement, which has these lines.
+        foreach (string gap in NotStoredText.Lines(head.Length == 0 ? text.NotStored : [])) text.Write($"{gap}\n\n");
         text.Write(tables.Count == 0 && head.Length > 0 ? head.TrimEnd() + "\n" : head);
         foreach (SummaryTable table in tables)
         {
@@ -203,7 +209,11 @@ public sealed class ReportFolder(string path, string file, string scenario, bool
     /// <summary>Writes a text.</summary>
     public void Text(string name, Action<ReportText> write) => Attempt(name, stream =>
     {
-        using ReportText text = new(stream, file, Program) { Compression = Compression };
+        using ReportText text = new(stream, file, Program)
+        {
+            Compression = Compression,
+            NotStored = NotStoredText.In(NotStored, name),
+        };
         write(text);
     });
 

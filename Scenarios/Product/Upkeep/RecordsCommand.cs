@@ -17,7 +17,7 @@ public sealed class RecordsCommand(
     /// <summary>Another job may still need what was used since.</summary>
     private static readonly TimeSpan Recently = TimeSpan.FromDays(1);
 
-    /// <summary>The scenario file of another build's runs that have no report; null to look for it.</summary>
+    /// <summary>The scenario file of another build's runs; null to look for it.</summary>
     public string? Source { get; init; }
 
     /// <summary>The runs of a build whose names are known.</summary>

@@ -134,8 +134,9 @@ public sealed class ReleasedTests
         Assert.That(then.Call("records", "--out", results).Output, Does.Contain(program));
         (int code, string output, string error) = then.Call("records", "--out", results, "--program", program[..6]);
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
-        Assert.That(output, Does.Contain($"by flowsim build {program}").And.Contain("| block-rate ")
-            .And.Contain("sets compared with shipped").And.Not.Contain("unnamed"));
+        Assert.That(output, Does.Contain($"by flowsim build {program}").And.Not.Contain("unnamed"));
+        Assert.That(File.ReadAllText(Path.Combine(results, $"by-{program}", scenario, "summary.md")),
+            Does.Contain("| block-rate ").And.Contain("sets compared with shipped"));
         string[] now = File.ReadAllLines(Path.Combine(results, $"by-{program}", scenario, "runs.csv"));
         Assert.That(now.Count(line => line.Contains($",flowsim build {program},", StringComparison.Ordinal)),
             Is.EqualTo(runs));

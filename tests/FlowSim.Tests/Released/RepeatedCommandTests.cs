@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 
 namespace FlowSim.Tests.Released;
 
@@ -22,8 +23,8 @@ public sealed class RepeatedCommandTests(string commit)
         "upgrade/upgrade/divergence-rates.csv", "upgrade/upgrade/result.json",
     ];
 
-    /// <summary>Members of a JSON document that name the file or the build, or are prose.</summary>
-    private static readonly string[] Free = ["file", "program", "answer", "build", "simulator"];
+    /// <summary>Members of a scenario that are prose, or hashes of the build and the inputs.</summary>
+    private static readonly string[] Free = ["].answer: ", "].simulator: ", "].inputs: "];
 
     private readonly List<(string[] Words, int Code, string Error)> calls = [];
     private Release then = null!;
@@ -67,7 +68,7 @@ public sealed class RepeatedCommandTests(string commit)
         AssertUnchanged(".csv", name => Kept.CsvChanges(Exact("results", name), Exact("now", name)));
 
     [Test]
-    public void Runs_keep_their_names() => AssertUnchanged("/runs.csv", name =>
+    public void Runs_keep_their_names() => AssertUnchanged("runs.csv", name =>
         Kept.Cells(Text($"now/{name}"), "scenario", "set", "seed") is [_, ..] names
         && names.SequenceEqual(Kept.Cells(Text($"results/{name}"), "scenario", "set", "seed"), StringComparer.Ordinal)
             ? []
@@ -79,8 +80,9 @@ public sealed class RepeatedCommandTests(string commit)
         HashSet<string> metrics =
             new(Release.Offered(commit, "metric").Select(heading => heading.Split(' ')[0]), StringComparer.Ordinal);
         AssertUnchanged(".json", name =>
-            Kept.JsonChanges(WithOnly(metrics, Json($"results/{name}")), WithOnly(metrics, Json($"now/{name}")), Free)
-                .Where(change => !change.Contains("].answer: ", StringComparison.Ordinal))
+            Kept.JsonChanges(Json($"results/{name}"), WithOnly(metrics, Json($"now/{name}")),
+                    "file", "program", "answer")
+                .Where(change => !Free.Any(member => change.Contains(member, StringComparison.Ordinal)))
                 .Where(change => !(IsCorrected(name) || IsCorrected(name.Split('/')[^2]))
                     || change.EndsWith(" is missing", StringComparison.Ordinal)));
     }
@@ -121,5 +123,7 @@ public sealed class RepeatedCommandTests(string commit)
 
     private string Text(string name) => File.ReadAllText(then.PathOf(name));
 
-    private JsonNode Json(string name) => JsonNode.Parse(Text(name))!;
+    /// <summary>A JSON file without the paths in its replay commands.</summary>
+    private JsonNode Json(string name) => JsonNode.Parse(Regex.Replace(Text(name),
+        "(?<=flowsim replay ).*(?= --scenario)|(?<= --out ).*(?=\")", "", RegexOptions.None, TimeSpan.FromMinutes(1)))!;
 }

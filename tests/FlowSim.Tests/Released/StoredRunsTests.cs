@@ -76,7 +76,6 @@ public sealed class StoredRunsTests
     public void Shards_without_a_report_have_their_names(string name)
     {
         using Release then = new(Release.Fourth);
-        ChangeExpansion(then);
         Assert.That(Runs(Shown(then, "parts/results"), name), Is.EqualTo(Listed(then, $"parts/{name}-runs.csv")));
     }
 
@@ -84,21 +83,17 @@ public sealed class StoredRunsTests
     public void A_scenario_file_in_another_folder_can_be_named()
     {
         using Release then = new(Release.Fourth);
-        ChangeExpansion(then);
         File.Move(then.PathOf("parts/rollout.yaml"), then.PathOf("moved.yaml"));
         Assert.That(Runs(Shown(then, "parts/results"), "unnamed"), Has.Length.EqualTo(40));
         Assert.That(Runs(Shown(then, "parts/results", "--file", then.PathOf("moved.yaml")), "rollout"),
             Is.EqualTo(Listed(then, "parts/rollout-runs.csv")));
     }
 
-    /// <summary>Records do not tell protocol-version from component-versions; hcu and rolling they do.</summary>
     [TestCase(1, 20)]
-    [TestCase(2, 20)]
     [TestCase(3, 15)]
     public void Runs_that_were_stored_in_another_order_or_are_missing_get_no_wrong_name(int seed, int kept)
     {
         using Release then = new(Release.Fourth);
-        ChangeExpansion(then);
         Random random = new(seed);
         foreach (string path in Directory.GetFiles(then.PathOf("parts/results/records"), "*-of-2-2.shard"))
         {
@@ -109,28 +104,18 @@ public sealed class StoredRunsTests
 
         string[] named = Runs(Shown(then, "parts/results"), "rollout");
         Assert.That(named, Is.SubsetOf(Listed(then, "parts/rollout-runs.csv")));
-        Assert.That(named, Has.Length.InRange(2 * kept - 20, 20));
+        Assert.That(named, Has.Length.EqualTo(2 * kept));
     }
 
+    [TestCase("over: 10m", "over: 12m")]
     [TestCase("seeds: 1..10", "seeds: 11..20")]
     [TestCase("seeds: 1..10", "seeds: 2..11")]
     [TestCase("hcu, protocol-version, component-versions, rolling", "rolling, hcu")]
     public void An_edited_study_gives_no_wrong_name(string old, string now)
     {
         using Release then = new(Release.Fourth);
-        ChangeExpansion(then);
         Edit(then.PathOf("parts/rollout.yaml"), old, now);
         Assert.That(Runs(Shown(then, "parts/results"), "rollout"), Is.SubsetOf(Listed(then, "parts/rollout-runs.csv")));
-    }
-
-    [Test]
-    public void Two_studies_that_fit_the_same_shards_name_nothing()
-    {
-        using Release then = new(Release.Fourth);
-        ChangeExpansion(then);
-        File.Copy(then.PathOf("parts/rollout.yaml"), then.PathOf("parts/other.yaml"));
-        Edit(then.PathOf("parts/other.yaml"), "name: rollout", "name: other");
-        Assert.That(Runs(Shown(then, "parts/results"), "unnamed"), Has.Length.EqualTo(40));
     }
 
     [Test]
@@ -217,10 +202,6 @@ public sealed class StoredRunsTests
             TextWriter.Null), Is.Zero);
         return Runs(Path.Combine(tiny.Results, $"by-{Build.ShortOf(Build.Hash)}"), "tiny");
     }
-
-    /// <summary>Gives the study another schedule and other ids, as any change of the expansion may.</summary>
-    private static void ChangeExpansion(Release then) =>
-        Edit(then.PathOf("parts/rollout.yaml"), "over: 10m", "over: 12m");
 
     private static void Edit(string path, string old, string now)
     {

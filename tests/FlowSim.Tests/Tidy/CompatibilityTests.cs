@@ -7,8 +7,7 @@ namespace FlowSim.Tests.Tidy;
 public sealed class CompatibilityTests
 {
     /// <summary>Living readers and writers of released formats.</summary>
-    private static readonly string[] Formats =
-        ["Scenarios/Product/Format/FileFormat.cs", "Scenarios/Product/Upkeep/OlderNames.cs"];
+    private static readonly string[] Formats = ["Scenarios/Product/Format/FileFormat.cs"];
 
     private static readonly string[] Files = [.. Repository.Files(".cs").Where(IsLegacy)];
 

@@ -44,6 +44,7 @@ internal sealed class StudyClock
         (this.variants, written) = (variants, text.Study!.Compression);
         rollout = variants.Max(one => one.Waves.Length);
         HasRealDurations = rollout >= ShortestReal;
+        IsOfRelease020 = text.IsOfRelease020;
         string? timed = text.Faults.Concat(text.Conditions.SelectMany(one => one.Faults)).Any() ? "faults"
             : text.Liars.Concat(text.Conditions.SelectMany(one => one.Liars)).Any() ? "liars"
             : text.Outages is not null ? "outages" : null;
@@ -65,10 +66,14 @@ internal sealed class StudyClock
     /// follows them to their end, and DKG phases grow towards their real length.</summary>
     public bool HasRealDurations { get; }
 
+    /// <summary>Whether the study has the plan of release 0.2.0: the schedule of a short study at any length, a window
+    /// of times instead of blocks, chunks affected by block id, and a specified height under <c>rolling</c>.</summary>
+    public bool IsOfRelease020 { get; }
+
     /// <summary>The real length of the longest rollout, if the rule allows compressing it; else null. The schedule
     /// then consists of shares of it, so that its real times are the same at every allowed factor.</summary>
     public SimDuration? CompressibleRollout =>
-        rollout >= DivergenceWindow.FollowUp.Times(2 * Separation) ? rollout : null;
+        !IsOfRelease020 && rollout >= DivergenceWindow.FollowUp.Times(2 * Separation) ? rollout : null;
 
     /// <summary>Null at factor 1.</summary>
     public TimeCompression? Compression => Factor == 1 ? null : new TimeCompression(Factor)

@@ -70,7 +70,7 @@ internal static class StudyExpansion
             (world.Find(WorldFormat.Network.Key) as YamlMapping)?.Find(NetworkFormat.Broadcast.Key) is not null;
 
         YamlMapping protocol = Shared([.. schedule.Variants.Select(one => Protocol(one, schedule))]);
-        YamlMapping events = Shared([.. schedule.Variants.Select(one => Events(one.Study, one.World))]);
+        YamlMapping events = Shared([.. schedule.Variants.Select(one => Events(one.Study, one.World, clock))]);
         YamlMapping epochs = Epochs(baseline, schedule);
         if (clock.Compression is { } compression)
             written = written.With(CompressionFormat.Key.Key, At(at, CompressionFormat.Written(compression)));
@@ -102,7 +102,7 @@ internal static class StudyExpansion
                 .With(set.Parameters).With(WorldFormat.Processing.Key, set.Processing)
                 .With((YamlMapping)At(study.At, Beyond(epochs, Epochs(arm.Variant, schedule)))!)
                 .With("protocol", own.Entries.Count > 0 ? own : null)
-                .With("upgrade", Beyond(events, Events(study, world)).With((YamlMapping)plan.Find("upgrade")!));
+                .With("upgrade", Beyond(events, Events(study, world, clock)).With((YamlMapping)plan.Find("upgrade")!));
         }
     }
 
@@ -147,7 +147,7 @@ internal static class StudyExpansion
 
     /// <summary>The keys of <c>upgrade</c> that all strategies share, so that they meet the same random events.
     /// </summary>
-    private static YamlMapping Events(WrittenStudy study, StudyWorld world)
+    private static YamlMapping Events(WrittenStudy study, StudyWorld world, StudyClock clock)
     {
         YamlMapping operators = NodesFormat.Roles.Aggregate(study.Operators,
             (all, role) => all.With($"{role.Name}-crash-every", At(study.At, study.RestartsEvery)));
@@ -159,11 +159,11 @@ internal static class StudyExpansion
             .With("operators", operators
                 .With("quiet-dkg", At(study.At, study is not { RestartsEvery: null, Restores: null }))
                 .With("restores", study.Restores))
-            .With("affected-chunks", At(study.At, "by-height"));
+            .With("affected-chunks", clock.IsOfRelease020 ? null : At(study.At, "by-height"));
     }
 
     /// <summary>The <c>protocol</c> and <c>upgrade</c> of an arm's strategy.</summary>
-    private static YamlMapping Plan(PlannedArm arm, StudySchedule schedule, ulong lastBugHeight)
+    private static YamlMapping Plan(PlannedArm arm, StudySchedule schedule, ulong? lastBugHeight)
     {
         WrittenStudy study = arm.Variant.Study;
         UpgradePlan plan = arm.Strategy.PlanFor(new(NewVersion, schedule.Activation, study.Change.ChunksAffected / 1e6,

@@ -13,8 +13,14 @@ internal sealed class StudyPeriod
     /// <exception cref="ScenarioException">The scenario's duration is too short for the upgrade.</exception>
     public StudyPeriod(WrittenScenario text, Place at, StudySchedule schedule, StudyClock clock)
     {
-        DivergenceWindow usual = schedule.WindowOf(schedule.WindowFrom, schedule.WindowUntil);
         IsWritten = text.DivergenceWindow is not null;
+        if (clock.IsOfRelease020)
+        {
+            (Window, Duration) = OfRelease020(text, at, schedule, clock);
+            return;
+        }
+
+        DivergenceWindow usual = schedule.WindowOf(schedule.WindowFrom, schedule.WindowUntil);
         Window = text.DivergenceWindow is { } real
             ? schedule.WindowOf(clock.Exact(real.From - SimTime.Zero), clock.Exact(real.Until - SimTime.Zero))
             : usual;
@@ -44,13 +50,31 @@ internal sealed class StudyPeriod
 
     /// <summary>The last block that the release's bug can affect. Later blocks only give nodes time to finish, and the
     /// real time that they stand for depends on the compression. A shorter window of the scenario's keeps the runs.
-    /// </summary>
-    public ulong LastBugHeight { get; }
+    /// Null if it can affect any block.</summary>
+    public ulong? LastBugHeight { get; }
 
-    /// <summary>The value of <c>duration</c>. It is always a time, as only such a run waits for blocks.</summary>
+    /// <summary>The value of <c>duration</c>. With a window of blocks it is a time, as only such a run waits for them.
+    /// </summary>
     public YamlNode Duration { get; }
 
     public IReadOnlyList<string> Notes => notes;
+
+    /// <summary>That release's window has no last block and includes the follow-up, so the run ends with it.</summary>
+    private static (DivergenceWindow, YamlNode) OfRelease020(
+        WrittenScenario text, Place at, StudySchedule schedule, StudyClock clock)
+    {
+        (SimDuration from, SimDuration until) = text.DivergenceWindow is { } real
+            ? (clock.Simulated(real.From - SimTime.Zero), clock.Simulated(real.Until - SimTime.Zero))
+            : (schedule.WindowFrom, schedule.End);
+        return (new DivergenceWindow(SimTime.Zero + from, SimTime.Zero + until),
+            (text.Source!.Find("duration"), text.Length) switch
+            {
+                (null, _) => TimeOf(SimDuration.Max(schedule.End, until), at),
+                (_, { Time: { } time }) => TimeOf(clock.Simulated(time), at),
+                (_, { Views: { } views }) => Yaml.At(at, Yaml.Mapping(("views", views / clock.Factor)))!,
+                ({ } epochs, _) => epochs,
+            });
+    }
 
     private static YamlNode TimeOf(SimDuration time, Place at) => Yaml.At(at, Yaml.Mapping(("time", time)))!;
 

@@ -151,7 +151,9 @@ internal sealed class StudySchedule
     private Lead ShortestLead()
     {
         SimDuration dkg = TimeOf(3 * DkgPhaseViews);
-        SimDuration history = Seconds(SimDuration.Max(SimDuration.Zero,
+        // Only in release 0.2.0 can a study with real durations have this lead.
+        SimDuration backups = clock.HasRealDurations ? clock.Simulated(clock.RestoreTail) : SimDuration.Zero;
+        SimDuration history = Seconds(backups + SimDuration.Max(SimDuration.Zero,
             (variants.Max(one => one.Study.Rollout.Staged) ?? SimDuration.Zero) - LongestRollout));
         SimDuration setup = SimDuration.Max(Scaled(12), history - Seconds(dkg));
         if (!HasSwitchover)

@@ -40,7 +40,8 @@ internal static class StudyText
             $"Assumes {rate:0.###} transaction{(rate == 1 ? "" : "s")} per second.");
         yield return $"The release changes {Share(study.Change.ChunksAffected)} of chunks"
             + DifferenceFormat.Text(study.Change.Difference) + (study.Change.Bug is { } bug
-                ? $"; its bug ({bug.Effect}) affects {Share(bug.ChunksAffected)} of chunks in the window"
+                ? $"; its bug ({bug.Effect}) affects {Share(bug.ChunksAffected)} of chunks"
+                    + (real.Period.LastBugHeight is null ? "" : " in the window")
                     + $"{DifferenceFormat.Text(bug.Difference)}."
                 : " and has no bug.");
         foreach (string cost in study.Change.Costs.Assumptions) yield return cost;
@@ -119,6 +120,9 @@ internal static class StudyText
         if (all.Contains(StrategySetup.Rolling))
             sentences.Add("Under rolling, nodes are compared with the sealed chain, or with the largest group where "
                 + "nothing was sealed.");
+        if (all.Contains(StrategySetup.RollingOfRelease020))
+            sentences.Add("Under rolling, FlowSim 0.2.0 took the old rules for correct until the activation. Later "
+                + "releases compare nodes with the sealed chain, so their rates differ.");
         return sentences.Count == 0 ? [] : [string.Join(' ', sentences)];
     }
 

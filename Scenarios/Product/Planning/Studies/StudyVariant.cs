@@ -23,6 +23,7 @@ internal sealed record StudyVariant(WrittenSet Set, WrittenStudy Study, StudyWor
         return [.. text.Sets.Select(set => Naming(text, set, () =>
         {
             WrittenStudy study = StudyFormat.Key.Read(Merged(text, set));
+            if (text.IsOfRelease020) study = study with { Strategies = [.. study.Strategies.Select(OfRelease020)] };
             return new StudyVariant(set, study, new StudyWorld(text, set, study, profile, nodes));
         }))];
     }
@@ -41,6 +42,9 @@ internal sealed record StudyVariant(WrittenSet Set, WrittenStudy Study, StudyWor
                 Real = this,
             };
         });
+
+    private static StrategySetup OfRelease020(StrategySetup strategy) =>
+        strategy == StrategySetup.Rolling ? StrategySetup.RollingOfRelease020 : strategy;
 
     /// <summary>An error may stand at a key of the study that is wrong only with a set's overrides.</summary>
     private static StudyVariant Naming(WrittenScenario text, WrittenSet set, Func<StudyVariant> make)

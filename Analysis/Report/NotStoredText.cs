@@ -1,0 +1,45 @@
+using System.Text.Json;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>How reports say what another build did not store.</summary>
+public static class NotStoredText
+{
+    /// <summary>The gaps that affect a report file.</summary>
+    /// <param name="gaps">Those of the runs.</param>
+    /// <param name="file">The file's name.</param>
+    public static NotStored[] In(IEnumerable<NotStored> gaps, string file) =>
+    [
+        .. gaps.Where(gap => gap switch
+        {
+            NotStored.ControllerTerms => file is "views.csv",
+            // That file has no rows then.
+            NotStored.Views => file is "views.csv" or "summary.md" or "result.json",
+            NotStored.DivergenceCases or NotStored.CaseStates => file is not "views.csv",
+            _ => true,
+        }),
+    ];
+
+    /// <summary>One line for each gap.</summary>
+    public static string[] Lines(IEnumerable<NotStored> gaps) => [.. gaps.Select(gap => "Not stored: " + gap switch
+    {
+        NotStored.ScenarioFile => "the scenario file. No file was found that plans exactly these runs, so conditions, "
+            + "limits, maps and divergence rates are missing, and verdicts may differ from the original report. Pass "
+            + "the file, as it was simulated, with --file.",
+        NotStored.TimeCompression => "the time compression. All times are simulated seconds; if the study was "
+            + "compressed, they are not real times.",
+        NotStored.DivergenceCases => "the cases behind divergence rates. Only the process starts are shown.",
+        NotStored.CaseStates => "stuck nodes, and each case's image and state. A node that never worked again counts "
+            + "as not diverged.",
+        NotStored.ViolationCause => "why runs violated an invariant. They count as protocol violations, but may be "
+            + "internal errors of that build.",
+        NotStored.Views => "the views of runs that were simulated in shards.",
+        NotStored.ControllerTerms => "the terms of cruise control, the timeouts and the offline nodes of each view.",
+        _ => throw new ArgumentOutOfRangeException(nameof(gaps)),
+    })];
+
+    /// <summary>The value of the column <c>not-stored</c>: the names that JSON has, separated by spaces.</summary>
+    internal static string Cell(IEnumerable<NotStored> gaps) =>
+        string.Join(' ', gaps.Select(gap => JsonNamingPolicy.KebabCaseLower.ConvertName(gap.ToString())));
+}

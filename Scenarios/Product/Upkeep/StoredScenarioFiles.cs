@@ -1,0 +1,91 @@
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Upkeep;
+
+/// <summary>The scenario files that another build's runs may come from, read as that build planned them.</summary>
+internal sealed class StoredScenarioFiles
+{
+    private readonly bool isOfRelease020;
+    private readonly Lazy<ScenarioFile?>[] files;
+
+    /// <param name="results">The results folder.</param>
+    /// <param name="build">The build.</param>
+    /// <param name="given">The scenario file that the user named; null to look beside the results folder too.</param>
+    /// <exception cref="ScenarioException">The named file cannot be read.</exception>
+    public StoredScenarioFiles(string results, StoredBuild build, string? given)
+    {
+        isOfRelease020 = build.IsRelease020;
+        Owners = [.. OwnerPaths(results).Prepend(given).OfType<string>().Select(Path.GetFullPath)
+            .Distinct(StringComparer.Ordinal)];
+        Given = given is null ? null : Read(new Closure(given), []);
+        files =
+        [
+            .. Owners.Concat(CopyPaths(results)).Concat(given is null ? NearbyPaths(results) : [])
+                .Distinct(StringComparer.Ordinal).Skip(given is null ? 0 : 1)
+                .Select(path => new Lazy<ScenarioFile?>(() => OrNothing(() => Read(new Closure(path), [])))),
+        ];
+    }
+
+    /// <summary>The file that the user named; null for none.</summary>
+    public ScenarioFile? Given { get; }
+
+    /// <summary>The paths of the named file, and of those that the results folder or its bundle names.</summary>
+    public IReadOnlyList<string> Owners { get; }
+
+    /// <summary>The files that can be read, the likeliest first. Each is read when it is first needed.</summary>
+    public IEnumerable<ScenarioFile> All => files.Select(file => file.Value).Prepend(Given).OfType<ScenarioFile>();
+
+    /// <summary>A file with further variants of its scenarios; null if it has no such variants.</summary>
+    public ScenarioFile? With(ScenarioFile file, IReadOnlyList<string> others) =>
+        OrNothing(() => Read(file.Files, others));
+
+    /// <remarks>A scenario file may be gone or broken by now; the runs are shown without it.</remarks>
+    public static T? OrNothing<T>(Func<T> read)
+        where T : class
+    {
+        try
+        {
+            return read();
+        }
+        catch (ScenarioException)
+        {
+            return null;
+        }
+    }
+
+    private ScenarioFile Read(Closure closure, IReadOnlyList<string> others) =>
+        isOfRelease020 ? ScenarioFile.OfRelease020(closure, others) : ScenarioFile.Of(closure, others: others);
+
+    /// <summary>The files whose reports are in the folder, and that of the bundle which the folder came with.</summary>
+    private static IEnumerable<string> OwnerPaths(string results)
+    {
+        string whole = Path.TrimEndingDirectorySeparator(Path.GetFullPath(results));
+        foreach (string made in Directory.EnumerateDirectories(whole).Order(StringComparer.Ordinal)
+            .Select(folder => Path.Combine(folder, "made.txt")).Where(File.Exists))
+        {
+            if (File.ReadLines(made).FirstOrDefault() is { Length: > 0 } owner) yield return Path.Combine(whole, owner);
+        }
+
+        for (string? top = Path.GetDirectoryName(whole); top is not null; top = Path.GetDirectoryName(top))
+        {
+            string path = Path.Combine(top, Bundle.Name);
+            if (File.Exists(path) && Bundle.Read(File.ReadAllText(path)) is { } bundle
+                && Path.GetFullPath(bundle.Results, top).Equals(whole, StringComparison.Ordinal))
+                yield return Path.Combine(top, bundle.Scenario);
+        }
+    }
+
+    /// <summary>The files that commands wrote: the copy that <c>check</c> accepted, and the proposals of a search.
+    /// </summary>
+    private static IEnumerable<string> CopyPaths(string results) =>
+        YamlIn(Directory.EnumerateDirectories(results).Prepend(results));
+
+    /// <summary>The files beside the results folder and in the current folder. Shards leave no trace of theirs.
+    /// </summary>
+    private static IEnumerable<string> NearbyPaths(string results) => YamlIn([Path.Combine(results, ".."), "."]);
+
+    private static IEnumerable<string> YamlIn(IEnumerable<string> folders) => folders.Select(Path.GetFullPath)
+        .SelectMany(folder => Directory.EnumerateFiles(folder, "*.y*ml", new EnumerationOptions()))
+        .Order(StringComparer.Ordinal);
+}

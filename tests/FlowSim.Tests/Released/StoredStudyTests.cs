@@ -1,0 +1,268 @@
+using System.Text.Json.Nodes;
+using FlowSim.Tests.Scenarios;
+
+namespace FlowSim.Tests.Released;
+
+/// <summary>A study that a release stored opens with its own tables and result, in real time.</summary>
+public sealed class StoredStudyTests
+{
+    private const string Build020 = "ec39e3", Build030 = "ea8233";
+
+    /// <summary>Bundles that 0.2.0 packed, each with the reports that it wrote for them.</summary>
+    private const string StudiesOf020 = "59b6fc07-studies";
+
+    private static readonly string[] Origin = ["file", "program"];
+
+    [Long]
+    [Test]
+    public void A_cache_of_030_gives_every_table_and_result_of_its_run()
+    {
+        using Release then = new(Release.Fifth);
+        string folder = Opened(then, "results", Build030);
+        foreach (string scenario in (string[])["sample/pace", "sample/loss", "sample/defaults", "upgrade/upgrade",
+            "sets/sets", "compressed/compressed", "rare/rare", "orderings/orderings"])
+            AssertReportsOf030(then, scenario, folder);
+    }
+
+    [TestCase("sample", "loss")]
+    [TestCase("sets", "sets")]
+    [TestCase("compressed", "compressed")]
+    [TestCase("rare", "rare")]
+    public void A_bundle_of_030_gives_every_table_and_result_of_its_run(string bundle, string scenario)
+    {
+        using Release then = new(Release.Fifth);
+        AssertReportsOf030(then, $"{bundle}/{scenario}", Unpacked(then, bundle, Build030));
+    }
+
+    [Test]
+    public void Shards_of_030_give_the_answer_and_say_that_they_have_no_views()
+    {
+        using Release then = new(Release.Fifth);
+        string folder = Opened(then, "parts/results", Build030);
+        AssertSame(then.PathOf("results/sets/sets"), Path.Combine(folder, "sets"), "divergence-rates.csv");
+        Assert.That(GapsIn(folder, "sets"), Is.Empty);
+        Assert.That(GapsIn(folder, "nightly"), Is.EqualTo(["views"]));
+        Assert.That(File.ReadAllText(Path.Combine(folder, "nightly", "summary.md")),
+            Does.Contain("Not stored: the views"));
+    }
+
+    /// <remarks>The confidence intervals of rates were corrected since.</remarks>
+    [TestCase(StudiesOf020, "compressed")]
+    [TestCase("59b6fc07", "study")]
+    [TestCase("59b6fc07", "upgrade")]
+    public void A_bundle_of_020_gives_the_rates_and_cases_that_it_reported(string archive, string name)
+    {
+        using Release then = new(archive);
+        string folder = Unpacked(then, name, Build020);
+        (string released, string now) = (then.PathOf($"results/{name}/{name}"), Path.Combine(folder, name));
+        AssertSame(released, now, "divergence-rates.csv", "low95", "high95");
+        AssertSame(released, now, "divergence-cases.csv");
+        Assert.That(Scenario(now)["timeCompression"]?.ToJsonString(),
+            Is.EqualTo(Scenario(released)["timeCompression"]?.ToJsonString()));
+        Assert.That(Scenario(now)["divergenceRates"], Is.Not.Null);
+
+        Assert.That(GapsIn(folder, name), Is.EqualTo(["case-states"]));
+        Assert.That(Column(now, "views.csv", "not-stored"), Is.Not.Empty.And.All.EqualTo("controller-terms"));
+        Assert.That(File.ReadAllText(Path.Combine(now, "divergence.md")), Does.Contain("Not stored: stuck nodes"));
+        Assert.That(Column(now, "divergence-cases.csv", "stuck", "not-stored"), Is.All.EqualTo(",case-states"));
+        Assert.That(Scenario(now)["estimates"]!.AsArray().Where(one => (string?)one!["metric"] is "stuck-nodes")
+            .Select(one => one!["estimate"]), Is.All.Null, "a node that was not recorded as stuck may have been");
+    }
+
+    [Test]
+    public void A_compressed_study_of_020_has_no_simulated_time_without_its_factor()
+    {
+        using Release then = new(StudiesOf020);
+        string now = Path.Combine(Unpacked(then, "compressed", Build020), "compressed");
+        Assert.That(File.Exists(Path.Combine(now, "divergence.csv")), Is.False);
+        foreach (string table in Directory.GetFiles(now, "*.csv").Select(path => Path.GetFileName(path)))
+            Assert.That(Column(now, table, "time-compression"), Is.All.EqualTo("144"), table);
+        Assert.That(File.ReadAllText(Path.Combine(now, "summary.md")), Does.Contain("compressed 144-fold"));
+        Assert.That(Column(now, "divergence-cases.csv", "run-end [s]")
+            .Max(time => double.Parse(time, CultureInfo.InvariantCulture)), Is.GreaterThan(86_400));
+    }
+
+    [TestCase("rare", "rare", "rare-cause.csv")]
+    [TestCase("rare", "rare", "rare-cause-runs.csv")]
+    [TestCase("map", "loss", "map.csv")]
+    public void A_bundle_of_020_gives_the_table_of_its_kind(string bundle, string scenario, string table)
+    {
+        using Release then = new(StudiesOf020);
+        string folder = Unpacked(then, bundle, Build020);
+        AssertSame(then.PathOf($"results/{bundle}/{scenario}"), Path.Combine(folder, scenario), table);
+        Assert.That(Scenario(Path.Combine(folder, scenario))["kind"]!.ToString(),
+            Is.EqualTo(Scenario(then.PathOf($"results/{bundle}/{scenario}"))["kind"]!.ToString()));
+    }
+
+    /// <summary>The second file is what <c>plan --expand</c> of 0.2.0 printed for the first.</summary>
+    [Long]
+    [Test]
+    public void Studies_that_combine_the_keys_of_020_are_planned_as_it_planned_them()
+    {
+        using Release then = new(StudiesOf020);
+        string[] expected = Plans(ScenarioFile.Load(then.PathOf("varied-expanded.yaml")));
+        Assert.That(expected, Has.Length.EqualTo(120));
+        Assert.That(Plans(ScenarioFile.OfRelease020(new Closure(then.PathOf("varied.yaml")), [])),
+            Is.EqualTo(expected));
+
+        static string[] Plans(ScenarioFile file) => [.. Plan.Of(file).Select(run =>
+            $"{run.Key} {run.Asked} {run.Scenario.DivergenceWindow} {run.Scenario.Compression?.Factor}")];
+    }
+
+    [TestCase(null)]
+    [TestCase("time-compression: 360")]
+    public void Without_the_file_as_it_was_simulated_every_report_says_so(string? edit)
+    {
+        using Release then = new(Release.Fifth);
+        Assert.That(then.Call("unpack", then.PathOf("compressed.zip"), "--to", then.PathOf("un")).Code, Is.Zero);
+        string file = then.PathOf("un/compressed.yaml");
+        if (edit is null) File.Delete(file);
+        else Edit(file, "time-compression: 720", edit);
+        string folder = Opened(then, "un/results", Build030), now = Path.Combine(folder, "compressed");
+        Assert.That(Directory.GetFiles(now).Select(Path.GetFileName), Is.EquivalentTo((string[])
+            ["compare.csv", "divergence.csv", "divergence.md", "result.json", "runs.csv", "summary.md", "views.csv"]));
+        foreach (string table in Directory.GetFiles(now, "*.csv").Select(path => Path.GetFileName(path)))
+            Assert.That(Column(now, table, "not-stored"),
+                Is.Not.Empty.And.All.EqualTo("scenario-file time-compression"));
+        foreach (string page in Directory.GetFiles(now, "*.md"))
+            Assert.That(File.ReadAllText(page), Does.Contain("they are not real times"), page);
+        Assert.That(GapsIn(folder, "compressed"), Is.EqualTo(["scenario-file", "time-compression"]));
+        Assert.That((JsonNode?[])[Scenario(now)["decision"], Scenario(now)["divergenceRates"]], Is.All.Null);
+
+        Opened(then, "un/results", Build030, "--file", then.PathOf("compressed.yaml"));
+        AssertReportsOf030(then, "compressed/compressed", folder);
+        Assert.That(File.Exists(Path.Combine(now, "divergence.csv")), Is.False);
+    }
+
+    [Test]
+    public void A_halt_is_reported_without_the_scenario_file()
+    {
+        using Tiny tiny = new(Tiny.Text + """
+
+                faults: [ { crash: { role: consensus, count: 3 }, during: 5s.. } ]
+            """);
+        tiny.Run();
+        File.Delete(tiny.Scenario);
+        Assert.That(Problems(OfThisBuild(tiny)), Is.EquivalentTo(Problems(tiny.Derived)
+            .Where(problem => !problem.StartsWith("expectation", StringComparison.Ordinal))).And.Not.Empty);
+
+        static IEnumerable<string> Problems(string folder) => Scenario(folder)["problems"]!.AsArray()
+            .Select(one => $"{one!["kind"]} {one["set"]} {one["runs"]} {one["firstSeconds"]}");
+    }
+
+    [Test]
+    public void Runs_under_other_seeds_are_listed_and_leave_the_answer_alone()
+    {
+        using Tiny tiny = new();
+        tiny.Run();
+        string original = Scenario(tiny.Derived).ToJsonString();
+        tiny.Run("--seed", "9");
+        string now = OfThisBuild(tiny);
+        Assert.That(Scenario(now).ToJsonString(), Is.EqualTo(original));
+        Assert.That(Column(now, "runs.csv", "seed"), Is.EqualTo(["1", "2", "9", "1", "2", "9"]));
+    }
+
+    [Test]
+    public void A_stored_violation_counts_against_its_set()
+    {
+        using Tiny tiny = new();
+        tiny.Run();
+        PlannedRun run = Plan.Of(ScenarioFile.Load(tiny.Scenario))[^1];
+        var store = RecordStore.In(tiny.Results, Assert.Fail);
+        File.Delete(store.PathOf(run.Id));
+        store.Publish(new Violation(run.Id, run.Key, "invariant violated: agreement", "0", "flowsim run"));
+        JsonNode result = Scenario(OfThisBuild(tiny));
+        Assert.That(result["problems"]!.AsArray().Select(one => $"{one!["kind"]} {one["set"]}"),
+            Is.EqualTo(["protocol-violation slow"]));
+        Assert.That(result["notStored"]!.AsArray().Select(gap => gap!.ToString()), Is.EqualTo(["violation-cause"]));
+    }
+
+    [Test]
+    public void A_report_that_cannot_be_written_fails_the_command()
+    {
+        using Release then = new(Release.Fifth);
+        then.Call("unpack", then.PathOf("sets.zip"), "--to", then.PathOf("un"));
+        Directory.CreateDirectory(then.PathOf("un/results/by-ea82334335ef/sets/result.json"));
+        (int code, _, string error) = then.Call("records", "--out", then.PathOf("un/results"), "--program", Build030);
+        Assert.That(code, Is.EqualTo(ExitCode.InputOutputFailure));
+        Assert.That(error, Does.Contain("result.json"));
+    }
+
+    [TestCase(true, "720")]
+    [TestCase(false, "unknown")]
+    public void Parquet_tables_have_the_time_compression(bool isUnedited, string factor)
+    {
+        using Release then = new(Release.Fifth);
+        then.Call("unpack", then.PathOf("compressed.zip"), "--to", then.PathOf("un"));
+        string file = then.PathOf("un/compressed.yaml");
+        if (!isUnedited) Edit(file, "720", "360");
+        Assert.That(then.Call("export", "parquet", file, "--out", then.PathOf("un/results"), "--program", Build030,
+            "--to", then.PathOf("tables")).Code, Is.Zero);
+        using DuckDB.NET.Data.DuckDBConnection database = new("DataSource=:memory:");
+        database.Open();
+        foreach (string table in (string[])["runs", "views"])
+        {
+            using DuckDB.NET.Data.DuckDBCommand query = database.CreateCommand();
+            query.CommandText = "select string_agg(distinct coalesce(time_compression::int::text, 'unknown')) "
+                + "from read_parquet(?)";
+            query.Parameters.Add(new DuckDB.NET.Data.DuckDBParameter(then.PathOf($"tables/{table}.parquet")));
+            Assert.That(query.ExecuteScalar(), Is.EqualTo(factor), table);
+        }
+    }
+
+    private static void AssertReportsOf030(Release then, string scenario, string folder)
+    {
+        string released = then.PathOf($"results/{scenario}"), now = Path.Combine(folder, scenario.Split('/')[1]);
+        // 'compare' wrote these two, with all metrics.
+        string[] files = [.. Directory.GetFiles(released).Select(path => Path.GetFileName(path))
+            .Except(["compare.md", "compare.csv"], StringComparer.Ordinal)];
+        Assert.That(Directory.GetFiles(now).Select(Path.GetFileName), Is.SupersetOf(files));
+        foreach (string table in files.Where(name => name.EndsWith(".csv", StringComparison.Ordinal)))
+            AssertSame(released, now, table);
+        Assert.That(Kept.JsonChanges(Scenario(released), Scenario(now), "answer").Take(5), Is.Empty, scenario);
+        Assert.That(Scenario(now)["notStored"], Is.Null, scenario);
+    }
+
+    /// <summary>Compares the released columns of a table, except those that name the file and the build.</summary>
+    private static void AssertSame(string released, string now, string table, params string[] except)
+    {
+        string[] columns = [.. File.ReadLines(Path.Combine(released, table)).First().Split(',')
+            .Except([.. Origin, .. except], StringComparer.Ordinal)];
+        Assert.That(Column(now, table, columns), Is.EqualTo(Column(released, table, columns)),
+            Path.Combine(now, table));
+    }
+
+    private static void Edit(string path, string old, string now) =>
+        File.WriteAllText(path, File.ReadAllText(path).Replace(old, now, StringComparison.Ordinal));
+
+    private static string[] Column(string folder, string table, params string[] columns) =>
+        Kept.Cells(File.ReadAllText(Path.Combine(folder, table)), columns);
+
+    private static JsonNode Scenario(string folder) =>
+        JsonNode.Parse(File.ReadAllText(Path.Combine(folder, "result.json")))!["scenarios"]![0]!;
+
+    private static string[] GapsIn(string folder, string scenario) =>
+        [.. (Scenario(Path.Combine(folder, scenario))["notStored"]?.AsArray() ?? []).Select(gap => gap!.ToString())];
+
+    private static string Unpacked(Release then, string bundle, string build)
+    {
+        Assert.That(then.Call("unpack", then.PathOf($"{bundle}.zip"), "--to", then.PathOf("un")).Code, Is.Zero);
+        return Opened(then, "un/results", build);
+    }
+
+    /// <summary>Runs <c>records</c> and returns the folder of its reports.</summary>
+    private static string Opened(Release then, string results, string build, params string[] more)
+    {
+        (int code, _, string error) =
+            then.Call(["records", "--out", then.PathOf(results), "--program", build, .. more]);
+        Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
+        return Directory.GetDirectories(then.PathOf(results), "by-*").Single();
+    }
+
+    private static string OfThisBuild(Tiny tiny)
+    {
+        Assert.That(CommandLine.Run(["records", "--out", tiny.Results, "--program", Build.Hash], TextWriter.Null,
+            TextWriter.Null), Is.Zero);
+        return Path.Combine(tiny.Results, $"by-{Build.ShortOf(Build.Hash)}", "tiny");
+    }
+}
