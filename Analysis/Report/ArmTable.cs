@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The table of an upgrade study: a row per arm, with what decides and its price.</summary>
 internal static class ArmTable
 {
-    private const string Censored = "Values with * are lower bounds: halts cut runs short.";
+    public const string Censored = "Values with * are lower bounds: halts cut runs short.";
 
     private static readonly (string Metric, string Heading)[] Usual =
     [
@@ -42,21 +42,26 @@ internal static class ArmTable
                 .. others.Select(metric => Marked(metric, row.Set, row.Condition)
                     + (result.PrimaryMetrics.Contains(metric, StringComparer.Ordinal)
                         ? Word(result.Find(metric, row.Set, row.Condition)?.VersusBaseline) : "")),
-            ])], rows.Any(row => Halts(row.Set, row.Condition)) && !hasKinds ? [Censored] : []);
+            ])], rows.Any(row => Halts(result, row.Set, row.Condition)) && !hasKinds ? [Censored] : []);
 
-        bool Halts(string set, string condition) =>
-            result.Find(WindowMetrics.Halted.Name, set, condition)?.Estimate?.Value > 0;
-
-        string Marked(string metric, string set, string condition) => Cell(result, metric, set, condition)
-            + (Halts(set, condition) && !metric.Equals(WindowMetrics.Halted.Name, StringComparison.Ordinal)
-                && MetricCatalogue.Named(metric).IsOfWindow ? "*" : "");
+        string Marked(string metric, string set, string condition) =>
+            Cell(result, metric, set, condition) + Mark(result, metric, set, condition);
     }
+
+    /// <summary>Whether halts make an arm's value a lower bound.</summary>
+    public static bool IsCutShort(ScenarioResult result, string metric, string set, string? condition = null) =>
+        Halts(result, set, condition) && !metric.Equals(WindowMetrics.Halted.Name, StringComparison.Ordinal)
+        && MetricCatalogue.Named(metric).IsOfWindow;
+
+    /// <summary>What follows such a value in a table.</summary>
+    public static string Mark(ScenarioResult result, string metric, string set, string condition) =>
+        IsCutShort(result, metric, set, condition) ? "*" : "";
 
     /// <summary>A mean; a share of nodes or runs has its counts too.</summary>
     public static string Cell(ScenarioResult result, string metric, string set, string? condition = null)
     {
         if (result.Find(metric, set, condition)?.Estimate is not { } mean) return "-";
-        if (mean.Statistic is not Statistic.Share) return ArmText.Value(metric, mean.Value);
+        if (mean.Statistic is not Statistic.Share) return ArmText.Value(metric, mean);
         Role? role = metric.Equals(WindowMetrics.Diverged.Name, StringComparison.Ordinal) ? Role.Execution
             : metric.Equals(WindowMetrics.Verifiers.Name, StringComparison.Ordinal) ? Role.Verification
             : null;
@@ -77,6 +82,9 @@ internal static class ArmTable
             ? $"{Points(difference.Value)} pp ({Points(low)} to {Points(high)})"
             : new Digits(contrast).CellWithInterval(difference with { Statistic = Statistic.Median }, isSigned: true))
             + Word(contrast);
+
+    private static bool Halts(ScenarioResult result, string set, string? condition) =>
+        result.Find(WindowMetrics.Halted.Name, set, condition)?.Estimate?.Value > 0;
 
     /// <summary>Whole percentage points, with a decimal where that would round to 0.</summary>
     private static string Points(double share) => (100 * share).ToString(

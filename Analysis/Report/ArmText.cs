@@ -1,6 +1,7 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
 using static System.FormattableString;
 using static FlowSim.Analysis.Report.DivergenceText;
 
@@ -56,7 +57,7 @@ internal sealed class ArmText(ScenarioResult result)
                 .. DrawbackText.Lines(result, [.. result.Drawbacks.Where(IsTold)], isShort),
                 .. rates.Drawbacks,
             ],
-            Notes = [.. Notes(sweep is not null), .. DecisionText.Model(result), .. Limits(divergence, IsOfStrategies)],
+            Notes = [.. Notes(sweep), .. DecisionText.Model(result), .. Limits(divergence, IsOfStrategies)],
         }).WithImpact(divergence);
     }
 
@@ -70,6 +71,15 @@ internal sealed class ArmText(ScenarioResult result)
         { Unit: "s" } => Invariant($"{value:0} s"),
         _ => Invariant($"{value:0.0}"),
     };
+
+    /// <summary>The same of an estimate, marked if it is censored.</summary>
+    public static string Value(string metric, IntervalEstimate estimate) =>
+        Digits.Censored(Value(metric, estimate.Value), estimate.Censoring);
+
+    /// <summary>An arm's value in the base case, for a sentence: marked also if halts make it a lower bound.</summary>
+    public static string Value(ScenarioResult result, string metric, string set) =>
+        result.Find(metric, set)?.Estimate is not { } mean ? "-"
+        : Value(metric, ArmTable.IsCutShort(result, metric, set) ? mean with { Censoring = Bound.AtLeast } : mean);
 
     private static bool Same(string name, string other) => string.Equals(name, other, StringComparison.Ordinal);
 
@@ -149,9 +159,9 @@ internal sealed class ArmText(ScenarioResult result)
         if (decision.Outcome is DecisionOutcome.Equivalent) return DecisionText.Answer(result, decision);
         string called = MetricCatalogue.Named(metric).Called;
         return result.Find(metric, leader)?.VersusBaseline
-            is { SetValue: { } own, ReferenceValue: { } baseline, MeanGain: > 0 }
-            ? $"Inconclusive with {seeds}: {Name(leader)} is ahead in {called}, at {Value(metric, own)} vs "
-                + $"{Value(metric, baseline)} with {result.Sets[0]}."
+            is { SetValue: not null, ReferenceValue: not null, MeanGain: > 0 }
+            ? $"Inconclusive with {seeds}: {Name(leader)} is ahead in {called}, at {Value(result, metric, leader)} vs "
+                + $"{Value(result, metric, result.Sets[0])} with {result.Sets[0]}."
             : $"Inconclusive with {seeds}: no set is significantly better than {result.Sets[0]} in {called}.";
     }
 
@@ -195,14 +205,15 @@ internal sealed class ArmText(ScenarioResult result)
             yield return "That assumes that verification nodes stop at the height, which flow-go leaves to operators.";
     }
 
-    private IEnumerable<string> Notes(bool isSweep)
+    private IEnumerable<string> Notes(SweepText? sweep)
     {
-        if (!isSweep)
+        if (sweep is null)
         {
             yield return "Paused: the longest stall of execution that ended. Operator: how often a node stopped "
                 + "until its image was changed. A node that gets the new image too early lowers both. A difference "
                 + "without a verdict is inconclusive.";
         }
+        else if (sweep.HasLowerBounds) yield return ArmTable.Censored;
 
         if (result.Limits.Count > 0)
             yield return "A limit is met if the confidence interval is within it, and broken if it is beyond it.";

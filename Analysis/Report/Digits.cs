@@ -87,9 +87,12 @@ internal sealed class Digits
     /// <summary>For instance <c>≥ 2.88 s</c> or <c>mean 0.25</c>.</summary>
     public string Cell(IntervalEstimate? estimate, bool isSigned = false) => estimate is null ? "-"
         : estimate.Censoring is Bound.InPart && isSigned ? "unknown"
-        : (estimate.Statistic is Statistic.Mean ? "mean " : "") + Bounded.Sign(estimate.Censoring)
-            + Number(estimate.Value, isSigned) + (isSigned && IsShare ? " pp" : CellUnit)
-            + (estimate.Censoring is Bound.InPart ? " until halt" : "");
+        : (estimate.Statistic is Statistic.Mean ? "mean " : "")
+            + Censored(Number(estimate.Value, isSigned) + (isSigned && IsShare ? " pp" : CellUnit), estimate.Censoring);
+
+    /// <summary>A value with the mark of its censoring, if it has any.</summary>
+    public static string Censored(string value, Bound censoring) =>
+        Bounded.Sign(censoring) + value + (censoring is Bound.InPart ? " until halt" : "");
 
     /// <summary>The same with its interval, under a heading that gives the level.</summary>
     public string CellWithInterval(IntervalEstimate? estimate, bool isSigned = false) => Cell(estimate, isSigned)

@@ -31,11 +31,15 @@ internal sealed class SweepText(ScenarioResult result)
     /// </summary>
     public bool HasLines => lines.Any(line => Ends(line)?.Difference is not null);
 
+    /// <summary>Whether any cell of the tables is marked as a lower bound.</summary>
+    public bool HasLowerBounds =>
+        Tables().SelectMany(table => table.Rows).Any(row => row.Skip(1).Any(cell => cell.EndsWith('*')));
+
     public string Answer()
     {
         StudyArm[] line = Steepest;
         string subject = Digits.SubjectOf(MetricCatalogue.Named(metric));
-        if (Ends(line) is not { SetValue: { } last, ReferenceValue: { } first, Difference.Value: not 0 } ends)
+        if (Ends(line) is not { SetValue: not null, ReferenceValue: not null, Difference.Value: not 0 } ends)
         {
             return $"With {DivergenceText.Count(result.Seeds, "seed")}, {subject} the same at {Factor} "
                 + $"{line[0].Factors[0].Text} and {line[^1].Factors[0].Text}"
@@ -43,8 +47,8 @@ internal sealed class SweepText(ScenarioResult result)
         }
 
         string change = $"{Called} {(subject.EndsWith("are", StringComparison.Ordinal) ? "go" : "goes")} from "
-            + $"{ArmText.Value(metric, first)} at {Factor} {line[0].Factors[0].Text} to "
-            + $"{ArmText.Value(metric, last)} at {line[^1].Factors[0].Text}"
+            + $"{ArmText.Value(result, metric, ends.Reference)} at {Factor} {line[0].Factors[0].Text} to "
+            + $"{ArmText.Value(result, metric, ends.Set)} at {line[^1].Factors[0].Text}"
             + (ends.IsSignificant ? "" : " (not significant)");
         return Statement.Fitting($"Under {line[0].Series}{(line[0].Panel is "" ? "" : $" with {line[0].Panel}")}, "
             + $"{change}.", $"Under {line[0].Series}, {change}.");
@@ -94,9 +98,12 @@ internal sealed class SweepText(ScenarioResult result)
     private string Cell(string shown, string condition, StudyArm[] line, string level) =>
         line.FirstOrDefault(arm => arm.Factors[0].Text.Equals(level, StringComparison.Ordinal)) is not { } at
             || result.Find(shown, at.Set, condition)?.Estimate is not { } mean ? "-"
-        : mean is not { Statistic: Statistic.Share, Low: { } low, High: { } high }
+        : mean is { Statistic: Statistic.Share, High: 0 } ? $"0 {DivergenceRows.ByConstruction}"
+        : Cell(shown, mean) + ArmTable.Mark(result, shown, at.Set, condition);
+
+    private static string Cell(string shown, IntervalEstimate mean) =>
+        mean is not { Statistic: Statistic.Share, Low: { } low, High: { } high }
             ? new Digits(shown, [mean.Value]).CellWithInterval(mean with { Statistic = Statistic.Median })
-        : high == 0 ? $"0 {DivergenceRows.ByConstruction}"
         : $"{ArmText.Value(shown, mean.Value)} ({DivergenceTable.Percent(low)}-{DivergenceTable.Percent(high)})";
 
     private double? Mean(StudyArm arm) => result.Find(metric, arm.Set)?.Estimate?.Value;

@@ -66,7 +66,7 @@ internal sealed class ArmOverview(ScenarioResult result)
                        let mean = result.Find(shown, arm.Set)?.Estimate
                        let text = ArmTable.Cell(result, shown, arm.Set)
                        where mean is not null
-                       select new ChartRow(Marked(arm.Series, arm), ArmText.Value(shown, mean.Value),
+                       select new ChartRow(Marked(arm.Series, arm), ArmText.Value(shown, mean),
                        [
                            MarkOf(Array.IndexOf(own, arm), arm, shown, mean, $"{Name(arm)}: {amounts.Called} {text}."),
                        ]),
@@ -160,13 +160,13 @@ internal sealed class ArmOverview(ScenarioResult result)
     {
         string called = MetricCatalogue.Named(shown).Called;
         string levels = string.Join(", ", arm.Factors.Select(level => level.Text));
-        string? versus = change is not { ReferenceValue: { } other } ? null
+        string? versus = change is null || result.Find(shown, change.Reference)?.Estimate is not { } other ? null
             : $"vs {ArmText.ArmOf(result, change.Reference).Series} ({ArmText.Value(shown, other)}): "
                 + ContrastText.Verdict(change).Split(" in ")[0];
         bool hasHalts = which is null && Same(shown, metric)
             && (versus is null || result.Find(WindowMetrics.Halted.Name, arm.Set)?.Estimate?.Value > 0);
         return new KeyNumber(which is null ? $"{arm.Label}: {called}" : $"{which}, at {levels}",
-            result.Find(shown, arm.Set)?.Estimate is { } mean ? ArmText.Value(shown, mean.Value) : "-",
+            result.Find(shown, arm.Set)?.Estimate is { } mean ? ArmText.Value(shown, mean) : "-",
             string.Join(" · ", ((string?[])
             [
                 which is null ? null : $"{arm.Series}: {called}", versus,

@@ -1,0 +1,43 @@
+using System.Text.Json;
+using FlowSim.Tests.Scenarios;
+using FlowSim.Tests.Scenarios.Studies;
+
+namespace FlowSim.Tests.Answers;
+
+/// <summary>An upgrade study never prints a bound as an exact value.</summary>
+[Long]
+public sealed class CensoredArmTests
+{
+    [Test]
+    public void A_sweep_marks_the_rates_of_arms_that_halted()
+    {
+        using Tiny tiny = Halting("sweep: { chunks-affected: [0%, 100%] }");
+        string output = tiny.Run().Output;
+        Assert.That(Statistics(tiny, "halted", "value").Select(value => value.GetDouble()), Is.EqualTo([1, 1]));
+        Assert.That(output, Does.Match(@"\nhcu +0 by construction +0% \(0-98\)\*\n")
+            .And.Match(@"\nhcu +100% \(3-100\) +100% \(3-100\)\n").And.Contain(ArmTable.Censored));
+    }
+
+    [Test]
+    public void A_censored_primary_metric_is_marked_in_the_table_and_the_key_numbers()
+    {
+        using Tiny tiny = Halting("sets: [{ name: a }, { name: b }]", "decides: [tx-seal-p50]");
+        string output = tiny.Run().Output;
+        Assert.That(Statistics(tiny, "tx-seal-p50", "censoring").Select(value => value.GetString()),
+            Is.EqualTo(["at-least", "at-least"]));
+        Assert.That(output, Does.Match(@"\na +≥ [\d.]+ s "));
+        Assert.That(tiny.Html().GetProperty("overview").All("numbers")[0].Text("value"), Does.StartWith("≥ "));
+    }
+
+    /// <summary>Sealing halts after 30 s, as a seal needs two execution nodes.</summary>
+    private static Tiny Halting(params string[] keys) => new(SomeStudy.Text(
+        "strategies: [hcu], rollout: { waves: 1, over: 1m }",
+        [
+            "nodes: { consensus: 4, collection: 1, execution: 2, verification: 3, access: 1 }",
+            "faults: [{ crash: { role: execution, count: 1 }, during: 30s.. }]", .. keys,
+        ]));
+
+    private static IEnumerable<JsonElement> Statistics(Tiny tiny, string metric, string field) =>
+        tiny.Result("study").All("estimates").Where(one => one.GetProperty("metric").ValueEquals(metric))
+            .Select(one => one.GetProperty("estimate").GetProperty(field));
+}
