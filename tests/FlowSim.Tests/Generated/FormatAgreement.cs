@@ -1,0 +1,223 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+
+namespace FlowSim.Tests.Generated;
+
+/// <summary>The property of every valid scenario: <c>run</c> has no internal error, and all its outputs agree.
+/// </summary>
+internal sealed partial class FormatAgreement
+{
+    private readonly RunOutput fresh;
+    private readonly RunOutput cached;
+    private readonly JsonElement document;
+    private readonly JsonElement result;
+    private readonly JsonElement html;
+
+    /// <summary>The terminal's output, the Markdown files and the HTML report's text, without line breaks.</summary>
+    private readonly (string Name, string Text) terminal, markdown, report;
+
+    private FormatAgreement(RunOutput fresh, RunOutput cached)
+    {
+        (this.fresh, this.cached) = (fresh, cached);
+        document = JsonDocument.Parse(fresh.Output).RootElement;
+        result = document.All("scenarios").Single();
+        html = Reported.Unpacked(PageBlock.In(fresh.Files["s.html"]).Single().Data);
+        terminal = ("the terminal", Flat(cached.Output));
+        markdown = ("Markdown", Flat(string.Join('\n', FilesOf(".md").Select(file => file.Value))
+            .Replace("\\", "", StringComparison.Ordinal)));
+        report = ("the HTML report", Flat(html.Strings()));
+    }
+
+    /// <summary>Whether this is an upgrade study with a sweep, whose tables have percentages without counts.</summary>
+    private bool IsSweep => result.Items("arms").Any(arm => arm.All("factors").Length > 0);
+
+    /// <summary>A line for each violation of the property.</summary>
+    /// <param name="fresh">A run with <c>--json</c>.</param>
+    /// <param name="cached">A second one without it.</param>
+    public static IEnumerable<string> Violations(RunOutput fresh, RunOutput cached)
+    {
+        if (fresh.Code is not (ExitCode.Ok or ExitCode.ExpectationMissed))
+            return [FormattableString.Invariant($"exit code {fresh.Code}: {fresh.Error}{cached.Output}")];
+        FormatAgreement all = new(fresh, cached);
+        return [.. all.Errors(), .. all.Status(), .. all.Cache(), .. all.Numbers(), .. all.Texts(), .. all.Csv()];
+    }
+
+    private static string Flat(string text) => Blanks().Replace(text, " ");
+
+    private static string Ratio(JsonElement? rate) => $"{rate?.At("events")}/{rate?.At("total")}";
+
+    private static IEnumerable<string> Missing(string part, params (string Name, string Text)[] formats) => formats
+        .Where(format => !format.Text.Contains(Flat(part), StringComparison.Ordinal))
+        .Select(format => $"{format.Name} lacks: {part}");
+
+    [GeneratedRegex(@"\s+")]
+    private static partial Regex Blanks();
+
+    /// <summary>A number or ratio, except the count of what an abridged list leaves out.</summary>
+    [GeneratedRegex(@"(?>\d+([./]\d+)?)(?! more)")]
+    private static partial Regex Numeral();
+
+    /// <summary>Exceptions, numbers that are not finite, and objects that were printed without a format.</summary>
+    [GeneratedRegex(@".{0,60}(Exception|\bNaN\b|Infinity|∞|\b(System|FlowSim)\.[A-Z]|\w \{ [A-Z]\w* = ).{0,60}")]
+    private static partial Regex Debris();
+
+    private IEnumerable<KeyValuePair<string, string>> FilesOf(params string[] extensions) =>
+        fresh.Files.Where(file => extensions.Contains(Path.GetExtension(file.Key), StringComparer.Ordinal));
+
+    private IEnumerable<string> Errors()
+    {
+        // No generated fault exceeds what the protocol's safety tolerates.
+        foreach (JsonElement problem in result.All("problems")
+            .Where(one => one.Text("kind") is "internal-error" or "run-lost" or "protocol-violation" or "fork"))
+            yield return $"problem: {problem}";
+        if (result.Number("runs") != result.Number("plannedRuns")) yield return "a planned run has no result";
+        foreach ((string name, string text) in FilesOf(".md", ".csv", ".json").Select(file => (file.Key, file.Value))
+            .Concat([terminal, report, ("standard error", fresh.Error + cached.Error)]))
+        {
+            if (Debris().Match(text) is { Success: true } found) yield return $"{name} has: {found}";
+        }
+    }
+
+    private IEnumerable<string> Status()
+    {
+        JsonElement[] problems = result.All("problems");
+        bool hasFailed = problems.Any(problem => problem.Text("status") is not "ok");
+        (int code, string status) = hasFailed ? (ExitCode.ExpectationMissed, "check-failed") : (ExitCode.Ok, "ok");
+        if (fresh.Code != code || cached.Code != code || document.Number("exitCode") != code)
+            yield return "an exit code does not follow from the problems";
+        if ((document.Text("status"), result.Text("status")) != (status, status))
+            yield return "a status does not follow from the problems";
+        if (result.All("expectations").Any(one => one.Number("missed") > 0)
+            != problems.Any(one => one.Text("kind") is "expectation-missed"))
+            yield return "the missed expectations are not the listed problems";
+        if (hasFailed && html.All("failures").Length == 0) yield return "the HTML report shows no failure";
+    }
+
+    private IEnumerable<string> Cache()
+    {
+        if (!JsonElement.DeepEquals(document, JsonDocument.Parse(fresh.Files["result.json"]).RootElement))
+            yield return "--json differs from result.json";
+        foreach (string line in Missing($" 0 runs simulated, {result.At("runs")} cached", terminal)) yield return line;
+        foreach (string name in fresh.Files.Keys.Union(cached.Files.Keys, StringComparer.Ordinal).Where(name =>
+            !string.Equals(fresh.Files.GetValueOrDefault(name), cached.Files.GetValueOrDefault(name),
+                StringComparison.Ordinal)))
+            yield return $"{name} differs when the runs are cached";
+    }
+
+    /// <summary>What holds for every estimate and rate in result.json.</summary>
+    private IEnumerable<string> Numbers()
+    {
+        foreach (JsonElement one in result.Descendants())
+        {
+            if (one.Number("value") is { } value && (IsBelow(value, one.Number("low"))
+                || IsBelow(one.Number("high"), value)))
+                yield return $"an estimate is outside its interval: {one}";
+            if (one.At("byConstruction") is not null && one.Number("diverged.events") != 0)
+                yield return $"a zero by construction has events: {one}";
+            if (one.Number("events") is not { } events || one.Number("total") is not { } total) continue;
+            if (events < 0 || events > total || one.Number("share.low") < 0 || one.Number("share.high") > 1
+                || (one.Number("share.value") is { } share ? !CsvTable.IsClose(share, events / total) : total > 0))
+                yield return $"a rate does not follow from its counts: {one}";
+        }
+
+        static bool IsBelow(double? one, double? other) => one < other && !CsvTable.IsClose(one.Value, other.Value);
+    }
+
+    private IEnumerable<string> Texts() =>
+    [
+        .. Missing(result.Text("answer")!, terminal, markdown, ("the HTML report's answer", html.Texts("answer")[0])),
+        .. html.Texts("failures").SelectMany(line => Missing(line, terminal)),
+        .. html.Items("details.failures").SelectMany(line => Missing(line.GetString()!, markdown)),
+        .. html.Items("details.tables").SelectMany(table => table.All("rows"))
+            .SelectMany(row => Missing($"| {string.Join(" | ", row.EnumerateArray())} |", markdown)),
+        .. result.Items("map.cells").Where(cell => cell.Number("met.total") > 0)
+            .SelectMany(cell => Missing(Ratio(cell.At("met")), terminal, markdown, report)),
+        .. result.Items("divergenceRates.arms").Index().SelectMany(arm => Rates(arm.Item, arm.Index)),
+        .. result.Items("estimates").Where(IsShown).SelectMany(Estimate),
+        .. Numerals(),
+    ];
+
+    /// <summary>Markdown has every number from the terminal's answer on. Before that, the terminal abridges failures.
+    /// </summary>
+    private IEnumerable<string> Numerals()
+    {
+        int start = terminal.Text.IndexOf(Flat(result.Text("answer")!), StringComparison.Ordinal);
+        int until = terminal.Text.LastIndexOf(" Results: ", StringComparison.Ordinal);
+        return start < 0 ? [] : Of(terminal.Text[start..until])
+            .Except(Of(markdown.Text), StringComparer.Ordinal).Select(number => $"Markdown lacks {number}");
+
+        static IEnumerable<string> Of(string text) => Numeral().Matches(text).Select(number => number.Value);
+    }
+
+    /// <summary>The HTML report's table of all roles, and its list of divergences, have an arm's counts.</summary>
+    private IEnumerable<string> Rates(JsonElement arm, int index)
+    {
+        string name = arm.Text("name")!;
+        JsonElement table = html.Items("details.tables")
+            .Last(one => one.Texts("header").Contains(name, StringComparer.Ordinal));
+        int column = Array.IndexOf(table.Texts("header"), name);
+        (string Label, JsonElement? Rate)[] rates =
+        [
+            ("runs: any divergence", arm.At("runsWithDivergence")), ("runs: halted", arm.At("runsHalted")),
+            .. arm.All("roles").Select(role => ($"{role.Text("role")} nodes: distinct nodes", role.At("diverged"))),
+        ];
+        foreach ((string label, JsonElement? rate) in rates.Where(one => one.Rate?.Number("total") > 0))
+        {
+            string? cell = table.All("rows").Where(row => row[0].ValueEquals(label))
+                .Select(row => row[column].GetString()).SingleOrDefault();
+            if (!string.Equals(cell?.Split(' ')[0], Ratio(rate), StringComparison.Ordinal))
+                yield return $"the HTML report has '{cell}' instead of {Ratio(rate)} for {name}, {label}";
+        }
+
+        if (html.Items("divergences.arms")[index].All("cases").DistinctBy(one => one.Number("seed")).Count()
+            != arm.Number("runsWithDivergence.events"))
+            yield return $"the HTML report lists other runs with a divergence for {name}";
+        JsonElement execution = arm.All("roles").Single(role => role.Text("role") is "execution");
+        if (IsSweep || execution.Number("diverged.total") is not > 0) yield break;
+        foreach (string line in Missing(Ratio(execution.At("diverged")), terminal)) yield return line;
+    }
+
+    /// <summary>Whether every format must show an estimate: one of the first primary metric in the base case, unless
+    /// the tables are about the cases of an upgrade.</summary>
+    private bool IsShown(JsonElement one) => one.Text("condition") is "calm" && one.At("estimate") is not null
+        && result.Items("primaryMetrics") is [var first, ..] && first.ValueEquals(one.Text("metric"))
+        && (result.Text("kind") is not "divergence" || result.Items("arms").Length > 1);
+
+    /// <summary>Each format has the value with up to four decimals, and marks it if it is only a bound.</summary>
+    private IEnumerable<string> Estimate(JsonElement one)
+    {
+        int scale = one.Text("unit") is "share" ? 100 : 1;
+        double value = one.Number("estimate.value")!.Value * scale;
+        // The largest value of a metric decides how many decimals its table has.
+        bool isWhole = double.IsInteger(value) || result.Items("estimates").Any(other =>
+            other.GetProperty("metric").ValueEquals(one.Text("metric"))
+            && other.Number("estimate.value") * scale >= 10);
+        IEnumerable<string> roundings = ((string[])["F0", "F1", "F2", "F3", "F4"]).Skip(isWhole ? 0 : 1)
+            .Select(format => Regex.Escape(value.ToString(format, CultureInfo.InvariantCulture)));
+        string number = $@"(?<![\d.])({string.Join('|', roundings)})(?!\.?\d)";
+        // A halt makes the metrics of a study's window lower bounds, unless they are zero by construction.
+        bool isCutShort = one.Text("metric") is not "halted" && MetricCatalogue.Named(one.Text("metric")!).IsOfWindow
+            && one.Number("estimate.high") != 0
+            && result.Items("estimates").Any(other => other.Number("estimate.value") > 0
+                && (other.Text("metric"), other.Text("set"), other.Text("condition"))
+                    == ("halted", one.Text("set"), "calm"));
+        string pattern = one.At("estimate.censoring")?.GetString() switch
+        {
+            "at-least" => $"(≥|at least) {number}",
+            "at-most" => $"(≤|at most) {number}",
+            "in-part" => $@"{number}( ?\S+){{0,3}} until",
+            _ => isCutShort ? $@"{number}%?( s| \([^)]*\))?\*" : number,
+        };
+        return ((IEnumerable<(string Name, string Text)>)[terminal, markdown, report])
+            .Where(format => !Regex.IsMatch(format.Text, pattern))
+            .Select(format => $"{format.Name} lacks {pattern}, the {one.Text("metric")} of {one.Text("set")}");
+    }
+
+    private IEnumerable<string> Csv()
+    {
+        var tables = FilesOf(".csv")
+            .ToDictionary(file => file.Key, file => new CsvTable(file.Key, file.Value), StringComparer.Ordinal);
+        string[] ragged = [.. tables.Where(one => !one.Value.IsRectangular).Select(one => $"{one.Key} is ragged")];
+        return ragged.Length > 0 ? ragged : new CsvAgreement(result, tables).Violations();
+    }
+}

@@ -1,0 +1,45 @@
+namespace FlowSim.Tests.Generated;
+
+/// <summary>Valid scenarios that combine features run without an internal error, and all their outputs agree.
+/// </summary>
+/// <remarks>FLOWSIM_SCENARIOS in the environment selects other numbers for the long test: <c>7</c> or <c>0..299</c>.
+/// </remarks>
+public sealed class GeneratedScenarioTests
+{
+    private const int Short = 4;
+    private const int All = 36;
+
+    private static IEnumerable<int> Few => Enumerable.Range(0, Short);
+
+    private static IEnumerable<int> More =>
+        Environment.GetEnvironmentVariable("FLOWSIM_SCENARIOS") is { Length: > 0 } range
+            && range.Split("..").Select(end => int.Parse(end, CultureInfo.InvariantCulture)).ToArray() is var ends
+            ? Enumerable.Range(ends[0], ends[^1] - ends[0] + 1)
+            : Enumerable.Range(Short, All - Short);
+
+    [TestCaseSource(nameof(Few))]
+    public void All_formats_agree(int number) => Check(number);
+
+    [TestCaseSource(nameof(More))]
+    [Long]
+    public void All_formats_agree_in_more_scenarios(int number) => Check(number);
+
+    private static void Check(int number)
+    {
+        string yaml = new GeneratedScenario(number).Yaml;
+        List<string> violations = [];
+        try
+        {
+            (RunOutput fresh, RunOutput cached) = RunOutput.Of(yaml);
+            violations.AddRange(FormatAgreement.Violations(fresh, cached));
+        }
+        catch (Exception crash)
+        {
+            // A missing file or field must print the scenario too.
+            violations.Add(crash.ToString());
+        }
+
+        if (violations.Count > 0)
+            Assert.Fail($"{string.Join('\n', violations)}\nScenario {Choices.Text(number)}:\n{yaml}");
+    }
+}

@@ -1,0 +1,30 @@
+using FlowSim.Tests.Scenarios;
+
+namespace FlowSim.Tests.Generated;
+
+/// <summary>All that one call of <c>flowsim run</c> gives its user.</summary>
+/// <param name="Files">The text of each report, by its file name.</param>
+internal sealed record RunOutput(int Code, string Output, string Error, SortedDictionary<string, string> Files)
+{
+    /// <summary>Simulates a scenario with <c>--json</c>, then runs it again from the cache for the terminal.</summary>
+    public static (RunOutput Fresh, RunOutput Cached) Of(string yaml)
+    {
+        using Tiny tiny = new(yaml);
+        return (Of(tiny, "--json"), Of(tiny));
+    }
+
+    /// <remarks>Deletes the reports, so that the next call must write them again.</remarks>
+    private static RunOutput Of(Tiny tiny, params string[] options)
+    {
+        (int code, string output, string error) = tiny.Run(options);
+        SortedDictionary<string, string> files = new(StringComparer.Ordinal);
+        foreach (string path in ((string[])[tiny.Results, tiny.Derived]).Where(Directory.Exists)
+            .SelectMany(Directory.GetFiles))
+        {
+            files.Add(Path.GetFileName(path), File.ReadAllText(path));
+            File.Delete(path);
+        }
+
+        return new RunOutput(code, output, error, files);
+    }
+}
