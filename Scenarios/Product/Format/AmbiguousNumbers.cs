@@ -4,7 +4,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Notes on valid numbers whose author may mean something else: another unit, or a decimal comma.</summary>
+/// <summary>Notes on valid numbers whose author may mean another unit.</summary>
 internal static class AmbiguousNumbers
 {
     /// <summary>A bound of so many seconds on a latency was probably meant in milliseconds.</summary>
@@ -20,10 +20,6 @@ internal static class AmbiguousNumbers
         .. ((scenario.Find("margins") as YamlMapping)?.Entries ?? []).SelectMany(OfMargin),
         .. Under(scenario, "expect").Concat(Under(scenario, "limits")).Concat(Under(scenario, "map", "outcome"))
             .Concat(Under(scenario, "grid", "scoreboard", "all")).SelectMany(OfBounds),
-        .. Under(scenario, "sweep").SelectMany(sweep => sweep.Entries).Select(entry => entry.Value)
-            .OfType<YamlList>().SelectMany(YamlText.DecimalCommas).Select(pair =>
-                $"{pair.Whole.At}: '{pair.Whole.Text},{pair.Decimals.Text}' is read as two values; if it has a "
-                + $"decimal comma, write {pair.Whole.Text}.{pair.Decimals.Text}"),
     ];
 
     private static IEnumerable<string> OfMargin(YamlEntry entry)

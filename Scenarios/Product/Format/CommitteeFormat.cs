@@ -22,9 +22,13 @@ internal static class CommitteeFormat
     };
 
     /// <summary>The committee of each set; empty unless their sizes differ.</summary>
-    public static CommitteeSize[] Of(IReadOnlyList<WrittenSet> written, WrittenNodes nodes) =>
-        written.Select(set => new CommitteeSize(set.Name, SizeOf(set, nodes), SettingsOf(set, written)))
-            .ToArray() is var all && all.DistinctBy(one => one.ConsensusNodes).Count() > 1 ? all : [];
+    public static CommitteeSize[] Of(IReadOnlyList<WrittenSet> written, WrittenNodes nodes)
+    {
+        if (written.DistinctBy(set => SizeOf(set, nodes)).Count() <= 1) return [];
+        ILookup<string, WrittenSet> alike = written.ToLookup(set => FlowText.Of(Others(set)), StringComparer.Ordinal);
+        return [.. written.Select(set =>
+            new CommitteeSize(set.Name, SizeOf(set, nodes), SettingsOf(alike[FlowText.Of(Others(set))].First())))];
+    }
 
     /// <summary>Refuses what needs paired sets, or sets the size itself.</summary>
     public static void Check(
@@ -64,16 +68,13 @@ internal static class CommitteeFormat
         ? (int)SetFormat.Size.Read(own)
         : nodes.Counts.FirstOrDefault(one => one.Role == Role.Consensus).Count;
 
-    /// <summary>A name for what a set overrides besides the size: its other levels of the sweep, or else the name of
-    /// the first set that overrides the same. Empty for nothing.</summary>
-    private static string SettingsOf(WrittenSet set, IReadOnlyList<WrittenSet> all)
-    {
-        static YamlMapping Others(WrittenSet one) => one.Parameters.With(one.Sections.With(Key, null));
-        string own = FlowText.Of(Others(set));
-        WrittenSet first = all.First(one => FlowText.Of(Others(one)).Equals(own, StringComparison.Ordinal));
-        return Others(set).Entries.Count == 0 ? ""
-            : first.Levels.Count == 0 ? first.Name
-            : string.Join('+', first.Levels.Where(level => !level.Key.Text.Equals(Key, StringComparison.Ordinal))
-                .Select(level => $"{level.Key.Text}={FlowText.Of(level.Value)}"));
-    }
+    /// <summary>What a set overrides besides the size.</summary>
+    private static YamlMapping Others(WrittenSet set) => set.Parameters.With(set.Sections.With(Key, null));
+
+    /// <summary>A name for those overrides, from the first set that has them: its other levels of the sweep, or else
+    /// its name. Empty for none.</summary>
+    private static string SettingsOf(WrittenSet first) => Others(first).Entries.Count == 0 ? ""
+        : first.Levels.Count == 0 ? first.Name
+        : string.Join('+', first.Levels.Where(level => !level.Key.Text.Equals(Key, StringComparison.Ordinal))
+            .Select(level => $"{level.Key.Text}={FlowText.Of(level.Value)}"));
 }

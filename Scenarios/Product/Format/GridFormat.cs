@@ -73,8 +73,13 @@ public sealed record WrittenCondition(YamlScalar Case, Limit Outcome);
 /// <summary>The <c>grid</c> section: strategies of upgrades against what happens to nodes.</summary>
 public static class GridFormat
 {
+    internal const int MostStrategies = 100;
+
     private static readonly Field<YamlScalar> Name = new("name",
         Scalars.Placed(Scalars.Name), "A name that is unique in this list.", true);
+
+    private static readonly Field<YamlScalar> Column = new(Name.Key,
+        Scalars.Placed(Scalars.ColumnName), Name.Description, true);
 
     private static readonly Field<YamlNode> Upgrade = new("upgrade", new UnreadShape(UpgradeFormat.Section),
         "Overrides the scenario's 'upgrade'; lists are replaced, not merged.");
@@ -101,8 +106,8 @@ public static class GridFormat
 
     private static readonly Field<IReadOnlyList<GridLayer>> Strategies = new("strategies",
         new ListShape<GridLayer>("a list of at least one strategy", new Section<GridLayer>("a grid strategy",
-            [Name, Upgrade, Protocol], at => new GridLayer(at.Get(Name), null, null, at.Layer(Upgrade),
-                at.Layer(Protocol), [])), 1, 100), "The columns: the upgrade strategies to compare.", true);
+            [Column, Upgrade, Protocol], at => new GridLayer(at.Get(Column), null, null, at.Layer(Upgrade),
+                at.Layer(Protocol), [])), 1, MostStrategies), "The columns: the upgrade strategies to compare.", true);
 
     private static readonly Field<IReadOnlyList<GridLayer>> Cases = new("cases",
         new ListShape<GridLayer>("a list of at least one case", new Section<GridLayer>("a grid case",

@@ -8,6 +8,38 @@ internal static class KeyHints
 {
     private const string CrashEvery = "crash-every";
 
+    /// <summary>An unknown key's error with the section where the key belongs, if its scenario may have that one.
+    /// </summary>
+    /// <param name="wrong">The error.</param>
+    /// <param name="written">The file or the scenario that has it.</param>
+    public static ScenarioException WithHome(ScenarioException wrong, YamlNode written)
+    {
+        if (wrong is not { Unknown: { } unknown, At: var (_, line, column) }) return wrong;
+        YamlMapping? scenario = ((written as YamlMapping)?.Find("scenarios")?.Each ?? [written]).OfType<YamlMapping>()
+            .LastOrDefault(one => (one.At.Line, one.At.Column).CompareTo((line, column)) <= 0);
+        return Home.Of(ScenarioFormat.Section, unknown.Key,
+            (above, key) => scenario is null || StudyConflicts.Allows(scenario, above, key)) is { } home
+            ? wrong.Reworded($"{unknown.Said}; it belongs {home}"
+                + (unknown.Near is { } near ? $" (or did you mean '{near}'?)" : ""))
+            : wrong;
+    }
+
+    /// <summary>For a key that sets or scenarios can vary, but a sweep cannot.</summary>
+    /// <param name="key">The key under <c>sweep</c>.</param>
+    /// <param name="factors">What a sweep can vary.</param>
+    public static string? InSweep(string key, IEnumerable<string> factors)
+    {
+        const string Cannot = "a sweep cannot vary it, so";
+        if (key is "strategy" or "strategies") return "list them under 'strategies' in 'upgrade-study'";
+        if (factors.Any(factor => factor.EndsWith($"-{key}", StringComparison.Ordinal))) return null;
+        if (Nearest.IsSame(key, CompressionFormat.InStudy.Key) || Nearest.IsSame(key, RareCauseFormat.Key.Key)
+            || Nearest.IsSame(key, OrderingFormat.Key.Key)) return $"{Cannot} write a scenario for each value";
+        return Home.Of(SetFormat.Section, key, (above, inner) => above.Length > 0 ? inner is not "rare-cause"
+            : inner is "upgrade-study" or "processing" && !Nearest.IsSame(inner, key)) is { } home
+            ? $"{Cannot} write one of 'sets' for each value, with the key {home}"
+            : null;
+    }
+
     /// <summary>For a section without a value, all of whose keys have defaults.</summary>
     public static string? Empty(YamlNode node) => node.SaysNothing ? "write {} for the defaults" : null;
 

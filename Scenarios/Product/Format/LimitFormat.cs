@@ -18,6 +18,10 @@ public sealed record WrittenLimit(Limit Limit, Place At, YamlScalar? Than, IRead
     /// <summary>The limit as comparisons apply it.</summary>
     internal SetLimit AsSetLimit => new(Limit, Than?.Text, [.. In.Select(condition => condition.Text)]);
 
+    /// <summary>The limit with <c>in: all</c> as its default, unless a condition has that name.</summary>
+    internal WrittenLimit Among(IReadOnlyList<OtherWorld> conditions) =>
+        In is [{ Text: "all" }] && !conditions.Any(one => one.Name.Text is "all") ? this with { In = [] } : this;
+
     /// <summary>Refuses sets and conditions that the scenario has not.</summary>
     public void Check(WrittenScenario scenario) => Check(scenario, [.. scenario.Sets.Select(set => set.Name)]);
 
@@ -50,8 +54,8 @@ public static class LimitFormat
     private static readonly Field<string> MetricName = new("metric", AmountFormat.Metric,
         "The metric to test.", true);
 
-    private static readonly Field<Amount> Within = new("within", AmountFormat.InUnit,
-        "Met if the absolute value is at most this: 1s, or a number in the metric's unit.");
+    private static readonly Field<Amount> Within = new("within", AmountFormat.WithShare,
+        "Met if the absolute value is at most this: 1s, 5% for a share, or a number in the metric's unit.");
 
     private static readonly Field<double> Min = new("min", new BoundShape(), "Lower bound, inclusive.");
 
@@ -82,7 +86,10 @@ public static class LimitFormat
         if (at.Has(Within) == isBounded) throw at.Error("an outcome needs either 'within', or min, max or both");
         if (at.Has(Within))
         {
-            double within = at.Get(Within).Of(metric, at.Node(Within)!.At);
+            (Amount amount, Place place) = (at.Get(Within), at.Node(Within)!.At);
+            double within = amount.Of(metric, place) * (!amount.IsShare ? 1 : AmountFormat.Whole(metric)
+                ?? throw place.Error($"{amount.Text} is a percentage, but {metric.Name} has the unit {metric.Unit}; "
+                    + $"write {(metric.Unit is "s" ? "a duration" : "a number")}"));
             return new Limit(metric, -within, within);
         }
 
@@ -170,8 +177,8 @@ public static class AmountFormat
         {
             if (!text.EndsWith('%') && metric.Unit is "s")
                 return TypedDuration.Parse(text).Nanoseconds / (double)SimDuration.NanosecondsPerSecond;
-            if (text.EndsWith('%') && metric.Unit is ("share" or "per 1000"))
-                return Quantity.WithUnit(text, Quantity.Shares, "1%") / (metric.Unit is "share" ? 1e6 : 1e3);
+            if (text.EndsWith('%') && Whole(metric) is { } whole)
+                return Quantity.WithUnit(text, Quantity.Shares, "1%") / (1e6 / whole);
         }
         catch (FormatException e)
         {
@@ -182,6 +189,10 @@ public static class AmountFormat
             ? throw node.At.Error($"'{text}' is not a number; {metric.Name} has the unit {metric.Unit}")
             : at.Get(field);
     }
+
+    /// <summary>What 100% is in a metric's unit; null if the metric is no share.</summary>
+    internal static double? Whole(MetricDefinition metric) =>
+        metric.Unit switch { "share" => 1, "per 1000" => 1_000, _ => null };
 
     /// <summary>What to write for an everyday word. No metric has it in its name, and the nearest by letters mean other
     /// things.</summary>

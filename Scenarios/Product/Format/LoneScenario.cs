@@ -5,11 +5,15 @@ namespace FlowSim.Scenarios.Format;
 /// <summary>A scenario of a user's file as a file of its own.</summary>
 public static class LoneScenario
 {
-    /// <summary>A scenario as it is written, under today's names.</summary>
-    public static YamlMapping Of(InputFile file, string name) =>
+    /// <summary>A scenario as it is written, under today's names and without keys such as <c>faults: none</c>.
+    /// </summary>
+    public static YamlMapping Of(InputFile file, string name) => ScenarioFormat.Section.Fields.Aggregate(
         ((YamlMapping)OldNames.Replaced(YamlText.Parse(file))).Find("scenarios")!.Each.OfType<YamlMapping>()
             .First(one => one.Find("name") is { } written
-                && string.Equals(Scalars.Name.Read(written), name, StringComparison.Ordinal));
+                && string.Equals(Scalars.Name.Read(written), name, StringComparison.Ordinal)),
+        (scenario, field) => scenario.Find(field.Key) is { } value && field.IsUnsetBy(value)
+            ? scenario.With(field.Key, null)
+            : scenario);
 
     /// <summary>The file that has only this scenario.</summary>
     public static string TextOf(YamlMapping scenario) =>

@@ -96,7 +96,7 @@ public static class OperatorFormat
             if (at.Has(rate)) crashes.Add(new CrashRate(role, at.Get(rate)));
         }
 
-        OperatorSpec spec = new()
+        OperatorSpec spec = Assumed with
         {
             Downtime = at.Or(Downtime, Assumed.Downtime),
             Downtimes = downtimes,

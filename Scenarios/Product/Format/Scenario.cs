@@ -30,6 +30,10 @@ public sealed record Scenario
     /// <summary>What its files do not say, and was assumed, or say without a meaning here.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
+    /// <summary>The notes on commas that may be decimal commas. Commands that show only new notes show these too.
+    /// </summary>
+    internal IReadOnlyList<string> CommaNotes { get; init; } = [];
+
     /// <summary>What its <c>upgrade-study</c> assumes, in one or two sentences; empty without one.</summary>
     public IReadOnlyList<string> StudyAssumptions { get; init; } = [];
 

@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Scenarios.Reading;
@@ -37,6 +35,9 @@ public sealed record WrittenScenario(
 
     /// <summary>Plan rules that are skipped while the other errors of a refused file are looked for.</summary>
     internal IReadOnlyList<string> Unchecked { get; init; } = [];
+
+    /// <inheritdoc cref="Scenario.CommaNotes"/>
+    internal IReadOnlyList<string> CommaNotes { get; init; } = [];
 
     /// <summary>What rules sets out.</summary>
     public required IReadOnlyList<WrittenLimit> Limits { get; init; }
@@ -85,6 +86,9 @@ public sealed record WrittenScenario(
 /// <summary>An entry of <c>scenarios</c>, and the file that lists them.</summary>
 public static class ScenarioFormat
 {
+    /// <summary>Scenarios of one file.</summary>
+    internal const int Most = 1_000;
+
     private static readonly Field<string> Name = new("name", Scalars.Name, "Unique within the file.", true);
 
     private static readonly Field<string> Question = new("question", Scalars.Text,
@@ -189,7 +193,7 @@ public static class ScenarioFormat
     };
 
     private static readonly Field<IReadOnlyList<WrittenScenario>> Scenarios = new("scenarios",
-        new ListShape<WrittenScenario>("a list of at least one scenario", Section, 1, 1_000), "The scenarios.", true);
+        new ListShape<WrittenScenario>("a list of at least one scenario", Section, 1, Most), "The scenarios.", true);
 
     /// <summary>The whole file.</summary>
     public static readonly Section<IReadOnlyList<WrittenScenario>> File = new("the file", [Version, Scenarios],
@@ -212,6 +216,7 @@ public static class ScenarioFormat
             ? StudyFactors.Crossed(at.Or(Sets, []), at.Or(SweepFormat.Sweep, []))
             : [.. at.Or(Sets, []), .. at.Or(SweepFormat.Sweep, [])];
         if (!at.Has(StudyFormat.Key)) StudyConflicts.RefuseOverrides(sets);
+        IReadOnlyList<OtherWorld> conditions = at.Or(OtherWorldFormat.Conditions, []);
         WrittenScenario scenario = new(at.Placed(Name), at.At, at.Get(Question), at.Get(World),
             at.Only(WorldFormat.Fields), at.Get(Seeds), at.Or(Length, new RunLength(null, null, null)),
             at.Has(Warmup) ? (ulong)at.Get(Warmup) : null,
@@ -234,8 +239,8 @@ public static class ScenarioFormat
             State = at.Or(State, null!),
             Outages = at.Or(Outages, null!),
             Assumed = at.Or(AssumptionFormat.Assumed, []),
-            Limits = at.Or(LimitFormat.Limits, []),
-            Conditions = at.Or(OtherWorldFormat.Conditions, []),
+            Limits = [.. at.Or(LimitFormat.Limits, []).Select(limit => limit.Among(conditions))],
+            Conditions = conditions,
             Challenge = at.Or(Challenge, []),
             MayHalt = at.Has(MayHalt) ? at.Get(MayHalt) : null,
             HasBareSeed = at.Node(Seeds) is YamlScalar { Text: var seeds } && seeds.All(char.IsAsciiDigit),
@@ -308,75 +313,4 @@ public static class ScenarioFormat
                     + "rename one");
         }
     }
-}
-
-/// <summary>The <c>seeds</c> key: one seed, a list, or a range.</summary>
-public static class SeedsFormat
-{
-    private const int Most = 1_000_000;
-
-    private static readonly ScalarShape<IReadOnlyList<ulong>> Some = new(
-        "a seed, a list such as [3, 5, 8] or a range such as 1..10", FromText,
-        () => new JsonObject
-        {
-            ["anyOf"] = new JsonArray(
-                new JsonObject { ["type"] = "integer", ["minimum"] = 0 },
-                new JsonObject { ["type"] = "string", ["pattern"] = @"^\d+\.\.\d+$" }),
-        });
-
-    public static readonly Shape<IReadOnlyList<ulong>> Shape =
-        new MappedShape<IReadOnlyList<IReadOnlyList<ulong>>, IReadOnlyList<ulong>>(
-            new EitherShape<IReadOnlyList<IReadOnlyList<ulong>>>(Some.Expected,
-                new MappedShape<IReadOnlyList<ulong>, IReadOnlyList<IReadOnlyList<ulong>>>(Some, (seeds, _) => [seeds]),
-                new ListShape<IReadOnlyList<ulong>>("a list of at least one seed", Some, 1), null), Distinct);
-
-    private static IReadOnlyList<ulong> FromText(string text)
-    {
-        if (Regex.IsMatch(text, "^[0-9]{1,3}(,[0-9]{3})+\\z"))
-            throw new FormatException($"'{text}' may be one seed or several; write "
-                + $"{string.Concat(text.Split(','))} or [{string.Join(", ", text.Split(',').Select(ulong.Parse))}]");
-        if (Regex.IsMatch(text, "[^0-9, ].*[0-9],[0-9]{3}(?![0-9])"))
-            throw new FormatException($"'{text}' may be one range or several seeds; write "
-                + $"{string.Concat(text.Split(','))} or [{string.Join(", ", text.Split(','))}]");
-        return [.. text.Split(',').SelectMany(part => Range(part, text))];
-    }
-
-    private static ulong[] Range(string part, string text)
-    {
-        Match match = Regex.Match(Keyboard.Typed(part), @"^([0-9]+)(?: *(?:-|\.{2,}| to ) *([0-9]+))?\z");
-        if (!match.Success) throw NoSeed(text);
-        ulong first = Seed(match.Groups[1].Value, text);
-        ulong last = match.Groups[2].Success ? Seed(match.Groups[2].Value, text) : first;
-        if (first > last)
-            throw new FormatException($"the range {text} is reversed; write the smaller seed first");
-        if (last - first >= Most)
-            throw new FormatException($"the range {text} has more than a million seeds");
-        ulong[] seeds = new ulong[last - first + 1];
-        for (int i = 0; i < seeds.Length; i++) seeds[i] = first + (ulong)i;
-        return seeds;
-    }
-
-    private static IReadOnlyList<ulong> Distinct(IReadOnlyList<IReadOnlyList<ulong>> all, YamlNode node)
-    {
-        HashSet<ulong> seen = [];
-        for (int i = 0; i < all.Count; i++)
-        {
-            foreach (ulong seed in all[i])
-            {
-                if (!seen.Add(seed))
-                    throw node.Each[i].At.Error(
-                        FormattableString.Invariant($"seed {seed} is listed twice; each seed is one run"));
-            }
-        }
-
-        return [.. all.SelectMany(seeds => seeds)];
-    }
-
-    private static ulong Seed(string digits, string text) =>
-        ulong.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out ulong seed)
-            ? seed
-            : throw NoSeed(text);
-
-    private static FormatException NoSeed(string text) => new(
-        $"'{text}' is not a seed; write a whole number, a list such as [3, 5, 8] or a range such as 1..10");
 }

@@ -46,6 +46,25 @@ internal static class StudyConflicts
         scenario.Find(StudyFormat.Key.Key) is not null
         && Derived.Concat(OtherQuestions).Contains(key, StringComparer.Ordinal);
 
+    /// <summary>Whether a key could be added under another without a conflict with a study, or of a new study.
+    /// </summary>
+    /// <param name="scenario">The scenario as written.</param>
+    /// <param name="above">The key of the section; empty for the scenario itself.</param>
+    /// <param name="key">The key.</param>
+    public static bool Allows(YamlMapping scenario, string above, string key) =>
+        scenario.Find(StudyFormat.Key.Key) is null
+            ? !key.Equals(StudyFormat.Key.Key, StringComparison.Ordinal)
+                || Derived.Concat(OtherQuestions).All(other => scenario.Find(other) is null)
+            : above switch
+            {
+                "" => !IsRefused(scenario, key),
+                "sets" => !IsRefused(scenario, key) && key is not ("epoch" or "consensus-nodes"),
+                "protocol" => !DerivedProtocol.Contains(key, StringComparer.Ordinal),
+                "epoch" => key is "target-view-time",
+                "pipeline" => key is not "behaviours",
+                _ => !above.Equals(DivergenceWindowFormat.Key.Key, StringComparison.Ordinal),
+            };
+
     /// <exception cref="ScenarioException">The scenario has such a key.</exception>
     public static void Refuse(YamlMapping scenario)
     {
@@ -60,7 +79,7 @@ internal static class StudyConflicts
         Refuse(scenario.Find("pipeline"), key => key is "behaviours",
             _ => "in an 'upgrade-study' the images determine how nodes execute; remove 'behaviours', and write the "
                 + "share of chunks under 'change'");
-        if ((scenario.Find(StudyFormat.Key.Key) as YamlMapping)?.Find(RareCauseFormat.Key.Key) is not null)
+        if (RareCauseFormat.Key.IsSetIn(scenario.Find(StudyFormat.Key.Key)))
             Refuse(scenario, Paired.Contains, key => $"'{key}' needs paired verdicts, and the seeds that 'rare-cause' "
                 + "screens are not a random sample; remove one of the two");
         foreach (YamlMapping set in scenario.Find("sets")?.Each.OfType<YamlMapping>() ?? []) RefuseInSet(set);

@@ -77,6 +77,9 @@ internal static class StudyFormat
 {
     public const long Everything = 1_000_000;
 
+    public static readonly IReadOnlyList<StrategySetup> UsualStrategies =
+        [StrategySetup.Hcu, StrategySetup.ProtocolVersion, StrategySetup.Rolling];
+
     private const long Percent = Everything / 100;
     private const string Switchover = "epoch-switchover";
 
@@ -105,7 +108,10 @@ internal static class StudyFormat
             new ListShape<YamlScalar>("a list of at least one strategy", Scalars.Placed(Scalars.OneOf("a strategy",
                 [.. StrategyFormat.Kinds.Select(kind => kind.Name)])), 1, 100), (names, _) => SetupsOf(names)),
         "The strategies to compare; each gets its own governance, images and rollout. A study cannot plan "
-            + "spork. Default [hcu, protocol-version, rolling].");
+            + "spork. Default [hcu, protocol-version, rolling].")
+    {
+        Synonyms = ["strategy"],
+    };
 
     private static readonly Field<long> Changed = new("chunks-affected", ChunkShare,
         "Share of chunks whose result the new rules change. Default 1%.")
@@ -248,8 +254,7 @@ internal static class StudyFormat
         YamlMapping nothing = new(at.At, []);
         YamlMapping operators = Completed(at.Or(Operators, nothing), ("downtime", "10s"), ("swap-delay", "20s"));
         OperatorFormat.Section.Read(operators);
-        return new WrittenStudy(at.At,
-            at.Or(Strategies, [StrategySetup.Hcu, StrategySetup.ProtocolVersion, StrategySetup.Rolling]),
+        return new WrittenStudy(at.At, at.Or(Strategies, UsualStrategies),
             at.Or(Change, Change.Read(nothing)), at.Or(Rollout, Rollout.Read(nothing)),
             at.Or(Restarts, null), at.Or(Restores, null), at.Or(Joiners, null), operators)
         {

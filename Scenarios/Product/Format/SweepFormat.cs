@@ -23,12 +23,15 @@ public static class SweepFormat
 
     private static readonly Field[] Constants = [.. ParameterFormat.ConstantSettings.Select(setting => setting.Field)];
 
-    private static readonly ScalarShape<string> Parameter = Scalars.OneOf("a parameter",
+    private static readonly string[] Factors =
     [
         .. EpochFields.Concat(ProtocolFormat.Single).Concat(ParameterFormat.FlagFields).Concat(Constants)
             .Select(field => field.Key),
         SetFormat.ConsensusNodes.Key, .. StudyFactors.Names,
-    ]);
+    ];
+
+    private static readonly ScalarShape<string> Parameter =
+        Scalars.OneOf("a parameter", Factors, meant: key => KeyHints.InSweep(key, Factors));
 
     public static readonly Field<IReadOnlyList<WrittenSet>> Sweep = new("sweep",
         new MappedShape<IReadOnlyList<(YamlScalar, IReadOnlyList<YamlScalar>)>, IReadOnlyList<WrittenSet>>(

@@ -54,7 +54,8 @@ internal sealed class Diagnosis(Closure files)
     {
         FileFormat format = FileFormat.Of(written);
         if (format.Number == 1) written = OldNames.Replaced(written);
-        found.AddRange(ScenarioFormat.File.Mistakes(written, isComplete: true).Select(ScenarioFile.WithHome)
+        found.AddRange(ScenarioFormat.File.Mistakes(written, isComplete: true)
+            .Select(error => KeyHints.WithHome(error, written))
             .DistinctBy(error => error.Message, StringComparer.Ordinal).Take(Most + 1));
         if ((written as YamlMapping)?.Find("scenarios") is not { } list
             || (list is YamlList && found.Exists(error => error.At == list.At.AsTuple))) return;
@@ -87,7 +88,8 @@ internal sealed class Diagnosis(Closure files)
             ScenarioException[] errors =
                 [.. ScenarioFormat.Section.Mistakes(draft.Scenario, isComplete: true).Take(Most + 1)];
             if (errors.Length == 0) return draft;
-            found.AddRange(errors.Where(error => !IsKnown(error, found)).Select(ScenarioFile.WithHome).ToArray());
+            found.AddRange(errors.Where(error => !IsKnown(error, found))
+                .Select(error => KeyHints.WithHome(error, draft.Scenario)).ToArray());
             Draft? next = draft;
             foreach (ScenarioException error in errors) next = next?.Without(error);
             if (next is null) return null;
@@ -126,7 +128,7 @@ internal sealed class Diagnosis(Closure files)
         {
             try
             {
-                Plan.Of(ScenarioFile.Of(files, format, draft.Scenario, draft.Unchecked));
+                Plan.Sample(ScenarioFile.Of(files, format, draft.Scenario, draft.Unchecked));
                 break;
             }
             catch (ScenarioException error)

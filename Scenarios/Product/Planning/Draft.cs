@@ -62,7 +62,7 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
         if (error.At is not var (file, line, column)) return null;
         Place at = new(file, line, column);
         if (error.Rule is null && !Holds(Scenario, at, [])) return this;
-        if (error.Meant is { } key && ReferenceEquals(ScenarioFile.WithHome(error), error))
+        if (error.Meant is { } key && ReferenceEquals(KeyHints.WithHome(error, Scenario), error))
             return this with
             {
                 Scenario = (YamlMapping)Renamed(Scenario, at, key, new(ReferenceEqualityComparer.Instance)),

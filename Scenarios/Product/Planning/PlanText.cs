@@ -17,7 +17,7 @@ public static class PlanText
         Dictionary<string, string[]> told = new(StringComparer.Ordinal);
         foreach (IGrouping<Scenario, PlannedRun> scenario in runs.GroupBy(run => run.Scenario))
         {
-            string[] lines = LinesOf(scenario.Key, runs);
+            string[] lines = LinesOf(scenario.Key, [.. scenario]);
             if (told.TryAdd(scenario.Key.NameInFile, lines))
             {
                 foreach (string line in lines) to.Write(line + "\n");
@@ -65,16 +65,15 @@ public static class PlanText
     {
         using StringWriter text = new();
         WriteScenario(text, scenario, runs);
-        foreach (ParameterSet set in runs.Where(run => run.Scenario == scenario).Select(run => run.Set).Distinct())
-            WriteSet(text, scenario, set,
-                Line($"    {SeedsOf(set, scenario, runs)}, {set.Timeline.PlannedViews} views each"));
+        foreach (IGrouping<ParameterSet, PlannedRun> set in runs.GroupBy(run => run.Set))
+            WriteSet(text, scenario, set.Key,
+                Line($"    {SeedsOf(scenario, [.. set])}, {set.Key.Timeline.PlannedViews} views each"));
         return text.ToString().TrimEnd('\n').Split('\n');
     }
 
     private static void WriteScenario(TextWriter to, Scenario scenario, IReadOnlyList<PlannedRun> runs)
     {
-        int count = 0;
-        foreach (PlannedRun run in runs) count += run.Scenario == scenario ? run.Weight : 0;
+        int count = runs.Sum(run => run.Weight);
         to.Write(Line($"{scenario.Name}: {scenario.Question}"));
         to.Write(Line($"  {NodesOf(scenario)}; {Runs(count)}"));
         foreach (string sentence in scenario.StudyAssumptions.Concat(SeedScreening.Lines(scenario)))
@@ -82,8 +81,7 @@ public static class PlanText
         to.Write(scenario.Network.Gossip is null ? "  broadcast: direct\n" : "  broadcast: gossip\n");
         foreach (string written in scenario.Written) to.Write(Line($"  {written}"));
         WriteWorld(to, scenario);
-        foreach (string note in PlanNotes.Of(runs.Where(run => run.Scenario == scenario)))
-            to.Write(Line($"  note: {note}"));
+        foreach (string note in PlanNotes.Of(runs)) to.Write(Line($"  note: {note}"));
         if (scenario.Map is { Text: var map })
             to.Write(Line($"  map: {map.X.Levels.Count} × {map.Y.Levels.Count} cells, {map.Outcome.Text}"));
     }
@@ -190,9 +188,8 @@ public static class PlanText
             : Line($"  calibrated: {fitted.Constant.Text} {fitted.Written}, fitted on {fitted.FittedOn}"));
     }
 
-    private static string SeedsOf(ParameterSet set, Scenario scenario, IReadOnlyList<PlannedRun> runs)
+    private static string SeedsOf(Scenario scenario, PlannedRun[] own)
     {
-        PlannedRun[] own = [.. runs.Where(run => run.Set == set && run.Scenario == scenario)];
         if (own.Length > 1 && scenario.Strata is not null)
             return FormattableString.Invariant($"{own.Sum(run => run.Weight)} screened seeds");
         return FormattableString.Invariant(own.Length > 1

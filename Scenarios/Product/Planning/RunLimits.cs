@@ -1,3 +1,5 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
 using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
@@ -7,6 +9,9 @@ internal static class RunLimits
 {
     /// <summary>Runs of one file, with all sets, conditions and model variants.</summary>
     public const int MostRuns = 2_000_000;
+
+    /// <summary>Arms of one upgrade study.</summary>
+    private const int MostArms = 1_000;
 
     /// <summary>The least memory that a planned run takes, with its id.</summary>
     private const long PlannedBytes = 1_500;
@@ -21,9 +26,26 @@ internal static class RunLimits
     public static long Checked(ScenarioFile file)
     {
         long runs = file.Scenarios.Sum(scenario => (long)scenario.Sets.Count * scenario.Seeds.Count);
-        return runs <= MostRuns ? runs : throw new ScenarioException(Invariant(
-            $"{file.Name}: the file has {runs:N0} runs, and the limit is {MostRuns:N0}; ")
-            + "use fewer seeds, sets or conditions, or split the scenarios into several files");
+        RefuseRuns(file.Name, runs);
+        return runs;
+    }
+
+    /// <summary>Refuses a file with too many runs.</summary>
+    public static void RefuseRuns(string file, decimal runs)
+    {
+        if (runs > MostRuns)
+            throw new ScenarioException(
+                Invariant($"{file}: the file has {runs:N0} runs, and the limit is {MostRuns:N0}; ")
+                + "use fewer seeds, sets or conditions, or split the scenarios into several files");
+    }
+
+    /// <summary>Refuses an upgrade study with too many arms. With orderings, each is a strategy of a grid.</summary>
+    public static void RefuseArms(long arms, bool hasOrderings, Place study)
+    {
+        int most = hasOrderings ? GridFormat.MostStrategies : MostArms;
+        if (arms > most)
+            throw study.Error(Invariant($"sets, strategies and sweep give {arms:N0} arms, and at most {most:N0} are ")
+                + $"allowed{(hasOrderings ? " with 'orderings'" : "")}; write fewer");
     }
 
     /// <summary>Refuses a file whose whole plan does not fit in memory.</summary>

@@ -52,10 +52,13 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
     public static ScenarioFile Of(Closure files, int leastSeeds = 0, IReadOnlyList<string>? others = null,
         IReadOnlyList<ulong>? moreSeeds = null)
     {
+        YamlNode written = YamlText.Parse(files.Root);
+        FileFormat format = FileFormat.Of(written);
+        // No other errors are looked for in a file that is too large, as that means planning it.
+        WrittenSize.Refuse(written, leastSeeds, others ?? []);
         try
         {
-            YamlNode written = YamlText.Parse(files.Root);
-            return Of(files, FileFormat.Of(written), TextsOf(written, files), leastSeeds, others, moreSeeds);
+            return Of(files, format, TextsOf(written, files), leastSeeds, others, moreSeeds);
         }
         catch (ScenarioException first)
         {
@@ -84,13 +87,6 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         Closure files, FileFormat format, YamlMapping scenario, IReadOnlyList<string> skipped) =>
         Of(files, format, [ScenarioFormat.Section.Read(scenario) with { Unchecked = skipped }], 0, null, null);
 
-    /// <summary>An unknown key's error with the section where the key belongs, if there is one.</summary>
-    internal static ScenarioException WithHome(ScenarioException wrong) =>
-        wrong.Unknown is { } unknown && Home.Of(ScenarioFormat.Section, unknown.Key) is { } home
-            ? wrong.Reworded($"{unknown.Said}; it belongs {home}"
-                + (unknown.Near is { } near ? $" (or did you mean '{near}'?)" : ""))
-            : wrong;
-
     private static ScenarioFile Of(Closure files, FileFormat format, IReadOnlyList<WrittenScenario> texts,
         int leastSeeds, IReadOnlyList<string>? others, IReadOnlyList<ulong>? moreSeeds, bool screens = true)
     {
@@ -102,6 +98,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             WrittenScenario extended = text with
             {
                 Seeds = [.. Extended(text.Seeds, leastSeeds).Union(moreSeeds ?? [])],
+                CommaNotes = [.. DecimalCommas.Notes(text.Source!)],
             };
             string?[] wanted = [null, .. text.Conditions.Select(world => world.Name.Text),
                 .. text.Challenge.Select(world => world.Text), .. worlds[text.NameAt.Text]];
@@ -127,7 +124,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         }
         catch (ScenarioException wrong) when (wrong.Unknown is not null)
         {
-            throw WithHome(wrong);
+            throw KeyHints.WithHome(wrong, written);
         }
         catch (ScenarioException wrong) when (WithDecimalComma(wrong, files) is { } hinted)
         {
@@ -137,8 +134,8 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
 
     /// <summary>An error at what may be a number with a decimal comma, with that hint; null elsewhere.</summary>
     private static ScenarioException? WithDecimalComma(ScenarioException wrong, Closure files) =>
-        YamlMistake.OneNumberAt(files.Root, wrong.At) is { } number
-            ? wrong.Reworded($"{wrong.Message}; if '{number.Replace('.', ',')}' has a decimal comma, write {number}")
+        YamlMistake.PairAt(files.Root, wrong.At) is var (whole, decimals)
+            ? wrong.Reworded($"{wrong.Message}; if '{whole},{decimals}' has a decimal comma, write {whole}.{decimals}")
             : null;
 
     private static Scenario Resolved(WrittenScenario text, FileFormat format, Closure files, string? otherwise)
@@ -155,7 +152,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
 
     private static Scenario Resolve(WrittenScenario text, FileFormat format, Closure files, string? otherwise)
     {
-        IReadOnlyList<string> skipped = text.Unchecked;
+        (IReadOnlyList<string> skipped, IReadOnlyList<string> commas) = (text.Unchecked, text.CommaNotes);
         text = text with { State = text.State?.Read(files.Include) };
         Profile profile = Profile.Read(ProfileName.IsPath(text.Profile.Text)
             ? files.Include(text.Profile)
@@ -206,8 +203,9 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
                 .. YamlMistake.CutAt(files.Root, text.QuestionAt), .. matrix.Notes, .. list?.Notes ?? [],
                 .. network.Notes(Regions(nodes), nodes), .. text.Expanded?.Notes ?? [], .. saved?.Notes ?? [],
                 .. Flags.Notes(text.World.Find(WorldFormat.Parameters.Key)), .. text.Sets.SelectMany(set => set.Notes),
-                .. AmbiguousNumbers.Notes(text.Source),
+                .. AmbiguousNumbers.Notes(text.Source), .. commas,
             ],
+            CommaNotes = commas,
             StudyAssumptions = text.Expanded?.Assumptions ?? [],
             Expansion = text.Expanded?.Scenario,
             StudyActivation = text.Expanded?.Activation,
@@ -253,14 +251,14 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         if (text.DivergenceWindow?.LastHeight is { } last
             && text.Source?.Find(DivergenceWindowFormat.Key.Key) is { } window)
             PlannedLength.Of(scenario).Refuse(window.At, "last height", last);
-        ParameterSet[] alike =
-            [.. scenario.Sets.Where(set => set is { Protocol: null, Upgrade: null, Population: null })];
+        static bool IsAlike(ParameterSet set) => set is { Protocol: null, Upgrade: null, Population: null };
+        ParameterSet[] alike = [.. scenario.Sets.Where(IsAlike)];
         if (alike.Length > 0) RefuseWorld(scenario with { Sets = alike });
         foreach (ParameterSet set in scenario.Sets)
         {
             Scenario met = scenario.In(set);
             PlanRules.Refuse((met, set));
-            if (alike.Contains(set)) ResolvedScenario.OfAnySeed(met);
+            if (IsAlike(set)) ResolvedScenario.OfAnySeed(met);
             else RefuseWorld(met with { Sets = [set] });
         }
 

@@ -3,6 +3,12 @@ namespace FlowSim.Scenarios.Reading;
 /// <summary>A key of a section: its name, what may stand under it, and what it means.</summary>
 public abstract class Field(string key, Shape shape, string description, bool isRequired)
 {
+    /// <summary>The usual word for a key that is not set.</summary>
+    internal const string None = "none";
+
+    /// <summary>The words with which descriptions give a default that is no value of the key.</summary>
+    private static readonly string[] Unset = [None, "never", "no limit", "all nodes", "all roles", "all blocks"];
+
     public string Key => key;
 
     public Shape Shape => shape;
@@ -22,6 +28,16 @@ public abstract class Field(string key, Shape shape, string description, bool is
     /// <summary>What other sections call the same thing. These keys are refused here, with this one as the fix.
     /// </summary>
     internal IReadOnlyList<string> Synonyms { get; init; } = [];
+
+    /// <summary>Whether a value is the word that the description gives as the default, as in <c>orderings: none</c>.
+    /// It counts as if the key were left out, but still overrides a lower layer.</summary>
+    internal bool IsUnsetBy(YamlNode value) => value is YamlScalar { Text: var word }
+        && Unset.Contains(word, StringComparer.Ordinal)
+        && description.Contains($"Default {word}.", StringComparison.Ordinal)
+        && (word is not None || !shape.Takes(value));
+
+    /// <summary>Whether a section has the key, with another value than that word.</summary>
+    internal bool IsSetIn(YamlNode? section) => (section as YamlMapping)?.Find(key) is { } value && !IsUnsetBy(value);
 
     internal bool IsWaivedIn(YamlMapping section) => Unless is { } other && section.Find(other.Key) is not null;
 }

@@ -131,6 +131,14 @@ public static class Scalars
                 + "only letters, digits, spaces and - . _ % + = ( ) /")),
         () => new JsonObject { ["type"] = "string", ["pattern"] = SetPattern });
 
+    /// <summary>The name of a grid's strategy: that of a set, without the plus that separates a cell's parts.</summary>
+    internal static readonly ScalarShape<string> ColumnName = new(
+        Name.Expected, text => Regex.IsMatch(text.Trim(), ColumnPattern)
+            ? SetName.Parse(text.Trim())
+            : Slug(WithinLimit(text)) ?? throw new FormatException($"'{text}' is not a valid name; start with a letter "
+                + "or digit, and use only letters, digits, spaces and - . _ % = ( ) /"),
+        () => new JsonObject { ["type"] = "string", ["pattern"] = ColumnPattern });
+
     /// <summary>The name of one of several values; it keeps its dots.</summary>
     public static readonly ScalarShape<string> Level = new(
         "a name such as north-america or 33ms", text => Regex.IsMatch(Kebab(text, "-."), LevelPattern)
@@ -167,6 +175,8 @@ public static class Scalars
 
     private const string SetPattern = @"^[\p{L}\p{N}][\p{L}\p{M}\p{N} ._%+=()/-]*$";
 
+    private const string ColumnPattern = @"^[\p{L}\p{N}][\p{L}\p{M}\p{N} ._%=()/-]*$";
+
     private const string LevelPattern = "^(?=.{1,40}$)" + Words + "$";
 
     private const string WorldPattern = $@"^{Words}(={Words})?(,{Words}(={Words})?)*\z";
@@ -200,6 +210,11 @@ public static class Scalars
 
     /// <summary>The set that a name refers to; any text may be the name of a swept set.</summary>
     internal static string SetCalled(string text) => Slug(text) ?? text;
+
+    /// <summary>The valid name of a set that is generated from the user's names, which may be too long together.
+    /// </summary>
+    internal static string GeneratedName(string text) => SetCalled(FileNames.Shortened(text,
+        name => name.Length <= LongestName && Encoding.UTF8.GetByteCount(name) <= LongestNameBytes));
 
     /// <summary>A text with its place, as its shape reads it.</summary>
     public static MappedShape<string, YamlScalar> Placed(ScalarShape<string> shape) =>

@@ -72,7 +72,7 @@ public sealed class Section<T>(
     public override YamlNode Merge(YamlNode lower, YamlNode upper)
     {
         if (lower is not YamlMapping below || upper is not YamlMapping written) return upper;
-        YamlMapping above = Said(written);
+        YamlMapping above = Without(written, IsEmpty);
         List<YamlEntry> entries = [];
         bool chosenAbove = Chosen(above) is not null;
         foreach (YamlEntry entry in below.Entries)
@@ -204,9 +204,13 @@ public sealed class Section<T>(
         fields.FirstOrDefault(field => field.Synonyms.Any(other => Nearest.IsSame(other, key)))?.Key;
 
     /// <summary>Without the keys that say nothing, such as <c>faults:</c> with all its entries commented out.</summary>
-    private YamlMapping Said(YamlMapping mapping) => mapping.Entries.Any(IsEmpty)
-        ? mapping with { Entries = [.. mapping.Entries.Where(entry => !IsEmpty(entry))] }
-        : mapping;
+    private YamlMapping Said(YamlMapping mapping) =>
+        Without(mapping, entry => IsEmpty(entry) || FieldOf(entry.Key)?.IsUnsetBy(entry.Value) is true);
+
+    private static YamlMapping Without(YamlMapping mapping, Func<YamlEntry, bool> isLeftOut) =>
+        mapping.Entries.Any(isLeftOut)
+            ? mapping with { Entries = [.. mapping.Entries.Where(entry => !isLeftOut(entry))] }
+            : mapping;
 
     private bool IsEmpty(YamlEntry entry) =>
         entry.Value.SaysNothing && FieldOf(entry.Key) is { IsRequired: false, Shape.TakesNothing: true };

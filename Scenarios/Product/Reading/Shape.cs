@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 
 namespace FlowSim.Scenarios.Reading;
 
@@ -78,9 +79,18 @@ public abstract class Shape
     {
         string said = $"expected {Expected}, found {node.Found}";
         if (Advice?.Invoke(node) is { } advice) return node.At.Error($"{said}; {advice}");
-        string[] meant = [.. Guesses(node).Where(Takes).Select(guess => guess.InOneLine).OfType<string>()];
+        string[] meant =
+        [
+            .. Guesses(node).Where(Takes).Select(guess => Pointed(guess).InOneLine).OfType<string>()
+                .Distinct(StringComparer.Ordinal),
+        ];
         return node.At.Error(said + (meant.Length == 0 ? "" : $"; write {string.Join(" or ", meant)}"));
     }
+
+    /// <summary>A guess with decimal points, as a decimal comma would separate two values between brackets.</summary>
+    private YamlNode Pointed(YamlNode guess) => guess is YamlList { Items: [YamlScalar only] } list
+        && list with { Items = [only with { Text = Regex.Replace(only.Text, "(?<=[0-9]),(?=[0-9])", ".") }] }
+            is var pointed && Takes(pointed) ? pointed : guess;
 
     /// <summary>What may be meant by a node of another kind; what this shape does not take is left out.</summary>
     protected virtual IEnumerable<YamlNode> Guesses(YamlNode node) => node switch

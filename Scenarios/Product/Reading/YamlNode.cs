@@ -162,15 +162,20 @@ public static class Home
     /// <param name="root">The scenario; what lies deeper counts only if nothing nearer has the key.</param>
     /// <param name="key">The key.</param>
     /// <returns>Null if none has it, or more than can be meant.</returns>
-    public static string? Of(Shape root, string key)
+    public static string? Of(Shape root, string key) => Of(root, key, (_, _) => true);
+
+    /// <summary>The same among the keys that a scenario may have, which are asked for with the key above them.
+    /// </summary>
+    internal static string? Of(Shape root, string key, Func<string, string, bool> isAllowed)
     {
-        List<(Shape Section, string Path)> level = [.. SectionsIn(root).Select(section => (section, ""))];
+        List<(Shape Section, string Key, string Path)> level =
+            [.. SectionsIn(root).Select(section => (section, "", ""))];
         HashSet<Shape> seen = [];
         while (level.Count > 0)
         {
             (string Path, string Key)[] found = [.. from one in level
                 from field in one.Section.Fields
-                where Nearest.IsSame(field.Key, key)
+                where Nearest.IsSame(field.Key, key) && isAllowed(one.Key, field.Key)
                 select (one.Path, field.Key)];
             string[] homes = [.. found.Select(one => one.Path).Distinct(StringComparer.Ordinal)];
             if (homes.Length > MostNamed) return null;
@@ -187,8 +192,9 @@ public static class Home
                 .. from one in level
                    where seen.Add(one.Section)
                    from field in one.Section.Fields
+                   where isAllowed(one.Key, field.Key)
                    from section in SectionsIn(field.Shape)
-                   select (section, $"'{field.Key}'{(one.Path.Length > 0 ? $" in {one.Path}" : "")}"),
+                   select (section, field.Key, $"'{field.Key}'{(one.Path.Length > 0 ? $" in {one.Path}" : "")}"),
             ];
         }
 

@@ -129,7 +129,7 @@ public sealed class YamlText
                 throw key.At.Error("this line is indented with a non-breaking space; use ordinary spaces");
             YamlNode value = Node();
             if (value is YamlScalar { IsQuoted: false, Text: "" } && entries is [.., { Value: YamlScalar before }]
-                && IsBeside(before, word) && IsNumber(before.Text) && char.IsAsciiDigit(word.Text[0]))
+                && IsCutAtComma(before, word))
                 throw CommaInNumber(before, word);
             if (word is { IsQuoted: false, Text: "<<" }) below.AddRange(value.Each);
             else entries.Add(new YamlEntry(word, value));
@@ -154,7 +154,7 @@ public sealed class YamlText
     }
 
     /// <summary>Whether two values have a comma and nothing else between them.</summary>
-    private static bool IsBeside(YamlNode left, YamlNode right) =>
+    internal static bool IsBeside(YamlNode left, YamlNode right) =>
         left is YamlScalar { IsVerbatim: true } before && right.At == left.At.Right(before.Text.Length + 1);
 
     /// <summary>Whether two entries of a list may be one number with a comma in it: 1,000 or 2,5s.</summary>
@@ -172,11 +172,11 @@ public sealed class YamlText
             : "")
         + ", or a space after the comma for two");
 
-    /// <summary>Numbers with only a comma between them, in a list that has spaces after its other commas.</summary>
-    internal static IEnumerable<(YamlScalar Whole, YamlScalar Decimals)> DecimalCommas(YamlList list) =>
-        list.Items.Zip(list.Items.Skip(1), IsBeside).All(isBeside => isBeside) ? []
-            : list.Items.OfType<YamlScalar>().Zip(list.Items.OfType<YamlScalar>().Skip(1)).Where(pair =>
-                IsBeside(pair.First, pair.Second) && IsNumber(pair.First.Text) && IsNumber(pair.Second.Text));
+    /// <summary>Whether two values may be one with a decimal comma: <c>-0,5</c>, <c>0,5%</c>, <c>1s..2,5s</c>.
+    /// </summary>
+    internal static bool IsCutAtComma(YamlScalar left, YamlScalar right) => IsBeside(left, right)
+        && right is { IsQuoted: false, Text: [>= '0' and <= '9', ..] }
+        && Regex.IsMatch(Keyboard.Typed(left.Text), @"(?:^[-+]?|\.\.|[0-9][a-zµ%]*-| |=)[0-9][0-9_']*\z");
 
     private YamlNode Resolve(AnchorAlias alias) =>
         anchors.TryGetValue(alias.Value.Value, out YamlNode? node)
@@ -258,16 +258,21 @@ public static class YamlMistake
 
     /// <summary>The number that may be meant by two entries of a list, as in <c>[1,2]</c>; null if these are none.
     /// </summary>
-    public static string? OneNumberAt(InputFile input, (string File, int Line, int Column)? at)
+    public static string? OneNumberAt(InputFile input, (string File, int Line, int Column)? at) =>
+        PairAt(input, at) is var (whole, decimals) ? $"{whole}.{decimals}" : null;
+
+    /// <summary>Those two entries.</summary>
+    internal static (string Whole, string Decimals)? PairAt(InputFile input, (string File, int Line, int Column)? at)
     {
         if (at is not { } place || !string.Equals(place.File, input.Name, StringComparison.Ordinal)) return null;
         string line = LineOf(input, new Place(place.File, place.Line, 1));
-        MatchCollection pairs = Regex.Matches(line, @"(?<=[\[ ])([0-9]+),([0-9]+)(?=[\], ])");
+        MatchCollection pairs =
+            Regex.Matches(line, @"(?<=[\[ ,])((?:[-+]|[0-9][^\s,]*\.\.)?[0-9]+),([0-9][^\s,\]]*)");
         // An error about the length of a list is placed at its bracket.
         int column = place.Column + (pairs.Count > 1 && line.ElementAtOrDefault(place.Column - 1) is '[' ? 1 : 0);
         Match match = pairs.FirstOrDefault(pair => pair.Index < column && column <= pair.Index + pair.Length)
             ?? Match.Empty;
-        return match.Success ? $"{match.Groups[1]}.{match.Groups[2]}" : null;
+        return match.Success ? (match.Groups[1].Value, match.Groups[2].Value) : null;
     }
 
     /// <summary>Where a key begins, which an entry's hyphen may stand before.</summary>

@@ -2,6 +2,7 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Upkeep;
@@ -188,7 +189,7 @@ internal sealed class StoredReports(
 
     private ReportFolder Reports(string scenario, string file, TimeCompression? compression, NotStored[] gaps)
     {
-        string path = Path.Combine(Folder, scenario);
+        string path = Path.Combine(Folder, FileNames.FolderOf(scenario));
         Directory.CreateDirectory(path);
         written.Add(new ReportFolder(path, file, scenario, hasFigures: false)
         {

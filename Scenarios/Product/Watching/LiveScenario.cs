@@ -55,7 +55,7 @@ internal sealed class LiveScenario
     public IReadOnlyList<LiveControl> Controls =>
         HasOrderings ? [] : IsStudy ? StudyControls.All : ParameterControls.All;
 
-    private bool HasOrderings => (written.Find(StudyFormat.Key.Key) as YamlMapping)?.Find("orderings") is not null;
+    private bool HasOrderings => OrderingFormat.Key.IsSetIn(written.Find(StudyFormat.Key.Key));
 
     /// <summary>Whether a candidate is one more set. A grid, or a map without an axis of sets, has only one, and the
     /// screened seeds of a rare cause allow no paired verdict.</summary>
@@ -132,6 +132,7 @@ internal sealed class LiveScenario
             return new LiveDraft(file.Files.Root.Text + Comment(needs), file, plan, start, start)
             {
                 IsOriginal = true,
+                Notes = scenario.CommaNotes,
                 Needs = needs,
             };
         }
@@ -184,7 +185,7 @@ internal sealed class LiveScenario
             Needs = needs,
             Notes =
             [
-                .. MovesBaseline(now) ? [BaselineMoved] : (string[])[],
+                .. MovesBaseline(now) ? [BaselineMoved] : (string[])[], .. scenario.CommaNotes,
                 .. PlanNotes.Of(runs.Where(run => run.Scenario == now))
                     .Where(note => !known.Contains(WithoutPlaces(note))),
             ],

@@ -14,19 +14,28 @@ internal static class OrderingExpansion
     private static readonly string[] StudyKeys =
         ["strategies", "orderings", "max-version", "old-image-stops", "change"];
 
+    /// <summary>The cases that every arm meets.</summary>
+    public static IReadOnlyList<YamlMapping> Cases => field ??=
+    [
+        .. OrderingGrid.OtherCases(),
+        .. Ordering.All.DistinctBy(one => one.Name, StringComparer.Ordinal).Select(OrderingGrid.Case),
+    ];
+
     /// <summary>Whether a scenario asks for it.</summary>
-    /// <exception cref="ScenarioException">Only a set does.</exception>
+    /// <exception cref="ScenarioException">Only some of its sets do.</exception>
     public static bool IsAsked(WrittenScenario text)
     {
-        if (text.Study?.Orderings is not null) return true;
+        bool isAsked = text.Study?.Orderings is not null;
         foreach (WrittenSet set in text.Sets)
         {
-            if ((set.Study as YamlMapping)?.Find(OrderingFormat.Key.Key) is { } own)
-                throw own.At.Error("sets cannot mix enumerated orderings with sampled upgrades; add 'orderings: all' "
-                    + "to the scenario's 'upgrade-study', or remove this");
+            if ((set.Study as YamlMapping)?.Find(OrderingFormat.Key.Key) is { } own
+                && OrderingFormat.Key.IsUnsetBy(own) == isAsked)
+                throw own.At.Error("sets cannot mix enumerated orderings with sampled upgrades; "
+                    + (isAsked ? "move this set to a second scenario"
+                        : "add 'orderings: all' to the scenario's 'upgrade-study', or remove this"));
         }
 
-        return false;
+        return isAsked;
     }
 
     /// <exception cref="ScenarioException">The scenario has a key that the orderings would ignore.</exception>
@@ -36,11 +45,10 @@ internal static class OrderingExpansion
         RefuseOthers(written, ScenarioKeys);
         foreach (YamlNode set in written.Find("sets")?.Each ?? []) RefuseOthers(set, ["name", StudyFormat.InSet.Key]);
         (string Name, OrderingArm Arm)[] arms = [.. text.Sets.SelectMany(set => ArmsOf(text, set))];
-        YamlMapping keys = OrderingGrid.Keys(arms.Select(arm => OrderingGrid.Strategy(arm.Name, arm.Arm)),
-        [
-            .. OrderingGrid.OtherCases(),
-            .. Ordering.All.DistinctBy(one => one.Name, StringComparer.Ordinal).Select(OrderingGrid.Case),
-        ]);
+        RunLimits.RefuseArms(arms.Length, hasOrderings: true, text.Study!.At);
+        HashSet<string> taken = new(StringComparer.Ordinal);
+        YamlMapping keys = OrderingGrid.Keys(arms.Select(arm => OrderingGrid.Strategy(Free(arm.Name), arm.Arm)),
+            Cases);
         keys = keys.With("grid", ((YamlMapping)keys.Find("grid")!).With("scoreboard", PlanCriteria.Scoreboard));
         YamlMapping expanded = written.With(StudyFormat.Key.Key, null).With("sets", null)
             .With((YamlMapping)At(text.Study!.Orderings!.At, keys)!);
@@ -51,6 +59,11 @@ internal static class OrderingExpansion
                 OrderingArms = [.. arms.Select(arm => arm.Arm)],
             },
         };
+
+        // Different sets can give one name, as a+b and a-b do.
+        string Free(string name) => Enumerable.Range(1, arms.Length)
+            .Select(number => Scalars.GeneratedName(number == 1 ? name : Invariant($"{name} ({number})")))
+            .First(taken.Add);
     }
 
     private static IEnumerable<(string, OrderingArm)> ArmsOf(WrittenScenario text, WrittenSet set)
@@ -87,6 +100,7 @@ internal static class OrderingExpansion
     private static void RefuseOthers(YamlNode? section, string[] allowed)
     {
         if ((section as YamlMapping)?.Entries.FirstOrDefault(entry => !entry.Value.SaysNothing
+            && entry.Value is not YamlScalar { Text: Field.None }
             && !allowed.Any(key => Nearest.IsSame(key, entry.Key.Text))) is { Key: var other })
             throw other.At.Error("'orderings' simulates fixed events on a fixed network, with all chunks affected and "
                 + $"no bug, so '{other.Text}' does not apply; remove it, or edit the output of 'flowsim plan FILE "

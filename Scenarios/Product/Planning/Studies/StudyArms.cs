@@ -12,8 +12,6 @@ internal sealed record PlannedArm(StudyVariant Variant, StrategySetup Strategy, 
 /// <summary>The arms of an upgrade study, and what they are called.</summary>
 internal static class StudyArms
 {
-    private const int Most = 1_000;
-
     /// <summary>Whether the study expands into a grid, whose cell names release 0.2.0 promised.</summary>
     public static bool IsGrid(WrittenScenario text) => text.Sets is [{ Study: null, Levels: [] }];
 
@@ -23,20 +21,26 @@ internal static class StudyArms
     {
         bool hasSets = text.Source!.Find("sets") is { SaysNothing: false };
         bool namesStrategy = variants.Any(one => one.Study.Strategies.Count > 1);
+        IGrouping<string, StudyVariant>[] sets = [.. variants.GroupBy(one => SetOf(one.Set), StringComparer.Ordinal)];
+        // Released arm names drop a plus at the end of a set's name; it stays only to tell two sets apart.
+        ILookup<string, string> alike = sets.Select(set => set.Key)
+            .ToLookup(name => name.TrimEnd('+'), StringComparer.Ordinal);
         PlannedArm[] arms =
         [
-            .. from set in variants.GroupBy(one => SetOf(one.Set), StringComparer.Ordinal)
+            .. from set in sets
+               let name = alike[set.Key.TrimEnd('+')].Count() > 1 ? set.Key : set.Key.TrimEnd('+')
                from strategy in set.First().Study.Strategies
                from variant in set
                select new PlannedArm(variant, strategy, IsGrid(text) ? Cell(variant, strategy)
-                   : Arm(variant.Set, strategy, [hasSets ? set.Key : "", namesStrategy ? strategy.Name : ""])),
+                   : Arm(variant.Set, strategy, [hasSets ? name : "", namesStrategy ? strategy.Name : ""])),
         ];
-        return arms.Length <= Most ? arms : throw text.Study!.At.Error(FormattableString.Invariant(
-            $"sets, strategies and sweep give {arms.Length:N0} arms, and at most {Most:N0} are allowed; write fewer"));
+        RunLimits.RefuseArms(arms.Length, hasOrderings: false, text.Study!.At);
+        return arms;
     }
 
     /// <summary>The name of a set without its cell of the sweep; empty if it is only a cell.</summary>
-    public static string SetOf(WrittenSet set) => set.Name[..^CellOf(set).Length].TrimEnd('+');
+    public static string SetOf(WrittenSet set) =>
+        set.Levels.Count == 0 ? set.Name : set.Name[..Math.Max(0, set.Name.Length - CellOf(set).Length - 1)];
 
     /// <summary>The expanded scenario with the question of the study, in which a label may stand for a set.</summary>
     /// <exception cref="ScenarioException">The question names an arm that there is not, or needs more arms.</exception>
@@ -77,7 +81,7 @@ internal static class StudyArms
         static string Joined(IEnumerable<string> parts) => string.Join('+', parts.Where(part => part.Length > 0));
         // A level may be typed with characters that no set name has.
         string cell = Regex.Replace(CellOf(set).Replace(" ", "", StringComparison.Ordinal), @"[^\w.%+=-]", "-");
-        string name = Scalars.SetCalled(Joined([.. series, cell]));
+        string name = Scalars.GeneratedName(Joined([.. series, cell]));
         return new StudyArm(name, name, strategy.Name)
         {
             Series = Joined(series) is { Length: > 0 } line ? line : strategy.Name,

@@ -1,0 +1,100 @@
+using System.Text.RegularExpressions;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>Notes on valid lists in which a comma may be a decimal comma: <c>[0,5%, 1%]</c> has three values.</summary>
+/// <remarks>A list is ambiguous only if the scenario is also valid with decimal points, which a pair such as
+/// <c>[0,5ms]</c> or a list of seeds is not. <see cref="YamlText"/> refuses the lists that cannot be meant as they are.
+/// </remarks>
+internal static class DecimalCommas
+{
+    /// <summary>Each list that is examined costs a reading of the scenario.</summary>
+    private const int MostLists = 20;
+
+    /// <summary>The notes on a scenario that has been read without errors.</summary>
+    public static IEnumerable<string> Notes(YamlMapping scenario) =>
+        from doubt in In(scenario, "", new HashSet<YamlNode>(ReferenceEqualityComparer.Instance))
+            .DistinctBy(one => one.Kind, StringComparer.Ordinal).Take(MostLists)
+        where IsValid(doubt.Pointed)
+        from pair in doubt.Pairs
+        select $"{pair.Whole.At}: '{pair.Whole.Text},{pair.Decimals.Text}' is read as two values; if it has a decimal "
+            + $"comma, write {pair.Whole.Text}.{pair.Decimals.Text}; if not, write a space after the comma";
+
+    private static bool IsValid(YamlNode scenario)
+    {
+        try
+        {
+            ScenarioFormat.Section.Read(scenario);
+            return true;
+        }
+        catch (ScenarioException)
+        {
+            return false;
+        }
+    }
+
+    /// <remarks>Aliases make one node stand in many places; it is looked at once.</remarks>
+    private static IEnumerable<Doubt> In(YamlNode node, string path, HashSet<YamlNode> seen) => node switch
+    {
+        YamlScalar scalar => Of(Split(scalar), path),
+        _ when !seen.Add(node) => [],
+        YamlMapping mapping => mapping.Entries.SelectMany(entry => In(entry.Value, $"{path}/{entry.Key.Text}", seen)
+            .Select(doubt => doubt with { Pointed = mapping.With(entry.Key.Text, doubt.Pointed) })),
+        YamlList list => Of(list, path).Concat(list.Items.Index().Where(one => one.Item is not YamlScalar)
+            .SelectMany(one => In(one.Item, path, seen).Select(doubt => doubt with
+            {
+                Pointed = new YamlList(list.At,
+                    [.. list.Items.Select((item, i) => i == one.Index ? doubt.Pointed : item)]),
+            }))),
+        _ => [],
+    };
+
+    /// <summary>A list without its brackets, as in <c>1%, 2,5%</c>. With no space it is one number, or refused.
+    /// </summary>
+    private static YamlList Split(YamlScalar scalar) => new(scalar.At,
+        !scalar.Text.Contains(", ", StringComparison.Ordinal) ? []
+        : [.. Regex.Matches(scalar.Text, "[^, ][^,]*")
+            .Select(part => new YamlScalar(scalar.At.Right(part.Index), part.Value, false, IsVerbatim: true))]);
+
+    private static IEnumerable<Doubt> Of(YamlList list, string path)
+    {
+        List<(YamlScalar, YamlScalar)> pairs = [];
+        List<YamlNode> pointed = [];
+        for (int i = 0; i < list.Items.Count; i++)
+        {
+            if (list.Items[i] is YamlScalar whole && list.Items.ElementAtOrDefault(i + 1) is YamlScalar decimals
+                && YamlText.IsCutAtComma(whole, decimals))
+            {
+                pairs.Add((whole, decimals));
+                pointed.Add(whole with { Text = $"{whole.Text}.{decimals.Text}" });
+                i++;
+            }
+            else
+            {
+                pointed.Add(list.Items[i]);
+            }
+        }
+
+        return pairs.Count == 0 || IsSeries(list) ? []
+            : [new Doubt($"{path} {string.Join(' ', pointed.OfType<YamlScalar>().Select(one => one.Text))}", pairs,
+                list with { Items = pointed })];
+    }
+
+    /// <summary>Whether it is typed without spaces and only rises or falls, as <c>[2,3,4]</c> does.</summary>
+    private static bool IsSeries(YamlList list)
+    {
+        if (list.Items.Count < 3 || !list.Items.Zip(list.Items.Skip(1), YamlText.IsBeside).All(isSo => isSo))
+            return false;
+        decimal?[] values = [.. list.Items.Select(item => decimal.TryParse((item as YamlScalar)?.Text,
+            NumberStyles.Float, CultureInfo.InvariantCulture, out decimal value) ? value : (decimal?)null)];
+        return values.Zip(values.Skip(1)).All(pair => pair.First < pair.Second)
+            || values.Zip(values.Skip(1)).All(pair => pair.First > pair.Second);
+    }
+
+    /// <param name="Kind">The same for equal lists under the same keys.</param>
+    /// <param name="Pairs">The values that may be one.</param>
+    /// <param name="Pointed">The node that holds the list, with decimal points there.</param>
+    private sealed record Doubt(
+        string Kind, IReadOnlyList<(YamlScalar Whole, YamlScalar Decimals)> Pairs, YamlNode Pointed);
+}

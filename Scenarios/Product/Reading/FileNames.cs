@@ -1,0 +1,37 @@
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.RegularExpressions;
+
+namespace FlowSim.Scenarios.Reading;
+
+/// <summary>What file systems make of the user's names.</summary>
+internal static class FileNames
+{
+    private const int LongestBytes = 255;
+
+    /// <summary>Windows and macOS ignore case by default.</summary>
+    public static StringComparer Comparer => OperatingSystem.IsWindows() || OperatingSystem.IsMacOS()
+        ? StringComparer.OrdinalIgnoreCase
+        : StringComparer.Ordinal;
+
+    /// <summary>The name of a scenario's folder: its own, unless the file system cannot have that.</summary>
+    /// <remarks>Scenario names are in lower case and have no underscore, so no two get the same folder.</remarks>
+    /// <param name="scenario">The scenario's name, with its model variant.</param>
+    /// <param name="isWindows">Whether device names such as <c>aux</c> are reserved; null for this system.</param>
+    public static string FolderOf(string scenario, bool? isWindows = null)
+    {
+        string name = Shortened(scenario, text => Encoding.UTF8.GetByteCount(text) <= LongestBytes);
+        return isWindows ?? OperatingSystem.IsWindows()
+            ? Regex.Replace(name, @"^(con|prn|aux|nul|com[0-9]|lpt[0-9])(?=\.|\z)", "$1_")
+            : name;
+    }
+
+    /// <summary>A name if it fits; otherwise with a hash instead of its middle, so that it stays unique.</summary>
+    public static string Shortened(string name, Func<string, bool> fits)
+    {
+        if (fits(name)) return name;
+        string hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(name)))[..8];
+        return Enumerable.Range(1, name.Length / 2).Reverse()
+            .Select(kept => name[..kept] + hash + name[^kept..]).First(fits);
+    }
+}
