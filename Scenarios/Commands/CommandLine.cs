@@ -5,6 +5,7 @@ using FlowSim.Scenarios.Evidence.Conformance;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Records;
 using FlowSim.Scenarios.Reference;
 using FlowSim.Scenarios.Replaying;
 using FlowSim.Scenarios.Running;
@@ -81,7 +82,7 @@ public sealed class CommandLine
     {
         try
         {
-            return new CommandLine(output, error, columns, progress).Run(args);
+            return FailedWrites.During(() => new CommandLine(output, error, columns, progress).Run(args));
         }
         catch (ScenarioException mistake)
         {

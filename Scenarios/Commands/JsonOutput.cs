@@ -1,6 +1,7 @@
 using System.CommandLine;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Records;
 using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Commands;
@@ -26,7 +27,7 @@ internal sealed class JsonOutput
         List<ScenarioResult> results = [];
         try
         {
-            return Write(command(options with { OnResult = results.Add }, TextWriter.Null));
+            return Write(FailedWrites.During(() => command(options with { OnResult = results.Add }, TextWriter.Null)));
         }
         catch (Exception failed) when (failed.GetBaseException() is OutOfMemoryException)
         {

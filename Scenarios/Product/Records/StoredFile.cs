@@ -163,6 +163,11 @@ public static class NewFile
             for (int i = 0; i < files.Count; i++) Write(temporary[i], files[i].Write);
             for (int i = 0; i < files.Count; i++) File.Move(temporary[i], files[i].Path, overwrite: true);
         }
+        catch
+        {
+            FailedWrites.Note();
+            throw;
+        }
         finally
         {
             foreach (string path in temporary) File.Delete(path);
@@ -206,6 +211,11 @@ public static class NewFile
         {
             Write(temporary, write);
             File.Move(temporary, path, overwrite: true);
+        }
+        catch
+        {
+            FailedWrites.Note();
+            throw;
         }
         finally
         {

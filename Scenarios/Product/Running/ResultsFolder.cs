@@ -132,7 +132,8 @@ public sealed partial class ResultsFolder
         try
         {
             ReportPlace place = PlaceOf(scenarioFile);
-            string folder = Path.Combine(place.Own, scenario);
+            string name = FileNames.FolderOf(scenario);
+            string folder = Path.Combine(place.Own, name);
             Directory.CreateDirectory(folder);
             NewFile.RemoveLeftovers(folder, SearchOption.TopDirectoryOnly);
             ReportFolder reports = new(folder, Path.GetFileName(scenarioFile), scenario, hasFigures)
@@ -143,8 +144,8 @@ public sealed partial class ResultsFolder
             write(reports);
             foreach (string warning in reports.Warnings) tell(warning);
             HasFailed |= reports.HasFailed;
-            place.Publish(scenario);
-            return Path.Combine(place.Newest, scenario);
+            place.Publish(name);
+            return Path.Combine(place.Newest, name);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
@@ -156,6 +157,7 @@ public sealed partial class ResultsFolder
     private void Fail(string what)
     {
         HasFailed = true;
+        FailedWrites.Note();
         tell(what);
     }
 

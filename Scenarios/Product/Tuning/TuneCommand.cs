@@ -54,6 +54,8 @@ public sealed class TuneCommand(RunOptions options, TextWriter output, TextWrite
             + $"flowsim run {ScenarioException.OneLine(Quote.Argument(Path.GetFileName(options.File)))}\n"
             + "# Each search overwrites this file; edit a copy.\n"
             + tuned.Proposing(found, options.File, path))));
+        // What is there instead may be the proposals of an earlier search.
+        if (folder.HasFailed) return ExitCode.InputOutputFailure;
         var proposals = ScenarioFile.Load(path);
         Batch batch = new(proposals, options with { File = path }, output, error, columns)
         {

@@ -116,6 +116,7 @@ public sealed class WatchCommand(RunOptions options, int? port, TextWriter outpu
         }
         catch (Exception failed)
         {
+            if (failed is IOException or UnauthorizedAccessException) FailedWrites.Note();
             Failure failure = failed switch
             {
                 WorkFailedException lost => lost.Failure,

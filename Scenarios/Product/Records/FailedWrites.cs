@@ -1,0 +1,38 @@
+using System.Threading;
+
+namespace FlowSim.Scenarios.Records;
+
+/// <summary>Whether the current command has failed to write an output, on any of its threads.</summary>
+/// <remarks>Commands report such a failure and continue, so that the other outputs are still written.
+/// <see cref="NewFile"/> notes it here and the command line asks, so no command has to pass it on.</remarks>
+public sealed class FailedWrites
+{
+    private static readonly AsyncLocal<FailedWrites?> Current = new();
+
+    private volatile bool hasFailed;
+
+    private FailedWrites()
+    {
+    }
+
+    /// <summary>Runs a command.</summary>
+    /// <returns>Its exit code; <see cref="ExitCode.InputOutputFailure"/> instead of success if a write failed.
+    /// </returns>
+    public static int During(Func<int> command)
+    {
+        FailedWrites? outer = Current.Value;
+        FailedWrites own = Current.Value = new FailedWrites();
+        try
+        {
+            int code = command();
+            return code == ExitCode.Ok && own.hasFailed ? ExitCode.InputOutputFailure : code;
+        }
+        finally
+        {
+            Current.Value = outer;
+        }
+    }
+
+    /// <summary>Notes that an output was not written.</summary>
+    internal static void Note() => Current.Value?.hasFailed = true;
+}
