@@ -93,6 +93,7 @@ internal static class Incomplete
     public const string InternalError = "FlowSim is wrong, so this night is not judged";
     public const string RunsMissing = "not all runs were made, so this night is not judged";
     public const string SeedsMissing = "not all new seeds were tried, so this night is not judged";
+    public const string ReportsMissing = "check incomplete: some reports were not written";
 
     public static string Text(string why) => why switch
     {

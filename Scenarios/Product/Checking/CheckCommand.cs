@@ -68,7 +68,7 @@ public sealed class CheckCommand(
         });
         string? folder = ResultsFolder.Find(run.Out, run.File);
         QuietProgram? quiet = folder is null ? null : new QuietProgram(Path.Combine(folder, "program"));
-        AcceptedFile? before = folder is null ? null : new AcceptedFile(Path.Combine(folder, "accepted.yaml"));
+        AcceptedFile? before = folder is null ? null : new AcceptedFile(Path.Combine(folder, ReportPlace.Accepted));
         byte[] text = file.Files.Pack().Root;
         if (before is not null) check = check with { Edits = before.Edits(Path.GetFileName(run.File), text) };
         if (quiet?.Older is { } older && check.Asked is { } first)
@@ -76,6 +76,8 @@ public sealed class CheckCommand(
         // The history takes the new seeds that were finished, but no median of some of the file's seeds.
         string? unsaved = folder is null || check.Unjudged is Incomplete.InternalError or Incomplete.RunsMissing ? null
             : Saved(() => check = WithHistory(check, file, tonight, folder));
+        foreach (string note in tonight.CommaNotes.Except(check.IsUnchanged ? [] : tonight.Notes,
+            StringComparer.Ordinal)) output.Write($"{note}\n");
         Tell(check, tonight.Notes);
         if (check.Unjudged is null && options.Accept is { } why)
             check = Judged(tonight.Compared(options.Night, Accept(path, tonight, check, why)) with
@@ -94,7 +96,7 @@ public sealed class CheckCommand(
         }) ?? unsaved;
         if (unsaved is not null && check.IsUnchanged) check = check with { Unjudged = unsaved };
         else if (unsaved is not null) error.Write($"{unsaved}\n");
-        CheckFiles.Write(run, check, tonight.Page!, line => error.Write(line + "\n"));
+        check = CheckFiles.Write(run, check, tonight.Page!, line => error.Write(line + "\n"));
         if (check.Unjudged is { } unjudged) error.Write(Incomplete.Text(unjudged) + "\n");
         return code is ExitCode.Inconsistent || tried is ExitCode.Inconsistent ? ExitCode.Inconsistent
             : check.Unjudged is not null ? ExitCode.InputOutputFailure
@@ -108,7 +110,7 @@ public sealed class CheckCommand(
     }
 
     /// <summary>Adds a check to the history in the folder of its file.</summary>
-    private static Check WithHistory(Check check, ScenarioFile file, Tonight tonight, string folder)
+    private Check WithHistory(Check check, ScenarioFile file, Tonight tonight, string folder)
     {
         PlannedRun[][] scenarios = [.. tonight.Chosen.GroupBy(one => one.Scenario).Select(one => one.ToArray())];
         IReadOnlyList<RunLine> results = tonight.AsBaseline.Runs;
@@ -118,8 +120,23 @@ public sealed class CheckCommand(
         return check with
         {
             History = [.. scenarios.Select(planned => new ScenarioHistory(planned, entries))],
-            HistoryNotes = history.Notes,
+            HistoryNotes = [.. history.Notes, .. history.IsNew ? NewHistory(check, folder) : []],
         };
+    }
+
+    /// <summary>A note if a history starts although the file may have been checked before, in another place.</summary>
+    private IEnumerable<string> NewHistory(Check check, string folder)
+    {
+        string own = Path.Combine(folder, HistoryFolder.Name);
+        (string Folder, string Owner)[] others = [.. ReportPlace.Namesakes(run.Out, run.File)
+            .Select(one => one with { Folder = Path.Combine(one.Folder, HistoryFolder.Name) })
+            .Where(one => Directory.Exists(one.Folder))];
+        if (others is [.., var (other, owner)])
+            yield return $"a new history starts in {own}. If {run.File} was moved from {owner}, copy the files of "
+                + $"{other} there to keep that history";
+        else if (check.Baseline.Runs.Count > 0 && options.NewSeeds > 0)
+            yield return $"a new history starts in {own}. If {run.File} or the results folder was moved or renamed, "
+                + "copy the files of the old history folder there to keep that history";
     }
 
     /// <summary>Writes something that later checks need.</summary>

@@ -32,14 +32,21 @@ public static class CheckFiles
     }
 
     /// <summary>Writes them into the folder of a scenario file.</summary>
-    internal static void Write(RunOptions run, Check check, PageReport page, Action<string> tell)
+    /// <returns>The check, which is incomplete instead of passed if a file was not written.</returns>
+    internal static Check Write(RunOptions run, Check check, PageReport page, Action<string> tell)
     {
         ResultsFolder folder = new(run.Out, tell, hasFigures: false);
+        page.News = CheckNews.Of(check);
+        // First, so that the files for other tools can say if it is missing.
+        if (!page.IsEmpty) folder.Write(check.File, page);
+        check = Checked();
         folder.Write(check.File, Json, stream => CheckJson.Write(stream, check));
         folder.Write(check.File, Xml, stream => CheckXml.Write(stream, check));
         folder.Write(check.File, Markdown, stream => stream.Write(Encoding.UTF8.GetBytes(CheckMarkdown.Text(check))));
-        page.News = CheckNews.Of(check);
-        if (!page.IsEmpty) folder.Write(check.File, page);
+        return Checked();
+
+        Check Checked() =>
+            folder.HasFailed && check.IsUnchanged ? check with { Unjudged = Incomplete.ReportsMissing } : check;
     }
 }
 
@@ -82,7 +89,7 @@ public sealed partial record CheckJson(
     [Description("The rates of events among the new seeds since the scenario or the simulator last changed.")]
     public IReadOnlyList<Rate> Pooled { get; init; } = [];
 
-    [Description("A line for each file of the history that is damaged or newer, and was left out.")]
+    [Description("A line for each file of the history that is damaged or newer, and for a history that starts again.")]
     public IReadOnlyList<string> HistoryNotes { get; init; } = [];
 
     /// <summary>Writes it.</summary>

@@ -52,7 +52,7 @@ public sealed record HistoryEntry(
     /// <summary>A scenario on one night.</summary>
     public sealed record Checked(
         [property: Description("The scenario.")] string Scenario,
-        [property: Description("A hash of its inputs and expectations.")] string Inputs,
+        [property: Description("A hash of its inputs and expectations, as they were first written.")] string Inputs,
         [property: Description("A hash of the simulator's sources.")] string Simulator,
         [property: Description("Rises with each check, whatever its date. Pools follow this order.")] long Order,
         [property: Description("`scenario`, `simulator` or `scenario and simulator` if it replaced a check of the same "
@@ -60,6 +60,11 @@ public sealed record HistoryEntry(
         string? Replaces,
         [property: Description("Its parameter sets.")] IReadOnlyList<OfSet> Sets)
     {
+        [Description("The same hash with the keys sorted, so that their order does not matter. Absent before 0.4.0.")]
+        public string? SortedInputs { get; init; }
+
+        internal bool HasNewSeeds => Sets.Any(set => set.NewSeeds.Count > 0);
+
         /// <param name="file">The scenario file.</param>
         /// <param name="planned">The runs of one scenario with the file's seeds.</param>
         /// <param name="results">Their results, and those of other scenarios.</param>
@@ -73,15 +78,27 @@ public sealed record HistoryEntry(
             ILookup<RunKey, Run> others = added.ToLookup(run => run.Key with { Seed = 0 }, run => run.Stored);
             string? window = sets.SelectMany(set => own[set.Key with { Seed = 0 }]).Select(CountedWindow.Of)
                 .FirstOrDefault(one => one is not null)?.Period;
-            return new Checked(scenario.Name, InputsOf(file, sets, window), Build.ShortOf(Build.Hash), 0, null,
+            YamlMapping written = LoneScenario.Of(file.Files.Root, scenario.NameInFile);
+            string[] planning = [window ?? "", .. sets.Select(run => Plan.BySeed(scenario, run.Set, true)(1).Asked)];
+            return new Checked(scenario.Name, InputsOf(file, written, planning), Build.ShortOf(Build.Hash), 0, null,
             [
                 .. from set in sets
                    let key = set.Key with { Seed = 0 }
                    select new OfSet(key.Set, ValuesOf(set, metric => scenario.Strata is not null ? null
                        : Centre(metric, own[key].Where(run => run.Figures.ContainsKey(metric.Name))
                            .Select(run => run.Figures[metric.Name]))), [.. others[key]]),
-            ]);
+            ])
+            {
+                SortedInputs = InputsOf(file, (YamlMapping)Sorted(written), planning),
+            };
         }
+
+        /// <summary>This check with the <see cref="Inputs"/> of the last one, if only the order of keys differs.
+        /// </summary>
+        internal Checked After(Checked? last) =>
+            last?.SortedInputs?.Equals(SortedInputs, StringComparison.Ordinal) is true
+                ? this with { Inputs = last.Inputs }
+                : this;
 
         /// <summary>What differs from another check of the scenario; null if their runs can be pooled.</summary>
         internal string? ChangeFrom(Checked other)
@@ -108,9 +125,8 @@ public sealed record HistoryEntry(
 
         /// <remarks>The text covers what a single seed does not show, such as the rate of random outages. Each set's
         /// run with seed 1, whether the file lists it or not, covers the built-in profiles and the planning.</remarks>
-        private static string InputsOf(ScenarioFile file, PlannedRun[] sets, string? window)
+        private static string InputsOf(ScenarioFile file, YamlMapping written, string[] planning)
         {
-            YamlMapping written = LoneScenario.Of(file.Files.Root, sets[0].Scenario.NameInFile);
             string text = BlockText.Of(written with
             {
                 Entries = [.. written.Entries.Where(entry => !Neutral.Contains(entry.Key.Text))],
@@ -118,12 +134,23 @@ public sealed record HistoryEntry(
             PackedFiles files = file.Files.Pack();
             return Tonight.HashOf(files with
             {
-                Root = Encoding.UTF8.GetBytes(string.Join('\n',
-                    [text, window, .. sets.Select(run => Plan.BySeed(run.Scenario, run.Set, true)(1).Asked)])),
+                Root = Encoding.UTF8.GetBytes(string.Join('\n', [text, .. planning])),
                 Included = files.Included.Where(one => text.Contains(one.Key, StringComparison.Ordinal))
                     .ToDictionary(StringComparer.Ordinal),
             });
         }
+
+        /// <remarks>The order of a sweep's factors has a meaning: it names the sets.</remarks>
+        private static YamlNode Sorted(YamlNode node) => node switch
+        {
+            YamlList list => list with { Items = [.. list.Items.Select(Sorted)] },
+            YamlMapping mapping => mapping with
+            {
+                Entries = [.. mapping.Entries.OrderBy(entry => entry.Key.Text, StringComparer.Ordinal).Select(entry =>
+                    entry.Key.Text is "sweep" ? entry : entry with { Value = Sorted(entry.Value) })],
+            },
+            _ => node,
+        };
     }
 
     /// <summary>A parameter set on one night.</summary>

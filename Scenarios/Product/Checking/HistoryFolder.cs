@@ -26,8 +26,11 @@ internal sealed partial class HistoryFolder(string folder)
 
     private readonly List<string> notes = [];
 
-    /// <summary>A line for each file that was left out.</summary>
+    /// <summary>A line for each file that was left out or replaced.</summary>
     public IReadOnlyList<string> Notes => notes;
+
+    /// <summary>Whether <see cref="Add"/> found no night at all.</summary>
+    public bool IsNew { get; private set; }
 
     /// <summary>Adds scenarios to the entry of a night. A file that cannot be read is never lost.</summary>
     /// <returns>All entries, by date.</returns>
@@ -56,17 +59,24 @@ internal sealed partial class HistoryFolder(string folder)
             }
             else
             {
-                notes.Add($"{path} {(date == night ? $"was damaged, and is now {SetAside(path)}" : "is damaged")}: its "
-                    + "runs are left out. To restore them, repeat the check with --new-seeds and --night "
-                    + Path.GetFileNameWithoutExtension(path));
+                string restore = "repeat the check with --new-seeds and --night "
+                    + Path.GetFileNameWithoutExtension(path);
+                notes.Add(date != night ? $"{path} is damaged: its runs are left out. To restore them, {restore}"
+                    : $"{path} was damaged and was set aside as {SetAside(path)}; that night was simulated again"
+                        + (scenarios.Any(one => one.HasNewSeeds) ? ", and has the new seeds of this check"
+                            : $" without new seeds. To restore those, {restore}"));
             }
         }
 
+        IsNew = all.Count + notes.Count == 0;
+        ILookup<string, HistoryEntry.Checked> earlier = all.Values.SelectMany(one => one.Scenarios)
+            .OrderBy(one => one.Order).ToLookup(one => one.Scenario, StringComparer.Ordinal);
         long order = all.Values.SelectMany(one => one.Scenarios).Select(one => one.Order).DefaultIfEmpty().Max() + 1;
         var merged = (all.GetValueOrDefault(night)?.Scenarios ?? []).ToDictionary(
             one => one.Scenario, StringComparer.Ordinal);
         foreach (HistoryEntry.Checked one in scenarios)
-            merged[one.Scenario] = one.Over(merged.GetValueOrDefault(one.Scenario)) with { Order = order };
+            merged[one.Scenario] = one.After(earlier[one.Scenario].LastOrDefault())
+                .Over(merged.GetValueOrDefault(one.Scenario)) with { Order = order };
         all[night] = new HistoryEntry(HistoryEntry.Current, night,
             [.. merged.Values.OrderBy(one => one.Scenario, StringComparer.Ordinal)]);
         if (mayWrite)

@@ -49,13 +49,13 @@ internal sealed class ScenarioHistory
 
     /// <summary>The dates in the pool that have new seeds.</summary>
     public IReadOnlyList<DateOnly> Nights =>
-        [.. pooled.Where(one => HasNewSeeds(one.Check)).Select(one => one.Night)];
+        [.. pooled.Where(one => one.Check.HasNewSeeds).Select(one => one.Night)];
 
     /// <summary>The rates of each set in the pool. Sets share their seeds, so they are never added up.</summary>
     public IReadOnlyList<PooledRate> Rates { get; }
 
     /// <summary>Whether it had new seeds on any night.</summary>
-    public bool HasPool => Array.Exists(nights, one => HasNewSeeds(one.Check));
+    public bool HasPool => Array.Exists(nights, one => one.Check.HasNewSeeds);
 
     /// <summary>Whether a chart would show more than the current runs with the file's seeds.</summary>
     public bool HasCourse => nights.Length > 1 || HasPool;
@@ -87,8 +87,6 @@ internal sealed class ScenarioHistory
             where chart.Nights.Any(night => night.Marks.Count > 0)
             select chart;
     }
-
-    private static bool HasNewSeeds(HistoryEntry.Checked check) => check.Sets.Any(set => set.NewSeeds.Count > 0);
 
     private static IEnumerable<HistoryMark> Marks(MetricDefinition metric, int place, HistoryEntry.OfSet? set)
     {

@@ -52,6 +52,12 @@ internal sealed class Tonight(
         from note in PlanNotes.Of(scenario)
         select $"{scenario.Key.Name}: note: {note}";
 
+    /// <summary>What may be misread in the file, whether or not it was accepted so.</summary>
+    public IEnumerable<string> CommaNotes =>
+        from scenario in Chosen.Select(planned => planned.Scenario).Distinct()
+        from note in scenario.CommaNotes
+        select $"{scenario.Name}: note: {note}";
+
     /// <summary>Whether this call is about a scenario of the file or of the baseline.</summary>
     public bool IsMeant(string scenario) => run.Selection.Scenario is not { } only
         || string.Equals(scenario, only, StringComparison.Ordinal)

@@ -16,6 +16,9 @@ namespace FlowSim.Scenarios.Running;
 /// <param name="Own">What was made of this file; the same folder while no other file has its name.</param>
 public sealed record ReportPlace(string Newest, string Own)
 {
+    /// <summary>The copy of the scenario file that a passing check keeps in its folder.</summary>
+    internal const string Accepted = "accepted.yaml";
+
     /// <summary>Says of which scenario file a folder is.</summary>
     private const string Made = "made.txt";
 
@@ -29,7 +32,7 @@ public sealed record ReportPlace(string Newest, string Own)
     public static ReportPlace Of(string root, string scenarioFile, Action<string> tell)
     {
         string newest = Path.Combine(root, NameOf(scenarioFile));
-        string owner = OwnerOf(root, scenarioFile);
+        string owner = KnownAs(root, scenarioFile);
         string? before = OwnerIn(newest);
         if (before is not null && !Is(before, owner))
         {
@@ -48,7 +51,8 @@ public sealed record ReportPlace(string Newest, string Own)
         }
 
         string own = Numbered(newest, owner) ?? newest;
-        foreach (string folder in new[] { newest, own }.Distinct(StringComparer.Ordinal)) Sign(folder, owner);
+        foreach (string folder in new[] { newest, own }.Distinct(StringComparer.Ordinal))
+            Sign(folder, OwnerOf(root, scenarioFile));
         return new ReportPlace(newest, own);
     }
 
@@ -56,11 +60,17 @@ public sealed record ReportPlace(string Newest, string Own)
     public static ReportPlace? Find(string root, string scenarioFile)
     {
         string newest = Path.Combine(root, NameOf(scenarioFile));
-        string owner = OwnerOf(root, scenarioFile);
+        string owner = KnownAs(root, scenarioFile);
         return (Numbered(newest, owner) ?? (OwnerIn(newest) is { } by && Is(by, owner) ? newest : null)) is { } own
             ? new ReportPlace(newest, own)
             : null;
     }
+
+    /// <summary>The folders of other files with the same name, and the full paths that those files had.</summary>
+    internal static IEnumerable<(string Folder, string Owner)> Namesakes(string root, string scenarioFile) =>
+        from place in Places(root, scenarioFile)
+        where !Is(place.Owner, OwnerOf(root, scenarioFile))
+        select (place.Folder, Path.GetFullPath(Path.Combine(root, place.Owner)));
 
     /// <summary>Puts files of the file's own folder where the newest are.</summary>
     /// <param name="part">A folder in it, <c>.</c> for the files that lie in it itself, or nothing for those beside it.
@@ -92,13 +102,39 @@ public sealed record ReportPlace(string Newest, string Own)
         string name = Path.GetFileNameWithoutExtension(scenarioFile);
         // A file called "...yaml" must not lead out of the results folder.
         if (name.Trim('.').Length == 0) name = "scenarios";
-        return name is RecordStore.Name ? $"{name}-2" : name;
+        return Is(name, RecordStore.Name) ? $"{name}-2" : name;
+    }
+
+    /// <summary>The path by which the results folder knows a file: its own, or the one that it was moved from.
+    /// </summary>
+    /// <remarks>It was moved if a file of its name is gone that had the same bytes at its last passing check.</remarks>
+    private static string KnownAs(string root, string scenarioFile)
+    {
+        string owner = OwnerOf(root, scenarioFile);
+        (string Folder, string Owner)[] places = [.. Places(root, scenarioFile)];
+        if (!File.Exists(scenarioFile) || places.Any(place => Is(place.Owner, owner))) return owner;
+        return places.LastOrDefault(place => Path.Combine(place.Folder, Accepted) is var copy && File.Exists(copy)
+            && !Path.Exists(Path.GetFullPath(Path.Combine(root, place.Owner)))
+            && File.ReadAllBytes(copy).AsSpan().SequenceEqual(File.ReadAllBytes(scenarioFile))).Owner ?? owner;
+    }
+
+    /// <summary>The folders of all files with a name, and their owners.</summary>
+    private static IEnumerable<(string Folder, string Owner)> Places(string root, string scenarioFile)
+    {
+        string newest = Path.Combine(root, NameOf(scenarioFile));
+        return from folder in Taken(newest).Prepend(newest)
+               let owner = OwnerIn(folder)
+               where owner is not null
+               select (folder, owner);
     }
 
     /// <summary>The numbered folder that a file has; null for none.</summary>
-    private static string? Numbered(string newest, string owner) => Numbers(newest)
-        .TakeWhile((folder, i) => i == 0 || File.Exists(Path.Combine(folder, Made)))
-        .FirstOrDefault(folder => OwnerIn(folder) is { } by && Is(by, owner));
+    private static string? Numbered(string newest, string owner) =>
+        Taken(newest).FirstOrDefault(folder => OwnerIn(folder) is { } by && Is(by, owner));
+
+    /// <summary>The numbered folders; the first may be free.</summary>
+    private static IEnumerable<string> Taken(string newest) =>
+        Numbers(newest).TakeWhile((folder, i) => i == 0 || File.Exists(Path.Combine(folder, Made)));
 
     /// <summary>Takes the next number for a file.</summary>
     private static string Claim(string newest, string owner) => Numbers(newest).First(folder =>
@@ -147,7 +183,7 @@ public sealed record ReportPlace(string Newest, string Own)
         Directory.Delete(from, recursive: true);
     }
 
-    private static bool Is(string a, string b) => string.Equals(a, b, StringComparison.Ordinal);
+    private static bool Is(string a, string b) => FileNames.Comparer.Equals(a, b);
 }
 
 /// <summary>The folder of one scenario's reports.</summary>
@@ -182,7 +218,7 @@ public sealed class ReportFolder(string path, string file, string scenario, bool
     public IEnumerable<string> Warnings => failed.Select(reason =>
         $"{path}: not written: {string.Join(", ", reason.Value)} ({reason.Key})");
 
-    /// <summary>Whether the disk refused a file.</summary>
+    /// <summary>Whether a file could not be written.</summary>
     public bool HasFailed { get; private set; }
 
     /// <summary>Where a file is or will be.</summary>
@@ -247,7 +283,7 @@ public sealed class ReportFolder(string path, string file, string scenario, bool
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or TypeInitializationException
             or DllNotFoundException or EntryPointNotFoundException or BadImageFormatException)
         {
-            HasFailed |= e is IOException or UnauthorizedAccessException;
+            HasFailed = true;
             string reason = InputFile.Reason(e.GetBaseException(), target, name);
             if (!failed.TryGetValue(reason, out List<string>? names)) failed.Add(reason, names = []);
             names.Add(name);
