@@ -58,11 +58,13 @@ internal sealed record ShellQuoting(IReadOnlyList<WordForm> Forms)
     ]);
 
     /// <summary>cmd.exe, which has no way to write a line break.</summary>
+    /// <remarks>A quote after a percent sign becomes part of the variable's name, and cmd leaves an unknown name alone.
+    /// </remarks>
     public static ShellQuoting Cmd { get; } = new(
     [
         Bare,
         new(null, "\"", new WordEscape(@"[\r\n]", " "), new($@"\\+(?=""|{Variable}|{End})", "$&$&"), new("\"", "\"\""),
-            new(Variable, "\"^%\"")),
+            new(Variable, "\"%\"")),
     ]);
 
     /// <summary>Git Bash, and other POSIX shells on Windows.</summary>
