@@ -18,7 +18,8 @@ public sealed record Failure(
         new("worker lost: the FlowSim build was replaced during the simulation", null, "", IsLost: true);
 
     /// <summary>The stack trace, or nothing if it was not asked for.</summary>
-    public string Trace => Environment.GetEnvironmentVariable(TraceVariable) is "1" ? Details + "\n" : "";
+    public string Trace =>
+        Environment.GetEnvironmentVariable(TraceVariable) is "1" ? Details.ReplaceLineEndings("\n") + "\n" : "";
 
     /// <summary>A violation, a mistake in FlowSim, or a lack of memory, which is neither.</summary>
     public static Failure Of(Exception failure) => failure.GetBaseException() is OutOfMemoryException

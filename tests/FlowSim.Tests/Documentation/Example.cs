@@ -25,7 +25,7 @@ public sealed partial record Example(string Page, int Line, string Kind, string?
 
     /// <summary>A command line split as a shell splits it.</summary>
     public static string[] Words(string command) =>
-        [.. Regex.Matches(command, "\"([^\"]*)\"|(\\S+)").Select(word => word.Groups[1].Value + word.Groups[2].Value)];
+        [.. Regex.Matches(command, @"([""'])(?<word>.*?)\1|(?<word>\S+)").Select(word => word.Groups["word"].Value)];
 
     private static bool IsDocumentation(string page) =>
         page is "README.md" or "ARCHITECTURE.md" || page.StartsWith("docs/", StringComparison.Ordinal);

@@ -158,6 +158,7 @@ public sealed class ExportTests
             ["export", format, tiny.Scenario, "--out", tiny.Results, "--to", target], output, error);
         Assert.That((code, output.ToString()), Is.EqualTo((ExitCode.BadInput, "")));
         Assert.That(error.ToString().TrimEnd(), Is.EqualTo(problem.Replace("TO", target, StringComparison.Ordinal)
+            .Replace("FILE --out RESULTS", $"{tiny.ScenarioWord} --out {tiny.ResultsWord}", StringComparison.Ordinal)
             .Replace("RESULTS", tiny.Results, StringComparison.Ordinal)
             .Replace("FILE", tiny.Scenario, StringComparison.Ordinal)));
     }

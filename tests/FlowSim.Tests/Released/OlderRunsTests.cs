@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Text.Json.Nodes;
+using FlowSim.Tests.Documentation;
 using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Released;
@@ -14,7 +15,7 @@ public sealed class OlderRunsTests
         using Release then = new(commit);
         string hint = then.Call("unpack", then.PathOf("nightly.zip"), "--to", then.PathOf("un")).Output.Split('\n')
             .Single(line => line.Contains("flowsim records", StringComparison.Ordinal));
-        Assert.That(then.Call(hint.Split("flowsim ")[1].Split(' ')).Code, Is.Zero);
+        Assert.That(then.Call(Example.Words(hint.Split("flowsim ")[1])).Code, Is.Zero);
         Assert.That(Names(then.PathOf($"un/results/by-{build}")), Is.EquivalentTo(
             Nights.RunsOf(then.PathOf("un/nightly.baseline")).Where(run => !run.Is(WrongRun.Broken))
                 .Select(run => $"{run.Key.Scenario},{run.Key.Set},{run.Key.Seed}")).And.Not.Empty);

@@ -165,8 +165,8 @@ public sealed class RunCommandTests
         Assert.That(lines, Has.Length.EqualTo(3));
         for (int seed = 1; seed <= 2; seed++)
         {
-            Assert.That(lines[seed - 1], Does.Match($"^{tiny.Scenario}:16:40: expectation missed: mean-view-time of "
-                + $@"set slow, seed {seed} is 0\.\d+; expected at least 7$"));
+            Assert.That(lines[seed - 1], Does.StartWith($"{tiny.Scenario}:16:40: expectation missed: ").And.Match(
+                $@"missed: mean-view-time of set slow, seed {seed} is 0\.\d+; expected at least 7$"));
         }
     }
 

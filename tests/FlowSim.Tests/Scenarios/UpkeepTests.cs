@@ -1,5 +1,6 @@
 using System.IO.Compression;
 using System.Text;
+using FlowSim.Tests.Documentation;
 
 namespace FlowSim.Tests.Scenarios;
 
@@ -99,7 +100,7 @@ public sealed class UpkeepTests
               simulate again and compare:  flowsim run {words} --fresh
 
             """).NoClip);
-        Assert.That(Call(["run", .. words.Split(' '), "--workers", "1"]).Output,
+        Assert.That(Call(["run", .. Example.Words(words), "--workers", "1"]).Output,
             Does.Contain("0 runs simulated, 4 cached"));
     }
 

@@ -29,7 +29,7 @@ public sealed class PackageTests
     [TestCaseSource(nameof(Projects))]
     public void Every_package_is_used(string project)
     {
-        string folder = Path.GetDirectoryName(project)! + "/";
+        string folder = project[..(project.LastIndexOf('/') + 1)];
         string sources = string.Concat(Repository.Files(".cs")
             .Where(path => path.StartsWith(folder, StringComparison.Ordinal)).Append(project).Select(Repository.Text));
         Assert.That(Referenced(project).Except(WithoutNamespace, StringComparer.Ordinal)
