@@ -9,7 +9,8 @@ GCSettings.LatencyMode = GCLatencyMode.Batch;
 // Also where the system's own encoding is another, and output goes to a file.
 Console.OutputEncoding = new UTF8Encoding(false);
 bool isTerminal = !Console.IsOutputRedirected && Environment.GetEnvironmentVariable("TERM") is not "dumb";
-bool hasColours = isTerminal && string.IsNullOrEmpty(Environment.GetEnvironmentVariable("NO_COLOR"));
+bool hasEscapes = isTerminal && EscapeSequences.TryEnable();
+bool hasColours = hasEscapes && string.IsNullOrEmpty(Environment.GetEnvironmentVariable("NO_COLOR"));
 return CommandLine.Run(args, hasColours ? new Coloured(Console.Out) : Console.Out, Console.Error,
     isTerminal ? Math.Max(1, Console.WindowWidth) : null,
-    new ProgressOutput(Console.Error, isTerminal && !Console.IsErrorRedirected));
+    new ProgressOutput(Console.Error, hasEscapes && !Console.IsErrorRedirected));

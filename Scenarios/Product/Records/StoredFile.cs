@@ -161,7 +161,7 @@ public static class NewFile
         {
             foreach ((string path, _) in files) RemoveLeftoversOf(path);
             for (int i = 0; i < files.Count; i++) Write(temporary[i], files[i].Write);
-            for (int i = 0; i < files.Count; i++) File.Move(temporary[i], files[i].Path, overwrite: true);
+            for (int i = 0; i < files.Count; i++) BusyFile.Replace(temporary[i], files[i].Path);
         }
         catch
         {
@@ -210,7 +210,7 @@ public static class NewFile
         try
         {
             Write(temporary, write);
-            File.Move(temporary, path, overwrite: true);
+            BusyFile.Replace(temporary, path);
         }
         catch
         {

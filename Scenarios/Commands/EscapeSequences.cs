@@ -1,0 +1,34 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Runtime.InteropServices;
+
+namespace FlowSim.Scenarios.Commands;
+
+/// <summary>The ANSI escape sequences that colour verdicts and rewrite the progress line.</summary>
+/// <remarks>Windows' own console window prints them as text, unless a program asks it not to.</remarks>
+[SuppressMessage("Interoperability", "SYSLIB1054", Justification = "Generated imports need unsafe code.")]
+internal static class EscapeSequences
+{
+    private const int StandardOutput = -11;
+    private const uint VirtualTerminalProcessing = 4;
+
+    /// <summary>Has the terminal of the standard output interpret them.</summary>
+    /// <returns>Whether it does.</returns>
+    public static bool TryEnable()
+    {
+        if (!OperatingSystem.IsWindows()) return true;
+        nint console = GetStdHandle(StandardOutput);
+        return GetConsoleMode(console, out uint mode) && SetConsoleMode(console, mode | VirtualTerminalProcessing);
+    }
+
+    [DllImport("kernel32")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.System32)]
+    private static extern nint GetStdHandle(int stream);
+
+    [DllImport("kernel32")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.System32)]
+    private static extern bool GetConsoleMode(nint console, out uint mode);
+
+    [DllImport("kernel32")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.System32)]
+    private static extern bool SetConsoleMode(nint console, uint mode);
+}
