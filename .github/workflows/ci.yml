@@ -28,3 +28,28 @@ jobs:
         with:
           global-json-file: global.json
       - run: .ci/run
+  # The README's commands, in each system's usual shell and with nothing but the SDK. One command a step, because
+  # PowerShell reports only the last one's failure.
+  readme:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, ubuntu-24.04-arm, macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-dotnet@v5
+        with:
+          global-json-file: global.json
+      - run: dotnet run -c Release --project Scenarios -- run scenarios.yaml
+      - run: dotnet test FlowSim.sln
+      - run: dotnet pack Scenarios -o packages -p:PublishAot=false
+      - run: dotnet tool install flowsim --global --add-source packages
+      - run: flowsim new compare
+        working-directory: ${{ runner.temp }}
+      - run: flowsim run compare.yaml
+        working-directory: ${{ runner.temp }}
+      - run: ${{ runner.os == 'Windows' && '.\flowsim.cmd' || './flowsim' }} --version
+      - name: The checkout is unchanged
+        run: git diff --exit-code
