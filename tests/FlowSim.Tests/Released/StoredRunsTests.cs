@@ -3,7 +3,7 @@ using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Released;
 
-/// <summary>What 0.2.0 stored opens with its names and values, however this build plans and simulates its scenarios.
+/// <summary>What a release stored opens with its names and values, however this build simulates its scenarios.
 /// </summary>
 public sealed class StoredRunsTests
 {
@@ -62,6 +62,8 @@ public sealed class StoredRunsTests
     [TestCase("59b6fc07", "protocol")]
     [TestCase("59b6fc07", "upgrade")]
     [TestCase("f6adba19", "nightly")]
+    [TestCase("a25a2a3a", "upgrade")]
+    [TestCase("a25a2a3a", "sets")]
     public void The_runs_of_a_baseline_are_recognized_by_their_inputs(string commit, string name)
     {
         using Release then = new(commit);
@@ -69,6 +71,27 @@ public sealed class StoredRunsTests
         Assert.That(Plan.Of(ScenarioFile.Load(then.PathOf($"{name}.yaml")))
                 .Select(run => (run.Key, Build.ShortOf(isThird ? run.AskedByAnyRelease.Last() : run.Asked))),
             Is.EqualTo(Nights.RunsOf(then.PathOf($"{name}.baseline")).Select(run => (run.Key, run.Asked))));
+    }
+
+    [Test]
+    public void A_history_of_030_opens_whole_and_stays_as_it_is()
+    {
+        using Release then = new(Release.Fifth);
+        string folder = then.PathOf("results/nightly/history");
+        string[] nights = [.. Directory.GetFiles(folder).Order(StringComparer.Ordinal)];
+        string[] stored = [.. nights.Select(File.ReadAllText)];
+        HistoryFolder history = new(folder);
+        HistoryEntry[] entries = [.. history.Add(new DateOnly(2027, 1, 1), []).SkipLast(1)];
+        Assert.That(history.Notes, Is.Empty);
+        Assert.That(nights.Select(File.ReadAllText), Is.EqualTo(stored).And.Exactly(2).Items);
+        foreach ((HistoryEntry entry, string text) in entries.Zip(stored))
+        {
+            new HistoryFolder(then.PathOf("copy")).Add(entry.Night, entry.Scenarios);
+            string written = File.ReadAllText(then.PathOf($"copy/{entry.Night:yyyy-MM-dd}.json"));
+            Assert.That(Kept.JsonChanges(JsonNode.Parse(text), JsonNode.Parse(written)), Is.Empty);
+        }
+
+        Assert.That(entries.Sum(entry => entry.Scenarios.Single().Sets.Sum(set => set.NewSeeds.Count)), Is.EqualTo(8));
     }
 
     [TestCase("plain")]
