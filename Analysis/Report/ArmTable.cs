@@ -17,8 +17,8 @@ internal static class ArmTable
     ];
 
     /// <param name="result">The study.</param>
-    /// <param name="hasKinds">Whether the table of cases follows, which explains the mark of lower bounds.</param>
-    public static SummaryTable Of(ScenarioResult result, bool hasKinds = false)
+    /// <param name="isExplained">Whether a table follows whose notes explain the mark of lower bounds.</param>
+    public static SummaryTable Of(ScenarioResult result, bool isExplained = false)
     {
         string main = ArmText.MainMetric(result);
         string[] others = [.. result.PrimaryMetrics.Concat(Usual.Select(one => one.Metric))
@@ -42,10 +42,14 @@ internal static class ArmTable
                 .. others.Select(metric => Marked(metric, row.Set, row.Condition)
                     + (result.PrimaryMetrics.Contains(metric, StringComparer.Ordinal)
                         ? Word(result.Find(metric, row.Set, row.Condition)?.VersusBaseline) : "")),
-            ])], rows.Any(row => Halts(result, row.Set, row.Condition)) && !hasKinds ? [Censored] : []);
+            ])], rows.Any(row => Halts(result, row.Set, row.Condition)) && !isExplained ? [Censored] : []);
 
         string Marked(string metric, string set, string condition) =>
             Cell(result, metric, set, condition) + Mark(result, metric, set, condition);
+
+        string Heading(string metric) =>
+            (Usual.FirstOrDefault(one => one.Metric.Equals(metric, StringComparison.Ordinal)).Heading
+                ?? MetricCatalogue.Named(metric).Called) + CompressionText.ClockOf(result, metric);
     }
 
     /// <summary>Whether halts make an arm's value a lower bound.</summary>
@@ -94,8 +98,4 @@ internal static class ArmTable
         contrast?.Verdict is Claim.Better or Claim.Worse or Claim.Equivalent or Claim.Incomplete
             ? $" {ContrastText.Verdict(contrast).Split(' ')[0]}"
             : "";
-
-    private static string Heading(string metric) =>
-        Usual.FirstOrDefault(one => one.Metric.Equals(metric, StringComparison.Ordinal)).Heading
-            ?? MetricCatalogue.Named(metric).Called;
 }

@@ -37,6 +37,8 @@ internal sealed class ArmText(ScenarioResult result)
         SweepText? sweep = new SweepText(result) is { HasLines: true } lines ? lines : null;
         string? verdict = sweep is null ? Verdict(decision) : sweep.Answer();
         string open = verdict is null ? Inconclusive(decision) : "";
+        IReadOnlyList<SummaryTable> cases = IsOfStrategies ? rates.Tables : [];
+        bool isExplained = cases.Any(table => table.Notes.Contains(DivergenceTable.Censored, StringComparer.Ordinal));
         return (rates with
         {
             Size = Size(divergence, Invariant($"{result.Sets.Count} {(IsOfStrategies ? "strategies" : "sets")}")
@@ -50,8 +52,7 @@ internal sealed class ArmText(ScenarioResult result)
                 .. sweep is null ? InFlowGo() : [], .. LimitText.Exclusions(result, decision.Ranking, isShort),
                 .. ExpectationText.Tally(result),
             ],
-            Tables = [.. sweep?.Tables() ?? [ArmTable.Of(result, IsOfStrategies)],
-                .. IsOfStrategies ? rates.Tables : []],
+            Tables = [.. sweep?.Tables() ?? [ArmTable.Of(result, isExplained)], .. cases],
             Drawbacks = sweep is not null ? [] :
             [
                 .. DrawbackText.Lines(result, [.. result.Drawbacks.Where(IsTold)], isShort),

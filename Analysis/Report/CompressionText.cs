@@ -1,4 +1,6 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
 using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
@@ -32,6 +34,11 @@ public static class CompressionText
     /// <summary>The mark of a figure, with a space before it; empty if it needs none.</summary>
     internal static string MarkOf(DivergenceResult result, TimedFigure figure) =>
         result.Compression?.Marked.Contains(figure) == true ? $" {Mark}" : "";
+
+    /// <summary>What follows the name of a metric that is a duration on the simulated clock; empty for others.
+    /// </summary>
+    internal static string ClockOf(ScenarioResult result, string metric) =>
+        result.TimeCompression is not null && MetricCatalogue.Named(metric).Unit is "s" ? " (simulated)" : "";
 
     /// <summary>What the marks in a table mean, and what it lacks.</summary>
     internal static IEnumerable<string> Notes(TimeCompression compression)

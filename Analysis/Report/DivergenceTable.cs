@@ -9,6 +9,9 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The tables of a divergence result, shared by the terminal, Markdown and HTML.</summary>
 public static class DivergenceTable
 {
+    internal const string Censored =
+        "Rates with * are lower bounds: a halt, or the end of the run or window, censored some cases.";
+
     /// <summary>With more arms than these, each has a row instead of a column.</summary>
     private const int MostColumns = 6;
 
@@ -97,10 +100,7 @@ public static class DivergenceTable
         if (DivergenceRows.Reasons(all, arms, namesArms: result.Arms.Count > 1).ToArray() is [_, ..] reasons)
             notes.Add($"Zero {DivergenceRows.ByConstruction}: {string.Join(' ', reasons)}");
         if (result.Compression is { } compression) notes.AddRange(CompressionText.Notes(compression));
-        if (rows.Any(row => row.Any(cell => cell.Contains('*', StringComparison.Ordinal))))
-        {
-            notes.Add("Rates with * are lower bounds: a halt, or the end of the run or window, censored some cases.");
-        }
+        if (rows.Any(row => row.Any(cell => cell.Contains('*', StringComparison.Ordinal)))) notes.Add(Censored);
 
         Role[] clean = [.. arms[0].Roles.Select(one => one.Role).Where(IsClean)];
         if (clean.Length > 0)

@@ -29,6 +29,10 @@ public static class NotStoredText
             + "the file, as it was simulated, with --file.",
         NotStored.TimeCompression => "the time compression. All times are simulated seconds; if the study was "
             + "compressed, they are not real times.",
+        NotStored.Search => "the search's recommendation. Its proposals are compared as ordinary sets.",
+        NotStored.Seeds => "which seeds the answer was for. It uses those of the scenario file; runs.csv and "
+            + "compare.csv also have runs under other seeds.",
+        NotStored.Runs => "some planned runs, which were not simulated or are damaged.",
         NotStored.DivergenceCases => "the cases behind divergence rates. Only the process starts are shown.",
         NotStored.CaseStates => "stuck nodes, and each case's image and state. A node that never worked again counts "
             + "as not diverged.",

@@ -17,21 +17,24 @@ public static class ResultText
         string[] missing = result.Runs < result.PlannedRuns && result.Divergence is null
             ? [Invariant($"{result.Runs} of {result.PlannedRuns} planned runs have a result.")]
             : [];
+        // Without the scenario file, even the times of the halts may not be real ones.
+        ILookup<bool, NotStored> leads = (result.NotStored ?? []).ToLookup(gap => gap <= NotStored.TimeCompression);
         return statement with
         {
-            Title = $"{result.Scenario}: {result.Question}",
+            Title = result.Question.Length > 0 ? $"{result.Scenario}: {result.Question}" : result.Scenario,
             Size = statement.Size.Length > 0 ? statement.Size : Size(result),
             Details = [.. statement.Details,
                 .. ResultTables.IsAboutTransactions(result) ? [ResultTables.TwoClocks] : (string[])[]],
             // Halts lead, and a divergence result words its own.
             Failures =
             [
+                .. NotStoredText.Lines(leads[true]),
                 .. ProblemText.Lines(result, problem => problem.Kind < ProblemKind.ExpectationMissed, isShort),
                 .. statement.Failures,
                 .. ProblemText.Lines(result, problem => problem.Kind >= ProblemKind.ExpectationMissed, isShort),
                 .. LimitWarnings.Lines(result, isShort),
             ],
-            Notes = [.. NotStoredText.Lines(result.NotStored ?? []), .. missing, .. statement.Notes],
+            Notes = [.. NotStoredText.Lines(leads[false]), .. missing, .. statement.Notes],
         };
     }
 
@@ -82,7 +85,7 @@ public static class ResultText
     private static string Size(ScenarioResult result) =>
         (result.Committees is { } all ? Invariant($"{all.Min(one => one.ConsensusNodes)} to ")
             + Invariant($"{all.Max(one => one.ConsensusNodes)} consensus nodes, ")
-            : Invariant($"{result.Nodes} nodes, "))
+            : result.Nodes > 0 ? Invariant($"{result.Nodes} nodes, ") : "")
         + (result.Sets.Count > 1
             ? $"{Count(result.Sets.Count, result.Kind is StudyKind.Map or StudyKind.Grid ? "cell" : "set")} x "
             : "")

@@ -32,8 +32,13 @@ internal sealed class SweepText(ScenarioResult result)
     public bool HasLines => lines.Any(line => Ends(line)?.Difference is not null);
 
     /// <summary>Whether any cell of the tables is marked as a lower bound.</summary>
-    public bool HasLowerBounds =>
-        Tables().SelectMany(table => table.Rows).Any(row => row.Skip(1).Any(cell => cell.EndsWith('*')));
+    public bool HasLowerBounds => (
+        from arm in lines.SelectMany(line => line)
+        from shown in Metrics(result)
+        from condition in result.Conditions
+        where ArmTable.IsCutShort(result, shown, arm.Set, condition)
+        select result.Find(shown, arm.Set, condition)?.Estimate)
+        .Any(mean => mean is not (null or { Statistic: Statistic.Share, High: 0 }));
 
     public string Answer()
     {
@@ -83,7 +88,8 @@ internal sealed class SweepText(ScenarioResult result)
             from shown in Metrics(result)
             from condition in result.Conditions
             let definition = MetricCatalogue.Named(shown)
-            select new SummaryTable($"{Digits.Capitalized(definition.Called)} by {Factor}"
+            select new SummaryTable(Digits.Capitalized(definition.Called) + CompressionText.ClockOf(result, shown)
+                    + $" by {Factor}"
                     + $"{Digits.Under(condition, result)} ({(definition.IsOfWindow ? "95" : "90")}% CI)",
                 ["", .. levels],
                 [.. lines.OrderBy(line => Array.FindIndex(lines, one =>

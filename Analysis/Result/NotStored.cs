@@ -9,6 +9,15 @@ public enum NotStored
     /// <summary>Whether the runs of an upgrade were compressed. Only their scenario file says so.</summary>
     TimeCompression,
 
+    /// <summary>The result of a <c>tune</c> search. Its proposals are compared as ordinary sets.</summary>
+    Search,
+
+    /// <summary>Which seeds the answer was for: there are runs under seeds that the file does not list.</summary>
+    Seeds,
+
+    /// <summary>Some planned runs, which were not simulated or whose records are damaged.</summary>
+    Runs,
+
     /// <summary>The cases that divergence rates count. Releases before 0.2.0 have none.</summary>
     DivergenceCases,
 

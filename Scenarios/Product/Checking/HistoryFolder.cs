@@ -76,7 +76,8 @@ internal sealed partial class HistoryFolder(string folder)
             one => one.Scenario, StringComparer.Ordinal);
         foreach (HistoryEntry.Checked one in scenarios)
             merged[one.Scenario] = one.After(earlier[one.Scenario].LastOrDefault())
-                .Over(merged.GetValueOrDefault(one.Scenario)) with { Order = order };
+                .Over(merged.GetValueOrDefault(one.Scenario)) with
+            { Order = order };
         all[night] = new HistoryEntry(HistoryEntry.Current, night,
             [.. merged.Values.OrderBy(one => one.Scenario, StringComparer.Ordinal)]);
         if (mayWrite)

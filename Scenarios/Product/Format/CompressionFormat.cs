@@ -9,8 +9,8 @@ namespace FlowSim.Scenarios.Format;
 internal static class CompressionFormat
 {
     public const int LargestFactor = 10_000;
+    public const string Auto = "auto";
 
-    private const string Auto = "auto";
     private const long Billion = 1_000_000_000;
 
     private static readonly ScalarShape<long> Factor = Scalars.Whole(1, LargestFactor);

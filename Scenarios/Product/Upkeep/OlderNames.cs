@@ -43,10 +43,10 @@ internal sealed class OlderNames
             AddConsistent(StoredScenarioFiles.OrNothing(() => Planned(file)) ?? []);
     }
 
-    /// <summary>The runs that have names, once under each, by set and seed.</summary>
+    /// <summary>The runs that have names, once under each, by set and seed. Two runs may have one name.</summary>
     public IReadOnlyList<Measurement> Named => [.. build.Records
         .SelectMany(Of, (record, key) => record.Measurement with { Key = key })
-        .OrderBy(run => PositionOf(run.Key)).ThenBy(run => run.Key.Seed).DistinctBy(run => run.Key)];
+        .OrderBy(run => PositionOf(run.Key)).ThenBy(run => run.Key.Seed)];
 
     private bool IsComplete => names.Count == build.Records.Count;
 
@@ -63,8 +63,14 @@ internal sealed class OlderNames
     /// <summary>The primary metrics and margins of a scenario; null if its file was not found.</summary>
     public Criteria? CriteriaOf(string scenario) => ScenarioOf(scenario)?.Criteria;
 
-    /// <summary>Whether a scenario has a rare cause, by its file or by the reports that it left.</summary>
-    public bool IsScreened(string scenario) => ScenarioOf(scenario)?.Strata is not null
+    /// <summary>Whether a scenario of this name has a search.</summary>
+    public bool IsSearch(string scenario) => files.OfOwners.SelectMany(file => file.Scenarios)
+        .Any(one => one.Tune is not null && one.Name.Equals(scenario, StringComparison.Ordinal));
+
+    /// <summary>Whether some runs have screened seeds: by their scenario's file, its reports or the seeds' form.
+    /// </summary>
+    public bool IsScreened(string scenario, IEnumerable<Measurement> runs) => ScenarioOf(scenario)?.Strata is not null
+        || runs.Any(run => run.Divergence is not null && SeedScreening.IsCandidate(run.Key.Seed))
         || Directory.EnumerateDirectories(results)
             .Any(folder => File.Exists(Path.Combine(folder, scenario, Analysis.Report.RareCauseCsv.RunsFile)));
 

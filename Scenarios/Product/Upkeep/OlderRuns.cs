@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Measures;
-using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Upkeep;
@@ -24,8 +23,7 @@ public sealed class OlderRuns(string results, TextWriter output, TextWriter erro
         OlderNames names = new(results, stored, sources);
         StoredReports reports = new(results, stored, names, output, error);
         output.Write($"{results}: {StoredReports.Count(stored.Records.Count, "cached run")} by {reports.Program}\n");
-        foreach ((Measurement[] runs, StoredScenario? scenario) in ByScenario(stored, sources, names))
-            reports.Write(runs, scenario);
+        foreach (StoredVersion version in StoredVersion.All(stored, sources, names)) reports.Write(version);
         reports.WriteRest();
         foreach (Violation broken in stored.Violations)
             output.Write($"\n{broken.Line}\n  to reproduce with that build: {broken.Replay}\n");
@@ -33,22 +31,12 @@ public sealed class OlderRuns(string results, TextWriter output, TextWriter erro
         return reports.HasFailed ? ExitCode.InputOutputFailure : ExitCode.Ok;
     }
 
-    /// <summary>The runs of a program whose names are known.</summary>
+    /// <summary>The runs of a program whose names are known: one version of each scenario.</summary>
     internal IReadOnlyList<Measurement> Named(string build, IReadOnlyList<StoredFile> files)
     {
         StoredBuild stored = new(build, files, error);
         StoredScenarioFiles sources = new(results, stored, Source);
-        return [.. ByScenario(stored, sources, new OlderNames(results, stored, sources)).SelectMany(one => one.Runs)];
+        return [.. StoredVersion.All(stored, sources, new OlderNames(results, stored, sources))
+            .Where(version => version.Number == 1).SelectMany(version => version.Runs)];
     }
-
-    /// <summary>The named runs of each scenario and its variants, with their time compression where it is known.
-    /// </summary>
-    private static IEnumerable<(Measurement[] Runs, StoredScenario? Scenario)> ByScenario(
-        StoredBuild stored, StoredScenarioFiles sources, OlderNames names) =>
-        from runs in names.Named.GroupBy(run => OtherWorlds.Parts(run.Key.Scenario).Scenario, StringComparer.Ordinal)
-            .OrderBy(runs => runs.Key, StringComparer.Ordinal)
-        let scenario = StoredScenario.Find(stored, sources, runs.Key, [.. runs.Select(run => run.Key)])
-        select (runs.Select(run => scenario?.Planned(run.Key) is { } planned
-            ? planned with { CompressionFactor = scenario.Compression?.Factor ?? 1 }
-            : run with { CompressionFactor = StoredReports.MayBeCompressed(run) ? null : 1 }).ToArray(), scenario);
 }

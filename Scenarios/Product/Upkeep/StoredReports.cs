@@ -2,6 +2,7 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Running;
 
@@ -35,17 +36,13 @@ internal sealed class StoredReports(
     /// <summary>Whether a file could not be written.</summary>
     public bool HasFailed { get; private set; }
 
-    /// <summary>Time compression came with the divergence log, in release 0.2.0.</summary>
-    public static bool MayBeCompressed(Measurement run) => run.Divergence is not null;
-
     public static string Count(int number, string what) =>
         FormattableString.Invariant($"{number:N0} {what}{(number == 1 ? "" : "s")}");
 
-    /// <summary>Reports one scenario.</summary>
-    /// <param name="runs">Its named runs, in the base case and in any variants.</param>
-    /// <param name="scenario">Its plan; null if no file has it.</param>
-    public void Write(Measurement[] runs, StoredScenario? scenario)
+    /// <summary>Reports one version of a scenario.</summary>
+    public void Write(StoredVersion version)
     {
+        (Measurement[] runs, StoredScenario? scenario, _) = version;
         ScenarioOutcome? own = scenario is { Runs: var on } && on.Runs.Count + on.Failures.Count > 0
             ? Evaluation.Of(on)
             : null;
@@ -57,10 +54,13 @@ internal sealed class StoredReports(
             : run)];
         Measurement[][] variants = [.. runs.GroupBy(run => run.Key.Scenario, StringComparer.Ordinal)
             .OrderBy(variant => variant.Key, StringComparer.Ordinal).Select(variant => variant.ToArray())];
+        if (version.Number > 1)
+            output.Write($"\nOther runs are also called {variants[0][0].Key.Scenario}, but have other inputs. Their "
+                + $"reports are in {FolderOf(variants[0][0].Key.Scenario, version.Number)}.\n");
         foreach (Measurement[] variant in variants)
-            WriteTables(variant, scenario, isShown: !variant.Any(run => evaluated.ContainsKey(run.Key)));
+            WriteTables(variant, version, isShown: !variant.Any(run => evaluated.ContainsKey(run.Key)));
         reported.UnionWith(runs.Select(run => run.Digest));
-        if (own is not null) WriteAnswer(own, scenario!, runs, evaluated);
+        if (own is not null) WriteAnswer(own, version with { Runs = runs }, evaluated);
         TellFailures();
     }
 
@@ -75,49 +75,51 @@ internal sealed class StoredReports(
         Measurement[] runs = [.. build.Records.Where(record => !names.Of(record).Any())
             .OrderBy(record => record.Id, StringComparer.Ordinal).Select(record => record.Measurement)];
         if (runs.Length == 0) return;
-        ReportFolder reports = Reports("unnamed", Origin, null, GapsOf(runs, isPlanned: false));
+        ReportFolder reports = Reports("unnamed", new StoredVersion(runs, null, 1), GapsOf(runs, isPlanned: false));
         reports.Text("runs.csv", text => CsvFormat.Write(text, Anonymous(RunsCsv.Columns, run => run), runs));
         reports.Text("views.csv", text => ViewsCsv.Write(text, runs, first => Anonymous(first, row => row.Run)));
         reports.Delete("summary.md", "compare.csv");
         output.Write($"\n{Count(runs.Length, "run")} not compared: no runs.csv, baseline file or scenario file here "
-            + "gives the scenario, set and seed (trials of a 'tune' search have none). Name their scenario file "
+            + "gives the scenario, set and seed. Trials of a 'tune' search have none; for other runs, name their file "
             + "with --file, or first write their report with the build that simulated them. "
             + $"Metrics by record id: {reports.PathOf("runs.csv")}\n");
         TellFailures();
     }
 
     /// <summary>The reports of the scenario's kind, for the sets and seeds in its file.</summary>
-    private void WriteAnswer(
-        ScenarioOutcome own, StoredScenario scenario, Measurement[] all, Dictionary<RunKey, Measurement> evaluated)
+    private void WriteAnswer(ScenarioOutcome own, StoredVersion version, Dictionary<RunKey, Measurement> evaluated)
     {
-        string name = own.Result.Scenario;
-        NotStored[] gaps = [.. GapsOf([.. all.Where(run => evaluated.ContainsKey(run.Key))], isPlanned: true)
-            .Concat(scenario.HasViolations ? [NotStored.ViolationCause] : [])
-            .Where(gap => own.Report is ReportKind.Summary || gap is not NotStored.Views).Order()];
+        (string name, StoredScenario scenario) = (own.Result.Scenario, version.Scenario!);
+        Measurement[] runs = [.. version.Runs.Where(run => run.Key.Scenario.Equals(name, StringComparison.Ordinal))];
+        bool hasOtherSeeds = !runs.All(run => evaluated.ContainsKey(run.Key));
+        (NotStored Gap, bool IsSo)[] ofAnswer =
+        [
+            (NotStored.Search, names.IsSearch(name)), (NotStored.Seeds, hasOtherSeeds),
+            (NotStored.Runs, own.Result.Runs + scenario.Violations < own.Result.PlannedRuns),
+            (NotStored.ViolationCause, scenario.Violations > 0),
+        ];
+        NotStored[] gaps = [.. GapsOf(version.Runs, isPlanned: true)
+            .Where(gap => own.Report is ReportKind.Summary || gap is not NotStored.Views)
+            .Concat(ofAnswer.Where(one => one.IsSo).Select(one => one.Gap)).Order()];
         own = WithGaps(own, gaps);
-        output.Write("\n");
+        output.Write($"\nFrom {scenario.File}:\n");
+        PlanNotes.Tell(own.On!.Runs.Select(run => run.Run), output);
         new TerminalExporter(output, columns: null).Export(own);
-        ReportFiles.Json(own, Reports(name, scenario.File, scenario.Compression, gaps));
-        ReportFolder reports = Reports(name, Origin, scenario.Compression, gaps);
+        ReportFiles.Json(own, Reports(name, version, gaps, scenario.File));
+        ReportFolder reports = Reports(name, version, gaps);
         ReportFiles.Markdown(own, reports);
         ReportFiles.Csv(own, reports);
-
-        Measurement[] runs = [.. all.Where(run => run.Key.Scenario.Equals(name, StringComparison.Ordinal))];
-        int others = runs.Count(run => !evaluated.ContainsKey(run.Key));
-        if (others == 0) return;
-        reports = FolderOf(runs, scenario);
+        if (!hasOtherSeeds) return;
         reports.Text("runs.csv", text => reports.Csv.Runs(text, runs));
         if (own.Report is ReportKind.Summary) reports.Text("views.csv", text => reports.Csv.Views(text, runs));
-        output.Write($"This answer leaves out {Count(others, "run")} that {scenario.File} does not plan, as their "
-            + $"seeds or sets differ. All runs: {reports.PathOf("runs.csv")}\n");
     }
 
     /// <summary>The metrics of one variant's runs, and their comparison by set.</summary>
-    private void WriteTables(Measurement[] runs, StoredScenario? scenario, bool isShown)
+    private void WriteTables(Measurement[] runs, StoredVersion version, bool isShown)
     {
-        string name = runs[0].Key.Scenario;
-        ReportFolder reports = FolderOf(runs, scenario);
-        if (scenario is null ? names.IsScreened(name) : scenario.Runs.Scenario.Strata is not null)
+        (string name, StoredScenario? scenario) = (runs[0].Key.Scenario, version.Scenario);
+        ReportFolder reports = Reports(name, version, GapsOf(runs, isPlanned: scenario is not null));
+        if (scenario is null ? names.IsScreened(name, runs) : scenario.Runs.Scenario.Strata is not null)
         {
             // Medians and verdicts over screened seeds would be taken for those of all upgrades.
             reports.Text("runs.csv", text => reports.Csv.Runs(text, runs));
@@ -133,25 +135,17 @@ internal sealed class StoredReports(
         if (reports.Compression is { Factor: var factor })
             table = table with
             {
-                Notes = [FormattableString.Invariant($"times are simulated, with operator time compressed {factor}-")
-                    + "fold; divergence.md has real times", .. table.Notes],
+                Title = FormattableString.Invariant($"{table.Title}. Times are simulated, with operator time ")
+                    + FormattableString.Invariant($"compressed {factor}-fold; ") + "the answer has real times",
             };
-        if (isShown)
-        {
-            output.Write("\n");
-            table.WriteText(output);
-            output.Write(Lines(NotStoredText.In(reports.NotStored, "summary.md")));
-        }
-
         ReportFiles.Markdown(outcome with { Tables = [table] }, reports);
         ReportFiles.Csv(outcome, reports);
-        if (scenario is null) ReportFiles.Json(WithGaps(outcome, reports.NotStored), reports);
-    }
-
-    private ReportFolder FolderOf(Measurement[] runs, StoredScenario? scenario)
-    {
-        bool isPlanned = runs.All(run => scenario?.Planned(run.Key) is not null);
-        return Reports(runs[0].Key.Scenario, Origin, isPlanned ? scenario!.Compression : null, GapsOf(runs, isPlanned));
+        outcome = WithGaps(outcome, reports.NotStored);
+        if (scenario is null) ReportFiles.Json(outcome, reports);
+        if (!isShown) return;
+        output.Write("\n");
+        if (scenario is null) new TerminalExporter(output, columns: null).Export(outcome);
+        output.Write($"{name}: {Count(runs.Length, "run")}. All metrics by set: {reports.PathOf("summary.md")}\n");
     }
 
     private NotStored[] GapsOf(Measurement[] runs, bool isPlanned) =>
@@ -159,7 +153,7 @@ internal sealed class StoredReports(
         .. Enum.GetValues<NotStored>().Where(gap => runs.Any(run => gap switch
         {
             NotStored.ScenarioFile => !isPlanned,
-            NotStored.TimeCompression => !isPlanned && MayBeCompressed(run),
+            NotStored.TimeCompression => !isPlanned && StoredVersion.MayBeCompressed(run),
             NotStored.DivergenceCases => run is { Upgrade: not null, Divergence: null },
             NotStored.CaseStates => run.Divergence?.Cases.Any(one => one.Group is null) == true,
             NotStored.Views => packed.Contains(run.Digest),
@@ -187,14 +181,17 @@ internal sealed class StoredReports(
         new("record", "", row => run(row).Key.Set),
     ];
 
-    private ReportFolder Reports(string scenario, string file, TimeCompression? compression, NotStored[] gaps)
+    private string FolderOf(string scenario, int version) => Path.Combine(
+        Folder, FileNames.FolderOf(scenario), version == 1 ? "" : FormattableString.Invariant($"version-{version}"));
+
+    private ReportFolder Reports(string scenario, StoredVersion version, NotStored[] gaps, string file = Origin)
     {
-        string path = Path.Combine(Folder, FileNames.FolderOf(scenario));
+        string path = FolderOf(scenario, version.Number);
         Directory.CreateDirectory(path);
         written.Add(new ReportFolder(path, file, scenario, hasFigures: false)
         {
             Program = Program,
-            Compression = compression,
+            Compression = version.Scenario?.Compression,
             NotStored = gaps,
         });
         return written[^1];

@@ -18,12 +18,11 @@ internal sealed class StoredScenario
     private readonly Scenario[] variants;
     private readonly PlannedRun[] plan;
     private readonly Dictionary<RunKey, RunRecord> records = [];
-    private readonly Dictionary<RunKey, Measurement?> unlisted = [];
     private readonly List<FinishedRun> violations = [];
 
     private StoredScenario(StoredBuild build, string file, Scenario[] variants)
     {
-        (this.build, File, this.variants) = (build, file, variants);
+        (this.build, Source, this.variants) = (build, file, variants);
         plan =
         [
             .. from scenario in variants
@@ -41,8 +40,11 @@ internal sealed class StoredScenario
         }
     }
 
-    /// <summary>The name of its scenario file.</summary>
-    public string File { get; }
+    /// <summary>The path of its scenario file.</summary>
+    public string Source { get; }
+
+    /// <summary>That file's name.</summary>
+    public string File => Path.GetFileName(Source);
 
     /// <summary>The runs of the base case, with those under its conditions and challenges.</summary>
     public OnRecord Runs => field ??= OnRecord.Of(variants[0],
@@ -50,40 +52,53 @@ internal sealed class StoredScenario
             .Contains(one.World, StringComparer.Ordinal)),
         plan, run => records.GetValueOrDefault(run.Key), violations, asked: null);
 
-    /// <summary>Whether some of its runs violated an invariant, and so have no record.</summary>
-    public bool HasViolations => violations.Count > 0;
+    /// <summary>How many of its runs violated an invariant, and so have no record.</summary>
+    public int Violations => violations.Count;
 
-    /// <summary>The scenario that plans the most stored runs of a name; null if no file plans any.</summary>
+    /// <summary>The first scenario that plans some of the runs, or a later one that plans those and more; null if none
+    /// plans any. The file that the user named is never passed over.</summary>
     /// <param name="build">What the build has stored.</param>
     /// <param name="files">The files that may have the scenario.</param>
     /// <param name="name">The scenario's name in its file.</param>
-    /// <param name="named">The stored runs of that name, in the base case and in any variants.</param>
-    public static StoredScenario? Find(
-        StoredBuild build, StoredScenarioFiles files, string name, IReadOnlyList<RunKey> named)
+    /// <param name="named">Stored runs of that name, in the base case and in any variants.</param>
+    /// <param name="taken">The files to skip, by <see cref="Source"/>.</param>
+    public static StoredScenario? Find(StoredBuild build, StoredScenarioFiles files, string name,
+        IReadOnlyList<Measurement> named, IReadOnlySet<string> taken)
     {
-        StoredScenario? best = null;
-        foreach (ScenarioFile file in files.All.Where(file => VariantsIn(file, name).Length > 0))
+        HashSet<string?> wanted = new(named.Select(run => run.Digest), StringComparer.Ordinal);
+        (StoredScenario? best, HashSet<string?> covered) = (null, new(StringComparer.Ordinal));
+        foreach (ScenarioFile file in files.All.Where(one => !taken.Contains(one.Name)))
         {
-            StoredScenario? found = StoredScenarioFiles.OrNothing(() => In(build, files, file, name, named));
-            if (found?.Count > (best?.Count ?? 0)) best = found;
-            if (best is not null && (ReferenceEquals(file, files.Given) || named.All(best.records.ContainsKey))) break;
+            if (VariantsIn(file, name).Length == 0) continue;
+            if (StoredScenarioFiles.OrNothing(() => In(build, files, file, name, named)) is not { } found) continue;
+            HashSet<string?> own = new(found.records.Values.Select(record => record.Digest).Where(wanted.Contains),
+                StringComparer.Ordinal);
+            if (!own.IsProperSupersetOf(covered)) continue;
+            (best, covered) = (found, own);
+            if (ReferenceEquals(file, files.Given) || covered.Count == wanted.Count) break;
         }
 
         return best;
     }
 
-    /// <summary>A stored run as the scenario plans it, under any seed; null if it plans no such run.</summary>
-    public Measurement? Planned(RunKey key)
+    /// <summary>Its stored runs, and those of some others that it plans under further seeds, by set and seed.</summary>
+    public Measurement[] RunsAmong(IEnumerable<Measurement> others)
     {
-        if (records.TryGetValue(key, out RunRecord? known)) return known.Measurement;
-        if (!unlisted.TryGetValue(key, out Measurement? run)) unlisted.Add(key, run = UnderOtherSeed(key));
-        return run;
+        List<string> sets = [.. variants[0].Sets.Select(set => set.Name)];
+        return
+        [
+            .. records.Values.Select(record => record.Measurement)
+                .Concat(others.Select(run => run.Key).Distinct().Where(key => !records.ContainsKey(key))
+                    .Select(UnderOtherSeed).OfType<Measurement>())
+                .OrderBy(run => sets.IndexOf(run.Key.Set)).ThenBy(run => run.Key.Seed),
+        ];
     }
+
+    /// <summary>Whether it has a parameter set.</summary>
+    public bool Has(string set) => variants[0].Sets.Any(one => one.Name.Equals(set, StringComparison.Ordinal));
 
     /// <summary>The time compression of all its variants; null for none.</summary>
     public TimeCompression? Compression => variants[0].Compression;
-
-    private int Count => records.Count + violations.Count;
 
     private Measurement? UnderOtherSeed(RunKey key) =>
         Array.Find(variants, one => one.Name.Equals(key.Scenario, StringComparison.Ordinal)) is { } scenario
@@ -94,19 +109,19 @@ internal sealed class StoredScenario
             : null;
 
     private static StoredScenario In(
-        StoredBuild build, StoredScenarioFiles files, ScenarioFile file, string name, IReadOnlyList<RunKey> named)
+        StoredBuild build, StoredScenarioFiles files, ScenarioFile file, string name, IReadOnlyList<Measurement> named)
     {
         // 'sensitivity' and 'robustness' simulate variants that the file does not list.
-        string[] others = [.. named.Select(key => key.Scenario)
+        string[] others = [.. named.Select(run => run.Key.Scenario)
             .Except(file.Scenarios.Select(one => one.Name), StringComparer.Ordinal)];
         if (others.Length > 0) file = files.With(file, others) ?? file;
         RunLimits.RefusePlan(file);
         Scenario[] variants = VariantsIn(file, name);
         // With --seed, all runs may have seeds that the file does not list.
-        ulong[] seeds = [.. named.Select(key => key.Seed).Distinct().Order()];
+        ulong[] seeds = [.. named.Select(run => run.Key.Seed).Distinct().Order()];
         if (variants[0].Strata is null && seeds.Length > 0 && !seeds.Intersect(variants[0].Seeds).Any())
             variants = [.. variants.Select(one => one with { Seeds = seeds })];
-        return new StoredScenario(build, Path.GetFileName(file.Name), variants);
+        return new StoredScenario(build, file.Name, variants);
     }
 
     /// <remarks>The base case comes first.</remarks>

@@ -36,6 +36,10 @@ internal sealed class StoredScenarioFiles
     /// <summary>The files that can be read, the likeliest first. Each is read when it is first needed.</summary>
     public IEnumerable<ScenarioFile> All => files.Select(file => file.Value).Prepend(Given).OfType<ScenarioFile>();
 
+    /// <summary>The first of them: those of <see cref="Owners"/>.</summary>
+    public IEnumerable<ScenarioFile> OfOwners => files.Take(Owners.Count - (Given is null ? 0 : 1))
+        .Select(file => file.Value).Prepend(Given).OfType<ScenarioFile>();
+
     /// <summary>A file with further variants of its scenarios; null if it has no such variants.</summary>
     public ScenarioFile? With(ScenarioFile file, IReadOnlyList<string> others) =>
         OrNothing(() => Read(file.Files, others));
@@ -57,22 +61,23 @@ internal sealed class StoredScenarioFiles
     private ScenarioFile Read(Closure closure, IReadOnlyList<string> others) =>
         isOfRelease020 ? ScenarioFile.OfRelease020(closure, others) : ScenarioFile.Of(closure, others: others);
 
-    /// <summary>The files whose reports are in the folder, and that of the bundle which the folder came with.</summary>
+    /// <summary>The file of the bundle which the folder came with, and the files whose reports are in the folder.
+    /// </summary>
     private static IEnumerable<string> OwnerPaths(string results)
     {
         string whole = Path.TrimEndingDirectorySeparator(Path.GetFullPath(results));
-        foreach (string made in Directory.EnumerateDirectories(whole).Order(StringComparer.Ordinal)
-            .Select(folder => Path.Combine(folder, "made.txt")).Where(File.Exists))
-        {
-            if (File.ReadLines(made).FirstOrDefault() is { Length: > 0 } owner) yield return Path.Combine(whole, owner);
-        }
-
         for (string? top = Path.GetDirectoryName(whole); top is not null; top = Path.GetDirectoryName(top))
         {
             string path = Path.Combine(top, Bundle.Name);
             if (File.Exists(path) && Bundle.Read(File.ReadAllText(path)) is { } bundle
                 && Path.GetFullPath(bundle.Results, top).Equals(whole, StringComparison.Ordinal))
                 yield return Path.Combine(top, bundle.Scenario);
+        }
+
+        foreach (string made in Directory.EnumerateDirectories(whole).Order(StringComparer.Ordinal)
+            .Select(folder => Path.Combine(folder, "made.txt")).Where(File.Exists))
+        {
+            if (File.ReadLines(made).FirstOrDefault() is { Length: > 0 } owner) yield return Path.Combine(whole, owner);
         }
     }
 

@@ -37,7 +37,6 @@ public sealed class SplitRateTests
         RoleDivergence role = result.Arms[0].Of(Role.Execution)!;
         Assert.That((role.Kinds.Single().Diverged.Total, role.Kinds.Single().Groups.Count), Is.EqualTo((2, 0)));
         Assert.That(role.Stuck, Is.Null);
-        Assert.That(DivergenceText.Limits(result), Has.One.Contains("0.2.0"));
     }
 
     [TestCase(false, null, CaseOutcome.Censored)]

@@ -77,7 +77,8 @@ public sealed class StoredStudyTests
         Assert.That(File.Exists(Path.Combine(now, "divergence.csv")), Is.False);
         foreach (string table in Directory.GetFiles(now, "*.csv").Select(path => Path.GetFileName(path)))
             Assert.That(Column(now, table, "time-compression"), Is.All.EqualTo("144"), table);
-        Assert.That(File.ReadAllText(Path.Combine(now, "summary.md")), Does.Contain("compressed 144-fold"));
+        Assert.That(File.ReadLines(Path.Combine(now, "summary.md")).Take(3), Has.Some.Contains("compressed 144-fold"));
+        Assert.That(File.ReadAllText(Path.Combine(now, "divergence.md")), Does.Contain("paused (simulated)"));
         Assert.That(Column(now, "divergence-cases.csv", "run-end [s]")
             .Max(time => double.Parse(time, CultureInfo.InvariantCulture)), Is.GreaterThan(86_400));
     }
@@ -135,6 +136,20 @@ public sealed class StoredStudyTests
     }
 
     [Test]
+    public void The_terminal_has_the_notes_of_the_plan_and_explains_lower_bounds()
+    {
+        using Release then = new(Release.Fifth);
+        then.Call("unpack", then.PathOf("compressed.zip"), "--to", then.PathOf("un"));
+        string[] records = ["records", "--out", then.PathOf("un/results"), "--program", Build030];
+        Assert.That(then.Call(records).Output, Does.Contain("From compressed.yaml:")
+            .And.Contain("note: 'time-compression: 720' may bias").And.Contain("with * are lower bounds"));
+        File.Delete(then.PathOf("un/compressed.yaml"));
+        string[] lines = then.Call(records).Output.Split('\n');
+        Assert.That(lines, Has.Length.LessThan(25).And.Some.StartsWith("Not stored: the time compression")
+            .And.Some.Contains("sealing"));
+    }
+
+    [Test]
     public void A_halt_is_reported_without_the_scenario_file()
     {
         using Tiny tiny = new(Tiny.Text + """
@@ -158,8 +173,60 @@ public sealed class StoredStudyTests
         string original = Scenario(tiny.Derived).ToJsonString();
         tiny.Run("--seed", "9");
         string now = OfThisBuild(tiny);
-        Assert.That(Scenario(now).ToJsonString(), Is.EqualTo(original));
+        Assert.That(Kept.JsonChanges(JsonNode.Parse(original), Scenario(now)), Is.Empty);
+        Assert.That(GapsIn(now, ""), Is.EqualTo(["seeds"]));
         Assert.That(Column(now, "runs.csv", "seed"), Is.EqualTo(["1", "2", "9", "1", "2", "9"]));
+    }
+
+    [Test]
+    public void Two_files_with_one_scenario_name_are_not_pooled()
+    {
+        using Tiny tiny = new();
+        tiny.Run();
+        string other = tiny.PathOf("t.yaml");
+        File.WriteAllText(other, Tiny.Text.Replace("800ms", "900ms", StringComparison.Ordinal)
+            .Replace("1..2", "1..3", StringComparison.Ordinal));
+        CommandLine.Run(["run", other, "--out", tiny.Results, "--workers", "1"], TextWriter.Null, TextWriter.Null);
+        string now = OfThisBuild(tiny);
+        Assert.That(Column(now, "runs.csv", "digest"), Is.EqualTo(Column(tiny.Derived, "runs.csv", "digest")));
+        Assert.That(Column(Path.Combine(now, "version-2"), "runs.csv", "digest"),
+            Is.EqualTo(Column(tiny.PathOf("results/t/tiny"), "runs.csv", "digest")).And.Length.EqualTo(6));
+        Assert.That(GapsIn(now, "").Concat(GapsIn(now, "version-2")), Is.Empty);
+    }
+
+    [TestCase("name: slow", "name: slow\n        max-timeout: 9s", "base slow", "scenario-file")]
+    [TestCase("name: base", "name: today", "today slow", "")]
+    public void An_edited_set_keeps_its_comparison(string old, string edited, string sets, string gaps)
+    {
+        using Tiny tiny = new();
+        tiny.Run();
+        Edit(tiny.Scenario, old, edited);
+        string now = OfThisBuild(tiny);
+        Assert.That(Scenario(now)["sets"]!.AsArray().Select(set => set!.ToString()), Is.EqualTo(sets.Split(' ')));
+        Assert.That(Column(now, "runs.csv", "set").Distinct(StringComparer.Ordinal), Is.EqualTo(sets.Split(' ')));
+        Assert.That(string.Join(' ', GapsIn(now, "")), Is.EqualTo(gaps));
+    }
+
+    [Test]
+    public void A_stored_search_says_that_its_recommendation_is_missing()
+    {
+        using Release then = new(Release.Fourth);
+        Assert.That(GapsIn(Unpacked(then, "search", Build020), "search"), Is.EqualTo(["search"]));
+    }
+
+    [Test]
+    public void Screened_runs_say_if_one_is_missing_and_are_never_taken_for_a_sample()
+    {
+        using Release then = new(Release.Fifth);
+        then.Call("unpack", then.PathOf("rare.zip"), "--to", then.PathOf("un"));
+        File.Delete(Directory.GetFiles(then.PathOf("un/results/records"), "*.json", SearchOption.AllDirectories)
+            .Min(StringComparer.Ordinal)!);
+        string folder = Opened(then, "un/results", Build030), now = Path.Combine(folder, "rare");
+        Assert.That(Column(now, "rare-cause.csv", "not-stored"), Is.Not.Empty.And.All.EqualTo("runs"));
+        Directory.Delete(folder, recursive: true);
+        File.Delete(then.PathOf("un/rare.yaml"));
+        Opened(then, "un/results", Build030);
+        Assert.That(Directory.GetFiles(now).Select(Path.GetFileName), Is.EqualTo(["runs.csv"]));
     }
 
     [Test]

@@ -43,6 +43,14 @@ public sealed class AdviceTests
         Is.EqualTo(SomeStudy.Runs("strategies: [hcu]").Single().Id));
 
     [Test]
+    public void Orderings_accept_the_default_time_compression() => Assert.That(Written.Load("""
+        format: 2
+        scenarios:
+          - { name: s, question: q, profile: mainnet-2026, seeds: [1],
+              upgrade-study: { strategies: [hcu], orderings: all, time-compression: auto } }
+        """).Scenarios.Single().OrderingArms, Has.Count.EqualTo(1));
+
+    [Test]
     public void None_in_a_set_overrides_the_scenario()
     {
         ParameterSet[] sets = [.. Written.Load("""

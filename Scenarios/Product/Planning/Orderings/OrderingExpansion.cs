@@ -100,7 +100,7 @@ internal static class OrderingExpansion
     private static void RefuseOthers(YamlNode? section, string[] allowed)
     {
         if ((section as YamlMapping)?.Entries.FirstOrDefault(entry => !entry.Value.SaysNothing
-            && entry.Value is not YamlScalar { Text: Field.None }
+            && entry.Value is not YamlScalar { Text: Field.None or CompressionFormat.Auto }
             && !allowed.Any(key => Nearest.IsSame(key, entry.Key.Text))) is { Key: var other })
             throw other.At.Error("'orderings' simulates fixed events on a fixed network, with all chunks affected and "
                 + $"no bug, so '{other.Text}' does not apply; remove it, or edit the output of 'flowsim plan FILE "

@@ -27,6 +27,9 @@ internal static class SeedScreening
 
     private const double MostProbability = 0.99;
 
+    /// <summary>Whether a seed looks like a later candidate of a written seed below a million.</summary>
+    public static bool IsCandidate(ulong seed) => seed >= Stride && seed % Stride < 1_000_000;
+
     /// <summary>The scenario with screened seeds; the same scenario without a cause.</summary>
     /// <param name="scenario">An expanded study.</param>
     /// <param name="cause">Its rare cause; null for none.</param>

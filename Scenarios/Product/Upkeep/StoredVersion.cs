@@ -1,0 +1,51 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Scenarios.Planning;
+
+namespace FlowSim.Scenarios.Upkeep;
+
+/// <summary>The stored runs of one version of a scenario, in the base case and in its variants. Two files, or two
+/// states of one file, can use the same name, and their runs must not be compared as one sample.</summary>
+/// <param name="Runs">The runs, with their time compression where it is known.</param>
+/// <param name="Scenario">The scenario that plans all of them; null if no file does.</param>
+/// <param name="Number">1 for the version that is most likely meant, then 2 and so on.</param>
+internal sealed record StoredVersion(Measurement[] Runs, StoredScenario? Scenario, int Number)
+{
+    /// <summary>The versions of every scenario that has named runs.</summary>
+    public static IEnumerable<StoredVersion> All(StoredBuild build, StoredScenarioFiles files, OlderNames names) =>
+        names.Named.GroupBy(run => OtherWorlds.Parts(run.Key.Scenario).Scenario, StringComparer.Ordinal)
+            .OrderBy(runs => runs.Key, StringComparer.Ordinal)
+            .SelectMany(runs => Of(build, files, runs.Key, [.. runs]));
+
+    /// <summary>Time compression came with the divergence log, in release 0.2.0.</summary>
+    public static bool MayBeCompressed(Measurement run) => run.Divergence is not null;
+
+    private static List<StoredVersion> Of(
+        StoredBuild build, StoredScenarioFiles files, string name, Measurement[] named)
+    {
+        List<StoredVersion> versions = [];
+        Measurement[] left = named;
+        HashSet<string> taken = new(StringComparer.Ordinal);
+        while (left.Length > 0 && StoredScenario.Find(build, files, name, left, taken) is { } scenario)
+        {
+            Measurement[] own = scenario.RunsAmong(left);
+            versions.Add(new StoredVersion(
+                [.. own.Select(run => run with { CompressionFactor = scenario.Compression?.Factor ?? 1 })],
+                scenario, versions.Count + 1));
+            taken.Add(scenario.Source);
+            // A renamed set keeps its runs. Two sets can have one digest, so it does not stand for an edited set.
+            ILookup<string?, RunKey> used = own.ToLookup(run => run.Digest, run => run.Key, StringComparer.Ordinal);
+            left = [.. left.Where(run => !used[run.Digest].Any(key => key == run.Key || !scenario.Has(run.Key.Set)))];
+        }
+
+        if (left.Length == 0) return versions;
+        // A set of a plain comparison was edited or removed after its runs. They still compare with the other sets.
+        if (versions is [{ Scenario.Runs.Scenario.Map: null } only] && named.All(run => run.Upgrade is null)
+            && !left.Select(run => run.Key.Set).Intersect(only.Runs.Select(run => run.Key.Set), StringComparer.Ordinal)
+                .Any())
+            (versions, left) = ([], named);
+        versions.Add(new StoredVersion([.. left.DistinctBy(run => run.Key)
+            .Select(run => run with { CompressionFactor = MayBeCompressed(run) ? null : 1 })],
+            null, versions.Count + 1));
+        return versions;
+    }
+}
