@@ -69,6 +69,9 @@ public sealed record DivergenceArm
     /// <summary>Its scenario in commands and CSV files, with the condition if it has one.</summary>
     public required string Scenario { get; init; }
 
+    /// <summary>That condition; null for the base case.</summary>
+    internal string? Condition => Scenario.Split('@', 2) is [_, var name] ? name : null;
+
     /// <summary>Its set there.</summary>
     public required string Set { get; init; }
 
@@ -137,8 +140,8 @@ public sealed record DivergenceArm
     /// <summary>Planned operator actions that were not carried out, over all runs.</summary>
     public required int SkippedActions { get; init; }
 
-    /// <summary>The first run with such an action; null for none.</summary>
-    internal RunKey? RunWithSkippedAction { get; init; }
+    /// <summary>The runs with such an action.</summary>
+    internal IReadOnlyList<RunKey> RunsWithSkippedAction { get; init; } = [];
 
     /// <summary>What the release cost; null unless an image has costs of its own and the window outlasts its rollout.
     /// </summary>
@@ -150,12 +153,13 @@ public sealed record DivergenceArm
     /// <summary>Whether those nodes could change a conclusion: they are the only ones that diverged, or they would
     /// raise a role's rate by more than the equivalence margin. Where an old image never stops, any window misses some.
     /// </summary>
-    internal bool WindowMisleads => OutsideWindow.CountBy(role => role).Any(role => RunsWithDivergence.Events == 0
-        || role.Value > WindowMetrics.ShareMargin * Of(role.Key)!.Nodes.Total);
+    internal bool WindowMisleads => OutsideWindow.CountBy(one => one.Case.Role).Any(role =>
+        RunsWithDivergence.Events == 0 || role.Value > WindowMetrics.ShareMargin * Of(role.Key)!.Nodes.Total);
 
-    private IEnumerable<Role> OutsideWindow => Cases.Where(one => one.Case.Divergence is not null)
+    /// <summary>A case of each of those nodes.</summary>
+    internal IEnumerable<WindowedCase> OutsideWindow => Cases.Where(one => one.Case.Divergence is not null)
         .GroupBy(one => (one.Run, one.Case.Node)).Where(node => !node.Any(one => one.DivergedInWindow))
-        .Select(node => node.First().Case.Role);
+        .Select(node => node.First());
 
     /// <summary>Nodes that were stuck at the end of a run, also if that began after the window, over all runs.
     /// </summary>
@@ -170,6 +174,8 @@ public sealed record DivergenceArm
         Measurement[] runs = [.. arm.Runs.Where(run => run.ForkedSince is null)];
         WindowedCase[][] cases = [.. runs.Select(run => WindowedCase.Of(run, window)
             .Where(one => one.Case.Kind != CaseKind.FirstStart || needFirstStarts.Contains(one.Case.Role)).ToArray())];
+        bool[] halted = [.. runs.Select(run => RunHalt.Of(run, window) is { IsInWindow: true })];
+        IReadOnlyList<RunSpec> plans = runs.All(WindowValues.TookEffect) ? arm.Plans : [];
         return new DivergenceArm
         {
             Name = arm.Name,
@@ -180,13 +186,13 @@ public sealed record DivergenceArm
             ForkedRuns = arm.Runs.Count - runs.Length,
             Drawback = arm.Drawback,
             Cases = [.. cases.SelectMany(run => run)],
-            Roles = [.. roles.Select(role => RoleDivergence.Of(role.Role, role.Nodes, cases, window, arm.Plans))],
-            RunsWithDivergence = Frequency.OfRuns(cases.Select(run => run.Any(one => one.DivergedInWindow))),
+            Roles = [.. roles.Select(role => RoleDivergence.Of(role.Role, role.Nodes, cases, halted, window, plans))],
+            RunsWithDivergence = Frequency.OfRuns(cases.Select(run => run.Any(one => one.DivergedInWindow)), halted),
             Halts = [.. runs.Select(run => RunHalt.Of(run, window)).OfType<RunHalt>()],
-            RunsHalted = Frequency.OfRuns(runs.Select(run => RunHalt.Of(run, window) is { IsInWindow: true })),
-            RunsInFallback = Frequency.OfRuns(runs.Select(run => run.Divergence!.FallbackAt <= window.Until)),
+            RunsHalted = Frequency.OfRuns(halted),
+            RunsInFallback = Frequency.OfRuns(runs.Select(run => run.Divergence!.FallbackAt <= window.Until), halted),
             LateFallbacks = runs.Count(run => run.Divergence!.FallbackAt > window.Until),
-            RunsWithWrongSeal = Frequency.OfRuns(runs.Select(run => window.HasIncorrectSeal(run.Divergence!))),
+            RunsWithWrongSeal = Frequency.OfRuns(runs.Select(run => window.HasIncorrectSeal(run.Divergence!)), halted),
             LateWrongSeals = runs.Count(run =>
                 run.Divergence!.WrongSealAt is not null && !window.HasIncorrectSeal(run.Divergence)),
             UnplannedChanges = [.. runs.Select(run => run.Divergence!.Heights?.UnplannedChange).OfType<ulong>()
@@ -205,7 +211,8 @@ public sealed record DivergenceArm
                 .GroupBy(layer => layer.Name, StringComparer.Ordinal)
                 .Select(layer => LayerStalls.Of(layer.Key, layer, window))],
             SkippedActions = (int)runs.Sum(run => run[Metrics.SkippedActions.Count.Name] ?? 0),
-            RunWithSkippedAction = runs.FirstOrDefault(run => run[Metrics.SkippedActions.Count.Name] > 0)?.Key,
+            RunsWithSkippedAction =
+                [.. runs.Where(run => run[Metrics.SkippedActions.Count.Name] > 0).Select(run => run.Key)],
         };
     }
 }
@@ -216,10 +223,19 @@ public sealed record DivergenceArm
 /// <param name="Rate">Their ratio with its 95% confidence interval, clustered by run; null if the total is 0.</param>
 public sealed record Frequency(int Events, int Total, Estimate? Rate)
 {
-    internal static Frequency Of(IReadOnlyList<(int Events, int Cases)> runs) =>
-        new(runs.Sum(run => run.Events), runs.Sum(run => run.Cases), ClusteredRate.Of(runs));
+    /// <summary>Nodes or runs without an event whose run halted. With any, the rate is a lower bound.</summary>
+    internal int Censored { get; private init; }
 
-    internal static Frequency OfRuns(IEnumerable<bool> runs) => Of([.. runs.Select(isSo => (isSo ? 1 : 0, 1))]);
+    /// <param name="runs">Events and cases of each run.</param>
+    /// <param name="halted">Which of the runs a halt cut short; null for none.</param>
+    internal static Frequency Of(IReadOnlyList<(int Events, int Cases)> runs, bool[]? halted = null) =>
+        new(runs.Sum(run => run.Events), runs.Sum(run => run.Cases), ClusteredRate.Of(runs))
+        {
+            Censored = runs.Where((_, i) => halted?[i] is true).Sum(run => run.Cases - run.Events),
+        };
+
+    internal static Frequency OfRuns(IEnumerable<bool> runs, bool[]? halted = null) =>
+        Of([.. runs.Select(isSo => (isSo ? 1 : 0, 1))], halted);
 }
 
 /// <summary>How often the nodes of one role diverged.</summary>
@@ -244,22 +260,25 @@ public sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Expose
     public KindRate? Of(CaseKind kind) => Kinds.FirstOrDefault(one => one.Kind == kind);
 
     internal static RoleDivergence Of(
-        Role role, int nodes, WindowedCase[][] all, DivergenceWindow window, IReadOnlyList<RunSpec> plans)
+        Role role, int nodes, WindowedCase[][] all, bool[] halted, DivergenceWindow window,
+        IReadOnlyList<RunSpec> plans)
     {
         WindowedCase[][] runs = [.. all.Select(run => run.Where(one => one.Case.Role == role).ToArray())];
         WindowedCase[] cases = [.. runs.SelectMany(run => run)];
-        return new RoleDivergence(role, NodesWith(one => one.DivergedInWindow),
+        StructuralZero? reason = KindRate.Confirmed(StructuralZeros.Of(plans, role, null, null), cases);
+        bool[]? cut = reason is null ? halted : null;
+        return new RoleDivergence(role, NodesWith(one => one.DivergedInWindow, cut),
             NodesWith(one => one.Case.Exposure is { } time
-                && (one.DivergedInWindow || (time.From <= window.Until && !(time.Until < window.From)))),
+                && (one.DivergedInWindow || (time.From <= window.Until && !(time.Until < window.From))), cut),
             [.. Enum.GetValues<CaseKind>().Select(kind => KindRate.Of(role, kind, cases, plans))
                 .Where(rate => rate.HasCases)],
             [.. cases.Where(one => one.DivergedInWindow).Select(one => one.TimeToDetection!.Value)])
         {
-            Stuck = cases.All(one => one.Case.Group is not null) ? NodesWith(one => one.StuckInWindow) : null,
-            ByConstruction = KindRate.Confirmed(StructuralZeros.Of(plans, role, null, null), cases),
+            Stuck = cases.All(one => one.Case.Group is not null) ? NodesWith(one => one.StuckInWindow, halted) : null,
+            ByConstruction = reason,
         };
 
-        Frequency NodesWith(Func<WindowedCase, bool> isSo) => Frequency.Of([.. runs.Select(run =>
-            (run.Where(isSo).DistinctBy(one => one.Case.Node, StringComparer.Ordinal).Count(), nodes))]);
+        Frequency NodesWith(Func<WindowedCase, bool> isSo, bool[]? censored) => Frequency.Of([.. runs.Select(run =>
+            (run.Where(isSo).DistinctBy(one => one.Case.Node, StringComparer.Ordinal).Count(), nodes))], censored);
     }
 }

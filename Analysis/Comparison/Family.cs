@@ -51,13 +51,21 @@ public sealed class Family
     public (Claim Claim, int? SeedsNeeded) Verdict(Differences pairs, Criterion criterion)
     {
         (double p, double evidence, double? margin) = (AdjustedP(pairs), EvidenceFor(pairs), pairs.Margin);
-        Claim claim = pairs.IsOfWindow ? Judgement.OfMean(pairs.Sample!, pairs.Typical!, p, margin ?? 0)
+        Claim claim = pairs.IsOfWindow ? Judgement.OfMean(pairs.Tested!, pairs.Typical!, p, margin ?? 0)
             : Judgement.Of(pairs.Sample!, pairs.Typical!.Value, p, margin, criterion.IsHigherGood);
-        return (claim, claim != Claim.Undecided ? null
-            : pairs.IsOfWindow ? BoundedMean.SeedsFor(pairs.Sample!, pairs.Typical!, margin ?? 0,
-                double.IsFinite(evidence) ? evidence : LeastEvidence)
-            : SeedsNeeded.Of(pairs.Sample!, margin, evidence));
+        if (claim is not Claim.Undecided) return (claim, null);
+        if (pairs.IsCensoredForGood) return (Claim.Incomplete, null);
+        return (claim, !pairs.IsOfWindow ? SeedsNeeded.Of(pairs.Sample!, margin, evidence)
+            : pairs.Typical!.Span is ( <= 0, >= 0) ? null
+            : BoundedMean.SeedsFor(pairs.Tested!, pairs.Typical, margin ?? 0, FiniteEvidenceFor(pairs)));
     }
+
+    /// <summary>Which set is ahead if the values that halts cut short are at their worst in both.</summary>
+    internal WorstCaseLead LeadAtWorst(Differences pairs) => pairs.AtWorst is { IsBeyondMargin: true } worst
+        ? new WorstCaseLead(-Math.Sign(worst.Typical!.Value), worst.P * FiniteEvidenceFor(pairs) <= 1)
+        : default;
+
+    private double FiniteEvidenceFor(Differences pairs) => IsTested(pairs) ? EvidenceFor(pairs) : LeastEvidence;
 
     /// <summary>The few window metrics are the price of an upgrade, so they outweigh the many metrics of its runs.
     /// </summary>
@@ -67,9 +75,16 @@ public sealed class Family
 
     /// <remarks>A window metric in which fewer than five pairs differ is not tested, and takes no share of the error
     /// rate, as in Tarone's method (1990).</remarks>
-    private static bool IsTested(Differences differences) => differences.Sample is { HasError: true } sample
+    private static bool IsTested(Differences differences) => differences.Tested is { HasError: true } sample
         && !(differences.IsOfWindow && sample.Above + sample.Below < 5);
 
     private static Differences[] Distinct(IEnumerable<IReadOnlyList<Differences>> differences) =>
         [.. differences.SelectMany(sets => sets).Where(IsTested).DistinctBy(one => one.Course, StringComparer.Ordinal)];
 }
+
+/// <summary>How a set compares with another in a window metric, with all censored values at their worst.</summary>
+/// <param name="Sign">1 if the whole confidence interval favours it beyond the margin, -1 if it favours the other set,
+/// and otherwise 0.</param>
+/// <param name="IsSignificant">Whether the sequential test confirms that, at the pair's share of the error rate.
+/// </param>
+internal readonly record struct WorstCaseLead(int Sign, bool IsSignificant);

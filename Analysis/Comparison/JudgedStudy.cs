@@ -62,6 +62,8 @@ public sealed record Judged(SetFigure Figure, Estimate? Difference, PairedSample
     /// <summary>Whether the two sets have committees of different sizes, so that there is no difference to test.
     /// </summary>
     internal bool IsUnpaired { get; init; }
+
+    internal WorstCaseLead AtWorst { get; init; }
 }
 
 /// <summary>The sets of a scenario in another world.</summary>
@@ -226,7 +228,8 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
            where set.Claim is Claim.Undecided || set.IsOfMost
                || (set.Claim is Claim.Identical && Study.Seeds < SequentialTest.FewestForMean
                    && !(set.IsOfWindow && !set.Difference!.HasSpread))
-           where !(metric.Metric == WindowMetrics.Halted && Decisive > 1 && IsRare(set.Sample!))
+           where !(metric.Metric == WindowMetrics.Halted && Decisive > 1
+               && IsRare(set.Sample!.Above + set.Sample.Below, set.Sample.N))
            select set,
     ];
 
@@ -236,7 +239,8 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
         Criterion criterion = Metrics[0].Criterion;
         int leader = Enumerable.Range(0, Groups.Length).MinBy(set =>
             FigureOf(Metrics[0], Groups[set].Name)?.Estimate is { } estimate
-                ? (criterion.IsHigherGood is true ? -1 : 1) * criterion.Compared(estimate.Value).Value
+                ? (criterion.IsHigherGood is true ? -1 : 1)
+                    * criterion.Compared(estimate.Span?.Most ?? estimate.Value).Value
                 : double.MaxValue);
         return from set in Enumerable.Range(1, Groups.Length - 1)
                where leader > 0 && set != leader
@@ -244,7 +248,7 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
     }
 
     /// <summary>Whether at most two pairs differ, or at most 10% of them.</summary>
-    private static bool IsRare(PairedSample halts) => halts.Above + halts.Below <= Math.Max(2, halts.N / 10);
+    internal static bool IsRare(int differing, int pairs) => differing <= Math.Max(2, pairs / 10);
 
     /// <summary>Whether no number of seeds would decide, as some runs did not finish or measure it.</summary>
     public bool IsHopeless => Decisions.Any(set => set.Claim is Claim.Incomplete or Claim.NotMeasured);
@@ -308,6 +312,7 @@ public sealed partial record JudgedStudy(Study Study, IReadOnlyList<JudgedMetric
             {
                 MeanBeside = pairs.Typical is { } typical ? SetFigure.Beside(typical, pairs.Sample!, margin) : null,
                 IsOfWindow = pairs.IsOfWindow,
+                AtWorst = family.LeadAtWorst(pairs),
                 IsUnpaired = !criteria.ArePaired(set.Set, against.Set),
             };
         }

@@ -60,4 +60,8 @@ public sealed record MapCell(
 /// <param name="Cells">All pairs: by level of the second factor, then of the first.</param>
 public sealed record MapStudy(
     string Scenario, string XName, string YName, IReadOnlyList<string> Xs, IReadOnlyList<string> Ys,
-    Limit Outcome, IReadOnlyList<MapCell> Cells);
+    Limit Outcome, IReadOnlyList<MapCell> Cells)
+{
+    /// <summary>The names of the factors without their units.</summary>
+    public (string X, string Y) Factors { get; init; } = (XName, YName);
+}

@@ -30,6 +30,13 @@ public sealed record SetFigure(string Set, int Runs, Estimate? Estimate)
     /// <summary>For a count of undetected starts, how long they were observed; otherwise null.</summary>
     internal FollowUp? FollowUp { get; init; }
 
+    /// <summary>The median of the absolute values, by which sets are compared where 0 is best; otherwise null.
+    /// </summary>
+    public Estimate? Absolute { get; private init; }
+
+    /// <summary>The estimate that differences refer to.</summary>
+    internal Estimate? Compared => Absolute ?? Estimate;
+
     /// <summary>Quantiles of the magnitude over the runs that were measured, for metrics that have them.</summary>
     public IReadOnlyList<RunQuantile> Magnitudes { get; init; } = [];
 
@@ -44,6 +51,9 @@ public sealed record SetFigure(string Set, int Runs, Estimate? Estimate)
             Mean = mean is null ? null : new Bounded(mean.Mean, mean.Bound),
             MeanBeside = estimate is null ? null
                 : Beside(estimate, mean!, metric.Criterion.Margin.InUnit(estimate.Value)),
+            Absolute = metric.Criterion.Good is Good.Zero
+                ? Median.Of([.. runs.Select(run => run.Magnitude)], metric.Unit)
+                : null,
             Worst = WorstOf(runs, metric.Criterion.Good),
             RunsWithCase = metric.CountsCases ? runs.Count(run => run.Value != 0) : null,
             Any = metric.CountsCases ? RunsWithAny.Of(runs) : null,
@@ -64,13 +74,27 @@ public sealed record SetFigure(string Set, int Runs, Estimate? Estimate)
             ? new Bounded(runs.Mean, runs.Bound)
             : null;
 
-    /// <summary>A share has the interval of the divergence rates, unless the plan rules it out.</summary>
+    /// <summary>A share has the interval of the divergence rates, unless the plan rules it out. If halts cut runs
+    /// short, the upper end is that of their values at their worst.</summary>
     private static Estimate? InWindow(SetOfRuns set, MetricDefinition metric)
     {
-        double[] values = [.. set.Values(metric.Name).Select(one => one.Value)];
-        return metric.Unit is "share" && set.Ceiling(metric) > 0
+        IReadOnlyList<Bounded> runs = set.Values(metric.Name);
+        double ceiling = set.Ceiling(metric);
+        Estimate? observed = Of([.. runs.Select(one => one.Value)]);
+        int censored = runs.Count(run => run.Bound is not Bound.None);
+        if (censored == 0) return observed;
+        double[] worst = set.AtWorst(metric.Name);
+        return observed! with
+        {
+            High = Math.Max(observed.High, Of(worst)!.High),
+            Span = (observed.Value, worst.Average()),
+            Unfinished = censored,
+        };
+
+        Estimate? Of(double[] values) => metric.Unit is "share" && ceiling > 0
             ? ClusteredRate.OfShares(values) is { } rate ? rate with { IsRange = true } : null
-            : BoundedMean.Of(values, 0, set.Ceiling(metric), metric.Unit);
+            : values.Any(double.IsInfinity) ? new Estimate(0, 0, double.PositiveInfinity, metric.Unit, values.Length)
+            : BoundedMean.Of(values, 0, values.Append(ceiling).Max(), metric.Unit);
     }
 
     /// <summary>The mean number of cases, which are so rare that their median says nothing.</summary>
@@ -116,14 +140,25 @@ public sealed record SetFigure(string Set, int Runs, Estimate? Estimate)
 /// <param name="Other">Of the run that it is held against.</param>
 /// <param name="IsSameRun">Whether both have one digest. They are one run then, so that what neither finished is the
 /// same too.</param>
-public readonly record struct Pair(Bounded This, Bounded Other, bool IsSameRun);
+public readonly record struct Pair(Bounded This, Bounded Other, bool IsSameRun)
+{
+    /// <summary>For a window metric, both values at their worst.</summary>
+    internal (double This, double Other) AtWorst { get; init; }
+}
 
 /// <summary>The runs of one parameter set, in the order given.</summary>
 public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
 {
+    /// <summary>The shortest pause that an interval allows for where no run had one: that of a height-coordinated
+    /// upgrade with a study's default swap delay and downtime.</summary>
+    private const double UsualPauseSeconds = 30;
+
     private readonly ILookup<string, (Measurement Run, Bounded Value)> measured = Runs
-        .SelectMany(run => run.Values, (run, value) => (Run: run, Value: value))
+        .SelectMany(HaltCensoring.ValuesOf, (run, value) => (Run: run, Value: value))
         .ToLookup(one => one.Value.Name, one => (one.Run, one.Value.Number), StringComparer.Ordinal);
+
+    /// <summary>The length of a pause that none of its runs showed: the longest of any set of the study.</summary>
+    internal double UnseenPause { get; private init; } = UsualPauseSeconds;
 
     /// <summary>Sorts the runs of one scenario into sets, in order of first appearance.</summary>
     /// <exception cref="ArgumentException">No runs, several scenarios, or a run given twice.</exception>
@@ -153,7 +188,8 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
         }
 
         var sets = new SetOfRuns[names.Count];
-        for (int i = 0; i < sets.Length; i++) sets[i] = new SetOfRuns(names[i], groups[i]);
+        double pause = Math.Max(UsualPauseSeconds, runs.Max(run => run[WindowMetrics.Paused.Name]) ?? 0);
+        for (int i = 0; i < sets.Length; i++) sets[i] = new SetOfRuns(names[i], groups[i]) { UnseenPause = pause };
         return sets;
     }
 
@@ -164,7 +200,12 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
     /// the largest in these runs stands in for it, and its intervals are approximate.</summary>
     internal double Ceiling(MetricDefinition metric) =>
         Runs.All(run => run.RuledOut?.Contains(metric.Name, StringComparer.Ordinal) == true) ? 0
+        : metric == WindowMetrics.Paused && Values(metric.Name).All(one => one.Value == 0) ? UnseenPause
         : Values(metric.Name).Select(one => one.Value).Append(1).Max();
+
+    /// <summary>A window metric of every run, with the values that a halt cut short at their worst.</summary>
+    internal double[] AtWorst(string metric) =>
+        [.. measured[metric].Select(one => HaltCensoring.AtWorst(one.Run, metric, one.Value))];
 
     /// <summary>How many seeds this set and another have in common.</summary>
     public int CommonSeeds(SetOfRuns other) =>
@@ -180,9 +221,11 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
             if (!bySeed.TryGetValue(run.Key.Seed, out (Measurement Run, Bounded Value) paired)) continue;
             bool isSame = run.Digest is { } digest
                 && string.Equals(digest, paired.Run.Digest, StringComparison.Ordinal);
-            pairs.Add(isSame
-                ? new Pair(value.Value, paired.Value.Value, true)
-                : new Pair(value, paired.Value, false));
+            (Bounded own, Bounded theirs) = isSame ? (value.Value, paired.Value.Value) : (value, paired.Value);
+            pairs.Add(new Pair(own, theirs, isSame)
+            {
+                AtWorst = (HaltCensoring.AtWorst(run, metric, own), HaltCensoring.AtWorst(paired.Run, metric, theirs)),
+            });
         }
 
         return pairs;
@@ -190,86 +233,6 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
 
     private static string TwiceText(RunKey key) => string.Create(
         CultureInfo.InvariantCulture, $"Set {key.Set} has two runs under seed {key.Seed}.");
-}
-
-/// <summary>A set less the baseline by one metric, pair by pair.</summary>
-/// <remarks>
-/// Under one seed both met the same network, so what is common to a pair cancels (common random numbers); the
-/// differences of pairs are independent of each other.
-/// </remarks>
-/// <param name="Typical">By how much a pair typically differs; null without pairs.</param>
-/// <param name="Sample">What a test needs to know; null without pairs.</param>
-/// <param name="Unpaired">Common seeds that were measured in one of the two only, or in neither.</param>
-/// <param name="Margin">What counts as equal, in the metric's unit; null for nothing.</param>
-/// <param name="Course">Differences and margin in units of the first difference that is not 0. Two metrics or sets with
-/// the same course tell the same, so that both together are one claim.</param>
-public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Unpaired, double? Margin, string Course)
-{
-    /// <summary>p-value of a difference beyond the margin.</summary>
-    /// <remarks>In a window metric the evidence is the average of the usual one and <see cref="Bet"/>, and the
-    /// confidence interval must be beyond the margin too: it allows for rare runs that the sample has missed.</remarks>
-    public double P => !IsOfWindow ? SequentialTest.P(Sample!, Margin ?? 0)
-        : Typical!.High < -(Margin ?? 0) || Typical.Low > (Margin ?? 0)
-            ? Math.Min(1, 2 / (Bet + SequentialTest.AgainstMean(Sample!, Math.CopySign(Margin ?? 0, Sample!.Mean))))
-            : 1;
-
-    /// <summary>The distribution-free evidence of a mean beyond the margin.</summary>
-    private double Bet { get; init; }
-
-    internal bool IsOfWindow { get; private init; }
-
-    /// <param name="set">The set.</param>
-    /// <param name="baseline">The baseline.</param>
-    /// <param name="common">Seeds that both have.</param>
-    /// <param name="metric">The metric.</param>
-    /// <param name="margin">What counts as equal.</param>
-    public static Differences Of(
-        SetOfRuns set, SetOfRuns baseline, int common, MetricDefinition metric, double? margin)
-    {
-        IReadOnlyList<Pair> pairs = set.Pairs(baseline, metric.Name);
-        if (pairs.Count == 0) return new Differences(null, null, common, margin, "");
-        Criterion criterion = metric.Criterion;
-        Bounded[] differences = [.. pairs
-            .Select(pair => criterion.Compared(pair.This).Less(criterion.Compared(pair.Other)))];
-        var sample = PairedSample.Of(differences);
-        PairedSample paired = sample! with { SameRuns = pairs.Count(pair => pair.IsSameRun) };
-        string course = CourseOf(differences, margin ?? 0);
-        if (!metric.IsOfWindow)
-            return new Differences(TypicalOf(metric, differences), paired, common - pairs.Count, margin, course);
-        double[] values = [.. differences.Select(one => one.Value)];
-        (double least, double most) = (-baseline.Ceiling(metric), set.Ceiling(metric));
-        // Equal differences within other bounds may get other verdicts.
-        return new Differences(BoundedMean.Of(values, least, most, metric.Unit), paired, common - pairs.Count, margin,
-            FormattableString.Invariant($"{course} {least} {most}"))
-        {
-            IsOfWindow = true,
-            Bet = BoundedMean.Evidence(values, paired.Mean < 0 ? most : least, Math.CopySign(margin ?? 0, paired.Mean)),
-        };
-    }
-
-    /// <summary>The median, or the mean of counted cases, whose median says nothing.</summary>
-    public static Estimate? TypicalOf(MetricDefinition metric, IReadOnlyList<Bounded> differences)
-    {
-        if (!metric.IsOfWindow)
-            return metric.CountsCases ? Estimate.OfMean(differences, metric.Unit) : Median.Of(differences, metric.Unit);
-        double largest = differences.Select(one => Math.Abs(one.Value)).Append(1).Max();
-        return BoundedMean.Of([.. differences.Select(one => one.Value)], -largest, largest, metric.Unit);
-    }
-
-    private static string CourseOf(Bounded[] differences, double margin)
-    {
-        double unit = differences.FirstOrDefault(difference => difference.Value != 0).Value;
-        double[] numbers = [.. differences.Select(difference => difference.Value), Math.CopySign(margin, unit)];
-        char[] course = new char[2 * numbers.Length];
-        for (int i = 0; i < numbers.Length; i++)
-        {
-            // Seven digits are enough to tell two courses apart, and rounding does not.
-            uint bits = BitConverter.SingleToUInt32Bits(unit == 0 ? 0 : (float)(numbers[i] / unit));
-            (course[2 * i], course[2 * i + 1]) = ((char)(bits >> 16), (char)(bits & 0xffff));
-        }
-
-        return new string(course);
-    }
 }
 
 /// <summary>In how many runs of a set the chain did not go on to the end.</summary>

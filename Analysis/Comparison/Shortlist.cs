@@ -103,7 +103,12 @@ public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> I
 /// <param name="Condition">Where.</param>
 /// <param name="Figure">The figure; null if it was not measured.</param>
 /// <param name="IsShown">Whether the whole interval lies beyond the limit.</param>
-public sealed record Breach(SetLimit Limit, string Condition, Estimate? Figure, bool IsShown);
+public sealed record Breach(SetLimit Limit, string Condition, Estimate? Figure, bool IsShown)
+{
+    /// <summary>Whether the mean is beyond the limit if the values that halts cut short are at their worst.</summary>
+    internal bool IsBeyondAtWorst =>
+        Figure?.Span is var (least, most) && (most > Limit.Limit.Max || least < Limit.Limit.Min);
+}
 
 /// <summary>Runs that break a limit.</summary>
 /// <param name="Limit">The limit.</param>

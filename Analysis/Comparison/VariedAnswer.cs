@@ -52,7 +52,8 @@ public sealed record VariedQuestion(MetricDefinition Metric, string Set, string?
 
     private Dictionary<ulong, Bounded> ValuesOf(string set, IReadOnlyList<Measurement> runs) => runs
         .Where(run => IsCalled(run.Key.Set, set) && run.Find(Metric.Name) is not null)
-        .ToDictionary(run => run.Key.Seed, run => run.Find(Metric.Name)!.Value);
+        .ToDictionary(run => run.Key.Seed,
+            run => HaltCensoring.ValuesOf(run).First(value => IsCalled(value.Name, Metric.Name)).Number);
 
     private static bool IsCalled(string name, string wanted) => string.Equals(name, wanted, StringComparison.Ordinal);
 }

@@ -23,7 +23,7 @@ public static class WindowValues
         {
             int diverged = Nodes(one => one.DivergedInWindow && one.Case.Role == role);
             sheet.Put(metric, (double)diverged / plan.Nodes.Count(node => node.Role == role));
-            StructuralZero? reason = StructuralZeros.Of([plan], role, null, null);
+            StructuralZero? reason = StructuralZeros.Of(TookEffect(run) ? [plan] : [], role, null, null);
             if (KindRate.Confirmed(reason, cases.Where(one => one.Case.Role == role)) is not null)
                 ruledOut.Add(metric.Name);
         }
@@ -42,9 +42,18 @@ public static class WindowValues
                 .Max(stall => (stall.Until - stall.From)?.TotalSeconds) ?? 0);
         }
 
-        return run with { Values = [.. run.Values, .. sheet.Measured(WindowMetrics.All)], RuledOut = ruledOut };
+        return run with
+        {
+            Values = [.. run.Values, .. sheet.Measured(WindowMetrics.All)],
+            RuledOut = ruledOut,
+            Extent = ((window.ObservedUntil - window.From).TotalSeconds, plan.Nodes.Count),
+        };
 
         int Nodes(Func<WindowedCase, bool> isSo) =>
             cases.Where(isSo).DistinctBy(one => one.Case.Node, StringComparer.Ordinal).Count();
     }
+
+    /// <summary>Whether every planned change of the rules took effect. Only then does a zero hold by construction.
+    /// </summary>
+    internal static bool TookEffect(Measurement run) => run.Upgrade!.Changes.All(change => change.PassedAt is not null);
 }

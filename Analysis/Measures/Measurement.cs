@@ -36,6 +36,9 @@ public sealed record Measurement(
     /// tolerates; otherwise null.</summary>
     public SimTime? ForkedSince { get; init; }
 
+    /// <summary>Its outages that ended; null without one, and in records of releases before 0.4.0.</summary>
+    public EndedOutages? Outages { get; init; }
+
     /// <summary>The first gossip mesh that stayed split; null if none did.</summary>
     public SplitMesh? SplitMesh { get; init; }
 
@@ -62,6 +65,10 @@ public sealed record Measurement(
 
     /// <summary>The window metrics that its plan holds at 0; null if it was not measured by window metrics.</summary>
     internal IReadOnlyList<string>? RuledOut { get; init; }
+
+    /// <summary>The length of its window and the size of its network, which bound durations and counts of nodes; null
+    /// if they are unknown.</summary>
+    internal (double Seconds, int Nodes)? Extent { get; init; }
 
     /// <summary>The shares of transactions for which a run keeps the latency.</summary>
     internal static IReadOnlyList<double> LatencyShares { get; } =

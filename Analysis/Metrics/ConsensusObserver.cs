@@ -88,6 +88,9 @@ public sealed class ConsensusObserver : IMeter
     /// <summary>How the chain stood still at the end of the run; null if it did not.</summary>
     public Halt? Halted(SimTime end) => halt.At(end);
 
+    /// <inheritdoc cref="HaltWatch.LongestStall"/>
+    internal SimDuration LongestStall => halt.LongestStall;
+
     /// <inheritdoc cref="HaltWatch.IsGivenUp"/>
     public bool IsGivenUp => halt.IsGivenUp;
 

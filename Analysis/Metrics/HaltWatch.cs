@@ -55,6 +55,9 @@ public sealed class HaltWatch(ObservedCommittee committee, NodeDirectory directo
     /// <summary>The newest view that any node entered.</summary>
     public View Entered { get; private set; } = directory.FirstView;
 
+    /// <summary>The longest stall of finalization that ended.</summary>
+    internal SimDuration LongestStall { get; private set; }
+
     /// <summary>Whether a run that is given as views ended before the last of them, as nothing more would come.
     /// </summary>
     public bool IsGivenUp => directory.Spec.Stop.Time == SimTime.Never && Entered < directory.Spec.Stop.View;
@@ -63,6 +66,7 @@ public sealed class HaltWatch(ObservedCommittee committee, NodeDirectory directo
     public void Finalized(View view, SimTime at)
     {
         if (view <= finalized) return;
+        LongestStall = SimDuration.Max(LongestStall, at - finalizedAt);
         (finalized, finalizedAt) = (view, at);
     }
 

@@ -102,6 +102,7 @@ public sealed class RunObserver : IProbe
             Halted = halted,
             UnsealedSince = halted is null ? pipeline?.UnsealedSince(end) : null,
             ForkedSince = consensus.ForkedSince,
+            Outages = EndedOutages.Of(consensus.LongestStall, pipeline?.LongestSealingStall ?? SimDuration.Zero),
             SplitMesh = gossip.Split,
             Oversized = gossip.Oversized,
             Starts = divergence?.Starts ?? [],

@@ -43,6 +43,9 @@ public sealed class PipelineObserver : IMeter
         else OfOthers(entry.Node.Index, entry.Notice, entry.At);
     }
 
+    /// <inheritdoc cref="SealingWatch.LongestStall"/>
+    internal SimDuration LongestSealingStall => sealing.LongestStall;
+
     /// <inheritdoc cref="SealingWatch.At"/>
     public SimTime? UnsealedSince(SimTime end) => sealing.At(end);
 
@@ -148,10 +151,15 @@ public sealed class SealingWatch
     private Height newest;
     private SimTime sealedAt;
 
+    /// <summary>The longest stall of sealing that ended.</summary>
+    internal SimDuration LongestStall { get; private set; }
+
     /// <summary>A block became final, by which the chain is sealed up to a height.</summary>
     public void Finalized(Height lastSeal, SimTime at)
     {
-        if (lastSeal > newest) (newest, sealedAt) = (lastSeal, at);
+        if (lastSeal <= newest) return;
+        LongestStall = SimDuration.Max(LongestStall, at - sealedAt);
+        (newest, sealedAt) = (lastSeal, at);
     }
 
     /// <summary>Since when nothing was sealed, if sealing stood still; otherwise null.</summary>

@@ -28,8 +28,9 @@ public static class StackedTable
         JudgedMetric[] shown = [.. judged.Metrics.Where(metric => isShown(metric.Metric))];
         List<IReadOnlyList<string>> rows = [.. shown.SelectMany(metric => RowsOf(metric, seeds))];
         string statistic = FormattableString.Invariant($"{Statistic(shown)}, n={seeds}");
-        string[] header = ["metric", statistic, $"− {judged.Study.Sets[0]}", "verdict"];
-        string[] far = rows.Any(row => row[1].EndsWith('*'))
+        string[] header = ["metric", statistic, "difference", "paired", "verdict"];
+        string[] far = shown.Any(metric => metric.Others.Select(other => other.Figure).Prepend(metric.Baseline)
+            .Any(figure => figure.Any is null && SummaryTable.FarOff(figure, metric.Metric) is not null))
             ? ["*: the worst run lies far outside the CI; see compare.md"]
             : [];
         return new SummaryTable(CompareTable.TitleOf(judged), header, rows,
@@ -53,13 +54,15 @@ public static class StackedTable
     private static IEnumerable<IReadOnlyList<string>> RowsOf(JudgedMetric metric, int seeds)
     {
         MetricDefinition of = metric.Metric;
-        yield return [of.Name, of.Unit, metric.Criterion.Margin.Text(of.Unit), metric.Criterion.Direction];
-        yield return [NameOf(metric.Baseline), FigureText(metric.Baseline, of, seeds), "", ""];
+        yield return [of.Name, (metric.Baseline.Absolute is null ? "" : "absolute, ") + of.Unit, "",
+            metric.Criterion.Margin.Text(of.Unit), metric.Criterion.Direction];
+        yield return [NameOf(metric.Baseline), FigureText(metric.Baseline, of, seeds), "", "", ""];
         foreach (Judged other in metric.Others)
         {
             yield return
             [
                 NameOf(other.Figure), FigureText(other.Figure, of, seeds),
+                Digits.Gap(other.Figure.Compared, metric.Baseline.Compared, of.Decimals),
                 DifferenceText(other, of, seeds), VerdictText(other),
             ];
         }
@@ -83,8 +86,9 @@ public static class StackedTable
     {
         if (figure.Estimate is not { } estimate) return "-";
         if (figure.Any is { } any) return CountText.Short(figure, any, metric);
-        string text = estimate.ToCellText(metric.Decimals)
-            + Estimate.MeanText(figure.MeanBeside, metric.Decimals) + RunsText(estimate, seeds);
+        string text = (figure.Absolute?.ToCellText(metric.Decimals)
+            ?? estimate.ToCellText(metric.Decimals) + Estimate.MeanText(figure.MeanBeside, metric.Decimals))
+            + RunsText(estimate, seeds);
         return estimate.Bound == Bound.InPart ? $"{text} until the halt"
             : SummaryTable.FarOff(figure, metric) is null ? text
             : text + "*";

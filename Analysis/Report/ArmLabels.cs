@@ -1,19 +1,46 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
 /// <summary>Gives the sets of an upgrade study the labels of their arms, before any sentence is built. Files and
 /// commands keep the names of the sets, such as <c>hcu+all+0.01</c>.</summary>
-internal sealed class ArmLabels(ScenarioResult result)
+internal sealed class ArmLabels
 {
-    private readonly Dictionary<string, string> labels = result.Arms
-        .Where(arm => !arm.Set.Equals(arm.Label, StringComparison.Ordinal))
-        .ToDictionary(arm => arm.Set, arm => arm.Label, StringComparer.Ordinal);
+    /// <summary>Follows the name of a set whose strategy or safeguard flow-go lacks.</summary>
+    public const string NotInFlowGo = " (not in flow-go)";
+
+    private readonly ScenarioResult result;
+    private readonly Dictionary<string, string> labels;
+    private readonly bool marks;
+
+    public ArmLabels(ScenarioResult result, bool marks = false)
+    {
+        (this.result, this.marks) = (result, marks);
+        labels = result.Sets.Union(result.Arms.Select(arm => arm.Set), StringComparer.Ordinal)
+            .Select(set => (Set: set, Label: Mark(set,
+                result.Arms.FirstOrDefault(arm => arm.Set.Equals(set, StringComparison.Ordinal))?.Label ?? set)))
+            .Where(one => !one.Set.Equals(one.Label, StringComparison.Ordinal))
+            .ToDictionary(one => one.Set, one => one.Label, StringComparer.Ordinal);
+    }
+
+    /// <summary>The same as <see cref="Labelled"/> with <see cref="NotInFlowGo"/> in the names that need it; null if
+    /// none does, or if the answer compares no sets.</summary>
+    public ScenarioResult? Marked() =>
+        result is { Sets.Count: > 1, Estimates.Count: > 0, Tune: null, Committees: null }
+            && !result.Sets.All(result.IsInFlowGo)
+            ? new ArmLabels(result, marks: true).Labelled()
+            : null;
+
+    /// <summary>The set that a label stands for.</summary>
+    public string? SetOf(string? label) =>
+        labels.FirstOrDefault(one => one.Value.Equals(label, StringComparison.Ordinal)).Key ?? label;
 
     public ScenarioResult Labelled() => labels.Count == 0 ? result : result with
     {
         Sets = Of(result.Sets),
-        Arms = [.. result.Arms.Select(arm => arm with { Set = arm.Label })],
+        Arms = [.. result.Arms.Select(arm => arm with { Set = Of(arm.Set), Series = Mark(arm.Set, arm.Series) })],
+        Samples = [.. result.Samples.Select(one => one with { Scope = one.Scope with { Set = OfAny(one.Scope.Set) } })],
         Problems = [.. result.Problems.Select(one => one with
         {
             Set = OfAny(one.Set),
@@ -26,8 +53,11 @@ internal sealed class ArmLabels(ScenarioResult result)
         Drawbacks = [.. result.Drawbacks.Select(one => one with { Contrast = Of(one.Contrast) })],
         Limits = [.. result.Limits.Select(one => one with { Set = Of(one.Set), Limit = InProse(one.Limit) })],
         Estimates = Of(result.Estimates),
-        Divergence = result.Divergence is not { } rates ? null
-            : rates with { Arms = [.. rates.Arms.Select(arm => arm with { Set = Of(arm.Set) })] },
+        Divergence = result.Divergence is { } rates ? Of(rates) : null,
+        RareCause = result.RareCause is not { } cause ? null : cause with
+        {
+            Samples = [.. cause.Samples.Select(sample => sample with { Result = Of(sample.Result) })],
+        },
         Sensitivity = result.Sensitivity is not { } varied ? null : varied with
         {
             Answers = [.. varied.Answers.Select(one =>
@@ -42,6 +72,8 @@ internal sealed class ArmLabels(ScenarioResult result)
         },
     };
 
+    private string Mark(string set, string name) => marks && !result.IsInFlowGo(set) ? name + NotInFlowGo : name;
+
     private string Of(string set) => labels.GetValueOrDefault(set, set);
 
     private string? OfAny(string? set) => set is null ? null : Of(set);
@@ -51,6 +83,9 @@ internal sealed class ArmLabels(ScenarioResult result)
     /// <summary>For the two fields of a result that are prose already.</summary>
     private string InProse(string text) =>
         labels.Aggregate(text, (said, arm) => said.Replace(arm.Key, arm.Value, StringComparison.Ordinal));
+
+    private DivergenceResult Of(DivergenceResult rates) =>
+        rates with { Arms = [.. rates.Arms.Select(arm => arm with { Set = Of(arm.Set) })] };
 
     private Contrast Of(Contrast contrast) =>
         contrast with { Set = Of(contrast.Set), Reference = Of(contrast.Reference) };
@@ -64,6 +99,8 @@ internal sealed class ArmLabels(ScenarioResult result)
     {
         Ranking = [.. decision.Ranking.Select(one => one with { Set = Of(one.Set), Beats = Of(one.Beats) })],
         Contenders = Of(decision.Contenders),
+        Best = Of(decision.Best),
+        NotRuledOut = Of(decision.NotRuledOut),
         Leader = OfAny(decision.Leader),
         Reference = OfAny(decision.Reference),
         Gains = Of(decision.Gains),

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
@@ -8,8 +9,6 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The table of an upgrade study: a row per arm, with what decides and its price.</summary>
 internal static class ArmTable
 {
-    public const string Censored = "Values with * are lower bounds: halts cut runs short.";
-
     private static readonly (string Metric, string Heading)[] Usual =
     [
         (WindowMetrics.Diverged.Name, "diverged"), (WindowMetrics.Halted.Name, "halted"),
@@ -36,66 +35,91 @@ internal static class ArmTable
                 .. others.Select(Heading)],
             [.. rows.Select(row => (string[])
             [
-                result.Conditions.Count > 1 ? Digits.Heading(row.Condition) + PlainTable.GroupMark + row.Set : row.Set,
+                (result.Conditions.Count > 1 ? Digits.Heading(row.Condition) + PlainTable.GroupMark : "") + row.Set
+                    + (result.IsInFlowGo(row.Set) ? "" : ArmLabels.NotInFlowGo),
                 Marked(main, row.Set, row.Condition),
                 .. isPaired ? [Difference(result.Find(main, row.Set, row.Condition)?.VersusBaseline)] : (string[])[],
                 .. others.Select(metric => Marked(metric, row.Set, row.Condition)
                     + (result.PrimaryMetrics.Contains(metric, StringComparer.Ordinal)
                         ? Word(result.Find(metric, row.Set, row.Condition)?.VersusBaseline) : "")),
-            ])], rows.Any(row => Halts(result, row.Set, row.Condition)) && !isExplained ? [Censored] : []);
+            ])],
+            result.Estimates.Any(one => Mark(one).Length > 0) && !isExplained ? [DivergenceTable.Censored] : []);
 
         string Marked(string metric, string set, string condition) =>
-            Cell(result, metric, set, condition) + Mark(result, metric, set, condition);
+            Cell(result, metric, set, condition, isStarred: true);
 
         string Heading(string metric) =>
             (Usual.FirstOrDefault(one => one.Metric.Equals(metric, StringComparison.Ordinal)).Heading
                 ?? MetricCatalogue.Named(metric).Called) + CompressionText.ClockOf(result, metric);
     }
 
-    /// <summary>Whether halts make an arm's value a lower bound.</summary>
-    public static bool IsCutShort(ScenarioResult result, string metric, string set, string? condition = null) =>
-        Halts(result, set, condition) && !metric.Equals(WindowMetrics.Halted.Name, StringComparison.Ordinal)
-        && MetricCatalogue.Named(metric).IsOfWindow;
+    /// <summary>What follows a window metric in a table if halts make it a lower bound.</summary>
+    public static string Mark(MetricEstimate? one) =>
+        one?.Estimate?.Censoring is Bound.AtLeast && MetricCatalogue.Named(one.Metric).IsOfWindow ? "*" : "";
 
-    /// <summary>What follows such a value in a table.</summary>
-    public static string Mark(ScenarioResult result, string metric, string set, string condition) =>
-        IsCutShort(result, metric, set, condition) ? "*" : "";
-
-    /// <summary>A mean; a share of nodes or runs has its counts too.</summary>
-    public static string Cell(ScenarioResult result, string metric, string set, string? condition = null)
+    /// <summary>A mean with its censoring; a share of nodes or runs has its counts too.</summary>
+    /// <param name="result">The study.</param>
+    /// <param name="metric">The metric.</param>
+    /// <param name="set">The arm.</param>
+    /// <param name="condition">The condition; null for the base case.</param>
+    /// <param name="isStarred">Whether a note explains <see cref="Mark"/>.</param>
+    public static string Cell(
+        ScenarioResult result, string metric, string set, string? condition = null, bool isStarred = false)
     {
-        if (result.Find(metric, set, condition)?.Estimate is not { } mean) return "-";
-        if (mean.Statistic is not Statistic.Share) return ArmText.Value(metric, mean);
+        if (result.Find(metric, set, condition) is not { Estimate: { } mean } one) return "-";
         Role? role = metric.Equals(WindowMetrics.Diverged.Name, StringComparison.Ordinal) ? Role.Execution
             : metric.Equals(WindowMetrics.Verifiers.Name, StringComparison.Ordinal) ? Role.Verification
             : null;
         string scenario = condition is null || condition.Equals(result.Conditions[0], StringComparison.Ordinal)
             ? result.Scenario
             : $"{result.Scenario}@{condition}";
-        return role is null ? Invariant($"{mean.Value * mean.Runs:0}/{mean.Runs}")
-            : result.Divergence!.Arms.FirstOrDefault(arm => (arm.Scenario, arm.Set) == (scenario, set))
-                ?.Of(role.Value)?.Nodes is { } nodes
-                ? $"{DivergenceTable.Counts(nodes)} = {ArmText.Value(metric, mean.Value)}"
-                : ArmText.Value(metric, mean.Value);
+        string value = ArmText.Value(metric, mean.Value);
+        if (mean.Statistic is Statistic.Share)
+        {
+            value = role is null ? Invariant($"{mean.Value * mean.Runs:0}/{mean.Runs}")
+                : result.Divergence!.Arms.FirstOrDefault(arm => (arm.Scenario, arm.Set) == (scenario, set))
+                    ?.Of(role.Value)?.Nodes is { } nodes ? $"{DivergenceTable.Counts(nodes)} = {value}"
+                : value;
+        }
+
+        return isStarred && Mark(one) is { Length: > 0 } mark ? value + mark : Digits.Censored(value, mean.Censoring);
     }
 
     /// <summary>For instance <c>-32 pp (-43 to -19) better</c>; empty for the baseline.</summary>
     public static string Difference(Contrast? contrast) =>
         contrast?.Difference is not { } difference ? ""
-        : (difference is { Statistic: Statistic.Share, Low: { } low, High: { } high }
-            ? $"{Points(difference.Value)} pp ({Points(low)} to {Points(high)})"
-            : new Digits(contrast).CellWithInterval(difference with { Statistic = Statistic.Median }, isSigned: true))
-            + Word(contrast);
+        : Gap(contrast) + (difference is { Low: { } low, High: { } high }
+            ? $" ({Signed(contrast.Metric, low)} to {Signed(contrast.Metric, high)})"
+            : "") + Word(contrast);
 
-    private static bool Halts(ScenarioResult result, string set, string? condition) =>
-        result.Find(WindowMetrics.Halted.Name, set, condition)?.Estimate?.Value > 0;
+    /// <summary>The difference of the two values as they are printed, for instance <c>-32 pp</c>.</summary>
+    public static string Gap(Contrast? contrast)
+    {
+        if (contrast is not { Difference: { } difference, Compared: ({ } set, { } reference) }) return "";
+        MetricDefinition metric = MetricCatalogue.Named(contrast.Metric);
+        string unit = metric.Unit is "share" ? " pp" : metric.Unit is "s" ? " s" : "";
+        double gap = Printed(set.Value) - Printed(reference.Value);
+        return difference.Censoring is Bound.InPart && !contrast.IsSignificant ? "unknown"
+            : Digits.Censored(gap.ToString("+0.######;-0.######;0", CultureInfo.InvariantCulture) + unit,
+                difference.Censoring);
 
-    /// <summary>Whole percentage points, with a decimal where that would round to 0.</summary>
-    private static string Points(double share) => (100 * share).ToString(
-        Math.Abs(share) is > 0 and < 0.01 ? "+0.0;-0.0;0" : "+0;-0;0", CultureInfo.InvariantCulture);
+        double Printed(double value) => metric is { IsOfWindow: true, Unit: "share" }
+            ? Bounded.Printed(100 * value, DivergenceTable.DecimalsOf(value))
+            : metric.IsOfWindow ? Bounded.Printed(value, metric.Unit is "s" ? 0 : 1)
+            : new Digits(metric.Name, [value]).Printed(value);
+    }
+
+    /// <summary>An end of an interval. A share has whole percentage points, or a decimal where they would be 0.
+    /// </summary>
+    private static string Signed(string metric, double value) => MetricCatalogue.Named(metric).Unit is "share"
+        ? (100 * value).ToString(Math.Abs(value) is > 0 and < 0.01 ? "+0.0;-0.0;0" : "+0;-0;0",
+            CultureInfo.InvariantCulture)
+        : MetricCatalogue.Named(metric) is { IsOfWindow: true, Unit: "s" }
+            ? value.ToString("+0;-0;0", CultureInfo.InvariantCulture)
+            : new Digits(metric, [value]).Number(value, isSigned: true);
 
     private static string Word(Contrast? contrast) =>
         contrast?.Verdict is Claim.Better or Claim.Worse or Claim.Equivalent or Claim.Incomplete
-            ? $" {ContrastText.Verdict(contrast).Split(' ')[0]}"
+            ? $" {ContrastText.Word(contrast)}"
             : "";
 }

@@ -24,7 +24,7 @@ internal sealed class ArmText(ScenarioResult result)
 
     public Statement Of(bool isShort)
     {
-        Statement rates = DivergenceAnswer.Of(divergence, isShort);
+        Statement rates = DivergenceAnswer.Of(divergence);
         if (result.Decision is not { } decision)
         {
             return (rates with
@@ -38,7 +38,7 @@ internal sealed class ArmText(ScenarioResult result)
         string? verdict = sweep is null ? Verdict(decision) : sweep.Answer();
         string open = verdict is null ? Inconclusive(decision) : "";
         IReadOnlyList<SummaryTable> cases = IsOfStrategies ? rates.Tables : [];
-        bool isExplained = cases.Any(table => table.Notes.Contains(DivergenceTable.Censored, StringComparer.Ordinal));
+        bool isExplained = cases.Count > 0;
         return (rates with
         {
             Size = Size(divergence, Invariant($"{result.Sets.Count} {(IsOfStrategies ? "strategies" : "sets")}")
@@ -47,7 +47,8 @@ internal sealed class ArmText(ScenarioResult result)
             Details =
             [
                 .. sweep is null && IsRankedAsUsual(decision) ? DecisionText.Second(result, decision) : [],
-                .. verdict is null ? [AsksForRates ? open : Advice()] : sweep?.Details() ?? Ties(decision),
+                .. verdict is null ? [AsksForRates ? open : Advice()]
+                    : sweep?.Details() ?? DecisionText.Contention(result, decision),
                 .. sweep is null && verdict is not null ? Unconfirmed() : [],
                 .. sweep is null ? InFlowGo() : [], .. LimitText.Exclusions(result, decision.Ranking, isShort),
                 .. ExpectationText.Tally(result),
@@ -69,18 +70,19 @@ internal sealed class ArmText(ScenarioResult result)
     {
         { IsOfWindow: false } => new Digits(metric, [value]).Text(value),
         { Unit: "share" } => $"{DivergenceTable.Percent(value)}%",
-        { Unit: "s" } => Invariant($"{value:0} s"),
-        _ => Invariant($"{value:0.0}"),
+        { Unit: "s" } => Invariant($"{value:F0} s"),
+        _ => Invariant($"{value:F1}"),
     };
 
     /// <summary>The same of an estimate, marked if it is censored.</summary>
     public static string Value(string metric, IntervalEstimate estimate) =>
         Digits.Censored(Value(metric, estimate.Value), estimate.Censoring);
 
-    /// <summary>An arm's value in the base case, for a sentence: marked also if halts make it a lower bound.</summary>
-    public static string Value(ScenarioResult result, string metric, string set) =>
-        result.Find(metric, set)?.Estimate is not { } mean ? "-"
-        : Value(metric, ArmTable.IsCutShort(result, metric, set) ? mean with { Censoring = Bound.AtLeast } : mean);
+    /// <summary>An arm's value with its censoring, for a sentence.</summary>
+    public static string Value(ScenarioResult result, string metric, string set, string? condition = null) =>
+        result.Find(metric, set, condition)?.Estimate is { } mean
+            ? Digits.InWords(Value(metric, mean.Value), mean.Censoring)
+            : "no result";
 
     private static bool Same(string name, string other) => string.Equals(name, other, StringComparison.Ordinal);
 
@@ -88,8 +90,6 @@ internal sealed class ArmText(ScenarioResult result)
     public static bool IsTold(Drawback drawback) => drawback.Contrast is not { IsOfWindow: true } contrast
         || contrast.Difference!.Low > 0 || Same(contrast.Metric, WindowMetrics.Halted.Name)
         || Same(contrast.Metric, WindowMetrics.IncorrectSeal.Name);
-
-    private string Name(string set) => set + (ArmOf(result, set).IsInFlowGo ? "" : " (not in flow-go)");
 
     /// <summary>Whether the outcome has no leading arm, so that it is worded like that of any comparison.</summary>
     private static bool IsRankedAsUsual(Decision decision) =>
@@ -105,11 +105,11 @@ internal sealed class ArmText(ScenarioResult result)
             .OrderByDescending(one => Same(one.Reference, result.Sets[0]))
             .ThenByDescending(one => Same(one.Metric, MainMetric(result))).FirstOrDefault();
         if (gain is null) return decision.Winners.Count > 0 ? DecisionText.Answer(result, decision) : null;
-        string head = $"{Name(leader)} " + decision.Winners.Count switch
+        string head = $"{leader} " + decision.Winners.Count switch
         {
             _ when !Same(leader, decision.Ranking[0].Set) => $"beats {result.Sets[0]}",
             1 => "is best",
-            > 1 when decision.AreEquivalent => "ties for best",
+            > 1 when decision.NotRuledOut.Count == 0 => "ties for best",
             _ => "leads",
         };
         string where = Digits.Under(gain.Condition, result);
@@ -126,27 +126,22 @@ internal sealed class ArmText(ScenarioResult result)
         {
             head += ContrastText.InTypicalRuns(gain);
             return Statement.Fitting($"{head}: it {ContrastText.Effect(gain)} vs {gain.Reference}{where}{halts}.",
-                $"{head}: it {ContrastText.Effect(gain, hasAmount: false)}{halts}.");
+                $"{head}: it {ContrastText.Effect(gain, hasAmount: false)}{where}{halts}.");
         }
 
         bool isLeaderFirst = Same(leader, result.Sets[0]);
-        if (!isLeaderFirst && !decision.Beats(leader, result.Sets[0])) head = $"{Name(leader)} leads";
-        string start = $"{head}: {AtLeast(leader)}{Value(gain.Metric, gain.SetValue!.Value)} {what}{where}, vs";
+        if (!isLeaderFirst && !decision.Beats(leader, result.Sets[0])) head = $"{leader} leads";
+        string start = $"{head}: {Value(result, gain.Metric, leader, gain.Condition)} {what}{where}, vs";
         return Statement.Fitting(
             [
                 .. result.Sets.Count > 3 || halts.Length > 0 ? (string[])[]
                     : [$"{start} {Joined(result.Sets.Where(set => !Same(set, leader)).Select(Under), "and")}."],
                 $"{start} {Under(isLeaderFirst ? gain.Reference : result.Sets[0])}{halts}.",
-                $"{head}: it {ContrastText.Effect(gain, hasAmount: false)}{halts}.",
+                $"{head}: it {ContrastText.Effect(gain, hasAmount: false)}{where}{halts}.",
             ]);
 
-        string Under(string set) => (result.Find(gain.Metric, set, gain.Condition)?.Estimate is { } mean
-            ? AtLeast(set) + Value(gain.Metric, mean.Value) : "no result")
-            + $" {(IsOfStrategies ? "under" : "with")} {set}";
-
-        // A halt ends a run before all its nodes could diverge.
-        string AtLeast(string set) =>
-            Same(gain.Metric, WindowMetrics.Diverged.Name) && HaltShare(set, gain.Condition) > 0 ? "at least " : "";
+        string Under(string set) =>
+            $"{Value(result, gain.Metric, set, gain.Condition)} {(IsOfStrategies ? "under" : "with")} {set}";
     }
 
     private double? HaltShare(string set, string condition) =>
@@ -156,19 +151,26 @@ internal sealed class ArmText(ScenarioResult result)
     {
         string leader = decision.Ranking[0].Set, metric = MainMetric(result), seeds = Count(result.Seeds, "seed");
         if (decision.At(SetPlace.MissingRuns).Count > 0) return DecisionText.Answer(result, decision);
+        if (IsCensored(decision)) return $"No winner: {InconclusiveText.Reasons(result, decision)[0]}.";
         if (AsksForRates) return $"With {seeds}, the sequential test shows no paired difference. {Advice()}";
         if (decision.Outcome is DecisionOutcome.Equivalent) return DecisionText.Answer(result, decision);
         string called = MetricCatalogue.Named(metric).Called;
         return result.Find(metric, leader)?.VersusBaseline
             is { SetValue: not null, ReferenceValue: not null, MeanGain: > 0 }
-            ? $"Inconclusive with {seeds}: {Name(leader)} is ahead in {called}, at {Value(result, metric, leader)} vs "
-                + $"{Value(result, metric, result.Sets[0])} with {result.Sets[0]}."
+            ? $"Inconclusive with {seeds}: {leader} is ahead in {called}, at {Value(result, metric, leader)} vs "
+                + $"{Value(result, metric, result.Sets[0])} with {result.Sets[0]}"
+                + $"{Digits.Under(result.Conditions[0], result)}."
             : $"Inconclusive with {seeds}: no set is significantly better than {result.Sets[0]} in {called}.";
     }
 
-    private string Advice() => Unconfirmed().FirstOrDefault() ?? (result.Contrasts.Min(one => one.SeedsNeeded)
+    /// <summary>Whether halts keep the best arms from being compared.</summary>
+    private static bool IsCensored(Decision decision) => decision.Open.Any(one => one.Verdict is Claim.Incomplete);
+
+    private string Advice() => IsCensored(result.Decision!)
+        ? "More seeds cannot decide this. Remove the cause of the halts, or compare with a set that does not halt."
+        : Unconfirmed().FirstOrDefault() ?? (result.Contrasts.Min(one => one.SeedsNeeded)
         is { } needed
-        ? Invariant($"About {needed} seeds should show a difference; 'flowsim compare --until-decided' adds them.")
+        ? Invariant($"About {needed} seeds should show a difference; 'flowsim compare --until-decided N' adds them.")
         : "Rare differences need more seeds to show.");
 
     /// <summary>Why a difference from the baseline has no verdict, although its interval excludes 0.</summary>
@@ -177,9 +179,6 @@ internal sealed class ArmText(ScenarioResult result)
             .OrderByDescending(one => one.Size).Take(1)
         select $"The CI of {contrast.Set} excludes 0, but a verdict also allows for the equivalence margin, for "
             + $"multiple comparisons and for added seeds ({InconclusiveText.Hint(contrast)}).";
-
-    private IEnumerable<string> Ties(Decision decision) =>
-        Tied(decision) is { } tied ? [$"{Digits.Capitalized(tied)}."] : [];
 
     /// <summary>For instance <c>20 seeds do not separate a from b</c>; null if the first set beats all others.
     /// </summary>
@@ -214,9 +213,18 @@ internal sealed class ArmText(ScenarioResult result)
                 + "until its image was changed. A node that gets the new image too early lowers both. A difference "
                 + "without a verdict is inconclusive.";
         }
-        else if (sweep.HasLowerBounds) yield return ArmTable.Censored;
+        else if (sweep.HasLowerBounds) yield return DivergenceTable.Censored;
+        if (result.PrimaryMetrics.Concat(result.Limits.Select(limit => limit.Metric)).Any(IsPause)
+            && result.Estimates.Any(one => IsPause(one.Metric) && one.Estimate?.Value == 0))
+        {
+            yield return "Where no run paused, the interval allows for a pause as long as the longest of any set, and "
+                + "of at least 30 s.";
+        }
+
 
         if (result.Limits.Count > 0)
             yield return "A limit is met if the confidence interval is within it, and broken if it is beyond it.";
+
+        static bool IsPause(string metric) => Same(metric, WindowMetrics.Paused.Name);
     }
 }

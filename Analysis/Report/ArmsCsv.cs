@@ -1,4 +1,5 @@
 using System.IO;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
@@ -24,7 +25,7 @@ public static class ArmsCsv
         new("runs", "Runs in which it was measured.", row => row.Of.Estimate?.Runs ?? 0),
         new("value", "The estimate.", row => row.Of.Estimate?.Value),
         new("low", "Lower end of its confidence interval.", row => row.Of.Estimate?.Low),
-        new("high", "Upper end.", row => row.Of.Estimate?.High),
+        new("high", "Upper end, with the values that halts cut short at their worst.", row => row.Of.Estimate?.High),
         new("level", "The confidence level.", row => row.Of.Estimate?.Level),
         new("difference", "The paired difference from the first arm.", row => row.Of.VersusBaseline?.Difference?.Value),
         new("difference-low", "Lower end of its confidence interval.", row => row.Of.VersusBaseline?.Difference?.Low),
@@ -33,11 +34,14 @@ public static class ArmsCsv
             row => row.Of.VersusBaseline is { } contrast ? DivergenceText.NameOf(contrast.Verdict) : null),
     ];
 
-    public static void Write(TextWriter text, ScenarioResult result) => CsvFormat.Write(text,
+    public static void Write(TextWriter text, ScenarioResult result) =>
+        CsvFormat.WriteQualified<(ScenarioResult Study, StudyArm Arm, MetricEstimate Of)>(text,
         [
             .. Columns, .. result.Arms[0].Factors.Select((level, i) =>
                 new Column<(ScenarioResult Study, StudyArm Arm, MetricEstimate Of)>(level.Factor, "", row =>
                     row.Arm.Factors[i] is { Value: { } value } ? CsvFormat.Figure(value) : row.Arm.Factors[i].Text)),
-        ],
-        result.Estimates.Select(estimate => (result, ArmText.ArmOf(result, estimate.Set), estimate)));
+        ], released: null,
+        result.Estimates.Select(estimate => (result, ArmText.ArmOf(result, estimate.Set), estimate)),
+        row => new Estimated(row.Of.Set, row.Of.Condition, row.Of.Estimate?.Censoring,
+            MetricCatalogue.Named(row.Of.Metric)), row => row.Of.VersusBaseline?.Difference?.Censoring);
 }

@@ -42,9 +42,25 @@ internal static class ContrastText
     public static string InTypicalRuns(Contrast contrast) => contrast.IsOfMostRuns ? " in typical runs" : "";
 
     /// <summary>For instance <c>1.83 s vs 0.59 s</c>.</summary>
-    public static string Values(Contrast contrast) => contrast is { SetValue: { } set, ReferenceValue: { } reference }
-        ? $"{new Digits(contrast).Text(set)} vs {new Digits(contrast).Text(reference)}"
-        : "not measured";
+    public static string Values(Contrast contrast) =>
+        contrast.Compared is ({ } set, { } reference) && new Digits(contrast) is var amounts
+            ? $"{Digits.InWords(amounts.Text(set.Value), set.Censoring)} vs "
+                + Digits.InWords(amounts.Text(reference.Value), reference.Censoring)
+                + (amounts.Absolute.Length > 0 ? " in absolute value" : "")
+            : "not measured";
+
+    /// <summary>The difference of those values, for instance <c>+1.24 s; paired 90% CI 1.10 to 1.31</c>.</summary>
+    public static string Gap(Contrast contrast)
+    {
+        Digits amounts = new(contrast);
+        return (contrast.Difference!.Censoring is Bound.InPart ? "censored"
+                : amounts.Gap(contrast.Compared.Set, contrast.Compared.Reference))
+            + (amounts.Interval(contrast.Difference) is { } interval ? $"; paired {interval}" : "");
+    }
+
+    /// <summary>A verdict without the count of pairs.</summary>
+    public static string Word(Contrast contrast) => Verdict(contrast.Verdict, contrast.Difference?.Value,
+        contrast.MeanDifference ?? 0, count: "");
 
     /// <summary>How many pairs contradict a verdict and what that allows, or what so few seeds can miss.</summary>
     /// <param name="contrast">What the answer rests on; null for nothing.</param>
@@ -77,6 +93,7 @@ internal static class ContrastText
         MetricDefinition metric = MetricCatalogue.Named(contrast.Metric);
         Bound censoring = contrast.Difference?.Censoring ?? Bound.None;
         string step = new Digits(contrast.Metric, [contrast.SetValue, contrast.ReferenceValue], value).Step(value);
+        if (censoring is Bound.InPart) return $"{step} until the halts";
         if (censoring is Bound.AtLeast or Bound.AtMost)
             return $"{(censoring is Bound.AtLeast == value > 0 ? "at least" : "at most")} {step}";
         bool hasShare = metric is { Criterion.Good: not Good.Zero, Unit: not "share", CountsCases: false }
@@ -84,15 +101,17 @@ internal static class ContrastText
         return hasShare ? $"{step} ({Digits.Percent(Math.Abs(value) / contrast.ReferenceValue!.Value)})" : step;
     }
 
-    private static string Verdict(Claim claim, double? typical, double mean, int higher, int lower, int pairs)
+    private static string Verdict(Claim claim, double? typical, double mean, int higher, int lower, int pairs) =>
+        Verdict(claim, typical, mean, Invariant($" in {(mean > 0 ? higher : lower)}/{pairs}"));
+
+    private static string Verdict(Claim claim, double? typical, double mean, string count)
     {
-        string count = Invariant($"in {(mean > 0 ? higher : lower)}/{pairs}");
         return claim switch
         {
-            Claim.Better => $"better {count}",
-            Claim.Worse => $"worse {count}",
+            Claim.Better => $"better{count}",
+            Claim.Worse => $"worse{count}",
             Claim.Differs when typical * mean < 0 => "mixed",
-            Claim.Differs => $"{(mean > 0 ? "higher" : "lower")} {count}",
+            Claim.Differs => $"{(mean > 0 ? "higher" : "lower")}{count}",
             Claim.Equivalent => "equivalent",
             Claim.Identical => "identical",
             Claim.Undecided => "inconclusive",
@@ -156,8 +175,7 @@ internal static class DrawbackText
         }
 
         return $"{start}{amounts.Subject} {ContrastText.Values(contrast)} with {contrast.Reference}{where} ("
-            + amounts.Cell(contrast.Difference, isSigned: true)
-            + (amounts.Interval(contrast.Difference!) is { } interval ? $", {interval}" : "")
+            + ContrastText.Gap(contrast)
             + (drawback.Kind is not DrawbackKind.NotSignificant ? ")."
                 : contrast.Verdict is Claim.Incomplete ? "; censored)."
                 : InconclusiveText.Hint(contrast) is { } hint ? $"; inconclusive: {hint})."

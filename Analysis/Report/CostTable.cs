@@ -66,12 +66,15 @@ public static class CostTable
     }
 
     /// <summary>Writes a line per metric, set and condition.</summary>
-    public static void WriteCsv(TextWriter text, IReadOnlyList<CostStudy> studies) => CsvFormat.Write(text, Columns,
+    public static void WriteCsv(TextWriter text, IReadOnlyList<CostStudy> studies) => CsvFormat.WriteQualified(
+        text, Columns, released: null,
         from study in studies
         from set in study.Sets
         from there in set.There.Prepend(new CostThere(set.Calm, null)).Zip([study.Here, .. study.Conditions])
         where there.First is not null
-        select (study, there.Second, there.First!));
+        select (Study: study, Condition: there.Second, Set: there.First!),
+        row => new Estimated(row.Set.Figure.Set, row.Condition, row.Set.Figure.Estimate?.Bound, row.Study.Metric),
+        row => row.Set.Cost?.Bound);
 
     /// <summary>The best first, and those last that break a limit.</summary>
     internal static IEnumerable<SetCosts> InOrder(CostStudy study, Shortlist? shortlist)

@@ -63,6 +63,41 @@ public static class CsvFormat
                 .. columns.Skip(beforeClock), .. (text as ReportText)?.Gaps<TRow>() ?? [],
             ], rows);
 
+    /// <summary>The same for a table of estimates, which ends with their qualifiers.</summary>
+    /// <param name="text">Gets it.</param>
+    /// <param name="columns">All other columns.</param>
+    /// <param name="released">How many of them precede <c>file</c>, and how many <c>time-compression</c>.</param>
+    /// <param name="rows">The rows.</param>
+    /// <param name="about">What a row's estimate is of.</param>
+    /// <param name="difference">The censoring of a row's difference; null if the table has none.</param>
+    internal static void WriteQualified<TRow>(TextWriter text, IReadOnlyList<Column<TRow>> columns,
+        (int BeforeOrigin, int BeforeClock)? released, IEnumerable<TRow> rows, Func<TRow, Estimated> about,
+        Func<TRow, Bound?>? difference = null)
+    {
+        var report = text as ReportText;
+        Column<TRow> own = new("qualifiers", "", row => Names(Of(about(row))));
+        Write(text,
+            [
+                .. columns, own, .. difference is null ? (Column<TRow>[])[]
+                    : [new("difference-qualifiers", "", row => Names(Qualification.Of(difference(row))))],
+            ], released?.BeforeOrigin ?? columns.Count, released?.BeforeClock ?? columns.Count, rows);
+
+        Qualifier[] Of(Estimated one)
+        {
+            ScenarioResult? result = report?.Results.FirstOrDefault(result =>
+                result.Scenario.Equals(one.Scenario ?? result.Scenario, StringComparison.Ordinal));
+            return
+            [
+                .. Qualification.Of(one.Censoring, one.Condition),
+                .. Qualification.OfStudy(
+                    (report?.Compression ?? result?.TimeCompression) is { } compression && one.IsBiased(compression),
+                    result?.IsInFlowGo(one.Set) ?? true),
+            ];
+        }
+
+        static string Names(Qualifier[] all) => string.Join(' ', all.Select(DivergenceText.NameOf));
+    }
+
     /// <summary>Writes these columns and no others.</summary>
     public static void WriteBare<TRow>(TextWriter text, IReadOnlyList<Column<TRow>> columns, IEnumerable<TRow> rows)
     {
@@ -99,6 +134,23 @@ public static class CsvFormat
         double.NegativeInfinity => "open",
         { } known => known.ToString("R", CultureInfo.InvariantCulture),
     };
+}
+
+/// <summary>What the estimate in a row is of, from which its qualifiers follow.</summary>
+/// <param name="Set">Its parameter set.</param>
+/// <param name="Condition">Its condition; null for the base case.</param>
+/// <param name="Censoring">Whether it is a bound.</param>
+/// <param name="Metric">Its metric; null for a rate.</param>
+internal readonly record struct Estimated(string Set, string? Condition, Bound? Censoring, MetricDefinition? Metric)
+{
+    /// <summary>Its scenario, in a file with several; otherwise null.</summary>
+    public string? Scenario { get; init; }
+
+    /// <summary>For a rate, whether it depends on the protocol's own times.</summary>
+    public bool IsTimed { get; init; }
+
+    public bool IsBiased(TimeCompression compression) =>
+        Metric is null ? IsTimed || compression.ExceedsRule : Qualification.IsBiased(compression, Metric);
 }
 
 /// <summary>A column of a table: what it is called, what it means, and what a row has there. That is a text, a whole
@@ -160,6 +212,9 @@ public sealed class ReportText(Stream stream, string file, string program)
 {
     /// <summary>The time compression of its scenario; null for none.</summary>
     public TimeCompression? Compression { get; init; }
+
+    /// <summary>The results that its rows are from.</summary>
+    public IReadOnlyList<ScenarioResult> Results { get; init; } = [];
 
     /// <summary>What the file lacks because another build did not store it.</summary>
     public IReadOnlyList<NotStored> NotStored { get; init; } = [];

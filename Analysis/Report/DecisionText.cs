@@ -49,6 +49,20 @@ internal static class DecisionText
             ? [$"Which set is best is still open: {InconclusiveText.Reasons(result, decision)[0]}."]
         : [Ranking(result, decision)[0]];
 
+    /// <summary>The sets that share first place, those that still may, and what would decide.</summary>
+    public static IEnumerable<string> Contention(ScenarioResult result, Decision decision)
+    {
+        if (decision.Best.Count > 1)
+            yield return $"{Joined(decision.Best, "and")} are equivalent, and share first place.";
+        if (decision.NotRuledOut.Count == 0) yield break;
+        string first = decision.Ranking.First(set => set.Place <= SetPlace.Unbeaten).Set;
+        if (result.Sets.Count == 2 && decision.PlaceOf(first).Beats.Count == 0) yield break;
+        yield return $"Not yet ruled out: {Joined(decision.NotRuledOut, "and")}. " + (decision.SeedsNeeded is null
+            ? $"More seeds are unlikely to separate {(decision.NotRuledOut.Count > 1 ? "them" : "it")} from {first}."
+            : (result.HasDefaultMetric ? "List the metric under 'decides'; then " : "")
+                + $"'flowsim compare --until-decided N' adds seeds until they are separated from {first}.");
+    }
+
     /// <summary>The largest gain over the baseline of the best eligible set that beats it; null if none does.</summary>
     public static Contrast? Improvement(ScenarioResult result, Decision decision) =>
         Improvers(result, decision) is [var best, ..]
@@ -71,13 +85,16 @@ internal static class DecisionText
         if (decision.Unmeasured.Count > 0 || decision.At(SetPlace.MissingRuns).Count > 0) return null;
         if (Improvement(result, decision) is { } gain && !(decision.Winners is [var only] && Same(only, gain.Set)))
         {
-            string[] better = Improvers(result, decision);
             string[] one = Compared(result, $"{gain.Set} is better than {baseline}", "it", gain);
-            return better.Length == 1 ? one :
-            [
-                .. Compared(result, $"{Joined(better, "and")} are better than {baseline}", gain.Set, gain)[..^1],
-                .. Compared(result, $"{Count(better.Length, "set")} beat {baseline}", gain.Set, gain)[..^1], .. one,
-            ];
+            string[] better = Improvers(result, decision);
+            if (decision.Outcome is DecisionOutcome.TradeOff && better.Length > 1)
+            {
+                return [.. Compared(result, $"{Joined(better, "and")} are better than {baseline}", gain.Set, gain),
+                    .. one];
+            }
+
+            bool leads = better.Length > 1 && Same(decision.Ranking[0].Set, gain.Set);
+            return !leads ? one : Compared(result, $"{gain.Set} leads", "it", gain, $" vs {baseline}");
         }
 
         if (decision.Winners.Count == 1) return null;
@@ -86,13 +103,14 @@ internal static class DecisionText
             + baseline;
         if (decision.Winners.Count == 0) return IsAbout(decision, baseline) ? null : [$"{none}."];
         string[] tied = [.. decision.Winners.Where(set => !Same(set, baseline))];
-        string tie = $"{none}: {Joined(tied, "and")} {(tied.Length == 1 ? "ties" : "tie")} with it";
+        string tie = $"{none}: {Joined(tied, "and")} {(tied.Length == 1 ? "is" : "are")} "
+            + (decision.AreEquivalent ? "equivalent to it" : "not yet separated from it");
         return
         [
             .. result.Contrasts.Where(one => (one.Set, one.Reference) == (decision.Reference, baseline) && one.IsCost)
                 .OrderByDescending(one => one.Size).Take(1)
                 .Select(loss => $"{tie}, and {loss.Set} {Effect(loss)}{Digits.Under(loss.Condition, result)}."),
-            $"{tie}.", $"{none}: {Count(tied.Length, "set")} tie with it.",
+            $"{tie}.", $"{none}.",
         ];
     }
 
@@ -153,12 +171,12 @@ internal static class DecisionText
         if (change.IsOfMostRuns && OutageText.AreRare(result))
         {
             return [$"In typical runs, {change.Set} {Effect(change)} vs {change.Reference}{where}.",
-                $"In typical runs, {change.Set} {Effect(change, hasAmount: false)} vs {change.Reference}."];
+                $"In typical runs, {change.Set} {Effect(change, hasAmount: false)} vs {change.Reference}{where}."];
         }
 
         string start = $"{verdict}{InTypicalRuns(change)}: {subject}";
         return [$"{start} {Effect(change)}{than}{where}, {InPairs(change)}.",
-            $"{start} {Effect(change)}{than}{where}.", $"{start} {Effect(change, hasAmount: false)}{than}."];
+            $"{start} {Effect(change)}{than}{where}.", $"{start} {Effect(change, hasAmount: false)}{than}{where}."];
     }
 
     public static string NotMeasured(string metric) =>
@@ -214,7 +232,9 @@ internal static class DecisionText
         bool hasLimits = decision.Ranking.Any(set => set.Place is SetPlace.BreaksLimit or SetPlace.LimitUnconfirmed);
         if (GivesValue(decision))
         {
-            string only = decision.At(SetPlace.Beaten).Count > 0 ? $"No set beats {winner}"
+            string only = decision.Gains.Count == 0 && decision.PlaceOf(winner).Beats.Count > 0
+                    && decision.At(SetPlace.Beaten).Count > 0 ? $"{winner} is best if halted runs count at their worst"
+                : decision.At(SetPlace.Beaten).Count > 0 ? $"No set beats {winner}"
                 : !hasLimits ? $"Only {winner} avoids a halt"
                 : $"Only {winner} is shown to meet the limits{(anyHalts ? " without a halt" : "")}";
             return [$"{only}{ValueOf(result, winner)}.", $"{only}."];
@@ -239,18 +259,19 @@ internal static class DecisionText
             && new Digits(metric, [estimate.Value]) is var amounts
             ? $" ({amounts.Called} {amounts.Text(estimate)}"
                 + (hasBaseline && result.Find(metric, result.Sets[0])?.Estimate is { } baseline
-                    ? $" vs {amounts.Text(baseline)} with {result.Sets[0]})"
-                    : ")")
+                    ? $" vs {amounts.Text(baseline)} with {result.Sets[0]}"
+                    : "") + $"{Digits.Under(result.Conditions[0], result)})"
             : "";
 
     private static string[] Tie(ScenarioResult result, Decision decision)
     {
-        string tie = $"tie for best{(decision.Gains is [var first, ..] ? InTypicalRuns(first) : "")}";
-        string head = $"{Joined(decision.Winners, "and")} {tie}";
+        string typical = decision.Gains is [var first, ..] ? InTypicalRuns(first) : "";
+        string head = decision.NotRuledOut.Count > 0 ? $"{decision.Leader} leads{typical}"
+            : $"{Joined(decision.Best, "and")} tie for best{typical}";
         string effect = decision.Gains is [var gain, ..]
             ? $"; {gain.Set} {Effect(gain)} vs {gain.Reference}{Digits.Under(gain.Condition, result)}"
             : "";
-        return [$"{head}{effect}.", $"{head}.", $"{Count(decision.Winners.Count, "set")} {tie}."];
+        return [$"{head}{effect}.", $"{head}.", $"{Count(decision.Best.Count, "set")} tie for best{typical}."];
     }
 
     private static string[] TradeOff(ScenarioResult result, Decision decision)
@@ -264,13 +285,13 @@ internal static class DecisionText
             string average = $"{(mean > 0 ? "raises" : "lowers")} its mean by "
                 + new Digits(mixed.Metric, [], mean).Step(mean);
             string start = $"{head} {Effect(mixed, hasAmount: false)}";
-            return [$"{start} {InPairs(mixed)}{Under(mixed)}, but {average}.", $"{start} in most runs, but {average}."];
+            return [$"{start} {InPairs(mixed)}{Under(mixed)}, but {average}.",
+                $"{start} in most runs{Under(mixed)}, but {average}."];
         }
 
         if (gain.IsOfMostRuns) head += " typically";
         return [$"{head} {Effect(gain)}{Under(gain)} but {Effect(cost)}{Under(cost)}.",
-            $"{head} {Effect(gain, false)}{Under(gain)} but {Effect(cost, false)}{Under(cost)}.",
-            $"{head} {Effect(gain, false)} but {Effect(cost, false)}."];
+            $"{head} {Effect(gain, false)}{Under(gain)} but {Effect(cost, false)}{Under(cost)}."];
 
         string Under(Contrast contrast) => Digits.Under(contrast.Condition, result);
     }
@@ -291,9 +312,8 @@ internal static class DecisionText
     private static string[] Unranked(ScenarioResult result, Decision decision)
     {
         Contrast change = decision.Open.FirstOrDefault(one => one.IsSignificant, decision.Open[0]);
-        string start = $"{change.Set} {Effect(change)} vs {change.Reference}";
-        return [$"{start}{Digits.Under(change.Condition, result)}; this metric has no preferred direction.",
-            $"{start}."];
+        string start = $"{change.Set} {Effect(change)} vs {change.Reference}{Digits.Under(change.Condition, result)}";
+        return [$"{start}; this metric has no preferred direction.", $"{start}."];
     }
 
     private static IEnumerable<string> Details(ScenarioResult result, Decision decision, bool isShort)
@@ -301,20 +321,7 @@ internal static class DecisionText
         foreach (string line in Second(result, decision)) yield return line;
         if (result.HasDefaultMetric)
             yield return $"Ranked by {result.PrimaryMetrics[0]}, because the scenario has no 'decides'.";
-        if (decision.Winners.Count > 1)
-        {
-            yield return $"{Joined(decision.Winners, "and")} tie for best: they " + (decision.AreEquivalent
-                ? "are equivalent."
-                : "do not differ significantly, and more seeds may rank them.");
-        }
-        else if (decision.At(SetPlace.Unbeaten) is { Count: > 1 } front && result.Sets.Count > 2)
-        {
-            string[] behind = [.. front.Except(decision.Contenders, StringComparer.Ordinal)];
-            yield return $"In contention: {Joined(decision.Contenders, "and")}." + (behind.Length == 0 ? ""
-                : $" {Joined(behind, "and")} {(behind.Length == 1 ? "looks" : "look")} worse than {front[0]}, but not "
-                    + "significantly.");
-        }
-
+        foreach (string line in Contention(result, decision)) yield return line;
         if (decision.Outcome is DecisionOutcome.TradeOff)
         {
             foreach ((string what, IReadOnlyList<Contrast> all) in

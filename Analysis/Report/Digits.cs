@@ -30,7 +30,8 @@ internal sealed class Digits
     }
 
     public Digits(Contrast contrast)
-        : this(contrast.Metric, [contrast.SetValue, contrast.ReferenceValue], contrast.Difference?.Value)
+        : this(contrast.Metric, [contrast.Compared.Set?.Value, contrast.Compared.Reference?.Value],
+            contrast.Difference?.Value)
     {
     }
 
@@ -43,8 +44,17 @@ internal sealed class Digits
     /// <summary>What a row calls it: with the unit, unless cells have that.</summary>
     public string Label => CellUnit.Length > 0 || IsInName ? Called : $"{Called} [{metric.Unit}]";
 
+    /// <summary>The same for values that stand beside a difference between sets.</summary>
+    public string ComparedLabel => Absolute + Label;
+
+    /// <summary>What precedes its name where sets are compared by absolute value.</summary>
+    public string Absolute => metric.Criterion.Good is Good.Zero ? "absolute " : "";
+
     /// <summary>What an axis calls it: always with the unit.</summary>
     public string Axis => IsShare ? $"{Called} (%)" : IsInName ? Called : $"{Called} ({metric.Unit})";
+
+    /// <summary>The same for a difference.</summary>
+    public string DifferenceAxis => $"difference in {Absolute}{(IsShare ? $"{Called} (pp)" : Axis)}";
 
     public bool IsOfWindow => metric.IsOfWindow;
 
@@ -73,13 +83,17 @@ internal sealed class Digits
     public string Text(double value) => Number(value) + Unit;
 
     /// <summary>The same of an estimate that may be censored.</summary>
-    public string Text(IntervalEstimate estimate) => estimate.Censoring switch
+    public string Text(IntervalEstimate estimate) =>
+        InWords(Text(estimate.Value) + (estimate.Statistic is Statistic.Mean ? " per run" : ""), estimate.Censoring);
+
+    /// <summary>A value with its censoring, for a sentence.</summary>
+    public static string InWords(string value, Bound censoring) => censoring switch
     {
-        Bound.AtLeast => "at least ",
-        Bound.AtMost => "at most ",
-        Bound.None or Bound.InPart => "",
-        var other => throw new InvalidOperationException($"{other} has no text"),
-    } + Text(estimate.Value) + (estimate.Statistic is Statistic.Mean ? " per run" : "");
+        Bound.AtLeast => $"at least {value}",
+        Bound.AtMost => $"at most {value}",
+        Bound.InPart => $"{value} until the halt",
+        _ => value,
+    };
 
     /// <summary>The size of a difference, for a sentence.</summary>
     public string Step(double difference) => Number(Math.Abs(difference)) + (IsShare ? " pp" : Unit);
@@ -89,6 +103,26 @@ internal sealed class Digits
         : estimate.Censoring is Bound.InPart && isSigned ? "unknown"
         : (estimate.Statistic is Statistic.Mean ? "mean " : "")
             + Censored(Number(estimate.Value, isSigned) + (isSigned && IsShare ? " pp" : CellUnit), estimate.Censoring);
+
+    /// <summary>One value minus another as both are printed, so that the three add up. For instance <c>+0.41 s</c>.
+    /// </summary>
+    /// <remarks>The median of paired differences is another number, and is always labelled as paired.</remarks>
+    public string Gap(IntervalEstimate? value, IntervalEstimate? reference) => value is null || reference is null ? "-"
+        : new Bounded(value.Value * Scale, value.Censoring).LessText(
+            new Bounded(reference.Value * Scale, reference.Censoring), decimals, IsShare ? " pp" : CellUnit);
+
+    /// <summary>The same without a unit, for values with so many decimals.</summary>
+    public static string Gap(Estimate? value, Estimate? reference, int decimals) =>
+        value is null || reference is null ? "-" : value.LessText(reference, decimals);
+
+    /// <summary>The number that <see cref="Number"/> prints for a value.</summary>
+    public double Printed(double value) => Bounded.Printed(value * Scale, decimals);
+
+    /// <summary>A paired difference without its unit, with its interval, beside a <c>Gap</c>.</summary>
+    public string Paired(IntervalEstimate? difference) => difference is null ? "-"
+        : difference.Censoring is Bound.InPart ? "unknown"
+        : Censored(Number(difference.Value, isSigned: true), difference.Censoring)
+            + (difference.Censoring is Bound.None && Range(difference) is { } range ? $" ({range})" : "");
 
     /// <summary>A value with the mark of its censoring, if it has any.</summary>
     public static string Censored(string value, Bound censoring) =>
@@ -110,13 +144,13 @@ internal sealed class Digits
         : result.Conditions.Contains(condition, StringComparer.Ordinal) ? $" under condition '{condition}'"
         : $" under {condition}";
 
-    /// <summary>A metric with its verb, which follows the last word before any preposition or participle.</summary>
-    public static string SubjectOf(MetricDefinition metric)
-    {
-        string noun = metric.Called.Split(' ').TakeWhile((word, i) => i == 0 || !(Prepositions.Contains(word)
-            || word.EndsWith("ed", StringComparison.Ordinal))).Last();
-        return $"{metric.Called} {(noun is [.., not 's', 's'] ? "are" : "is")}";
-    }
+    /// <summary>A metric with its verb.</summary>
+    public static string SubjectOf(MetricDefinition metric) => $"{metric.Called} {(IsPlural(metric) ? "are" : "is")}";
+
+    /// <summary>The number of a metric's name is that of its last word before any preposition or participle.</summary>
+    public static bool IsPlural(MetricDefinition metric) => metric.Called.Split(' ').TakeWhile((word, i) => i == 0
+        || !(Prepositions.Contains(word) || word.EndsWith("ed", StringComparison.Ordinal)))
+        .Last() is [.., not 's', 's'];
 
     /// <summary>A condition as a heading.</summary>
     public static string Heading(string condition) => condition is JudgedThere.Calm ? "base case" : condition;

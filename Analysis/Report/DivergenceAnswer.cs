@@ -8,10 +8,21 @@ public static class DivergenceAnswer
     /// <summary>The statement.</summary>
     /// <param name="result">The result.</param>
     /// <param name="isShort">Whether to name only the first few arms that have a kind of failure.</param>
-    public static Statement Of(DivergenceResult result, bool isShort) => new(DivergenceText.Answer(result))
+    public static Statement Of(DivergenceResult result, bool isShort) =>
+        Of(result) with { Diagnostics = DiagnosticsOf(result, isShort) };
+
+    /// <summary>The findings of a divergence result without its scenario. The answer has the divergence itself.
+    /// </summary>
+    internal static Diagnostic[] DiagnosticsOf(DivergenceResult result, bool isShort) =>
+    [
+        .. FindingCatalogue.Of(ResultText.Frame([.. result.Arms.Select(arm => arm.Name)]) with { Divergence = result },
+            isShort).Where(one => !one.IsInAnswer),
+    ];
+
+    /// <summary>The statement without findings.</summary>
+    internal static Statement Of(DivergenceResult result) => new(DivergenceText.Answer(result))
     {
         Size = DivergenceText.Size(result),
-        Failures = DivergenceText.Failures(result, isShort),
         Tables = [DivergenceTable.Of(result)],
         Drawbacks = [.. DivergenceText.Drawbacks(result)],
         Notes = [.. DivergenceText.Limits(result)],

@@ -1,6 +1,7 @@
 using System.IO;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
@@ -117,15 +118,15 @@ public static class DivergenceRatesCsv
         DivergenceCasesCsv.GroupColumns<RateRow>(row => row.Kind!.Group);
 
     public static void WriteGroups(TextWriter text, DivergenceResult result) =>
-        CsvFormat.Write(text, [.. Columns, .. GroupColumns], Released, Released,
+        CsvFormat.WriteQualified(text, [.. Columns, .. GroupColumns], (Released, Released),
             from arm in result.Arms
             from role in arm.Roles
             from kind in role.Kinds
             from part in kind.Groups
-            select new RateRow(result, arm, "cases", part.Diverged, role.Role, part));
+            select new RateRow(result, arm, "cases", part.Diverged, role.Role, part), About);
 
     public static void Write(TextWriter text, DivergenceResult result) =>
-        CsvFormat.Write(text, Columns, Released, Released, result.Arms.SelectMany(arm => (RateRow[])
+        CsvFormat.WriteQualified(text, Columns, (Released, Released), result.Arms.SelectMany(arm => (RateRow[])
         [
             .. arm.Roles.SelectMany(role => role.Kinds
                 .Select(kind => new RateRow(result, arm, "cases", kind.Diverged, role.Role, kind))
@@ -138,7 +139,15 @@ public static class DivergenceRatesCsv
             .. result.Arms.Any(one => one.UnplannedChanges.Count > 0)
                 ? (RateRow[])[new(result, arm, "runs-with-unplanned-change", arm.RunsWithUnplannedChange)]
                 : [],
-        ]));
+        ]), About);
+
+    private static Estimated About(RateRow row) => new(row.Arm.Set, row.Arm.Condition,
+        row.Frequency.Censored > 0 || row.Kind is { Censored: > 0, ByConstruction: null } ? Bound.AtLeast : Bound.None,
+        Metric: null)
+    {
+        IsTimed = row.Measure is "runs-with-wrong-seal" or "runs-in-fallback"
+            || row is { Role: Role.Verification, Kind.Kind: CaseKind.Restore },
+    };
 
     /// <summary>One rate of one arm.</summary>
     public sealed record RateRow(DivergenceResult Result, DivergenceArm Arm, string Measure, Frequency Frequency,

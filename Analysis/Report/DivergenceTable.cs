@@ -10,7 +10,7 @@ namespace FlowSim.Analysis.Report;
 public static class DivergenceTable
 {
     internal const string Censored =
-        "Rates with * are lower bounds: a halt, or the end of the run or window, censored some cases.";
+        "Values with * are lower bounds: a halt, or the end of the run or window, cut the observation short.";
 
     /// <summary>With more arms than these, each has a row instead of a column.</summary>
     private const int MostColumns = 6;
@@ -100,7 +100,8 @@ public static class DivergenceTable
         if (DivergenceRows.Reasons(all, arms, namesArms: result.Arms.Count > 1).ToArray() is [_, ..] reasons)
             notes.Add($"Zero {DivergenceRows.ByConstruction}: {string.Join(' ', reasons)}");
         if (result.Compression is { } compression) notes.AddRange(CompressionText.Notes(compression));
-        if (rows.Any(row => row.Any(cell => cell.Contains('*', StringComparison.Ordinal)))) notes.Add(Censored);
+        if (HasLowerBounds(arms) || all.Any(row => arms.Any(arm =>
+            row.In(arm) is { Censored: > 0, RepeatsUpgrades: false, ByConstruction: null }))) notes.Add(Censored);
 
         Role[] clean = [.. arms[0].Roles.Select(one => one.Role).Where(IsClean)];
         if (clean.Length > 0)
@@ -130,10 +131,15 @@ public static class DivergenceTable
             [
                 arm.Name, arm.Of(result.MainRole) is { } main ? Cell(result, main) : None,
                 Invariant($"{arm.Roles.Where(role => role.Role != result.MainRole).Sum(role => role.Nodes.Events)}"),
-                Counts(arm.RunsWithDivergence), Counts(arm.RunsHalted),
+                Counts(arm.RunsWithDivergence) + Star(arm.RunsWithDivergence), Counts(arm.RunsHalted),
                 .. IfStuck(result, Invariant($"{arm.Roles.Sum(role => role.Stuck?.Events)}")),
             ]),
-        ], ["Rates by role and kind of case are in divergence.md."]);
+        ],
+        ["Rates by role and kind of case are in divergence.md.",
+            .. HasLowerBounds(result.Arms) ? [Censored] : (string[])[]]);
+
+    /// <summary>Whether a halt cut short a run of some arms.</summary>
+    internal static bool HasLowerBounds(IEnumerable<DivergenceArm> arms) => arms.Any(arm => arm.RunsHalted.Events > 0);
 
     private static string[] IfStuck(DivergenceResult result, string cell) =>
         result.Arms.Any(arm => arm.Roles.Any(role => role.Stuck?.Events > 0)) ? [cell] : [];
@@ -163,19 +169,25 @@ public static class DivergenceTable
 
     private static string Cell(DivergenceResult result, Frequency frequency) =>
         frequency.Rate is not { } rate ? None
-        : HasRates(result) ? $"{Counts(frequency)} = {Percent(rate.Value)}% ({Percent(rate.Low)}-{Percent(rate.High)})"
-        : Counts(frequency);
+        : Counts(frequency)
+            + (HasRates(result) ? $" = {Percent(rate.Value)}% ({Percent(rate.Low)}-{Percent(rate.High)})" : "")
+            + Star(frequency);
+
+    private static string Star(Frequency frequency) => frequency.Censored > 0 ? "*" : "";
 
     internal static string Counts(Frequency frequency) => Invariant($"{frequency.Events}/{frequency.Total}");
 
     /// <summary>Whole percent, with decimals where that would round to none or to all.</summary>
-    internal static string Percent(double share)
+    internal static string Percent(double share) =>
+        (100 * share).ToString(Invariant($"F{DecimalsOf(share)}"), CultureInfo.InvariantCulture);
+
+    internal static int DecimalsOf(double share) => Math.Min(100 * share, 100 - 100 * share) switch
     {
-        double percent = 100 * share;
-        double gap = Math.Min(percent, 100 - percent);
-        return percent.ToString(gap is 0 or >= 1 ? "0" : gap >= 0.1 ? "0.0" : gap >= 0.01 ? "0.00" : "0.000",
-            CultureInfo.InvariantCulture);
-    }
+        0 or >= 1 => 0,
+        >= 0.1 => 1,
+        >= 0.01 => 2,
+        _ => 3,
+    };
 
     internal static string Detection(RoleDivergence role) => role.MedianTimeToDetection switch
     {

@@ -29,7 +29,7 @@ public static class DivergenceText
     /// <param name="result">The result.</param>
     /// <param name="isShort">Whether to name only the first few arms that have a kind of failure.</param>
     public static IReadOnlyList<string> Failures(DivergenceResult result, bool isShort) =>
-        DivergenceFailures.Lines(result, isShort ? MostNamed : int.MaxValue);
+        [.. DivergenceAnswer.DiagnosticsOf(result, isShort).Select(one => one.Line)];
 
     /// <summary>The answer in at most 25 words.</summary>
     public static string Answer(DivergenceResult result)
@@ -44,22 +44,23 @@ public static class DivergenceText
             && sole.Halts.Where(halt => halt.UnreadableMessages > 0).ToArray() is [_, ..] halts)
         {
             return (halts.All(halt => halt.Kind is HaltKind.Sealing) ? "Sealing stopped" : "The chain halted")
-                + Invariant($" in {halts.Length} of {Count(sole.Runs, "run")}, {ProblemText.FormatChange}. {none}.");
+                + Invariant($" in {halts.Length} of {Count(sole.Runs, "run")}, {HaltFindings.FormatChange}. {none}.");
         }
 
-        DivergenceArm[] lucky = [.. clean.Where(arm => DivergenceFailures.Unharmed(arm) > 0)];
+        DivergenceArm[] lucky = [.. clean.Where(arm => UpgradeFindings.Unharmed(arm) > 0)];
         if (diverged.Length == 0 && lucky.Length > 0)
         {
-            return $"{none}, but {Count(lucky.Sum(DivergenceFailures.Unharmed), "node")} ran the wrong rules"
+            return $"{none}, but {Count(lucky.Sum(UpgradeFindings.Unharmed), "node")} ran the wrong rules"
                 + (result.Arms.Count == 1 ? "" : " under " + (lucky.Length > 2 ? Arms(result, lucky.Length)
-                    : Joined(lucky.Select(arm => arm.Name), "and"))) + " and could have.";
+                    : Joined(lucky.Select(Qualified), "and"))) + " and could have.";
         }
 
         if (diverged.Length == 0)
         {
             int stuck = counted.Sum(arm => arm.StuckNodes);
             string start = counted.Length == 1 ? $"{none} in {Count(clean[0].Runs, "run")}"
-                : $"{none} under {(counted.Length == 2 ? "either" : "any")} of the {Arms(result, counted.Length)}";
+                : counted.Length == 2 ? $"{none} under {Joined(counted.Select(Qualified), "or")}"
+                : $"{none} under any of the {Arms(result, counted.Length)}";
             string gotStuck = $"{Count(stuck, "node")} got stuck"
                 + (stuck > 1 && counted.Sum(arm => arm.Runs) > 1 ? " in total" : "");
             string plain = start + (stuck > 0 ? $", but {gotStuck}." : ".");
@@ -79,19 +80,19 @@ public static class DivergenceText
                     + Count(only.Runs, "run");
                 if (role.MedianTimeToDetection is not { Bound: Bound.None } time)
                     return $"{start}; this was mostly not detected by the end of the run.";
-                string after = Invariant($"{time.Value:0} s{CompressionText.MarkOf(result, TimedFigure.Detection)}");
+                string after = Invariant($"{time.Value:0} {(result.Compression is null ? "s" : "simulated seconds")}");
                 return Statement.Fitting($"{start}; {Detectors(cases)} detected it after {after} (median).",
                     $"{start}; the median time to detection is {after}.");
             }
 
-            return Invariant($"{role.Nodes.Events} of {role.Nodes.Total} {NodesOf(role.Role)} diverged{Cause(role)}")
+            return $"{Digits.Capitalized(Share(role, isNamed: true))} diverged{Cause(role)}"
                 + (only.Runs > 1
                     ? Invariant($". {only.RunsWithDivergence.Events} of {only.Runs} runs had a divergence.")
                     : ".");
         }
 
-        string first = clean.Length == 0 ? "" : $"{none} under " + Joined(clean.Select(arm => arm.Name
-            + (lucky.Contains(arm) ? " (by chance)" : arm.Drawback is null ? "" : " (not in flow-go)")), "or") + ". ";
+        string first = clean.Length == 0 ? "" : $"{none} under " + Joined(clean.Select(arm =>
+            Qualified(arm) + (lucky.Contains(arm) ? " (by chance)" : "")), "or") + ". ";
         DivergenceArm worst = diverged.MaxBy(arm =>
             (Leading(result, arm).Role == result.MainRole, Leading(result, arm).Nodes.Rate!.Value))!;
         return ((string[])
@@ -100,7 +101,7 @@ public static class DivergenceText
             first + Clauses(result, diverged, hasCauses: false),
         ]).FirstOrDefault(Statement.Fits)
             ?? Invariant($"Nodes diverged under {diverged.Length} of {Arms(result, counted.Length)}. Worst: ")
-                + $"{worst.Name}, with {Share(Leading(result, worst), isNamed: true)}.";
+                + $"{Qualified(worst)}, with {Share(Leading(result, worst), isNamed: true)}.";
     }
 
     /// <summary>Whether the upgrade activated, and whether the joiners on the old version stopped, or else all nodes on
@@ -131,9 +132,9 @@ public static class DivergenceText
             _ => throw new InvalidOperationException($"{by} has no text"),
         }), "or");
 
-    /// <summary>What speaks against the arms in which no node diverged.</summary>
+    /// <summary>What speaks against arms whatever their runs show.</summary>
     public static IEnumerable<string> Drawbacks(DivergenceResult result) => result.Arms
-        .Where(arm => arm.RunsWithDivergence.Events == 0 && arm.Drawback is not null)
+        .Where(arm => arm.Drawback is not null)
         .Select(arm => arm.Drawback!).Distinct(StringComparer.Ordinal);
 
     /// <summary>The window, what was left out, and what the scenario assumes.</summary>
@@ -185,8 +186,6 @@ public static class DivergenceText
             one is { Outcome: CaseOutcome.OutsideWindow, Case.Kind: CaseKind.Upgrade or CaseKind.Join });
         if (hasKinds && outside > 0)
             yield return Invariant($"Upgrades and joins outside the window, all roles: {outside}.");
-        (int have, int planned) = (result.Arms.Sum(arm => arm.Runs), result.Arms.Sum(arm => arm.PlannedRuns));
-        if (have < planned) yield return Invariant($"{have} of {planned} planned runs are counted.");
         if (hasKinds && !DivergenceTable.HasRates(result))
             yield return "Counts only: a rate with a confidence interval takes more seeds.";
         foreach (string assumption in result.Assumptions) yield return assumption;
@@ -202,7 +201,8 @@ public static class DivergenceText
 
     /// <summary>One line for the summary of a file: failures, then diverged nodes by arm.</summary>
     public static string Summary(DivergenceResult result) =>
-        string.Concat(DivergenceFailures.Labels(result).Select(label => $"{label}; ")) + ByArm(result);
+        string.Concat(DivergenceAnswer.DiagnosticsOf(result, isShort: true).Select(one => $"{one.Code}; "))
+        + ByArm(result);
 
     /// <summary>The same without the failures.</summary>
     internal static string ByArm(DivergenceResult result)
@@ -211,7 +211,8 @@ public static class DivergenceText
             .Select(arm => Leading(result, arm).Role).Distinct()];
         if (roles is not [var role] || result.Arms.Count is 1 or > MostNamed) return Answer(result);
         return $"diverged {NodesOf(role)}: " + string.Join(", ", result.Arms.Select(arm =>
-            Invariant($"{arm.Name} {arm.Of(role)!.Nodes.Events}/{arm.Of(role)!.Nodes.Total}")));
+            $"{Qualified(arm)} {(arm.Of(role)!.Nodes.Censored > 0 ? "≥ " : "")}"
+            + DivergenceTable.Counts(arm.Of(role)!.Nodes)));
     }
 
     /// <summary>The name of a kind, role or outcome in tables and CSV files: <c>old-version</c>.</summary>
@@ -236,7 +237,7 @@ public static class DivergenceText
     private static string Clauses(DivergenceResult result, DivergenceArm[] arms, bool hasCauses)
     {
         RoleDivergence[] roles = [.. arms.Select(arm => Leading(result, arm))];
-        return string.Join("; ", arms.Select((arm, i) => $"{(i == 0 ? "Under" : "under")} {arm.Name}, "
+        return string.Join("; ", arms.Select((arm, i) => $"{(i == 0 ? "Under" : "under")} {Qualified(arm)}, "
             + Share(roles[i], isNamed: i == 0 || roles[i].Role != roles[i - 1].Role)
             + (i == 0 ? " diverged" : "") + (hasCauses ? Cause(roles[i]) : ""))) + ".";
     }
@@ -245,7 +246,12 @@ public static class DivergenceText
         kind is CaseKind.Copy or CaseKind.OldVersion or CaseKind.FirstStart ? $"{NameOf(kind)} case" : NameOf(kind);
 
     private static string Share(RoleDivergence role, bool isNamed) =>
-        Invariant($"{role.Nodes.Events} of {role.Nodes.Total}") + (isNamed ? $" {NodesOf(role.Role)}" : "");
+        (role.Nodes.Censored > 0 ? "at least " : "") + Invariant($"{role.Nodes.Events} of {role.Nodes.Total}")
+        + (isNamed ? $" {NodesOf(role.Role)}" : "");
+
+    /// <summary>An arm's name, which says if flow-go lacks its strategy or safeguard.</summary>
+    internal static string Qualified(DivergenceArm arm) =>
+        arm.Name + (arm.Drawback is null ? "" : ArmLabels.NotInFlowGo);
 
     /// <summary>The kind of case that more than half of a role's divergences belong to.</summary>
     private static string Cause(RoleDivergence role)

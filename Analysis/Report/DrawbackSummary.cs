@@ -38,8 +38,9 @@ internal static class DrawbackSummary
             { Kind: DrawbackKind.RareHarm } => $"worse {amounts.Called} in rare runs",
             { IsOffSchedule: true, Contrast.SetValue: { } error } =>
                 $"epochs end {new Digits(contrast.Metric, [error]).Step(error)} {(error < 0 ? "early" : "late")}",
-            { Contrast: { SetValue: { } value, ReferenceValue: { } reference } } =>
-                $"{amounts.Called} {amounts.Number(value)} vs {amounts.Text(reference)}"
+            { Contrast.Compared: ({ } value, { } reference) } =>
+                $"{amounts.Called} {Digits.Censored(amounts.Number(value.Value), value.Censoring)} vs "
+                + Digits.Censored(amounts.Text(reference.Value), reference.Censoring)
                 + (contrast.Reference.Equals(result.Sets[0], StringComparison.Ordinal) ? ""
                     : $" with {contrast.Reference}"),
             _ => $"worse {amounts.Called}",

@@ -64,17 +64,14 @@ internal static class ExpectationText
     {
         MetricDefinition metric = MetricCatalogue.Named(same[0].Metric);
         string subject = Digits.SubjectOf(metric);
-        bool isPlural = subject.EndsWith(" are", StringComparison.Ordinal);
+        bool isPlural = Digits.IsPlural(metric);
         if (isPlural && same is [{ Max: 0, Min: null or 0 } none]) return $"there are no {metric.Called}{With(none)}";
         bool isCount = isPlural && metric.Unit is not ("s" or "share" or "1/s" or "per 1000");
         return $"{(isCount ? $"the number of {metric.Called} is" : subject)} "
             + Joined(same.Select(one => Bounds(one) + With(one)), "and");
 
         // A plain range would read as the measured one.
-        string Bounds(ExpectationResult one) => LimitText.Range(metric, one.Min, one.Max, !isCount) is var range
-            && range.Contains(" to ", StringComparison.Ordinal)
-                ? $"within {range.Replace(" to ", "..", StringComparison.Ordinal)}"
-                : range;
+        string Bounds(ExpectationResult one) => LimitText.Range(metric, one.Min, one.Max, !isCount, isSpan: true);
 
         string With(ExpectationResult one) => one.Set is null || result.Sets.Count == 1 ? "" : $" with {one.Set}";
     }

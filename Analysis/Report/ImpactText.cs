@@ -19,7 +19,6 @@ internal static class ImpactText
         return statement with
         {
             Answer = leads ? summary[0] : statement.Answer,
-            Failures = [.. statement.Failures, .. Trends(measured, isNamed, grows: true)],
             Details = leads ? [.. summary[1..], statement.Answer, .. statement.Details]
                 : [.. statement.Details, .. summary],
             Tables = measured.Length == 0 ? statement.Tables
@@ -40,23 +39,16 @@ internal static class ImpactText
     private static IEnumerable<string> Summary(DivergenceArm[] arms, bool isNamed)
     {
         if (Shown(arms) is not { } shown) yield break;
-        yield return $"After the rollout{Under(shown, isNamed)}, " + string.Join(", and ", shown.Impact!.Measures
+        yield return $"After the rollout{(isNamed ? $" under {DivergenceText.Qualified(shown)}" : "")}, "
+            + string.Join(", and ", shown.Impact!.Measures
             .Where(one => one.Name is not RolloutImpact.BlockInterval)
             .Select(one => $"{Label(one)} is {one.After.ToValueText(Decimals(one))} {one.After.Unit} vs "
                 + $"{one.Before.ToValueText(Decimals(one))} before")) + ".";
-        foreach (string trend in Trends(arms, isNamed, grows: false)) yield return trend;
-    }
-
-    private static IEnumerable<string> Trends(DivergenceArm[] arms, bool isNamed, bool grows)
-    {
-        DivergenceArm[] moving = [.. arms.Where(arm => arm.Impact!.LagTrend is { } trend && trend > 0 == grows)];
-        if (moving.Length == 0) yield break;
-        string rates = DivergenceText.Joined(moving.Select(arm =>
-            Invariant($"{Math.Abs(arm.Impact!.LagTrend!.Value):0} blocks a minute{Under(arm, isNamed)}")), "and");
-        yield return grows
-            ? $"OVERLOAD  Sealing does not keep up: its lag still grows by {rates}."
-                + (moving.Any(arm => arm.Impact!.DivergedRuns > 0) ? " Diverged nodes may be the cause." : "")
-            : $"Sealing is still catching up: its lag shrinks by {rates}. Extend divergence-window to see it settle.";
+        string[] shrinking = [.. arms.Where(arm => arm.Impact!.LagTrend <= 0).Select(arm =>
+            Invariant($"{Math.Abs(arm.Impact!.LagTrend!.Value):0} blocks a minute{Under(arm, isNamed)}"))];
+        if (shrinking.Length == 0) yield break;
+        yield return $"Sealing is still catching up: its lag shrinks by {DivergenceText.Joined(shrinking, "and")}. "
+            + "Extend divergence-window to see it settle.";
     }
 
     private static SummaryTable Table(DivergenceArm[] arms, bool isNamed, TimeCompression? compression)
@@ -85,7 +77,7 @@ internal static class ImpactText
             notes.Add($"Divergence can delay sealing too, and occurred in {DivergenceText.Joined(diverged, "and")}.");
         return new SummaryTable(
             Invariant($"Impact of the release, median over runs [{Median.Confidence * 100:0}% CI]"),
-            ["", "before", "after", "change"],
+            ["", "before", "after", "change", "paired"],
             [
                 .. from name in (string[])
                        [RolloutImpact.Finality, RolloutImpact.SealingLag, RolloutImpact.BlockInterval]
@@ -95,7 +87,8 @@ internal static class ImpactText
                    select (string[])
                    [
                        $"{Label(one)} [{one.Before.Unit}]" + (isNamed ? PlainTable.GroupMark + arm.Name : ""),
-                       Cell(one.Before, one), Cell(one.After, one), Cell(one.Change, one, isDifference: true),
+                       Cell(one.Before, one), Cell(one.After, one), Digits.Gap(one.After, one.Before, Decimals(one)),
+                       Cell(one.Change, one, isDifference: true),
                    ],
             ], notes);
     }
@@ -155,12 +148,13 @@ public static class ImpactCsv
     /// <summary>Whether a result has any rows.</summary>
     public static bool HasRows(DivergenceResult result) => result.Arms.Any(arm => arm.Impact?.Measures.Count > 0);
 
-    public static void Write(TextWriter text, DivergenceResult result) => CsvFormat.Write(text, Columns,
+    public static void Write(TextWriter text, DivergenceResult result) => CsvFormat.WriteQualified(
+        text, Columns, released: null,
         result.Arms.SelectMany(arm => (arm.Impact?.Measures ?? []).SelectMany(one => (ImpactRow[])
         [
             new(arm, one.Name, "before", one.Before), new(arm, one.Name, "after", one.After),
             new(arm, one.Name, "change", one.Change),
-        ])));
+        ])), row => new Estimated(row.Arm.Set, row.Arm.Condition, row.Estimate.Bound, Metric: null) { IsTimed = true });
 
     private static double? Finite(double value) => double.IsFinite(value) ? value : null;
 

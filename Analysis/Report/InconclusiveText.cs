@@ -16,7 +16,8 @@ internal static class InconclusiveText
         if (decision.Open.FirstOrDefault(one => one.IsOpenOffZero) is not { } open)
         {
             Contrast largest = decision.Open[0];
-            return [$"{largest.Set} and {largest.Reference} do not differ significantly in {Called(largest)}; "
+            return [$"{largest.Set} and {largest.Reference} do not differ significantly in {Called(largest)}"
+                + $"{Digits.Under(largest.Condition, result)}; "
                 + Seeds(decision.Open.Min(one => one.SeedsNeeded), result.Seeds)];
         }
 
@@ -30,8 +31,8 @@ internal static class InconclusiveText
         return
         [
             $"{start} {Effect(open)}{where}, {why}; {seeds}",
-            $"{start} {Effect(open, hasAmount: false)}, {why}; {seeds}",
-            $"{start} {Effect(open, hasAmount: false)}, {why}",
+            $"{start} {Effect(open, hasAmount: false)}{where}, {why}; {seeds}",
+            $"{start} {Effect(open, hasAmount: false)}{where}, {why}",
         ];
     }
 
@@ -75,12 +76,18 @@ internal static class InconclusiveText
 
         if (decision.Gains is [var gain, ..])
         {
-            return $"{gain.Set} {Effect(gain, hasAmount: false)} vs {gain.Reference} but may be worse in "
-                + $"{Called(decision.Open.FirstOrDefault(one => one.IsSuspect, largest))}; add seeds";
+            Contrast loss = decision.Open.FirstOrDefault(one => one.IsSuspect, largest);
+            return $"{gain.Set} {Effect(gain, hasAmount: false)} vs {gain.Reference}"
+                + $"{Digits.Under(gain.Condition, result)} but may be worse in {Called(loss)}"
+                + $"{Digits.Under(loss.Condition, result)}; add seeds";
         }
 
         if (decision.Open.FirstOrDefault(one => one.Verdict is Claim.Incomplete) is { } censored)
-            return $"{new Digits(censored).Subject} censored, because runs halted or ended before it was measured";
+        {
+            return $"{censored.Set} and {censored.Reference} cannot be compared in {Called(censored)}"
+                + $"{Digits.Under(censored.Condition, result)}, because runs halted or ended first";
+        }
+
         if (result.Seeds < decision.FewestSeeds)
         {
             return $"{Count(result.Seeds, "seed")} cannot show a difference; use at least "

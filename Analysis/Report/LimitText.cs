@@ -38,12 +38,22 @@ internal static class LimitText
             : "";
     }
 
-    /// <summary>The sets that break a limit, in one line; nothing if none does, or all do.</summary>
-    public static IEnumerable<string> RuledOut(ScenarioResult result) =>
-        result.Decision?.At(SetPlace.BreaksLimit) is { Count: > 0 } sets && sets.Count < result.Sets.Count
-            ? ["Ruled out by the limits: " + (sets.Count > MostNamed ? DivergenceText.Count(sets.Count, "set")
-                : DivergenceText.Joined(sets, "and")) + "."]
-            : [];
+    /// <summary>In one line, the sets that break a limit unless all do, and the rivals of a leader.</summary>
+    public static IEnumerable<string> OthersOf(ScenarioResult result)
+    {
+        string?[] parts = result.Decision is not { } decision ? [] :
+        [
+            decision.At(SetPlace.BreaksLimit) is var sets && sets.Count < result.Sets.Count
+                ? Named("Ruled out by the limits", sets)
+                : null,
+            decision.Ranking[0].Beats.Count > 0 ? Named("Not yet ruled out", decision.NotRuledOut) : null,
+        ];
+        return parts.Any(part => part is not null) ? [string.Join(' ', parts.OfType<string>())] : [];
+
+        static string? Named(string what, IReadOnlyList<string> sets) => sets.Count == 0 ? null : $"{what}: "
+            + (sets.Count > MostNamed ? DivergenceText.Count(sets.Count, "set") : DivergenceText.Joined(sets, "and"))
+            + ".";
+    }
 
     /// <summary>Why sets are not eligible.</summary>
     public static IEnumerable<string> Exclusions(ScenarioResult result, IReadOnlyList<PlacedSet> sets, bool isShort)
@@ -69,13 +79,15 @@ internal static class LimitText
         $"{Digits.SubjectOf(MetricCatalogue.Named(metric))} {Range(MetricCatalogue.Named(metric), least, most)}";
 
     /// <summary>For instance <c>within 1 s</c>.</summary>
-    public static string Range(MetricDefinition metric, double? least, double? most, bool hasUnit = true)
+    public static string Range(
+        MetricDefinition metric, double? least, double? most, bool hasUnit = true, bool isSpan = false)
     {
         string unit = metric.Unit is "share" || !hasUnit ? "" : $" {metric.Unit}";
         return (least, most) switch
         {
             ({ } min, { } max) when min == max => Invariant($"{max}{unit}"),
             ({ } min, { } max) when min == -max => Invariant($"within {max}{unit}"),
+            ({ } min, { } max) when isSpan => Invariant($"within {min}..{max}{unit}"),
             ({ } min, { } max) => Invariant($"{min} to {max}{unit}"),
             ({ } min, null) => Invariant($"at least {min}{unit}"),
             _ => Invariant($"at most {most}{unit}"),
@@ -100,7 +112,7 @@ internal static class LimitText
         return $"{limit.Set} {(limit.State is LimitState.Broken ? "breaks" : "may break")} {limit.Limit}"
             + $"{Digits.Under(limit.Condition, result)}: " + (limit.Estimate is not { } value ? "not measured"
                 : amounts.Text(value) + (amounts.Interval(value) is { } interval ? $" ({interval})"
-                    : value.Censoring is Bound.None ? "" : " (censored)")) + ".";
+                    : value.Censoring is Bound.None ? "" : " (runs halted or ended first)")) + ".";
     }
 
     /// <summary>A set's relation to the limits, for a cell.</summary>

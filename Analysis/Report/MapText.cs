@@ -18,8 +18,7 @@ internal static class MapText
         return new Statement(lines.Length == 0 ? "No run can be counted: each forked or ended before its fault."
             : lines.SelectMany(line => line).All(IsHeld) ? $"{Digits.Capitalized(outcome)} in {Everywhere(map)}."
             : Statement.Fitting($"With {NameOf(map, lines[0])}, {outcome} {Boundary(map, lines[0])}.",
-                $"With {NameOf(map, lines[0])}, the outcome holds {Boundary(map, lines[0])}.",
-                $"The outcome holds {Boundary(map, lines[0])}."))
+                $"With {NameOf(map, lines[0])}, the outcome holds {Boundary(map, lines[0])}."))
         {
             Details = lines.SelectMany(line => line).All(IsHeld) ? []
                 : [.. lines.Skip(1).Take(MostDetails)

@@ -12,9 +12,6 @@ internal sealed class OrderingRiskText(RareCauseResult result)
     /// <summary>With more strategies, a screen has the strata of one and the totals of all.</summary>
     private const int MostTables = 3;
 
-    /// <summary>Failures that get a line for each stratum, also on a screen.</summary>
-    private static readonly string[] Grave = ["HALT", "FORK", DivergenceFailures.IncorrectSeal];
-
     private readonly OrderingScreening screening = result.Screening!;
 
     /// <summary>Those with a result, the screened one first.</summary>
@@ -35,7 +32,6 @@ internal sealed class OrderingRiskText(RareCauseResult result)
                 + Count(seeds.Sum(), "seed")
                 + (screening.Strata.Count > 1 ? Invariant($" in {screening.Strata.Count} strata") : "")
                 + CompressionText.Size(first),
-            Failures = [.. FailureLines(isShort)],
             Details = [.. told.SelectMany(Details), .. WithoutGain(screening)],
             Tables = [.. told.Select(Table), .. Strategies.Length > MostTables ? [Totals()] : (SummaryTable[])[]],
             Drawbacks = [.. Drawbacks(first)],
@@ -107,18 +103,20 @@ internal sealed class OrderingRiskText(RareCauseResult result)
         string risk = result.IsTruncated ? "halt risk within the window" : "total halt risk";
         StratumRisk[] totals = [.. Strategies.Select(strategy => Total(strategy, RiskOutcome.Halt))];
         StratumRisk worst = totals.MaxBy(total => (total.Risk.Value, total.Risk.High))!;
-        string one = $"Under {worst.Strategy}, the {risk} per upgrade is {SizeOf(worst)}";
+        string name = Qualified(result, worst.Strategy);
+        string one = $"Under {name}, the {risk} per upgrade is {SizeOf(worst)}";
         if (totals.Length > 1)
         {
             return Statement.Fitting($"The {risk} per upgrade is "
-                + Joined(totals.Select(total => $"{SizeOf(total)} under {total.Strategy}"), "and") + ".",
+                + Joined(totals.Select(total => $"{SizeOf(total)} under {Qualified(result, total.Strategy)}"), "and")
+                + ".",
                 worst.Events > 0 ? $"{one}; no other strategy has a higher estimate."
                     : $"No run halted; the {risk} per upgrade is {Below(worst)} under each strategy.");
         }
 
         return worst.Events == 0 ? $"{one}; no run halted."
             : !IsOnlyBounded(worst) ? $"{one} (95% CI {Ends(worst)})."
-            : Statement.Fitting($"Under {worst.Strategy}, the {risk} is {Below(worst)}; "
+            : Statement.Fitting($"Under {name}, the {risk} is {Below(worst)}; "
                 + (Losing(worst) is { } lost ? $"upgrades predicted to lose {lost}" : "the strata with a halt")
                 + $" contribute {Amount(worst.Risk.Value)}.", $"{one}.");
     }
@@ -144,21 +142,6 @@ internal sealed class OrderingRiskText(RareCauseResult result)
                 + $"to {Amount(rest.Risk.High!.Value, Math.Ceiling)}"
                 + (IsOnlyBounded(total) ? $", so {part} is not the total risk." : ".");
         }
-    }
-
-    private IEnumerable<string> FailureLines(bool isShort)
-    {
-        var lines = from sample in result.Samples
-                    from line in Failures(sample.Result, isShort)
-                    let parts = line.Split("  ", 2)
-                    let stratum = sample.LostNodes is not { } lost ? "[not screened] "
-                        : screening.Strata.Count > 1 ? $"[{lost} lost] " : ""
-                    select (Label: parts[0], Text: $"{parts[0]}  {stratum}{parts[1]}");
-        return lines.GroupBy(line => line.Label, line => line.Text, StringComparer.Ordinal)
-            .OrderByDescending(same => Grave.Contains(same.Key, StringComparer.Ordinal)).SelectMany(same =>
-            !isShort || Grave.Contains(same.Key, StringComparer.Ordinal) || same.Count() == 1 ? same.ToArray()
-                : [Invariant($"{same.First()} Also in {same.Count() - 1} more ")
-                    + (same.Count() == 2 ? "stratum." : "strata.")]);
     }
 
     private SummaryTable Table(string strategy)

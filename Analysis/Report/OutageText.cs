@@ -7,9 +7,6 @@ namespace FlowSim.Analysis.Report;
 /// </summary>
 internal static class OutageText
 {
-    /// <summary>Fewer runs with an outage than these get a warning.</summary>
-    private const int Few = 5;
-
     /// <summary>Whether the scenario has random outages, and the typical run has none.</summary>
     public static bool AreRare(ScenarioResult result) =>
         result.SeedsWithOutage is { } seeds && 2 * seeds <= result.Seeds;
@@ -21,20 +18,10 @@ internal static class OutageText
     /// <summary>A statement with the count in its answer, or right after it.</summary>
     public static Statement WithOutages(this Statement statement, ScenarioResult result)
     {
-        if (result is not { SeedsWithOutage: { } seeds, Runs: > 0 }) return statement;
-        bool fits = statement.Answer.Length > 0 && Statement.Fits(Extended(result, statement.Answer));
-        string[] said =
-        [
-            .. fits ? (string[])[] : [$"{Clause(result)}."],
-            .. seeds < Few && seeds < result.Seeds
-                ? ["That is too few to show the impact of outages: add seeds, or make 'outages' more frequent."]
-                : (string[])[],
-        ];
-        return statement with
-        {
-            Answer = fits ? Extended(result, statement.Answer) : statement.Answer,
-            Details = [.. said.Length == 0 ? (string[])[] : [string.Join(' ', said)], .. statement.Details],
-        };
+        if (result is not { SeedsWithOutage: not null, Runs: > 0 }) return statement;
+        return statement.Answer.Length > 0 && Statement.Fits(Extended(result, statement.Answer))
+            ? statement with { Answer = Extended(result, statement.Answer) }
+            : statement with { Details = [$"{Clause(result)}.", .. statement.Details] };
     }
 
     private static string Extended(ScenarioResult result, string answer) =>

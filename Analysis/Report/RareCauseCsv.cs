@@ -2,6 +2,7 @@ using System.IO;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Report.DivergenceText;
 
 namespace FlowSim.Analysis.Report;
@@ -56,8 +57,10 @@ public static class RareCauseCsv
     ];
 
     public static void WriteRisks(TextWriter text, RareCauseResult result) =>
-        CsvFormat.Write(text, RiskColumns, 13, 13,
-            result.Risks.Concat(result.Totals ?? []).Select(risk => (result, risk)));
+        CsvFormat.WriteQualified(text, RiskColumns, (13, 13),
+            result.Risks.Concat(result.Totals ?? []).Select(risk => (Result: result, Risk: risk)),
+            row => new Estimated(row.Risk.Set, null, result.IsTruncated ? Bound.AtLeast : Bound.None, Metric: null)
+            { IsTimed = row.Risk.Outcome is RiskOutcome.IncorrectSeal });
 
     public static void WriteRuns(TextWriter text, RareCauseResult result) => CsvFormat.Write(text, RunColumns, 7, 7,
         from sample in result.Samples

@@ -58,13 +58,6 @@ public static class RareCauseText
                 + Joined(result.Samples.Select(sample =>
                     $"{Count(sample.Runs.DistinctBy(run => run.Seed).Count(), "seed")} "
                     + Where(result, sample.Stratum)), "and") + CompressionText.Size(first),
-            Failures =
-            [
-                .. from sample in result.Samples
-                   from line in Failures(sample.Result, isShort)
-                   let parts = line.Split("  ", 2)
-                   select $"{parts[0]}  [{Where(result, sample.Stratum)}] {parts[1]}",
-            ],
             Details = [.. Details(result, strategies)],
             Tables = [.. Enum.GetValues<Stratum>().Where(stratum => result.Risks.Any(risk => risk.Stratum == stratum))
                 .Select(stratum => Table(result, stratum, strategies))],
@@ -92,17 +85,22 @@ public static class RareCauseText
         if (risks.Length == 0)
             return $"Nodes diverge even {Where(result, Stratum.WithoutCause)}, under {Joined(anyway, "and")}.";
         string what = $"Risk per upgrade that {Happens(result.Event, result.Role)} and a node diverges: ";
-        string each = string.Join("; ", risks.Select(risk => $"{risk.Strategy} {Size(risk)}"));
+        string each = string.Join("; ", risks.Select(risk => $"{Qualified(result, risk.Strategy)} {Size(risk)}"));
         string others = anyway.Length == 0 ? ""
             : $"; {Joined(anyway, "and")} diverge{(anyway.Length == 1 ? "s" : "")} anyway";
         StratumRisk worst = risks.MaxBy(risk => (risk.Risk.Value, risk.Risk.High))!;
         return Statement.Fitting($"{what}{each}{others}.",
             $"Risk per upgrade of {NameOf(result.Role)} node {NameOf(result.Event)} and divergence: {each}{others}.",
-            $"{what}{(risks.Length > 1 ? "up to " : "")}{Size(worst)} ({worst.Strategy})"
+            $"{what}{(risks.Length > 1 ? "up to " : "")}{Size(worst)} with {Qualified(result, worst.Strategy)}"
                 + (anyway.Length == 0 ? "." : "; others diverge anyway."));
 
         string Size(StratumRisk risk) => SizeOf(result, risk);
     }
+
+    /// <summary>A strategy's name, which says if flow-go lacks it.</summary>
+    internal static string Qualified(RareCauseResult result, string strategy) => result.Samples
+        .SelectMany(sample => sample.Result.Arms).Where(arm => arm.Name.Equals(strategy, StringComparison.Ordinal))
+        .Select(DivergenceText.Qualified).FirstOrDefault(strategy);
 
     internal static string SizeOf(RareCauseResult result, StratumRisk risk) =>
         risk.Events > 0 ? (result.IsTruncated ? "at least " : "") + Chance(risk.Risk.Value)
@@ -186,9 +184,8 @@ public static class RareCauseText
     {
         string name = NameOf(result.Event);
         DivergenceWindow window = result.Samples[0].Result.Window;
-        yield return $"Seeds are screened: {Occurrence(result.Event, result.Role, result.Probability)}, between "
-            + CompressionText.Range(window.From, window.LastEntry).Replace(" to ", " and ", StringComparison.Ordinal)
-            + " of a run. A risk is the share of runs "
+        yield return $"Seeds are screened: {Occurrence(result.Event, result.Role, result.Probability)}, from "
+            + CompressionText.Range(window.From, window.LastEntry) + " of a run. A risk is the share of runs "
             + $"times the probability of having, or not having, that {name}.";
         yield return $"\"Any divergence\" includes nodes that would have diverged anyway; \"from the {name}\" counts "
             + $"only divergences that belong to a {name} in that role.";

@@ -44,8 +44,9 @@ internal static class ResultTables
         bool hasConditions = result.Conditions.Count > 1;
         bool isSingle = result.Sets.Count == 1;
         string[] header = isSingle
-            ? ["", $"value{Interval(result)}", .. hasConditions ? [$"vs base case{Interval(result)}"] : (string[])[]]
-            : ["", .. result.Sets, $"difference{Interval(result)}", result.Sets[1] + " is"];
+            ? ["", $"value{Interval(result)}",
+                .. hasConditions ? ["vs base case", $"paired{Interval(result)}"] : (string[])[]]
+            : ["", .. result.Sets, "difference", $"paired{Interval(result)}", result.Sets[1] + " is"];
         MetricEstimate[] printed = [.. result.Estimates.Where(one =>
             shown.Any(row => Same(row.Metric, one.Metric) && Same(row.Condition, one.Condition)))];
         return new SummaryTable(Title("Medians", result, printed), header, [.. shown.Select(Row)],
@@ -66,23 +67,32 @@ internal static class ResultTables
         string[] Row(MetricEstimate one)
         {
             MetricEstimate? baseline = result.Find(one.Metric, result.Sets[0], one.Condition);
+            if (!isSingle) (one, baseline) = (AsCompared(one)!, AsCompared(baseline));
             Digits amounts = new(one.Metric, [one.Estimate?.Value, baseline?.Estimate?.Value],
                 one.VersusBaseline?.Difference?.Value);
-            Digits change = new(one.Metric, [one.Estimate?.Value], one.VersusBaseCase?.Value);
-            string label = !hasConditions ? amounts.Label
-                : IsPrimary(one) ? amounts.Label + PlainTable.GroupMark + Digits.Heading(one.Condition)
-                : Digits.Heading(one.Condition) + PlainTable.GroupMark + amounts.Label;
+            string name = isSingle ? amounts.Label : amounts.ComparedLabel;
+            string label = !hasConditions ? name
+                : IsPrimary(one) ? name + PlainTable.GroupMark + Digits.Heading(one.Condition)
+                : Digits.Heading(one.Condition) + PlainTable.GroupMark + name;
             if (isSingle)
             {
+                MetricEstimate[] same = [.. result.Estimates.Where(other => Same(other.Metric, one.Metric))];
+                if (hasConditions && IsPrimary(one))
+                {
+                    amounts = new Digits(one.Metric, same.Select(other => other.Estimate?.Value),
+                        same.Max(other => Math.Abs(other.VersusBaseCase?.Value ?? 0)));
+                }
+
                 return [label, Cell(result, amounts, one, hasInterval: true), .. !hasConditions ? (string[])[]
-                    : [one.VersusBaseCase is null ? "" : change.CellWithInterval(one.VersusBaseCase, isSigned: true)]];
+                    : one.VersusBaseCase is null ? ["", ""]
+                    : [amounts.Gap(one.Estimate, same[0].Estimate), amounts.Paired(one.VersusBaseCase)]];
             }
 
             return
             [
                 label, Cell(result, amounts, baseline, hasInterval: false),
                 Cell(result, amounts, one, hasInterval: false),
-                amounts.CellWithInterval(one.VersusBaseline?.Difference, isSigned: true),
+                amounts.Gap(one.Estimate, baseline?.Estimate), amounts.Paired(one.VersusBaseline?.Difference),
                 one.VersusBaseline is { } contrast ? ContrastText.Verdict(contrast) : "-",
             ];
         }
@@ -93,16 +103,16 @@ internal static class ResultTables
         string[] ranked = [.. result.Decision?.Ranking.Select(set => set.Set) ?? result.Sets];
         string[] sets = [.. ranked.Where((set, i) => !isShort || i < MostRows - 1 || Same(set, result.Sets[0]))];
         MetricEstimate[] all = [.. result.Estimates.Where(one => Same(one.Metric, metric)
-            && sets.Contains(one.Set, StringComparer.Ordinal))];
+            && sets.Contains(one.Set, StringComparer.Ordinal)).Select(one => AsCompared(one)!)];
         Digits amounts = new(metric, all.Select(one => one.Estimate?.Value), all
             .Where(one => one.VersusBaseline is { IsSignificant: true })
             .Min(one => (double?)Math.Abs(one.VersusBaseline!.Difference!.Value)));
         bool hasConditions = result.Conditions.Count > 1;
         string[] header = hasConditions ? [.. result.Conditions.Select(Digits.Heading)]
-            : ["value", $"vs {result.Sets[0]}{Interval(result)}", "verdict"];
+            : ["value", $"vs {result.Sets[0]}", $"paired{Interval(result)}", "verdict"];
         string[] place = result.Decision is null ? [] : ["overall"];
         return new SummaryTable(
-            Title($"{Digits.Capitalized(amounts.Label)}: medians", result, all)
+            Title($"{Digits.Capitalized(amounts.ComparedLabel)}: medians", result, all)
                 + (hasConditions ? $", with verdicts vs {result.Sets[0]}" : ""),
             ["", .. header, .. place],
             [.. sets.Select(set => (string[])[set, .. Cells(set), .. place.Select(_ => PlaceText(result, set))])],
@@ -117,7 +127,7 @@ internal static class ResultTables
         {
             Tones = [.. sets.Select(set => result.Decision?.PlaceOf(set).Place switch
             {
-                SetPlace.Winner => Tone.Good,
+                SetPlace.Winner when result.Decision.Best.Contains(set, StringComparer.Ordinal) => Tone.Good,
                 SetPlace.BreaksLimit or SetPlace.Halts => Tone.Bad,
                 _ => Tone.Plain,
             })],
@@ -127,7 +137,7 @@ internal static class ResultTables
         {
             foreach (string condition in result.Conditions)
             {
-                MetricEstimate? one = result.Find(metric, set, condition);
+                MetricEstimate? one = AsCompared(result.Find(metric, set, condition));
                 string value = Cell(result, amounts, one, hasInterval: false);
                 Contrast? contrast = one?.VersusBaseline;
                 if (hasConditions)
@@ -138,13 +148,25 @@ internal static class ResultTables
                 }
 
                 yield return value;
-                yield return contrast is null ? "" : amounts.CellWithInterval(contrast.Difference, isSigned: true);
+                yield return contrast is null ? "" : amounts.Gap(contrast.Compared.Set, contrast.Compared.Reference);
+                yield return contrast is null ? "" : amounts.Paired(contrast.Difference);
                 yield return contrast is null ? "baseline" : ContrastText.Verdict(contrast);
             }
         }
     }
 
-    public static string PlaceText(ScenarioResult result, string set) => PlaceText(result.Decision!.PlaceOf(set).Place);
+    /// <summary>The estimate that differences between sets refer to, in the place of the signed one.</summary>
+    public static MetricEstimate? AsCompared(MetricEstimate? one) => one is null || one.Compared == one.Estimate ? one
+        : one with { Estimate = one.Compared, SkewedMean = null };
+
+    /// <summary>Only the leader and the sets that are equivalent to it are called best.</summary>
+    public static string PlaceText(ScenarioResult result, string set) => result.Decision! switch
+    {
+        var decision when decision.NotRuledOut.Contains(set, StringComparer.Ordinal) => "not yet ruled out",
+        { NotRuledOut.Count: > 0 } decision when decision.PlaceOf(set).Place <= SetPlace.Unbeaten =>
+            decision.PlaceOf(set).Beats.Count > 0 ? "leads" : "not yet ruled out",
+        var decision => PlaceText(decision.PlaceOf(set).Place),
+    };
 
     public static string PlaceText(SetPlace place) => place switch
     {
@@ -187,11 +209,14 @@ internal static class ResultTables
             yield return Invariant($"A confidence interval of a median needs {Median.Fewest} seeds.");
         if (shown.Any(one => one.Estimate is { Censoring: not Bound.None }))
             yield return "Values with ≥, ≤ or 'until halt' are censored: runs halted or ended first.";
-        foreach (MetricDefinition metric in shown.Where(one => (one.VersusBaseline?.Difference ?? one.VersusBaseCase)
-            is not null).Select(one => MetricCatalogue.Named(one.Metric)).Distinct())
+        if (shown.Any(one => one.VersusBaseline?.Difference is not null) && (result.Sets.Count == 2
+            || result.Conditions.Count == 1))
+            yield return "Paired: the median of the differences per seed, which the answer quotes.";
+        foreach (MetricDefinition metric in shown.Where(one => one.VersusBaseCase is not null && result.Sets.Count == 1)
+            .Select(one => MetricCatalogue.Named(one.Metric)).Distinct())
         {
             if (metric.Criterion.Good is Good.Zero)
-                yield return $"{Digits.Capitalized(metric.Called)} is compared by absolute value.";
+                yield return $"{Digits.Capitalized(metric.Called)} is paired by absolute value.";
         }
 
         foreach (MetricEstimate one in shown)

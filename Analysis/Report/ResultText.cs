@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
 using static FlowSim.Analysis.Report.DivergenceText;
@@ -12,34 +13,36 @@ public static class ResultText
     /// <param name="isShort">Whether long lists of failures and sets are cut, as for a screen.</param>
     public static Statement Of(ScenarioResult result, bool isShort = true)
     {
-        result = new ArmLabels(result).Labelled();
-        Statement statement = Body(result, isShort).WithOutages(result);
-        string[] missing = result.Runs < result.PlannedRuns && result.Divergence is null
-            ? [Invariant($"{result.Runs} of {result.PlannedRuns} planned runs have a result.")]
-            : [];
-        // Without the scenario file, even the times of the halts may not be real ones.
-        ILookup<bool, NotStored> leads = (result.NotStored ?? []).ToLookup(gap => gap <= NotStored.TimeCompression);
+        ArmLabels labels = new(result);
+        ScenarioResult labelled = labels.Labelled();
+        Diagnostic[] diagnostics = FindingCatalogue.Of(labelled, isShort);
+        Statement statement = Body(labelled, isShort);
+        // The answer is quoted alone, so there every name of a set carries its qualifier.
+        if (labels.Marked() is { } marked) statement = statement with { Answer = Body(marked, isShort).Answer };
+        statement = statement.WithOutages(labelled);
         return statement with
         {
+            Answer = Qualified(labelled, statement.Answer, diagnostics),
             Title = result.Question.Length > 0 ? $"{result.Scenario}: {result.Question}" : result.Scenario,
             Size = statement.Size.Length > 0 ? statement.Size : Size(result),
             Details = [.. statement.Details,
                 .. ResultTables.IsAboutTransactions(result) ? [ResultTables.TwoClocks] : (string[])[]],
-            // Halts lead, and a divergence result words its own.
-            Failures =
-            [
-                .. NotStoredText.Lines(leads[true]),
-                .. ProblemText.Lines(result, problem => problem.Kind < ProblemKind.ExpectationMissed, isShort),
-                .. statement.Failures,
-                .. ProblemText.Lines(result, problem => problem.Kind >= ProblemKind.ExpectationMissed, isShort),
-                .. LimitWarnings.Lines(result, isShort),
-            ],
-            Notes = [.. NotStoredText.Lines(leads[false]), .. missing, .. statement.Notes],
+            Diagnostics = diagnostics,
         };
     }
 
-    /// <summary>The same result with the first sentence of its statement.</summary>
-    public static ScenarioResult WithAnswer(ScenarioResult result) => result with { Answer = Of(result).Answer };
+    /// <summary>The same result with the first sentence of its statement, its findings and all qualifiers.</summary>
+    public static ScenarioResult WithAnswer(ScenarioResult result) =>
+        Qualification.Applied(result) with { Answer = Of(result).Answer, Findings = FindingsOf(result) };
+
+    /// <summary>The findings of a result, the gravest first.</summary>
+    public static IReadOnlyList<ResultFinding> FindingsOf(ScenarioResult result)
+    {
+        ArmLabels labels = new(result);
+        ScenarioResult labelled = labels.Labelled();
+        return [.. FindingCatalogue.Of(labelled, isShort: false)
+            .SelectMany(one => one.Findings(labelled, labels.SetOf))];
+    }
 
     /// <summary>One line for the summary of a file: the kinds of failure, then the answer.</summary>
     public static string Summary(ScenarioResult result) =>
@@ -55,6 +58,39 @@ public static class ResultText
     internal static bool AsksForDivergence(ScenarioResult result) =>
         result is { Divergence: not null, Map: null, Kind: <= StudyKind.Divergence }
             and ({ PrimaryMetrics.Count: 0 } or { Arms.Count: > 0 });
+
+    /// <summary>An empty result, in which detectors can look at a part of a real one.</summary>
+    internal static ScenarioResult Frame(IReadOnlyList<string> sets) => new()
+    {
+        Scenario = "",
+        Question = "",
+        Kind = StudyKind.Single,
+        Nodes = 0,
+        Seeds = 0,
+        Runs = 0,
+        PlannedRuns = 0,
+        Sets = sets,
+    };
+
+    /// <summary>An answer with what holds for all of its values, and with the outage of a lone set.</summary>
+    private static string Qualified(ScenarioResult result, string answer, Diagnostic[] diagnostics)
+    {
+        if (answer.Length == 0 || result.Runs == 0) return answer;
+        if (result is { Sets.Count: 1, RareCause: null } && !result.Problems.Any(problem => problem.IsHalt)
+            && diagnostics.FirstOrDefault(one => one.Code is RunFindings.Outage)?.Occurrences
+                .MaxBy(one => one.Evidence.Value) is { } longest)
+        {
+            answer = $"{answer.TrimEnd('.')}; {HaltFindings.Stalled(result, [longest])}"
+                + $"{FindingText.Where(result, longest.Scope)}.";
+        }
+
+        if (result is { Sets: [var only], RareCause: null } && !result.IsInFlowGo(only))
+            answer = $"{answer.TrimEnd('.')}{ArmLabels.NotInFlowGo}.";
+        bool isBiased = result.TimeCompression is { } compression && (compression.ExceedsRule
+            || (result.Divergence is { } rates && ImpactText.Leads(rates))
+            || result.PrimaryMetrics.Any(metric => Qualification.IsBiased(compression, MetricCatalogue.Named(metric))));
+        return isBiased ? $"{answer} Compression may bias this." : answer;
+    }
 
     private static Statement Body(ScenarioResult result, bool isShort)
     {
@@ -77,7 +113,7 @@ public static class ResultText
             _ => DecisionText.Of(result, isShort),
         };
         if (result.Divergence is not { } divergence) return own;
-        Statement rates = DivergenceAnswer.Of(divergence, isShort).WithImpact(divergence);
+        Statement rates = DivergenceAnswer.Of(divergence).WithImpact(divergence);
         if (!AsksForDivergence(result)) return own.Then(rates);
         return rates.Then(own with { Answer = "", Details = [.. ExpectationText.Tally(result)], Notes = [] });
     }

@@ -63,8 +63,11 @@ internal static class RobustnessStatement
         if (decision.Outcome is DecisionOutcome.Winner)
         {
             string best = decision.Gains is [var gain, ..] ? $"best{ContrastText.InTypicalRuns(gain)}" : "best";
-            string rest = sets.Count == 1 ? $"is {best}, and no set beats it"
-                : $"tie for {best}, and no set beats them";
+            if (sets.Count > 1 && decision.NotRuledOut.Count > 0)
+                return $"Robust: no set beats {sets[0]} in any of {cases}. Others are not yet ruled out.";
+            string rest = sets.Count > 1 ? $"tie for {best}, and no set beats them"
+                : decision.NotRuledOut.Count > 0 ? "is among the leading sets, and no set beats it"
+                : $"is {best}, and no set beats it";
             return Statement.Fitting($"Robust: {names} {rest} in any of {cases}.", $"Robust: {many} {rest} anywhere.");
         }
 
@@ -127,8 +130,8 @@ internal static class RobustnessStatement
         string start = Invariant($"In the worst of {Count(robustness.Cases.Count, "case")}, ")
             + (worst.HaltedRuns > 0 ? Invariant($"the chain halts in {worst.HaltedRuns} of {worst.Runs} runs")
                 : $"{amounts.Called} is {(worst.Estimate is { } value ? amounts.Text(value) : "not measured")}");
-        return Statement.Fitting($"{start}, {Where(robustness.Cases.First(one =>
-            one.Name.Equals(worst.Case, StringComparison.Ordinal)))}.", $"{start}.");
+        return $"{start}, "
+            + $"{Where(robustness.Cases.First(one => one.Name.Equals(worst.Case, StringComparison.Ordinal)))}.";
     }
 
     private static string Loss(SetLoss loss) => loss.BeatenBy is { } gain ? $"is beaten by {gain.Set}"

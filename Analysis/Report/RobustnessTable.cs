@@ -33,8 +33,10 @@ public static partial class RobustnessTable
         RobustnessStatement.Cases(RobustnessText.ResultOf(study, null));
 
     /// <summary>Writes a line per set and world.</summary>
-    public static void WriteCsv(TextWriter text, RobustnessStudy study) => CsvFormat.Write(text, Columns,
-        study.Sets.SelectMany(set => set.There.Select(there => (study, set.Set, there))));
+    public static void WriteCsv(TextWriter text, RobustnessStudy study) => CsvFormat.WriteQualified(
+        text, Columns, released: null,
+        study.Sets.SelectMany(set => set.There.Select(there => (Study: study, set.Set, There: there))),
+        row => new Estimated(row.Set, row.There.World.Condition, row.There.Figure.Estimate?.Bound, study.Metric));
 }
 
 /// <summary>The sentences of a robustness study.</summary>

@@ -62,7 +62,9 @@ public static class ValuesCsv
     /// <summary>Writes the studies one after the other.</summary>
     public static void Write(
         TextWriter text, IEnumerable<(JudgedStudy Judged, IReadOnlyList<Measurement> Runs)> studies) =>
-        CsvFormat.Write(text, Columns, studies.SelectMany(study => FiguresOf(study.Judged, study.Runs)));
+        CsvFormat.WriteQualified(text, Columns, released: null,
+            studies.SelectMany(study => FiguresOf(study.Judged, study.Runs)),
+            row => new Estimated(row.Run.Set, null, row.Censoring, row.Metric) { Scenario = row.Run.Scenario });
 
     private static IEnumerable<Figure> FiguresOf(JudgedStudy judged, IReadOnlyList<Measurement> runs)
     {
@@ -70,16 +72,22 @@ public static class ValuesCsv
                 (Of: (metric.Metric.Name, other.Figure.Set), Verdict: CompareTable.Name(other))))
             .ToDictionary(one => one.Of, one => one.Verdict);
         return from run in runs
+               let censoring = HaltCensoring.ValuesOf(run).ToDictionary(one => one.Name, StringComparer.Ordinal)
                from metric in MetricCatalogue.Known
                let value = run.Find(metric.Name)
                where value is not null
                let isBaseline = run.Key.Set.Equals(judged.Study.Sets[0], StringComparison.Ordinal)
                select new Figure(run.Key, metric, value.Value,
-                   isBaseline ? "baseline" : verdicts[(metric.Name, run.Key.Set)]);
+                   isBaseline ? "baseline" : verdicts[(metric.Name, run.Key.Set)])
+               { Censoring = censoring[metric.Name].Bound };
     }
 
     /// <summary>A figure of a run.</summary>
-    public readonly record struct Figure(RunKey Run, MetricDefinition Metric, Bounded Value, string Verdict);
+    public readonly record struct Figure(RunKey Run, MetricDefinition Metric, Bounded Value, string Verdict)
+    {
+        /// <summary>Its bound, also if only a halt during the upgrade makes it one.</summary>
+        internal Bound Censoring { get; init; }
+    }
 }
 
 /// <summary>

@@ -50,8 +50,11 @@ public static class SensitivityCsv
         new("moved-high", "Upper end.", row => row.There.Moved?.High),
     ];
 
-    public static void Write(TextWriter text, SensitivityStudy study) => CsvFormat.Write(text, Columns,
+    public static void Write(TextWriter text, SensitivityStudy study) => CsvFormat.WriteQualified(
+        text, Columns, released: null,
         from answer in study.Answers
         from world in answer.Others.Prepend(answer.Assumed)
-        select (study.Scenario, answer.Question, world));
+        select (study.Scenario, Asked: answer.Question, There: world),
+        row => new Estimated(row.Asked.Set, null, row.There.Figure?.Bound, row.Asked.Metric),
+        row => row.There.Moved?.Bound);
 }

@@ -47,7 +47,7 @@ internal static class SingleSetText
             _ => "The chain halted",
         };
         string start = Invariant($"{what} in {halts[0].Runs} of {Count(halts[0].OfRuns, "run")}");
-        if (halts[0].UnreadableMessages is not null) return $"{start}, {ProblemText.FormatChange}.";
+        if (halts[0].UnreadableMessages is not null) return $"{start}, {HaltFindings.FormatChange}.";
         if (MainOf(result) is not { Estimate: { } estimate } main) return $"{start}.";
         Digits amounts = new(main.Metric, [estimate.Value]);
         return estimate.Censoring is Bound.None && halts[0].Kind is not ProblemKind.Fork

@@ -1,7 +1,9 @@
+using FlowSim.Analysis.Result;
+
 namespace FlowSim.Analysis.Report;
 
 /// <summary>A result in words and tables, in the order in which every format shows them.</summary>
-/// <param name="Answer">The answer in at most 25 words; empty if no run has a result.</param>
+/// <param name="Answer">The answer in about 25 words; empty if no run has a result.</param>
 public sealed record Statement(string Answer)
 {
     internal const int MostWords = 25;
@@ -12,8 +14,15 @@ public sealed record Statement(string Answer)
     /// <summary>The size of the study.</summary>
     public string Size { get; init; } = "";
 
-    /// <summary>Halts, missed expectations and the like, which stand above the answer.</summary>
-    public IReadOnlyList<string> Failures { get; init; } = [];
+    /// <summary>A line for each error and warning. Lines that a caller sets precede the answer.</summary>
+    public IReadOnlyList<string> Failures
+    {
+        get => [.. Diagnostics.Where(one => one.Severity is not FindingSeverity.Note).Select(one => one.Line)];
+        init => Diagnostics = [.. value.Select(line => new Diagnostic("", FindingSeverity.Error, line))];
+    }
+
+    /// <summary>Its findings, the gravest first.</summary>
+    internal IReadOnlyList<Diagnostic> Diagnostics { get; init; } = [];
 
     /// <summary>Sentences that complete the answer.</summary>
     public IReadOnlyList<string> Details { get; init; } = [];
@@ -27,6 +36,7 @@ public sealed record Statement(string Answer)
     public IReadOnlyList<string> Notes { get; init; } = [];
 
     /// <summary>The first of some wordings that has at most 25 words, or else the last.</summary>
+    /// <remarks>A shorter wording may drop amounts. It must keep every condition and bound.</remarks>
     internal static string Fitting(params IReadOnlyList<string> wordings) =>
         wordings.FirstOrDefault(Fits, wordings[^1]);
 
@@ -35,7 +45,6 @@ public sealed record Statement(string Answer)
     /// <summary>The same with a second statement after it, whose answer becomes a detail.</summary>
     internal Statement Then(Statement next) => this with
     {
-        Failures = [.. Failures, .. next.Failures],
         Details = [.. Details, .. next.Answer.Length > 0 ? [next.Answer] : (string[])[], .. next.Details],
         Tables = [.. Tables, .. next.Tables],
         Drawbacks = [.. Drawbacks, .. next.Drawbacks],

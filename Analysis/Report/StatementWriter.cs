@@ -1,4 +1,5 @@
 using System.IO;
+using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
@@ -16,12 +17,19 @@ public static class StatementWriter
     {
         int width = Math.Min(columns ?? MostColumns, MostColumns);
         Paragraph([(statement.Title, Tone.Plain, Indent), (statement.Size, Tone.Plain, Indent)]);
-        Paragraph([.. statement.Failures.Select(line => (line, Tone.Bad, Indent))]);
-        Paragraph([(statement.Answer, Tone.Strong, ""),
+        var screen = FirstScreen.Of(statement.Diagnostics);
+        Paragraph(Lines(screen.Errors));
+        (string, Tone, string)[] answer = [(statement.Answer, Tone.Strong, "")];
+        if (screen.First.Length > 0) Paragraph([.. answer, .. Lines(screen.First), (More(screen), Tone.Plain, Indent)]);
+        Paragraph([.. screen.First.Length > 0 ? [] : answer,
             .. statement.Details.Select(line => (line, Tone.Plain, Indent))]);
         foreach (SummaryTable table in statement.Tables) PlainTable.Write(text, table, width);
+        Paragraph(Lines(screen.Rest));
         Paragraph([.. statement.Tables.SelectMany(table => table.Notes).Concat(statement.Drawbacks)
             .Concat(statement.Notes).Select(line => (line, Tone.Plain, Indent))]);
+
+        static (string, Tone, string)[] Lines(Diagnostic[] some) =>
+            [.. some.Select(one => (one.Line, one.Severity is FindingSeverity.Note ? Tone.Plain : Tone.Bad, Indent))];
 
         void Paragraph((string Text, Tone Tone, string Indent)[] lines)
         {
@@ -42,10 +50,12 @@ public static class StatementWriter
     public static string Markdown(Statement statement)
     {
         using StringWriter text = new(CultureInfo.InvariantCulture);
+        var screen = FirstScreen.Of(statement.Diagnostics);
         string[] paragraphs =
         [
-            .. ((string[])[statement.Title, statement.Size, .. statement.Failures]).Select(Literal),
-            statement.Answer.Length > 0 ? $"**{Literal(statement.Answer)}**" : "", .. statement.Details.Select(Literal),
+            Literal(statement.Title), Literal(statement.Size), .. screen.Errors.Select(one => Literal(one.Line)),
+            statement.Answer.Length > 0 ? $"**{Literal(statement.Answer)}**" : "",
+            .. screen.First.Select(one => Literal(one.Line)), More(screen), .. statement.Details.Select(Literal),
         ];
         foreach (string paragraph in paragraphs.Where(paragraph => paragraph.Length > 0))
             text.Write(paragraph + "\n\n");
@@ -55,8 +65,8 @@ public static class StatementWriter
             text.Write("\n");
         }
 
-        string[] notes = [.. statement.Tables.SelectMany(table => table.Notes), .. statement.Drawbacks,
-            .. statement.Notes];
+        string[] notes = [.. screen.Rest.Select(one => one.Line), .. statement.Tables.SelectMany(table => table.Notes),
+            .. statement.Drawbacks, .. statement.Notes];
         foreach (string note in notes) text.Write($"- {Literal(note)}\n");
         return text + (notes.Length > 0 ? "\n" : "");
     }
@@ -81,6 +91,9 @@ public static class StatementWriter
         yield return line;
     }
 
+    private static string More(FirstScreen screen) => screen.MoreWarnings == 0 ? ""
+        : $"See below the tables for {DivergenceText.Count(screen.MoreWarnings, "more warning")}.";
+
     private static string Literal(string text) => Quote.Markdown(text);
 }
 
@@ -91,7 +104,7 @@ internal static class PlainTable
     public const string GroupMark = ": ";
 
     private const int Gap = 3;
-    private const int LeastLabel = 22;
+    private const int LeastLabel = 16;
 
     /// <summary>Writes the title and the rows, each block followed by an empty line.</summary>
     public static void Write(TextWriter text, SummaryTable table, int width)

@@ -54,11 +54,13 @@ public static class CompareCsv
         new("any-high95", "Upper end; it counts censored runs as affected.", row => row.Figure.Any?.Share.High),
     ];
 
-    public static void Write(TextWriter text, JudgedStudy judged) => CsvFormat.Write(text,
-        Columns, Released, Columns.Count,
+    public static void Write(TextWriter text, JudgedStudy judged) => CsvFormat.WriteQualified(text,
+        Columns, (Released, Columns.Count),
         from metric in judged.Metrics
         from set in metric.Others.Prepend(null)
-        select (judged.Study, metric, set?.Figure ?? metric.Baseline, set));
+        select (In: judged.Study, Of: metric, Figure: set?.Figure ?? metric.Baseline, Set: (Judged?)set),
+        row => new Estimated(row.Figure.Set, judged.Condition, row.Figure.Estimate?.Bound, row.Of.Metric),
+        row => row.Set?.Difference?.Bound);
 }
 
 /// <summary>A grid as files: a line per cell, and a line per criterion and strategy.</summary>

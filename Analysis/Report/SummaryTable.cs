@@ -212,7 +212,8 @@ public static class CompareTable
     {
         IReadOnlyList<string> sets = judged.Study.Sets;
         List<string> header = ["metric", "unit", $"{sets[0]} (baseline)"];
-        for (int i = 1; i < sets.Count; i++) header.AddRange([sets[i], $"{sets[i]} − {sets[0]}", "verdict"]);
+        for (int i = 1; i < sets.Count; i++)
+            header.AddRange([sets[i], $"{sets[i]} − {sets[0]}", "paired", "verdict"]);
         header.Add("equivalence margin");
         List<IReadOnlyList<string>> rows = [];
         foreach (JudgedMetric metric in judged.Metrics)
@@ -270,10 +271,12 @@ public static class CompareTable
     private static List<string> RowOf(JudgedMetric metric)
     {
         MetricDefinition of = metric.Metric;
-        List<string> row = [of.Name, of.Unit, SummaryTable.FigureText(metric.Baseline, of)];
+        List<string> row =
+            [of.Name, of.Unit, SummaryTable.FigureText(metric.Baseline, of) + Absolute(metric.Baseline, of)];
         foreach (Judged other in metric.Others)
         {
-            row.Add(SummaryTable.FigureText(other.Figure, of));
+            row.Add(SummaryTable.FigureText(other.Figure, of) + Absolute(other.Figure, of));
+            row.Add(Digits.Gap(other.Figure.Compared, metric.Baseline.Compared, of.Decimals));
             row.Add(DifferenceText(other, of));
             row.Add(VerdictText(metric, other));
         }
@@ -281,6 +284,10 @@ public static class CompareTable
         row.Add($"{metric.Criterion.Margin.Text(of.Unit)}, {metric.Criterion.Direction}");
         return row;
     }
+
+    /// <summary>The value that differences refer to, where that is not the signed one.</summary>
+    private static string Absolute(SetFigure figure, MetricDefinition of) =>
+        figure.Absolute is { } median ? $"; absolute {median.ToValueText(of.Decimals)}" : "";
 
     private static string DifferenceText(Judged other, MetricDefinition of) =>
         other is not { Difference: { } difference, Sample: var pairs } ? "-"
@@ -292,7 +299,7 @@ public static class CompareTable
     [
         .. SummaryTable.FigureNotes(judged.Study),
         .. SummaryTable.LoadNotes(judged.Study),
-        "differences are paired by seed, of absolute values where 0 is best",
+        "paired: the median of the differences per seed; differences are of absolute values where 0 is best",
         "better, worse, higher or lower in K/N: the mean difference is significantly beyond the margin, and K of N "
             + "pairs differ in that direction; the sequential test keeps the familywise error rate of the "
             + FormattableString.Invariant($"{judged.Claims} tested differences at 5%, also when seeds are added"),

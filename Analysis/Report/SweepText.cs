@@ -32,31 +32,32 @@ internal sealed class SweepText(ScenarioResult result)
     public bool HasLines => lines.Any(line => Ends(line)?.Difference is not null);
 
     /// <summary>Whether any cell of the tables is marked as a lower bound.</summary>
-    public bool HasLowerBounds => (
-        from arm in lines.SelectMany(line => line)
-        from shown in Metrics(result)
-        from condition in result.Conditions
-        where ArmTable.IsCutShort(result, shown, arm.Set, condition)
-        select result.Find(shown, arm.Set, condition)?.Estimate)
-        .Any(mean => mean is not (null or { Statistic: Statistic.Share, High: 0 }));
+    public bool HasLowerBounds => result.Estimates.Any(one =>
+        ArmTable.Mark(one).Length > 0 && Metrics(result).Contains(one.Metric, StringComparer.Ordinal));
 
     public string Answer()
     {
         StudyArm[] line = Steepest;
         string subject = Digits.SubjectOf(MetricCatalogue.Named(metric));
+        bool isPlural = Digits.IsPlural(MetricCatalogue.Named(metric));
         if (Ends(line) is not { SetValue: not null, ReferenceValue: not null, Difference.Value: not 0 } ends)
         {
+            if (Ends(line)?.Difference?.Censoring is not (null or Bound.None))
+            {
+                return $"Under {line[0].Series}, halts hide how {Called} {(isPlural ? "depend" : "depends")} on "
+                    + $"{Factor}; the table has lower bounds.";
+            }
+
             return $"With {DivergenceText.Count(result.Seeds, "seed")}, {subject} the same at {Factor} "
                 + $"{line[0].Factors[0].Text} and {line[^1].Factors[0].Text}"
                 + (lines.All(one => one.Select(Mean).Distinct().Count() == 1) ? "." : "; see the table for the rest.");
         }
 
-        string change = $"{Called} {(subject.EndsWith("are", StringComparison.Ordinal) ? "go" : "goes")} from "
+        string change = $"{Called} {(isPlural ? "go" : "goes")} from "
             + $"{ArmText.Value(result, metric, ends.Reference)} at {Factor} {line[0].Factors[0].Text} to "
             + $"{ArmText.Value(result, metric, ends.Set)} at {line[^1].Factors[0].Text}"
-            + (ends.IsSignificant ? "" : " (not significant)");
-        return Statement.Fitting($"Under {line[0].Series}{(line[0].Panel is "" ? "" : $" with {line[0].Panel}")}, "
-            + $"{change}.", $"Under {line[0].Series}, {change}.");
+            + Digits.Under(result.Conditions[0], result) + (ends.IsSignificant ? "" : " (not significant)");
+        return $"Under {line[0].Series}{(line[0].Panel is "" ? "" : $" with {line[0].Panel}")}, {change}.";
     }
 
     public IEnumerable<string> Details()
@@ -73,8 +74,9 @@ internal sealed class SweepText(ScenarioResult result)
         }
 
         string[] flat = [.. result.Arms.GroupBy(arm => arm.Series, StringComparer.Ordinal)
-            .Where(series => series.All(arm => Mean(arm) == 0))
-            .Select(series => series.Key + (series.First().IsInFlowGo ? "" : " (not in flow-go)"))];
+            .Where(series => series.All(arm =>
+                result.Find(metric, arm.Set)?.Estimate is { Value: 0, Censoring: Bound.None }))
+            .Select(series => series.Key + (series.First().IsInFlowGo ? "" : ArmLabels.NotInFlowGo))];
         if (flat.Length > 0) yield return $"Under {DivergenceText.Joined(flat, "and")}, it is 0 at every level.";
     }
 
@@ -96,7 +98,8 @@ internal sealed class SweepText(ScenarioResult result)
                         one[0].Series.Equals(line[0].Series, StringComparison.Ordinal)))
                     .Select(line => (string[])
                     [
-                        line[0].Series + (line[0].Panel is "" ? "" : PlainTable.GroupMark + line[0].Panel),
+                        line[0].Series + (line[0].IsInFlowGo ? "" : ArmLabels.NotInFlowGo)
+                            + (line[0].Panel is "" ? "" : PlainTable.GroupMark + line[0].Panel),
                         .. levels.Select(level => Cell(shown, condition, line, level)),
                     ])], []);
     }
@@ -105,11 +108,15 @@ internal sealed class SweepText(ScenarioResult result)
         line.FirstOrDefault(arm => arm.Factors[0].Text.Equals(level, StringComparison.Ordinal)) is not { } at
             || result.Find(shown, at.Set, condition)?.Estimate is not { } mean ? "-"
         : mean is { Statistic: Statistic.Share, High: 0 } ? $"0 {DivergenceRows.ByConstruction}"
-        : Cell(shown, mean) + ArmTable.Mark(result, shown, at.Set, condition);
+        : Cell(shown, mean) + ArmTable.Mark(result.Find(shown, at.Set, condition));
 
     private static string Cell(string shown, IntervalEstimate mean) =>
         mean is not { Statistic: Statistic.Share, Low: { } low, High: { } high }
-            ? new Digits(shown, [mean.Value]).CellWithInterval(mean with { Statistic = Statistic.Median })
+            ? new Digits(shown, [mean.Value]).CellWithInterval(mean with
+            {
+                Statistic = Statistic.Median,
+                Censoring = MetricCatalogue.Named(shown).IsOfWindow ? Bound.None : mean.Censoring,
+            })
         : $"{ArmText.Value(shown, mean.Value)} ({DivergenceTable.Percent(low)}-{DivergenceTable.Percent(high)})";
 
     private double? Mean(StudyArm arm) => result.Find(metric, arm.Set)?.Estimate?.Value;

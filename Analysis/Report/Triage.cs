@@ -1,16 +1,17 @@
-using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
+using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
 /// <summary>Why a scenario needs attention, the gravest reason first.</summary>
 /// <remarks>overview.js has a sentence for each number.</remarks>
-internal enum Severity
+internal enum Concern
 {
     /// <summary>Its status is not ok.</summary>
     Failure,
 
-    /// <summary>It counted a halt. In a study, a map, a grid or under <c>may-halt</c>, that is a result.</summary>
+    /// <summary>It had a halt or an outage. In a study, a map, a grid or under <c>may-halt</c>, that is a result.
+    /// </summary>
     Halt,
 
     Divergence,
@@ -18,50 +19,57 @@ internal enum Severity
     /// <summary>Nodes ran the wrong rules, and none diverged.</summary>
     Exposure,
 
-    /// <summary>Anything else that its report lists above the answer.</summary>
+    /// <summary>Any other warning.</summary>
     Other,
 }
 
-/// <summary>A kind of problem in the overview of a file.</summary>
-/// <param name="Text">For instance <c>HALT in 2 of 10 runs</c>.</param>
+/// <summary>A code in the overview of a file.</summary>
+/// <param name="Text">For instance <c>halt in 2 of 10 runs</c>.</param>
 /// <param name="Severity">What it amounts to.</param>
-internal sealed record TriageLabel(string Text, Severity Severity);
+internal sealed record TriageLabel(string Text, Concern Severity);
 
 /// <summary>Where a scenario stands in the overview of its file, in the terminal and in the HTML report.</summary>
 /// <param name="Findings">What it has, the gravest first; empty for nothing.</param>
-/// <param name="Labels">Its problems, the gravest first.</param>
-internal sealed record Triage(IReadOnlyList<Severity> Findings, IReadOnlyList<TriageLabel> Labels)
+/// <param name="Labels">Its codes, the gravest first.</param>
+internal sealed record Triage(IReadOnlyList<Concern> Findings, IReadOnlyList<TriageLabel> Labels)
 {
     /// <summary>Scenarios are listed in ascending order of this: by their gravest finding, then by the next.</summary>
-    public int Rank => -Findings.Sum(finding => 1 << (Severity.Other - finding));
+    public int Rank => -Findings.Sum(finding => 1 << (Concern.Other - finding));
 
     /// <summary>Whether a check failed, or nodes diverged in a scenario that asks about something else. Any other
     /// finding is part of its answer.</summary>
     public bool IsUnexpected { get; init; }
 
-    public static Triage Of(ScenarioResult result)
+    public static Triage Of(ScenarioResult result) =>
+        Of(result, FindingCatalogue.Of(new ArmLabels(result).Labelled(), isShort: true));
+
+    public static Triage Of(ScenarioResult result, IReadOnlyList<Diagnostic> diagnostics)
     {
-        DivergenceResult[] samples = result.Divergence is { } divergence ? [divergence]
-            : [.. result.RareCause?.Samples.Select(sample => sample.Result) ?? []];
-        TriageLabel[] labels =
-        [
-            // The seeds of a study with a rare cause are screened, so a share of its runs would mislead.
-            .. ProblemText.Labels(result)
-                .Concat(samples.SelectMany(one => DivergenceFailures.Ranked(one, hasCounts: result.RareCause is null)))
-                .Concat(LimitWarnings.Labels(result))
-                .OrderBy(label => label.Severity).DistinctBy(label => label.Text, StringComparer.Ordinal),
-        ];
-        SortedSet<Severity> findings = [.. labels.Select(label => label.Severity)];
-        if (result.Status != ResultStatus.Ok) findings.Add(Severity.Failure);
-        if (result.Problems.Any(problem => problem is { IsHalt: true, Status: not ResultStatus.Ok }))
-            findings.Remove(Severity.Halt);
-        if (findings.Contains(Severity.Divergence)) findings.Remove(Severity.Exposure);
+        TriageLabel[] labels = [.. diagnostics.Where(one => one.Severity is not FindingSeverity.Note || one.IsInAnswer)
+            .Select(one => new TriageLabel(Label(result, one), one.Fails ? Concern.Failure : one.Concern))
+            .OrderBy(label => label.Severity)];
+        SortedSet<Concern> findings = [.. labels.Select(label => label.Severity)];
+        if (findings.Contains(Concern.Divergence)) findings.Remove(Concern.Exposure);
         bool studiesDivergence = ResultText.AsksForDivergence(result) || result.Divergence is null
             || result.Kind is StudyKind.Map or StudyKind.Grid;
         return new Triage([.. findings], labels)
         {
-            IsUnexpected = findings.Contains(Severity.Failure)
-                || (findings.Contains(Severity.Divergence) && !studiesDivergence),
+            IsUnexpected = findings.Contains(Concern.Failure)
+                || (findings.Contains(Concern.Divergence) && !studiesDivergence),
         };
+    }
+
+    /// <remarks>Runs of different sets are never pooled, and a share of screened seeds would mislead.</remarks>
+    private static string Label(ScenarioResult result, Diagnostic diagnostic)
+    {
+        string[] sets = [.. diagnostic.Occurrences.Select(one => FindingText.NameOf(result, one)).OfType<string>()
+            .Distinct(StringComparer.Ordinal)];
+        Occurrence first = diagnostic.Occurrences[0];
+        return diagnostic.Code.Replace('-', ' ')
+            + (diagnostic.Concern > Concern.Divergence || result.RareCause is not null ? ""
+                : diagnostic.Occurrences is [_] ? $" {FindingText.Runs(result, first)}"
+                : sets.Length is 1 or 2 ? $" with {DivergenceText.Joined(sets, "and")}"
+                : sets.Length > 0 ? Invariant($" with {sets.Length} of {result.Sets.Count} sets")
+                : "");
     }
 }

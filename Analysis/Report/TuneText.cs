@@ -96,13 +96,13 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
             .. from name in names
                from detail in (int[])[2, 1, 0]
                // An amount is worth more than today's values, which the table has too.
-               where detail > 0 || warning.Length > 0 || !Same(name, names[0])
+               where detail == 2 || warning.Length > 0 || !Same(name, names[0])
                select (choice.Advice is TuneAdvice.Change ? "Recommended: " : "")
                    + Sentence(choice, name, detail) + warning,
         ]);
     }
 
-    /// <summary>The advice about a set, from a bare one (0) to one with amounts and conditions (2).</summary>
+    /// <summary>The advice about a set, from a bare one (0) to one with amounts (2).</summary>
     private string Sentence(TuneChoice choice, string name, int detail)
     {
         Contrast? gain = Gain(choice);
@@ -113,7 +113,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
             : today is SetPlace.Halts ? " Today's values halt."
             : today is SetPlace.BreaksLimit ? " Today's values break a limit."
             : gain is null ? ""
-            : $" It {(gain.IsOfMostRuns ? "typically " : "")}{Effect(gain)}{Where(gain)}.";
+            : $" It {(gain.IsOfMostRuns ? "typically " : "")}{Effect(gain, hasAmount: detail == 2)}{Where(gain)}.";
         return choice.Advice switch
         {
             TuneAdvice.Change => $"{name}.{why}",
@@ -125,7 +125,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
             _ => $"Inconclusive: {name} {Doubt(choice, gain)}",
         };
 
-        string Where(Contrast aim) => detail == 2 ? Digits.Under(aim.Condition, result) : "";
+        string Where(Contrast aim) => Digits.Under(aim.Condition, result);
     }
 
     private ResultProblem? Missed(ProposedSet set) => result.Problems.FirstOrDefault(problem =>
@@ -154,8 +154,10 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     private string Warning(ProposedSet set) => Harm(set.Set) switch
     {
         { IsOffSchedule: true, Contrast: { SetValue: { } error } worse } =>
-            $" Drawback: epochs end {new Digits(worse.Metric, [error]).Step(error)} {(error < 0 ? "early" : "late")}.",
-        { Contrast: var worse } => $" Drawback: it {Effect(worse, hasAmount: false)}.",
+            $" Drawback: epochs end {new Digits(worse.Metric, [error]).Step(error)} {(error < 0 ? "early" : "late")}"
+            + $"{Digits.Under(worse.Condition, result)}.",
+        { Contrast: var worse } =>
+            $" Drawback: it {Effect(worse, hasAmount: false)}{Digits.Under(worse.Condition, result)}.",
         null => "",
     };
 
@@ -208,11 +210,12 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         Contrast? gain = Gain(choice);
         string[] ties = [.. choice.Decision.Winners.Where(one => !Same(one, set.Set))];
         bool isTied = ties.Length > 0 && ties.Length < choice.Decision.Winners.Count;
-        yield return $"This is {set.Set}" + (isTied ? $", which ties with {Joined(ties, "and")}" : "")
-            + (gain is not { Difference: { } difference } ? "."
+        yield return $"This is {set.Set}" + (!isTied ? ""
+                : choice.Decision.AreEquivalent ? $", which is equivalent to {Joined(ties, "and")}"
+                : $", which is not yet separated from {Joined(ties, "or")}")
+            + (gain is not { Difference: not null } ? "."
                 : $": {Called(gain)} {ContrastText.Values(gain)}{Digits.Under(gain.Condition, result)} ("
-                    + new Digits(gain).Cell(difference, isSigned: true)
-                    + (new Digits(gain).Interval(difference) is { } interval ? $", {interval}" : "")
+                    + Gap(gain)
                     + (InconclusiveText.Hint(gain) is { } hint ? $"; inconclusive: {hint})." : ")."));
         if (choice.Advice is TuneAdvice.NoSingleWinner)
         {
@@ -224,12 +227,6 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
             yield return $"Flags: {flags}";
         if (set.NeedsRelease && set.Changes.Any(one => !one.NeedsRelease))
             yield return $"Do not set the flags of {set.Set} before the release: they were confirmed only with it.";
-        if (set.LowHeadroom is { } room)
-        {
-            yield return Invariant($"Warning: {set.Set} leaves {1000 * room.Seconds:0.#} ms between the longest view ")
-                + Invariant($"and the timeout. Broadcast and validation need about {1000 * room.AdvisedSeconds:0} ms, ")
-                + "so expect more local timeouts.";
-        }
     }
 
     private static IEnumerable<string> Fragility(ProposedSet set)

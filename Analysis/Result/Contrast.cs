@@ -48,6 +48,15 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
     /// <summary>Seeds in all that give 80% power if the estimates hold; null if decided, or more than 500.</summary>
     public int? SeedsNeeded { get; init; }
 
+    /// <summary>The two estimates that the difference refers to: of absolute values where 0 is best.</summary>
+    internal (IntervalEstimate? Set, IntervalEstimate? Reference) Compared { get; init; }
+
+    internal WorstCaseLead AtWorst { get; init; }
+
+    /// <summary>Whether the set is better, or is so with the values that halts cut short at their worst in both.
+    /// </summary>
+    internal bool Prevails => IsGain || AtWorst is { Sign: 1, IsSignificant: true };
+
     /// <summary>Whether the typical run and the mean differ significantly in opposite directions.</summary>
     internal bool IsMixed => Verdict is Claim.Differs && MedianGain * MeanGain < 0;
 
@@ -88,6 +97,8 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
         Set = Reference,
         Reference = Set,
         Verdict = Verdict is Claim.Better ? Claim.Worse : Verdict is Claim.Worse ? Claim.Better : Verdict,
+        Compared = (Compared.Reference, Compared.Set),
+        AtWorst = AtWorst with { Sign = -AtWorst.Sign },
         SetValue = ReferenceValue,
         ReferenceValue = SetValue,
         Difference = Difference is not { } known ? null : known with
@@ -129,6 +140,9 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
             AdjustedP = IntervalEstimate.Finite(judged.AdjustedP),
             SeedsNeeded = judged.SeedsNeeded,
             IsOfWindow = judged.IsOfWindow,
+            AtWorst = judged.AtWorst,
+            Compared = (IntervalEstimate.Of(judged.Figure.Compared, metric.Metric),
+                IntervalEstimate.Of(other.Compared, metric.Metric)),
         };
     }
 

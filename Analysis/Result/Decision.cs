@@ -67,6 +67,16 @@ public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> 
     /// differ.</summary>
     public bool AreEquivalent { get; init; }
 
+    /// <summary>The leader and the winners that are shown to be equivalent to it; empty without a winner.</summary>
+    public IReadOnlyList<string> Best { get; init; } = [];
+
+    /// <summary>Unbeaten sets that are shown neither to be worse than the first, nor equivalent to it.</summary>
+    public IReadOnlyList<string> NotRuledOut { get; init; } = [];
+
+    /// <summary>Seeds in all that would likely separate those sets from the first, at most 500; null if there are none
+    /// that seeds can separate.</summary>
+    public int? SeedsNeeded { get; init; }
+
     /// <summary>The set that the answer is about; null if no set is eligible.</summary>
     public string? Leader { get; init; }
 

@@ -1,10 +1,13 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
 
 /// <summary>A set beats another if it is better in one primary metric and worse in none, across the conditions. The
 /// eligible sets that no other beats win, provided that each of them beats one.</summary>
+/// <remarks>A halt never helps a set. Values that it cut short count at their worst, in the order of the ranking and in
+/// who beats whom.</remarks>
 internal sealed class DecisionRule
 {
     private readonly IReadOnlyList<JudgedThere> worlds;
@@ -30,7 +33,7 @@ internal sealed class DecisionRule
             foreach (string other in sets)
             {
                 Contrast[] aims = Aims(set, other);
-                if (aims.Any(aim => aim.IsGain) && !aims.Any(aim => aim.IsCost || aim.IsSuspect))
+                if (aims.Any(aim => aim.Prevails) && !aims.Any(aim => aim.IsCost || aim.IsSuspect))
                     beats.Add((set, other));
             }
         }
@@ -56,12 +59,19 @@ internal sealed class DecisionRule
             : pairs.Length > 0 ? MostTelling(pairs)
             : (front.FirstOrDefault(), front.Length == 0 ? null : ReferenceOf(front[0], eligible));
         Contrast[] aims = reference is null ? [] : [.. Aims(leader!, reference).OrderByDescending(aim => aim.Size)];
-        return new Decision(outcome,
+        PlacedSet[] ranking =
         [
             .. sets.Select(set => new PlacedSet(set, excluded[set] ?? PlaceOf(set),
-                [.. sets.Where(other => beats.Contains((set, other)))])).OrderBy(set => set.Place),
-        ])
+                [.. sets.Where(other => beats.Contains((set, other)))])).OrderBy(set => PlaceAtWorst(set, eligible)),
+        ];
+        string[] unbeaten = outcome is not (DecisionOutcome.Winner or DecisionOutcome.Inconclusive) ? []
+            : [.. ranking.Select(set => set.Set).Intersect(front, StringComparer.Ordinal)];
+        string[] rivals = [.. unbeaten.Skip(1).Where(set => !AreEqual(Aims(set, unbeaten[0])))];
+        return new Decision(outcome, ranking)
         {
+            Best = outcome is DecisionOutcome.Winner ? [.. unbeaten.Except(rivals, StringComparer.Ordinal)] : [],
+            NotRuledOut = rivals,
+            SeedsNeeded = rivals.Max(set => SeedsToSeparate(set, unbeaten[0])),
             AreEquivalent = pairs.Length > 0 && pairs.All(pair => AreEqual(pair.Aims)),
             Contenders = [.. front.Where(set => Aims(set, front[0]) is var versus
                 && (versus.Any(aim => aim.IsGain) || !versus.Any(aim => aim.IsSuspect)))],
@@ -92,7 +102,7 @@ internal sealed class DecisionRule
         if (Unmeasured().Any()) return DecisionOutcome.Inconclusive;
         if (front.Length == 1) return DecisionOutcome.Winner;
         if (pairs.Any(IsTradeOff)) return DecisionOutcome.TradeOff;
-        if (pairs.Any(IsOneSided)) return DecisionOutcome.Inconclusive;
+        if (pairs.Any(IsOneSided) || front.Any(set => Trails(set, eligible))) return DecisionOutcome.Inconclusive;
         if (front.All(set => eligible.Any(other => beats.Contains((set, other))))) return DecisionOutcome.Winner;
         if (pairs.All(AreEqual)) return DecisionOutcome.Equivalent;
         return pairs.Any(aims => aims.Any(IsUndirected))
@@ -100,6 +110,31 @@ internal sealed class DecisionRule
             ? DecisionOutcome.Unranked
             : DecisionOutcome.Inconclusive;
     }
+
+    /// <summary>The place by which a set is ranked: no better than with its censored values at their worst.</summary>
+    private SetPlace PlaceAtWorst(PlacedSet set, string[] eligible) =>
+        set.Place is SetPlace.Winner or SetPlace.BreaksLimit or SetPlace.Halts ? set.Place
+        : limits?.Sets.Any(one => Same(one.Set, set.Set) && one.Breaches.Any(breach => breach.IsBeyondAtWorst)) is true
+            ? SetPlace.BreaksLimit
+        : Trails(set.Set, eligible) ? SetPlace.Beaten
+        : set.Place;
+
+    /// <summary>Whether halts cut the runs of a set short, and another set is ahead with those at their worst.
+    /// </summary>
+    private bool Trails(string set, string[] eligible) => worlds.Any(there => IsCutShort(there, set))
+        && eligible.Any(other => beats.Contains((other, set))
+            || (double.IsPositiveInfinity(Behind(set)) && double.IsFinite(Behind(other)))
+            || (Aims(other, set) is var aims && aims.Any(aim => aim.AtWorst.Sign > 0)
+                && !aims.Any(aim => aim.IsCost || aim.IsSuspect)));
+
+    private static bool IsCutShort(JudgedThere there, string set) =>
+        there.Judged.IndexOf(set) is >= 0 and var at && there.Judged.Groups[at].Runs.Any(HaltCensoring.IsHalted);
+
+    /// <summary>Null if no seeds can. Rare halts would take hundreds.</summary>
+    private int? SeedsToSeparate(string set, string first) => Aims(set, first)
+        .Where(aim => aim.Verdict is Claim.Undecided
+            && !(Same(aim.Metric, WindowMetrics.Halted.Name) && JudgedStudy.IsRare(aim.Higher + aim.Lower, aim.Pairs)))
+        .Min(aim => (int?)Math.Max(aim.Pairs + 1, aim.SeedsNeeded ?? SeedsNeeded.Most));
 
     private IEnumerable<string> Unmeasured() =>
         from metric in worlds.SelectMany(there => there.Judged.Metrics.Take(there.Judged.Decisive))
@@ -152,14 +187,17 @@ internal sealed class DecisionRule
     private static bool Halts(JudgedThere there, string set) =>
         there.Judged.Violated.Contains(set, StringComparer.Ordinal)
         || (there.Judged.IndexOf(set) is >= 0 and var at && there.Judged.Broken[at] is var broken
-            && (there.Judged.IsOfUpgrade ? broken.Forked : broken.All) > 0);
+            && (there.Judged.IsOfUpgrade ? broken.Forked > 0
+                : broken.All > 0 || there.Judged.Groups[at].Runs.Any(run => run.UnsealedSince is not null)));
 
     /// <summary>A set's point estimates in margins, summed over primary metrics and conditions; lower is better.
     /// </summary>
     private double Behind(string set) => worlds.Sum(there => there.Judged.Metrics.Take(there.Judged.Decisive)
         .Sum(metric => metric is { Margin: > 0 and { } margin, Criterion.IsHigherGood: { } isHigherGood }
             && there.Judged.FigureOf(metric, set)?.Estimate is { } estimate
-                ? (isHigherGood ? -1 : 1) * metric.Criterion.Compared(estimate.Value).Value / margin
+                ? estimate is { Span: null, Bound: not Bound.None } && IsCutShort(there, set) ? double.PositiveInfinity
+                    : (isHigherGood ? -1 : 1) * metric.Criterion.Compared(estimate.Span?.Most ?? estimate.Value).Value
+                        / margin
                 : 0));
 
     private static bool Same(string name, string other) => string.Equals(name, other, StringComparison.Ordinal);

@@ -58,7 +58,8 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
 
     private static DrawbackKind? KindOf(Contrast contrast)
     {
-        if (contrast is not { Difference: { Censoring: not Bound.InPart } difference, IsEqual: false }) return null;
+        if (contrast is not { Difference: { } difference, IsEqual: false }
+            || (difference.Censoring is Bound.InPart && !contrast.IsSignificant)) return null;
         double margin = contrast.Margin ?? 0;
         if (contrast.IsHigherBetter is null)
         {

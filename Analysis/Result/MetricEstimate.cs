@@ -81,6 +81,15 @@ public sealed record IntervalEstimate(double Value, Statistic Statistic, int Run
 public sealed record MetricEstimate(
     string Metric, string Unit, string Set, string Condition, IntervalEstimate? Estimate)
 {
+    /// <summary>What must be said whenever the estimate is quoted.</summary>
+    public IReadOnlyList<Qualifier> Qualifiers => [.. Qualification.Of(Estimate?.Censoring, Condition), .. OfStudy];
+
+    /// <summary>The qualifiers that follow from its study instead of its runs.</summary>
+    internal IReadOnlyList<Qualifier> OfStudy { get; init; } = [];
+
+    /// <summary>The estimate that a difference between sets refers to: of absolute values where 0 is best.</summary>
+    internal IntervalEstimate? Compared { get => field ?? Estimate; init; }
+
     /// <summary>The mean, if rare runs take it further from the median than the equivalence margin.</summary>
     public double? SkewedMean { get; init; }
 
@@ -104,6 +113,7 @@ public sealed record MetricEstimate(
         new(metric.Name, metric.Unit, figure.Set, condition, IntervalEstimate.Of(figure.Estimate, metric))
         {
             SkewedMean = metric.CountsCases ? null : figure.MeanBeside?.Value,
+            Compared = IntervalEstimate.Of(figure.Absolute, metric),
             Worst = figure.Worst?.Value,
             RunsWithAny = figure.Any is { } any
                 ? new RateResult(any.Affected, any.Runs, IntervalEstimate.OfShare(any.Share))
@@ -125,7 +135,10 @@ public sealed record RateResult(int Events, int Total, IntervalEstimate? Share)
     public int Censored { get; init; }
 
     internal static RateResult Of(Frequency frequency) =>
-        new(frequency.Events, frequency.Total, IntervalEstimate.OfShare(frequency.Rate));
+        new(frequency.Events, frequency.Total, IntervalEstimate.OfShare(frequency.Rate) is { } share
+            ? share with { Censoring = frequency.Censored > 0 ? Bound.AtLeast : Bound.None }
+            : null)
+        { Censored = frequency.Censored };
 }
 
 /// <summary>How a set relates to a limit.</summary>

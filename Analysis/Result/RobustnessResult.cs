@@ -89,7 +89,7 @@ public sealed record RobustnessCase(string Name, string Condition, string? Varia
         Contrast Defeat(string set) => Contrast.Between([world],
                 decision.Ranking.First(other => decision.Beats(other.Set, set)).Set, set,
                 there => there.Metrics.Take(there.Decisive))
-            .Where(aim => aim.IsGain).MaxBy(aim => aim.Size)!;
+            .Where(aim => aim.Prevails).MaxBy(aim => aim.Size)!;
     }
 }
 

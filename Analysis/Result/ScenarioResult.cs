@@ -199,6 +199,20 @@ public sealed record ScenarioResult
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<NotStored>? NotStored { get; init; }
 
+    /// <summary>All that a reader must know besides the answer, the gravest first. Like <see cref="Answer"/>, it is
+    /// filled in once the result is complete.</summary>
+    public IReadOnlyList<ResultFinding> Findings { get; init; } = [];
+
+    /// <summary>Its runs, by condition and set.</summary>
+    [JsonIgnore]
+    public IReadOnlyList<ScopedRuns> Samples { get; init; } = [];
+
+    /// <summary>Whether flow-go has the strategy and the safeguards of a set.</summary>
+    internal bool IsInFlowGo(string set) =>
+        Arms.FirstOrDefault(arm => arm.Set.Equals(set, StringComparison.Ordinal))?.IsInFlowGo
+        ?? (Divergence ?? RareCause?.Samples[0].Result)?.Arms
+            .FirstOrDefault(arm => arm.Set.Equals(set, StringComparison.Ordinal))?.Drawback is null;
+
     /// <summary>An estimate; null if the result lacks it.</summary>
     /// <param name="metric">The metric's name.</param>
     /// <param name="set">The parameter set.</param>

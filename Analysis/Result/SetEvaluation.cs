@@ -35,6 +35,8 @@ public static class SetEvaluation
             Sets = sets,
             Conditions = [.. worlds.Select(there => there.Name)],
             Problems = [.. worlds.SelectMany(there => Overloads(there, there == worlds[0]))],
+            Samples = [.. worlds.SelectMany((there, i) =>
+                ScopedRuns.Of(there.Judged.Runs, i == 0 ? null : there.Name))],
             PrimaryMetrics = [.. judged.Metrics.Take(judged.Decisive).Select(metric => metric.Metric.Name)],
             HasDefaultMetric = hasDefault,
             Decision = decision,

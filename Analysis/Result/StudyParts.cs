@@ -20,10 +20,9 @@ public sealed record MapResult(
     /// <summary>Whether the second factor is parameter sets.</summary>
     public bool IsYSets { get; init; }
 
-    /// <summary>The result of a map. Its factors lose the unit that their titles have.</summary>
+    /// <summary>The result of a map.</summary>
     public static MapResult Of(MapStudy map) => new(
-        map.Outcome.Metric.Name, map.Outcome.Min, map.Outcome.Max, map.XName.Split(" (")[0],
-        map.YName.Split(" (")[0],
+        map.Outcome.Metric.Name, map.Outcome.Min, map.Outcome.Max, map.Factors.X, map.Factors.Y,
         [
             .. map.Cells.Select(cell => new MapCellResult(cell.X, cell.Y,
                 new RateResult(cell.Met, cell.Runs, IntervalEstimate.OfShare(cell.Probability)), cell.Stopped,

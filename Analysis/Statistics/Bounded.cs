@@ -49,6 +49,22 @@ public readonly record struct Bounded(double Value, Bound Bound = Bound.None)
     /// <summary>A number less another.</summary>
     public Bounded Less(Bounded other) => new(Value - other.Value, Of(Low - other.High, High - other.Low));
 
+    /// <summary>The same as signed text, of the numbers as they are printed, so that the three add up.</summary>
+    internal string LessText(Bounded other, int decimals, string unit = "")
+    {
+        double gap = Printed(Printed(Value, decimals) - Printed(other.Value, decimals), decimals);
+        Bound bound = Less(other).Bound;
+        return bound is Bound.InPart ? "unknown"
+            : Sign(bound) + (gap > 0 ? "+" : gap < 0 ? "-" : "") + Text(Math.Abs(gap), decimals) + unit;
+    }
+
+    /// <summary>A number as it is printed with so many decimals.</summary>
+    internal static double Printed(double value, int decimals) =>
+        double.Parse(Text(value, decimals), CultureInfo.InvariantCulture);
+
+    private static string Text(double value, int decimals) =>
+        value.ToString("F" + decimals.ToString(CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
+
     /// <summary>What the ends of a range leave known.</summary>
     public static Bound Of(double low, double high) => (double.IsNegativeInfinity(low), double.IsPositiveInfinity(high))
         switch

@@ -16,9 +16,16 @@ internal static class BoundedMean
     /// <param name="most">The largest.</param>
     /// <param name="unit">Their unit.</param>
     public static Estimate? Of(IReadOnlyList<double> values, double least, double most, string unit) =>
-        values.Count == 0 ? null : new Estimate(values.Average(),
-            0 - Upper([.. values.Select(value => -value), -least]), Upper([.. values, most]), unit, values.Count)
-        { IsRange = true };
+        values.Count == 0 ? null
+            : new Estimate(values.Average(), Low(values, least), High(values, most), unit, values.Count)
+            { IsRange = true };
+
+    /// <summary>The lower end of the interval alone.</summary>
+    public static double Low(IEnumerable<double> values, double least) =>
+        0 - Upper([.. values.Select(value => -value), -least]);
+
+    /// <summary>The upper end alone.</summary>
+    public static double High(IEnumerable<double> values, double most) => Upper([.. values, most]);
 
     /// <summary>Evidence that the mean is further from the worst possible value than a limit is. If it is not, the
     /// evidence ever reaches K with a probability of at most 1/K, whatever the distribution.</summary>
@@ -54,7 +61,7 @@ internal static class BoundedMean
     private static double Upper(double[] values)
     {
         (double least, double most) = (values.Min(), values.Max());
-        return least == most ? most
+        return least == most || double.IsPositiveInfinity(most) ? most
             : Brent.FindRoot(at => Below(values, at) - (1 - Tail), least, most, 1e-12 * (most - least), 200);
     }
 

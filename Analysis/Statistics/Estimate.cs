@@ -27,7 +27,13 @@ public sealed record Estimate(double Value, double Low, double High, string Unit
     public int Unfinished { get; init; }
 
     /// <summary>What is known of the value. A median can be known though an end of its interval is not.</summary>
-    public Bound Bound => IsRange && Unfinished == 0 ? Bound.None : Bounded.Of(Low, High);
+    public Bound Bound => Span is var (least, most)
+        ? Bounded.Of(least < Value ? double.NegativeInfinity : 0, most > Value ? double.PositiveInfinity : 0)
+        : IsRange && Unfinished == 0 ? Bound.None : Bounded.Of(Low, High);
+
+    /// <summary>The least and the most that the mean of these runs can be, where censored values have a worst case.
+    /// The interval then covers both. Null otherwise.</summary>
+    internal (double Least, double Most)? Span { get; init; }
 
     /// <summary>False for a single run, which says nothing about its own error.</summary>
     public bool HasInterval => !double.IsNaN(Low) && !double.IsNaN(High);
@@ -69,6 +75,10 @@ public sealed record Estimate(double Value, double Low, double High, string Unit
     /// <param name="isDifference">Whether it gets an explicit sign.</param>
     public string ToValueText(int decimals, bool isDifference = false) =>
         $"{Bounded.Sign(Bound)}{(isDifference && Value > 0 ? "+" : "")}{Text(Value, decimals)}";
+
+    /// <summary>This value minus another, as <see cref="ToValueText"/> prints both.</summary>
+    public string LessText(Estimate other, int decimals) =>
+        new Bounded(Value, Bound).LessText(new Bounded(other.Value, other.Bound), decimals);
 
     /// <summary>For instance <c>0.8001 ± 0.0003 (n=10)</c>, or <c>≥ 147 ± 11 (n=5), censored in 5</c>.</summary>
     public string ToText(int decimals) =>

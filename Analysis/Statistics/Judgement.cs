@@ -43,7 +43,7 @@ public static class Judgement
     /// <summary>The same for the mean of a count or share of which less is better, with its interval.</summary>
     internal static Claim OfMean(PairedSample sample, Estimate difference, double adjustedP, double margin) =>
         !sample.HasError ? Claim.Undecided
-        : sample is { Mean: 0, HasSpread: false } ? Claim.Identical
+        : sample is { Mean: 0, HasSpread: false } && difference.Span is null ? Claim.Identical
         : adjustedP <= Alpha ? sample.Mean < 0 ? Claim.Better : Claim.Worse
         : difference.Low > -margin && difference.High < margin ? Claim.Equivalent
         : Claim.Undecided;

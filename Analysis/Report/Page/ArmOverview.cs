@@ -111,7 +111,7 @@ internal sealed class ArmOverview(ScenarioResult result)
     private static string Name(StudyArm arm) => arm.Factors.Count == 0 ? arm.Label
         : $"{arm.Series} at {string.Join(", ", arm.Factors.Select(level => $"{level.Factor} {level.Text}"))}";
 
-    private static string Marked(string name, StudyArm arm) => name + (arm.IsInFlowGo ? "" : " (not in flow-go)");
+    private static string Marked(string name, StudyArm arm) => name + (arm.IsInFlowGo ? "" : ArmLabels.NotInFlowGo);
 
     private double? Mean(StudyArm arm) => result.Find(metric, arm.Set)?.Estimate?.Value;
 
@@ -126,16 +126,15 @@ internal sealed class ArmOverview(ScenarioResult result)
     private IEnumerable<KeyNumber> Ends()
     {
         StudyArm[] ranked = [.. Arms.OrderBy(Mean)];
-        return [End(ranked[^1], "Highest"), End(ranked[0], "Lowest"), Halts(Arms, "over all sets")];
+        StudyArm lowest = ranked.FirstOrDefault(
+            arm => result.Find(metric, arm.Set)?.Estimate?.Censoring is Bound.None, ranked[0]);
+        return [End(ranked[^1], "highest"), End(lowest, "lowest"), Halts(Arms, "over all sets")];
 
         KeyNumber End(StudyArm arm, string which)
         {
             int tied = ranked.Count(other => Mean(other) == Mean(arm));
-            KeyNumber number = Number(arm, metric, null) with
-            {
-                Label = $"{which}: {MetricCatalogue.Named(metric).Called}",
-            };
-            return number with
+            KeyNumber number = Number(arm, metric, null);
+            return new KeyNumber(which, number.Parts![1], number.Value, "")
             {
                 Note = tied > 1 ? Invariant($"in {tied} of {ranked.Length} sets") : Marked(Name(arm), arm),
             };
@@ -162,19 +161,19 @@ internal sealed class ArmOverview(ScenarioResult result)
         string levels = string.Join(", ", arm.Factors.Select(level => level.Text));
         string? versus = change is null || result.Find(shown, change.Reference)?.Estimate is not { } other ? null
             : $"vs {ArmText.ArmOf(result, change.Reference).Series} ({ArmText.Value(shown, other)}): "
-                + ContrastText.Verdict(change).Split(" in ")[0];
+                + ContrastText.Word(change);
         bool hasHalts = which is null && Same(shown, metric)
             && (versus is null || result.Find(WindowMetrics.Halted.Name, arm.Set)?.Estimate?.Value > 0);
-        return new KeyNumber(which is null ? $"{arm.Label}: {called}" : $"{which}, at {levels}",
+        return new KeyNumber(which is null ? Marked(arm.Label, arm) : $"{which}, at {levels}",
+            which is null ? called + CompressionText.ClockOf(result, shown) : null,
             result.Find(shown, arm.Set)?.Estimate is { } mean ? ArmText.Value(shown, mean) : "-",
             string.Join(" · ", ((string?[])
             [
-                which is null ? null : $"{arm.Series}: {called}", versus,
+                which is null ? null : $"{Marked(arm.Series, arm)}: {called}", versus,
                 hasHalts ? $"halted in {ArmTable.Cell(result, WindowMetrics.Halted.Name, arm.Set)} runs" : null,
-                arm.IsInFlowGo ? null : "not in flow-go",
-            ]).OfType<string>()))
+            ]).OfType<string>()), startsWithName: true)
         {
-            Change = change?.Verdict is Claim.Identical ? "=" : ArmTable.Difference(change).Split(" (")[0],
+            Change = change?.Verdict is Claim.Identical ? "=" : ArmTable.Gap(change),
             Tone = ContrastText.ToneOf(change?.Verdict ?? Claim.Undecided),
         };
     }
@@ -195,8 +194,7 @@ internal sealed class ArmOverview(ScenarioResult result)
                    .Select(one => one.VersusBaseline).OfType<Contrast>().Where(one => one.Difference is not null)
                    .ToArray()
                where contrasts.Length > 0
-               select new Facet("", $"difference in {new Digits(shown, []).Axis}"
-                   .Replace("(%)", "(pp)", StringComparison.Ordinal), [.. contrasts.Select(Row)])
+               select new Facet("", new Digits(shown, []).DifferenceAxis, [.. contrasts.Select(Row)])
                { IsDifference = true },
         ]);
 
@@ -206,10 +204,10 @@ internal sealed class ArmOverview(ScenarioResult result)
         string where = Digits.Under(contrast.Condition, result);
         string story = $"{arm.Label} vs {Arms[0].Label}{where}: {ContrastText.Called(contrast)} "
             + $"{ContrastText.Values(contrast)}; {ArmTable.Difference(contrast)}.";
-        return new ChartRow(arm.Label + where, ArmTable.Difference(contrast).Split(" (")[0],
+        return new ChartRow(arm.Label + where, ArmTable.Gap(contrast),
             [MarkOf(Array.IndexOf(Arms, arm), arm, contrast.Metric, contrast.Difference!, story)])
         {
-            Badge = ContrastText.Verdict(contrast).Split(" in ")[0],
+            Badge = ContrastText.Word(contrast),
             Tone = ContrastText.ToneOf(contrast.Verdict),
         };
     }

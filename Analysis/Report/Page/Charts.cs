@@ -84,10 +84,14 @@ internal sealed record Mark(int Series, double Value, string Story)
     public static Mark Of(int series, IntervalEstimate estimate, double scale, string story) =>
         new(series, estimate.Value * scale, story)
         {
-            Low = estimate.Censoring is Bound.None ? estimate.Low * scale : null,
-            High = estimate.Censoring is Bound.None ? estimate.High * scale : null,
+            Low = HasInterval(estimate) ? estimate.Low * scale : null,
+            High = HasInterval(estimate) ? estimate.High * scale : null,
             IsCensored = estimate.Censoring is not Bound.None,
         };
+
+    /// <summary>A censored mean has one if its values have a worst case.</summary>
+    private static bool HasInterval(IntervalEstimate estimate) =>
+        estimate is { Censoring: Bound.None } or { Low: not null, High: not null };
 }
 
 /// <summary>Estimates with their confidence intervals against the levels of a factor, a line for each series.</summary>

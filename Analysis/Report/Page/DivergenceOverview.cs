@@ -18,17 +18,19 @@ internal sealed class DivergenceOverview(DivergenceResult result)
     public IEnumerable<KeyNumber> Numbers()
     {
         DivergenceArm[] ranked = [.. result.Arms.Where(arm => arm.Runs > 0)
-            .OrderBy(arm => (arm.RunsWithDivergence.Events > 0, RoleOf(arm).Nodes.Rate?.Value, arm.Halts.Count))];
+            .OrderBy(arm => (arm.RunsWithDivergence.Events + arm.RunsHalted.Events > 0, AtWorst(RoleOf(arm).Nodes),
+                arm.Halts.Count))];
         if (ranked.Length == 0) yield break;
         bool isFew = ranked.Length <= Overview.MostNumbers;
         foreach (DivergenceArm arm in isFew ? result.Arms.Where(arm => arm.Runs > 0) : [ranked[0], ranked[^1]])
         {
             RoleDivergence role = RoleOf(arm);
-            string which = result.Arms.Count == 1 ? ""
-                : $"{(isFew ? "" : ReferenceEquals(arm, ranked[0]) ? "Fewest, " : "Most, ")}{arm.Name}: ";
+            bool isLone = result.Arms.Count == 1;
+            string which = (isFew ? "" : ReferenceEquals(arm, ranked[0]) ? "Best, " : "Worst, ") + Qualified(arm);
+            string least = role.Nodes.Censored > 0 ? "≥ " : "";
             string what = $"{NodesOf(role.Role)} that diverged";
-            int unharmed = DivergenceFailures.Unharmed(arm);
-            yield return new KeyNumber(which.Length == 0 ? Digits.Capitalized(what) : which + what, Counts(role.Nodes),
+            int unharmed = UpgradeFindings.Unharmed(arm);
+            yield return new KeyNumber(isLone ? what : which, isLone ? null : what, least + Counts(role.Nodes),
                 string.Join(" · ", ((string?[])
                 [
                     arm.Halts.Count > 0 ? Invariant($"halted in {arm.Halts.Count} of {Count(arm.Runs, "run")}") : null,
@@ -36,9 +38,10 @@ internal sealed class DivergenceOverview(DivergenceResult result)
                     arm.StuckNodes > 0 ? $"{Count(arm.StuckNodes, "node")} stuck" : null,
                     role.ByConstruction is not null ? DivergenceRows.ByConstruction
                         : Interval(role.Nodes) ?? $"in {Count(arm.Runs, "run")}",
-                ]).OfType<string>()))
+                ]).OfType<string>()), startsWithName: !isLone)
             {
-                Change = HasRates && role.Nodes.Rate is { } rate ? $"{DivergenceTable.Percent(rate.Value)}%" : "",
+                Change = HasRates && role.Nodes.Rate is { } rate
+                    ? $"{least}{DivergenceTable.Percent(rate.Value)}%" : "",
                 Tone = role.Nodes.Events > 0 ? Tone.Bad
                     : arm.Halts.Count + unharmed + arm.NodesOutsideWindow + arm.RunsNotActivated + arm.StuckNodes > 0
                         ? Tone.Plain
@@ -48,7 +51,8 @@ internal sealed class DivergenceOverview(DivergenceResult result)
 
         if (ranked is [var only] && RoleOf(only) is { MedianTimeToDetection: not null } leading)
         {
-            yield return new KeyNumber("Time to detection", DivergenceTable.Detection(leading),
+            yield return new KeyNumber(result.Compression is null ? "Time to detection" : "Simulated time to detection",
+                DivergenceTable.Detection(leading),
                 $"of {Count(leading.TimesToDetection.Count, "divergence")}"
                     + (result.Compression is null ? "" : " · as simulated; possibly biased by time compression"));
         }
@@ -74,7 +78,7 @@ internal sealed class DivergenceOverview(DivergenceResult result)
             yield return new KeyNumber($"{Digits.Capitalized(ImpactText.Label(one))} after the rollout",
                 $"{one.After.ToValueText(decimals)} {one.After.Unit}",
                 $"before: {one.Before.ToValueText(decimals)}" + (result.Arms.Count > 1 ? $" · under {arm.Name}" : ""))
-            { Change = one.Change.ToValueText(decimals, isDifference: true) };
+            { Change = Digits.Gap(one.After, one.Before, decimals) };
         }
     }
 
@@ -85,7 +89,7 @@ internal sealed class DivergenceOverview(DivergenceResult result)
         string nodes = Digits.Capitalized(NodesOf(result.MainRole));
         string level = HasRates ? " (95% CI)" : "";
         Facet[] facets = !isByArm ? [.. result.Arms.Select((arm, i) => new Facet(
-            result.Arms.Count > 1 ? arm.Name : "", "rate (%)", [.. Rows(arm, i)]))]
+            result.Arms.Count > 1 ? Qualified(arm) : "", "rate (%)", [.. Rows(arm, i)]))]
             :
             [
                 ByArm($"{nodes} that diverged", (arm, i) =>
@@ -122,7 +126,7 @@ internal sealed class DivergenceOverview(DivergenceResult result)
         static ChartRow ImpactRow(DivergenceArm arm, MeasureImpact one)
         {
             int decimals = ImpactText.Decimals(one);
-            string change = $"{one.Change.ToValueText(decimals, isDifference: true)} {one.Change.Unit}";
+            string change = $"paired {one.Change.ToValueText(decimals, isDifference: true)} {one.Change.Unit}";
             string values = $"{one.Before.ToValueText(decimals)} to {one.After.ToValueText(decimals)}";
             bool isExact = one.Change.Bound is Bound.None;
             return new ChartRow(arm.Name, change,
@@ -150,8 +154,9 @@ internal sealed class DivergenceOverview(DivergenceResult result)
                 && (row.Groups.Length == 0 || DivergenceRows.IsNotable(row, result.Arms))))
                 yield return Row(index, row);
             RoleDivergence nodes = arm.Of(role)!;
-            yield return Qualified(Row(index, $"all {NodesOf(role)}", nodes.Nodes, NodesOf(role), role),
-                nodes.ByConstruction, nodes.Stuck?.Events ?? 0) with
+            yield return WithStuck(
+                Row(index, $"all {NodesOf(role)}", nodes.Nodes, NodesOf(role), role, zero: nodes.ByConstruction),
+                nodes.Stuck?.Events ?? 0) with
             { IsTotal = isMain };
         }
 
@@ -162,27 +167,15 @@ internal sealed class DivergenceOverview(DivergenceResult result)
     {
         KindRate? rate = row.In(result.Arms[index]);
         if (rate is { RepeatsUpgrades: true })
-            return Qualified(new ChartRow(row.Label, "", []) { Badge = DivergenceRows.SeeUpgrade }, null, rate.Stuck);
+            return WithStuck(new ChartRow(row.Label, "", []) { Badge = DivergenceRows.SeeUpgrade }, rate.Stuck);
         string what = $"{row.KindLabel} cases of {NodesOf(row.Role)}" + (row.GroupLabel is { } of ? $" ({of})" : "");
-        return Qualified(Row(index, row.Label, rate?.Diverged, what, row.Role, row,
-            rate is { Censored: > 0, ByConstruction: null }), rate?.ByConstruction, row.IsSplit ? 0 : rate?.Stuck ?? 0);
+        return WithStuck(Row(index, row.Label, rate?.Diverged, what, row.Role, row,
+            rate is { Censored: > 0, ByConstruction: null }, rate?.ByConstruction), row.IsSplit ? 0 : rate?.Stuck ?? 0);
     }
 
-    /// <summary>A zero by construction has no interval, and stuck nodes take the place of the counts.</summary>
-    private static ChartRow Qualified(ChartRow row, StructuralZero? reason, int stuck)
+    /// <summary>Stuck nodes take the place of the counts.</summary>
+    private static ChartRow WithStuck(ChartRow row, int stuck)
     {
-        if (reason is { } why && row.Marks is [var zero])
-        {
-            string story = $"{zero.Story.Split(" (95%")[0].TrimEnd('.')}. This holds {DivergenceRows.ByConstruction}: "
-                + $"{DivergenceRows.Explained(why)}.";
-            row = row with
-            {
-                Text = "0",
-                Badge = DivergenceRows.ByConstruction,
-                Marks = [zero with { Low = null, High = null, Story = story }],
-            };
-        }
-
         string count = Invariant($"{stuck} stuck");
         return stuck == 0 ? row : row with
         {
@@ -206,24 +199,27 @@ internal sealed class DivergenceOverview(DivergenceResult result)
     }
 
     private ChartRow Row(int index, string label, Frequency? frequency, string what, Role? role = null,
-        CaseRow? cases = null, bool isCensored = false)
+        CaseRow? cases = null, bool isCensored = false, StructuralZero? zero = null)
     {
         if (frequency?.Rate is not { } rate) return new ChartRow(label, "", []) { Badge = "no cases" };
         DivergenceArm arm = result.Arms[index];
+        isCensored |= frequency.Censored > 0;
         string least = isCensored ? "≥ " : "";
         Mark mark = new(index, 100 * rate.Value, $"{arm.Name}: {Counts(frequency)} {what} diverged"
-            + (Interval(frequency) is { } interval ? $" ({interval})" : "")
+            + (zero is { } why ? $". This holds {DivergenceRows.ByConstruction}: {DivergenceRows.Explained(why)}"
+                : Interval(frequency) is { } interval ? $" ({interval})" : "")
             + (isCensored ? "; a lower bound, because a halt or the end of the window censored some cases." : "."))
         {
-            Low = HasRates ? 100 * rate.Low : null,
-            High = HasRates ? 100 * rate.High : null,
+            Low = HasRates && zero is null ? 100 * rate.Low : null,
+            High = HasRates && zero is null ? 100 * rate.High : null,
             IsCensored = isCensored,
             Set = arm.Set,
             Scenario = arm.Scenario,
             Opens = frequency.Events == 0 ? null : new CaseFilter(index, role is { } one ? NameOf(one) : null,
                 cases?.KindLabel, cases?.GroupLabel),
         };
-        return HasRates
+        return zero is not null ? new ChartRow(label, "0", [mark]) { Badge = DivergenceRows.ByConstruction }
+            : HasRates
             ? new ChartRow(label, $"{least}{DivergenceTable.Percent(rate.Value)}%", [mark])
             { Badge = DivergenceTable.Counts(frequency) }
             : new ChartRow(label, least + DivergenceTable.Counts(frequency), [mark]);
@@ -236,6 +232,9 @@ internal sealed class DivergenceOverview(DivergenceResult result)
     private string? Interval(Frequency frequency) => HasRates && frequency.Rate is { } rate
         ? $"95% CI {DivergenceTable.Percent(rate.Low)} to {DivergenceTable.Percent(rate.High)}%"
         : null;
+
+    private static double AtWorst(Frequency nodes) =>
+        (double)(nodes.Events + nodes.Censored) / Math.Max(1, nodes.Total);
 
     private static string Counts(Frequency frequency) => Invariant($"{frequency.Events} of {frequency.Total}");
 }

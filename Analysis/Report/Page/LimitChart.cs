@@ -63,7 +63,7 @@ internal static class LimitChart
             .SelectMany(one => one.Rare).FirstOrDefault(one => one.Limit == limit);
         Digits amounts = new(metric, [worst.Estimate.Value]);
         return new KeyNumber(
-            Digits.Capitalized(Named(limit, amounts.Label)) + (result.Sets.Count > 1 ? $": {set}" : ""),
+            Named(limit, amounts.Label), result.Sets.Count > 1 ? set : null,
             amounts.Cell(worst.Estimate), $"limit {(limit with { In = [] }).Text}"
                 + (result.Conditions.Count > 1 ? $"; worst: {Digits.Heading(worst.Condition)}" : ""))
         {

@@ -23,7 +23,9 @@ internal sealed record Mechanisms(
                 .. from one in result.Mechanisms.OrderBy(one => one.InFlowGo is FlowGoSupport.Formerly)
                        .Take(Overview.MostNumbers)
                    let cell = LimitationsTables.Counted(one, OrderingOutcome.Diverges, one.Orderings)
-                   select new KeyNumber($"Unsafe orderings: {one.Name}", cell.Text, "") { Tone = cell.Tone },
+                   select new KeyNumber("unsafe orderings",
+                       one.Name + (one.InFlowGo is FlowGoSupport.No ? ArmLabels.NotInFlowGo : ""), cell.Text, "")
+                   { Tone = cell.Tone },
             ],
             More = [new Mechanisms("Orderings",
                 Invariant($"All {Ordering.All.Count} orderings; in brackets the limitation that a divergence shows"),

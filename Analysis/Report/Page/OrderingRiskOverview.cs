@@ -36,8 +36,9 @@ internal sealed class OrderingRiskOverview(RareCauseResult result)
     }
 
     private KeyNumber Number(StratumRisk total) => new(
-        $"{total.Strategy}: {(result.IsTruncated ? "in the window," : "total")} risk of {NameOf(total.Outcome)}",
-        text.SizeOf(total), $"per upgrade; 95% CI {Ends(total)}");
+        RareCauseText.Qualified(result, total.Strategy),
+        $"{(result.IsTruncated ? "in the window," : "total")} risk of {NameOf(total.Outcome)}",
+        text.SizeOf(total), $"per upgrade; 95% CI {Ends(total)}", startsWithName: true);
 
     private string NameOf(RiskOutcome outcome) =>
         outcome == RiskOutcome.Halt ? "a halt" : $"an incorrect seal{text.SealMark}";

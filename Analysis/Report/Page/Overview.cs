@@ -10,6 +10,15 @@ namespace FlowSim.Analysis.Report.Page;
 /// <param name="Note">Its confidence interval, or what it is compared with.</param>
 public sealed record KeyNumber(string Label, string Value, string Note)
 {
+    /// <summary>A number whose label has two parts, such as a metric and a set.</summary>
+    internal KeyNumber(string first, string? second, string value, string note, bool startsWithName = false)
+        : this((startsWithName ? first : Digits.Capitalized(first)) + (second is null ? "" : $": {second}"),
+            value, note) =>
+        Parts = second is null ? [first] : [first, second];
+
+    /// <summary>The parts of its label as they stand within a sentence; null if it has none.</summary>
+    internal IReadOnlyList<string>? Parts { get; init; }
+
     /// <summary>The difference or verdict beside it; empty for none.</summary>
     public string Change { get; init; } = "";
 
@@ -30,7 +39,8 @@ internal sealed record SetBadge(string Set, string Text, Tone Tone)
             null => result.Committees?.FirstOrDefault(one => one.Set.Equals(set, StringComparison.Ordinal)) is { } size
                 ? new SetBadge(set, CommitteeText.Standing(size), CommitteeText.ToneOf(size))
                 : new SetBadge(set, "", Tone.Plain),
-            SetPlace.Winner => new SetBadge(set, $"★ {ResultTables.PlaceText(result, set)}", Tone.Good),
+            SetPlace.Winner when result.Decision!.Best.Contains(set, StringComparer.Ordinal) =>
+                new SetBadge(set, $"★ {ResultTables.PlaceText(result, set)}", Tone.Good),
             SetPlace.BreaksLimit or SetPlace.Halts => new SetBadge(set, ResultTables.PlaceText(result, set), Tone.Bad),
             _ => new SetBadge(set, ResultTables.PlaceText(result, set), Tone.Plain),
         };
@@ -143,9 +153,9 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
 
     private static IEnumerable<KeyNumber> ScoreNumbers(ScenarioResult result) =>
         result.Scoreboard.GroupBy(score => score.Strategy, StringComparer.Ordinal).Select(strategy => new KeyNumber(
-            $"{strategy.Key}: criteria met",
+            strategy.Key, "criteria met",
             Invariant($"{strategy.Count(score => score.Seeds > 0 && score.Met == score.Seeds)} of {strategy.Count()}"),
-            "with every seed that has a result"));
+            "with every seed that has a result", startsWithName: true));
 
     private static Heatmap? Scores(ScenarioResult result) => result.Scoreboard.Count == 0 ? null : new Heatmap(
         "Criteria", "Seeds that meet each criterion", "strategy", "criterion",

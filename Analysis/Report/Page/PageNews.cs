@@ -68,6 +68,14 @@ public sealed record PageNews(string Answer, bool IsBad)
     public static string Moved(MetricDefinition metric, Estimate before, Estimate tonight) =>
         $"{NameOf(metric)}: {FigureText.Of(before, metric)} before, {FigureText.Of(tonight, metric)} now";
 
+    /// <summary>For instance <c>5.21 to 6.71 s</c>.</summary>
+    public static string Change(MetricDefinition metric, Estimate before, Estimate now)
+    {
+        Digits amounts = new(metric.Name, [before.Value, now.Value], now.Value - before.Value);
+        return $"{Bounded.Sign(before.Bound)}{amounts.Number(before.Value)} to "
+            + Bounded.Sign(now.Bound) + amounts.Text(now.Value);
+    }
+
     /// <summary>A metric in plain words.</summary>
     public static string NameOf(MetricDefinition metric) => FigureText.NameOf(metric);
 

@@ -18,8 +18,12 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
     string? Against, IReadOnlyList<string> Sets, PageCommand Repeat, IReadOnlyList<Panel> Pictures,
     Panel? Beside)
 {
-    /// <summary>Halts and other failures, shown above the answer.</summary>
+    /// <summary>A line for each error and warning. The page draws them only if a caller has set them.</summary>
     public IReadOnlyList<string> Failures { get; init; } = [];
+
+    /// <summary>The errors and warnings of the first screen.</summary>
+    [JsonInclude]
+    internal PageWarnings? Warnings { get; init; }
 
     /// <summary>The set that the key numbers of a comparison describe; null for the one that the answer names.
     /// </summary>
@@ -72,11 +76,13 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
         return this with
         {
             Failures = statement.Failures,
-            Triage = Triage.Of(result),
+            Warnings = PageWarnings.Of(FirstScreen.Of(statement.Diagnostics)),
+            Triage = Triage.Of(result, statement.Diagnostics),
             Remarks = ShortAnswer.Remarks(result, statement),
-            Answer = [statement.Answer, .. Footnote(result, statement), .. statement.Details],
+            Answer = [statement.Answer, .. statement.Details],
             Against = statement.Drawbacks.Count == 0 ? null : string.Join(' ', statement.Drawbacks.Take(2)),
-            Details = new PageDetails(statement.Size, whole.Failures, whole.Details, whole.Drawbacks,
+            Details = new PageDetails(statement.Size, [.. whole.Diagnostics.Select(one => one.Line)], whole.Details,
+                whole.Drawbacks,
                 [.. statement.Notes.Union(whole.Notes, StringComparer.Ordinal)],
                 [.. whole.Tables, .. result.Divergence is null ? [] : DivergenceTable.Details(result.Divergence)]),
             Overview = overview with { More = [] },
@@ -94,13 +100,6 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
         };
     }
 
-    /// <summary>The note that a mark in the answer refers to, if it has one.</summary>
-    internal static IEnumerable<string> Footnote(ScenarioResult result, Statement statement) =>
-        result.Divergence?.Compression is { } compression
-            && statement.Answer.Contains(CompressionText.Mark, StringComparison.Ordinal)
-                ? CompressionText.Notes(compression).Take(1)
-                : [];
-
     /// <summary>The charts of a scenario with parameter sets.</summary>
     /// <param name="judged">Its verdicts.</param>
     /// <param name="runs">Its runs, the baseline's first.</param>
@@ -113,3 +112,13 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
 /// <summary>A statement in full, without its answer.</summary>
 internal sealed record PageDetails(string Size, IReadOnlyList<string> Failures, IReadOnlyList<string> Sentences,
     IReadOnlyList<string> Drawbacks, IReadOnlyList<string> Notes, IReadOnlyList<SummaryTable> Tables);
+
+/// <summary>What stands before and after the answer.</summary>
+/// <param name="Errors">The sentences before it.</param>
+/// <param name="First">The sentences after it.</param>
+/// <param name="More">How many warnings only the details have.</param>
+internal sealed record PageWarnings(IReadOnlyList<string> Errors, IReadOnlyList<string> First, int More)
+{
+    public static PageWarnings Of(FirstScreen screen) =>
+        new([.. screen.Errors.Select(one => one.Text)], [.. screen.First.Select(one => one.Text)], screen.MoreWarnings);
+}

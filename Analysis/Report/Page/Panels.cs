@@ -134,14 +134,17 @@ public sealed record MarginRow(
     {
         MetricDefinition of = metric.Metric;
         Digits amounts = new(of.Name,
-            [metric.Baseline.Estimate?.Value, .. metric.Others.Select(other => other.Figure.Estimate?.Value)],
+            [Shown(metric.Baseline)?.Value, .. metric.Others.Select(other => Shown(other.Figure)?.Value)],
             metric.Others.Max(other => (double?)Math.Abs(other.Difference?.Value ?? 0)));
-        return new MarginRow(of.Name, amounts.Label, of.Meaning,
+        return new MarginRow(of.Name, metric.Others.Count == 0 ? amounts.Label : amounts.ComparedLabel,
+            of.Meaning,
             $"Equivalence margin {metric.Criterion.Margin.Text(of.Unit)}, {metric.Criterion.Direction}",
             metric.Others.Count == 0
                 ? [new MarginCell("", ValueOf(metric.Baseline), null)]
                 : [.. metric.Others.Select(other => new MarginCell(CompareTable.Name(other),
-                    amounts.CellWithInterval(IntervalEstimate.Of(other.Difference, of), isSigned: true),
+                    of.CountsCases ? $"mean {amounts.Gap(Shown(other.Figure), Shown(metric.Baseline))}"
+                        : $"{amounts.Gap(Shown(other.Figure), Shown(metric.Baseline))}, paired "
+                            + amounts.Paired(IntervalEstimate.Of(other.Difference, of)),
                     PlaceOf(metric, other))
                 {
                     Label = ContrastText.Verdict(other)
@@ -156,7 +159,10 @@ public sealed record MarginRow(
 
         string ValueOf(SetFigure figure) => figure.Any is { } any
             ? CountText.Short(figure, any, of) + CountText.Censoring(figure, of)
-            : amounts.Cell(IntervalEstimate.Of(figure.Estimate, of));
+            : amounts.Cell(Shown(figure));
+
+        IntervalEstimate? Shown(SetFigure figure) =>
+            IntervalEstimate.Of(metric.Others.Count == 0 ? figure.Estimate : figure.Compared, of);
     }
 
     /// <summary>Where the difference and the ends of its interval lie, in margins.</summary>

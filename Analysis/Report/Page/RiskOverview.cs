@@ -24,10 +24,12 @@ internal static class RiskOverview
         string name = DivergenceText.NameOf(result.Event);
         foreach (StratumRisk risk in RisksOf(result, Stratum.WithCause))
         {
-            string label = $"{risk.Strategy}: risk of {name} and divergence";
+            (string arm, string label) = (Qualified(result, risk.Strategy), $"risk of {name} and divergence");
             yield return Anyway(result, risk.Strategy) is { } anyway
-                ? new KeyNumber(label, "diverges anyway", $"in {Runs(result, anyway)}") { Tone = Tone.Bad }
-                : new KeyNumber(label, SizeOf(result, risk), $"per upgrade; {Runs(result, risk)}");
+                ? new KeyNumber(arm, label, "diverges anyway", $"in {Runs(result, anyway)}", startsWithName: true)
+                { Tone = Tone.Bad }
+                : new KeyNumber(arm, label, SizeOf(result, risk), $"per upgrade; {Runs(result, risk)}",
+                    startsWithName: true);
         }
 
         yield return new KeyNumber($"Upgrades with the {name}", Chance(result.Probability), "calculated");

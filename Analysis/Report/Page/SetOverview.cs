@@ -112,32 +112,29 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
             Contrast? contrast = versus is null ? null
                 : named is not null && Same(named.Reference, versus) ? named
                 : own?.VersusBaseline ?? result.Find(metric, versus, condition)?.VersusBaseline?.Reversed;
-            if (own?.Estimate is not { } estimate) continue;
-            IntervalEstimate? reference =
-                contrast is null ? null : result.Find(metric, contrast.Reference, condition)?.Estimate;
-            Digits amounts = new(metric, [estimate.Value, reference?.Value], contrast?.Difference?.Value);
-            string label = Digits.Capitalized(amounts.Label) + Digits.Under(condition, result)
-                + (result.Sets.Count > 1 ? $": {set}" : "");
-            yield return contrast is null ? new KeyNumber(label, amounts.Cell(estimate), Uncertainty(own, amounts))
-                : new KeyNumber(label, amounts.Cell(estimate),
-                    $"{Versus(contrast, amounts.Cell(reference))}: {ContrastText.Verdict(contrast)}")
+            if (own?.Estimate is null) continue;
+            Digits amounts = contrast is null ? new Digits(metric, [own.Estimate.Value]) : new Digits(contrast);
+            string label = (contrast is null ? amounts.Label : amounts.ComparedLabel) + Digits.Under(condition, result);
+            string? name = result.Sets.Count == 1 ? null : set + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo);
+            yield return contrast is null
+                ? new KeyNumber(label, name, amounts.Cell(own.Estimate), Uncertainty(own, amounts))
+                : new KeyNumber(label, name, amounts.Cell(own.Compared), Versus(contrast, amounts))
                 {
                     Change = contrast.Verdict is Claim.Identical || contrast.Difference is null ? "="
-                        : amounts.Cell(contrast.Difference, isSigned: true)
-                            + (MetricCatalogue.Named(metric).Criterion.Good is Good.Zero ? " in size" : ""),
+                        : amounts.Gap(contrast.Compared.Set, contrast.Compared.Reference),
                     Tone = ContrastText.ToneOf(contrast.Verdict),
                 };
         }
     }
 
-    /// <remarks>The median of paired differences can be far from the difference of two medians. Beside both medians it
-    /// would look like a wrong subtraction.</remarks>
-    private static string Versus(Contrast contrast, string reference) =>
-        contrast is { Difference: { Censoring: Bound.None, Value: var paired }, Verdict: not Claim.Identical }
-        && Math.Abs((contrast.SetValue - contrast.ReferenceValue - paired) ?? 0) > Math.Abs(paired) / 2
-        && MetricCatalogue.Named(contrast.Metric).Criterion.Good is not Good.Zero
-            ? $"median of paired differences from {contrast.Reference}"
-            : $"paired vs {contrast.Reference} ({reference})";
+    /// <remarks>The verdict is about the paired differences, whose median is given if it is another number.</remarks>
+    private static string Versus(Contrast contrast, Digits amounts) =>
+        $"vs {contrast.Reference} ({amounts.Cell(contrast.Compared.Reference)}): {ContrastText.Verdict(contrast)}"
+        + (contrast.Difference is { Censoring: Bound.None, Statistic: Statistic.Median } paired
+            && amounts.Cell(paired, isSigned: true) is var median
+            && !Same(median, amounts.Gap(contrast.Compared.Set, contrast.Compared.Reference))
+                ? $"; paired {median}"
+                : "");
 
     /// <summary>The estimates of the first metrics.</summary>
     public Intervals? Values()
@@ -195,8 +192,7 @@ internal sealed class SetOverview(ScenarioResult result, JudgedStudy? judged)
             Digits amounts = new(metric, all.SelectMany(one => (double?[])[one.SetValue, one.ReferenceValue]),
                 all.Max(one => (double?)Math.Abs(one.Difference?.Value ?? 0)));
             double? margin = all.Select(one => one.Margin).Distinct().ToArray() is [var only] ? only : null;
-            string axis = MetricCatalogue.Named(metric).Criterion.Good is Good.Zero ? "absolute " : "";
-            return new Facet("", $"difference in {axis}{amounts.Axis}", isByCondition
+            return new Facet("", amounts.DifferenceAxis, isByCondition
                 ? [.. result.Conditions.Select(one => Row(Digits.Heading(one), all.Where(Under(one))))]
                 : [.. sets.Select(set => Row(set, all.Where(one => Same(one.Set, set))))])
             {

@@ -5,15 +5,12 @@ using FlowSim.Analysis.Result;
 namespace FlowSim.Analysis.Report.Page;
 
 /// <summary>A result in a few lines of a terminal, as the overview of the HTML report lists it: the question, the
-/// answer, the key numbers and the problems. An unexpected problem comes before the answer. The drawbacks of a
-/// recommended set replace the key numbers.</summary>
+/// answer, the first warnings and the key numbers. The drawbacks of a recommended set replace the key numbers.
+/// </summary>
 public static class ShortAnswer
 {
     private const int MostColumns = 120;
     private const string Indent = "  ";
-
-    /// <summary>Up to these many problems have their own line, however slight they are.</summary>
-    private const int MostSlightLines = 2;
 
     /// <summary>Writes it.</summary>
     /// <param name="text">Gets it.</param>
@@ -25,19 +22,19 @@ public static class ShortAnswer
         TextWriter text, ScenarioResult result, Statement statement, JudgedStudy? judged, int? columns)
     {
         int width = Math.Min(columns ?? MostColumns, MostColumns);
-        var triage = Triage.Of(result);
-        string[] problems = [.. Problems(triage, statement)];
+        var screen = FirstScreen.Of(statement.Diagnostics);
         Line(statement.Title, Tone.Plain, "");
-        foreach (string problem in triage.IsUnexpected ? problems : []) Line(problem, Tone.Bad, Indent);
+        foreach (Diagnostic error in screen.Errors) Line(error.Line, Tone.Bad, Indent);
         Line(statement.Answer, Tone.Strong, Indent);
-        foreach (string note in Notes(result, statement)) Line(note, Tone.Plain, Indent);
+        foreach (Diagnostic warning in screen.First) Line(warning.Line, Tone.Bad, Indent);
+        Line(Counted([.. screen.Rest.Where(one => !one.IsInAnswer)]), Tone.Plain, Indent);
+        foreach (string note in Notes(result)) Line(note, Tone.Plain, Indent);
         Line(Drawbacks(result, statement, width - Indent.Length) ?? KeyNumbers(), Tone.Plain, Indent);
-        foreach (string problem in triage.IsUnexpected ? [] : problems) Line(problem, Tone.Bad, Indent);
 
         string KeyNumbers()
         {
             Overview overview = Overview.Of(result, judged, []);
-            return Numbers(overview.Listed ?? overview.Numbers, result.Sets, width - Indent.Length);
+            return Numbers(overview.Listed ?? overview.Numbers, width - Indent.Length);
         }
 
         void Line(string line, Tone tone, string indent)
@@ -52,38 +49,29 @@ public static class ShortAnswer
 
     /// <summary>What the overview of the HTML report says below the answer.</summary>
     internal static string[] Remarks(ScenarioResult result, Statement statement) =>
-        [.. Notes(result, statement).Append(Drawbacks(result, statement, MostColumns)).OfType<string>()];
+        [.. Notes(result).Append(Drawbacks(result, statement, MostColumns)).OfType<string>()];
 
-    /// <summary>What the marks and numbers in an answer refer to, and the sets that it leaves out.</summary>
-    private static IEnumerable<string> Notes(ScenarioResult result, Statement statement) =>
+    /// <summary>What the numbers in an answer refer to, and the sets that it leaves out.</summary>
+    private static IEnumerable<string> Notes(ScenarioResult result) =>
         result.Limitations is { } table ? LimitationsText.Legend(table)
-        : PageScenario.Footnote(result, statement).Concat(LimitText.RuledOut(new ArmLabels(result).Labelled()));
+        : LimitText.OthersOf(new ArmLabels(result).Labelled());
 
     private static string? Drawbacks(ScenarioResult result, Statement statement, int width) =>
         statement.Drawbacks.Count == 0 ? null : DrawbackSummary.Of(new ArmLabels(result).Labelled(), width);
 
-    /// <summary>Failures and halts in full, then the labels of all other problems on one line.</summary>
-    private static IEnumerable<string> Problems(Triage triage, Statement statement)
-    {
-        IReadOnlyList<TriageLabel> labels = triage.Labels;
-        bool isWhole = triage.IsUnexpected || statement.Failures.Count <= MostSlightLines;
-        string[] lines = [.. statement.Failures.Where(line =>
-            isWhole || labels.Any(label => label.Severity <= Severity.Halt && Tells(line, label)))];
-        return lines.Append(string.Join("; ",
-            labels.Where(label => !lines.Any(line => Tells(line, label))).Select(label => label.Text)));
-
-        static bool Tells(string line, TriageLabel label) =>
-            label.Text.StartsWith(line.Split("  ")[0], StringComparison.Ordinal);
-    }
+    private static string Counted(Diagnostic[] rest) => rest.Length == 0 ? ""
+        : $"--details shows {DivergenceText.Count(rest.Length, "more finding")}: "
+            + $"{string.Join(", ", rest.Select(one => one.Code))}.";
 
     /// <summary>As many numbers as fit a line, and at least one. A set or a metric that all have is named once.
     /// </summary>
-    private static string Numbers(IReadOnlyList<KeyNumber> numbers, IReadOnlyList<string> sets, int width)
+    private static string Numbers(IReadOnlyList<KeyNumber> numbers, int width)
     {
         if (numbers.Count == 0) return "";
-        string[][] labels = [.. numbers.Select(number => Array.ConvertAll(number.Label.Split(": "), Lowered))];
+        IReadOnlyList<string>[] labels =
+            [.. numbers.Select(number => number.Parts ?? [char.ToLowerInvariant(number.Label[0]) + number.Label[1..]])];
         string[] shared = labels[0] is [_, _] ? [.. labels[0].Where(part =>
-            labels.All(label => label.Length == 2 && label.Contains(part, StringComparer.Ordinal))).Take(1)] : [];
+            labels.All(label => label.Count == 2 && label.Contains(part, StringComparer.Ordinal))).Take(1)] : [];
         // A change without a verdict would read as a finding.
         string[] parts = [.. numbers.Select((number, i) =>
             $"{string.Join(", ", labels[i].Except(shared, StringComparer.Ordinal))} {number.Value}"
@@ -91,11 +79,5 @@ public static class ShortAnswer
         string[] lines = [.. Enumerable.Range(1, parts.Length).Select(count =>
             string.Concat(shared.Select(part => $"{part}: ")) + string.Join("; ", parts.Take(count)))];
         return lines.LastOrDefault(line => line.Length <= width, lines[0]);
-
-        // Abbreviations and the names of sets keep their capitals.
-        string Lowered(string part) => part is [var first, >= 'a' and <= 'z', ..]
-            && !sets.Any(set => set.StartsWith(part.Split(' ')[0], StringComparison.Ordinal))
-                ? char.ToLowerInvariant(first) + part[1..]
-                : part;
     }
 }

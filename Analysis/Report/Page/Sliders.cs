@@ -55,7 +55,7 @@ public sealed record Sliders : Panel
                     var arms when result.Arms.Count > 0 => new ArmOverview(result).At(arms),
                     var own => Overview.From(sets.Numbers(own[0], []).Select(number => number with
                     {
-                        Label = number.Label.Replace($": {own[0]}", "", StringComparison.Ordinal),
+                        Label = Digits.Capitalized(number.Parts![0]),
                     }), sets.Latency(own[0])),
                 },
                 Halts = string.Join("; ",

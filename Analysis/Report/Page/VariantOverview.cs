@@ -42,7 +42,7 @@ internal static class VariantOverview
         IEnumerable<KeyNumber> Numbers()
         {
             IntervalEstimate? assumed = answer.Assumed.Estimate;
-            yield return new KeyNumber($"{Digits.Capitalized(amounts.Label)}: {what}",
+            yield return new KeyNumber(amounts.Label, what,
                 amounts.Cell(assumed, isDifference),
                 "assumed model" + (assumed is not null && amounts.Interval(assumed) is { } ci ? $" · {ci}" : ""));
             if (answer.Variants.Where(one => one.Shift is { Censoring: not Bound.InPart })
@@ -108,7 +108,7 @@ internal static class VariantOverview
                 .OrderByDescending(one => robustness.Tested.Contains(one.Set, StringComparer.Ordinal)))
             {
                 Digits own = new(worst.Metric, [worst.Estimate?.Value]);
-                yield return new KeyNumber($"Worst {own.Label}: {worst.Set}",
+                yield return new KeyNumber($"worst {own.Label}", worst.Set,
                     worst.HaltedRuns > 0 ? Invariant($"{worst.HaltedRuns} of {worst.Runs} halt")
                         : own.Cell(worst.Estimate), Digits.Heading(worst.Case))
                 { Tone = worst.HaltedRuns > 0 ? Tone.Bad : Tone.Plain };

@@ -64,8 +64,8 @@ const detailsTab = details => {
     : [element('h3', {}, title), element('ul', {}, ...lines.map(line => element('li', {}, line)))];
   return {
     title: 'Details', heading: 'The full result', hint: '',
-    draw: host => host.append(element('div', { class: 'prose' }, ...list('Failures', details.failures),
-      ...list('Findings', details.sentences), ...list('Drawbacks', details.drawbacks),
+    draw: host => host.append(element('div', { class: 'prose' }, ...list('Warnings', details.failures),
+      ...list('Answer', details.sentences), ...list('Drawbacks', details.drawbacks),
       ...details.tables.flatMap(tableOf), ...list('Assumptions and limits of the evidence', details.notes))),
   };
 };
@@ -87,19 +87,19 @@ const tabsOf = scenario => {
     tabs.findIndex(other => other.title === tab.title) === i ? tab : { ...tab, title: `${tab.title} ${i + 1}` });
 };
 
-/** How a sentence begins for each `Severity` in C#. The last finding, of other problems, has none. */
-const findingLeads = ['A check failed in', 'The chain halted, as a measured result, in', 'Nodes diverged in',
-  'Nodes ran the wrong rules without diverging in'];
+/** How a sentence begins for each `Concern` in C#. The last finding, of other problems, has none. */
+const findingLeads = ['A check failed in', 'The chain halted or had an outage, as a measured result, in',
+  'Nodes diverged in', 'Nodes ran the wrong rules without diverging in'];
 const failure = 0, exposure = 3;
 
 /**
- * A scenario that an earlier release left in the report has no triage, and keeps its labels.
+ * A scenario that an earlier release left in the report has no triage.
  * @param {Scenario} scenario
  * @returns {Triage}
  */
 const triageOf = ({ triage, failures }) => triage ?? {
   rank: failures.length > 0 ? -1 : 0, findings: [],
-  labels: [...new Set(failures.map(labelOf))].map(text => ({ text, severity: failure })),
+  labels: failures.length > 0 ? [{ text: 'warning', severity: failure }] : [],
 };
 
 /** @param {Scenario} scenario */
@@ -161,7 +161,7 @@ const showFile = (scenarios, check) => {
   const news = document.getElementById('news');
   const changed = scenarios.filter(one => one.name === document.getElementById('changes')?.dataset.opens);
   const count = `${scenarios.length} scenario${scenarios.length === 1 ? '' : 's'}`;
-  showHeader(byId('file').textContent ?? '', news ? count : '', [],
+  showHeader(byId('file').textContent ?? '', news ? count : '', { errors: [], first: [], more: 0 },
     news ? [news.textContent ?? ''] : findingsOf(scenarios, count));
   if (news ? news.className : unexpected.length > 0) byId('answer').classList.add('bad');
   const hasCards = !news && unexpected.length === 0 && scenarios.length >= mainScenarios;

@@ -14,6 +14,7 @@
  * @property {string[]} answer The answer, then its details.
  * @property {string | null} against
  * @property {string[]} failures
+ * @property {Warnings | null} [warnings] Absent in a scenario that an earlier release left in the report.
  * @property {string[]} sets
  * @property {{ file: string, options: string }} repeat
  * @property {Panel[]} pictures
@@ -163,30 +164,29 @@ const showTabs = tabs => {
   chooseTab(titles.includes(page.tab) ? page.tab : titles[0] ?? '');
 };
 
-/** A failure begins with its label and two blanks. @param {string} line */
-const labelOf = line => line.split('  ', 1)[0];
+/** @typedef {{ errors: string[], first: string[], more: number }} Warnings `PageWarnings` in C#. */
 
-/** @param {string} line */
-const failureOf = line => element('li', {},
-  element('span', { class: 'tag' }, labelOf(line)), line.slice(labelOf(line).length));
+/**
+ * @param {string} kind
+ * @param {string[]} sentences
+ */
+const warningsOf = (kind, sentences) =>
+  sentences.map(text => element('li', {}, element('span', { class: 'tag' }, kind), ' ', text));
 
 /**
  * @param {string} question
  * @param {string} size
- * @param {string[]} failures
+ * @param {Warnings} warnings
  * @param {string[]} sentences The answer, then its details.
  */
-const showHeader = (question, size, failures, [answer, ...more], hasDetails = false) => {
+const showHeader = (question, size, warnings, [answer, ...more], hasDetails = false) => {
   byId('question').textContent = question;
   byId('size').textContent = size;
-  // One line of each kind first, so that many halts do not hide an incorrect seal.
-  const firsts = failures.filter((line, i) => failures.findIndex(other => labelOf(other) === labelOf(line)) === i);
-  const most = hasDetails ? 3 : Infinity, told = [...new Set([...firsts, ...failures])].slice(0, most);
-  const rest = failures.filter(line => !told.includes(line));
-  byId('failures').replaceChildren(...failures.filter(line => told.includes(line)).map(failureOf));
-  if (rest.length > 0) {
+  byId('errors').replaceChildren(...warningsOf('Error', warnings.errors));
+  byId('failures').replaceChildren(...warningsOf('Warning', warnings.first));
+  if (warnings.more > 0) {
     byId('failures').lastElementChild?.append(' ',
-      detailsLink(`${rest.length} more: ${[...new Set(rest.map(labelOf))].join(', ')}`));
+      detailsLink(`${warnings.more} more warning${warnings.more === 1 ? '' : 's'}`));
   }
   byId('answer').replaceChildren(...unbroken(answer));
   byId('answer').className = answer.length > 80 ? 'long' : '';
@@ -227,7 +227,8 @@ const showScenario = async name => {
     const [scenario] = scenarios, hasAnswer = Boolean(scenario.answer[0]);
     // The details of a search stand under its parameter values.
     const sentences = scenario.answer.slice(0, scenario.overview?.charts[0]?.kind === 'settings' ? 1 : Infinity);
-    showHeader(hasAnswer ? scenario.question : '', scenario.details?.size ?? '', scenario.failures,
+    showHeader(hasAnswer ? scenario.question : '', scenario.details?.size ?? '',
+      scenario.warnings ?? { errors: [], first: scenario.failures, more: 0 },
       hasAnswer ? sentences : [scenario.question || name], Boolean(scenario.details));
     showTabs(tabsOf(scenario));
   } else {

@@ -87,6 +87,7 @@ public sealed record DivergencePlot(DivergenceResult Result) : Picture
     {
         string[] stuckText = stuck > 0 ? [FormattableString.Invariant($"{stuck} stuck")] : [];
         if (frequency?.Rate is not { } rate) return stuck > 0 ? new Point(null, stuckText[0], false, false) : null;
+        isCensored |= frequency.Censored > 0;
         return new Point(rate,
             string.Join(", ", [DivergenceTable.Counts(frequency) + (isCensored ? "*" : ""), .. stuckText]), isCensored,
             isStructural);
@@ -96,7 +97,7 @@ public sealed record DivergencePlot(DivergenceResult Result) : Picture
         FormattableString.Invariant($"halted in {arm.Halts.Count}/{arm.Runs} runs");
 
     private static string Labelled(DivergenceArm arm) =>
-        arm.Halts.Count > 0 ? $"{arm.Name} ({HaltsOf(arm)})" : arm.Name;
+        arm.Halts.Count > 0 ? $"{DivergenceText.Qualified(arm)} ({HaltsOf(arm)})" : DivergenceText.Qualified(arm);
 
     private void Shade(Plot plot, double top, double bottom)
     {

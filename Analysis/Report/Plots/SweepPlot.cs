@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
 using ScottPlot;
 using ScottPlot.Plottables;
 using ScottPlot.TickGenerators;
@@ -131,6 +132,8 @@ public sealed record SweepPlot(ScenarioResult Result) : Picture
             if (mean is { Low: { } low, High: { } high })
                 AddLine(plot, (point.X, height(low)), (point.X, height(high)), style.Color, 2);
             plot.Add.Marker(point.X, point.Y, style.Marker, MarkerSize, style.Color);
+            if (mean.Censoring is not Bound.None)
+                AddText(plot, $" {Bounded.Sign(mean.Censoring)}", point.X + 0.04, point.Y, Alignment.LowerLeft);
             last = point;
         }
     }

@@ -29,6 +29,7 @@ internal sealed class ChangeTests
         Moved =
         [
             .. judged.Where(one => places.ContainsKey(one.Metric)).OrderByDescending(one => one.IsPrimary)
+                .ThenByDescending(one => (one.Claim is Claim.Worse, one.IsLikelyLoss))
                 .ThenBy(one => PlaceOf(one.Claim))
                 .ThenByDescending(one => one.Metric.IsOfWindow)
                 .ThenByDescending(one => one.Metric.IsHeadline)
@@ -91,6 +92,8 @@ internal sealed class ChangeTests
     {
         public bool IsPrimary { get; init; }
 
+        private (Estimate Before, Estimate Now)? Absolute { get; init; }
+
         /// <summary>Also a value that is censored and was not, or the reverse.</summary>
         public bool IsBeyondMargin => Now.Bound != Before.Bound
             || Math.Abs(Differences.Typical!.Value) > (Differences.Margin ?? 0);
@@ -98,14 +101,17 @@ internal sealed class ChangeTests
         public static Pairs? Of(
             RunKey set, SetOfRuns before, SetOfRuns now, MetricDefinition metric, Criteria criteria, int longer)
         {
-            if (SetFigure.Of(before, metric).Estimate is not { } was
-                || SetFigure.Of(now, metric).Estimate is not { } value) return null;
+            if (SetFigure.Of(before, metric) is not { Estimate: { } was } then
+                || SetFigure.Of(now, metric) is not { Estimate: { } value } current) return null;
             Criterion criterion = criteria.Of(metric);
             var differences = Differences.Of(
                 now, before, before.CommonSeeds(now), metric, criterion.Margin.InUnit(was.Value));
             return differences.Typical is null
                 ? null
-                : new Pairs(set, metric, criterion, was, value, differences, longer);
+                : new Pairs(set, metric, criterion, was, value, differences, longer)
+                {
+                    Absolute = then.Absolute is { } absolute ? (absolute, current.Absolute!) : null,
+                };
         }
 
         public MovedFigure Judge(Family family)
@@ -116,7 +122,7 @@ internal sealed class ChangeTests
             return new MovedFigure(Key.Scenario, Key.Set, Metric, Before, Now, Differences.Typical!,
                 Differences.Margin, Standstill.Reserved(claim, Metric, Longer),
                 seeds is { } all ? Math.Max(1, all - Differences.Sample!.N) : null)
-            { IsPrimary = IsPrimary };
+            { IsPrimary = IsPrimary, Absolute = Absolute };
         }
     }
 }

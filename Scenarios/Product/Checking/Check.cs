@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
@@ -36,6 +37,9 @@ public sealed record Check(string File, DateOnly Night, Baseline Baseline, IRead
 
     /// <summary>Changes in halts, incorrect seals and divergence, the gravest first. They lead every report.</summary>
     internal IReadOnlyList<SafetyChange> Safety { get; init; } = [];
+
+    /// <summary>The findings of the current runs with the file's seeds. They do not affect the verdict.</summary>
+    internal IReadOnlyList<(string Scenario, ResultFinding Finding)> Findings { get; init; } = [];
 
     /// <summary>Why the night is not judged; null if it is.</summary>
     public string? Unjudged { get; init; }
@@ -219,6 +223,20 @@ public sealed record MovedFigure(string Scenario, string Set, MetricDefinition M
 {
     /// <summary>Whether it is a primary metric of its scenario.</summary>
     internal bool IsPrimary { get; init; }
+
+    /// <summary>The medians of the absolute values, where 0 is best; otherwise null.</summary>
+    internal (Estimate Before, Estimate Now)? Absolute { get; init; }
+
+    /// <summary>The two values that the difference refers to.</summary>
+    internal (Estimate Before, Estimate Now) Compared => Absolute ?? (Before, Now);
+
+    internal double InMargins => Margin > 0 ? Math.Abs(Difference.Value) / Margin.Value : 0;
+
+    /// <summary>Whether it has no verdict, but moved the bad way with an interval that excludes 0. The adjustment for
+    /// many tests guards claims of a gain, and must not hide a loss.</summary>
+    internal bool IsLikelyLoss => Claim is Claim.Undecided or Claim.Incomplete or Claim.Differs
+        && Metric.Criterion.IsHigherGood is { } isHigherGood && (IsPrimary || Metric.IsHeadline || Metric.IsTrouble)
+        && Difference is { HasInterval: true } && (isHigherGood ? Difference.High < 0 : Difference.Low > 0);
 
     /// <summary>All that moved: the primary metrics, then the others. Within each, what is significantly worse comes
     /// first, and then the order is that of the catalogue.</summary>

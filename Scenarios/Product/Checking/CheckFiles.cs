@@ -2,8 +2,6 @@ using System.ComponentModel;
 using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json.Serialization;
-using System.Xml;
-using System.Xml.Linq;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Statistics;
@@ -92,6 +90,9 @@ public sealed partial record CheckJson(
     [Description("A line for each file of the history that is damaged or newer, and for a history that starts again.")]
     public IReadOnlyList<string> HistoryNotes { get; init; } = [];
 
+    [Description("The [findings](warnings.md) of the current runs with the file's seeds, accepted or not.")]
+    public IReadOnlyList<Warned> Findings { get; init; } = [];
+
     /// <summary>Writes it.</summary>
     public static void Write(Stream stream, Check check) =>
         JsonSerializer.Serialize(stream, Of(check), Readable.CheckJson);
@@ -108,7 +109,17 @@ public sealed partial record CheckJson(
             new NewSeed(run.Key.Scenario, run.Key.Set, run.Key.Seed, run.Stored.Events, run.Finding, run.Replay))],
         Pooled = [.. check.History.SelectMany(pool => pool.Rates, Rate.Of)],
         HistoryNotes = check.HistoryNotes,
+        Findings = [.. check.Findings.Select(one => new Warned(one.Scenario, one.Finding.Scope.Set, one.Finding.Code,
+            DivergenceText.NameOf(one.Finding.Severity), one.Finding.Message))],
     };
+
+    /// <summary>A finding.</summary>
+    public sealed record Warned(
+        [property: Description("The scenario.")] string Scenario,
+        [property: Description("The parameter set; null for all.")] string? Set,
+        [property: Description("Its code.")] string Code,
+        [property: Description("Its severity.")] string Severity,
+        [property: Description("The same as a sentence, with its evidence.")] string Message);
 
     /// <summary>A run with a new seed.</summary>
     public sealed record NewSeed(
@@ -207,67 +218,6 @@ public sealed partial record CheckJson(
     private sealed partial class CheckFileJson : JsonSerializerContext;
 }
 
-/// <summary>A check as JUnit XML, which GitHub's actions, GitLab and Jenkins show as tests: one per parameter set.
-/// </summary>
-public static class CheckXml
-{
-    /// <summary>Writes it.</summary>
-    public static void Write(Stream stream, Check check)
-    {
-        string file = Path.GetFileName(check.File);
-        XElement[] suites =
-        [
-            .. check.Unjudged is { } why ? [Suite(file, [Case(file, "all runs", "error",
-                [Incomplete.Text(why), .. check.Failed.Select(note => note.Line)])])] : (XElement[])[],
-            .. CheckedSet.Of(check).GroupBy(set => set.Scenario, StringComparer.Ordinal).Select(scenario =>
-                Suite(scenario.Key, [.. scenario.Select(set => Case(set.Scenario, set.Set, "failure", set.Lines))])),
-            .. check.Found.Select(note => (note.Run.Scenario, Test: Case(note.Run.Scenario,
-                    FormattableString.Invariant($"{note.Run.Set}, seed {note.Run.Seed}"), "failure", [note.Line])))
-                .Concat(check.NewRuns.GroupBy(run => (run.Key.Scenario, run.Key.Set))
-                    .Select(set => (set.Key.Scenario, Test: NewSeedCase(check, [.. set]))))
-                .GroupBy(one => one.Scenario, one => one.Test, StringComparer.Ordinal)
-                .Select(scenario => Suite($"{scenario.Key}, new seeds", [.. scenario])),
-        ];
-        using var xml = XmlWriter.Create(stream, new XmlWriterSettings
-        {
-            Indent = true,
-            NewLineChars = "\n",
-            Encoding = new UTF8Encoding(false),
-        });
-        new XElement("testsuites", new XAttribute("name", Clean(file)), Counts(suites), suites).Save(xml);
-    }
-
-    private static XElement Suite(string name, XElement[] cases) =>
-        new("testsuite", new XAttribute("name", Clean(name)), Counts(cases), cases);
-
-    /// <remarks>GitLab shows the text of a failure and not its message, so that the text says all.</remarks>
-    private static XElement Case(string scenario, string name, string kind, IReadOnlyList<string> lines) => new(
-        "testcase", new XAttribute("classname", Clean(scenario)), new XAttribute("name", Clean(name)),
-        new XAttribute("time", 0),
-        lines.Count == 0 ? null : new XElement(kind, new XAttribute("message", Clean(lines[0])),
-            Clean(string.Join('\n', lines))));
-
-    /// <summary>A case that always passes, with the findings and the pool of a set as its output.</summary>
-    private static XElement NewSeedCase(Check check, IReadOnlyList<NewRun> set)
-    {
-        XElement test = Case(set[0].Key.Scenario, $"{set[0].Key.Set}, new seeds", "failure", []);
-        test.Add(new XElement("system-out", Clean(string.Join('\n', NewSeedText.OfSet(check, set)))));
-        return test;
-    }
-
-    /// <remarks>Some readers take a missing time for an error. Records say nothing of how long a run took.</remarks>
-    private static XAttribute[] Counts(XElement[] within) =>
-    [
-        new("tests", within.Sum(one => one.DescendantsAndSelf("testcase").Count())),
-        new("failures", within.Sum(one => one.Descendants("failure").Count())),
-        new("errors", within.Sum(one => one.Descendants("error").Count())), new("time", 0),
-    ];
-
-    /// <summary>A text without letters that XML cannot have, such as a file may be called by.</summary>
-    private static string Clean(string text) =>
-        string.Concat(text.Select(letter => XmlConvert.IsXmlChar(letter) ? letter : ' '));
-}
-
 /// <summary>What a check says of one parameter set: what other tools call a test.</summary>
 /// <param name="Scenario">The scenario.</param>
 /// <param name="Set">The parameter set.</param>
@@ -311,7 +261,9 @@ public static class CheckMarkdown
     {
         StringBuilder text = new();
         int bytes = 0, left = 0;
-        foreach (string line in Lines(check).Concat(NewSeedText.Markdown(check)))
+        foreach (string line in Lines(check).Concat(NewSeedText.Markdown(check)).Concat(
+            List("Findings, accepted or not:",
+                check.Findings.Select(one => $"{one.Scenario}: {CheckText.Line(one.Finding)}"))))
         {
             int more = Encoding.UTF8.GetByteCount(line) + 1;
             if (left > 0 || bytes + more > MostBytes)

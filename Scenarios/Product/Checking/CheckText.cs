@@ -1,4 +1,6 @@
 using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Report.Page;
+using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Scenarios.Checking;
@@ -12,6 +14,9 @@ public static class CheckText
 
     /// <summary>The answer in one sentence.</summary>
     public static string Answer(Check check) => OfBaseline(check) + NewSeedText.Clause(check);
+
+    /// <summary>A finding with its code.</summary>
+    internal static string Line(ResultFinding finding) => $"{finding.Message} [{finding.Code}]";
 
     /// <summary>A verdict as prose has it. JSON keeps the names of <see cref="CompareTable"/>.</summary>
     internal static string Verdict(Claim claim) => claim switch
@@ -93,10 +98,10 @@ public static class CheckText
         if (check is { Moved.Count: 0, HasScreenedChanges: true })
             return "; metrics of screened seeds are not compared, the report has the current risks";
         if (check.Moved.Count == 0) return "; no metric changed by more than its margin";
-        // A primary metric that may be worse is not hidden behind others that are better.
+        // A likely loss, or a primary metric without a verdict, is not hidden behind others that are better.
         string? open = Named(Verdict(Claim.Undecided),
-            one => one is { IsPrimary: true, Claim: Claim.Undecided or Claim.Incomplete });
-        return Significant(Claim.Worse) is { } worse ? worse + open
+            one => one is { IsPrimary: true, IsLikelyLoss: false, Claim: Claim.Undecided or Claim.Incomplete });
+        return Significant(Claim.Worse) + LikelyLosses(check) is { Length: > 0 } worse ? worse + open
             : !check.Moved.Any(one => one.Claim is Claim.Better or Claim.Differs)
                 ? "; the metric changes are inconclusive, add seeds"
             : open ?? Significant(Claim.Better) ?? Significant(Claim.Differs)!;
@@ -111,6 +116,18 @@ public static class CheckText
             return metrics.Length == 0 ? null : $"; {verdict}: {string.Join(", ", metrics.Take(Shown))}"
                 + (metrics.Length > Shown ? Invariant($" and {metrics.Length - Shown} more") : "");
         }
+    }
+
+    /// <summary>For instance <c>; likely worse: p99 finality latency (5.21 to 6.71 s)</c>; empty for none.</summary>
+    private static string LikelyLosses(Check check)
+    {
+        MovedFigure[] losses = [.. check.Moved.Where(one => one.IsLikelyLoss)
+            .OrderByDescending(one => (one.IsPrimary, one.Metric.IsHeadline, one.InMargins))
+            .DistinctBy(one => one.Metric)];
+        return losses.Length == 0 ? "" : "; likely worse: "
+            + string.Join(", ", losses.Take(MostLeading).Select(one =>
+                $"{one.Metric.Called} ({PageNews.Change(one.Metric, one.Compared.Before, one.Compared.Now)})"))
+            + (losses.Length > MostLeading ? Invariant($" and {losses.Length - MostLeading} more") : "");
     }
 
     /// <summary>What happened to the runs, a line per set and kind of change; sets with a change in safety first.
@@ -133,16 +150,17 @@ public static class CheckText
         // The primary metrics are never cut, and leave room for some others.
         most = Math.Max(most, primary.Length + most / 2);
         string[] more = rows.Length > most ? [Invariant($"{rows.Length - most} more not shown")] : [];
-        return new SummaryTable("", ["scenario", "set", "metric", "baseline", "current", "paired change", "verdict"],
+        return new SummaryTable("",
+            ["scenario", "set", "metric", "baseline", "current", "change", "paired change", "verdict"],
             [.. rows.Take(most)],
             [
                 .. more,
                 "baseline, current: medians over seeds; paired change: the median of the differences per seed",
                 .. check.Moved.Any(one => one.Metric.CountsCases)
-                    ? (string[])["for failure counts, all three are means per run"]
+                    ? (string[])["for failure counts, all are means per run"]
                     : [],
                 .. check.Moved.Any(one => one.Metric.IsOfWindow)
-                    ? (string[])["for metrics of the divergence window, all three are means, with a 95% CI"]
+                    ? (string[])["for metrics of the divergence window, all are means, with a 95% CI"]
                     : [],
                 .. check.Moved.Any(one => one.Claim is Claim.Undecided)
                     ? (string[])["inconclusive: the change is not significant; +n: about n more seeds are needed"]
@@ -160,7 +178,7 @@ public static class CheckText
     internal static string Moved(MovedFigure moved)
     {
         string[] row = RowOf(moved);
-        return $"{row[2]}: baseline {row[3]}, current {row[4]}, paired change {row[5]}: {row[6]}";
+        return $"{row[2]}: baseline {row[3]}, current {row[4]}, change {row[5]}, paired {row[6]}: {row[7]}";
     }
 
     /// <summary>The command that takes what runs came to for right.</summary>
@@ -264,10 +282,11 @@ public static class CheckText
     private static string[] RowOf(MovedFigure moved)
     {
         int decimals = moved.Metric.Decimals;
+        (Estimate before, Estimate now) = moved.Compared;
         return
         [
-            moved.Scenario, moved.Set, moved.Metric.Heading, moved.Before.ToValueText(decimals),
-            moved.Now.ToValueText(decimals),
+            moved.Scenario, moved.Set, (moved.Absolute is null ? "" : "absolute ") + moved.Metric.Heading,
+            before.ToValueText(decimals), now.ToValueText(decimals), now.LessText(before, decimals),
             moved.Metric.Reported(moved.Difference).ToSignedText(decimals),
             Verdict(moved.Claim) + (moved.MoreSeeds is { } more ? Invariant($" +{more}") : ""),
         ];

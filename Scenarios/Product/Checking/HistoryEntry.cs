@@ -165,8 +165,8 @@ public sealed record HistoryEntry(
     /// <summary>A run with a new seed.</summary>
     public sealed record Run(
         [property: Description("The seed.")] ulong Seed,
-        [property: Description("Any of `violation`, `fork`, `halt`, `incorrect-seal`, `divergence`, "
-            + "`missed-expectation` and `early-end`.")]
+        [property: Description("Any of the [codes](warnings.md) `violation`, `fork`, `halt`, `incorrect-seal`, "
+            + "`outage`, `divergence`, `unapproved-seals`, `missed-expectation` and `early-end`.")]
         IReadOnlyList<string> Events,
         [property: Description("The same metrics in this run.")] IReadOnlyDictionary<string, string> Values)
     {

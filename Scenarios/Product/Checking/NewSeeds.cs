@@ -3,6 +3,8 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Records;
@@ -99,7 +101,7 @@ internal sealed class NewSeeds(
 }
 
 /// <summary>What can go wrong in a run with a new seed, whether or not it fails the check.</summary>
-/// <param name="Name">Its stored name.</param>
+/// <param name="Name">Its stored name, which is the code of its finding.</param>
 /// <param name="Verb">What such runs did.</param>
 internal sealed record RunEvent(string Name, string Verb)
 {
@@ -107,13 +109,15 @@ internal sealed record RunEvent(string Name, string Verb)
     public static readonly RunEvent Fork = new("fork", "forked");
     public static readonly RunEvent Halt = new("halt", "halted");
     public static readonly RunEvent IncorrectSeal = new("incorrect-seal", "sealed an incorrect result");
+    public static readonly RunEvent Outage = new(RunFindings.Outage, "had an outage that ended");
+    public static readonly RunEvent UnapprovedSeals = new(RunFindings.UnapprovedSeals, "had seals without approvals");
     public static readonly RunEvent Divergence = new("divergence", "had a diverged node");
     public static readonly RunEvent Miss = new("missed-expectation", "missed an expectation");
     public static readonly RunEvent EarlyEnd = new("early-end", "ended early");
 
     /// <summary>The gravest first.</summary>
     public static readonly IReadOnlyList<RunEvent> All =
-        [Violation, Fork, Halt, IncorrectSeal, Divergence, Miss, EarlyEnd];
+        [Violation, Fork, Halt, IncorrectSeal, Outage, Divergence, UnapprovedSeals, Miss, EarlyEnd];
 }
 
 /// <summary>A run with a new seed.</summary>
@@ -161,5 +165,10 @@ internal sealed record NewRun(RunKey Key, HistoryEntry.Run Stored, string? Findi
         foreach (Expectation missed in run.Scenario.World is null ? Expected.MissedBy(run.Scenario, measured) : [])
             yield return (RunEvent.Miss, $"{missed.Metric} {Expected.Miss(missed, measured)}");
         if (CutShort.IsCutShort(run, record)) yield return (RunEvent.EarlyEnd, WrongRun.Text("cut-short"));
+        foreach (ResultFinding finding in RunFindings.Of(measured))
+        {
+            yield return (RunEvent.All.First(one => one.Name.Equals(finding.Code, StringComparison.Ordinal)),
+                finding.Message.TrimEnd('.'));
+        }
     }
 }

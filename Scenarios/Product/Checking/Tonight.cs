@@ -132,6 +132,8 @@ internal sealed class Tonight(
         {
             Since = nights?.Since(parted, night) ?? new Dictionary<RunKey, DateOnly>(),
             Safety = SafetyChange.Of(runs, tests, screened),
+            Findings = [.. (Page?.Results ?? []).SelectMany(ResultText.FindingsOf,
+                (result, finding) => (result.Scenario, finding))],
             Searches = searches,
             HasScreenedChanges = runs.Any(one => !one.IsUnchanged && screened.Contains(one.Key.Scenario)),
             Options = CommandHint.Options(run.Selection, run.Out),

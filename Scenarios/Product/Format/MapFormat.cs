@@ -114,7 +114,11 @@ public sealed record WrittenLevel(string Label, string Name, YamlScalar? Set, Wr
 /// <param name="Title">Its name with its unit.</param>
 /// <param name="IsSets">Whether its levels are parameter sets.</param>
 /// <param name="Levels">Its levels.</param>
-public sealed record WrittenAxis(string Title, bool IsSets, IReadOnlyList<WrittenLevel> Levels);
+public sealed record WrittenAxis(string Title, bool IsSets, IReadOnlyList<WrittenLevel> Levels)
+{
+    /// <summary>Its name without the unit.</summary>
+    internal string Name { get; init; } = Title;
+}
 
 /// <summary>A factor of a map: parameter sets, or shares of the nodes that a fault or liars take.</summary>
 /// <remarks>
@@ -172,7 +176,7 @@ public static class AxisFormat
                 at.Has(Liar) ? WithShare(at.Get(Liar), share, scalar) : null));
         }
 
-        return new WrittenAxis($"{name} (share of the nodes)", false, levels);
+        return new WrittenAxis($"{name} (share of the nodes)", false, levels) { Name = name };
     }
 
     private static List<WrittenLevel> SetsOf(IReadOnlyList<YamlScalar> sets)

@@ -21,6 +21,7 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
     private const string Latency = "latency_ms";
     private const string Divergence = "divergence";
     private const string Gossip = "gossip";
+    private const string Outages = "outages_ns";
     private const string Names = "names";
 
     /// <summary>The bytes of a run.</summary>
@@ -58,6 +59,9 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
             Halted = RunJson.HaltSince(course[4], course[5]),
             UnsealedSince = RunJson.Time(course[6]),
             ForkedSince = RunJson.Time(course[7]),
+            Outages = root.TryGetProperty(Outages, out JsonElement stalls)
+                ? RunJson.OutagesOf(stalls[0].GetInt64(), stalls[1].GetInt64())
+                : null,
             Starts = UpgradeJson.Starts(root.TryGetProperty(Starts, out JsonElement starts) ? starts : null),
             Upgrade = UpgradeJson.Course(root.TryGetProperty(Upgrade, out JsonElement upgrade) ? upgrade : null, ended),
             Divergence = DivergenceJson.Log(root.TryGetProperty(Divergence, out JsonElement log) ? log : null),
@@ -97,6 +101,8 @@ public sealed class PackedRun(string build, IReadOnlyList<string> metrics)
         if (run.LatencyQuantiles.Count > 0)
             text[Latency] = new JsonArray([.. run.LatencyQuantiles.Select(quantile => (JsonNode)quantile)]);
         if (GossipJson.Of(run) is { } gossip) text[Gossip] = gossip;
+        if (run.Outages is { } stalls)
+            text[Outages] = new JsonArray(stalls.Finalization.Nanoseconds, stalls.Sealing.Nanoseconds);
         if (record.Names.Count > 0)
             text[Names] = new JsonArray(
                 [.. record.Names.Select(key => new JsonArray(key.Scenario, key.Set, key.Seed))]);

@@ -19,6 +19,8 @@ internal sealed class RunJson
     public long? AwaitedTimeout_ns { get; init; }
     public long? UnsealedSince_ns { get; init; }
     public long? ForkedSince_ns { get; init; }
+    public long? FinalizationOutage_ns { get; init; }
+    public long? SealingOutage_ns { get; init; }
     public required long Deliveries { get; init; }
     public required long Events { get; init; }
 
@@ -49,6 +51,8 @@ internal sealed class RunJson
             AwaitedTimeout_ns = run.Halted?.Timeout?.Nanoseconds,
             UnsealedSince_ns = run.UnsealedSince?.Nanoseconds,
             ForkedSince_ns = run.ForkedSince?.Nanoseconds,
+            FinalizationOutage_ns = run.Outages?.Finalization.Nanoseconds,
+            SealingOutage_ns = run.Outages?.Sealing.Nanoseconds,
             Deliveries = record.Deliveries,
             Events = record.Events,
             Metrics = Element(new JsonObject(run.Values.Select(value =>
@@ -73,6 +77,7 @@ internal sealed class RunJson
             Halted = HaltSince(HaltedSince_ns, AwaitedTimeout_ns),
             UnsealedSince = Time(UnsealedSince_ns),
             ForkedSince = Time(ForkedSince_ns),
+            Outages = OutagesOf(FinalizationOutage_ns, SealingOutage_ns),
             Starts = UpgradeJson.Starts(Starts),
             Upgrade = UpgradeJson.Course(Upgrade, new SimTime(EndedAt_ns)),
             Divergence = DivergenceJson.Log(Divergence),
@@ -91,6 +96,9 @@ internal sealed class RunJson
 
     public static Halt? HaltSince(long? since, long? timeout) =>
         Time(since) is { } known ? new Halt(known, Time(timeout) - SimTime.Zero) : null;
+
+    public static EndedOutages? OutagesOf(long? finalization, long? sealing) =>
+        finalization is { } known ? new EndedOutages(new SimDuration(known), new SimDuration(sealing ?? 0)) : null;
 
     /// <remarks>Elements are much quicker to read than nodes, and nodes shorter to write.</remarks>
     private static JsonElement? Element(JsonNode? node) =>

@@ -301,6 +301,7 @@ public sealed partial class Batch(
                 .Select(scenario => SavedSearch.Find(options.Out, Searched ?? file, scenario)?.PageKey)
                 .OfType<string>()],
             Earlier = Searched is null ? [] : [.. options.Reports.SelectMany(report => report.Judged)],
+            EarlierResults = Searched is null ? [] : [.. options.Reports.SelectMany(report => report.Results)],
         };
 
     /// <summary>What a failed run leaves behind, if the simulation itself found the fault.</summary>

@@ -86,6 +86,7 @@ public static class MapReport
 
         return new MapStudy(on.Scenario.Name, map.Text.X.Title, map.Text.Y.Title,
             [.. map.Text.X.Levels.Select(level => level.Label)], [.. map.Text.Y.Levels.Select(level => level.Label)],
-            map.Text.Outcome, cells);
+            map.Text.Outcome, cells)
+        { Factors = (map.Text.X.Name, map.Text.Y.Name) };
     }
 }

@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Running;
@@ -32,6 +33,16 @@ internal static class CommandHint
     public static string Details(RunOptions options, string scenario) => "Details of one scenario: flowsim run "
         + Arguments(options with { Selection = options.Selection with { Scenario = scenario } })
         + (options.IsWatched ? "\n" : " --no-oracles\n");
+
+    /// <summary>The line that says how to separate a leader from the sets that are not yet ruled out; empty if no seeds
+    /// would, or if the command would not apply.</summary>
+    public static string Decide(RunOptions options, ScenarioResult result) =>
+        result is { Decision.SeedsNeeded: { } needed, HasDefaultMetric: false }
+            and { Kind: StudyKind.Comparison or StudyKind.Divergence } and not { Arms: [{ Factors.Count: > 0 }, ..] }
+            ? "To decide: flowsim compare "
+                + Arguments(options with { Selection = new Selection(result.Scenario, null, null) })
+                + FormattableString.Invariant($" --until-decided {Math.Clamp(needed / 100 * 100 + 100, 200, 500)}\n")
+            : "";
 
     private static string Options(Selection? selection, string results, Func<string, string> quote) =>
         Option("--scenario", selection?.Scenario, quote) + Option("--set", selection?.Set, quote)

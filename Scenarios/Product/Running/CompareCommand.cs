@@ -97,7 +97,9 @@ public sealed class CompareCommand(
             OnRecord on = Ordered(compare.Sets is null ? all : all.OfSets(names, batch.Plan), names);
             if (all.Runs.Count > 0 && on.Runs.Count == 0) continue;
             ScenarioOutcome outcome = Evaluation.Of(all, _ => Compared(all, on));
-            next = compare.MostSeeds is { } most ? outcome.Judged?.NextSeeds(most) : null;
+            next = compare.MostSeeds is { } most
+                ? outcome.Judged?.NextSeeds(most) ?? SeedsToFindBest(outcome.Result, most)
+                : null;
             if (next is not null)
             {
                 output.Write(FormattableString.Invariant(
@@ -112,6 +114,12 @@ public sealed class CompareCommand(
 
         return (batch.Finish(), next);
     }
+
+    /// <summary>With how many seeds to continue while sets are not yet ruled out; null to stop.</summary>
+    private static int? SeedsToFindBest(ScenarioResult result, int most) =>
+        result.Decision?.SeedsNeeded is { } needed && result.Seeds < most
+            ? Math.Clamp(needed, result.Seeds + 1, Math.Min(most, 2 * result.Seeds))
+            : null;
 
     private void TellLeftOut(Scenario scenario, IReadOnlyList<string> sets)
     {
@@ -128,10 +136,11 @@ public sealed class CompareCommand(
     {
         JudgedStudy judged = on.Judged;
         HashSet<MetricDefinition> listed = ReportFiles.Listed(judged);
+        ScenarioOutcome outcome = Evaluation.OfSets(on, judged, metrics);
         string state = judged.IsHopeless
             ? "More seeds cannot decide, as the metric is censored or not measured in some runs."
-            : judged.Open.Count > 0 ? "Not all verdicts are final." : "All verdicts are final.";
-        ScenarioOutcome outcome = Evaluation.OfSets(on, judged, metrics);
+            : judged.Open.Count > 0 || outcome.Result.Decision?.SeedsNeeded is not null ? "Not all verdicts are final."
+            : "All verdicts are final.";
         return outcome with
         {
             Report = ReportKind.Compare,

@@ -25,6 +25,7 @@ internal sealed class FolderExporter(ResultsFolder folder, RunOptions options, T
             _ => $"{(outcome.Rates.Result is null ? outcome.ReportFile : "divergence.md")}, result.json, CSV files"
                 + (options.HasFigures || outcome.On!.Scenario.Format.HasFigures ? ", plots" : "; --figures adds plots"),
         };
+        output.Write(CommandHint.Decide(options, outcome.Result));
         output.Write($"Results: {Last} ({files})\n");
         if (TellsExample && outcome is { IsOfVariants: false, Example: { } run })
             output.Write(CommandHint.Timeline(options, run));

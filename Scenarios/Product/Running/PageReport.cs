@@ -25,6 +25,9 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
     /// <summary>What this call judged, with the runs.</summary>
     public IReadOnlyList<(JudgedStudy Judged, IReadOnlyList<Measurement> Runs)> Judged => judged;
 
+    /// <summary>The results of this call.</summary>
+    internal List<ScenarioResult> Results { get; } = [];
+
     /// <summary>What a check says of the file; null if this is none.</summary>
     public PageNews? News { get; set; }
 
@@ -41,6 +44,9 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
     /// <summary>What earlier batches of the same command judged.</summary>
     internal IReadOnlyList<(JudgedStudy Judged, IReadOnlyList<Measurement> Runs)> Earlier { get; init; } = [];
 
+    /// <summary>Their results.</summary>
+    internal IReadOnlyList<ScenarioResult> EarlierResults { get; init; } = [];
+
     /// <summary>Whether this call has nothing to show.</summary>
     public bool IsEmpty => made.Count == 0;
 
@@ -53,6 +59,7 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
     internal void Add(ScenarioOutcome outcome, SavedSearch? search = null)
     {
         if (outcome.Judged is { } study) judged.Add((study, outcome.Runs));
+        Results.Add(outcome.Result);
         if (search is not null) searches.Add(search.PageKey);
         Add(outcome.On!, PageOf(outcome).With(outcome.Result, outcome.Judged));
     }

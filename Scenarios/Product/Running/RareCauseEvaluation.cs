@@ -29,6 +29,8 @@ internal static class RareCauseEvaluation
             Problems = [.. parts.SelectMany(part => ProblemSearch.Of(part.Runs)
                 .Select(problem => problem with { Stratum = part.Stratum, LostNodes = part.Lost }))
                 .OrderBy(problem => problem.Kind)],
+            Samples = [.. parts.SelectMany(part => part.Runs.Samples.Select(sample =>
+                sample with { Scope = sample.Scope with { Stratum = part.Stratum, LostNodes = part.Lost } }))],
             RareCause = risks is null ? null : risks with
             {
                 IsTruncated = on.Runs.DistinctBy(run => run.Run.Set.Name, StringComparer.Ordinal)

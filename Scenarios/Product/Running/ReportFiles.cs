@@ -61,6 +61,7 @@ internal static class ReportFiles
     public static void Csv(ScenarioOutcome outcome, ReportFolder reports)
     {
         (CsvFiles files, IReadOnlyList<Measurement> runs) = (reports.Csv, outcome.Runs);
+        reports.Results = [outcome.Result];
         if (outcome.Sensitivity is { } varied)
             reports.Text("sensitivity.csv", text => SensitivityCsv.Write(text, varied));
         if (outcome.Robustness is { } tested)

@@ -205,6 +205,9 @@ public sealed class ReportFolder(string path, string file, string scenario, bool
     /// <summary>The time compression of the scenario; null for none.</summary>
     internal TimeCompression? Compression { get; init; }
 
+    /// <summary>The results whose estimates its tables qualify.</summary>
+    internal IReadOnlyList<ScenarioResult> Results { get; set; } = [];
+
     /// <summary>What another build did not store of the runs. Each file says what concerns it.</summary>
     internal IReadOnlyList<NotStored> NotStored { get; init; } = [];
 
@@ -248,6 +251,7 @@ public sealed class ReportFolder(string path, string file, string scenario, bool
         using ReportText text = new(stream, file, Program)
         {
             Compression = Compression,
+            Results = Results,
             NotStored = NotStoredText.In(NotStored, name),
         };
         write(text);

@@ -74,7 +74,10 @@ public sealed partial class ResultsFolder
         {
             Attempt(Path.ChangeExtension(page, "csv"), stream =>
             {
-                using ReportText text = new(stream, name, Build.Name);
+                using ReportText text = new(stream, name, Build.Name)
+                {
+                    Results = [.. report.EarlierResults, .. report.Results],
+                };
                 ValuesCsv.Write(text, [.. report.Earlier, .. report.Judged]);
             });
         }

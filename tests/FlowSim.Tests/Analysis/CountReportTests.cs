@@ -113,7 +113,7 @@ public sealed class CountReportTests
             using StringWriter csv = new(CultureInfo.InvariantCulture);
             CompareCsv.Write(csv, Judge(study));
             double[] any = [.. csv.ToString().Split('\n').Single(line => line.Contains(
-                $",{Count.Name},", StringComparison.Ordinal)).Split(',')[^3..]
+                $",{Count.Name},", StringComparison.Ordinal)).Split(',')[^5..^2]
                 .Select(cell => double.Parse(cell, CultureInfo.InvariantCulture))];
             Assert.That(any[0], Is.EqualTo(affected));
             if (any[1] <= share && share <= any[2])
@@ -133,11 +133,11 @@ public sealed class CountReportTests
     public void A_difference_of_counts_is_a_mean_without_an_interval()
     {
         JudgedStudy judged = Judge([.. Runs("a", 0, 0, 1, 0, 0), .. Runs("b", 6, 0, 0, 5, 0)]);
-        Assert.That(CompareTable.Of(judged, metric => metric == Count).Rows.Single()[4],
+        Assert.That(CompareTable.Of(judged, metric => metric == Count).Rows.Single()[5],
             Is.EqualTo("mean +2.00; higher in 2, lower in 1 of 5 pairs"));
         SummaryTable stacked = StackedTable.Of(judged, metric => metric == Count);
         Assert.That(stacked.Header[1], Is.EqualTo("per run, n=5"));
-        Assert.That(stacked.Rows[2].Take(3), Is.EqualTo(new[] { "  b", "mean 2.20; 2/5 runs", "mean +2.00" }));
+        Assert.That(stacked.Rows[2].Take(4), Is.EqualTo(new[] { "  b", "mean 2.20; 2/5 runs", "+2.00", "mean +2.00" }));
     }
 
     [Test]

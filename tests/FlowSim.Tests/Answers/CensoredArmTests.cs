@@ -15,7 +15,7 @@ public sealed class CensoredArmTests
         string output = tiny.Run().Output;
         Assert.That(Statistics(tiny, "halted", "value").Select(value => value.GetDouble()), Is.EqualTo([1, 1]));
         Assert.That(output, Does.Match(@"\nhcu +0 by construction +0% \(0-98\)\*\n")
-            .And.Match(@"\nhcu +100% \(3-100\) +100% \(3-100\)\n").And.Contain(ArmTable.Censored));
+            .And.Match(@"\nhcu +100% \(3-100\) +100% \(3-100\)\n").And.Contain(DivergenceTable.Censored));
     }
 
     [Test]

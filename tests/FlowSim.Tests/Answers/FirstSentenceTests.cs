@@ -71,16 +71,16 @@ public sealed class FirstSentenceTests
     {
         DivergenceResult result = MadeUpRuns.Result(MadeUpRuns.Run([]), MadeUpRuns.Run([], set: "b"),
             MadeUpRuns.Run([], seed: 2, set: "b") with { Values = [new MetricValue(SkippedActions.Count.Name, 1)] });
-        Assert.That(DivergenceFailures.Lines(result, 3),
-            Has.One.Contains("1 action under b. ").And.EndsWith("flowsim replay FILE --set b --seed 2"));
+        Assert.That(DivergenceText.Failures(result, isShort: true),
+            Has.One.Contains("in 1 of 2 runs of b (1 action). ").And.Contains("flowsim replay FILE --set b --seed 2"));
     }
 
     [Test]
     public void A_tie_among_better_sets_comes_second()
     {
         Statement said = Said(Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)), Set("b", (P50, 2.01))));
-        Assert.That(said.Answer, Does.StartWith("a and b are better than today in typical runs: a lowers"));
-        Assert.That(said.Details[0], Does.StartWith("a and b tie for best"));
+        Assert.That(said.Answer, Does.StartWith("a leads in typical runs: it lowers"));
+        Assert.That(said.Details[0], Does.StartWith("Not yet ruled out: b."));
     }
 
     [Test]

@@ -11,16 +11,16 @@ public sealed partial class FormatAgreementTests
 
     private static readonly Dictionary<string, string> Labels = new(StringComparer.Ordinal)
     {
-        ["halt"] = "HALT",
-        ["stall"] = "HALT",
-        ["sealing-stall"] = "HALT",
-        ["resumed-halt"] = "HALT",
-        ["expectation-missed"] = "MISSED",
-        ["epochs-used-up"] = "ENDED EARLY",
-        ["fault-not-reached"] = "ENDED EARLY",
-        ["verdict-reversed"] = "NOT ROBUST",
-        ["mesh-split"] = "SPLIT MESH",
-        ["divergence"] = "DIVERGED",
+        ["halt"] = "[halt]",
+        ["stall"] = "[halt]",
+        ["sealing-stall"] = "[halt]",
+        ["resumed-halt"] = "[halt]",
+        ["expectation-missed"] = "[missed-expectation]",
+        ["epochs-used-up"] = "[early-end]",
+        ["fault-not-reached"] = "[early-end]",
+        ["verdict-reversed"] = "[not-robust]",
+        ["mesh-split"] = "[split-mesh]",
+        ["divergence"] = "[divergence]",
     };
 
     [TestCaseSource(nameof(Numbers))]
@@ -49,9 +49,9 @@ public sealed partial class FormatAgreementTests
         Assert.That(texts, Has.All.Contain(answer));
         foreach (string label in result.All("problems").Select(problem => Labels[problem.Text("kind")!]))
         {
-            Assert.That(html.Texts("failures"), Has.Some.StartWith(label));
+            Assert.That(html.Texts("failures"), Has.Some.EndWith(label));
             foreach (string text in texts[..2])
-                Assert.That(text.IndexOf(label, StringComparison.Ordinal), Is.InRange(0, IndexOf(text, answer)), text);
+                Assert.That(IndexOf(text, label), Is.GreaterThan(IndexOf(text, answer)), text);
         }
 
         if (code != 0) Assert.That(html.Texts("failures"), Is.Not.Empty);

@@ -13,7 +13,7 @@ public sealed class RareBreachTests
     public void The_short_answer_of_one_set_counts_the_runs_that_break_a_limit(Bound bound, string worst) =>
         Assert.That(Short(Limited(P99, 25, null, Spiking("base", bound))),
             Does.Contain("base meets the limits in typical runs, but breaks one in 2 of 20 runs.")
-                .And.Contain($"LIMIT base breaks {P99} ≤ 25 s in 2 of 20 runs ({worst}), although its median meets"));
+                .And.Contain($"Warning: base breaks {P99} ≤ 25 s in 2 of 20 runs ({worst}), although its median"));
 
     [Test]
     public void A_set_that_meets_the_limits_has_its_breach_told_although_it_does_not_win()
@@ -21,7 +21,7 @@ public sealed class RareBreachTests
         string said = Short(Limited(P99, 25, null,
             [.. Runs("steady", 20, _ => [(P99, 1)]), .. Spiking("spiky", Bound.None)]));
         Assert.That(said, Does.Contain("steady and spiky meet the limits in typical runs.")
-            .And.Contain($"LIMIT spiky breaks {P99} ≤ 25 s in 2 of 20 runs"));
+            .And.Contain($"Warning: spiky breaks {P99} ≤ 25 s in 2 of 20 runs"));
     }
 
     [Test]
@@ -30,15 +30,15 @@ public sealed class RareBreachTests
         JudgedStudy judged = Limited(P99, 25, null, [.. Spiking("a", Bound.None), .. Spiking("b", Bound.None)], P99);
         ScenarioResult result = SetEvaluation.Of(judged);
         Assert.That(result.Decision!.Winners, Is.Empty);
-        Assert.That(Short(judged), Does.Contain("LIMIT a breaks").And.Contain("LIMIT b breaks"));
-        Assert.That(Triage.Of(result).Labels.Single().Text, Is.EqualTo("LIMIT broken in 2 of 20 runs"));
+        Assert.That(Short(judged), Does.Contain("Warning: a breaks").And.Contain(" b breaks"));
+        Assert.That(Triage.Of(result).Labels.Single().Text, Is.EqualTo("limit"));
         Assert.That(LimitChart.Number(result, judged, P99, "a")!.Change, Is.EqualTo("2/20 past limit"));
     }
 
     [Test]
     public void An_unconfirmed_limit_is_told_although_the_answer_is_about_a_primary_metric() => Assert.That(
         Short(Limited(P99, 25, null, Spiking("base", Bound.None)[..3], P99)),
-        Does.Contain($"LIMIT base may break {P99} ≤ 25 s").And.Contain("It is broken in 2 of 3 runs."));
+        Does.Contain($"Warning: base may break {P99} ≤ 25 s").And.Contain("It is broken in 2 of 3 runs."));
 
     [Test]
     public void The_short_answer_names_the_sets_that_a_limit_rules_out() => Assert.That(

@@ -20,8 +20,8 @@ public sealed class FileOverviewTests
         File.WriteAllText(tiny.Scenario, text + Halting("failed", "false"));
         await Shows(ExitCode.ExpectationMissed, "A check failed in 1 of 4 scenarios: failed.", 0,
             "failed", "none-diverge", "many-diverge", "counted");
-        Assert.That(tiny.Run().Output, Does.Match(@"\nmany-diverge: .*\n(  .*\n)*  DIVERGED in 1 of 1 run")
-            .And.Match(@"^none-diverge: .*\n(  .*\n)*  WRONG RULES"));
+        Assert.That(tiny.Run().Output, Does.Match(@"\nmany-diverge: .*\n  2 of 6 execution nodes diverged")
+            .And.Match(@"^none-diverge: .*\n(  .*\n)*  .*\[wrong-rules\]"));
 
         async Task Shows(int exit, string answer, int cards, params string[] order)
         {
@@ -30,14 +30,14 @@ public sealed class FileOverviewTests
             string[] summary = output.Split("\nSummary\n")[1].Split('\n')[..order.Length];
             Assert.That(summary.Select(line => line.Split(' ')[0]),
                 Is.EqualTo(((string[])["failed", "counted", "many-diverge", "none-diverge"])[^order.Length..]));
-            Assert.That(summary[^2], Does.Contain("  DIVERGED in 1 of 1 run; 2 of 6 execution nodes diverged"));
+            Assert.That(summary[^2], Does.Contain("  divergence in 1 of 1 run; 2 of 6 execution nodes diverged"));
             await using OpenReport report = await OpenReport.Open(browser, Path.Combine(tiny.Results, "s.html"));
             Assert.That(await report.Text("#answer"), Is.EqualTo(answer));
             Assert.That(await report.Text("#more-answers"), Does.Contain("scenarios: counted.")
                 .And.Contain("Nodes diverged in 1 of"));
             Assert.That(await report.Texts(".scenarios button"), Is.EqualTo(order));
             Assert.That(await report.Texts(".scenarios .main"), Has.Length.EqualTo(cards));
-            Assert.That(await report.Texts(".scenarios .tag.minor"), Is.EqualTo((string[])["WRONG RULES"]));
+            Assert.That(await report.Texts(".scenarios .tag.minor"), Is.EqualTo((string[])["wrong rules"]));
         }
     }
 

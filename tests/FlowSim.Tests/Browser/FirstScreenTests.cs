@@ -47,10 +47,10 @@ public sealed class FirstScreenTests
     }
 
     [Test]
-    public async Task A_halt_stands_above_the_answer_and_in_the_chart()
+    public async Task A_halt_stands_below_the_answer_and_in_the_chart()
     {
         await using OpenReport report = await Open("halt");
-        Assert.That(await report.Texts("#failures .tag"), Does.Contain("HALT"));
+        Assert.That(await report.Text("#failures"), Does.Contain("Finalization stopped in 10 of 10"));
         Assert.That(await report.Texts("svg.chart:has(.halt) text.bad"), Has.One.StartWith("halted in 10 of 10"));
     }
 

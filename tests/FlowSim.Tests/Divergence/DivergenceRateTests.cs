@@ -88,7 +88,7 @@ public sealed class DivergenceRateTests
     {
         DivergenceResult result = Simulated(Restored.But((NewRules, "bugs: [ { name: slip, chance: 0.2 } ]"))).Result;
         Assert.That(DivergenceText.Failures(result, isShort: true),
-            Has.Some.EqualTo("INCORRECT SEAL  Incorrect results were sealed: 2 of 2 runs."));
+            Has.Some.EqualTo("Warning: An incorrect execution result was sealed in 2 of 2 runs. [incorrect-seal]"));
         Assert.That(Simulated(Restored).Result.Arms[0].RunsWithWrongSeal.Events, Is.Zero);
     }
 

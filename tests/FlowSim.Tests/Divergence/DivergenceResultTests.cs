@@ -35,11 +35,11 @@ public sealed class DivergenceResultTests
     public CaseOutcome A_case_has_its_outcome(Measurement run) => Result(run).Arms[0].Cases.Single().Outcome;
 
     [Test]
-    public void A_divergence_outside_the_window_is_reported_above_the_answer()
+    public void A_divergence_outside_the_window_is_reported_with_the_answer()
     {
         DivergenceResult result = Result(Run([Case(CaseKind.Upgrade, 200, 450)]));
         Assert.That((result.Arms[0].RunsWithDivergence.Events, result.Arms[0].NodesOutsideWindow), Is.EqualTo((0, 1)));
-        Assert.That(DivergenceText.Failures(result, isShort: true).Single(), Does.StartWith("OUTSIDE WINDOW"));
+        Assert.That(DivergenceText.Failures(result, isShort: true).Single(), Does.EndWith("[outside-window]"));
         Assert.That(DivergenceText.Answer(result), Does.Contain("in the window"));
     }
 
@@ -51,7 +51,7 @@ public sealed class DivergenceResultTests
             [Case(CaseKind.Upgrade, 200, 210), Case(CaseKind.Upgrade, 200, seed == 1 ? 450 : null, node: 2)],
             seed: (ulong)seed))]);
         Assert.That(DivergenceText.Failures(result, isShort: true),
-            Has.Exactly(leads ? 1 : 0).StartsWith("OUTSIDE WINDOW"));
+            Has.Exactly(leads ? 1 : 0).EndsWith("[outside-window]"));
         Assert.That(DivergenceText.Limits(result),
             Has.Exactly(leads ? 0 : 1).EqualTo("Diverged outside the window, and not counted: 1 node."));
     }
@@ -62,10 +62,8 @@ public sealed class DivergenceResultTests
         DivergenceResult result = Result(Run([], haltedAt: 300), Run([], seed: 2), Run([], haltedAt: 200, set: "b"));
         Assert.That(DivergenceText.Failures(result, isShort: true), Is.EqualTo((string[])
         [
-            "HALT  a: finalization stopped in 1 of 2 runs, at 300 s.",
-            "HALT  b: finalization stopped in 1 of 1 run, at 200 s.",
+            "Warning: Finalization stopped in 1 of 2 runs of a and in 1 of 1 run of b, at 200 to 300 s. [halt]",
         ]));
-        Assert.That(DivergenceFailures.Labels(result), Is.EqualTo((string[])["HALT under a and b"]));
     }
 
     [Test]
@@ -75,7 +73,7 @@ public sealed class DivergenceResultTests
             Result(Run([], haltedAt: 420) with { Divergence = new DivergenceLog([], [], At(410)) });
         Assert.That((result.Arms[0].RunsHalted.Events, result.Arms[0].RunsInFallback.Events), Is.EqualTo((0, 0)));
         Assert.That(DivergenceText.Failures(result, isShort: true),
-            Has.Count.EqualTo(2).And.All.Match(@"\(1 [a-z ]+ the window\)"));
+            Has.Count.EqualTo(2).And.All.Contain("(after the counted period in 1 run)"));
     }
 
     [Test]
@@ -108,7 +106,7 @@ public sealed class DivergenceResultTests
             Is.EqualTo((0, 1, 0)));
         using StringWriter text = new();
         StatementWriter.WriteTerminal(text, DivergenceAnswer.Of(result, isShort: true), null);
-        Assert.That(text.ToString(), Does.Contain("FORK").And.Contain("No run can be counted."));
+        Assert.That(text.ToString(), Does.Contain("[fork]").And.Contain("No run can be counted."));
     }
 
     [Test]
@@ -152,7 +150,8 @@ public sealed class DivergenceResultTests
             string[] lines = terminal.ToString().Split('\n');
             Assert.That(DivergenceText.Answer(result).Split(' '), Has.Length.AtMost(25));
             Assert.That(lines, Has.All.Length.AtMost(100));
-            Assert.That(lines[2].StartsWith("HALT", StringComparison.Ordinal),
+            Assert.That(lines.FirstOrDefault(line => line.StartsWith("Warning: ", StringComparison.Ordinal), "")
+                    .StartsWith("Warning: Finalization stopped", StringComparison.Ordinal),
                 Is.EqualTo(result.Arms.Any(arm => arm.Halts.Count > 0)));
             if (trial > 0) continue;
             using MemoryStream figure = new();

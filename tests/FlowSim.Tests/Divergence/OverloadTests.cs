@@ -38,9 +38,9 @@ public sealed class OverloadTests
                 scenario.All("problems").Select(one => $"{one.Text("kind")}:{one.Text("metric")}"))),
             Is.EqualTo((string[])["overload:", "overload:execution-load"]));
         string output = tiny.Run().Output;
-        Assert.That(Regex.Count(output, "^OVERLOAD", RegexOptions.Multiline), Is.EqualTo(2));
+        Assert.That(Regex.Count(output, @"\[overload\]$", RegexOptions.Multiline), Is.EqualTo(2));
         string[] summary = output.Split("\nSummary\n")[1].Split('\n');
-        Assert.That(summary[0], Does.Match("^slower +OVERLOAD; After the rollout, "));
-        Assert.That(summary[1], Does.Match("^grid +OVERLOAD; No node diverged in 1 run"));
+        Assert.That(summary[0], Does.Match("^slower +overload; After the rollout, "));
+        Assert.That(summary[1], Does.Match("^grid +overload; No node diverged in 1 run"));
     }
 }

@@ -105,9 +105,9 @@ public sealed class PairedMeanTests
     }
 
     [Test]
-    public void Frequent_halts_against_fewer_divergences_are_a_trade_off() => Assert.That(
+    public void An_arm_that_always_halts_has_no_gain_to_trade() => Assert.That(
         Decision.Of(Judge(Arm("today", Enumerable.Repeat((0.75, 0.0), 20)),
-            Arm("stops", Enumerable.Repeat((0.0, 1.0), 20)))).Outcome, Is.EqualTo(DecisionOutcome.TradeOff));
+            Arm("stops", Enumerable.Repeat((0.0, 1.0), 20)))).Winners, Is.EqualTo((string[])["today"]));
 
     [Test]
     public void Undecided_frequent_halts_do_prolong_it() => Assert.That(

@@ -57,7 +57,7 @@ public sealed class SplitRateTests
             Result(Run([In(Old, CaseKind.Join, 1) with { Idle = new Outage(At(420), null), IsStuck = true }]));
         Assert.That(result.Arms[0].Cases.Single().Outcome, Is.EqualTo(CaseOutcome.NotDiverged));
         Assert.That(DivergenceText.Failures(result, isShort: true).Single(),
-            Does.StartWith("STUCK").And.EndWith("1 execution node (1 after the window)."));
+            Does.EndWith("(1 execution node, 1 after the counted period). [stuck-nodes]"));
     }
 
     [Test]
@@ -117,7 +117,7 @@ public sealed class SplitRateTests
         Assert.That(stuck, Is.Positive.And.EqualTo(role.GetProperty("stuck").GetProperty("events").GetInt32()));
         string cell = FormattableString.Invariant($"{stuck} stuck");
         Assert.That((string[])[output, Text("divergence.md"), tiny.Html().GetRawText()],
-            Has.All.Contain("STUCK").And.All.Contain(cell));
+            Has.All.Contain("stopped working and never recovered").And.All.Contain(cell));
         Assert.That(Text("divergence.svg"), Does.Contain(cell));
         Assert.That(tiny.Call("replay", "--seed", "1", "--views", "5").Output,
             Does.Match(@"STUCK execution-\d+: no work since .*\(case: join at "));

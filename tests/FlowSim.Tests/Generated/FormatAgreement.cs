@@ -137,12 +137,12 @@ internal sealed partial class FormatAgreement
         .. Numerals(),
     ];
 
-    /// <summary>Markdown has every number from the terminal's answer on. Before that, the terminal abridges failures.
-    /// </summary>
+    /// <summary>Markdown has every number from the terminal's answer to its commands.</summary>
     private IEnumerable<string> Numerals()
     {
         int start = terminal.Text.IndexOf(Flat(result.Text("answer")!), StringComparison.Ordinal);
-        int until = terminal.Text.LastIndexOf(" Results: ", StringComparison.Ordinal);
+        int until = terminal.Text.IndexOf(" To decide: ", StringComparison.Ordinal) is >= 0 and var command ? command
+            : terminal.Text.LastIndexOf(" Results: ", StringComparison.Ordinal);
         return start < 0 ? [] : Of(terminal.Text[start..until])
             .Except(Of(markdown.Text), StringComparer.Ordinal).Select(number => $"Markdown lacks {number}");
 
@@ -165,8 +165,10 @@ internal sealed partial class FormatAgreement
         {
             string? cell = table.All("rows").Where(row => row[0].ValueEquals(label))
                 .Select(row => row[column].GetString()).SingleOrDefault();
-            if (!string.Equals(cell?.Split(' ')[0], Ratio(rate), StringComparison.Ordinal))
+            if (!string.Equals(cell?.Split(' ')[0].TrimEnd('*'), Ratio(rate), StringComparison.Ordinal))
                 yield return $"the HTML report has '{cell}' instead of {Ratio(rate)} for {name}, {label}";
+            if (cell?.Contains('*', StringComparison.Ordinal) != rate?.Number("censored") > 0)
+                yield return $"the HTML report and JSON disagree whether '{cell}' is a bound for {name}, {label}";
         }
 
         if (html.Items("divergences.arms")[index].All("cases").DistinctBy(one => one.Number("seed")).Count()
@@ -195,18 +197,12 @@ internal sealed partial class FormatAgreement
         IEnumerable<string> roundings = ((string[])["F0", "F1", "F2", "F3", "F4"]).Skip(isWhole ? 0 : 1)
             .Select(format => Regex.Escape(value.ToString(format, CultureInfo.InvariantCulture)));
         string number = $@"(?<![\d.])({string.Join('|', roundings)})(?!\.?\d)";
-        // A halt makes the metrics of a study's window lower bounds, unless they are zero by construction.
-        bool isCutShort = one.Text("metric") is not "halted" && MetricCatalogue.Named(one.Text("metric")!).IsOfWindow
-            && one.Number("estimate.high") != 0
-            && result.Items("estimates").Any(other => other.Number("estimate.value") > 0
-                && (other.Text("metric"), other.Text("set"), other.Text("condition"))
-                    == ("halted", one.Text("set"), "calm"));
         string pattern = one.At("estimate.censoring")?.GetString() switch
         {
-            "at-least" => $"(≥|at least) {number}",
+            "at-least" => $@"(≥|at least) {number}|{number}%?( s| \([^)]*\))?\*",
             "at-most" => $"(≤|at most) {number}",
             "in-part" => $@"{number}( ?\S+){{0,3}} until",
-            _ => isCutShort ? $@"{number}%?( s| \([^)]*\))?\*" : number,
+            _ => number,
         };
         return ((IEnumerable<(string Name, string Text)>)[terminal, markdown, report])
             .Where(format => !Regex.IsMatch(format.Text, pattern))

@@ -30,7 +30,7 @@ public sealed class GossipFailureTests
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
         Assert.That(error, Does.Contain("note: nodes cannot publish the proposal (5.73 MiB)"));
         Assert.That(tiny.Problems(), Is.EqualTo(new[] { ("halt", "base", 1, 1), ("message-too-large", "base", 1, 1) }));
-        AssertIsToldEverywhere(tiny, output, "TOO LARGE");
+        AssertIsToldEverywhere(tiny, output, "Warning: Messages were too large");
     }
 
     [Test]
@@ -53,7 +53,7 @@ public sealed class GossipFailureTests
         (int code, string output, _) = tiny.Run();
         Assert.That(code, Is.EqualTo(ExitCode.Ok));
         Assert.That(tiny.Problems(), isSplit ? Is.EqualTo(new[] { ("mesh-split", "base", 1, 1) }) : Is.Empty);
-        if (isSplit) AssertIsToldEverywhere(tiny, output, "SPLIT MESH");
+        if (isSplit) AssertIsToldEverywhere(tiny, output, "Warning: A gossip mesh stayed split");
     }
 
     /// <remarks>The first proposal is published after the partition has begun, but nodes subscribed before.</remarks>

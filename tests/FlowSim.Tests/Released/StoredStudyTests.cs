@@ -145,8 +145,8 @@ public sealed class StoredStudyTests
             .And.Contain("note: 'time-compression: 720' may bias").And.Contain("with * are lower bounds"));
         File.Delete(then.PathOf("un/compressed.yaml"));
         string[] lines = then.Call(records).Output.Split('\n');
-        Assert.That(lines, Has.Length.LessThan(25).And.Some.StartsWith("Not stored: the time compression")
-            .And.Some.Contains("sealing"));
+        Assert.That(lines, Has.Length.LessThan(25).And.Some.Contains("All times are simulated seconds")
+            .And.Some.Contains("Sealing stopped"));
     }
 
     [Test]
@@ -284,9 +284,14 @@ public sealed class StoredStudyTests
         string[] files = [.. Directory.GetFiles(released).Select(path => Path.GetFileName(path))
             .Except(["compare.md", "compare.csv"], StringComparer.Ordinal)];
         Assert.That(Directory.GetFiles(now).Select(Path.GetFileName), Is.SupersetOf(files));
+        // An arm of this study halts, and 0.3.0 took the values that the halt cut short as exact.
+        string[] corrected = scenario is not "compressed/compressed" ? []
+            : ["high", "low", "difference-high", "verdict", "lower", "censoring", "censored", "censoredRuns"];
         foreach (string table in files.Where(name => name.EndsWith(".csv", StringComparison.Ordinal)))
-            AssertSame(released, now, table);
-        Assert.That(Kept.JsonChanges(Scenario(released), Scenario(now), "answer").Take(5), Is.Empty, scenario);
+            AssertSame(released, now, table, table is "arms.csv" ? corrected : []);
+        Assert.That(Kept.JsonChanges(Scenario(released), Scenario(now), "answer").Where(change =>
+            !corrected.Any(name => change.Contains($".{name}: ", StringComparison.Ordinal))).Take(5),
+            Is.Empty, scenario);
         Assert.That(Scenario(now)["notStored"], Is.Null, scenario);
     }
 

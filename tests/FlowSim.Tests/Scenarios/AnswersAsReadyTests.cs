@@ -82,10 +82,9 @@ public sealed class AnswersAsReadyTests
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
         string[] answers = output.Split("\n\n");
         Assert.That(answers[0].Split('\n'), Has.Length.EqualTo(3).And.ItemAt(2).Contain("finality latency"));
-        Assert.That(answers[1], Does.Match(@"^allowed: .*\n(  .*\n)+  HALT  finalization stopped in 1 of 1 run"),
-            "an allowed halt follows the answer");
-        Assert.That(answers[2], Does.StartWith("missed: Does it run?\n  MISSED  "));
-        Assert.That(answers[3], Does.StartWith("halted: Does it run?\n  HALT  "));
+        Assert.That(answers[1], Does.Match(@"^allowed: .*\n(  .*\n)+  Warning: Finalization stopped in 1 of 1 run"));
+        Assert.That(answers[2], Does.StartWith("missed: Does it run?\n").And.Contain("[missed-expectation]"));
+        Assert.That(answers[3], Does.StartWith("halted: Does it run?\n").And.Contain("[halt]"));
         Assert.That(output, Does.EndWith($"Report: {Path.Combine(tiny.Results, "s.html")}\nDetails of one scenario: "
             + $"flowsim run {tiny.ScenarioWord} --scenario missed --out {tiny.ResultsWord}\n"));
 

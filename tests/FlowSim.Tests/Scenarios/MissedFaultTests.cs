@@ -18,7 +18,7 @@ public sealed class MissedFaultTests
         bool isLate = during.StartsWith("100h", StringComparison.Ordinal);
         Assert.That(tiny.Problems(), isLate ? Is.EqualTo(new[] { ("fault-not-reached", "base", 1, 1) }) : Is.Empty);
         foreach (string text in (string[])[output, File.ReadAllText(Path.Combine(tiny.Derived, "summary.md"))])
-            Assert.That(text.Contains("ENDED EARLY", StringComparison.Ordinal), Is.EqualTo(isLate));
+            Assert.That(text.Contains("ended too early", StringComparison.Ordinal), Is.EqualTo(isLate));
         Assert.That(code, Is.EqualTo(isLate ? ExitCode.ExpectationMissed : ExitCode.Ok));
     }
 

@@ -117,7 +117,7 @@ public sealed class OnceWrongTests
             """);
         (int code, string output, _) = tiny.Run();
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
-        Assert.That(output, Does.Match(@"(?s)VIOLATION .*conflicting\s+QCs"));
+        Assert.That(output, Does.Match(@"(?s)Error: More nodes were faulty .*conflicting\s+QCs"));
         Assert.That(tiny.Problems().Select(one => one.Kind), Does.Contain("protocol-violation"));
     }
 
@@ -164,6 +164,6 @@ public sealed class OnceWrongTests
             """);
         (int code, string output, _) = tiny.Call("compare");
         Assert.That(code, Is.EqualTo(ExitCode.Ok));
-        Assert.That(output, Does.Contain("OVERLOAD  today: execution-load is"));
+        Assert.That(output, Does.Match("Warning: The execution.* exceeds capacity in .* of today"));
     }
 }

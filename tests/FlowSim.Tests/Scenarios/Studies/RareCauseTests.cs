@@ -92,8 +92,8 @@ public sealed class RareCauseTests
         File.WriteAllText(Path.Combine(folder, "divergence-rates.csv"), "of plain seeds");
         (int code, string output, string error) = tiny.Run();
         Assert.That(code, Is.Zero, error);
-        Assert.That(output, Does.Match(Anyway).And.Contain("HALT  [with the restore] rolling")
-            .And.Match(@"(HALT|INCORRECT SEAL)  \[without the restore\]"));
+        Assert.That(output, Does.Match(Anyway).And.Match(@"Warning: [^\[]*with\s+the\s+restore[^\[]*\[halt\]")
+            .And.Match(@"without\s+the\s+restore[^\[]*\[(halt|incorrect-seal)\]"));
         Assert.That(Directory.EnumerateFiles(folder).Select(Path.GetFileName), Is.EquivalentTo((string[])
         [
             "divergence.md", "result.json", "runs.csv", "divergence-cases.csv", "rare-cause.csv", "rare-cause-runs.csv",
@@ -110,7 +110,8 @@ public sealed class RareCauseTests
         Assert.That(tiny.Call("replay", "--set", attributed[1], "--seed", attributed[2]).Output,
             Does.Contain("DIVERGED"));
         string risks = File.ReadAllText(Path.Combine(folder, "rare-cause.csv"));
-        Assert.That(tiny.Run("--seed", "77").Output, Does.Match(@"(HALT|UNPLANNED CHANGE)  \[not screened\]"));
+        Assert.That(tiny.Run("--seed", "77").Output,
+            Does.Match(@"not\s+screened[^\[]*\[(halt|unplanned-change)\]"));
         Assert.That(File.ReadAllText(Path.Combine(folder, "rare-cause.csv")), Is.EqualTo(risks));
         Assert.That(tiny.Call("compare", "--workers", "1").Output,
             Does.Match(Anyway).And.Contain("0 runs simulated"));

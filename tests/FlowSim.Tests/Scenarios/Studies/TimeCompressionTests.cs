@@ -204,7 +204,7 @@ public sealed class TimeCompressionTests
             return output.ToString();
         }
 
-        Assert.That(Command("run"), Does.Contain("BIASED").And.Contain("time to detection †")
+        Assert.That(Command("run"), Does.Contain("[compression-bias]").And.Contain("time to detection †")
             .And.Contain("1 epoch switchover").And.Contain("Stalls are withheld").And.Not.Contain(" stalled"));
         PlannedRun run = Plan.Of(files.Load())[0];
         RunObserver observer = new(run.Key, run.Spec, run.Scenario.WarmupViews);

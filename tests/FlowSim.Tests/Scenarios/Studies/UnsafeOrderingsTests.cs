@@ -107,7 +107,8 @@ public sealed class UnsafeOrderingsTests
         (int code, string output, string error) = tiny.Run();
         Assert.That(code, Is.Zero, error);
         Assert.That(output, Does.Contain("0 runs simulated").And.Contain("time compressed")
-            .And.Contain("total halt risk is below").And.Contain("HALT  [3 or 4 of 4 lost]"));
+            .And.Contain("total halt risk is below")
+            .And.Match(@"predicted\s+to\s+lose\s+3\s+or\s+4\s+of\s+4[^\[]*\[halt\]"));
 
         string folder = Path.Combine(tiny.Results, "s", "study");
         using var json = JsonDocument.Parse(File.ReadAllText(Path.Combine(folder, "result.json")));

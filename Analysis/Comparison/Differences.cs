@@ -1,0 +1,139 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>A set less the baseline by one metric, pair by pair.</summary>
+/// <remarks>
+/// Under one seed both met the same network, so what is common to a pair cancels (common random numbers); the
+/// differences of pairs are independent of each other.
+/// </remarks>
+/// <param name="Typical">By how much a pair typically differs; null without pairs.</param>
+/// <param name="Sample">What a test needs to know; null without pairs.</param>
+/// <param name="Unpaired">Common seeds that were measured in one of the two only, or in neither.</param>
+/// <param name="Margin">What counts as equal, in the metric's unit; null for nothing.</param>
+/// <param name="Course">Differences and margin in units of the first difference that is not 0. Two metrics or sets with
+/// the same course tell the same, so that both together are one claim.</param>
+public sealed record Differences(Estimate? Typical, PairedSample? Sample, int Unpaired, double? Margin, string Course)
+{
+    /// <summary>p-value of a difference beyond the margin.</summary>
+    /// <remarks>In a window metric the evidence is the average of the usual one and <see cref="Bet"/>, and the
+    /// confidence interval must be beyond the margin too: it allows for rare runs that the sample has missed.</remarks>
+    public double P => !IsOfWindow ? SequentialTest.P(Sample!, Margin ?? 0)
+        : IsBeyondMargin
+            ? Math.Min(1, 2 / (Bet + SequentialTest.AgainstMean(Tested!, Math.CopySign(Margin ?? 0, Tested!.Mean))))
+            : 1;
+
+    /// <summary>Whether the whole confidence interval is beyond the margin.</summary>
+    internal bool IsBeyondMargin => Typical!.High < -(Margin ?? 0) || Typical.Low > (Margin ?? 0);
+
+    /// <summary>What the test is given. If halts cut runs short, the set that is ahead has those values at their worst,
+    /// and the other set has them as observed.</summary>
+    internal PairedSample? Tested { get => field ?? Sample; private init; }
+
+    /// <summary>The differences with the censored values of both sets at their worst; null without such values.
+    /// </summary>
+    internal Differences? AtWorst { get; private init; }
+
+    /// <summary>Whether halts leave both a difference and equivalence open, however many seeds are added. Up to two
+    /// halts among other runs may still turn out to be rare.</summary>
+    internal bool IsCensoredForGood => Typical is { Span: var (least, most), Unfinished: var censored, N: var pairs }
+        && (censored > 2 || censored == pairs) && least <= Margin && most >= -Margin
+        && (least <= -Margin || most >= Margin);
+
+    /// <summary>The distribution-free evidence of a mean beyond the margin.</summary>
+    private double Bet { get; init; }
+
+    internal bool IsOfWindow { get; private init; }
+
+    /// <param name="set">The set.</param>
+    /// <param name="baseline">The baseline.</param>
+    /// <param name="common">Seeds that both have.</param>
+    /// <param name="metric">The metric.</param>
+    /// <param name="margin">What counts as equal.</param>
+    public static Differences Of(
+        SetOfRuns set, SetOfRuns baseline, int common, MetricDefinition metric, double? margin)
+    {
+        IReadOnlyList<Pair> pairs = set.Pairs(baseline, metric.Name);
+        if (pairs.Count == 0) return new Differences(null, null, common, margin, "");
+        Criterion criterion = metric.Criterion;
+        Bounded[] differences = [.. pairs
+            .Select(pair => criterion.Compared(pair.This).Less(criterion.Compared(pair.Other)))];
+        var sample = PairedSample.Of(differences);
+        PairedSample paired = sample! with { SameRuns = pairs.Count(pair => pair.IsSameRun) };
+        string course = CourseOf(differences, margin ?? 0);
+        Differences plain = new(null, paired, common - pairs.Count, margin, course);
+        return metric.IsOfWindow
+            ? plain.InWindow(pairs, -baseline.Ceiling(metric), set.Ceiling(metric), metric.Unit)
+            : plain with { Typical = TypicalOf(metric, differences) };
+    }
+
+    /// <summary>The median, or the mean of counted cases, whose median says nothing.</summary>
+    public static Estimate? TypicalOf(MetricDefinition metric, IReadOnlyList<Bounded> differences)
+    {
+        if (!metric.IsOfWindow)
+            return metric.CountsCases ? Estimate.OfMean(differences, metric.Unit) : Median.Of(differences, metric.Unit);
+        double largest = differences.Select(one => Math.Abs(one.Value)).Append(1).Max();
+        Estimate? mean = BoundedMean.Of([.. differences.Select(one => one.Value)], -largest, largest, metric.Unit);
+        Bound bound = Bounded.OfSum(differences);
+        return mean is null || bound is Bound.None ? mean : mean with
+        {
+            Low = bound is Bound.AtLeast ? mean.Low : double.NegativeInfinity,
+            High = bound is Bound.AtMost ? mean.High : double.PositiveInfinity,
+            Unfinished = differences.Count(one => one.Bound is not Bound.None),
+        };
+    }
+
+    /// <summary>The same with the interval and the evidence of a window metric.</summary>
+    /// <param name="pairs">The pairs.</param>
+    /// <param name="least">The smallest difference that a pair can have.</param>
+    /// <param name="most">The largest.</param>
+    /// <param name="unit">Their unit.</param>
+    private Differences InWindow(IReadOnlyList<Pair> pairs, double least, double most, string unit)
+    {
+        int censored = pairs.Count(pair => (pair.This.Bound, pair.Other.Bound) is not (Bound.None, Bound.None));
+        double[] lows = [.. pairs.Select(pair => pair.This.Value - pair.AtWorst.Other)];
+        double[] highs = [.. pairs.Select(pair => pair.AtWorst.This - pair.Other.Value)];
+        least = Math.Min(least, -pairs.Max(pair => pair.AtWorst.Other));
+        most = Math.Max(most, pairs.Max(pair => pair.AtWorst.This));
+        double[] observed = [.. pairs.Select(pair => pair.This.Value - pair.Other.Value)];
+        double[] tested = highs.Average() < 0 ? highs : lows.Average() > 0 ? lows : observed;
+        PairedSample sample = SampleOf(tested);
+        Pair[] worst = [.. pairs.Select(pair => pair with { This = pair.AtWorst.This, Other = pair.AtWorst.Other })];
+        return this with
+        {
+            Typical = new Estimate(observed.Average(), BoundedMean.Low(lows, least), BoundedMean.High(highs, most),
+                unit, pairs.Count)
+            {
+                IsRange = true,
+                Unfinished = censored,
+                Span = censored == 0 ? null : (lows.Average(), highs.Average()),
+            },
+            // Equal differences within other bounds may get other verdicts.
+            Course = FormattableString.Invariant($"{Course} {least} {most}")
+                + (censored == 0 ? "" : CourseOf([.. lows.Concat(highs).Select(one => new Bounded(one))], 1)),
+            IsOfWindow = true,
+            Tested = sample,
+            Bet = BoundedMean.Evidence(tested, sample.Mean < 0 ? most : least, Math.CopySign(Margin ?? 0, sample.Mean)),
+            AtWorst = censored == 0 || !double.IsFinite(most - least) ? null : InWindow(worst, least, most, unit),
+        };
+
+        PairedSample SampleOf(double[] values) =>
+            PairedSample.Of([.. values.Select(value => new Bounded(value))])! with { SameRuns = Sample!.SameRuns };
+    }
+
+    private static string CourseOf(Bounded[] differences, double margin)
+    {
+        double unit = differences.FirstOrDefault(difference => difference.Value != 0).Value;
+        double[] numbers = [.. differences.Select(difference => difference.Value), Math.CopySign(margin, unit)];
+        char[] course = new char[2 * numbers.Length];
+        for (int i = 0; i < numbers.Length; i++)
+        {
+            // Seven digits are enough to tell two courses apart, and rounding does not.
+            uint bits = BitConverter.SingleToUInt32Bits(unit == 0 ? 0 : (float)(numbers[i] / unit));
+            (course[2 * i], course[2 * i + 1]) = ((char)(bits >> 16), (char)(bits & 0xffff));
+        }
+
+        return new string(course);
+    }
+}

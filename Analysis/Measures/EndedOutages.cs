@@ -1,0 +1,15 @@
+namespace FlowSim.Analysis.Measures;
+
+/// <summary>The longest stalls of a run that ended. A stall that lasts to the end of the run is a halt instead.
+/// </summary>
+/// <param name="Finalization">The longest time without a newly finalized block.</param>
+/// <param name="Sealing">The longest time without a newly finalized seal; zero without a pipeline.</param>
+public sealed record EndedOutages(SimDuration Finalization, SimDuration Sealing)
+{
+    /// <summary>A stall of this length or more is an outage.</summary>
+    internal static readonly SimDuration Shortest = SimDuration.FromSeconds(60);
+
+    /// <summary>Null unless one of the stalls is an outage.</summary>
+    internal static EndedOutages? Of(SimDuration finalization, SimDuration sealing) =>
+        SimDuration.Max(finalization, sealing) < Shortest ? null : new EndedOutages(finalization, sealing);
+}

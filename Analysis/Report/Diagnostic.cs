@@ -1,0 +1,88 @@
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>What a detector found in one scope.</summary>
+internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
+{
+    /// <summary>What sentences call its set; null for the name in the scope.</summary>
+    public string? Name { get; init; }
+
+    public ResultStatus Status { get; init; }
+
+    /// <summary>What its sentence adds to the counts of runs, or the whole sentence if it has no such counts.</summary>
+    public string? Detail { get; init; }
+
+    /// <summary>Whether the answer is about it anyway, which makes it a note.</summary>
+    public bool IsInAnswer { get; init; }
+}
+
+/// <summary>All findings of one code, as every format prints them.</summary>
+/// <param name="Code">The code; empty for a line that a caller wrote.</param>
+/// <param name="Severity">Where it goes.</param>
+/// <param name="Text">One plain sentence, or a few.</param>
+internal sealed record Diagnostic(string Code, FindingSeverity Severity, string Text)
+{
+    public Concern Concern { get; private init; }
+
+    public IReadOnlyList<Occurrence> Occurrences { get; private init; } = [];
+
+    /// <summary>Whether it affects the exit code.</summary>
+    public bool Fails => Occurrences.Any(one => one.Status is not ResultStatus.Ok);
+
+    /// <summary>Whether the answer is about it anyway.</summary>
+    public bool IsInAnswer => Occurrences.Any(one => one.IsInAnswer);
+
+    /// <summary>The word before its sentence.</summary>
+    public string Kind => Severity switch
+    {
+        FindingSeverity.Error => "Error",
+        FindingSeverity.Note => "Note",
+        _ => "Warning",
+    };
+
+    /// <summary>For instance <c>Warning: Sealing stopped in 2 of 3 runs, at 99 s. [halt]</c></summary>
+    public string Line => Code.Length == 0 ? Text : $"{Kind}: {Text} [{Code}]";
+
+    public static Diagnostic Of(FindingRule rule, Occurrence[] found, ScenarioResult result, bool isShort) => new(
+        rule.Code, found.Any(one => one.IsInAnswer) ? FindingSeverity.Note : rule.Severity,
+        rule.Say(new FindingText(result, found, isShort)))
+    {
+        Concern = rule.Concern,
+        Occurrences = found,
+    };
+
+    /// <summary>The same as data, one finding for each occurrence.</summary>
+    /// <param name="result">The result, with the labels of its arms.</param>
+    /// <param name="setOf">The set that a label stands for.</param>
+    public IEnumerable<ResultFinding> Findings(ScenarioResult result, Func<string?, string?> setOf) =>
+        from rule in FindingCatalogue.All
+        where rule.Code.Equals(Code, StringComparison.Ordinal)
+        from one in Occurrences
+        select new ResultFinding(Code, Severity, one.Scope with { Set = setOf(one.Scope.Set) }, one.Evidence)
+        {
+            Status = one.Status,
+            Message = rule.Say(new FindingText(result, [one], isShort: false)),
+        };
+}
+
+/// <summary>The diagnostics of a result, divided as a first screen shows them.</summary>
+/// <param name="Errors">These precede the answer.</param>
+/// <param name="First">These follow it.</param>
+/// <param name="Rest">These are counted there, and listed with the details.</param>
+internal sealed record FirstScreen(Diagnostic[] Errors, Diagnostic[] First, Diagnostic[] Rest)
+{
+    /// <summary>As many as there are critical codes, so that none of those is ever among the rest.</summary>
+    public const int MostWarnings = 3;
+
+    public int MoreWarnings => Rest.Count(one => one.Severity is not FindingSeverity.Note);
+
+    /// <param name="all">The diagnostics, the gravest first.</param>
+    public static FirstScreen Of(IReadOnlyList<Diagnostic> all)
+    {
+        Diagnostic[] errors = [.. all.Where(one => one.Severity is FindingSeverity.Error)];
+        Diagnostic[] first = [.. all.Skip(errors.Length).Where(one => one.Severity is not FindingSeverity.Note)
+            .Take(MostWarnings)];
+        return new FirstScreen(errors, first, [.. all.Skip(errors.Length + first.Length)]);
+    }
+}

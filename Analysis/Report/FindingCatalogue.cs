@@ -1,0 +1,140 @@
+using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Result.FindingSeverity;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>A kind of finding.</summary>
+public sealed record FindingRule
+{
+    internal FindingRule(string code, FindingSeverity severity, Func<ScenarioResult, IEnumerable<Occurrence>> detect,
+        Func<FindingText, string> say, string meaning) =>
+        (Code, Severity, Detect, Say, Meaning) = (code, severity, detect, say, meaning);
+
+    /// <summary>Its stable name.</summary>
+    public string Code { get; }
+
+    public FindingSeverity Severity { get; }
+
+    /// <summary>Its entry in the manual, as Markdown in <c>docs/reference</c>.</summary>
+    public string Meaning { get; }
+
+    internal Func<ScenarioResult, IEnumerable<Occurrence>> Detect { get; }
+
+    /// <summary>One sentence for all its occurrences.</summary>
+    internal Func<FindingText, string> Say { get; }
+
+    /// <summary>How it ranks a scenario among those of its file.</summary>
+    internal Concern Concern { get; init; } = Concern.Other;
+}
+
+/// <summary>Every kind of finding, the gravest first. A new one takes a row here and a detector.</summary>
+public static class FindingCatalogue
+{
+    public static readonly IReadOnlyList<FindingRule> All =
+    [
+        new("internal-error", Error, ProblemFindings.Of(ProblemKind.InternalError),
+            text => text.InRuns("Do not use this result: FlowSim failed"),
+            "FlowSim violated one of its own [invariants](checks.md), or a run was not reproducible."),
+        new("lost-run", Error, ProblemFindings.Of(ProblemKind.RunLost),
+            text => text.InRuns("A worker process was lost", "repeat the command"),
+            "A worker process died, so some runs have no result."),
+        new("no-scenario-file", Error, StudyFindings.NoScenarioFile, text => text.Each(),
+            "[Another build's runs](../upgrading.md#open-an-earlier-releases-results) were opened without the "
+            + "scenario file that planned them."),
+        new("violation", Error, ProblemFindings.Of(ProblemKind.ProtocolViolation),
+            text => text.InRuns("More nodes were faulty than the protocol tolerates"),
+            "An [invariant](checks.md) was violated because too many nodes were Byzantine or lost their disks. The "
+            + "run has no metrics."),
+        new("fork", Error, ProblemFindings.Forks,
+            text => text.InRuns("Two blocks of one height were finalized", "do not use the metrics of those runs"),
+            "Two blocks were finalized at one height, because more nodes were Byzantine or lost their disks than the "
+            + "protocol tolerates. No divergence rate counts such a run.") { Concern = Concern.Failure },
+        new("halt", Critical, HaltFindings.Halts, HaltFindings.SayHalts,
+            "Finalization or sealing was [halted](../read-results.md#halts-and-outages) when the run ended, or when "
+            + "the divergence window closed. `cause` is `finalization`, `finalization-may-resume`, `execution-fork`, "
+            + "`seal-pool-overflow`, `sealing` or `resumed`.") { Concern = Concern.Halt },
+        new("incorrect-seal", Critical, UpgradeFindings.IncorrectSeals,
+            text => text.InRuns("An incorrect execution result was sealed"),
+            "An incorrect execution result was sealed, in the divergence window or after it.")
+        { Concern = Concern.Divergence },
+        new(RunFindings.Outage, Critical, HaltFindings.Outages, HaltFindings.SayOutages,
+            "`finalization` or `sealing` (the `cause`) stalled for a minute or more, and then resumed. `value` is the "
+            + "longest stall in simulated seconds.") { Concern = Concern.Halt },
+        new("missed-expectation", Warning, ProblemFindings.MissedExpectations, text => text.Each(),
+            "A `metric` was outside the scenario's `expect` bounds; `value` is its worst value. Runs under a "
+            + "condition are not checked."),
+        new("early-end", Warning, ProblemFindings.EarlyEnds, text => text.InRuns("The simulation ended too early"),
+            "A run used up its epochs before its `duration`, or ended before a fault began. Runs without the fault "
+            + "are not compared with runs that had it."),
+        new("not-robust", Warning, ProblemFindings.Reversals, text => text.Each(),
+            "Changing a [model assumption](../compare-parameters.md#test-the-assumptions) reverses, or may reverse, "
+            + "a verdict."),
+        new("compression-bias", Warning, UpgradeFindings.CompressionBias, text => text.Each(),
+            "The scenario [compresses time](../divergence-study.md#real-durations) too much, so any rate may be "
+            + "wrong. `value` is the factor."),
+        new("divergence", Warning, UpgradeFindings.Divergences, text => text.InRuns("Nodes diverged"),
+            "A node [computed an incorrect result](../divergence.md). Scenarios without an upgrade report only what "
+            + "nodes detect. It is a note if the answer is about divergence.") { Concern = Concern.Divergence },
+        new(RunFindings.UnapprovedSeals, Warning, HaltFindings.UnapprovedSeals,
+            text => text.InRuns("Blocks were sealed without the required approvals of verification nodes"),
+            "Emergency sealing sealed blocks without the required approvals. `value` is their mean number in the "
+            + "affected runs."),
+        new("overload", Warning, ProblemFindings.Overloads, text => text.Each(),
+            "A stage of the transaction pipeline cannot keep up, so latencies grow with the length of the run."),
+        new("limit", Warning, StudyFindings.Limits, text => text.Each(),
+            "A run breaks one of the scenario's [`limits`](../compare-parameters.md#find-the-best-value) although "
+            + "its set is not ruled out, or the only set is not shown to meet a limit."),
+        new("epoch-fallback", Warning, UpgradeFindings.EpochFallbacks,
+            text => text.InRuns("The network entered epoch fallback mode"),
+            "The network entered epoch fallback mode (EFM) in a scenario with an upgrade."),
+        new("not-activated", Warning, UpgradeFindings.NotActivated,
+            text => text.InRuns("The upgrade never took effect"),
+            "The new rules never took effect, although finalization did not halt."),
+        new("stuck-nodes", Warning, UpgradeFindings.StuckNodes,
+            text => text.InRuns("Nodes stopped working and never recovered"),
+            "A node stopped working and never recovered, although the network was live."),
+        new("unplanned-change", Warning, UpgradeFindings.UnplannedChanges,
+            text => text.InRuns("The new rules took effect at a height that nobody chose"),
+            "The sealed chain adopted the new rules at an unplanned height."),
+        new("outside-window", Warning, UpgradeFindings.OutsideWindow,
+            text => text.InRuns("Nodes diverged outside the counted period",
+                "write a longer 'divergence-window' to count them"),
+            "Divergence rates omit nodes that diverged outside the [window](../divergence.md#the-window). It is "
+            + "reported if only such nodes diverged, or if they exceed 1% of a role's nodes.")
+        { Concern = Concern.Divergence },
+        new("wrong-rules", Warning, UpgradeFindings.WrongRules,
+            text => text.InRuns("Nodes processed blocks with the wrong software version",
+                "only chance kept them from diverging"),
+            "Nodes processed blocks with the wrong software version, but by chance none diverged.")
+        { Concern = Concern.Exposure },
+        new("plan-deviation", Warning, UpgradeFindings.PlanDeviations, UpgradeFindings.SayPlanDeviations,
+            "A planned operator action did not happen. To see why, `replay` the run."),
+        new("message-too-large", Warning, ProblemFindings.Of(ProblemKind.MessageTooLarge),
+            text => text.InRuns("Messages were too large to send"),
+            "A node could not publish a message, because it exceeds gossip's size limit."),
+        new("split-mesh", Warning, ProblemFindings.Of(ProblemKind.MeshSplit),
+            text => text.InRuns("A gossip mesh stayed split"),
+            "A gossip mesh formed during a partition and stayed split, so latencies stay higher."),
+        new("low-headroom", Warning, StudyFindings.LowHeadroom, text => text.Each(),
+            "A set that `tune` chose leaves only `value` seconds between the longest view and the timeout."),
+        new("few-outages", Warning, StudyFindings.FewOutages, text => text.Each(),
+            "Fewer than five seeds had one of the scenario's random node `outages`."),
+        new("missing-runs", Note, StudyFindings.MissingRuns, text => text.Each(),
+            "Some planned runs have no result, for example because a command selected one seed."),
+        new("not-stored", Note, StudyFindings.NotStored, text => text.Each(all: true),
+            "Another build's runs lack data that this one reports. `cause` is the value of `notStored`."),
+    ];
+
+    /// <summary>The findings of a result: a warning for each code, the gravest first.</summary>
+    /// <param name="result">The result, with the labels of its arms.</param>
+    /// <param name="isShort">Whether a sentence names only its first few sets.</param>
+    internal static Diagnostic[] Of(ScenarioResult result, bool isShort) =>
+    [
+        .. from rule in All
+           let found = rule.Detect(result).ToArray()
+           where found.Length > 0
+           let diagnostic = Diagnostic.Of(rule, found, result, isShort)
+           orderby diagnostic.Severity, diagnostic.Severity is Warning && !diagnostic.Fails
+           select diagnostic,
+    ];
+}

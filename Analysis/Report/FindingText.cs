@@ -1,0 +1,87 @@
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+using static FlowSim.Analysis.Report.DivergenceText;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Builds the sentence for the occurrences of one code.</summary>
+/// <param name="result">The result.</param>
+/// <param name="all">The occurrences; at least one.</param>
+/// <param name="isShort">Whether only the first few are named.</param>
+internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrence> all, bool isShort)
+{
+    private const int MostNamed = 3;
+
+    public IReadOnlyList<Occurrence> All => all;
+
+    public ScenarioResult Result => result;
+
+    /// <summary>The same for some of the occurrences.</summary>
+    public FindingText Of(IEnumerable<Occurrence> some) => new(result, [.. some], isShort);
+
+    /// <summary>For instance <c>Sealing stopped in 2 of 3 runs of a and in 1 of 3 runs of b, at 99 to 108 s.</c>
+    /// </summary>
+    public string InRuns(string lead, string? advice = null) =>
+        $"{lead} {Places()}{(advice is null ? "" : $"; {advice}")}.";
+
+    /// <summary>Where and when they occurred, with their details. A detail that all share is given once.</summary>
+    public string Places()
+    {
+        bool isShared = all.Select(one => one.Detail).Distinct(StringComparer.Ordinal).Count() == 1;
+        Occurrence[] named = !isShort || all.Count <= MostNamed ? [.. all]
+            : [.. all.OrderByDescending(one => (double?)one.Evidence.Runs / one.Evidence.OfRuns).Take(MostNamed - 1)];
+        string[] places =
+        [
+            .. named.Select(one => Runs(result, one) + (isShared ? "" : Parenthesized(one.Detail))),
+            .. named.Length == all.Count ? (string[])[]
+                : [Invariant($"in {all.Count - named.Length} more {(IsBySet ? "sets" : "sets or conditions")}")],
+        ];
+        return Joined(places, "and") + When() + (isShared ? Parenthesized(all[0].Detail) : "");
+    }
+
+    /// <summary>For occurrences that are sentences of their own.</summary>
+    /// <param name="all">Whether a short report has every one too.</param>
+    public string Each(bool all = false)
+    {
+        string[] sentences = [.. All.Select(one => one.Detail!).Distinct(StringComparer.Ordinal)];
+        return all || !isShort || sentences.Length < MostNamed ? string.Join(' ', sentences)
+            : Invariant($"{sentences[0]} The report has {sentences.Length - 1} more like this.");
+    }
+
+    /// <summary>For instance <c>in 2 of 3 runs of longer under condition 'slow'</c>.</summary>
+    public static string Runs(ScenarioResult result, Occurrence one) =>
+        Invariant($"in {one.Evidence.Runs} of {Count(one.Evidence.OfRuns ?? 0, "run")}")
+        + (NameOf(result, one) is { } set ? $" of {set}" : "") + Where(result, one.Scope);
+
+    /// <summary>Its set; null if there is no other to tell it from.</summary>
+    public static string? NameOf(ScenarioResult result, Occurrence one) =>
+        result.Sets.Count > 1 ? one.Name ?? one.Scope.Set : null;
+
+    /// <summary>The condition and the stratum of a scope.</summary>
+    public static string Where(ScenarioResult result, FindingScope scope) =>
+        Digits.Under(scope.Condition ?? result.Conditions[0], result) + (result.RareCause is not { } cause ? ""
+            : scope.LostNodes is not { } lost ? $" {RareCauseText.Where(cause, scope.Stratum)}"
+            : cause.Screening!.Strata.Count > 1 ? $" predicted to lose {lost} execution nodes"
+            : "");
+
+    /// <summary>Some details as one; null without any.</summary>
+    public static string? Details(params IEnumerable<string?> details) =>
+        string.Join("; ", details.OfType<string>().Distinct(StringComparer.Ordinal)) is { Length: > 0 } text
+            ? text
+            : null;
+
+    private bool IsBySet => all.All(one => one.Scope is { Condition: null, Stratum: null });
+
+    private static string Parenthesized(string? detail) => detail is null ? "" : $" ({detail})";
+
+    private string When() =>
+        (all.Min(one => one.Evidence.FirstSeconds), all.Max(one => one.Evidence.LastSeconds)) switch
+        {
+            (_, 0) => ", from the start",
+            ({ } first, { } last) => $", at {CompressionText.Range(TimeOf(first), TimeOf(last))}",
+            _ => "",
+        };
+
+    private static SimTime TimeOf(double seconds) =>
+        SimTime.Zero + SimDuration.FromMilliseconds((long)Math.Round(1000 * seconds));
+}

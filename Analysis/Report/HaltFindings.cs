@@ -1,0 +1,142 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+using static FlowSim.Analysis.Report.DivergenceText;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Detectors and sentences for losses of liveness: halts, outages that ended, and emergency seals.</summary>
+internal static class HaltFindings
+{
+    public const string FormatChange = "after a change of the message format";
+
+    private const string Finalization = "finalization", Sealing = "sealing";
+
+    /// <remarks>A divergence result knows more about the halts of its arms than the problems that repeat them.
+    /// </remarks>
+    public static IEnumerable<Occurrence> Halts(ScenarioResult result) =>
+    [
+        .. from problem in result.Problems
+           where !problem.IsInDivergence || result is { Divergence: null, RareCause: null }
+           let kind = KindOf(problem.Kind)
+           where kind is not null
+           let one = ProblemFindings.Of(problem)
+           select one with
+           {
+               Evidence = one.Evidence with { Cause = NameOf(kind.Value) },
+               Detail = FindingText.Details(Unreadable(problem.UnreadableMessages), one.Detail),
+           },
+        .. from arm in UpgradeFindings.Arms(result)
+           from halts in arm.Arm.Halts.GroupBy(halt => halt.Kind).OrderBy(same => same.Key)
+           select Of(result, arm.Place, [.. halts]),
+    ];
+
+    /// <summary>One sentence for all sets and causes.</summary>
+    public static string SayHalts(FindingText text)
+    {
+        string[] leads = [.. text.All.Select(one => LeadOf(one.Evidence.Cause!)).Distinct(StringComparer.Ordinal)];
+        return text.Of(text.All.GroupBy(one => one.Scope).Select(same => same.First() with
+        {
+            Evidence = same.First().Evidence with
+            {
+                Runs = same.Sum(one => one.Evidence.Runs),
+                FirstSeconds = same.Min(one => one.Evidence.FirstSeconds),
+                LastSeconds = same.Max(one => one.Evidence.LastSeconds),
+            },
+            Detail = FindingText.Details(same.Select(one => one.Detail)),
+        })).InRuns(leads is [var only] ? only : "Finalization or sealing halted");
+    }
+
+    /// <summary>The longest outage of each scope, by what stalled.</summary>
+    public static IEnumerable<Occurrence> Outages(ScenarioResult result) =>
+        from sample in result.Samples
+        let outages = sample.Runs.Select(RunFindings.OutagesOf).ToArray()
+        from layer in ((string Name, double[] Seconds)[])
+        [
+            (Finalization, [.. outages.Select(run => run.Finalization).OfType<double>()]),
+            (Sealing, [.. outages.Select(run => run.Sealing).OfType<double>()]),
+        ]
+        where layer.Seconds.Length > 0
+        select new Occurrence(sample.Scope, new FindingEvidence(layer.Seconds.Length, sample.Runs.Count)
+        {
+            Cause = layer.Name,
+            Value = layer.Seconds.Max(),
+        });
+
+    public static string SayOutages(FindingText text) => Digits.Capitalized(string.Join("; ",
+        from layer in text.All.GroupBy(one => one.Evidence.Cause, StringComparer.Ordinal)
+        let isSeveral = layer.Count() > 1
+        select Stalled(text.Result, layer) + " " + text.Of(layer.Select(one =>
+            isSeveral ? one with { Detail = Length(one.Evidence.Value!.Value) } : one)).Places()))
+        + ", and then resumed.";
+
+    /// <summary>For instance <c>finalization stalled for up to 10 min</c>.</summary>
+    public static string Stalled(ScenarioResult result, IEnumerable<Occurrence> ofOneLayer) =>
+        $"{ofOneLayer.First().Evidence.Cause} stalled for "
+        + (ofOneLayer.Sum(one => one.Evidence.Runs) > 1 ? "up to " : "")
+        + Length(ofOneLayer.Max(one => one.Evidence.Value!.Value))
+        + (result.TimeCompression is null ? "" : " of compressed time");
+
+    public static IEnumerable<Occurrence> UnapprovedSeals(ScenarioResult result) =>
+        from sample in result.Samples
+        let blocks = sample.Runs.Select(RunFindings.UnapprovedSealsOf).Where(count => count > 0).ToArray()
+        where blocks.Length > 0
+        select new Occurrence(sample.Scope,
+            new FindingEvidence(blocks.Length, sample.Runs.Count) { Count = blocks.Sum(), Value = blocks.Average() })
+        {
+            Detail = Count((int)Math.Round(blocks.Average()), "block") + (blocks.Length > 1 ? " per run" : "")
+                + ", by emergency sealing",
+        };
+
+    internal static string Length(double seconds) => seconds < 120 ? Invariant($"{seconds:0} s")
+        : seconds < 600 ? Invariant($"{seconds / 60:0.#} min")
+        : seconds < 7200 ? Invariant($"{seconds / 60:0} min")
+        : Invariant($"{seconds / 3600:0.#} h");
+
+    private static Occurrence Of(ScenarioResult result, Occurrence place, RunHalt[] halts)
+    {
+        HaltKind kind = halts[0].Kind;
+        int late = halts.Count(halt => !halt.IsInWindow);
+        return place with
+        {
+            Evidence = place.Evidence with
+            {
+                Runs = halts.Length,
+                Cause = NameOf(kind),
+                FirstSeconds = halts.Min(halt => halt.Since).TotalSeconds,
+                LastSeconds = halts.Max(halt => halt.Since).TotalSeconds,
+            },
+            Status = result.Problems.Where(one => one.IsInDivergence && one.IsHalt
+                && ProblemFindings.Of(one).Scope == place.Scope).Select(one => one.Status).DefaultIfEmpty().Max(),
+            Detail = FindingText.Details(
+                kind is HaltKind.ExecutionFork ? $"an execution fork in {Count(halts.Length, "run")}"
+                    : kind is HaltKind.SealPoolOverflow ? $"too many candidate seals in {Count(halts.Length, "run")}"
+                    : null,
+                late > 0 ? UpgradeFindings.Late(late) : null,
+                Unreadable(halts.Sum(halt => halt.UnreadableMessages))),
+        };
+    }
+
+    private static string? Unreadable(long? messages) => messages > 0
+        ? Invariant($"{FormatChange}: nodes dropped {messages:N0} messages that they cannot decode")
+        : null;
+
+    private static HaltKind? KindOf(ProblemKind kind) => kind switch
+    {
+        ProblemKind.Halt => HaltKind.Finalization,
+        ProblemKind.Stall => HaltKind.FinalizationMayResume,
+        ProblemKind.SealingStall => HaltKind.Sealing,
+        ProblemKind.ResumedHalt => HaltKind.Resumed,
+        _ => null,
+    };
+
+    private static string LeadOf(string cause) =>
+        Enum.GetValues<HaltKind>().First(kind => NameOf(kind).Equals(cause, StringComparison.Ordinal)) switch
+        {
+            HaltKind.FinalizationMayResume => "Finalization stalled until the end",
+            HaltKind.Sealing => "Sealing stopped",
+            HaltKind.Resumed => "The chain halted, and resumed only after the counted period,",
+            _ => "Finalization stopped",
+        };
+}

@@ -1,0 +1,83 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Detectors of the findings that are also listed under <see cref="ScenarioResult.Problems"/>.</summary>
+internal static class ProblemFindings
+{
+    /// <summary>The detector of a kind of problem whose detail needs no rewording.</summary>
+    public static Func<ScenarioResult, IEnumerable<Occurrence>> Of(ProblemKind kind) =>
+        result => Where(result, kind).Select(Of);
+
+    public static Occurrence Of(ResultProblem problem) => new(
+        new FindingScope(problem.Set, problem.Condition) { Stratum = problem.Stratum, LostNodes = problem.LostNodes },
+        (problem.OfRuns == 0 ? new FindingEvidence() : new FindingEvidence(problem.Runs, problem.OfRuns)) with
+        {
+            Metric = problem.Metric,
+            Value = problem.Value,
+            FirstSeconds = problem.FirstSeconds,
+            LastSeconds = problem.LastSeconds,
+        })
+    {
+        Status = problem.Status,
+        Detail = problem.Detail?.TrimEnd('.'),
+    };
+
+    /// <remarks>A divergence result by itself has no problems, but knows its forked runs.</remarks>
+    public static IEnumerable<Occurrence> Forks(ScenarioResult result) => Where(result, ProblemKind.Fork).Any()
+        ? Where(result, ProblemKind.Fork).Select(Of)
+        : UpgradeFindings.InArms(result, arm => arm.ForkedRuns, (arm, one) =>
+            one with { Evidence = one.Evidence with { OfRuns = arm.Runs + arm.ForkedRuns } });
+
+    public static IEnumerable<Occurrence> MissedExpectations(ScenarioResult result) =>
+        from problem in Where(result, ProblemKind.ExpectationMissed)
+        let limit = new Limit(MetricCatalogue.Named(problem.Metric!), problem.Min, problem.Max)
+        let worst = problem.Value is not { } value ? "not measured"
+            : limit.IsMet(value) ? "censored, as the run halted or ended first"
+            : "worst: " + new Digits(problem.Metric!, [value], value - (value > limit.Max ? limit.Max : limit.Min))
+                .Text(value)
+        let one = Of(problem)
+        select one with
+        {
+            Detail = $"The expectation {limit.Text} was missed {FindingText.Runs(result, one)} ({worst}).",
+        };
+
+    public static IEnumerable<Occurrence> EarlyEnds(ScenarioResult result) =>
+        from problem in result.Problems
+        where problem.Kind is ProblemKind.EpochsUsedUp or ProblemKind.FaultNotReached
+        let one = Of(problem)
+        select one with
+        {
+            Evidence = one.Evidence with { Cause = DivergenceText.NameOf(problem.Kind) },
+            Detail = problem.Kind is ProblemKind.EpochsUsedUp
+                ? "the epochs were used up before the duration; write longer epochs"
+                : $"a fault never began: {one.Detail}",
+        };
+
+    public static IEnumerable<Occurrence> Reversals(ScenarioResult result) =>
+        Where(result, ProblemKind.VerdictReversed).Select(Of).Select(one => one with
+        {
+            Detail = $"The verdict is not robust{(one.Scope.Set is { } set ? $": {set}" : " in")} {one.Detail}.",
+        });
+
+    public static IEnumerable<Occurrence> Overloads(ScenarioResult result) =>
+        from problem in Where(result, ProblemKind.Overload)
+        let one = Of(problem)
+        let hasDiverged = result.Divergence?.Arms.Any(arm =>
+            arm.Set.Equals(problem.Set, StringComparison.Ordinal) && arm.Impact?.DivergedRuns > 0) is true
+        select one with
+        {
+            Detail = problem.Metric is null
+                ? $"{Digits.Capitalized(one.Detail!)} {FindingText.Runs(result, one)}"
+                    + (hasDiverged ? "; diverged nodes may be the cause." : ".")
+                : $"The {MetricCatalogue.Named(problem.Metric).Called} exceeds capacity {FindingText.Runs(result, one)}"
+                    + Invariant($" (median {100 * problem.Value:0.#}%), so later stages' latencies grow with the ")
+                    + "length of the run and are lower bounds.",
+        };
+
+    public static IEnumerable<ResultProblem> Where(ScenarioResult result, ProblemKind kind) =>
+        result.Problems.Where(problem => problem.Kind == kind);
+}

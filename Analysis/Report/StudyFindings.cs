@@ -1,0 +1,94 @@
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static System.FormattableString;
+using static FlowSim.Analysis.Report.DivergenceText;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Detectors of what weakens a study's answer: its limits, its sample, and gaps in stored runs.</summary>
+internal static class StudyFindings
+{
+    /// <summary>Fewer seeds with a random outage than these say too little about outages.</summary>
+    private const int FewestOutages = 5;
+
+    /// <summary>Each limit of a set once, under the condition where it is gravest. A set can meet a limit although
+    /// single runs break it, and the answer about a single set may concern something else.</summary>
+    public static IEnumerable<Occurrence> Limits(ScenarioResult result) => result.Limits.Count == 0 ? [] :
+        Concerned(result).SelectMany(set => LimitText.Of(result, set))
+            .Where(limit => limit.Runs > 0 || result.Sets.Count == 1)
+            .OrderByDescending(limit => (limit.State, (double)limit.Runs / Math.Max(1, limit.OfRuns)))
+            .DistinctBy(limit => (limit.Set, limit.Limit))
+            .Select(limit => new Occurrence(
+                new FindingScope(limit.Set,
+                    limit.Condition.Equals(result.Conditions[0], StringComparison.Ordinal) ? null : limit.Condition),
+                (limit.Runs > 0 ? new FindingEvidence(limit.Runs, limit.OfRuns) : new FindingEvidence()) with
+                {
+                    Metric = limit.Metric,
+                    Value = limit.Worst ?? limit.Estimate?.Value,
+                    Cause = NameOf(limit.State),
+                })
+            { Detail = Text(result, limit) });
+
+    public static IEnumerable<Occurrence> LowHeadroom(ScenarioResult result) =>
+        from set in result.Tune?.Chosen ?? []
+        where set.LowHeadroom is not null
+        let room = set.LowHeadroom!
+        select new Occurrence(new FindingScope(set.Set), new FindingEvidence { Value = room.Seconds })
+        {
+            Detail = Invariant($"{set.Set} leaves {1000 * room.Seconds:0.#} ms between the longest view and the ")
+                + Invariant($"timeout. Broadcast and validation need about {1000 * room.AdvisedSeconds:0} ms, so ")
+                + "expect more local timeouts.",
+        };
+
+    public static IEnumerable<Occurrence> FewOutages(ScenarioResult result) =>
+        result is { SeedsWithOutage: < FewestOutages and { } seeds, Runs: > 0 } && seeds < result.Seeds
+            ? [Whole(new FindingEvidence(seeds, result.Seeds),
+                Invariant($"A random node outage occurred with {seeds} of {Count(result.Seeds, "seed")}, which is too ")
+                + "few to show its impact; add seeds, or make 'outages' more frequent.")]
+            : [];
+
+    public static IEnumerable<Occurrence> MissingRuns(ScenarioResult result) => result.Runs < result.PlannedRuns
+        ? [Whole(new FindingEvidence(result.PlannedRuns - result.Runs, result.PlannedRuns),
+            Invariant($"{result.Runs} of {result.PlannedRuns} planned runs have a result."))]
+        : [];
+
+    /// <remarks>Without the scenario file, even the times of the halts may not be real ones.</remarks>
+    public static IEnumerable<Occurrence> NoScenarioFile(ScenarioResult result) =>
+        Gaps(result, gap => gap <= Result.NotStored.TimeCompression);
+
+    public static IEnumerable<Occurrence> NotStored(ScenarioResult result) =>
+        Gaps(result, gap => gap > Result.NotStored.TimeCompression);
+
+    private static IEnumerable<Occurrence> Gaps(ScenarioResult result, Func<NotStored, bool> isMeant) =>
+        (result.NotStored ?? []).Where(isMeant)
+            .Select(gap => Whole(new FindingEvidence { Cause = NameOf(gap) }, NotStoredText.Lines([gap])[0]));
+
+    private static Occurrence Whole(FindingEvidence evidence, string sentence) =>
+        new(new FindingScope(), evidence) { Detail = sentence };
+
+    /// <summary>The sets that the answer recommends or says to meet the limits; without any, those not ruled out.
+    /// </summary>
+    private static IEnumerable<string> Concerned(ScenarioResult result) => result switch
+    {
+        { Tune: { } tune } => tune.Chosen.Select(one => one.Set).DefaultIfEmpty(tune.Today),
+        { Sets.Count: 1 } => result.Sets,
+        { Committees: { } sizes } => sizes.Where(one => one.MeetsLimits is true).Select(one => one.Set),
+        { Decision: { } decision } when DecisionText.Recommended(result, decision) is [_, ..] best =>
+            best.Union(decision.Ranking.Where(set => set.IsEligible && result.HasDefaultMetric).Select(set => set.Set),
+                StringComparer.Ordinal),
+        _ => result.Sets.Where(set => LimitText.Of(result, set).All(limit => limit.State is not LimitState.Broken)),
+    };
+
+    private static string Text(ScenarioResult result, LimitResult limit)
+    {
+        string runs = Invariant($"{limit.Runs} of {Count(limit.OfRuns, "run")}");
+        if (limit.State is not LimitState.Met)
+            return LimitText.Sentence(result, limit) + (limit.Runs > 0 ? $" It is broken in {runs}." : "");
+        string worst = limit.WorstCensoring is Bound.InPart ? "censored by a halt"
+            : "worst: " + new Digits(limit.Metric, [limit.Worst]).Text(
+                new IntervalEstimate(limit.Worst!.Value, Statistic.Median, 1) { Censoring = limit.WorstCensoring });
+        return $"{limit.Set} breaks {limit.Limit} in {runs}{Digits.Under(limit.Condition, result)} ({worst}), "
+            + $"although its {(MetricCatalogue.Named(limit.Metric).CountsCases ? "mean" : "median")} meets it.";
+    }
+}

@@ -1,0 +1,129 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+using static FlowSim.Analysis.Report.DivergenceText;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Detectors of what a divergence rate alone would hide.</summary>
+internal static class UpgradeFindings
+{
+    public static IEnumerable<Occurrence> IncorrectSeals(ScenarioResult result) => InArms(result,
+        arm => arm.RunsWithWrongSeal.Events + arm.LateWrongSeals, (arm, one) => Late(one, arm.LateWrongSeals));
+
+    public static IEnumerable<Occurrence> EpochFallbacks(ScenarioResult result) => InArms(result,
+        arm => arm.RunsInFallback.Events + arm.LateFallbacks, (arm, one) => Late(one, arm.LateFallbacks));
+
+    public static IEnumerable<Occurrence> UnplannedChanges(ScenarioResult result) =>
+        InArms(result, arm => arm.UnplannedChanges.Count);
+
+    public static IEnumerable<Occurrence> NotActivated(ScenarioResult result) =>
+        InArms(result, arm => arm.RunsNotActivated);
+
+    public static IEnumerable<Occurrence> Divergences(ScenarioResult result) =>
+    [
+        .. ProblemFindings.Where(result, ProblemKind.Divergence).Select(problem => ProblemFindings.Of(problem) with
+        {
+            Detail = "they reported chunk faults, or a state that differs from the seals",
+        }),
+        .. OfNodes(result, arm => arm.Cases.Where(one => one.DivergedInWindow)).Select(one => one with
+        {
+            IsInAnswer = ResultText.AsksForDivergence(result) || result.RareCause is not null,
+        }),
+    ];
+
+    public static IEnumerable<Occurrence> StuckNodes(ScenarioResult result) =>
+        OfNodes(result, arm => arm.Cases.Where(one => one.Case.IsStuck), one => !one.StuckInWindow);
+
+    public static IEnumerable<Occurrence> OutsideWindow(ScenarioResult result) =>
+        OfNodes(result, arm => arm.WindowMisleads ? arm.OutsideWindow : []);
+
+    public static IEnumerable<Occurrence> WrongRules(ScenarioResult result) =>
+        from arm in Arms(result)
+        where Unharmed(arm.Arm) > 0
+        let runs = arm.Arm.Cases.Where(one => one.Case.Exposure is not null).DistinctBy(one => one.Run).Count()
+        select arm.Place with
+        {
+            Evidence = arm.Place.Evidence with { Runs = runs, Count = Unharmed(arm.Arm) },
+            Detail = Count(Unharmed(arm.Arm), "node"),
+        };
+
+    /// <summary>Exposed nodes of an arm in which no node diverged, though any of them could have.</summary>
+    public static int Unharmed(DivergenceArm arm) => arm is { HasHarmfulExposure: true, RunsWithDivergence.Events: 0 }
+        ? arm.Roles.Sum(role => role.Exposed.Events)
+        : 0;
+
+    public static IEnumerable<Occurrence> PlanDeviations(ScenarioResult result) =>
+        InArms(result, arm => arm.RunsWithSkippedAction.Count, (arm, one) => one with
+        {
+            Evidence = one.Evidence with { Count = arm.SkippedActions },
+            Detail = Count(arm.SkippedActions, "action"),
+        });
+
+    /// <remarks>It names an affected run, because the one that ends the output may show a graver problem.</remarks>
+    public static string SayPlanDeviations(FindingText text)
+    {
+        RunKey run = Arms(text.Result).First(arm => arm.Place.Scope == text.All[0].Scope).Arm.RunsWithSkippedAction[0];
+        return text.InRuns("Operators did not carry out planned actions") + " To see why, look for 'skips' in: "
+            + Invariant($"flowsim replay FILE --set {Quote.Argument(run.Set)} --seed {run.Seed}");
+    }
+
+    public static IEnumerable<Occurrence> CompressionBias(ScenarioResult result) =>
+        (result.TimeCompression ?? result.Divergence?.Compression) is { ExceedsRule: true, Factor: var factor }
+            ? [new Occurrence(new FindingScope(), new FindingEvidence { Value = factor })
+            {
+                Detail = Invariant($"Time is compressed {factor}x, which is too much for this study, so any rate may ")
+                    + "be biased; lower 'time-compression'.",
+            }]
+            : [];
+
+    /// <summary>Every arm of every stratum, with its scope and its number of runs.</summary>
+    public static IEnumerable<(DivergenceArm Arm, Occurrence Place)> Arms(ScenarioResult result) =>
+        from sample in result.Divergence is { } whole ? [new StratumSample(null, whole, [])]
+            : result.RareCause?.Samples ?? []
+        from arm in sample.Result.Arms
+        let scope = new FindingScope(arm.Set, arm.Condition)
+        {
+            Stratum = sample.Stratum,
+            LostNodes = sample.LostNodes,
+        }
+        select (arm, new Occurrence(scope, new FindingEvidence(null, arm.Runs))
+        {
+            Name = arm.Name.Split('@')[0],
+        });
+
+    /// <summary>An occurrence for each arm in which some runs have it.</summary>
+    public static IEnumerable<Occurrence> InArms(ScenarioResult result, Func<DivergenceArm, int> runs,
+        Func<DivergenceArm, Occurrence, Occurrence>? complete = null) =>
+        from arm in Arms(result)
+        where runs(arm.Arm) > 0
+        let one = arm.Place with { Evidence = arm.Place.Evidence with { Runs = runs(arm.Arm) } }
+        select complete?.Invoke(arm.Arm, one) ?? one;
+
+    /// <summary>An occurrence for each arm that has some cases, with their distinct nodes by role.</summary>
+    private static IEnumerable<Occurrence> OfNodes(
+        ScenarioResult result, Func<DivergenceArm, IEnumerable<WindowedCase>> cases,
+        Func<WindowedCase, bool>? isLate = null) =>
+        from arm in Arms(result)
+        let nodes = cases(arm.Arm).DistinctBy(one => (one.Run, one.Case.Node)).ToArray()
+        where nodes.Length > 0
+        let late = isLate is null ? 0 : nodes.Count(isLate)
+        select arm.Place with
+        {
+            Evidence = arm.Place.Evidence with
+            {
+                Runs = nodes.DistinctBy(one => one.Run).Count(),
+                Count = nodes.Length,
+            },
+            Detail = Joined(nodes.CountBy(one => one.Case.Role).OrderBy(role => role.Key)
+                .Select(role => Count(role.Value, $"{NameOf(role.Key)} node")), "and")
+                + (late > 0 ? Invariant($", {late} after the counted period") : ""),
+        };
+
+    /// <summary>The detail for events that no rate counts.</summary>
+    public static string Late(int runs) => $"after the counted period in {Count(runs, "run")}";
+
+    private static Occurrence Late(Occurrence one, int runs) =>
+        runs == 0 ? one : one with { Detail = Late(runs) };
+}

@@ -1,0 +1,59 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>A restriction on an estimate, which no format may drop.</summary>
+public enum Qualifier
+{
+    /// <summary>The true value is not smaller: runs halted or ended first.</summary>
+    LowerBound,
+
+    /// <summary>The true value is not larger.</summary>
+    UpperBound,
+
+    /// <summary>It covers only the time before a halt.</summary>
+    UntilHalt,
+
+    /// <summary>It holds under a condition, not in the base case.</summary>
+    Condition,
+
+    /// <summary>Time compression may bias it.</summary>
+    CompressionBias,
+
+    /// <summary>Its set uses a strategy or safeguard that flow-go does not have.</summary>
+    NotInFlowGo,
+}
+
+/// <summary>Derives the qualifiers of estimates.</summary>
+internal static class Qualification
+{
+    /// <summary>Those that follow from the runs and their condition.</summary>
+    public static Qualifier[] Of(Bound? censoring, string? condition = null) => Present(
+        (Qualifier.LowerBound, censoring is Bound.AtLeast), (Qualifier.UpperBound, censoring is Bound.AtMost),
+        (Qualifier.UntilHalt, censoring is Bound.InPart),
+        (Qualifier.Condition, condition is not (null or JudgedThere.Calm)));
+
+    /// <summary>Those that follow from the study.</summary>
+    public static Qualifier[] OfStudy(bool isBiased, bool isInFlowGo) =>
+        Present((Qualifier.CompressionBias, isBiased), (Qualifier.NotInFlowGo, !isInFlowGo));
+
+    /// <summary>The result with the qualifiers of its study on every estimate.</summary>
+    public static ScenarioResult Applied(ScenarioResult result) => result with
+    {
+        Estimates = [.. result.Estimates.Select(one => one with
+        {
+            OfStudy = OfStudy(IsBiased(result.TimeCompression, MetricCatalogue.Named(one.Metric)),
+                result.IsInFlowGo(one.Set)),
+        })],
+    };
+
+    /// <summary>Whether compression may bias a metric. The protocol's own times are never compressed.</summary>
+    public static bool IsBiased(TimeCompression? compression, MetricDefinition metric) => compression is not null
+        && (compression.ExceedsRule || metric.Unit is "s" || metric == WindowMetrics.IncorrectSeal);
+
+    private static Qualifier[] Present(params (Qualifier Qualifier, bool Applies)[] all) =>
+        [.. all.Where(one => one.Applies).Select(one => one.Qualifier)];
+}

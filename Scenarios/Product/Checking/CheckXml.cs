@@ -1,0 +1,81 @@
+using System.Text;
+using System.Xml;
+using System.Xml.Linq;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Scenarios.Checking;
+
+/// <summary>A check as JUnit XML, which GitHub's actions, GitLab and Jenkins show as tests: one per parameter set.
+/// </summary>
+public static class CheckXml
+{
+    /// <summary>Writes it.</summary>
+    public static void Write(Stream stream, Check check)
+    {
+        string file = Path.GetFileName(check.File);
+        XElement[] suites =
+        [
+            .. check.Unjudged is { } why ? [Suite(file, [Case(file, "all runs", "error",
+                [Incomplete.Text(why), .. check.Failed.Select(note => note.Line)])])] : (XElement[])[],
+            .. CheckedSet.Of(check).GroupBy(set => set.Scenario, StringComparer.Ordinal).Select(scenario =>
+                Suite(scenario.Key, [.. scenario.Select(set => SetCase(check, set))])),
+            .. check.Found.Select(note => (note.Run.Scenario, Test: Case(note.Run.Scenario,
+                    FormattableString.Invariant($"{note.Run.Set}, seed {note.Run.Seed}"), "failure", [note.Line])))
+                .Concat(check.NewRuns.GroupBy(run => (run.Key.Scenario, run.Key.Set))
+                    .Select(set => (set.Key.Scenario, Test: NewSeedCase(check, [.. set]))))
+                .GroupBy(one => one.Scenario, one => one.Test, StringComparer.Ordinal)
+                .Select(scenario => Suite($"{scenario.Key}, new seeds", [.. scenario])),
+        ];
+        using var xml = XmlWriter.Create(stream, new XmlWriterSettings
+        {
+            Indent = true,
+            NewLineChars = "\n",
+            Encoding = new UTF8Encoding(false),
+        });
+        new XElement("testsuites", new XAttribute("name", Clean(file)), Counts(suites), suites).Save(xml);
+    }
+
+    private static XElement Suite(string name, XElement[] cases) =>
+        new("testsuite", new XAttribute("name", Clean(name)), Counts(cases), cases);
+
+    /// <remarks>GitLab shows the text of a failure and not its message, so that the text says all.</remarks>
+    private static XElement Case(string scenario, string name, string kind, IReadOnlyList<string> lines) => new(
+        "testcase", new XAttribute("classname", Clean(scenario)), new XAttribute("name", Clean(name)),
+        new XAttribute("time", 0),
+        lines.Count == 0 ? null : new XElement(kind, new XAttribute("message", Clean(lines[0])),
+            Clean(string.Join('\n', lines))));
+
+    /// <summary>The case of a set, with its findings as its output.</summary>
+    private static XElement SetCase(Check check, CheckedSet set)
+    {
+        XElement test = Case(set.Scenario, set.Set, "failure", set.Lines);
+        string[] findings = [.. check.Findings.Where(one => IsOf(one.Scenario, one.Finding.Scope))
+            .Select(one => CheckText.Line(one.Finding))];
+        if (findings.Length > 0) test.Add(new XElement("system-out", Clean(string.Join('\n', findings))));
+        return test;
+
+        bool IsOf(string scenario, FindingScope scope) =>
+            (scope.Condition is null ? scenario : $"{scenario}@{scope.Condition}", scope.Set ?? set.Set)
+                == (set.Scenario, set.Set);
+    }
+
+    /// <summary>A case that always passes, with the findings and the pool of a set as its output.</summary>
+    private static XElement NewSeedCase(Check check, IReadOnlyList<NewRun> set)
+    {
+        XElement test = Case(set[0].Key.Scenario, $"{set[0].Key.Set}, new seeds", "failure", []);
+        test.Add(new XElement("system-out", Clean(string.Join('\n', NewSeedText.OfSet(check, set)))));
+        return test;
+    }
+
+    /// <remarks>Some readers take a missing time for an error. Records say nothing of how long a run took.</remarks>
+    private static XAttribute[] Counts(XElement[] within) =>
+    [
+        new("tests", within.Sum(one => one.DescendantsAndSelf("testcase").Count())),
+        new("failures", within.Sum(one => one.Descendants("failure").Count())),
+        new("errors", within.Sum(one => one.Descendants("error").Count())), new("time", 0),
+    ];
+
+    /// <summary>A text without letters that XML cannot have, such as a file may be called by.</summary>
+    private static string Clean(string text) =>
+        string.Concat(text.Select(letter => XmlConvert.IsXmlChar(letter) ? letter : ' '));
+}

@@ -1,0 +1,102 @@
+using System.CommandLine;
+using System.ComponentModel;
+using System.Diagnostics.CodeAnalysis;
+using System.Reflection;
+using System.Text;
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Report;
+using FlowSim.Oracles;
+using FlowSim.Scenarios.Checking;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Specs;
+
+namespace FlowSim.Scenarios.Reference;
+
+/// <summary>Every column and field of the files of a results folder that programs read.</summary>
+internal static class FilesPage
+{
+    /// <summary>The page.</summary>
+    public static string Text()
+    {
+        Page page = new("CSV and JSON files", """
+            The columns of the files in `results/`. Points in time count from the start of the run. Each file also has
+            `file` and `program`, which name the scenario file and the build. New columns are appended, so existing ones
+            keep their positions. Tables of estimates end with their [`qualifiers`](../read-results.md#numbers),
+            separated by spaces, and those of a row's difference (`difference-qualifiers`). Reports on another build's
+            runs may end with
+            [`not-stored`](../upgrading.md#open-an-earlier-releases-results). See also
+            [Use the CSV files](../read-results.md#use-the-csv-files).
+            """);
+        Write("FILE.csv", "Next to the scenario file's HTML report: one row per run and metric, for all scenarios that "
+            + "the last `run` or `compare` compared. Maps and grids have their own files.", ValuesCsv.Columns);
+        Write("runs.csv", "One row per run.", RunsCsv.First);
+        page.Line("Then a column for each [metric](metrics.md), with its unit in brackets.");
+        Write("views.csv", "One row per run and view; a sample of the views in runs of over 20,000.", ViewsCsv.Columns);
+        Write("divergence-cases.csv", "One row per [case](../divergence.md#cases) of a scenario with an upgrade.",
+            DivergenceCasesCsv.Columns);
+        Write(ArmsCsv.File, "One row per arm, condition and metric of an upgrade study. A column for each factor of "
+            + "a sweep follows, with durations in seconds and shares from 0 to 1.", ArmsCsv.Columns);
+        Write(OrderingsCsv.File, "One row per mechanism and [ordering](../orderings.md).", OrderingsCsv.Columns);
+        Write("divergence-rates.csv", "One row per divergence rate.", DivergenceRatesCsv.Columns);
+        Write(DivergenceRatesCsv.GroupsFile, "The rates of restarts, restores, copies and joins by image and state. It "
+            + "has the columns of `divergence-rates.csv`, and then these.", DivergenceRatesCsv.GroupColumns);
+        Write(RareCauseCsv.RisksFile, "One row per strategy, stratum and outcome of a study with a "
+            + "[rare cause](../rare-causes.md).", RareCauseCsv.RiskColumns);
+        Write(RareCauseCsv.RunsFile, "One row per run of such a study.", RareCauseCsv.RunColumns);
+        Write("rollout-impact.csv", "Finalization time and sealing lag before and after the rollout of an image with "
+            + "its own `processing` or `start-up`.", ImpactCsv.Columns);
+        Write("divergence.csv", "One row per process start. First starts are omitted unless the node executed a block "
+            + "with the wrong rules or diverged. Classes: [Upgrade metrics](metrics.md#upgrades).",
+            DivergenceCsv.Columns);
+        Write("compare.csv", "One row per metric and parameter set.", CompareCsv.Columns);
+        Write("conditions.csv", "One row per primary metric, parameter set and condition.", CostTable.Columns);
+        Write("robustness.csv", "One row per parameter set and model variant.", RobustnessTable.Columns);
+        Write("sensitivity.csv", "One row per answer and model variant.", SensitivityCsv.Columns);
+        Write("map.csv", "One row per cell.", MapTable.Columns);
+        Write("grid.csv", "One row per cell. Each share and mean is followed by its 95 % confidence interval "
+            + "(`-low95`, `-high95`) and its number of runs (`-n`).", GridCsv.Cells);
+        Write("scoreboard.csv", "One row per criterion and strategy.", GridCsv.Scores);
+        page.Heading(CheckFiles.Json);
+        page.Line("The result of the last [`flowsim check`](../run-nightly.md).");
+        Fields(typeof(CheckJson));
+        page.Line("Each of `runs`:");
+        Fields(typeof(CheckJson.Run));
+        page.Line("Each of `moved`:");
+        Fields(typeof(CheckJson.Figure));
+        page.Line("Each of `safety`:");
+        Fields(typeof(CheckJson.Count));
+        page.Line("Each of `newSeeds`:");
+        Fields(typeof(CheckJson.NewSeed));
+        page.Line("Each of `pooled`:");
+        Fields(typeof(CheckJson.Rate));
+        page.Line("Each of `findings`:");
+        Fields(typeof(CheckJson.Warned));
+        page.Heading("history/DATE.json");
+        page.Line("One night in the [history of checks](../run-nightly.md#try-new-seeds).");
+        Fields(typeof(HistoryEntry));
+        page.Line("Each of `scenarios`:");
+        Fields(typeof(HistoryEntry.Checked));
+        page.Line("Each of `sets`:");
+        Fields(typeof(HistoryEntry.OfSet));
+        page.Line("Each of a set's `newSeeds`:");
+        Fields(typeof(HistoryEntry.Run));
+        return page.ToString();
+
+        void Fields([DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicProperties)] Type of) =>
+            page.Table(["field", "meaning"], of.GetProperties()
+            .Select(IReadOnlyList<string> (field) => [$"`{JsonNamingPolicy.CamelCase.ConvertName(field.Name)}`",
+                field.GetCustomAttribute<DescriptionAttribute>()!.Description]));
+
+        void Write<TRow>(string file, string lines, IReadOnlyList<Column<TRow>> columns)
+        {
+            page.Heading(file);
+            page.Line(lines);
+            page.Table(["column", "meaning"], columns.Where(column => column.Meaning.Length > 0)
+                .Select(IReadOnlyList<string> (column) => [$"`{column.Name}`", column.Meaning]));
+        }
+    }
+}

@@ -1,0 +1,19 @@
+using FlowSim.Analysis.Report;
+
+namespace FlowSim.Scenarios.Reference;
+
+/// <summary>Every code of a finding.</summary>
+internal static class FindingsPage
+{
+    /// <summary>The page.</summary>
+    public static string Text()
+    {
+        Page page = new("Warnings", """
+            The codes of the `findings` in `result.json`, the gravest first. Reports print a code in brackets after its
+            sentence. See also [Warnings](../read-results.md#warnings).
+            """);
+        page.Table(["code", "severity", "meaning"], FindingCatalogue.All.Select(IReadOnlyList<string> (rule) =>
+            [$"`{rule.Code}`", DivergenceText.NameOf(rule.Severity), rule.Meaning]));
+        return page.ToString();
+    }
+}

@@ -1,0 +1,206 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using FlowSim.Tests.Divergence;
+using static FlowSim.Tests.Divergence.MadeUpRuns;
+
+namespace FlowSim.Tests.Answers;
+
+/// <summary>Every code has a result that triggers it, and every format shows it.</summary>
+public sealed partial class EveryFindingTests
+{
+    private const string P50 = "wait-to-finality-p50";
+
+    private static readonly Dictionary<string, Func<ScenarioResult>> Triggers = new(StringComparer.Ordinal)
+    {
+        ["internal-error"] = () => With(ProblemKind.InternalError),
+        ["lost-run"] = () => With(ProblemKind.RunLost),
+        ["no-scenario-file"] = () => Plain() with { NotStored = [NotStored.ScenarioFile] },
+        ["violation"] = () => With(ProblemKind.ProtocolViolation),
+        ["fork"] = () => With(ProblemKind.Fork),
+        ["halt"] = () => Upgrade(Run([], haltedAt: 200)),
+        ["incorrect-seal"] = () => Upgrade(Logged(log => log with { WrongSealAt = At(200) })),
+        ["outage"] = () => Plain(run => run with { Outages = new(SimDuration.FromSeconds(60), SimDuration.Zero) }),
+        ["missed-expectation"] = () => Plain() with
+        {
+            Problems = [new ResultProblem(ProblemKind.ExpectationMissed, 1, 10) { Metric = P50, Max = 1, Value = 3 }],
+        },
+        ["early-end"] = () => With(ProblemKind.EpochsUsedUp),
+        ["not-robust"] = () => With(ProblemKind.VerdictReversed),
+        ["compression-bias"] = () => Plain() with { TimeCompression = new TimeCompression(900) { ExceedsRule = true } },
+        ["divergence"] = () => With(ProblemKind.Divergence),
+        ["unapproved-seals"] = () => Plain(run => run with { Values = [.. run.Values, new("emergency-seals", 1)] }),
+        ["overload"] = () => With(ProblemKind.Overload),
+        ["limit"] = () => Plain(max: 1),
+        ["epoch-fallback"] = () => Upgrade(Logged(log => log with { FallbackAt = At(200) })),
+        ["not-activated"] = () => Upgrade(Run([]) with
+        {
+            Upgrade = Run([]).Upgrade! with { Changes = [new RuleChange("new", 9, null, null, null)] },
+        }),
+        ["stuck-nodes"] = () => Upgrade(Run([Case(CaseKind.Restart, 150) with { IsStuck = true }])),
+        ["unplanned-change"] = () => Upgrade(Logged(log => log with { Heights = new ChainHeights(9, 9, null, 5) })),
+        ["outside-window"] = () => Upgrade(Run([Case(CaseKind.Restart, 420, diverged: 430)])),
+        ["wrong-rules"] = () => Upgrade(
+            Run([Case(CaseKind.Restart, 150) with { Exposure = new Outage(At(150), At(160)) }]),
+            arm => arm with { HasHarmfulExposure = true }),
+        ["plan-deviation"] = () => Upgrade(Run([]) with { Values = [new(SkippedActions.Count.Name, 1)] }),
+        ["message-too-large"] = () => With(ProblemKind.MessageTooLarge),
+        ["split-mesh"] = () => With(ProblemKind.MeshSplit),
+        ["low-headroom"] = Tuned,
+        ["few-outages"] = () => Plain() with { SeedsWithOutage = 4 },
+        ["missing-runs"] = () => Plain() with { PlannedRuns = 11 },
+        ["not-stored"] = () => Plain() with { NotStored = [NotStored.Views] },
+    };
+
+    private static IEnumerable<string> Codes => Triggers.Keys;
+
+    [Test]
+    public void Every_code_has_a_trigger_and_a_clean_result_has_no_finding()
+    {
+        Assert.That(FindingCatalogue.All.Select(rule => rule.Code), Is.EquivalentTo(Codes));
+        Assert.That(ResultText.FindingsOf(Plain()), Is.Empty);
+        Assert.That(ResultText.FindingsOf(Upgrade(Run([]))), Is.Empty);
+    }
+
+    [TestCaseSource(nameof(Codes))]
+    public void Every_format_shows(string code)
+    {
+        ScenarioResult result = ResultText.WithAnswer(Triggers[code]());
+        JsonElement finding = JsonDocument.Parse(ResultJson.Of(new FileResult("s.yaml", "", [result]))).RootElement
+            .All("scenarios")[0].All("findings").Single();
+        Assert.That(finding.Text("code"), Is.EqualTo(code));
+        string sentence = finding.Text("message")!;
+        Assert.That(sentence, Does.Match(@"^\S+ \S+ \S+ ").And.Not.Match(@"\b[A-Z]{4,}  "));
+
+        Statement statement = ResultText.Of(result);
+        string line = $"{sentence} [{code}]";
+        Assert.That(Flat(Terminal(statement)), Does.Contain(line));
+        Assert.That(StatementWriter.Markdown(statement).Replace("\\", "", StringComparison.Ordinal),
+            Does.Contain(line));
+        JsonElement page = Page(result);
+        Assert.That(page.GetProperty("details").Texts("failures").Single(), Does.EndWith(line));
+        if (finding.Text("severity") is "note")
+        {
+            Assert.That(Short(result), Does.Contain($"1 more finding: {code}."));
+            return;
+        }
+
+        Assert.That(Flat(Short(result)), Does.Contain(line));
+        Assert.That(page.GetProperty("warnings").Texts(finding.Text("severity") is "error" ? "errors" : "first"),
+            Is.EqualTo([sentence]));
+    }
+
+    [Test]
+    public void The_first_screen_has_the_answer_and_the_three_gravest_warnings()
+    {
+        Measurement run = Run([Case(CaseKind.Restart, 150) with { IsStuck = true }], haltedAt: 300);
+        ScenarioResult result = Upgrade(run with
+        {
+            Values = [new(SkippedActions.Count.Name, 1)],
+            Divergence = run.Divergence! with { WrongSealAt = At(200), FallbackAt = At(200) },
+        }) with
+        {
+            Problems = [new ResultProblem(ProblemKind.EpochsUsedUp, 1, 1) { Status = ResultStatus.CheckFailed }],
+            Samples = Triggers["outage"]().Samples,
+        };
+        string answer = ResultText.Of(result).Answer, full = Flat(Terminal(ResultText.Of(result)));
+        Assert.That(CodesIn(Short(result)), Is.EqualTo(["halt", "incorrect-seal", "outage"]));
+        Assert.That(Flat(Short(result)), Does.Contain($"{answer} Warning: ")
+            .And.Contain("--details shows 4 more findings: early-end, epoch-fallback, stuck-nodes, plan-deviation."));
+        Assert.That(full, Does.Contain($"{answer} Warning: ")
+            .And.Contain("[outage] See below the tables for 4 more warnings."));
+        Assert.That(CodesIn(full), Has.Length.EqualTo(7));
+    }
+
+    [Test]
+    public void Every_critical_code_fits_on_the_first_screen() =>
+        Assert.That(FindingCatalogue.All.Count(rule => rule.Severity is FindingSeverity.Critical),
+            Is.LessThanOrEqualTo(FirstScreen.MostWarnings));
+
+    [Test]
+    public void An_error_precedes_the_answer()
+    {
+        ScenarioResult result = With(ProblemKind.InternalError);
+        string then = $"[internal-error] {ResultText.Of(result).Answer}";
+        Assert.That((string[])[Flat(Short(result)), Flat(Terminal(ResultText.Of(result)))], Has.All.Contain(then));
+    }
+
+    [TestCase(59, 59, null)]
+    [TestCase(60, 70, "Finalization stalled for up to 60 s in 10")]
+    [TestCase(0, 3840, "Sealing stalled for up to 64 min in 10")]
+    public void An_outage_counts_from_one_minute(int finalization, int sealing, string? expected)
+    {
+        ScenarioResult result = Plain(run => run with
+        {
+            Outages = new(SimDuration.FromSeconds(finalization), SimDuration.FromSeconds(sealing)),
+        });
+        Assert.That(ResultText.FindingsOf(result).SingleOrDefault()?.Message,
+            expected is null ? Is.Null : Does.StartWith(expected));
+    }
+
+    private static ScenarioResult Plain(Func<Measurement, Measurement>? change = null, double? max = null)
+    {
+        Measurement[] runs = [.. DecisionTests.Set("a", (P50, 3)).Select(change ?? (run => run))];
+        return SetEvaluation.Of(DecisionTests.Judged([P50], runs) with
+        {
+            Shortlist = max is null ? null : Shortlist.Of(
+                [new SetLimit(new Limit(MetricCatalogue.Named(P50), null, max), null, [])],
+                [new RunsThere("calm", runs)], Criteria.Usual.Deciding),
+        });
+    }
+
+    private static ScenarioResult With(ProblemKind kind) =>
+        Plain() with { Problems = [new ResultProblem(kind, 1, 10) { Detail = "something went wrong" }] };
+
+    private static ScenarioResult Upgrade(Measurement run, Func<DivergenceArm, DivergenceArm>? change = null)
+    {
+        DivergenceResult rates = MadeUpRuns.Result(run);
+        return ResultText.Frame(["a"]) with
+        {
+            Scenario = "made-up",
+            Seeds = 1,
+            Runs = 1,
+            PlannedRuns = 1,
+            Divergence = rates with { Arms = [.. rates.Arms.Select(change ?? (arm => arm))] },
+        };
+    }
+
+    private static Measurement Logged(Func<DivergenceLog, DivergenceLog> change) =>
+        Run([]) with { Divergence = change(Run([]).Divergence!) };
+
+    private static ScenarioResult Tuned()
+    {
+        ScenarioResult result = SetEvaluation.Of(
+            DecisionTests.Judged([P50], DecisionTests.Set("today", (P50, 3)), DecisionTests.Set("a", (P50, 2))));
+        ProposedSet set = new("a", [new ChangedParameter("hotstuff-min-timeout", "950ms", "2s", false)])
+        {
+            LowHeadroom = new TimeoutHeadroom(0.04, 0.1),
+        };
+        TuneChoice choice = new(TuneAdvice.Change, "a", result.Decision!) { VersusToday = result.Decision!.Gains };
+        return result with { Kind = StudyKind.Tune, Tune = new TuneResult("today", [set], choice, null) };
+    }
+
+    private static string Terminal(Statement statement)
+    {
+        using StringWriter text = new();
+        StatementWriter.WriteTerminal(text, statement, null);
+        return text.ToString();
+    }
+
+    private static string Short(ScenarioResult result)
+    {
+        using StringWriter text = new();
+        ShortAnswer.Write(text, result, ResultText.Of(result), null, null);
+        return text.ToString();
+    }
+
+    private static JsonElement Page(ScenarioResult result) => Reported.Unpacked(PageBlock.Of(
+        new PageScenario("s", "", [], null, [], new PageCommand("s.yaml", ""), [], null).With(result), "").Data);
+
+    private static string[] CodesIn(string text) => [.. Code().Matches(text).Select(match => match.Groups[1].Value)];
+
+    private static string Flat(string text) =>
+        string.Join(' ', text.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries));
+
+    [GeneratedRegex(@"\[([a-z-]+)\]")]
+    private static partial Regex Code();
+}
