@@ -80,7 +80,8 @@ public sealed record GridScore(
                 [.. conditions.Select(condition => (condition, runOf(condition.Case, seed)))];
             if (asked.Any(one => one.Run is null)) continue;
             known++;
-            if (!asked.All(one => one.Condition.Outcome.IsMet(one.Run!.Find(one.Condition.Outcome.Metric.Name))))
+            if (!asked.All(one =>
+                one.Condition.Outcome.IsMet(WindowValues.Find(one.Run!, one.Condition.Outcome.Metric.Name))))
                 continue;
             bool isIdle = asked.Where(one => one.Condition.Outcome.Metric.Among is not null)
                 .GroupBy(one => one.Condition.Case, StringComparer.Ordinal)

@@ -13,26 +13,26 @@ internal static class HaltCensoring
     private static readonly Dictionary<string, MetricDefinition> OfWindow = WindowMetrics.All
         .Where(metric => metric != WindowMetrics.Halted).ToDictionary(metric => metric.Name, StringComparer.Ordinal);
 
-    /// <summary>Metrics of the whole run that only grow as an upgrade proceeds.</summary>
-    private static readonly HashSet<string> OfRun = new(
-        MetricCatalogue.All.Where(metric => metric is { IsTrouble: true, Criterion.Good: Good.Lower })
-            .Append(ExecutionPauses.Pause).Select(metric => metric.Name), StringComparer.Ordinal);
+    /// <summary>The other metrics with a preferred direction, each with its bound. Counts would have grown, and a
+    /// latency leaves out all that never finished.</summary>
+    private static readonly Dictionary<string, Bound> OfRun = MetricCatalogue.All
+        .Where(metric => metric is { IsOfWindow: false, Criterion.Good: Good.Lower or Good.Higher })
+        .ToDictionary(metric => metric.Name, metric => metric.Criterion.OrWorse, StringComparer.Ordinal);
 
     /// <summary>Whether the run was halted when its divergence window closed.</summary>
     public static bool IsHalted(Measurement run) => run[WindowMetrics.Halted.Name] > 0;
 
-    /// <summary>A run's values, with those that its halt cut short as lower bounds.</summary>
+    /// <summary>A run's values, with those that its halt cut short as bounds.</summary>
     public static IEnumerable<MetricValue> ValuesOf(Measurement run)
     {
         if (!IsHalted(run)) return run.Values;
         bool isHaltedAtEnd = run.Find(DivergenceMetrics.SealingLost.Name)?.Bound is Bound.AtLeast;
-        return run.Values.Select(value =>
-            value.Bound is Bound.None && IsCutShort(value) ? value with { Bound = Bound.AtLeast } : value);
+        return run.Values.Select(value => value.Bound is Bound.None ? value with { Bound = BoundOf(value) } : value);
 
-        bool IsCutShort(MetricValue value) => OfWindow.TryGetValue(value.Name, out MetricDefinition? metric)
-            ? run.RuledOut?.Contains(value.Name, StringComparer.Ordinal) != true
-                && (metric.Unit is not "share" || value.Value < 1)
-            : isHaltedAtEnd && OfRun.Contains(value.Name);
+        Bound BoundOf(MetricValue value) => !OfWindow.TryGetValue(value.Name, out MetricDefinition? metric)
+            ? isHaltedAtEnd ? OfRun.GetValueOrDefault(value.Name, Bound.None) : Bound.None
+            : run.RuledOut?.Contains(value.Name, StringComparer.Ordinal) is true
+                || (metric.Unit is "share" && value.Value >= 1) ? Bound.None : Bound.AtLeast;
     }
 
     /// <summary>A window metric at its worst: every node is affected, or execution pauses for the whole window.

@@ -16,7 +16,7 @@ namespace FlowSim.Analysis.Comparison;
 public sealed record MapCell(
     string X, string Y, int Runs, int Met, int Unmeasured, int LeftOut, Estimate? Probability, Estimate? Median)
 {
-    /// <summary>Runs that count though their chain stopped.</summary>
+    /// <summary>Runs that count though finalization or sealing halted.</summary>
     public int Stopped { get; init; }
 
     /// <summary>Those of them that met the outcome.</summary>
@@ -34,7 +34,7 @@ public sealed record MapCell(
         List<Bounded> values = [];
         foreach (Measurement run in runs)
         {
-            Bounded? value = run.Find(outcome.Metric.Name);
+            Bounded? value = WindowValues.Find(run, outcome.Metric.Name);
             if (value is { } measured) values.Add(outcome.IsDistance ? measured.Magnitude : measured);
             else unmeasured++;
             met += outcome.IsMet(value) ? 1 : 0;
@@ -44,9 +44,12 @@ public sealed record MapCell(
             runs.Count == 0 ? null : Proportion.Of(met, runs.Count),
             Statistics.Median.Of(values, outcome.Metric.Unit))
         {
-            Stopped = runs.Count(run => run.Halted is not null),
-            MetOfStopped = runs.Count(run => run.Halted is not null && outcome.IsMet(run.Find(outcome.Metric.Name))),
+            Stopped = runs.Count(IsStopped),
+            MetOfStopped = runs.Where(IsStopped)
+                .Count(run => outcome.IsMet(WindowValues.Find(run, outcome.Metric.Name))),
         };
+
+        static bool IsStopped(Measurement run) => run.Halted is not null || run.UnsealedSince is not null;
     }
 }
 

@@ -149,16 +149,13 @@ public readonly record struct Pair(Bounded This, Bounded Other, bool IsSameRun)
 /// <summary>The runs of one parameter set, in the order given.</summary>
 public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
 {
-    /// <summary>The shortest pause that an interval allows for where no run had one: that of a height-coordinated
-    /// upgrade with a study's default swap delay and downtime.</summary>
+    /// <summary>The shortest pause that an interval allows for: that of a height-coordinated upgrade with a study's
+    /// default swap delay and downtime.</summary>
     private const double UsualPauseSeconds = 30;
 
     private readonly ILookup<string, (Measurement Run, Bounded Value)> measured = Runs
         .SelectMany(HaltCensoring.ValuesOf, (run, value) => (Run: run, Value: value))
         .ToLookup(one => one.Value.Name, one => (one.Run, one.Value.Number), StringComparer.Ordinal);
-
-    /// <summary>The length of a pause that none of its runs showed: the longest of any set of the study.</summary>
-    internal double UnseenPause { get; private init; } = UsualPauseSeconds;
 
     /// <summary>Sorts the runs of one scenario into sets, in order of first appearance.</summary>
     /// <exception cref="ArgumentException">No runs, several scenarios, or a run given twice.</exception>
@@ -188,8 +185,7 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
         }
 
         var sets = new SetOfRuns[names.Count];
-        double pause = Math.Max(UsualPauseSeconds, runs.Max(run => run[WindowMetrics.Paused.Name]) ?? 0);
-        for (int i = 0; i < sets.Length; i++) sets[i] = new SetOfRuns(names[i], groups[i]) { UnseenPause = pause };
+        for (int i = 0; i < sets.Length; i++) sets[i] = new SetOfRuns(names[i], groups[i]);
         return sets;
     }
 
@@ -197,11 +193,11 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
     public IReadOnlyList<Bounded> Values(string metric) => [.. measured[metric].Select(one => one.Value)];
 
     /// <summary>The largest value that a run can have in a window metric. A time or a count has no useful bound, so
-    /// the largest in these runs stands in for it, and its intervals are approximate.</summary>
+    /// the largest in these runs stands in for it, or the planned pause, and its intervals are approximate.</summary>
     internal double Ceiling(MetricDefinition metric) =>
         Runs.All(run => run.RuledOut?.Contains(metric.Name, StringComparer.Ordinal) == true) ? 0
-        : metric == WindowMetrics.Paused && Values(metric.Name).All(one => one.Value == 0) ? UnseenPause
-        : Values(metric.Name).Select(one => one.Value).Append(1).Max();
+        : Values(metric.Name).Select(one => one.Value).Append(metric != WindowMetrics.Paused ? 1
+            : Math.Max(UsualPauseSeconds, Runs.Max(run => run.PlannedPause))).Max();
 
     /// <summary>A window metric of every run, with the values that a halt cut short at their worst.</summary>
     internal double[] AtWorst(string metric) =>

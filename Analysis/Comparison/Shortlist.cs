@@ -107,7 +107,9 @@ public sealed record Breach(SetLimit Limit, string Condition, Estimate? Figure, 
 {
     /// <summary>Whether the mean is beyond the limit if the values that halts cut short are at their worst.</summary>
     internal bool IsBeyondAtWorst =>
-        Figure?.Span is var (least, most) && (most > Limit.Limit.Max || least < Limit.Limit.Min);
+        Figure?.Span is var (least, most) ? most > Limit.Limit.Max || least < Limit.Limit.Min
+        : (Figure?.Bound is Bound.AtLeast && Limit.Limit.Max is not null)
+            || (Figure?.Bound is Bound.AtMost && Limit.Limit.Min is not null);
 }
 
 /// <summary>Runs that break a limit.</summary>

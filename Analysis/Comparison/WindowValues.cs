@@ -1,5 +1,7 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+using FlowSim.Kernel;
 using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Comparison;
@@ -47,11 +49,25 @@ public static class WindowValues
             Values = [.. run.Values, .. sheet.Measured(WindowMetrics.All)],
             RuledOut = ruledOut,
             Extent = ((window.ObservedUntil - window.From).TotalSeconds, plan.Nodes.Count),
+            PlannedPause = plan.Upgrade?.Operators is { } operators
+                ? MedianSeconds(operators.SwapDelay) + MedianSeconds(operators.DowntimeOf(Role.Execution))
+                : 0,
         };
+
+        static double MedianSeconds(Quantiles time) =>
+            (double)time.Body[Quantiles.Bins / 2] / SimDuration.NanosecondsPerSecond;
 
         int Nodes(Func<WindowedCase, bool> isSo) =>
             cases.Where(isSo).DistinctBy(one => one.Case.Node, StringComparer.Ordinal).Count();
     }
+
+    /// <summary>A run's value as an expectation or a map judges it. Events count as they were at a halt, but a pause
+    /// that the halt cut short is a lower bound.</summary>
+    public static Bounded? Find(Measurement run, string metric) =>
+        metric.Equals(WindowMetrics.Paused.Name, StringComparison.Ordinal) && HaltCensoring.IsHalted(run)
+            && run[metric] is { } pause
+            ? new Bounded(pause, Bound.AtLeast)
+            : run.Find(metric);
 
     /// <summary>Whether every planned change of the rules took effect. Only then does a zero hold by construction.
     /// </summary>

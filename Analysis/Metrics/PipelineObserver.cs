@@ -150,16 +150,24 @@ public sealed class SealingWatch
     private const double LongestSeconds = 180;
     private Height newest;
     private SimTime sealedAt;
+    private SimTime finalizedAt;
 
-    /// <summary>The longest stall of sealing that ended.</summary>
+    /// <summary>How much of the current stall is due to outages of finalization.</summary>
+    private SimDuration unfinalized;
+
+    /// <summary>The longest stall of sealing that ended, of those that outages of finalization do not explain.
+    /// </summary>
     internal SimDuration LongestStall { get; private set; }
 
     /// <summary>A block became final, by which the chain is sealed up to a height.</summary>
     public void Finalized(Height lastSeal, SimTime at)
     {
+        if (at - finalizedAt >= EndedOutages.Shortest) unfinalized += at - finalizedAt;
+        finalizedAt = at;
         if (lastSeal <= newest) return;
-        LongestStall = SimDuration.Max(LongestStall, at - sealedAt);
-        (newest, sealedAt) = (lastSeal, at);
+        if (at - sealedAt - unfinalized >= EndedOutages.Shortest)
+            LongestStall = SimDuration.Max(LongestStall, at - sealedAt);
+        (newest, sealedAt, unfinalized) = (lastSeal, at, SimDuration.Zero);
     }
 
     /// <summary>Since when nothing was sealed, if sealing stood still; otherwise null.</summary>

@@ -89,7 +89,8 @@ internal static class ArmTable
     public static string Difference(Contrast? contrast) =>
         contrast?.Difference is not { } difference ? ""
         : Gap(contrast) + (difference is { Low: { } low, High: { } high }
-            ? $" ({Signed(contrast.Metric, low)} to {Signed(contrast.Metric, high)})"
+            ? (difference.Statistic is Statistic.Median ? $"; median {Signed(contrast.Metric, difference.Value)}" : "")
+                + $" ({Signed(contrast.Metric, low)} to {Signed(contrast.Metric, high)})"
             : "") + Word(contrast);
 
     /// <summary>The difference of the two values as they are printed, for instance <c>-32 pp</c>.</summary>

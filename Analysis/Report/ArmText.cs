@@ -49,7 +49,8 @@ internal sealed class ArmText(ScenarioResult result)
                 .. sweep is null && IsRankedAsUsual(decision) ? DecisionText.Second(result, decision) : [],
                 .. verdict is null ? [AsksForRates ? open : Advice()]
                     : sweep?.Details() ?? DecisionText.Contention(result, decision),
-                .. sweep is null && verdict is not null ? Unconfirmed() : [],
+                .. sweep is null && verdict is not null && decision is not { Winners.Count: 1, Gains.Count: 0 }
+                    ? Unconfirmed() : [],
                 .. sweep is null ? InFlowGo() : [], .. LimitText.Exclusions(result, decision.Ranking, isShort),
                 .. ExpectationText.Tally(result),
             ],
@@ -81,7 +82,8 @@ internal sealed class ArmText(ScenarioResult result)
     /// <summary>An arm's value with its censoring, for a sentence.</summary>
     public static string Value(ScenarioResult result, string metric, string set, string? condition = null) =>
         result.Find(metric, set, condition)?.Estimate is { } mean
-            ? Digits.InWords(Value(metric, mean.Value), mean.Censoring)
+            ? mean is { Value: 0, Statistic: Statistic.Share, Censoring: Bound.AtLeast } ? "an unknown share"
+                : Digits.InWords(Value(metric, mean.Value), mean.Censoring)
             : "no result";
 
     private static bool Same(string name, string other) => string.Equals(name, other, StringComparison.Ordinal);
@@ -217,8 +219,8 @@ internal sealed class ArmText(ScenarioResult result)
         if (result.PrimaryMetrics.Concat(result.Limits.Select(limit => limit.Metric)).Any(IsPause)
             && result.Estimates.Any(one => IsPause(one.Metric) && one.Estimate?.Value == 0))
         {
-            yield return "Where no run paused, the interval allows for a pause as long as the longest of any set, and "
-                + "of at least 30 s.";
+            yield return "Even where no run paused, the interval allows for a pause of the operators' swap delay plus "
+                + "downtime, and of at least 30 s.";
         }
 
 

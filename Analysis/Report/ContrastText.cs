@@ -49,13 +49,16 @@ internal static class ContrastText
                 + (amounts.Absolute.Length > 0 ? " in absolute value" : "")
             : "not measured";
 
-    /// <summary>The difference of those values, for instance <c>+1.24 s; paired 90% CI 1.10 to 1.31</c>.</summary>
+    /// <summary>The difference of those values, for instance <c>+1.24 s; paired +1.20 s, 90% CI 1.10 to 1.31</c>.
+    /// </summary>
     public static string Gap(Contrast contrast)
     {
         Digits amounts = new(contrast);
         return (contrast.Difference!.Censoring is Bound.InPart ? "censored"
                 : amounts.Gap(contrast.Compared.Set, contrast.Compared.Reference))
-            + (amounts.Interval(contrast.Difference) is { } interval ? $"; paired {interval}" : "");
+            + (amounts.Interval(contrast.Difference) is not { } interval ? ""
+                : contrast.Difference.Statistic is not Statistic.Median ? $"; paired {interval}"
+                : $"; paired {amounts.Cell(contrast.Difference, isSigned: true)}, {interval}");
     }
 
     /// <summary>A verdict without the count of pairs.</summary>

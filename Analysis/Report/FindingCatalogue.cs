@@ -59,7 +59,8 @@ public static class FindingCatalogue
         { Concern = Concern.Divergence },
         new(RunFindings.Outage, Critical, HaltFindings.Outages, HaltFindings.SayOutages,
             "`finalization` or `sealing` (the `cause`) stalled for a minute or more, and then resumed. `value` is the "
-            + "longest stall in simulated seconds.") { Concern = Concern.Halt },
+            + "longest stall in simulated seconds. With `finalization-to-the-end`, the run ended first, but does not "
+            + "count as halted.") { Concern = Concern.Halt },
         new("missed-expectation", Warning, ProblemFindings.MissedExpectations, text => text.Each(),
             "A `metric` was outside the scenario's `expect` bounds; `value` is its worst value. Runs under a "
             + "condition are not checked."),

@@ -11,7 +11,7 @@ internal static class HaltFindings
 {
     public const string FormatChange = "after a change of the message format";
 
-    private const string Finalization = "finalization", Sealing = "sealing";
+    private const string Finalization = "finalization", Sealing = "sealing", Open = "finalization-to-the-end";
 
     /// <remarks>A divergence result knows more about the halts of its arms than the problems that repeat them.
     /// </remarks>
@@ -56,6 +56,7 @@ internal static class HaltFindings
         [
             (Finalization, [.. outages.Select(run => run.Finalization).OfType<double>()]),
             (Sealing, [.. outages.Select(run => run.Sealing).OfType<double>()]),
+            (Open, [.. outages.Select(run => run.Open).OfType<double>()]),
         ]
         where layer.Seconds.Length > 0
         select new Occurrence(sample.Scope, new FindingEvidence(layer.Seconds.Length, sample.Runs.Count)
@@ -68,13 +69,14 @@ internal static class HaltFindings
         from layer in text.All.GroupBy(one => one.Evidence.Cause, StringComparer.Ordinal)
         let isSeveral = layer.Count() > 1
         select Stalled(text.Result, layer) + " " + text.Of(layer.Select(one =>
-            isSeveral ? one with { Detail = Length(one.Evidence.Value!.Value) } : one)).Places()))
-        + ", and then resumed.";
+            isSeveral ? one with { Detail = Length(one.Evidence.Value!.Value) } : one)).Places()
+            + (layer.Key is Open ? ", until the run ended" : ", and then resumed"))) + ".";
 
     /// <summary>For instance <c>finalization stalled for up to 10 min</c>.</summary>
     public static string Stalled(ScenarioResult result, IEnumerable<Occurrence> ofOneLayer) =>
-        $"{ofOneLayer.First().Evidence.Cause} stalled for "
-        + (ofOneLayer.Sum(one => one.Evidence.Runs) > 1 ? "up to " : "")
+        (ofOneLayer.First().Evidence.Cause is Open ? $"{Finalization} stalled for at least "
+            : $"{ofOneLayer.First().Evidence.Cause} stalled for "
+                + (ofOneLayer.Sum(one => one.Evidence.Runs) > 1 ? "up to " : ""))
         + Length(ofOneLayer.Max(one => one.Evidence.Value!.Value))
         + (result.TimeCompression is null ? "" : " of compressed time");
 

@@ -85,7 +85,9 @@ internal static class InconclusiveText
         if (decision.Open.FirstOrDefault(one => one.Verdict is Claim.Incomplete) is { } censored)
         {
             return $"{censored.Set} and {censored.Reference} cannot be compared in {Called(censored)}"
-                + $"{Digits.Under(censored.Condition, result)}, because runs halted or ended first";
+                + $"{Digits.Under(censored.Condition, result)}, because runs "
+                + (result.Problems.Any(one => one.IsHalt) || result.Divergence is not null ? "halted or ended first"
+                    : "ended first; lengthen them");
         }
 
         if (result.Seeds < decision.FewestSeeds)

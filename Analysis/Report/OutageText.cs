@@ -28,5 +28,5 @@ internal static class OutageText
         result.SeedsWithOutage is null ? answer : $"{answer.TrimEnd('.')}; {Clause(result)}.";
 
     private static string Clause(ScenarioResult result) => Invariant($"{result.SeedsWithOutage} of ")
-        + DivergenceText.Count(result.Seeds, "run") + (result.Sets.Count > 1 ? " per set" : "") + " had an outage";
+        + DivergenceText.Count(result.Seeds, "run") + (result.Sets.Count > 1 ? " per set" : "") + " had node outages";
 }

@@ -20,23 +20,28 @@ public static class RunFindings
 
     internal static int UnapprovedSealsOf(Measurement run) => (int)(run[PipelineMetrics.EmergencySeals.Name] ?? 0);
 
-    /// <summary>The lengths in seconds of a run's longest outages that ended. Sealing stalls whenever finalization
-    /// does, so its outage counts only if it is longer by the length of an outage.</summary>
-    internal static (double? Finalization, double? Sealing) OutagesOf(Measurement run)
+    /// <summary>The lengths in seconds of a run's longest outages that ended, and of a stall of finalization that
+    /// lasted to the end without counting as a halt, as it does in the grace period after a fault.</summary>
+    internal static (double? Finalization, double? Sealing, double? Open) OutagesOf(Measurement run)
     {
-        double shortest = EndedOutages.Shortest.TotalSeconds;
         (double finalization, double sealing) = run.Outages is { } stalls
             ? (stalls.Finalization.TotalSeconds, stalls.Sealing.TotalSeconds)
             : OfOlderRecord(run);
-        return finalization < shortest ? (null, sealing < shortest ? null : sealing)
-            : (finalization, sealing < finalization + shortest ? null : sealing);
+        double open = run.Halted is null && run.Find(FinalizedChain.LongestGap.Name) is { Bound: Bound.AtLeast } gap
+            && gap.Value > finalization + 1 ? gap.Value : 0;
+        return (AsOutage(finalization), AsOutage(sealing), AsOutage(open));
     }
 
-    /// <summary>Records before 0.4.0 have their stalls only with an upgrade, and otherwise one metric.</summary>
+    private static double? AsOutage(double seconds) => seconds < EndedOutages.Shortest.TotalSeconds ? null : seconds;
+
+    /// <summary>Records before 0.4.0 have their stalls only with an upgrade, and otherwise one metric. Sealing stalls
+    /// whenever finalization does, so its stall counts only if it is longer by the length of an outage.</summary>
     private static (double, double) OfOlderRecord(Measurement run)
     {
-        return run.Upgrade is not null ? (Longest("finality"), Longest("sealing"))
-            : (run.Find(FinalizedChain.LongestGap.Name) is { Bound: Bound.None } gap ? gap.Value : 0, 0);
+        if (run.Upgrade is null)
+            return (run.Find(FinalizedChain.LongestGap.Name) is { Bound: Bound.None } gap ? gap.Value : 0, 0);
+        (double finalization, double sealing) = (Longest("finality"), Longest("sealing"));
+        return (finalization, AsOutage(sealing - (AsOutage(finalization) ?? 0)) is null ? 0 : sealing);
 
         double Longest(string layer) => run.Upgrade.Layers
             .Where(one => one.Name.Equals(layer, StringComparison.Ordinal)).SelectMany(one => one.Standstills)

@@ -84,7 +84,11 @@ internal static class StudyFindings
     {
         string runs = Invariant($"{limit.Runs} of {Count(limit.OfRuns, "run")}");
         if (limit.State is not LimitState.Met)
-            return LimitText.Sentence(result, limit) + (limit.Runs > 0 ? $" It is broken in {runs}." : "");
+        {
+            string broken = limit.Estimate?.CensoredRuns > 0 ? "broken or censored" : "broken";
+            return LimitText.Sentence(result, limit) + (limit.Runs > 0 ? $" It is {broken} in {runs}." : "");
+        }
+
         string worst = limit.WorstCensoring is Bound.InPart ? "censored by a halt"
             : "worst: " + new Digits(limit.Metric, [limit.Worst]).Text(
                 new IntervalEstimate(limit.Worst!.Value, Statistic.Median, 1) { Censoring = limit.WorstCensoring });

@@ -79,9 +79,8 @@ public sealed record ScopedRuns(FindingScope Scope, IReadOnlyList<Measurement> R
     /// <summary>Groups runs by set. They lose their series of views, as a result outlives its records.</summary>
     /// <param name="runs">The runs.</param>
     /// <param name="condition">Their condition; null for the base case.</param>
-    /// <param name="bySet">False to keep all sets in one scope.</param>
-    public static IEnumerable<ScopedRuns> Of(IEnumerable<Measurement> runs, string? condition, bool bySet = true) =>
-        runs.GroupBy(run => bySet ? run.Key.Set : null, StringComparer.Ordinal).Select(set => new ScopedRuns(
+    public static IEnumerable<ScopedRuns> Of(IEnumerable<Measurement> runs, string? condition) =>
+        runs.GroupBy(run => run.Key.Set, StringComparer.Ordinal).Select(set => new ScopedRuns(
             new FindingScope(set.Key, condition),
             [.. set.Select(run => run with { Finality = NoFinality, Views = NoViews })]));
 }

@@ -54,7 +54,7 @@ public static class ShortAnswer
     /// <summary>What the numbers in an answer refer to, and the sets that it leaves out.</summary>
     private static IEnumerable<string> Notes(ScenarioResult result) =>
         result.Limitations is { } table ? LimitationsText.Legend(table)
-        : LimitText.OthersOf(new ArmLabels(result).Labelled());
+        : LimitText.OthersOf(new ArmLabels(result).Marked() ?? new ArmLabels(result).Labelled());
 
     private static string? Drawbacks(ScenarioResult result, Statement statement, int width) =>
         statement.Drawbacks.Count == 0 ? null : DrawbackSummary.Of(new ArmLabels(result).Labelled(), width);

@@ -197,7 +197,8 @@ public sealed class CheckCommand(
         bool isSameFile = !notes.Any();
         TextWriter told = options.Accept is null || check.Found.Count > 0 ? error : output;
         told.Write($"\n{run.File}: {answer}");
-        foreach (string line in CheckText.Changes(check)) told.Write($"  {line}\n");
+        foreach (string line in CheckText.Warnings(check).Concat(CheckText.Changes(check)))
+            told.Write($"  {line}\n");
         foreach (string edit in check.Edits.Take(MostEdits)) told.Write($"  {edit}\n");
         foreach (string note in notes) told.Write($"{note}\n");
         if (CheckText.Moved(check) is { } moved)

@@ -15,6 +15,15 @@ public static class CheckText
     /// <summary>The answer in one sentence.</summary>
     public static string Answer(Check check) => OfBaseline(check) + NewSeedText.Clause(check);
 
+    /// <summary>The gravest warnings about the current runs, and how many more the files have.</summary>
+    internal static IEnumerable<string> Warnings(Check check)
+    {
+        const int Most = 3;
+        string[] all = [.. check.Findings.Where(one => one.Finding.Severity is not FindingSeverity.Note)
+            .OrderBy(one => one.Finding.Severity).Select(one => $"Warning in {one.Scenario}: {Line(one.Finding)}")];
+        return all.Length <= Most ? all : [.. all.Take(Most), Invariant($"check.md has {all.Length - Most} more.")];
+    }
+
     /// <summary>A finding with its code.</summary>
     internal static string Line(ResultFinding finding) => $"{finding.Message} [{finding.Code}]";
 

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;
@@ -27,7 +28,7 @@ public static partial class Expected
     public static bool IsMet(Scenario scenario, Expectation expectation, Measurement run)
     {
         if (!string.Equals(expectation.Set ?? run.Key.Set, run.Key.Set, StringComparison.Ordinal)) return true;
-        Bounded? value = run.Find(expectation.Metric);
+        Bounded? value = WindowValues.Find(run, expectation.Metric);
         bool isAsThen = scenario.Format.TakesUnfinished
             || (scenario.MayHalt && run.Halted is not null && IsNumberOfCases(expectation));
         return Holds(expectation, isAsThen ? value?.Value : value);
@@ -48,8 +49,8 @@ public static partial class Expected
 
     /// <summary>For instance <c>is 177.0; expected -2.5 to 2.5</c>.</summary>
     internal static string Miss(Expectation expectation, Measurement run) =>
-        $"is {(run.Find(expectation.Metric) is { } measured ? TextOf(expectation, measured) : "not measured")}; "
-        + $"expected {Range(expectation)}";
+        $"is {(WindowValues.Find(run, expectation.Metric) is { } value ? TextOf(expectation, value) : "not measured")}"
+        + $"; expected {Range(expectation)}";
 
     private static string TextOf(Expectation expectation, Bounded value)
     {

@@ -176,11 +176,9 @@ public sealed record OnRecord(
     /// <summary>What the runs came to.</summary>
     public Measurement[] Measured => [.. Runs.Select(run => run.Record.Measurement)];
 
-    /// <summary>The same with the runs of its variants, by set. The cells of a map or a grid are too many to name.
-    /// </summary>
+    /// <summary>The same with the runs of its variants, by set.</summary>
     internal IEnumerable<ScopedRuns> Samples => Others.Prepend(this).SelectMany((there, i) => ScopedRuns.Of(
-        there.Measured, i == 0 ? null : there.Scenario.World,
-        bySet: Scenario is { Map: null, Grid: null } or { Arms.Count: > 0, OrderingArms: [] }));
+        there.Measured, i == 0 ? null : there.Scenario.World));
 
     /// <summary>The same for comparisons. A run that ended before a fault has no figures there if another set met that
     /// fault under the same seed: the two lived in different worlds.</summary>

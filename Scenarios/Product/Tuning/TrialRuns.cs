@@ -111,7 +111,8 @@ public sealed partial class TrialRuns
         {
             Measurement? measured = made(run.Set.Name, run.Scenario);
             Measurement? home = made(run.Scenario.Sets[0].Name, run.Scenario);
-            bool isBroken = measured is null or { Halted: not null } or { ForkedSince: not null };
+            bool isBroken = measured is null or { Halted: not null } or { UnsealedSince: not null }
+                or { ForkedSince: not null };
             isOut |= isBroken || run.Scenario.Limits.Any(limit => IsBroken(limit, run, measured!, made));
             all.AddRange(aims.Select(aim => isBroken ? Broken : InMargins(aim, measured!, home)));
         }

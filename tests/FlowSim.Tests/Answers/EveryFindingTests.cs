@@ -125,7 +125,7 @@ public sealed partial class EveryFindingTests
     }
 
     [TestCase(59, 59, null)]
-    [TestCase(60, 70, "Finalization stalled for up to 60 s in 10")]
+    [TestCase(60, 0, "Finalization stalled for up to 60 s in 10")]
     [TestCase(0, 3840, "Sealing stalled for up to 64 min in 10")]
     public void An_outage_counts_from_one_minute(int finalization, int sealing, string? expected)
     {
@@ -135,6 +135,28 @@ public sealed partial class EveryFindingTests
         });
         Assert.That(ResultText.FindingsOf(result).SingleOrDefault()?.Message,
             expected is null ? Is.Null : Does.StartWith(expected));
+    }
+
+    [Test]
+    public void A_stall_that_lasts_to_the_end_without_a_halt_is_an_outage()
+    {
+        ScenarioResult result =
+            Plain(run => run with { Values = [.. run.Values, new("longest-finality-gap", 200, Bound.AtLeast)] });
+        Assert.That(ResultText.FindingsOf(result).Single().Message,
+            Is.EqualTo("Finalization stalled for at least 3.3 min in 10 of 10 runs, until the run ended."));
+    }
+
+    [Test]
+    public void An_outage_of_finalization_explains_only_its_own_stall_of_sealing()
+    {
+        SealingWatch watch = new();
+        watch.Finalized(new Height(1), At(30));
+        watch.Finalized(new Height(1), At(230));
+        watch.Finalized(new Height(2), At(240));
+        Assert.That(watch.LongestStall, Is.EqualTo(SimDuration.Zero));
+        watch.Finalized(new Height(2), At(280));
+        watch.Finalized(new Height(3), At(310));
+        Assert.That(watch.LongestStall, Is.EqualTo(SimDuration.FromSeconds(70)));
     }
 
     private static ScenarioResult Plain(Func<Measurement, Measurement>? change = null, double? max = null)

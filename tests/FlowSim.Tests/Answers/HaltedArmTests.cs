@@ -89,6 +89,25 @@ public sealed class HaltedArmTests
             Is.GreaterThan(10 * (1 - Math.Pow(0.025, 0.2))));
     }
 
+    [Test]
+    public void A_short_pause_does_not_rule_out_the_planned_one()
+    {
+        Assert.That(High(10.2), Is.GreaterThanOrEqualTo(High(0)).And.GreaterThan(180 * (1 - Math.Sqrt(0.025))));
+
+        static double High(double pause) => SetEvaluation.Of(JudgedStudy.Of(
+            [.. ((double[])[0, pause]).Select((one, seed) => new Course(0, one, 1).Measured("a", seed) with
+            {
+                PlannedPause = 180,
+            })], Criteria.Usual with { Decides = [Paused] })).Find(Paused, "a")!.Estimate!.High!.Value;
+    }
+
+    [Test]
+    public void A_map_marks_a_cell_in_which_sealing_halted()
+    {
+        Measurement run = new Course(0, 0, 1).Measured("a", 1) with { UnsealedSince = SimTime.Zero };
+        Assert.That(MapCell.Of("x", "y", new Limit(WindowMetrics.Paused, null, 5), [run]).Stopped, Is.EqualTo(1));
+    }
+
     private static Course[] Courses(Random random, int seeds)
     {
         double diverges = random.NextDouble(), pauses = random.NextDouble();

@@ -33,6 +33,20 @@ public sealed partial class QualifiedAnswerTests
     }
 
     [Test]
+    public void A_halt_helps_no_latency_and_meets_no_expectation_of_a_pause()
+    {
+        using Tiny tiny = Case("release-that-crashes");
+        _ = tiny.Run();
+        JsonElement result = tiny.Result();
+        Assert.That(result.GetProperty("decision").All("ranking")[0].Text("set"), Is.EqualTo("plain"));
+        Assert.That(Qualifiers(result, "seal-after-execution-p50"), Is.EqualTo((string[][])[[], ["lower-bound"]]));
+        Assert.That(result.All("limits").Select(one => (one.Text("set"), one.Text("state"))),
+            Is.EqualTo([("crashing", "unconfirmed")]));
+        Assert.That(tiny.Problems().Where(one => one.Kind is "expectation-missed"),
+            Is.EqualTo([("expectation-missed", "crashing", 5, 5)]));
+    }
+
+    [Test]
     public void Five_runs_without_a_pause_confirm_no_limit()
     {
         using Tiny tiny = Case("no-pause-seen");
@@ -122,7 +136,7 @@ public sealed partial class QualifiedAnswerTests
         _ = tiny.Call("check", "--workers", "1", "--accept", "first");
         File.WriteAllText(tiny.Scenario,
             File.ReadAllText(tiny.Scenario).Replace("745ms", "1045ms", StringComparison.Ordinal));
-        Assert.That(Flat(tiny.Call("check", "--workers", "1").Output),
+        Assert.That(Flat(tiny.Call("check", "--workers", "1").Error),
             Does.Match(@"likely worse: p99 finality latency \(5\.\d+ to 6\.\d+ s\)").And.Not.Contain("; better: "));
     }
 

@@ -89,9 +89,9 @@ public sealed class ReportedCaseTests
         ulong[] lucky = [.. hasOutage[false].Take(8)];
         Assert.That(Result(WithSeeds($"[{string.Join(", ", lucky)}]")).Answer,
             Does.StartWith("In typical runs, short lowers p99 finality latency")
-                .And.EndWith("; 0 of 8 runs per set had an outage."));
+                .And.EndWith("; 0 of 8 runs per set had node outages."));
         Assert.That(Result(WithSeeds($"[{string.Join(", ", lucky.Append(hasOutage[true].First()))}]")).Answer,
-            Does.StartWith("Inconclusive").And.EndWith("; 1 of 9 runs per set had an outage."));
+            Does.StartWith("Inconclusive").And.EndWith("; 1 of 9 runs per set had node outages."));
 
         static string WithSeeds(string seeds) => RareHarm.Replace("SEEDS", seeds, StringComparison.Ordinal);
     }
