@@ -149,7 +149,7 @@ public readonly record struct Pair(Bounded This, Bounded Other, bool IsSameRun)
 /// <summary>The runs of one parameter set, in the order given.</summary>
 public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
 {
-    /// <summary>The shortest pause that an interval allows for: that of a height-coordinated upgrade with a study's
+    /// <summary>The planned pause of runs whose plan is unknown: that of a height-coordinated upgrade with a study's
     /// default swap delay and downtime.</summary>
     private const double UsualPauseSeconds = 30;
 
@@ -197,7 +197,7 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
     internal double Ceiling(MetricDefinition metric) =>
         Runs.All(run => run.RuledOut?.Contains(metric.Name, StringComparer.Ordinal) == true) ? 0
         : Values(metric.Name).Select(one => one.Value).Append(metric != WindowMetrics.Paused ? 1
-            : Math.Max(UsualPauseSeconds, Runs.Max(run => run.PlannedPause))).Max();
+            : Runs.Max(run => run.PlannedPause) ?? UsualPauseSeconds).Max();
 
     /// <summary>A window metric of every run, with the values that a halt cut short at their worst.</summary>
     internal double[] AtWorst(string metric) =>

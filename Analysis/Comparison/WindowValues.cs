@@ -1,7 +1,7 @@
+using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;
-using FlowSim.Kernel;
 using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Comparison;
@@ -50,8 +50,9 @@ public static class WindowValues
             RuledOut = ruledOut,
             Extent = ((window.ObservedUntil - window.From).TotalSeconds, plan.Nodes.Count),
             PlannedPause = plan.Upgrade?.Operators is { } operators
-                ? MedianSeconds(operators.SwapDelay) + MedianSeconds(operators.DowntimeOf(Role.Execution))
-                : 0,
+                ? Math.Max(Layer.Tolerance.TotalSeconds,
+                    MedianSeconds(operators.SwapDelay) + MedianSeconds(operators.DowntimeOf(Role.Execution)))
+                : null,
         };
 
         static double MedianSeconds(Quantiles time) =>

@@ -70,9 +70,9 @@ public sealed record Measurement(
     /// if they are unknown.</summary>
     internal (double Seconds, int Nodes)? Extent { get; init; }
 
-    /// <summary>The seconds for which its plan pauses execution if nodes wait for their operators; 0 if unknown.
+    /// <summary>The seconds for which its plan pauses execution if nodes wait for their operators; null if unknown.
     /// </summary>
-    internal double PlannedPause { get; init; }
+    internal double? PlannedPause { get; init; }
 
     /// <summary>The shares of transactions for which a run keeps the latency.</summary>
     internal static IReadOnlyList<double> LatencyShares { get; } =

@@ -220,7 +220,7 @@ internal sealed class ArmText(ScenarioResult result)
             && result.Estimates.Any(one => IsPause(one.Metric) && one.Estimate?.Value == 0))
         {
             yield return "Even where no run paused, the interval allows for a pause of the operators' swap delay plus "
-                + "downtime, and of at least 30 s.";
+                + "downtime, and of at least 10 s.";
         }
 
 

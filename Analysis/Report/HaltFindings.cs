@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
 using static FlowSim.Analysis.Report.DivergenceText;
@@ -67,7 +66,7 @@ internal static class HaltFindings
 
     public static string SayOutages(FindingText text) => Digits.Capitalized(string.Join("; ",
         from layer in text.All.GroupBy(one => one.Evidence.Cause, StringComparer.Ordinal)
-        let isSeveral = layer.Count() > 1
+        let isSeveral = layer.DistinctBy(one => Length(one.Evidence.Value!.Value), StringComparer.Ordinal).Count() > 1
         select Stalled(text.Result, layer) + " " + text.Of(layer.Select(one =>
             isSeveral ? one with { Detail = Length(one.Evidence.Value!.Value) } : one)).Places()
             + (layer.Key is Open ? ", until the run ended" : ", and then resumed"))) + ".";

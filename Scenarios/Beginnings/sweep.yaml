@@ -9,7 +9,7 @@ scenarios:
     parameters:                                        # derived from the swept value
       cruise-ctl-max-view-duration: target-view-time + 110ms
       hotstuff-min-timeout: cruise-ctl-max-view-duration + 135ms
-    seeds: 1..8
+    seeds: 1..20
     duration: { epochs: 1 }
     sweep:                                             # one or two parameters; each combination is a set
       target-view-time: [400ms, 600ms, 800ms]
@@ -19,5 +19,5 @@ scenarios:
       - name: fifth-slow
         faults: [ { slow-node: { factor: 5 }, of: { role: consensus, share: 20% }, during: 0s.. } ]
     limits:                                            # a set is eligible if its median's 90% CI is within them
-      - { metric: epoch-end-error, within: 1s }
+      - { metric: epoch-end-error, within: 2.5s }
     decides: [wait-to-finality-p50]                    # ranks the eligible sets

@@ -1,18 +1,8 @@
-using System.CommandLine;
 using System.ComponentModel;
 using System.Diagnostics.CodeAnalysis;
 using System.Reflection;
-using System.Text;
-using FlowSim.Analysis.Divergence;
-using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report;
-using FlowSim.Oracles;
 using FlowSim.Scenarios.Checking;
-using FlowSim.Scenarios.Format;
-using FlowSim.Scenarios.Planning;
-using FlowSim.Scenarios.Reading;
-using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Reference;
 

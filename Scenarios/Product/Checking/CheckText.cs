@@ -131,7 +131,8 @@ public static class CheckText
     private static string LikelyLosses(Check check)
     {
         MovedFigure[] losses = [.. check.Moved.Where(one => one.IsLikelyLoss)
-            .OrderByDescending(one => (one.IsPrimary, one.Metric.IsHeadline, one.InMargins))
+            .OrderByDescending(one =>
+                (one.IsPrimary, one.Metric.IsHeadline, one.Metric.Unit is "s", one.InMargins))
             .DistinctBy(one => one.Metric)];
         return losses.Length == 0 ? "" : "; likely worse: "
             + string.Join(", ", losses.Take(MostLeading).Select(one =>

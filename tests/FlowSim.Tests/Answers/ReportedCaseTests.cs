@@ -48,7 +48,7 @@ public sealed class ReportedCaseTests
             """));
         Assert.That(said.Answer, Does.Match(@"^candidate is better than shipped in typical runs: it lowers median "
             + @"finality latency by 0\.\d+ s .* in 10 of 10 paired runs\.$"));
-        Assert.That(said.Details, Has.One.StartWith("In contention: candidate and KI=0.1. longer looks worse"));
+        Assert.That(said.Details, Has.One.StartWith("Not yet ruled out: KI=0.1 and longer."));
     }
 
     [Test]

@@ -124,7 +124,7 @@ public sealed class SplitRateTests
         Assert.That(Text("divergence-cases.csv").Split('\n').Where(row => row.Contains(",stuck,0,0,",
             StringComparison.Ordinal)), Has.Exactly(stuck).Items.And.All.Contain(",execution,join,old,"));
         Assert.That(Text("divergence-groups.csv"),
-            Does.Match(FormattableString.Invariant($",execution,join,0,0,.*,{stuck},,0,old,new\n")));
+            Does.Match(FormattableString.Invariant($",execution,join,0,0,.*,{stuck},,0,old,new,\n")));
 
         string Text(string name) => File.ReadAllText(Path.Combine(tiny.Derived, name));
     }

@@ -15,7 +15,7 @@ public sealed class RepeatedCommandTests(string commit)
     /// <remarks>Apart from <c>defaults</c> and <c>study</c>, the scenarios of 0.2.0 have no disk latency.</remarks>
     private readonly string[] corrected = commit is "a25a2a3a"
         // The values that a halt cut short are lower bounds.
-        ? ["compressed/compressed/arms.csv", "compressed/compressed/result.json"]
+        ? ["compressed.csv", "compressed/compressed/arms.csv", "compressed/compressed/result.json"]
         : commit is not "59b6fc07" ? [] :
     [
         // A view change costs a disk write.

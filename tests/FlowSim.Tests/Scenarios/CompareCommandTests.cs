@@ -98,7 +98,8 @@ public sealed class CompareCommandTests
         string output = tiny.Call("compare", "--baseline", "slow", "--metrics", "view-time-p50").Output;
         string[] rows = [.. output.Split('\n').Where(line => line.StartsWith("| ", System.StringComparison.Ordinal))];
         Assert.That(rows, Has.Length.EqualTo(4));
-        Assert.That(rows[0], Does.Match(@"^\| metric +\| median, n=2 +\| − slow +\| verdict +\|$"));
+        Assert.That(rows[0], Does.Match(@"^\| metric +\| median, n=2 +\| difference \| paired \| verdict +\|$"));
+        Assert.That(rows[2], Does.StartWith("|   slow "));
         Assert.That(rows[1], Does.StartWith("| view-time-p50 "));
         Assert.That(rows[2], Does.StartWith("|   slow "));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "compare.md")),

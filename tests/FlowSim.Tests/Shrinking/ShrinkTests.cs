@@ -37,7 +37,7 @@ public sealed class ShrinkTests
 
     [TestCase("crash: { role: consensus, count: 3 }, during: 20s..", 1000, """
         # To reproduce: flowsim run small.yaml
-        # HALT  finalization stopped in 1 of 1 run, at 1 s.
+        # Warning: Finalization stopped in 1 of 1 run, at 1 s. [halt]
         format: 2
         scenarios:
           - name: busy
