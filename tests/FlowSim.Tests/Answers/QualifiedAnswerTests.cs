@@ -137,7 +137,8 @@ public sealed partial class QualifiedAnswerTests
         File.WriteAllText(tiny.Scenario,
             File.ReadAllText(tiny.Scenario).Replace("745ms", "1045ms", StringComparison.Ordinal));
         Assert.That(Flat(tiny.Call("check", "--workers", "1").Error),
-            Does.Match(@"likely worse: [^;]*p99 finality latency \(5\.\d+ to 6\.\d+ s\)").And.Not.Contain("; better: "));
+            Does.Match(@"likely worse: [^;]*p99 finality latency \(5\.\d+ to 6\.\d+ s\)")
+                .And.Not.Contain("; better: "));
     }
 
     [Test]

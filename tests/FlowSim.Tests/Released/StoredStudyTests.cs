@@ -286,7 +286,8 @@ public sealed class StoredStudyTests
         Assert.That(Directory.GetFiles(now).Select(Path.GetFileName), Is.SupersetOf(files));
         // An arm of this study halts, and 0.3.0 took the values that the halt cut short as exact.
         string[] corrected = scenario is not "compressed/compressed" ? []
-            : ["high", "low", "difference-high", "verdict", "lower", "censoring", "censored", "censoredRuns"];
+            : ["high", "low", "difference-high", "difference-low", "verdict", "lower", "censoring", "censored",
+                "censoredRuns"];
         foreach (string table in files.Where(name => name.EndsWith(".csv", StringComparison.Ordinal)))
             AssertSame(released, now, table, table is "arms.csv" ? corrected : []);
         Assert.That(Kept.JsonChanges(Scenario(released), Scenario(now), "answer").Where(change =>
