@@ -60,13 +60,16 @@ internal static class LimitationsText
             : "shows no limitation in the runs so far";
         string start = Invariant($"{current.Name} {has}: {count} of {current.Orderings.Count} orderings diverge");
         string[] repair = result.Repair is { } smallest && Removed(smallest) is [_, ..] removed
-            ? [$"the smallest repair, {smallest.Name}, removes "
+            ? [$"the smallest repair, {Qualified(smallest)}, removes "
                 + (removed.Length == left.Length ? "them" : $"limitation {Listed(removed)}")]
             : [];
         string[] all = [.. Complete(result).Where(one => !ReferenceEquals(one, result.Repair)).Take(1)
-            .Select(one => $"{one.Name} removes all")];
+            .Select(one => $"{Qualified(one)} removes all")];
         return Statement.Fitting([.. ((string[][])[[start, .. repair, .. all], [start, .. repair], [start]])
             .Select(parts => $"{string.Join("; ", parts)}.")]);
+
+        static string Qualified(MechanismResult one) =>
+            one.Name + (one.InFlowGo is FlowGoSupport.No ? ArmLabels.NotInFlowGo : "");
 
         string[] Removed(MechanismResult other) => [.. other.Limitations.Where(one => one.IsMet is true)
             .Select(one => Invariant($"{one.Number}")).Intersect(left, StringComparer.Ordinal)];
