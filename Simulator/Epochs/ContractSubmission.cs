@@ -49,7 +49,7 @@ internal sealed class ContractSubmission(ContractCall call, SubmissionSpec spec,
     {
         if (!IsOver && stage == Stage.Waiting && now >= next) Try(now, head, isWanted, into);
         if (IsOver || stage == Stage.Waiting) return;
-        reading.Advance(now, head.State.Active(Role.Execution), into);
+        reading.Advance(now, head, into);
         if (!reading.IsOpen && reading.Contracts is { } contracts && isSeen(contracts)) IsOver = true;
         else if (stage == Stage.Looking) AfterLook(now, head, into);
         else if (now >= tryEnds) Fail(now);
@@ -74,7 +74,7 @@ internal sealed class ContractSubmission(ContractCall call, SubmissionSpec spec,
     {
         next = now + spec.CheckInterval;
         reading.Begin(now, head.LastSealed);
-        reading.Advance(now, head.State.Active(Role.Execution), into);
+        reading.Advance(now, head, into);
     }
 
     private void AfterLook(SimTime now, Head head, Effects into)
@@ -122,75 +122,9 @@ public sealed record SubmissionSpec
     /// </remarks>
     public SimDuration Patience { get; init; } = SimDuration.FromSeconds(30);
 
-    /// <summary>How long an execution node has to answer. An assumption: flow-go's scripts have no limit here.
+    /// <summary>The longest wait for one execution node's answer. The access node's timeout of 3 s applies too.
     /// </summary>
     public SimDuration AnswerPatience { get; init; } = SimDuration.FromSeconds(5);
-}
-
-/// <summary>A question for the system contracts as of a block, repeated until somebody answers.</summary>
-/// <remarks>flow-go asks through an access node, which picks executors; here the node asks them itself.</remarks>
-/// <param name="backoff">How often it is repeated.</param>
-/// <param name="patience">How long an execution node has to answer.</param>
-/// <param name="chance">Picks the executors.</param>
-internal sealed class ContractQuestion(Backoff backoff, SimDuration patience, Luck.Purpose chance)
-{
-    private BlockId block;
-    private ulong questions;
-    private ulong nonce;
-    private int failures;
-    private bool isAsked;
-
-    /// <summary>Whether a question is open.</summary>
-    public bool IsOpen { get; private set; }
-
-    /// <summary>When something is due.</summary>
-    public SimTime Deadline { get; private set; } = SimTime.Never;
-
-    /// <summary>The last question's answer; null while it is open, and when nobody answered.</summary>
-    public ContractState? Contracts { get; private set; }
-
-    public void Begin(SimTime now, BlockId about)
-    {
-        (block, failures, isAsked, IsOpen, Contracts, Deadline) = (about, 0, false, true, null, now);
-    }
-
-    /// <summary>Gives the question up.</summary>
-    public void Close() => (IsOpen, Deadline) = (false, SimTime.Never);
-
-    /// <summary>Does what is due.</summary>
-    /// <param name="now">The node's clock.</param>
-    /// <param name="executors">Who may be asked.</param>
-    /// <param name="into">Takes the question.</param>
-    public void Advance(SimTime now, IReadOnlyList<NodeId> executors, Effects into)
-    {
-        if (!IsOpen || now < Deadline) return;
-        if (isAsked || executors.Count == 0) Fail(now);
-        else Ask(now, executors, into);
-    }
-
-    /// <summary>An execution node answers.</summary>
-    public void Take(SimTime now, Message.Pipeline.ContractAnswer answer)
-    {
-        if (!IsOpen || !isAsked || answer.Nonce != nonce || answer.BlockId != block) return;
-        Contracts = answer.Contracts;
-        if (Contracts is null) Fail(now);
-        else Close();
-    }
-
-    private void Ask(SimTime now, IReadOnlyList<NodeId> executors, Effects into)
-    {
-        nonce = chance.Draw(block.Value, ++questions);
-        NodeId executor = executors[(int)Luck.Below(chance.Draw(nonce, 1), executors.Count)];
-        into.Send(executor, new Message.Pipeline.ContractQuery(block, nonce));
-        (isAsked, Deadline) = (true, now + patience);
-    }
-
-    private void Fail(SimTime now)
-    {
-        isAsked = false;
-        if (!backoff.Allows(++failures)) Close();
-        else Deadline = now + backoff.WaitAfter(failures, chance.Draw(block.Value, questions, (ulong)failures));
-    }
 }
 
 /// <summary>Reads what the system contracts hold for an epoch to come, out of an execution node's answer.</summary>
@@ -244,15 +178,14 @@ internal sealed class Whiteboard(ulong epoch, DkgSpec spec, IContractReader cont
     /// <summary>Begins a look, or goes on with it.</summary>
     /// <param name="now">The node's clock.</param>
     /// <param name="block">As of which block.</param>
-    /// <param name="executors">Who may be asked.</param>
+    /// <param name="head">Who may be asked.</param>
     /// <param name="into">Takes questions.</param>
     /// <returns>What is new; null while the look goes on.</returns>
-    public IReadOnlyList<ContractCall.DkgPost>? Look(
-        SimTime now, BlockId block, IReadOnlyList<NodeId> executors, Effects into)
+    public IReadOnlyList<ContractCall.DkgPost>? Look(SimTime now, BlockId block, Head head, Effects into)
     {
         if (!isLooking) reading.Begin(now, block);
         isLooking = true;
-        reading.Advance(now, executors, into);
+        reading.Advance(now, head, into);
         if (reading.IsOpen) return null;
         isLooking = false;
         if (reading.Contracts is null) return [];

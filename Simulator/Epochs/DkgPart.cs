@@ -34,7 +34,7 @@ public sealed class DkgPart : IEpochPart
     public DkgPart(EngineStart start, DkgSpec spec, IContractReader contracts, BeaconKeys keys)
     {
         (this.start, this.spec, this.contracts, this.keys) = (start, spec, contracts, keys);
-        head = Head.Of(start.Disk.Finalized);
+        head = Head.Of(start.Disk.Finalized, start.Ledger);
         draws = start.Luck.For("key generation").About(start.Key).About(start.Disk.Finalized.Id.Value);
     }
 
@@ -69,7 +69,7 @@ public sealed class DkgPart : IEpochPart
 
     public void Finalized(SimTime now, Block block, CommittedState before, Effects into)
     {
-        head = Head.Of(block);
+        head = Head.Of(block, head.Chain);
         if (!ReferenceEquals(before, head.State)) React(now, ((KeyValueSnapshot)before).Epochs);
         if (run is null && result is null) return;
         run?.Finalized(head);
@@ -312,8 +312,7 @@ internal sealed class DkgRun
 
     private bool HasRead(SimTime now, BlockId block, Head head, Effects into)
     {
-        IReadOnlyList<ContractCall.DkgPost>? fresh =
-            whiteboard.Look(now, block, head.State.Active(Role.Execution), into);
+        IReadOnlyList<ContractCall.DkgPost>? fresh = whiteboard.Look(now, block, head, into);
         if (fresh is null) return false;
         foreach (ContractCall.DkgPost post in fresh)
         {

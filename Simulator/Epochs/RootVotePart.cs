@@ -26,7 +26,7 @@ public sealed class RootVotePart : IEpochPart
     public RootVotePart(EngineStart start, RootVoteSpec spec, IContractReader contracts)
     {
         (self, this.spec, this.contracts) = (start.Self, spec, contracts);
-        head = Head.Of(start.Disk.Finalized);
+        head = Head.Of(start.Disk.Finalized, start.Ledger);
         draws = start.Luck.For("root vote").About(start.Key).About(start.Disk.Finalized.Id.Value);
     }
 
@@ -41,7 +41,7 @@ public sealed class RootVotePart : IEpochPart
 
     public void Finalized(SimTime now, Block block, CommittedState before, Effects into)
     {
-        head = Head.Of(block);
+        head = Head.Of(block, head.Chain);
         if (ReferenceEquals(before, head.State)) return;
         foreach (EpochChange change in EpochChanges.Between(((KeyValueSnapshot)before).Epochs, head.State.Epochs))
         {

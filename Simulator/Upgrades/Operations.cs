@@ -36,11 +36,16 @@ internal sealed class Operations
         Action<SimTime, int, Order> give, Action<SimTime, int, Notice> report,
         Func<int, SimTime, bool>? isStartingUp = null)
     {
-        (this.spec, this.give) = (spec, give);
+        this.spec = spec;
+        this.give = (at, node, order) =>
+        {
+            if (order is Order.Install) context!.Announcements.Ordered(node, order.Image);
+            give(at, node, order);
+        };
         reactions = new Reactions(spec.Operators, nodes, luck) { StartUp = spec.StartUpAt(Reactions.NineInTen) };
-        restarts = new Restarts(nodes.Count, reactions, canStart, give) { IsStartingUp = isStartingUp };
+        restarts = new Restarts(nodes.Count, reactions, canStart, this.give) { IsStartingUp = isStartingUp };
         context = new OperatorContext(
-            spec, nodes, installations, new ChainView(chainOf, nodes.Count), reactions, restarts, give, report);
+            spec, nodes, installations, new ChainView(chainOf, nodes.Count), reactions, restarts, this.give, report);
         rollouts = [.. spec.Rollouts.Select((_, index) => new RolloutRun(context, index, faultsOf, luck))];
         foreach ((int index, Rollout own) in spec.Rollouts.Index().Where(rollout => rollout.Item.SharesGate))
         {
@@ -94,7 +99,11 @@ internal sealed class Operations
     }
 
     /// <summary>An image is on a node's disk.</summary>
-    public void Installed(SimTime now, int node) => releases.Installed(now, node);
+    public void Installed(SimTime now, int node)
+    {
+        context.Announcements.Installed(node);
+        releases.Installed(now, node);
+    }
 
     /// <summary>A process is down.</summary>
     /// <param name="now">The time.</param>

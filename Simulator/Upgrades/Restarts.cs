@@ -101,11 +101,23 @@ internal sealed class Announcements(Installations installations, int nodes)
 {
     private readonly SimTime[] followed = new SimTime[nodes];
 
+    /// <summary>The image that an order of this instant is about to put on each disk.</summary>
+    private readonly int?[] pending = new int?[nodes];
+
+    /// <summary>An install is ordered. It takes effect after the other decisions of the same instant.</summary>
+    public void Ordered(int node, int image) => pending[node] = image;
+
+    /// <summary>An install has taken effect.</summary>
+    public void Installed(int node)
+    {
+        if (pending[node] == installations.OnDisk(node)) pending[node] = null;
+    }
+
     /// <summary>Whether an operator follows what was announced at a time; a newer one counts from then on.</summary>
     /// <remarks>What is installed already may be asked for again: then there is only a restart.</remarks>
     public bool TryFollow(int node, int image, SimTime announced)
     {
-        if (announced < followed[node] && image != installations.OnDisk(node)) return false;
+        if (announced < followed[node] && image != (pending[node] ?? installations.OnDisk(node))) return false;
         followed[node] = SimTime.Max(followed[node], announced);
         return true;
     }

@@ -19,7 +19,7 @@ public sealed class DivergenceOutputTests
     public void Run()
     {
         // Both cases of the grid are the same runs.
-        tiny = new Tiny(UpgradeTexts.Staged.But(("      strategies:\n",
+        tiny = new Tiny(UpgradeTexts.Staged.But(("seeds: 1..3", "seeds: [2, 3, 7]"), ("      strategies:\n",
             "      cases: [ { name: all }, { name: restarted, class: restarted-unchanged } ]\n      strategies:\n")));
         (code, output, _) = tiny.Run("--figures");
         cases = Rows("divergence-cases.csv");

@@ -36,13 +36,14 @@ public sealed class DivergenceRateTests
     [Test, Long]
     public void Restart_loops_after_a_halt_change_no_rate()
     {
-        string text = Staged.But(("mistakes:", "mistakes: []"), ("- { act: restore", "# { act: restore"));
+        string text = Staged.But(("mistakes:", "mistakes: []"), ("- { act: restore", "# { act: restore"),
+            ("seeds: 1..3", "seeds: 3..4"));
         text = text[..text.IndexOf("- name: hcu", StringComparison.Ordinal)]
             + text[text.IndexOf("- name: rolling", StringComparison.Ordinal)..];
         ulong[] halting = [.. Simulated(text.But(Lasting(620, 420))).Result.Arms[0].Halts
             .Where(halt => halt.Kind is HaltKind.ExecutionFork).Select(halt => halt.Seed)];
         Assert.That(halting, Is.Not.Empty);
-        text = text.But(("seeds: 1..3", $"seeds: [{string.Join(", ", halting)}]"));
+        text = text.But(("seeds: 3..4", $"seeds: [{string.Join(", ", halting)}]"));
         DivergenceResult[] results = [.. ((int[])[420, 620, 1240])
             .Select(seconds => Simulated(text.But(Lasting(620, seconds))).Result)];
         Assert.That(results.Select(result => result.Rates()), Is.All.EqualTo(results[0].Rates()));

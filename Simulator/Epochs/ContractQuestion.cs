@@ -1,0 +1,89 @@
+using FlowSim.HotStuff;
+
+namespace FlowSim.Epochs;
+
+/// <summary>A query of the system contracts as of a block, retried until an execution node answers.</summary>
+/// <remarks>
+/// In flow-go an access node picks the execution nodes (engine/access/rpc/backend/node_communicator); here the node
+/// queries them itself. An attempt fails over among up to three random ones without a pause, and only then backs off.
+/// </remarks>
+/// <param name="backoff">How often an attempt is repeated.</param>
+/// <param name="patience">The longest wait for one execution node.</param>
+/// <param name="chance">Picks the execution nodes.</param>
+internal sealed class ContractQuestion(Backoff backoff, SimDuration patience, Luck.Purpose chance)
+{
+    private const int NodesPerAttempt = 3;
+
+    /// <summary>An access node's timeout for a request to an execution node (rpc/connection/connection.go).</summary>
+    private static readonly SimDuration RequestTimeout = SimDuration.FromSeconds(3);
+
+    /// <summary>The candidates that this attempt has not queried yet.</summary>
+    private readonly List<NodeId> untried = [];
+
+    private BlockId block;
+    private ulong questions;
+    private ulong nonce;
+    private int failures;
+    private int tried;
+    private bool isAsked;
+
+    /// <summary>Whether a query is open.</summary>
+    public bool IsOpen { get; private set; }
+
+    /// <summary>When something is due.</summary>
+    public SimTime Deadline { get; private set; } = SimTime.Never;
+
+    /// <summary>The last query's answer; null while it is open, and when nobody answered.</summary>
+    public ContractState? Contracts { get; private set; }
+
+    public void Begin(SimTime now, BlockId about) =>
+        (block, failures, tried, isAsked, IsOpen, Contracts, Deadline) = (about, 0, 0, false, true, null, now);
+
+    /// <summary>Abandons the query.</summary>
+    public void Close() => (IsOpen, Deadline) = (false, SimTime.Never);
+
+    /// <summary>Does what is due.</summary>
+    /// <param name="now">The node's clock.</param>
+    /// <param name="head">Which execution nodes may be queried.</param>
+    /// <param name="into">Takes the query.</param>
+    public void Advance(SimTime now, Head head, Effects into)
+    {
+        if (!IsOpen || now < Deadline) return;
+        if (tried == 0)
+        {
+            untried.Clear();
+            untried.AddRange(head.Executors());
+        }
+
+        if (CanFailOver) Ask(now, into);
+        else BackOff(now);
+    }
+
+    /// <summary>An execution node answers; a failover is due at once.</summary>
+    public void Take(SimTime now, Message.Pipeline.ContractAnswer answer)
+    {
+        if (!IsOpen || !isAsked || answer.Nonce != nonce || answer.BlockId != block) return;
+        (Contracts, isAsked) = (answer.Contracts, false);
+        if (Contracts is not null) Close();
+        else if (CanFailOver) Deadline = now;
+        else BackOff(now);
+    }
+
+    private bool CanFailOver => tried < NodesPerAttempt && untried.Count > 0;
+
+    private void Ask(SimTime now, Effects into)
+    {
+        nonce = chance.Draw(block.Value, ++questions);
+        int pick = (int)Luck.Below(chance.Draw(nonce, 1), untried.Count);
+        into.Send(untried[pick], new Message.Pipeline.ContractQuery(block, nonce));
+        untried.RemoveAt(pick);
+        (tried, isAsked, Deadline) = (tried + 1, true, now + SimDuration.Min(patience, RequestTimeout));
+    }
+
+    private void BackOff(SimTime now)
+    {
+        (tried, isAsked) = (0, false);
+        if (!backoff.Allows(++failures)) Close();
+        else Deadline = now + backoff.WaitAfter(failures, chance.Draw(block.Value, questions, (ulong)failures));
+    }
+}
