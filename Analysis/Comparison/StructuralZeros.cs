@@ -81,6 +81,13 @@ internal sealed class StructuralZeros
         && upgrade.Strategy is HeightCoordinatedUpgrade hcu && (hcu.Learning != BeaconKnowledge.MemoryOnly || !Joins)
         && (role == Role.Execution || hcu is { VerifierFlag: null, Others.Verification: { First: 0, Last: 0 } });
 
+    /// <summary>Whether every range that allows the old image excludes the new one. A maximum of a major and minor
+    /// number does not exclude a patch release.</summary>
+    private bool RangesSeparateImages => upgrade.Strategy.InitialRange is { } first
+        && (run.Protocol?.Governance ?? []).Select(act => act.Call).OfType<ContractCall.SetBoundary>()
+            .Select(set => set.Boundary).Prepend(first)
+            .All(range => !Old.MeetsMinimumOf(range) || upgrade.Images[1].Exceeds(range));
+
     /// <summary>Whether something can delay the seal of the announcement until after the boundary.</summary>
     private bool IsDisturbed =>
         run is not { NodeFaults.Count: 0, LinkFaults.Count: 0, Liars.Count: 0, Outages: null };
@@ -119,9 +126,7 @@ internal sealed class StructuralZeros
             return StructuralZero.SameRules;
         if (HasBothRules && StopsBeforeVersion) return StructuralZero.RulesFollowVersion;
         if (IsRecovered) return null;
-        if (StopsAtBoundary && !IsDisturbed && upgrade.Strategy.InitialRange is { } first
-            && upgrade.Images[1].Exceeds(first))
-            return StructuralZero.VersionRanges;
+        if (StopsAtBoundary && !IsDisturbed && RangesSeparateImages) return StructuralZero.VersionRanges;
         bool swapsAtBoundary = StopsAtBoundary && !IsSwappedByPlan;
         return kind switch
         {

@@ -22,8 +22,8 @@ public sealed class Specification
     /// <summary>Null unless compiled-in forks decide the changes.</summary>
     private readonly CompiledForks? forks;
 
-    /// <summary>The version that each boundary in force demands, by its change.</summary>
-    private readonly Dictionary<SpecifiedChange, string> minimums = [];
+    /// <summary>Each boundary in force, by its change.</summary>
+    private readonly Dictionary<SpecifiedChange, VersionBoundary> minimums = [];
 
     /// <summary>The changes without the boundaries that the contract refused.</summary>
     private IReadOnlyList<SpecifiedChange> standing = [];
@@ -150,7 +150,7 @@ public sealed class Specification
     {
         if (forks is not null) return forks.Schedule.IsReadyFor(change, image);
         if (image == change.Image) return true;
-        if (minimums.TryGetValue(change, out string? minimum)) return images[image].Meets(minimum);
+        if (minimums.TryGetValue(change, out VersionBoundary minimum)) return images[image].MeetsMinimumOf(minimum);
         return images[image].Version is { } own && images[change.Image].Version is { } due && own.CompareTo(due) >= 0
             && change switch
             {
@@ -208,7 +208,7 @@ public sealed class Specification
         foreach (VersionBoundary boundary in chain.Boundaries)
         {
             if (SpecifiedChange.ImageMeeting(images, boundary.Version) is { } image)
-                minimums[new SpecifiedChange.FromHeight(boundary.Height, image)] = boundary.Version;
+                minimums[new SpecifiedChange.FromHeight(boundary.Height, image)] = boundary;
         }
 
         Stand(strategy.Changes(images, [.. chain.Asked.Where(call => !BoundaryCalls.IsOne(call)),
@@ -222,8 +222,8 @@ public sealed class Specification
         (standing, atOnce) = (changes, new SealedBeacons());
         foreach (SpecifiedChange.FromHeight change in changes.OfType<SpecifiedChange.FromHeight>())
         {
-            if ((minimums.GetValueOrDefault(change) ?? images[change.Image].Version?.ToString()) is not { } version)
-                continue;
+            if ((minimums.GetValueOrDefault(change).Version ?? images[change.Image].Version?.ToString())
+                is not { } version) continue;
             atOnce.Add(new SealedBeacon(
                 new ServiceEvent.VersionBeacon([new VersionBoundary(change.Height, version)], 0), change.Height));
         }

@@ -25,6 +25,6 @@ internal sealed class VersionRangeText(RunSpec spec)
         VersionBoundary range = beacons.RangeOf(block.Height, initial.Value);
         return FormattableString.Invariant($"At height {block.Height.Value}, only versions")
             + (range == initial ? "" : $" from {range.Version}")
-            + (range.MaxVersion is { } maximum ? $" up to {maximum}.x" : " on") + " may execute or verify the block.";
+            + (range.MaxText() is { } maximum ? $" up to {maximum}" : " on") + " may execute or verify the block.";
     }
 }

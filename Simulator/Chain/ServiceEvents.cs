@@ -163,10 +163,16 @@ public readonly record struct ShareHolder(NodeId Id, int Index);
 /// <param name="Version">Semantic version, as the contract spells it.</param>
 public readonly record struct VersionBoundary(Height Height, string Version)
 {
-    /// <summary>The highest major and minor version that may execute or verify from there on, such as <c>0.42</c>;
-    /// null for no limit, as in flow-go.</summary>
+    /// <summary>The highest version that may execute or verify from there on: a major and minor number such as
+    /// <c>0.42</c>, or a whole version; null for no limit, as in flow-go.</summary>
     /// <remarks>Nodes enforce it only under a strategy with an initial maximum.</remarks>
     public string? MaxVersion { get; init; }
+
+    /// <summary>Whether the maximum is a whole version, which also excludes later patches and pre-releases.</summary>
+    public bool HasExactMax() => MaxVersion.AsSpan().Count('.') > 1;
+
+    /// <summary>The maximum as the end of a range: <c>0.42.x</c> or <c>0.42.1</c>; null without one.</summary>
+    public string? MaxText() => MaxVersion is null || HasExactMax() ? MaxVersion : $"{MaxVersion}.x";
 
     /// <summary>A key that also covers this boundary.</summary>
     internal ulong After(ulong key)

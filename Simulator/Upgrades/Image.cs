@@ -37,11 +37,17 @@ public sealed record Image(string Name, SemanticVersion? Version, VersionSupport
     public bool Meets(string minimum) =>
         SemanticVersion.Parse(minimum) is { } parsed && Version?.CompareTo(parsed) >= 0;
 
+    /// <summary>Whether it meets a boundary's minimum. With an exact maximum, all builds of a release are equal.
+    /// </summary>
+    public bool MeetsMinimumOf(VersionBoundary boundary) => boundary.HasExactMax()
+        ? Version?.WithoutBuild().CompareTo(SemanticVersion.Parse(boundary.Version)?.WithoutBuild()) >= 0
+        : Meets(boundary.Version);
+
     /// <summary>Whether its version is above a boundary's maximum.</summary>
     public bool Exceeds(VersionBoundary boundary) => Version?.Exceeds(boundary.MaxVersion) == true;
 
     /// <summary>Whether a boundary's minimum and maximum both allow it.</summary>
-    public bool Fits(VersionBoundary boundary) => Version is null || (Meets(boundary.Version) && !Exceeds(boundary));
+    public bool Fits(VersionBoundary boundary) => Version is null || (MeetsMinimumOf(boundary) && !Exceeds(boundary));
 
     /// <summary>Whether it reads messages of a kind as another image sends them.</summary>
     public bool Reads(MessageKind kind, Image sender)

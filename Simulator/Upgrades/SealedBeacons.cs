@@ -101,6 +101,11 @@ public static class BeaconValidity
 /// </remarks>
 public sealed class SemanticVersion : IComparable<SemanticVersion>
 {
+    /// <summary>The tag endings of builds of the same code for other processors (flow-go's Makefile and
+    /// image_builds.yml). Releases until 2024 also had <c>-without-netgo</c>.</summary>
+    public static readonly IReadOnlyList<string> BuildSuffixes =
+        ["-without-netgo-without-adx", "-without-netgo", "-without-adx", "-arm"];
+
     private readonly long major;
     private readonly long minor;
     private readonly long patch;
@@ -137,9 +142,20 @@ public sealed class SemanticVersion : IComparable<SemanticVersion>
     /// <summary>Its major and minor number as a maximum version, such as <c>0.42</c>.</summary>
     public string ToMaximum() => FormattableString.Invariant($"{major}.{minor}");
 
-    /// <summary>Whether its major and minor number are above a maximum version; false without one.</summary>
-    public bool Exceeds(string? maximum) => maximum is not null && Parse($"{maximum}.0") is { } highest
-        && (major, minor).CompareTo((highest.major, highest.minor)) > 0;
+    /// <summary>The version of its release: with the pre-release tag, without build suffix and metadata.</summary>
+    public SemanticVersion WithoutBuild()
+    {
+        string tag = Cut(text, '+').Before;
+        string suffix = BuildSuffixes.FirstOrDefault(one => tag.EndsWith(one, StringComparison.Ordinal)) ?? "";
+        return Parse(tag[..^suffix.Length]) ?? this;
+    }
+
+    /// <summary>Whether it is above a maximum version; false without one.</summary>
+    /// <param name="maximum">A major and minor number, which allow every patch, or the whole version of a release.
+    /// </param>
+    public bool Exceeds(string? maximum) => maximum is not null && (Parse(maximum) is { } exact
+        ? WithoutBuild().CompareTo(exact) > 0
+        : Parse($"{maximum}.0") is { } highest && (major, minor).CompareTo((highest.major, highest.minor)) > 0);
 
     public override string ToString() => text;
 

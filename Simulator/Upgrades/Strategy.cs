@@ -111,8 +111,8 @@ public sealed record HeightCoordinatedUpgrade(
     BeaconKnowledge Learning = BeaconKnowledge.Snapshot, RoleStops? Others = null, Height? VerifierFlag = null)
     : Strategy
 {
-    /// <summary>The maximum version of the blocks below the first boundary, such as <c>0.41</c>, which every snapshot
-    /// and backup carries; null for flow-go's behaviour.</summary>
+    /// <summary>The maximum version of the blocks below the first boundary, such as <c>0.41</c> or <c>0.41.3</c>,
+    /// which every snapshot and backup carries; null for flow-go's behaviour.</summary>
     /// <remarks>With it, execution and verification nodes check each block against both ends of its version range,
     /// instead of running a <see cref="StopControl"/>.</remarks>
     public string? InitialMaxVersion { get; init; }

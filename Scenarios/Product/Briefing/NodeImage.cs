@@ -12,11 +12,6 @@ namespace FlowSim.Scenarios.Briefing;
 /// <param name="Digest">The image digest, in lower case; null without one.</param>
 internal sealed record NodeImage(SemanticVersion? Version, string Flavour, string? Digest)
 {
-    /// <summary>Builds of the same code for other processors (flow-go's Makefile and image_builds.yml). Releases
-    /// until 2024 also had <c>-without-netgo</c>.</summary>
-    private static readonly string[] Flavours =
-        ["-without-netgo-without-adx", "-without-netgo", "-without-adx", "-arm"];
-
     /// <summary>Splits a text into its parts; never throws.</summary>
     public static NodeImage Parse(string text)
     {
@@ -24,7 +19,8 @@ internal sealed record NodeImage(SemanticVersion? Version, string Flavour, strin
         Match pinned = Regex.Match(text, @"\A(?:(.*)@)?(sha(?:256|512):[0-9a-f]+)\z",
             RegexOptions.IgnoreCase | RegexOptions.CultureInvariant);
         string tag = pinned.Success ? pinned.Groups[1].Value : text;
-        string flavour = Array.Find(Flavours, one => tag.EndsWith(one, StringComparison.OrdinalIgnoreCase)) ?? "";
+        string flavour = SemanticVersion.BuildSuffixes
+            .FirstOrDefault(one => tag.EndsWith(one, StringComparison.OrdinalIgnoreCase)) ?? "";
         return new NodeImage(ImageFormat.VersionIn(tag[..^flavour.Length]), flavour,
             pinned.Success ? pinned.Groups[2].Value.ToLowerInvariant() : null);
     }

@@ -5,35 +5,75 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The maximum-version safeguard: <c>max-version</c> of a boundary, and <c>initial-max-version</c> of the
-/// strategy <c>hcu</c>.</summary>
+/// <summary>How much of a boundary's version is also its maximum.</summary>
+internal enum VersionCap : byte
+{
+    /// <summary>There is no maximum, as in flow-go.</summary>
+    None,
+
+    /// <summary>The major and minor number, so patch releases are not excluded.</summary>
+    Minor,
+
+    /// <summary>The whole version without its build suffix.</summary>
+    Exact,
+}
+
+/// <summary>The maximum-version safeguard: <c>max-version</c> of a boundary or a study, and
+/// <c>initial-max-version</c> of the strategy <c>hcu</c>.</summary>
 internal static class MaxVersionFormat
 {
     /// <summary>What flow-go lacks of it, as a clause about flow-go.</summary>
     public const string Ahead = "whose version boundaries give only a minimum version";
 
-    /// <summary>Stands for the version of the boundary itself.</summary>
+    /// <summary>Stands for the whole version of the boundary, or of the first image.</summary>
+    public const string Exact = "exact";
+
+    /// <summary>What an exact maximum demands of operators, as a clause.</summary>
+    public const string Price = "every release of an execution or verification node needs a boundary";
+
+    /// <summary>Stands for the major and minor version of the boundary itself.</summary>
     private const string Own = "own";
 
     private const string Expected = "a major and minor version such as 0.42";
 
     public static readonly Field<string?> OfBoundary = new("max-version",
-        new ScalarShape<string?>($"{Expected}, or true", VersionOrTruth, () => Schema("string", "number", "boolean")),
+        new ScalarShape<string?>($"{Expected}, true or {Exact}", VersionOrTruth,
+            () => Schema("string", "number", "boolean")),
         "For 'hcu': the highest major and minor version that may execute or verify blocks from this height on, such as "
-        + "0.42; true is that of 'version'. Patches are free. It also caps the blocks below the first boundary, at the "
+        + "0.42; true is that of 'version'. Neither excludes patch releases. exact is the whole 'version' without a "
+        + $"build suffix such as -arm, so {Price}. It also caps the blocks below the first boundary, at the "
         + $"strategy's 'initial-max-version'. Not implemented in flow-go, {Ahead}. Default none.");
 
+    public static readonly Field<VersionCap> InStudy = new(OfBoundary.Key,
+        new ScalarShape<VersionCap>($"true, false or {Exact}", CapOf, () => new JsonObject
+        {
+            ["anyOf"] = new JsonArray(Scalars.Truth.Schema(isPartial: false), new JsonObject { ["const"] = Exact }),
+        }),
+        "Under hcu, version boundaries also give a maximum version. A node that is too new for a block stops, and its "
+        + "operator runs the old image up to the boundary. true compares the major and minor number; exact also "
+        + $"covers patch releases, but {Price}. Other strategies ignore it. Not implemented in flow-go. Default "
+        + "false.");
+
     public static readonly Field<string> Initial = new("initial-max-version",
-        new ScalarShape<string>(Expected, Version, () => Schema("string", "number")),
+        new ScalarShape<string>($"{Expected}, or {Exact}", Version, () => Schema("string", "number")),
         "The highest major and minor version that may execute or verify blocks below the first boundary, from the "
-        + "start of the run. Not implemented in flow-go. Default the first image's if a boundary has a 'max-version', "
-        + "or else none.");
+        + "start of the run; exact is the first image's whole version. Not implemented in flow-go. Default the first "
+        + "image's if a boundary has a 'max-version' (exact if the first such boundary is), or else none.");
+
+    /// <summary>The value of a boundary's <c>max-version</c> for a cap; null for none.</summary>
+    public static string? Written(VersionCap cap, string version) => cap switch
+    {
+        VersionCap.None => null,
+        VersionCap.Minor => SemanticVersion.Parse(version)!.ToMaximum(),
+        _ => Exact,
+    };
 
     /// <summary>The maximum that is written for a boundary with a minimum; null for none.</summary>
     public static string? Of(Values boundary, SemanticVersion minimum)
     {
         string? maximum = boundary.Or(OfBoundary, null);
         if (maximum is Own) return minimum.ToMaximum();
+        if (maximum is Exact) return minimum.WithoutBuild().ToString();
         return minimum.Exceeds(maximum)
             ? throw boundary.Error($"the maximum {maximum} is below the boundary's minimum version {minimum}, so no "
                 + $"image could execute its blocks; write {minimum.ToMaximum()} or higher. The blocks before it are "
@@ -49,9 +89,12 @@ internal static class MaxVersionFormat
         if (written is not HeightCoordinatedUpgrade hcu
             || (hcu.InitialMaxVersion is null && FirstCapped(protocol) is null)) return written;
         RoleStops others = hcu.Others ?? new RoleStops();
+        SemanticVersion first = upgrade.Images[0].Version!;
+        bool isExact = hcu.InitialMaxVersion is Exact || (hcu.InitialMaxVersion is null
+            && FirstCapped(protocol)!.Call is ContractCall.SetBoundary set && set.Boundary.HasExactMax());
         return hcu with
         {
-            InitialMaxVersion = hcu.InitialMaxVersion ?? upgrade.Images[0].Version!.ToMaximum(),
+            InitialMaxVersion = isExact ? first.WithoutBuild().ToString() : hcu.InitialMaxVersion ?? first.ToMaximum(),
             Others = others with { Verification = others.Verification ?? default(Stretch) },
         };
     }
@@ -72,7 +115,13 @@ internal static class MaxVersionFormat
         _ => Version(text),
     };
 
-    private static string Version(string text) =>
+    private static VersionCap CapOf(string text) => Nearest.Same(text, [Exact]) is not null ? VersionCap.Exact
+        : !Scalars.Truth.Takes(Yaml.Word(text))
+            ? throw new FormatException($"'{text}' is not a kind of maximum; allowed: true, false, {Exact}")
+        : Scalars.Truth.Parse(text) ? VersionCap.Minor
+        : VersionCap.None;
+
+    private static string Version(string text) => Nearest.Same(text, [Exact]) ??
         (ImageFormat.VersionIn(text) ?? ImageFormat.VersionIn(Regex.Replace(text.Trim(), @"\.[xX*]$", "") + ".0"))
-            ?.ToMaximum() ?? throw new FormatException($"'{text}' is not {Expected}");
+            ?.ToMaximum() ?? throw new FormatException($"'{text}' is not {Expected}, or '{Exact}'");
 }

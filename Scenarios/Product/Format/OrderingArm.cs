@@ -4,8 +4,11 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="Strategy">Its strategy.</param>
 internal sealed record OrderingArm(StrategySetup Strategy)
 {
-    /// <summary>Whether the boundary of <c>hcu</c> has a maximum version.</summary>
-    public bool HasMaxVersion { get; init; }
+    /// <inheritdoc cref="WrittenStudy.Cap"/>
+    public VersionCap Cap { get; init; }
+
+    /// <inheritdoc cref="StudyChange.IsPatch"/>
+    public bool IsPatch { get; init; }
 
     /// <inheritdoc cref="WrittenStudy.StopsLate"/>
     public bool StopsLate { get; init; }
@@ -25,7 +28,8 @@ internal sealed record OrderingArm(StrategySetup Strategy)
     {
         get
         {
-            if (HasMaxVersion) yield return "boundaries give a maximum version";
+            if (Cap == VersionCap.Minor) yield return "boundaries give a maximum version";
+            if (Cap == VersionCap.Exact) yield return "every release has a boundary with an exact maximum version";
             if (Strategy == StrategySetup.Hcu && !SwapsVerifiers) yield return "verification nodes stop by themselves";
             if (Strategy == StrategySetup.WhenReady) yield return "blocks signal readiness";
             if (StrategyFormat.Kinds.First(kind => kind.Name.Equals(Strategy.Name, StringComparison.Ordinal)) is
@@ -39,7 +43,8 @@ internal sealed record OrderingArm(StrategySetup Strategy)
     /// <summary>One strategy of a study, with the study's safeguards and options.</summary>
     public static OrderingArm Of(WrittenStudy study, StrategySetup strategy) => new(strategy)
     {
-        HasMaxVersion = strategy == StrategySetup.Hcu && study.HasMaxVersion,
+        Cap = strategy == StrategySetup.Hcu ? study.Cap : VersionCap.None,
+        IsPatch = study.Change.IsPatch,
         ForgetsBeacons = strategy == StrategySetup.Hcu && study.Orderings is { ForgetsBeacons: true },
         SwapsVerifiers = strategy == StrategySetup.Hcu && study.Orderings is { SwapsVerifiers: true },
         StopsLate = study.StopsLate,

@@ -14,7 +14,7 @@ internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChang
     {
         // Verifiers that restart at any other time check some blocks by the wrong rules.
         Options = Mapping(("verifiers", "like-execution")),
-        Governance = Boundary(change, change.MaxVersion),
+        Governance = Boundary(change, MaxVersionFormat.Written(change.Cap, change.Version)),
         New = change.Rules(),
     })
     { StopsAtActivation = [Role.Execution, Role.Verification] };
@@ -89,8 +89,14 @@ internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChang
 internal sealed record PlannedChange(
     string Version, long Activation, double ChunksAffected, SimDuration Time = default, Difference Difference = default)
 {
-    /// <summary>The maximum version of its boundary under <c>hcu</c>; null for none.</summary>
-    public string? MaxVersion { get; init; }
+    /// <summary>The version of the old image in studies.</summary>
+    public const string OldVersion = "0.41.0";
+
+    /// <summary>The maximum version of its boundary under <c>hcu</c>.</summary>
+    public VersionCap Cap { get; init; }
+
+    /// <summary>The version of the new image in studies.</summary>
+    public static string NewVersion(bool isPatch) => isPatch ? "0.41.1" : "0.42.0";
 
     /// <summary>The key <c>behaviours</c> of an image that has the new rules, under a condition if one is given.
     /// </summary>

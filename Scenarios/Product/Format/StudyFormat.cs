@@ -28,11 +28,11 @@ internal sealed record WrittenStudy(
     /// <summary>Whether the old image handles the first block of a new protocol version, as in flow-go.</summary>
     public bool StopsLate { get; init; }
 
-    /// <summary>Whether the boundary of <c>hcu</c> has a maximum version.</summary>
-    public bool HasMaxVersion { get; init; }
+    /// <summary>The maximum version of the boundary of <c>hcu</c>.</summary>
+    public VersionCap Cap { get; init; }
 
     /// <summary>Whether some strategy enforces a maximum version.</summary>
-    public bool IsCapped => HasMaxVersion && Strategies.Contains(StrategySetup.Hcu);
+    public bool IsCapped => Cap != VersionCap.None && Strategies.Contains(StrategySetup.Hcu);
 
     public Upgrades.RestoreRate? RestoreRate => Restores is null ? null : RestoreFormat.Section.Read(Restores).Rate;
 }
@@ -46,6 +46,9 @@ internal sealed record StudyChange(long ChunksAffected, StudyBug? Bug)
 
     /// <summary>How an affected chunk differs.</summary>
     public Difference Difference { get; init; }
+
+    /// <summary>Whether the release raises only the patch number.</summary>
+    public bool IsPatch { get; init; }
 }
 
 /// <param name="ChunksAffected">The share of chunks that trigger it.</param>
@@ -136,12 +139,18 @@ internal static class StudyFormat
                 DifferenceFormat.OfBug(at, at.Or(Effect, "") is "crash")))),
         "A bug in the new image. Default none.");
 
+    internal static readonly Field<bool> Release = new("release",
+        Choices.Of("a kind of release", [("minor", false), ("patch", true)]),
+        "Which part of the version rises. Only 'max-version: exact' keeps a patch release from old blocks. Default "
+            + "minor.");
+
     private static readonly Field<StudyChange> Change = new("change", new Section<StudyChange>("the change",
-        [Changed, DifferenceFormat.Key, Bug, .. ReleaseCosts.Keys],
+        [Changed, DifferenceFormat.Key, Release, Bug, .. ReleaseCosts.Keys],
         at => new StudyChange(at.Or(Changed, Percent), at.Or(Bug, null))
         {
             Costs = ReleaseCosts.Of(at),
             Difference = at.Or(DifferenceFormat.Key, default),
+            IsPatch = at.Or(Release, false),
         })
     { Advice = KeyHints.Empty },
         "What the release changes.");
@@ -229,14 +238,9 @@ internal static class StudyFormat
             + "version. one-block-later: as in flow-go, it can still execute that block, under the old rules. Default "
             + "at-activation.");
 
-    private static readonly Field<bool> MaxVersion = new(MaxVersionFormat.OfBoundary.Key, Scalars.Truth,
-        "Under hcu, version boundaries also give a maximum version. A node that is too new for a block stops, and its "
-            + "operator runs the old image up to the boundary. Other strategies ignore it. Not implemented in flow-go. "
-            + "Default false.");
-
     public static readonly Field<WrittenStudy> Key = new("upgrade-study", new Section<WrittenStudy>("an upgrade study",
         [Strategies, Change, Rollout, Restarts, Restores, Joiners, Operators, CompressionFormat.InStudy,
-            RareCauseFormat.Key, OldImageStops, MaxVersion, OrderingFormat.Key], Build)
+            RareCauseFormat.Key, OldImageStops, MaxVersionFormat.InStudy, OrderingFormat.Key], Build)
     {
         Advice = KeyHints.Empty,
         KeyAdvice = KeyHints.InStudy,
@@ -261,7 +265,7 @@ internal static class StudyFormat
             RareCause = at.Or(RareCauseFormat.Key, null!),
             Orderings = at.Or(OrderingFormat.Key, null!),
             StopsLate = at.Or(OldImageStops, false),
-            HasMaxVersion = at.Or(MaxVersion, false),
+            Cap = at.Or(MaxVersionFormat.InStudy, VersionCap.None),
             Compression = at.Or(CompressionFormat.InStudy, null) is { } factor
                 ? ((int)factor, at.Node(CompressionFormat.InStudy)!.At)
                 : null,

@@ -24,7 +24,7 @@ internal static class StudyControls
     /// <summary>In the order of the page.</summary>
     public static readonly IReadOnlyList<LiveControl> All =
     [
-        Of("max-version", "Maximum version (not in flow-go)", study => study.HasMaxVersion ? "true" : "false",
+        Of("max-version", "Maximum version (not in flow-go)", study => study.Cap == VersionCap.None ? "false" : "true",
             (study, value) => study.With("max-version", Yaml.Word(value))) with
         {
             IsSwitch = true,

@@ -62,7 +62,7 @@ public sealed class OrderingTests
     [Long]
     public void Under_a_maximum_version_the_oldest_backup_waits_for_two_swaps_within_the_run() => Assert.That(
         Ordering.Roles.Select(role => OrderingOutcomes.Of(
-            new OrderingArm(StrategySetup.Hcu) { HasMaxVersion = true }, Of(Restore, 140, true, 5, role))),
+            new OrderingArm(StrategySetup.Hcu) { Cap = VersionCap.Minor }, Of(Restore, 140, true, 5, role))),
         Is.All.EqualTo(OrderingOutcome.Stops));
 
     [Test]

@@ -70,7 +70,7 @@ internal static class OrderingExpansion
     {
         YamlNode merged = StudyVariant.Merged(text, set);
         RefuseOthers(merged, StudyKeys);
-        RefuseOthers(((YamlMapping)merged).Find("change"), [DifferenceFormat.Key.Key]);
+        RefuseOthers(((YamlMapping)merged).Find("change"), [DifferenceFormat.Key.Key, StudyFormat.Release.Key]);
         WrittenStudy study = StudyFormat.Key.Read(merged);
         if (study is { IsCapped: true, Orderings: { SwapsVerifiers: true } or { ForgetsBeacons: true } })
             throw study.Orderings.At.Error(
@@ -91,6 +91,8 @@ internal static class OrderingExpansion
             + "It is unsafe if the node diverges. Counts are not probabilities.";
         yield return "Covers one node at a time and no bugs. The release changes every chunk. "
             + Invariant($"Downtime {OrderingGrid.DowntimeSeconds} s, swap delay {OrderingGrid.SwapDelaySeconds} s.");
+        if (arms.Any(arm => arm is { Cap: VersionCap.Minor, IsPatch: false }))
+            yield return "'max-version: true' excludes this release only because it raises the minor version.";
         if (arms.Any(arm => arm.SwapsVerifiers))
             yield return "A verification node that does not stop by itself is swapped while execution pauses.";
         if (arms.Any(arm => !arm.Strategy.HasActivation))

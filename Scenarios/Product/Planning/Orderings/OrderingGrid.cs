@@ -1,7 +1,6 @@
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
-using FlowSim.Upgrades;
 using static FlowSim.Scenarios.Reading.Yaml;
 
 namespace FlowSim.Scenarios.Planning;
@@ -31,7 +30,6 @@ internal static class OrderingGrid
     private const long Activation = 70;
 
     private const int ActivationSeconds = 56, EndSeconds = 218;
-    private const string NewVersion = "0.42.0";
 
     private static readonly string[] Subjects = [.. Ordering.Roles.Select(NodeOf)];
 
@@ -64,11 +62,9 @@ internal static class OrderingGrid
     /// <summary>An arm as a strategy of the grid, with all chunks affected.</summary>
     public static YamlMapping Strategy(string name, OrderingArm arm)
     {
+        string version = PlannedChange.NewVersion(arm.IsPatch);
         UpgradePlan plan = arm.Strategy.PlanFor(
-            new PlannedChange(NewVersion, Activation, 1, Seconds(ActivationSeconds), arm.Difference)
-            {
-                MaxVersion = arm.HasMaxVersion ? SemanticVersion.Parse(NewVersion)!.ToMaximum() : null,
-            });
+            new PlannedChange(version, Activation, 1, Seconds(ActivationSeconds), arm.Difference) { Cap = arm.Cap });
         // Without a stop, no time to swap a verifier suits every chunk: the last old ones can be fetched only when the
         // executors are back, along with the first new ones. An early and a late verifier keep sealing alive.
         (Role Role, YamlMapping Of, int At)[] later = arm.SwapsVerifiers ?
@@ -91,7 +87,8 @@ internal static class OrderingGrid
         // The rollout before the activation is over when the run begins.
         plan = plan.With("initial", NodesFormat.Roles.Select(role => role.Role).Except(arm.Strategy.StopsAtActivation)
             .Except(later.Select(one => one.Role)).Select(role => Mapping(("image", New), ("of", All(role)))));
-        YamlNode[] images = [plan.Image(Old, "0.41.0", isNew: false), plan.Image(New, NewVersion, isNew: true)];
+        YamlNode[] images =
+            [plan.Image(Old, PlannedChange.OldVersion, isNew: false), plan.Image(New, version, isNew: true)];
         return Mapping(("name", Quoted(name)),
             ("protocol", plan.Governance.Count > 0 ? Mapping(("governance", plan.Governance)) : null),
             ("upgrade", plan.Written(images, New, StudyText.Of)));

@@ -59,7 +59,7 @@ internal static class GovernanceRules
             throw at.Error($"no image has version {version} or newer, so execution halts permanently at this height; "
                 + $"the newest image has {plan.Spec.Images.Select(image => image.Version).Max()}");
         if (!isTakenBack && !plan.Spec.Images.Any(image => image.Fits(boundary)))
-            throw at.Error($"no image has a version from {version} to {boundary.MaxVersion}.x, so execution halts "
+            throw at.Error($"no image has a version from {version} to {boundary.MaxText()}, so execution halts "
                 + "permanently at this height; write a higher 'max-version', or add such an image");
     }
 

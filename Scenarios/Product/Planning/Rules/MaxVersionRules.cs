@@ -44,12 +44,30 @@ internal static class MaxVersionRules
             if (ImageOf(upgrade, boundary) is not { } next || ImageOf(upgrade, before) is not { } due
                 || next.Exceeds(before) || !BehaviourRules.Differ(next.ForEveryBlock, due.ForEveryBlock)) continue;
             string maximum = due.Version!.ToMaximum();
-            string advice = !next.Version!.Exceeds(maximum) ? "patches are free, so give it a higher minor version"
-                : before.Height.Value == 0 ? $"write '{MaxVersionFormat.Initial.Key}: {maximum}'"
-                : Invariant($"write 'max-version: {maximum}' in the boundary at height {before.Height.Value}");
+            bool isPatch = !next.Version!.Exceeds(maximum);
+            string write = isPatch ? MaxVersionFormat.Exact : maximum;
+            string advice = !next.Version.Exceeds(due.Version.WithoutBuild().ToString()) ? "give it a higher version"
+                : (isPatch ? "patches are free under a major and minor version, so " : "") + (before.Height.Value > 0
+                    ? Invariant($"write 'max-version: {write}' in the boundary at height {before.Height.Value}")
+                    : isPatch && !boundary.HasExactMax() ? $"write 'max-version: {write}'"
+                    : $"write '{MaxVersionFormat.Initial.Key}: {write}'");
             yield return new Note($"too wide {next.Name}", $"no maximum version keeps '{next.Name}' from the blocks "
                 + Invariant($"below height {boundary.Height.Value}, so nodes can still diverge on them; {advice}"));
         }
+    }
+
+    /// <summary>The price of an exact maximum: a release without a boundary cannot execute or verify.</summary>
+    public static IEnumerable<Note> NoBoundary(PlannedRun run)
+    {
+        if (run.Spec.Upgrade is not { Strategy.InitialRange: { } initial } upgrade) return [];
+        VersionBoundary[] ranges = [initial, .. Boundaries(run)];
+        return
+            from index in ImageRules.Given(
+                upgrade, node => run.Spec.Nodes[node].Role is Role.Execution or Role.Verification)
+            let image = upgrade.Images[index]
+            where !ranges.Any(image.Fits) && ranges.Any(range => range.HasExactMax() && image.Exceeds(range))
+            select new Note($"no boundary {image.Name}", $"under an exact maximum, {MaxVersionFormat.Price}; none "
+                + $"allows '{image.Name}', so such a node exits with it; add a boundary for version {image.Version}");
     }
 
     /// <summary>An image migrates the database before it finds that it is too new.</summary>

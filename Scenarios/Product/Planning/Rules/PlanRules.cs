@@ -90,6 +90,7 @@ internal static class PlanRules
         new Noted<PlannedRun>(BehaviourRules.Unspecified),
         new Noted<PlannedRun>(BehaviourRules.StopsLate),
         new Noted<PlannedRun>(MaxVersionRules.TooWide),
+        new Noted<PlannedRun>(MaxVersionRules.NoBoundary),
         new Noted<PlannedRun>(MaxVersionRules.NoDowngrade),
         new Noted<PlannedRun>(ForkRules.Revised),
         new Noted<PlannedRun>(ForkRules.SameVersion),

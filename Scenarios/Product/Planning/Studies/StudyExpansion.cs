@@ -2,7 +2,6 @@ using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
-using FlowSim.Upgrades;
 using static FlowSim.Scenarios.Reading.Yaml;
 
 namespace FlowSim.Scenarios.Planning;
@@ -10,9 +9,6 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>Expands an <c>upgrade-study</c> into the keys of an ordinary scenario with sets, or with a grid.</summary>
 internal static class StudyExpansion
 {
-    private const string OldVersion = "0.41.0";
-    private const string NewVersion = "0.42.0";
-
     /// <summary>The keys of a study's question. It may name arms by their labels, and a grid refuses them.</summary>
     private static readonly string[] Question = ["decides", "limits", "expect", "conditions", "challenge"];
 
@@ -166,10 +162,11 @@ internal static class StudyExpansion
     private static YamlMapping Plan(PlannedArm arm, StudySchedule schedule, ulong? lastBugHeight)
     {
         WrittenStudy study = arm.Variant.Study;
-        UpgradePlan plan = arm.Strategy.PlanFor(new(NewVersion, schedule.Activation, study.Change.ChunksAffected / 1e6,
+        string version = PlannedChange.NewVersion(study.Change.IsPatch);
+        UpgradePlan plan = arm.Strategy.PlanFor(new(version, schedule.Activation, study.Change.ChunksAffected / 1e6,
             StudySchedule.Seconds(schedule.ActivationTime), study.Change.Difference)
         {
-            MaxVersion = study.HasMaxVersion ? SemanticVersion.Parse(NewVersion)!.ToMaximum() : null,
+            Cap = study.Cap,
         });
         if (study.Change.Bug is { } bug)
             plan = plan.WithBug("bug", bug.ChunksAffected / 1e6, ("effect", bug.Effect),
@@ -180,7 +177,8 @@ internal static class StudyExpansion
             New = plan.New.With(study.Change.Costs.OfImage),
             Rollouts = arm.Variant.Waves.Rollouts(arm.Strategy, schedule.TimesOf(arm.Variant)),
         };
-        YamlNode[] images = [plan.Image("old", OldVersion, isNew: false), plan.Image("new", NewVersion, isNew: true)];
+        YamlNode[] images =
+            [plan.Image("old", PlannedChange.OldVersion, isNew: false), plan.Image("new", version, isNew: true)];
         return Mapping(("protocol", plan.Governance.Count > 0 ? Mapping(("governance", plan.Governance)) : null),
             ("upgrade", plan.Written(images, "new", StudyText.Of)));
     }

@@ -67,7 +67,7 @@ internal static class StudyNotes
         if (IsIdle(one => one.StopsLate, one => one == StrategySetup.ProtocolVersion || one == StrategySetup.WhenReady))
             yield return "'old-image-stops' applies only to protocol-version and when-ready, which are not among the "
                 + "'strategies'";
-        if (IsIdle(one => one.HasMaxVersion, one => one == StrategySetup.Hcu))
+        if (IsIdle(one => one.Cap != VersionCap.None, one => one == StrategySetup.Hcu))
             yield return "'max-version' applies only to hcu, which is not among the 'strategies'";
         if (IsIdle(one => one.Rollout.Canary is not null, one => one != StrategySetup.Hcu))
             yield return "under hcu, execution and verification nodes change their image only at the height, so no "

@@ -38,7 +38,8 @@ internal static class StudyText
         decimal rate = world.PipelineSpec.Workload.CallsPerThousandSeconds / 1_000m;
         yield return FormattableString.Invariant(
             $"Assumes {rate:0.###} transaction{(rate == 1 ? "" : "s")} per second.");
-        yield return $"The release changes {Share(study.Change.ChunksAffected)} of chunks"
+        yield return $"The {(study.Change.IsPatch ? "patch " : "")}release changes "
+            + $"{Share(study.Change.ChunksAffected)} of chunks"
             + DifferenceFormat.Text(study.Change.Difference) + (study.Change.Bug is { } bug
                 ? $"; its bug ({bug.Effect}) affects {Share(bug.ChunksAffected)} of chunks"
                     + (real.Period.LastBugHeight is null ? "" : " in the window")
@@ -104,6 +105,10 @@ internal static class StudyText
         if (real.All.Any(one => one.IsCapped))
             sentences.Add("With max-version, which is not in flow-go, a node that is too new for a block stops; its "
                 + "operator runs the old image up to the height and then swaps back.");
+        if (real.All.Any(one => one is { IsCapped: true, Cap: VersionCap.Minor }))
+            sentences.Add("'max-version: true' does not cover patch releases.");
+        if (real.All.Any(one => one is { IsCapped: true, Cap: VersionCap.Exact }))
+            sentences.Add($"The price of 'max-version: exact' is that {MaxVersionFormat.Price}.");
         string[] versioned = [.. all.Intersect([StrategySetup.ProtocolVersion, StrategySetup.WhenReady])
             .Select(one => one.Name)];
         if (versioned.Length > 0)

@@ -112,6 +112,7 @@ public sealed class PlanRuleTests
         ["MaxVersionRules.Enforced"] = (MaxVersionRuleTests.Text("name: beacon-flag"), "no node enforces a maximum"),
         ["MaxVersionRules.TooWide"] = (MaxVersionRuleTests.Text("name: hcu, initial-max-version: 0.42"),
             "write 'initial-max-version: 0.41'"),
+        ["MaxVersionRules.NoBoundary"] = (Upgrades.ExactMaxVersionTests.WithHotfix, "none allows 'hotfix'"),
         ["MaxVersionRules.NoDowngrade"] = (MaxVersionRuleTests.Text(image: "version: 0.42.0, schema: 1"),
             "cannot start 'old'"),
         ["ForkRules.Revised"] = (Forks("0.42.0"), "'fork' still activates at 20s"),
