@@ -63,8 +63,9 @@ internal sealed class Boot
 
     /// <summary>A spork: whatever nodes have left, they begin at one root.</summary>
     /// <param name="fleet">The nodes, none of them up.</param>
+    /// <param name="begins">When the new epoch is scheduled to begin.</param>
     /// <returns>The node whose chain the root goes on from, and the root.</returns>
-    public (int Node, Block Root) BeginAnew(Fleet fleet)
+    public (int Node, Block Root) BeginAnew(Fleet fleet, SimTime begins)
     {
         NodeDisk[] disks = [.. Enumerable.Range(0, spec.Nodes.Count).Select(fleet.DiskOf)];
         int highest = 0;
@@ -78,12 +79,17 @@ internal sealed class Boot
         var beacons = new SealedBeacons();
         foreach (SealedBeacon beacon in ((KeeperDisk)written.Engine!).Beacons) beacons.Add(beacon);
         Snapshot snapshot = SporkRoot.On(chain, Array.ConvertAll(disks, disk => disk.Written), beacons,
-            spec.Upgrade!.Strategy.Knowledge, Installations!.ImageOf(highest).Protocol);
+            spec.Upgrade!.Strategy.Knowledge, begins);
         engines!.BeginAnew(chain, known);
-        spork = new SporkStart(snapshot, chain, disks.Length);
+        spork = new SporkStart(snapshot, disks.Length);
         fleet.ForgetBackups();
+        ulong epoch = snapshot.Head.State!.EpochCounter;
         for (int node = 0; node < disks.Length; node++)
-            if (disks[node].Written is not null || joining?.IsLater(node) != true) BeginAtRoot(node, disks[node]);
+        {
+            if (disks[node].Written is not null || (ulong)spec.Nodes[node].FirstEpoch <= epoch)
+                BeginAtRoot(node, disks[node]);
+        }
+
         // A backup that is refused later is replaced by the root, so that must not be forgotten.
         if (spec.Upgrade.Operators.Restores is not null || spec.Upgrade.Acts.Any(act => act is OperatorAct.Restore))
             _ = new Ledger(archive, snapshot.Head.Height);

@@ -1,5 +1,6 @@
 using FlowSim.Faults;
 using FlowSim.Specs;
+using FlowSim.Upgrades;
 
 namespace FlowSim;
 
@@ -22,22 +23,35 @@ internal static class DkgPeriods
     private static IEnumerable<Window> Of(RunSpec spec, SimTime by)
     {
         SimTime reached = SimTime.Zero;
-        for (int epoch = 0; epoch < spec.Epochs.Count && reached <= by; epoch++)
+        SporkPlan? spork = spec.Upgrade!.Strategy.Spork;
+        SimTime cut = spork?.At ?? SimTime.Never;
+        int epoch = 0;
+        for (; epoch < spec.Epochs.Count && reached <= by && reached < cut; epoch++)
         {
             EpochTiming timing = spec.Epochs[epoch];
             SimTime end = SimTime.FromSeconds(timing.TargetEnd);
-            SimDuration length = SimDuration.FromSeconds((long)timing.TargetDurationSeconds);
-            long staking = (long)spec.Protocol!.StakingViewsOf(epoch);
-            long phase = (long)spec.Protocol.DkgPhaseViews;
-            SimTime begin = end - length;
-            if (epoch > 0 || !spec.Protocol.BeginsCommitted)
-            {
-                yield return new Window(
-                    SimTime.Max(reached, begin + length.Times(staking - phase / 2, (long)timing.Views)),
-                    SimTime.Min(end, begin + length.Times(staking + 7 * phase / 2, (long)timing.Views)));
-            }
-
+            Window dkg = Around(spec.Protocol!, epoch, timing, end, reached);
+            if ((epoch > 0 || !spec.Protocol!.BeginsCommitted) && dkg.From < cut)
+                yield return new Window(dkg.From, SimTime.Min(dkg.Until, cut));
             reached = SimTime.Max(reached, end);
         }
+
+        if (spork is null) yield break;
+        // A spork starts a schedule of its own.
+        for (reached = cut + spork.Preparation; epoch < spec.MostEpochs() && reached <= by; epoch++)
+        {
+            SimTime end = reached + SimDuration.FromSeconds((long)spec.Epochs[^1].TargetDurationSeconds);
+            yield return Around(spec.Protocol!, epoch, spec.Epochs[^1], end, reached);
+            reached = end;
+        }
+    }
+
+    private static Window Around(ProtocolSpec protocol, int epoch, EpochTiming timing, SimTime end, SimTime earliest)
+    {
+        SimDuration length = SimDuration.FromSeconds((long)timing.TargetDurationSeconds);
+        (long staking, long phase) = ((long)protocol.StakingViewsOf(epoch), (long)protocol.DkgPhaseViews);
+        SimTime begin = end - length;
+        return new Window(SimTime.Max(earliest, begin + length.Times(staking - phase / 2, (long)timing.Views)),
+            SimTime.Min(end, begin + length.Times(staking + 7 * phase / 2, (long)timing.Views)));
     }
 }

@@ -37,7 +37,7 @@ internal sealed class Engines
         collections = new FinalizedCollections(Block.Root(run.Epochs[0].FirstView));
         collectionLedgers = new CollectionLedger?[run.Nodes.Count];
         assignments = new ChunkAssignments(roster, spec.Verification.PerChunk);
-        plan = new ClusterPlan(run.Nodes, run.Epochs, run.Seed, spec.Clusters.Count);
+        plan = run.PlanClusters();
         clusters = new ClusterCommons(run.Nodes, run.Seed, run.Sync, spec.Clusters, plan, roster,
             heedsEjections: run.Protocol is { Ejection: not EjectionRule.AtSwitchover });
         sensitivity = new Luck(run.Seed).For("sensitive chunk");
@@ -82,7 +82,12 @@ internal sealed class Engines
     public KnownEpochs? Known(Disk disk) => commons?.Committees.Known(StateKeeper.StateOf(disk.Finalized));
 
     /// <summary>The main chain has a new root: what all nodes share of it is brought up to that.</summary>
-    public void BeginAnew(Ledger chain, Height from) => collections.Follow(chain, from);
+    public void BeginAnew(Ledger chain, Height from)
+    {
+        collections.Follow(chain, from);
+        Block root = chain.At(chain.Height)!.Block;
+        plan.Begin(plan.EpochOf(root), root.State);
+    }
 
     private IEngine? RoleEngine(int node, EngineStart start, Func<EngineStart, IEngine?, IEngine?>? replaced)
     {
@@ -118,8 +123,11 @@ internal sealed class Engines
     private IReadOnlyList<IEpochPart> FinalityStopOf(int node, EngineStart start) =>
         StopOf(node, start.Image) is { } control ? [new FinalityStop(control, start)] : [];
 
+    /// <remarks>The keys of a root's epoch come with the bootstrap files, whatever the node had before.</remarks>
     private static BeaconKeys KeysOf(EngineStart start, KeeperDisk? disk) =>
-        disk?.Parts[0] as BeaconKeys
+        start.Snapshot is { Head: var head } && head.IsSporkRoot()
+            ? BeaconKeys.AtRoot(start.Self, (KeyValueSnapshot)StateKeeper.StateOf(head))
+            : disk?.Parts[0] as BeaconKeys
             ?? (start.Snapshot is null && start.Disk.Finalized.Id == start.Root.Id && !start.IsRestart
                 ? BeaconKeys.AtRoot(start.Self, (KeyValueSnapshot)StateKeeper.StateOf(start.Root))
                 : BeaconKeys.None);

@@ -113,7 +113,7 @@ internal sealed class Processes
                 Report(now, node, new Notice.Mended(mend.What));
                 break;
             case Order.BeginAnew:
-                (int whose, Block root) = boot.BeginAnew(fleet);
+                (int whose, Block root) = boot.BeginAnew(fleet, now + spec.Upgrade!.Strategy.Spork!.Preparation);
                 Report(now, whose, new Notice.Sporked(root));
                 break;
             case Order.Attend attend:

@@ -1,25 +1,20 @@
 using FlowSim.Clusters;
+using FlowSim.Contracts;
 using FlowSim.Epochs;
-using FlowSim.Executing;
 using FlowSim.HotStuff;
 using FlowSim.ProtocolState;
 using FlowSim.Upgrades;
 
 namespace FlowSim;
 
-/// <summary>The root from which a network begins anew at a spork, out of what all nodes left on their disks.</summary>
+/// <summary>The root from which a network restarts at a spork.</summary>
 /// <remarks>
-/// <para>A block on top of the newest one that is final anywhere, so that nothing final is lost and no height gets two
-/// final blocks. It seals, as operators decide and without approvals, what any execution node has executed of the final
-/// chain, so that nobody executes again what others executed by the old software: the execution state carries over, and
-/// what is final above it is executed after the spork. Where execution nodes differ it takes the result of most. Its
-/// view is above any that anybody was in: a node that begins after it signs twice in no view, with its safety data or
-/// without, and what is still under way from before is past.</para>
-/// <para>A real spork roots at a sealed block that was chosen beforehand, lets what is not sealed go, migrates the
-/// execution state, and makes a root block of a new chain with a quorum certificate of all its nodes. Views begin at 0
-/// and a new epoch begins with other clusters and keys (flow-go cmd/bootstrap, state/protocol/badger/state.go). Here
-/// the epoch goes on, and with it clusters, keys, and the controllers' target, for which it is late after the
-/// outage.</para>
+/// <para>As in flow-go (cmd/bootstrap), the execution state is that of the last sealed block, under a new root result,
+/// and a new epoch begins, with new clusters, new beacon keys and a new schedule. No unsealed result counts.</para>
+/// <para>A real spork also discards the unsealed blocks, and restarts the views. Here the root extends the highest
+/// finalized block, so that no height gets two finalized blocks. The unsealed ones are executed again, without effect
+/// on the system contracts. The root's view is above every earlier one, so nobody signs twice in a view, and messages
+/// that are still in flight are outdated.</para>
 /// </remarks>
 internal static class SporkRoot
 {
@@ -28,80 +23,31 @@ internal static class SporkRoot
     /// <param name="disks">What all nodes left; null of those that never ran.</param>
     /// <param name="beacons">The version beacons that a node of that chain has indexed.</param>
     /// <param name="knowledge">Which of them the snapshot tells.</param>
-    /// <param name="support">What the software handles that went on with the chain until now.</param>
-    /// <exception cref="ProtocolStateException">That software cannot tell the root's protocol state.</exception>
-    public static Snapshot On(Ledger chain, IReadOnlyList<Disk?> disks, SealedBeacons beacons,
-        BeaconKnowledge knowledge, VersionSupport support)
+    /// <param name="begins">When the new epoch is scheduled to begin.</param>
+    public static Snapshot On(
+        Ledger chain, IReadOnlyList<Disk?> disks, SealedBeacons beacons, BeaconKnowledge knowledge, SimTime begins)
     {
         Block tip = chain.At(chain.Height)!.Block;
-        Seal last = ((Payload.Main)tip.Payload!).LastSeal;
-        List<Seal> seals = Executed(chain, disks, last);
-        if (seals.Count > 0) last = seals[^1];
-        View view = Highest(tip, disks).Next;
-        KeyValueSnapshot state = Evolutions.Next(StateKeeper.StateOf(tip), view, seals, support).Snapshot;
-        Block root = Block.RootOn(tip, view, new Payload.Main([], [], seals, last, state));
+        (Seal last, View view) = (((Payload.Main)tip.Payload!).LastSeal, Highest(tip, disks).Next);
+        var before = (KeyValueSnapshot)StateKeeper.StateOf(tip);
+        var contracts = (SystemContracts)last.Result.Contracts!;
+        ServiceEvent.EpochSetup setup =
+            contracts.Planner.AtSpork(before.EpochCounter + 1, view, begins, contracts.Ejected);
+        ExecutionResult result = last.Result with
+        {
+            Id = new ResultId(Mix64.Then(last.Result.Id.Value, setup.Key)),
+            ServiceEvents = [],
+            Contracts = contracts.Reset(setup, tip.Height.Next),
+        };
+        EpochState epochs = new(null, EpochEntry.Of(setup, EpochPlanner.RootCommit(setup)), null, IsFallback: false);
+        Block root = Block.RootOn(tip, view,
+            new Payload.Main([], [], [], new Seal(last.BlockId, last.Height, result), before with { Epochs = epochs }));
         chain.Append(new Message.Proposal(root, null));
 
-        List<ServiceEvent> events = [];
-        foreach (Seal seal in seals) events.AddRange(seal.Result.ServiceEvents);
-        beacons.AddLastOf(root.Height, events);
         List<Block> segment = [];
         for (Height height = last.Height; height <= root.Height; height = height.Next)
             segment.Add(chain.At(height)!.Block);
         return new Snapshot(segment, SnapshotDesk.Told(beacons, knowledge));
-    }
-
-    /// <summary>Seals above the last one, as far as the chain is executed by anybody.</summary>
-    private static List<Seal> Executed(Ledger chain, IReadOnlyList<Disk?> disks, Seal last)
-    {
-        List<(ExecutionResult Result, int Executor)> all = Results(chain, disks, last.Height);
-        List<Seal> seals = [];
-        for (Height height = last.Height.Next; height <= chain.Height; height = height.Next)
-        {
-            BlockId block = chain.At(height)!.Block.Id;
-            if (OfMost(all.FindAll(one => one.Result.BlockId == block && one.Result.PreviousId == last.Result.Id))
-                is not { } result) break;
-            last = new Seal(block, height, result);
-            seals.Add(last);
-        }
-
-        return seals;
-    }
-
-    /// <summary>Who came to what above a height, as their disks and the chain's receipts say, by node.</summary>
-    private static List<(ExecutionResult Result, int Executor)> Results(
-        Ledger chain, IReadOnlyList<Disk?> disks, Height above)
-    {
-        List<(ExecutionResult, int)> all = [];
-        for (int node = 0; node < disks.Count; node++)
-        {
-            if ((disks[node]?.Engine as KeeperDisk)?.Role is not ExecutionDisk executor) continue;
-            foreach (ExecutionDisk.Entry entry in executor.Blocks)
-                if (entry.Result is { } own && own.Height > above) all.Add((own, node));
-        }
-
-        for (Height height = above.Next; height <= chain.Height; height = height.Next)
-        {
-            foreach (ExecutionReceipt receipt in ((Payload.Main)chain.At(height)!.Block.Payload!).Receipts)
-                if (receipt.Result.Height > above) all.Add((receipt.Result, receipt.Executor.Index));
-        }
-
-        return all;
-    }
-
-    /// <summary>The result of most nodes; of equals the one that is named first.</summary>
-    private static ExecutionResult? OfMost(List<(ExecutionResult Result, int Executor)> results)
-    {
-        (ExecutionResult? best, int most) = (null, 0);
-        foreach ((ExecutionResult result, _) in results)
-        {
-            HashSet<int> executors = [];
-            foreach ((ExecutionResult other, int executor) in results)
-                if (other.Id == result.Id) executors.Add(executor);
-            if (executors.Count > most) (best, most) = (result, executors.Count);
-        }
-
-        return best;
     }
 
     private static View Highest(Block tip, IReadOnlyList<Disk?> disks)
@@ -119,14 +65,13 @@ internal static class SporkRoot
 
 /// <summary>What nodes start from after a spork: its root, and the little of their disks that stays.</summary>
 /// <remarks>
-/// Everybody's protocol database is gone. Keys stay, and what belongs to clusters, as the epoch goes on. Whoever comes
-/// with a disk of the chain before is refused as a peer in flow-go, whose network keys and messages carry the spork's
-/// identity; here the operator notices, and the node takes the root.
+/// Everybody's protocol database is gone. A collection node keeps its collections, as a guarantee may be in flight.
+/// Whoever comes with a disk of the chain before is refused as a peer in flow-go, whose network keys and messages carry
+/// the spork's identity; here the operator notices, and the node takes the root.
 /// </remarks>
 /// <param name="snapshot">The root's.</param>
-/// <param name="chain">The chain up to the root.</param>
 /// <param name="nodes">How many nodes there are.</param>
-internal sealed class SporkStart(Snapshot snapshot, Ledger chain, int nodes)
+internal sealed class SporkStart(Snapshot snapshot, int nodes)
 {
     private readonly bool[] isDue = new bool[nodes];
 
@@ -152,7 +97,7 @@ internal sealed class SporkStart(Snapshot snapshot, Ledger chain, int nodes)
         return snapshot;
     }
 
-    private KeeperDisk? Kept(KeeperDisk? left) => left is null
+    private static KeeperDisk? Kept(KeeperDisk? left) => left is null
         ? null
-        : left with { Role = (left.Role as CollectionDisk)?.Carried(chain), Beacons = [] };
+        : left with { Role = (left.Role as CollectionDisk)?.Store, Beacons = [] };
 }

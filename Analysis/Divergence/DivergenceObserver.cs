@@ -210,11 +210,10 @@ public sealed class DivergenceObserver : IMeter
             Settle(open.Dequeue());
     }
 
-    /// <summary>What was executed above the new root's last seal counts no more: it is executed anew.</summary>
+    /// <summary>What was executed above the new root's last seal is settled as it is, and executed again.</summary>
     private void BeginAnew(Notice.Sporked spork)
     {
         scene.BegunAnew(spork);
-        foreach (Seal seal in ((Payload.Main)spork.Root.Payload!).Seals) Take(seal);
         for (int left = open.Count; left > 0; left--)
         {
             BlockFacts block = open.Dequeue();
@@ -224,9 +223,8 @@ public sealed class DivergenceObserver : IMeter
                 continue;
             }
 
-            blocks.Remove(block.Id);
+            Settle(block);
             scene.Lineage.Forget(block.Id);
-            foreach (ResultFacts facts in block.Results) results.Remove(facts.Result.Id);
         }
     }
 

@@ -130,7 +130,7 @@ public sealed class Scene
         }
     }
 
-    /// <summary>A spork: what it makes final and seals is so by decree, and no progress of the network's.</summary>
+    /// <summary>A spork: its root is final by decree, and no progress of the network's.</summary>
     internal void BegunAnew(Notice.Sporked spork)
     {
         Root = spork.Root;

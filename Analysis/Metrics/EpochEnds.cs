@@ -11,7 +11,7 @@ namespace FlowSim.Analysis.Metrics;
 /// <remarks>
 /// An epoch ends when half of its members have incorporated a block of a later view. No more than a third can be away
 /// while blocks come, so that who fetches the block afterwards does not move the end. An epoch that should have ended
-/// ten views ago and has not is late by at least the time since.
+/// ten views ago and has not is late by at least the time since. One that a spork cuts short has no end error.
 /// </remarks>
 public sealed class EpochEnds(ObservedCommittee committee)
 {
@@ -32,6 +32,9 @@ public sealed class EpochEnds(ObservedCommittee committee)
     private readonly int[] arrivals = new int[committee.PlannedEpochs];
     private readonly SimTime[] endedAt = new SimTime[committee.PlannedEpochs];
 
+    /// <summary>The epoch that a spork began; 0 without one.</summary>
+    private int sporked;
+
     /// <summary>A block joined a node's tree.</summary>
     public void Incorporated(int node, View view, SimTime at)
     {
@@ -50,6 +53,7 @@ public sealed class EpochEnds(ObservedCommittee committee)
     {
         int epoch = (int)ulong.Min(head.State?.EpochCounter ?? 0, (ulong)arrivals.Length);
         epochOf[node] = int.Max(epochOf[node], epoch);
+        if (head.IsSporkRoot()) sporked = epoch;
     }
 
     public bool HasEnded(int epoch) => 2 * arrivals[epoch] >= committee.Epochs[epoch].Committee.Size;
@@ -59,7 +63,8 @@ public sealed class EpochEnds(ObservedCommittee committee)
     public bool IsOverdue(int epoch, SimTime end)
     {
         EpochTiming timing = committee.Epochs[epoch].Timing;
-        return !HasEnded(epoch) && timing.FinalView < committee.StopView && (epoch == 0 || HasEnded(epoch - 1))
+        return !HasEnded(epoch) && timing.FinalView < committee.StopView
+            && (epoch == sporked || (epoch > sporked && HasEnded(epoch - 1)))
             && end.TotalSeconds - timing.TargetEnd > PatienceViews * timing.TargetViewTimeSeconds;
     }
 

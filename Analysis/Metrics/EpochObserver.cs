@@ -25,7 +25,11 @@ public sealed class EpochObserver(RunSpec spec) : IMeter
     private int keys;
     private SimTime? fallbackSince = spec.Protocol is { BeginsInFallback: true } ? SimTime.Zero : null;
     private double fallbackSeconds;
-    private ulong? making;
+
+    /// <summary>The epoch whose DKG is under way, with its target end in seconds.</summary>
+    private (ulong Epoch, ulong End)? making;
+
+    private bool isSporked;
     private long switchovers;
     private long extensions;
     private long mismatches;
@@ -51,6 +55,10 @@ public sealed class EpochObserver(RunSpec spec) : IMeter
             case Notice.StateMismatch:
                 mismatches++;
                 break;
+            case Notice.Sporked:
+                (making, isSporked) = (null, true);
+                EndFallback(at);
+                break;
             case Notice.Bootstrapped joined:
                 joins.Bootstrapped(node, joined.Head);
                 break;
@@ -69,8 +77,7 @@ public sealed class EpochObserver(RunSpec spec) : IMeter
             : fallbackSeconds);
         sheet.Put(EpochMetrics.Extensions, extensions);
         sheet.Put(EpochMetrics.StateMismatches, mismatches);
-        if (making is { } epoch && epoch < (ulong)spec.Epochs.Count
-            && spec.Epochs[(int)epoch].TargetEndTimeSeconds < end.TotalSeconds) setUp.Add(epoch + 1);
+        if (making is var (epoch, due) && due < end.TotalSeconds) setUp.Add(epoch + 1);
         if (setUp.Count > 0) sheet.Put(EpochMetrics.DkgSuccess, keys / (double)setUp.Count);
         if (participants > 0) sheet.Put(EpochMetrics.DkgShares, holders / (double)participants);
         if (ejections.Heard is { } heard) sheet.Put(EpochMetrics.EjectedHeard, heard);
@@ -79,7 +86,9 @@ public sealed class EpochObserver(RunSpec spec) : IMeter
 
     private void Changed(EpochState before, EpochState after, SimTime at)
     {
-        making = after is { Phase: EpochPhase.Setup, IsFallback: false } ? after.Next!.Counter - 1 : null;
+        making = after is { Phase: EpochPhase.Setup, IsFallback: false, Current: var current }
+            ? (current.Counter, TargetEndOf(current))
+            : null;
         foreach (EpochChange change in EpochChanges.Between(before, after))
         {
             switch (change)
@@ -95,9 +104,8 @@ public sealed class EpochObserver(RunSpec spec) : IMeter
                     // An epoch whose keys were being made is given up.
                     if (before.Phase == EpochPhase.Setup) setUp.Add(before.Next!.Counter);
                     break;
-                case EpochChange.FallbackExited when fallbackSince is { } since:
-                    fallbackSeconds += (at - since).TotalSeconds;
-                    fallbackSince = null;
+                case EpochChange.FallbackExited:
+                    EndFallback(at);
                     break;
                 case EpochChange.CommittedPhaseStarted when !before.IsFallback:
                     setUp.Add(after.Next!.Counter);
@@ -105,6 +113,17 @@ public sealed class EpochObserver(RunSpec spec) : IMeter
                     break;
             }
         }
+    }
+
+    /// <summary>The run's schedule holds until a spork replaces it.</summary>
+    private ulong TargetEndOf(EpochEntry epoch) => isSporked ? epoch.Setup.TargetEndTimeSeconds
+        : epoch.Counter < (ulong)spec.Epochs.Count ? spec.Epochs[(int)epoch.Counter].TargetEndTimeSeconds
+        : ulong.MaxValue;
+
+    private void EndFallback(SimTime at)
+    {
+        if (fallbackSince is { } since) fallbackSeconds += (at - since).TotalSeconds;
+        fallbackSince = null;
     }
 
     /// <summary>Who is not done by now has no share in the epoch, as a key that comes later is not safe to use; nor has
@@ -142,7 +161,7 @@ public static class EpochMetrics
 
     public static readonly MetricDefinition FallbackTime = new("fallback-time", "s",
         "Time in epoch fallback mode (EFM), from the finalization of the block that triggers it to the finalization of "
-        + "the block that exits it.",
+        + "the block that exits it, or to a spork.",
         Absolute(Good.Lower, 10, TenViews), Unfinished.UpToTheEnd, 1)
     {
         FlowGo = "consensus_compliance_epoch_fallback_triggered",

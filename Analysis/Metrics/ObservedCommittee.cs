@@ -20,7 +20,7 @@ public sealed class ObservedCommittee
         RunSpec spec = directory.Spec;
         members = [.. spec.Nodes.Select(node => node.IsParticipant)];
         Size = members.Count(isMember => isMember);
-        PlannedEpochs = spec.Epochs.Count;
+        PlannedEpochs = spec.MostEpochs();
         CruiseControl = spec.Parameters.CruiseControl;
         StopView = spec.Stop.View;
         LastFaultEnd = LastEnd(spec);

@@ -15,8 +15,7 @@
 # and 'swap-delay' are assumptions, and short ones. It shows only that the downtime is set by the slowest member of the
 # quorum, and that each returning node's image determines its results.
 #
-# Scale: 7 consensus nodes, one cluster of 4, 5 execution nodes. State is held by a ledger service. The epoch continues
-# across the spork.
+# Scale: 7 consensus nodes, one cluster of 4, 5 execution nodes. State is held by a ledger service.
 format: 2
 scenarios:
   - name: spork-disciplined

@@ -25,6 +25,9 @@ public sealed record Block(
 
     public BlockId ParentId => Qc.BlockId;
 
+    /// <summary>Whether the main chain restarts from it: it has a parent, but no proposer.</summary>
+    public bool IsSporkRoot() => Proposer.Index < 0 && Height.Value > 0;
+
     /// <summary>Set by the proposer. Zero in a root block, and in runs in which no rule reads timestamps.</summary>
     public SimTime Timestamp { get; init; }
 

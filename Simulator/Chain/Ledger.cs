@@ -176,6 +176,11 @@ public sealed record Snapshot(
 {
     /// <summary>The finalized block that the snapshot is of.</summary>
     public Block Head => Segment[^1];
+
+    /// <summary>The blocks of the segment that a spork found unsealed; none if the segment has no spork root.</summary>
+    internal IEnumerable<Block> BeforeSpork => Segment.Any(block => block.IsSporkRoot())
+        ? Segment.Skip(1).TakeWhile(block => !block.IsSporkRoot())
+        : [];
 }
 
 /// <summary>The protocol state that a block commits to, as seen by whoever need not know how it evolves.</summary>

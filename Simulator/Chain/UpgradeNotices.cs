@@ -164,7 +164,7 @@ public abstract partial record Notice
 
     /// <summary>A spork: everybody is down, and will begin anew from a root. Stated at the node whose chain it goes on
     /// from.</summary>
-    /// <param name="Root">The new root, final at all. Its last seal is of the last block that was executed before.
+    /// <param name="Root">The new root, final at all. Its last seal is of the last block that was sealed before.
     /// </param>
     public sealed record Sporked(Block Root) : Notice
     {

@@ -24,7 +24,7 @@ public sealed class CollectionEngine : IEngine
         main = written?.Main
             ?? MainChain.Of(start.Snapshot?.Segment ?? [start.Root], plan, 2 * spec.TransactionExpiry);
         main.Reload(start.Disk);
-        store = written?.Store ?? new CollectionStore();
+        store = written?.Store ?? start.Disk.Engine as CollectionStore ?? new CollectionStore();
         rules = new IngestRules(spec, main);
         propagation = new Propagation(self, spec.PropagationRedundancy,
             start.Luck.For("members that get a transaction").About(start.Key));

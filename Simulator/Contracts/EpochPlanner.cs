@@ -20,7 +20,17 @@ public sealed record EpochPlanner(EpochTable Table, ContractsSpec Spec)
         View first, View final, ulong durationSeconds, ulong endSeconds, ulong stakingViews) =>
         Setup(0, first, final, stakingViews, durationSeconds, endSeconds, []);
 
-    /// <summary>What makes the first epoch complete: everybody voted, everybody has a key.</summary>
+    /// <summary>The epoch that a spork starts, with its planned members and a schedule of its own.</summary>
+    /// <param name="counter">Its number.</param>
+    /// <param name="first">Its first view: the root block's.</param>
+    /// <param name="begins">When it is scheduled to begin.</param>
+    /// <param name="without">Who was ejected.</param>
+    internal ServiceEvent.EpochSetup AtSpork(
+        ulong counter, View first, SimTime begins, IReadOnlyList<NodeId> without) =>
+        Setup(counter, first, Final(first, Spec.Views), Spec.StakingViews, Spec.TargetDurationSeconds,
+            (ulong)(begins.Nanoseconds / SimDuration.NanosecondsPerSecond) + Spec.TargetDurationSeconds, without);
+
+    /// <summary>What makes a root's epoch complete: everybody voted, everybody has a key.</summary>
     public static ServiceEvent.EpochCommit RootCommit(ServiceEvent.EpochSetup root)
     {
         NodeId[] committee = Participants.WithWeight(root.Participants, Role.Consensus);

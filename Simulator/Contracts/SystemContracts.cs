@@ -22,6 +22,15 @@ public sealed record SystemContracts(
     public static SystemContracts Root(EpochPlanner planner, ServiceEvent.EpochSetup root) =>
         new(planner, EpochClock.In(root), null, null, VersionTable.Empty(planner.Spec.FreezePeriod), []);
 
+    /// <summary>The height of the last spork's root. A real spork discards the unsealed blocks below it.</summary>
+    private Height SporkedAt { get; init; }
+
+    /// <summary>The contracts after a spork (FlowEpoch.cdc, resetEpoch).</summary>
+    /// <param name="epoch">The epoch that begins.</param>
+    /// <param name="root">The height of the spork's root.</param>
+    internal SystemContracts Reset(ServiceEvent.EpochSetup epoch, Height root) =>
+        this with { Clock = EpochClock.In(epoch), Clusters = null, Dkg = null, SporkedAt = root };
+
     /// <summary>Executes a block: its transactions, then the system's own.</summary>
     /// <param name="view">The block's view.</param>
     /// <param name="height">Its height.</param>
@@ -30,6 +39,7 @@ public sealed record SystemContracts(
     public (SystemContracts Next, IReadOnlyList<ServiceEvent> Events) Execute(
         View view, Height height, IReadOnlyList<ContractCall> calls)
     {
+        if (height < SporkedAt) return (this, []);
         List<ServiceEvent> events = [];
         SystemContracts next = this;
         foreach (ContractCall call in calls.Items()) next = next.After(call, height, events);

@@ -127,13 +127,16 @@ internal sealed record ExecutionDisk(
 
     /// <summary>What is there before a new node first starts: the state at the end of the last sealed block, which it
     /// has from another execution node.</summary>
+    /// <remarks>Blocks that a real spork discards come with their collections, so that lost ones stall nothing.
+    /// </remarks>
     public static ExecutionDisk Of(Snapshot snapshot)
     {
         Seal seal = ((Payload.Main)snapshot.Head.Payload!).LastSeal;
         var entries = new Entry[snapshot.Segment.Count];
         for (int i = 0; i < entries.Length; i++)
             entries[i] = new Entry(snapshot.Segment[i], i == 0 ? seal.Result : null, true);
-        return new ExecutionDisk(entries, [], seal, []);
+        return new ExecutionDisk(entries, [.. snapshot.BeforeSpork
+            .SelectMany(block => ((Payload.Main)block.Payload!).Guarantees).Select(one => one.Collection)], seal, []);
     }
 
     /// <summary>The same without results beyond the last seal that agrees with them.</summary>
@@ -146,6 +149,7 @@ internal sealed record ExecutionDisk(
         {
             if (!entry.IsFinalized || entry.Block.Payload is not Payload.Main payload) continue;
             foreach (Seal seal in payload.Seals) seals[seal.BlockId] = seal.Result;
+            if (entry.Block.IsSporkRoot()) seals[payload.LastSeal.BlockId] = payload.LastSeal.Result;
         }
 
         var entries = new Entry[Blocks.Count];

@@ -86,6 +86,20 @@ public sealed class KnownEpochs
         while (epochs.Count > most) epochs.RemoveAt(0);
     }
 
+    /// <summary>A spork's epoch replaces those that were to come. The one before ends with it, at its own view time.
+    /// </summary>
+    /// <param name="before">How many of the known epochs precede it.</param>
+    /// <param name="next">The spork's epoch.</param>
+    internal void Interrupt(int before, CommittedEpoch next)
+    {
+        if (before < epochs.Count) epochs.RemoveRange(before, epochs.Count - before);
+        EpochTiming planned = Newest.Timing;
+        EpochTiming cut = planned with { FinalView = new View(next.Timing.FirstView.Value - 1) };
+        ulong seconds = ulong.Max(1, planned.TargetDurationSeconds * cut.Views / planned.Views);
+        epochs[^1] = Newest with { Timing = cut with { TargetDurationSeconds = seconds } };
+        Add(next);
+    }
+
     /// <summary>The newest epoch goes on longer (epoch fallback mode); more views of the same leaders follow.</summary>
     /// <param name="extended">Its views and end including the extension.</param>
     /// <exception cref="InvariantViolation">It is another epoch, or would become shorter.</exception>

@@ -185,7 +185,8 @@ internal abstract class FinalizedStates(string meaning, Cast cast) : Oracle(mean
             ? head
             : ((Notice.Finalized)entry.Notice).Block;
         if (block.ParentId != tip.Id || !Cast.IsSafetyOwed(block.View)) return;
-        if (tip.State is KeyValueSnapshot before && block.State is KeyValueSnapshot after)
+        // Operators decide the state of a spork's root.
+        if (!block.IsSporkRoot() && tip.State is KeyValueSnapshot before && block.State is KeyValueSnapshot after)
             Judge(entry, new StateStep(tip, block, before, after));
         tip = block;
     }

@@ -87,6 +87,13 @@ public sealed class Cast : NodeDirectory
         return true;
     }
 
+    internal override bool LearnOfSpork(EpochEntry epoch)
+    {
+        if (!base.LearnOfSpork(epoch)) return false;
+        Judge(Epochs.Newest);
+        return true;
+    }
+
     /// <summary>A consensus node is set otherwise from now on.</summary>
     internal void Set(NodeId node, Parameters to) => parameters[node.Index] = to;
 
@@ -167,6 +174,7 @@ public class NodeDirectory
 {
     private readonly NodeId[] identities;
     private readonly EpochCommittees committees;
+    private View sporkedAt;
 
     /// <param name="spec">What decides the run.</param>
     /// <param name="first">The epochs that all nodes know from the start; by default as the spec says.</param>
@@ -225,7 +233,8 @@ public class NodeDirectory
             case Notice.StateChanged { After: KeyValueSnapshot after }:
                 Learn(after.Epochs);
                 break;
-            case Notice.Bootstrapped { Head.State: KeyValueSnapshot state }:
+            case Notice.Bootstrapped { Head: { State: KeyValueSnapshot state } head }:
+                if (head.IsSporkRoot()) LearnOfSpork(state.Epochs.Current);
                 Learn(state.Epochs);
                 break;
         }
@@ -240,6 +249,16 @@ public class NodeDirectory
         if (state.Next is not { Commit: not null } next || !next.FirstView.Follows(Epochs.Newest.Timing.FinalView))
             return false;
         Epochs.Add(committees.Of(next));
+        return true;
+    }
+
+    /// <summary>Learns of the epoch that a spork starts.</summary>
+    /// <returns>Whether it was unknown.</returns>
+    internal virtual bool LearnOfSpork(EpochEntry epoch)
+    {
+        if (epoch.FirstView <= sporkedAt) return false;
+        sporkedAt = epoch.FirstView;
+        Epochs.Interrupt((int)epoch.Counter, committees.Of(epoch));
         return true;
     }
 

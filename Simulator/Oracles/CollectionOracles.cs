@@ -120,12 +120,10 @@ internal sealed class CollectedOnce(Cast cast) : Oracle(
 internal sealed class ClusterChains(Cast cast) : Oracle(
     "The members of a cluster finalize one chain, and run it only during its epoch and shortly after.", cast)
 {
-    private readonly ClusterPlan plan =
-        new(cast.Spec.Nodes, cast.Spec.Epochs, cast.Spec.Seed, cast.Spec.Pipeline!.Clusters.Count);
-
-    private readonly ulong expiry = cast.Spec.Pipeline.Clusters.TransactionExpiry;
+    private readonly ClusterPlan plan = cast.Spec.PlanClusters();
+    private readonly ulong expiry = cast.Spec.Pipeline!.Clusters.TransactionExpiry;
     private readonly ulong[] final = new ulong[cast.Nodes];
-    private readonly ulong?[] firstHeights = new ulong?[cast.Spec.Epochs.Count];
+    private readonly ulong?[] firstHeights = new ulong?[cast.Spec.MostEpochs()];
     private readonly Dictionary<int, SharedChain> chains = [];
 
     public override IReadOnlyList<Type> Hears { get; } =
@@ -136,14 +134,10 @@ internal sealed class ClusterChains(Cast cast) : Oracle(
         switch (entry.Notice)
         {
             case Notice.Finalized { Block: var block }:
-                final[entry.Node.Index] = block.Height.Value;
-                int epoch = plan.EpochOf(block);
-                if (firstHeights[epoch] is null) plan.Begin(epoch, block.State);
-                firstHeights[epoch] ??= block.Height.Value;
+                Reach(entry.Node, block);
                 break;
             case Notice.Bootstrapped { Head: var head }:
-                final[entry.Node.Index] = head.Height.Value;
-                firstHeights[plan.EpochOf(head)] ??= head.Height.Value;
+                Reach(entry.Node, head);
                 break;
             case Notice.OfCluster { Cluster: var cluster, Inner: var inner }:
                 if (BlockOf(inner) is not { } concerned) break;
@@ -151,6 +145,14 @@ internal sealed class ClusterChains(Cast cast) : Oracle(
                 if (inner is Notice.Finalized) JudgeChain(entry, cluster, concerned);
                 break;
         }
+    }
+
+    private void Reach(NodeId node, Block block)
+    {
+        final[node.Index] = block.Height.Value;
+        int epoch = plan.EpochOf(block);
+        if (firstHeights[epoch] is null) plan.Begin(epoch, block.State);
+        firstHeights[epoch] ??= block.Height.Value;
     }
 
     private static Block? BlockOf(Notice notice) => notice switch

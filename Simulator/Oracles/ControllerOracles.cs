@@ -166,8 +166,13 @@ internal sealed class TargetsFollowViews(Cast cast) : FinalizedStates(
     private readonly bool keepsSchedule = cast.Spec.Protocol?.Governance.Any(
         act => act.Call is ContractCall.Recover { KeepsSchedule: true }) == true;
 
+    /// <summary>The epoch from which the schedule counts, with its target end: the first, or a spork's.</summary>
+    private (ulong Counter, ulong End) origin = (0, cast.Spec.Epochs[0].TargetEndTimeSeconds);
+
     protected override void Judge(in TraceEvent entry, in StateStep step)
     {
+        if (step.Parent.IsSporkRoot())
+            origin = (step.Before.EpochCounter, step.Before.Epochs.Current.Setup.TargetEndTimeSeconds);
         if (!step.IsChange) return;
         EpochEntry current = step.After.Epochs.Current;
         EpochTiming timing = current.Timing;
@@ -186,7 +191,7 @@ internal sealed class TargetsFollowViews(Cast cast) : FinalizedStates(
 
     /// <summary>The end that the schedule gives an epoch by its counter alone.</summary>
     private ulong Scheduled(ServiceEvent.EpochSetup epoch) =>
-        unchecked(Cast.Spec.Epochs[0].TargetEndTimeSeconds + epoch.Counter * epoch.TargetDurationSeconds);
+        unchecked(origin.End + (epoch.Counter - origin.Counter) * epoch.TargetDurationSeconds);
 
     private void JudgeGrowth(in TraceEvent entry, in StateStep step, string what, ulong grown, ulong exact)
     {

@@ -27,10 +27,7 @@ public sealed class EpochRegister : Watcher
             foreach (int node in fault.Nodes.Members) losesKeys[node] = true;
         }
 
-        CommittedEpoch first = cast.Epochs.All[0];
-        foreach (NodeId member in first.Committee.Members)
-            if (!losesKeys[member.Index]) holders.Add(member);
-        cast.Entrust(first, holders);
+        EntrustAll(cast.Epochs.All[0]);
         if (cast.Spec.Protocol is { BeginsCommitted: true }) cast.Entrust(cast.Epochs.Newest, holders);
     }
 
@@ -49,8 +46,9 @@ public sealed class EpochRegister : Watcher
                 Register(before.Epochs.Current, after.Epochs);
                 Tell(entry, before.Epochs, after.Epochs);
                 break;
-            case Notice.Bootstrapped { Head.State: KeyValueSnapshot state }:
+            case Notice.Bootstrapped { Head: { State: KeyValueSnapshot state } head }:
                 states[entry.Node.Index] = state;
+                if (head.IsSporkRoot()) Restart(entry.Node, state.Epochs.Current);
                 Register(state.Epochs.Current, state.Epochs);
                 Tell(entry, state.Epochs);
                 break;
@@ -65,6 +63,24 @@ public sealed class EpochRegister : Watcher
                 made[(entry.Node, ended.Epoch)] = ended.GroupKey;
                 break;
         }
+    }
+
+    /// <summary>Every member of a root's epoch has a key.</summary>
+    private void EntrustAll(CommittedEpoch epoch)
+    {
+        holders = [];
+        foreach (NodeId member in epoch.Committee.Members)
+            if (!losesKeys[member.Index]) holders.Add(member);
+        Cast.Entrust(epoch, holders);
+    }
+
+    /// <summary>A node begins at a spork's root, and knows no other epoch.</summary>
+    private void Restart(NodeId node, EpochEntry epoch)
+    {
+        Cast.Unteach(node);
+        if (!Cast.LearnOfSpork(epoch)) return;
+        groupKey = epoch.Commit!.GroupKey;
+        EntrustAll(Cast.Epochs.Newest);
     }
 
     private void Register(EpochEntry before, EpochState after)

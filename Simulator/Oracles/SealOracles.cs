@@ -207,7 +207,7 @@ internal sealed class SealedBelowFinal : Oracle
 }
 
 /// <remarks>
-/// A new root's seals count like any, and evidence of before does not; nor does evidence that operators removed.
+/// Evidence from before a spork does not count; nor does evidence that operators removed.
 /// Seals that liars put into blocks are exempt, and emergency seals: nobody need have verified those. It keeps some
 /// bytes per height of the whole run, since a node may lag arbitrarily.
 /// </remarks>
@@ -229,8 +229,7 @@ internal sealed class NoConflictingSeals(Cast cast) : Oracle(
     {
         switch (entry.Notice)
         {
-            case Notice.Bootstrapped { Head: { Proposer.Index: < 0, Payload: Payload.Main { Seals: var given } } root }:
-                foreach (Seal seal in given) Judge(entry, root, seal);
+            case Notice.Bootstrapped { Head: var root } when root.IsSporkRoot():
                 warned.Remove(entry.Node);
                 break;
             case Notice.ExecutionFork:

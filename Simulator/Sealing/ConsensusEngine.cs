@@ -65,7 +65,10 @@ public sealed class ConsensusEngine : IEngine, IPayloads
         receipts = new ReceiptRequests(start, spec, SimTime.Zero);
         approvals = new ApprovalRequests(start, spec, SimTime.Zero);
         var forgotten = new Effects();
-        foreach (TreeBlock block in tree.FinalChain) core.Incorporate(block, forgotten);
+        // A spork voids the receipts below its root.
+        Height root = tree.FinalChain.LastOrDefault(block => block.Block.IsSporkRoot())?.Height ?? default;
+        foreach (TreeBlock block in tree.FinalChain)
+            if (block.Height >= root) core.Incorporate(block, forgotten);
         foreach (Message.Proposal proposal in start.Disk.Proposals)
             if (tree.Add(proposal.Block) is { } block) core.Incorporate(block, forgotten);
     }

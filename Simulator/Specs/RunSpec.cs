@@ -94,6 +94,21 @@ public sealed record RunSpec
     /// <summary>What a consensus node with an image is set to by its flags.</summary>
     public Parameters ParametersOf(int image) =>
         ImageParameters.Count > 0 ? ImageParameters[image] : Parameters;
+
+    /// <summary>How many epochs the run can reach. A spork cuts one short, so it needs one more than are planned.
+    /// </summary>
+    public int MostEpochs() => Epochs.Count + (Upgrade?.Strategy.Spork is null ? 0 : 1);
+
+    /// <summary>The members and clusters of those epochs. One beyond the plan has the members of the last.</summary>
+    internal ClusterPlan PlanClusters()
+    {
+        int last = Epochs.Count - 1;
+        if (MostEpochs() == Epochs.Count) return new(Nodes, Epochs, Seed, Pipeline!.Clusters.Count);
+        NodeSpec[] nodes = [.. Nodes.Select(node => node.FirstEpoch > last ? node with { FirstEpoch = int.MaxValue }
+            : node.LastEpoch == last ? node with { LastEpoch = last + 1 }
+            : node)];
+        return new(nodes, [.. Epochs, Epochs[last]], Seed, Pipeline!.Clusters.Count);
+    }
 }
 
 /// <summary>When a run ends: whichever comes first.</summary>

@@ -127,7 +127,8 @@ public static class StrategyFormat
             Condition = ImageFormat.FromTime,
         },
         Rolling,
-        new("spork", "all nodes stop at a set time, and restart from a new root snapshot with one image",
+        new("spork", "all nodes stop at a set time, and restart from the last sealed state with one image and a new "
+            + "epoch",
             SporkFormat.Build)
             { Keys = SporkFormat.Fields },
     ];

@@ -49,11 +49,15 @@ public sealed class SporkOracleTests
             ? [new Notice.Finalized(InFallback(block))] : [notice])), Does.Contain("EFM starts"));
 
     [Test]
-    public void NoConflictingSeals_is_broken_by_another_seal_than_the_roots()
+    public void NoConflictingSeals_is_broken_by_another_seal_than_before_the_root()
     {
         var oracle = new NoConflictingSeals(new Cast(World));
         Block parent = Block.Root(new View(1));
-        Block root = Block.RootOn(parent, new View(5), Sealing(parent, 1));
+        Payload.Main payload = Sealing(parent, 1);
+        Block last = Block.On(new View(2), parent, QuorumCertificate.Trusted(parent.View, parent.Id), new NodeId(0), 0,
+            payload);
+        Block root = Block.RootOn(last, new View(5), new Payload.Main([], [], [], payload.LastSeal));
+        oracle.On(new TraceEvent(SimTime.Zero, new NodeId(0), new Notice.Finalized(last)));
         Block next = Block.On(new View(6), root, QuorumCertificate.Trusted(root.View, root.Id), new NodeId(0), 0,
             Sealing(parent, 2));
         oracle.On(new TraceEvent(SimTime.Zero, new NodeId(0), new Notice.Bootstrapped(root)));

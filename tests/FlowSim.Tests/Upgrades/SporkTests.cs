@@ -34,7 +34,7 @@ public sealed class SporkTests
             Assert.That(first, Is.GreaterThan(quorum).And.LessThan(quorum + SimDuration.FromSeconds(8)),
                 "three of four consensus nodes are a quorum");
             Assert.That(measured["finality-lost"], Is.EqualTo((first - last).TotalSeconds - 10).Within(1e-6));
-            Assert.That(run.Forked(), Is.Empty);
+            Assert.That(Forked(run), Is.Empty);
             Assert.That(run.Who<Notice.ChunkFault>().Concat(run.Who<Notice.Diverged>()), Is.Empty);
             Assert.That(measured["harmless-exposures"] + measured["exposed-restarts"], Is.Zero);
             Assert.That(measured["upgrades-passed"], Is.EqualTo(1));
@@ -53,7 +53,7 @@ public sealed class SporkTests
     /// <summary>Blocks take almost as long to execute as to come, so the new root finds some without a result.
     /// </summary>
     [Test]
-    public void What_is_final_and_not_executed_is_executed_by_the_new_image_once()
+    public void What_is_final_and_not_sealed_is_executed_by_the_new_image_once()
     {
         RunSpec spec = Spec();
         spec = spec with
@@ -64,9 +64,9 @@ public sealed class SporkTests
         List<TraceEvent> run = StrategyWorld.Run(spec, observer);
         Notice.Sporked spork = TheSpork(run);
         Assert.That(spork.FirstExecuted, Is.LessThan(spork.Root.Height));
-        Assert.That(((Payload.Main)spork.Root.Payload!).Seals, Is.Not.Empty);
+        Assert.That(((Payload.Main)spork.Root.Payload!).Seals, Is.Empty);
         Assert.That(Executors(run, spork.FirstExecuted), Is.EqualTo(new[] { 8, 9, 10, 11 }));
-        Assert.That(run.Forked(), Is.Empty);
+        Assert.That(Forked(run), Is.Empty);
         Assert.That(observer.Measure(null)["exposed-restarts"], Is.Zero);
         Assert.That(run.Reached().Sealed, Is.GreaterThan(spork.Root.Height.Value));
     }
@@ -93,7 +93,7 @@ public sealed class SporkTests
         {
             Assert.That(run.At<Notice.Runs>(Changing)[1].Image, Is.Zero);
             Assert.That(run.Who<Notice.Diverged>(), Is.EqualTo(new[] { Changing }));
-            Assert.That(run.Forked()[0], Is.EqualTo(TheSpork(run).FirstExecuted.Value));
+            Assert.That(Forked(run)[0], Is.EqualTo(TheSpork(run).FirstExecuted.Value));
             Assert.That(wrong.Node, Is.EqualTo(spec.Nodes[Changing].Name));
             Assert.That(wrong.ManifestHeight, Is.EqualTo(TheSpork(run).FirstExecuted.Value));
             Assert.That(measured["lone-execution-forks"], Is.GreaterThan(0));
@@ -149,7 +149,7 @@ public sealed class SporkTests
                     Is.GreaterThan(run.Reached().Final - 12), "it has caught up");
             }
         });
-        Assert.That(run.Forked(), Is.Empty);
+        Assert.That(Forked(run), Is.Empty);
         Assert.That(run.Who<Notice.Diverged>(), Is.Empty);
     }
 
@@ -163,7 +163,7 @@ public sealed class SporkTests
         SimTime back = run.Last(e => e is { Node.Index: 8, Notice: Notice.Bootstrapped }).At;
         Assert.That(run.Where(e => e is { Node.Index: 8, Notice: Notice.Executed } && e.At > back)
             .Select(e => ((Notice.Executed)e.Notice).Result.Height), Does.Contain(TheSpork(run).FirstExecuted));
-        Assert.That(run.Forked(), Is.Empty);
+        Assert.That(Forked(run), Is.Empty);
     }
 
     [Test]
@@ -223,7 +223,7 @@ public sealed class SporkTests
     {
         List<TraceEvent> run = StrategyWorld.Run(Spec(new SporkPlan(0, SimTime.FromSeconds(1), SimDuration.Zero)));
         Assert.That(run.Reached().Sealed, Is.GreaterThan(30));
-        Assert.That(run.Forked(), Is.Empty);
+        Assert.That(Forked(run), Is.Empty);
     }
 
     private static RunSpec Spec(params OperatorAct[] acts) => Spec(Spork.Plan, acts);
@@ -232,9 +232,17 @@ public sealed class SporkTests
         new SporkUpgrade(plan), new ContractCall.SetFreezePeriod(10),
         StrategyWorld.Upgrade with { Releases = [], Acts = acts });
 
-    /// <summary>Collections of clusters that refer to a height.</summary>
+    /// <summary>Heights with two results on one side of the spork.</summary>
+    private static ulong[] Forked(List<TraceEvent> run)
+    {
+        int spork = run.FindIndex(e => e.Notice is Notice.Sporked);
+        return [.. run[..spork].Forked(), .. run[spork..].Forked()];
+    }
+
+    /// <summary>Collections of clusters that refer to one of ten heights.</summary>
     private static IEnumerable<CollectionId> Pledged(List<TraceEvent> run, Height reference) => run
-        .Select(e => e.Notice).OfType<Notice.Pledged>().Where(n => n.Guarantee.ReferenceHeight == reference)
+        .Select(e => e.Notice).OfType<Notice.Pledged>().Where(n => n.Guarantee.ReferenceHeight >= reference
+            && n.Guarantee.ReferenceHeight.Value < reference.Value + 10)
         .Select(n => n.Guarantee.CollectionId).Distinct();
 
     private static IEnumerable<CollectionId> Ordered(List<TraceEvent> run) => run
