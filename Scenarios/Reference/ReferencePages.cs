@@ -165,9 +165,10 @@ internal sealed class KeysPage
         }
     }
 
-    /// <summary>What a set overrides of its scenario is described under the scenario's key.</summary>
+    /// <summary>What a set or a condition overrides of its scenario is described under the scenario's key.</summary>
     private static bool IsHome(Shape section, Field field) =>
-        section != SetFormat.Section || field.Key is not ("state" or "upgrade" or "upgrade-study");
+        (section != SetFormat.Section && section != OtherWorldFormat.Section)
+        || field.Key is not ("state" or "upgrade" or "upgrade-study");
 
     private string[] Row(Field field, YamlNode? profile)
     {

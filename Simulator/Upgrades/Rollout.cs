@@ -8,6 +8,9 @@ namespace FlowSim.Upgrades;
 /// <param name="From">When the first wave begins.</param>
 public sealed record Rollout(int Image, NodeSet Nodes, SimTime From)
 {
+    /// <summary>A height that must be finalized too before the first wave begins; null for none.</summary>
+    public Height? NotBefore { get; init; }
+
     /// <summary>How soon those of a wave act.</summary>
     public Pace Pace { get; init; } = Pace.AtOnce;
 

@@ -6,6 +6,9 @@ namespace FlowSim.Upgrades;
 /// it. Steps that do not fit wait in order, and the wave ends that much later.</remarks>
 internal sealed class RolloutRun
 {
+    /// <summary>How often operators who wait for a height look at the chain.</summary>
+    private static readonly SimDuration LookInterval = SimDuration.FromMilliseconds(500);
+
     private readonly OperatorContext context;
     private readonly int index;
     private readonly Rollout rollout;
@@ -53,7 +56,8 @@ internal sealed class RolloutRun
                 open[step.Node] = context.Actions.Open(step.Node, new(ActionKind.RolloutStep, index, each));
         }
 
-        BeginWave(rollout.From, SimTime.Zero);
+        if (rollout.NotBefore is null) BeginWave(rollout.From, SimTime.Zero);
+        else context.Attend(rollout.From, Speaker, AwaitHeight);
     }
 
     /// <summary>A process has ended by itself.</summary>
@@ -69,6 +73,12 @@ internal sealed class RolloutRun
         if (!isReviewDue || waiting.Count > 0) return;
         isReviewDue = false;
         Review(now);
+    }
+
+    private void AwaitHeight(SimTime now)
+    {
+        if (context.Chain.Final >= rollout.NotBefore) BeginWave(now, now);
+        else if (!isClosed) context.Attend(now + LookInterval, Speaker, AwaitHeight);
     }
 
     /// <param name="from">When the wave begins.</param>

@@ -46,7 +46,7 @@ internal sealed record OrderingArm(StrategySetup Strategy)
         Cap = strategy == StrategySetup.Hcu ? study.Cap : VersionCap.None,
         IsPatch = study.Change.IsPatch,
         ForgetsBeacons = strategy == StrategySetup.Hcu && study.Orderings is { ForgetsBeacons: true },
-        SwapsVerifiers = strategy == StrategySetup.Hcu && study.Orderings is { SwapsVerifiers: true },
+        SwapsVerifiers = strategy == StrategySetup.Hcu && study.SwapsVerifiers,
         StopsLate = study.StopsLate,
         Difference = study.Change.Difference,
     };

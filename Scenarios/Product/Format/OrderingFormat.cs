@@ -5,8 +5,8 @@ namespace FlowSim.Scenarios.Format;
 /// <summary>The <c>orderings</c> of a study as written.</summary>
 /// <param name="At">Where it is written.</param>
 /// <param name="ForgetsBeacons">See <see cref="OrderingArm.ForgetsBeacons"/>.</param>
-/// <param name="SwapsVerifiers">See <see cref="OrderingArm.SwapsVerifiers"/>.</param>
-internal sealed record WrittenOrderings(Place At, bool ForgetsBeacons, bool SwapsVerifiers);
+/// <param name="SwapsVerifiers">See <see cref="OrderingArm.SwapsVerifiers"/>; null for the study's.</param>
+internal sealed record WrittenOrderings(Place At, bool ForgetsBeacons, bool? SwapsVerifiers);
 
 /// <summary>The <c>orderings</c> key of an <c>upgrade-study</c>.</summary>
 internal static class OrderingFormat
@@ -18,18 +18,17 @@ internal static class OrderingFormat
         "Under hcu, which version beacons a joining node knows: the latest (snapshot, as in flow-go), or none "
             + "(memory-only, as in 2024). Default snapshot.");
 
-    private static readonly Field<bool> Verifiers = new("verifiers",
-        Choices.Of("a way to upgrade verifiers", [("like-execution", false), ("by-operator", true)]),
-        "Under hcu. like-execution: verification nodes stop at the height, as in other studies. by-operator: as in "
-            + "flow-go they do not stop, and their operators swap them while execution pauses. Default "
-            + "like-execution.");
+    private static readonly Field<bool> Verifiers = new(ProcedureFormat.Verifiers.Key, ProcedureFormat.Ways,
+        "Under hcu. like-execution: verification nodes stop at the height. by-operator: as in flow-go they do not "
+            + "stop, and their operators swap them while execution pauses. Default the study's 'verifiers'.");
 
     public static readonly Field<WrittenOrderings> Key = new("orderings", new EitherShape<WrittenOrderings>(Expected,
             new MappedShape<string, WrittenOrderings>(
                 Scalars.OneOf("a choice of orderings", ["all"], meant: _ => $"write {Expected}"),
-                (_, node) => new WrittenOrderings(node.At, false, false)),
+                (_, node) => new WrittenOrderings(node.At, false, null)),
             null, new Section<WrittenOrderings>("the orderings of a study", [Knowledge, Verifiers],
-                at => new WrittenOrderings(at.At, at.Or(Knowledge, false), at.Or(Verifiers, false)))),
+                at => new WrittenOrderings(at.At, at.Or(Knowledge, false),
+                    at.Has(Verifiers) ? at.Get(Verifiers) : null))),
         "Instead of sampling, simulates every ordering of one node's upgrade, restart, restore, copy or join on a "
             + "small fixed network, with all chunks affected. Each set and strategy is a column of the limitations "
             + "table. Default none.");

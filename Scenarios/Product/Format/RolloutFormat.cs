@@ -22,6 +22,9 @@ public static class RolloutFormat
     private static readonly Field<SimDuration> From = new("from", Scalars.Duration(SimDuration.Zero, Year),
         "When the first wave begins.", true);
 
+    private static readonly Field<long> NotBefore = new("not-before-height", Scalars.Whole(1, 1_000_000_000),
+        "The first wave also waits until this height is finalized. Default none.");
+
     private static readonly Field<bool> ByOperator = new("by", Choices.Of("a restart unit",
         [("node", false), ("operator", true)]),
         "Whether nodes restart individually or all nodes of an operator restart together. Default node.");
@@ -73,7 +76,8 @@ public static class RolloutFormat
         Field<IReadOnlyList<Wave>> waveField = new("waves", WaveFormat.ShapeOf(waves),
             "The waves, in order; nodes in no wave are not upgraded. Default one wave with all nodes.");
         return new Section<WrittenRollout>("a rollout", [Image, Of, From, .. paces.Select(kind => kind.Key), ByOperator,
-            waveField, WaveTime, Gate, MaxOffline, Never, Wrong, Lead, Restart], at => Build(at, paces, waveField));
+            waveField, WaveTime, Gate, MaxOffline, Never, Wrong, Lead, Restart, NotBefore],
+            at => Build(at, paces, waveField));
     }
 
     private static WrittenRollout Build(
@@ -92,6 +96,7 @@ public static class RolloutFormat
             at.Node(MaxOffline)?.At ?? at.At, WaveFormat.PlacesOf(at.Node(waveField)),
             new Rollout(0, new NodeSet(0, []), SimTime.Zero + at.Get(From))
             {
+                NotBefore = at.Has(NotBefore) ? new Height((ulong)at.Get(NotBefore)) : null,
                 Pace = PaceFormat.Read(at, paces),
                 IsByOperator = isByOperator,
                 Waves = waves,

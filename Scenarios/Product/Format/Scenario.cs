@@ -40,6 +40,9 @@ public sealed record Scenario
     /// <summary>The keys that its <c>upgrade-study</c> expands to, with its other keys; null without one.</summary>
     internal YamlMapping? Expansion { get; init; }
 
+    /// <summary>Where a condition or an assumption first overrides its study; null if none does.</summary>
+    internal Place? StudyOverrideAt { get; init; }
+
     /// <summary>The strategies of its grid, if a study with <c>orderings</c> generated that; otherwise empty.</summary>
     internal IReadOnlyList<OrderingArm> OrderingArms { get; init; } = [];
 

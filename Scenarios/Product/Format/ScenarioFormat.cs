@@ -60,6 +60,10 @@ public sealed record WrittenScenario(
     /// <summary>Its <c>upgrade-study</c>; null without one, and after the expansion.</summary>
     internal WrittenStudy? Study { get; init; }
 
+    /// <summary>The conditions and the variants of assumptions that override its study.</summary>
+    internal IEnumerable<OtherWorld> StudyOverrides =>
+        Conditions.Concat(Assumed.SelectMany(one => one.Instead)).Where(other => other.Study is not null);
+
     /// <summary>Whether its study is expanded as release 0.2.0 did, to open the runs which that release stored.
     /// </summary>
     internal bool IsOfRelease020 { get; init; }
@@ -247,6 +251,7 @@ public static class ScenarioFormat
         };
         at.Get(Name);
         RefuseSameNames("set", scenario.Sets, s => s.NameAt);
+        StudyConflicts.RefuseInWorlds(scenario);
         foreach (Expectation expectation in scenario.Expectations)
         {
             if (scenario.Study is null) RefuseUnknownSet(expectation, [.. scenario.Sets.Select(set => set.Name)]);

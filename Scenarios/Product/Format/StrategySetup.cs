@@ -13,7 +13,7 @@ internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChang
     public static readonly StrategySetup Hcu = new("hcu", (plan, change) => plan with
     {
         // Verifiers that restart at any other time check some blocks by the wrong rules.
-        Options = Mapping(("verifiers", "like-execution")),
+        Options = Mapping(("verifiers", change.SwapsVerifiers ? null : "like-execution")),
         Governance = Boundary(change, MaxVersionFormat.Written(change.Cap, change.Version)),
         New = change.Rules(),
     })
@@ -89,8 +89,11 @@ internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChang
 internal sealed record PlannedChange(
     string Version, long Activation, double ChunksAffected, SimDuration Time = default, Difference Difference = default)
 {
-    /// <summary>The version of the old image in studies.</summary>
-    public const string OldVersion = "0.41.0";
+    /// <summary>The versions of the old image in studies, and of the image of outdated nodes.</summary>
+    public const string OldVersion = "0.41.0", OlderVersion = "0.40.0";
+
+    /// <summary>Under <c>hcu</c>, whether verification nodes keep running until operators restart them.</summary>
+    public bool SwapsVerifiers { get; init; }
 
     /// <summary>The maximum version of its boundary under <c>hcu</c>.</summary>
     public VersionCap Cap { get; init; }

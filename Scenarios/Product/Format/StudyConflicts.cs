@@ -13,6 +13,9 @@ internal sealed record ExpandedStudy(
     /// <summary>One for each set or cell of the expansion, in order.</summary>
     public IReadOnlyList<Analysis.Result.StudyArm> Arms { get; init; } = [];
 
+    /// <inheritdoc cref="Scenario.StudyOverrideAt"/>
+    public Place? OverrideAt { get; init; }
+
     /// <inheritdoc cref="Scenario.ArmMechanisms"/>
     public IReadOnlyList<OrderingArm> ArmMechanisms { get; init; } = [];
 
@@ -112,6 +115,28 @@ internal static class StudyConflicts
         throw at.Error((factor is null ? "a set overrides keys" : $"'{factor}' is a factor")
             + " of an 'upgrade-study', and this scenario has none; add 'upgrade-study: {}' to the scenario, or "
             + "remove this");
+    }
+
+    /// <summary>Refuses what a condition or a variant of an assumption cannot override of a study.</summary>
+    public static void RefuseInWorlds(WrittenScenario scenario)
+    {
+        foreach (OtherWorld other in scenario.StudyOverrides)
+        {
+            if (scenario.Study is null)
+                throw other.Study!.At.Error($"'{other.Name.Text}' overrides keys of an 'upgrade-study', and this "
+                    + "scenario has none; add 'upgrade-study: {}' to the scenario, or remove this");
+            Refuse(other.Study, key => key is "strategies" or "time-compression" or "rare-cause" or "orderings",
+                key => $"'{key}' cannot differ between conditions or assumptions, which all have the same arms, seeds "
+                    + "and schedule; write it in the scenario's 'upgrade-study'");
+        }
+    }
+
+    /// <summary>Refuses verification nodes that do not stop, under a maximum version.</summary>
+    public static void RefuseCappedSwaps(WrittenStudy study)
+    {
+        if (study is { IsCapped: true, Procedure.ByOperatorAt: { } at })
+            throw at.Error("under a maximum version, verification nodes stop by themselves; write 'verifiers: "
+                + "like-execution' beside 'max-version'");
     }
 
     private static void RefuseInSet(YamlMapping set)

@@ -34,6 +34,15 @@ internal sealed record WrittenStudy(
     /// <summary>Whether some strategy enforces a maximum version.</summary>
     public bool IsCapped => Cap != VersionCap.None && Strategies.Contains(StrategySetup.Hcu);
 
+    public required StudyProcedure Procedure { get; init; }
+
+    /// <summary>Whether operators restart the verification nodes under some strategy, as in flow-go.</summary>
+    public bool SwapsVerifiers => (Orderings?.SwapsVerifiers ?? Procedure.ByOperatorAt is not null)
+        && Strategies.Contains(StrategySetup.Hcu);
+
+    /// <summary>Whether some strategy has nodes that run the new image early.</summary>
+    public bool HasEarlyNodes => Procedure.Early is not null && Strategies.Contains(StrategySetup.Hcu);
+
     public Upgrades.RestoreRate? RestoreRate => Restores is null ? null : RestoreFormat.Section.Read(Restores).Rate;
 }
 
@@ -240,7 +249,8 @@ internal static class StudyFormat
 
     public static readonly Field<WrittenStudy> Key = new("upgrade-study", new Section<WrittenStudy>("an upgrade study",
         [Strategies, Change, Rollout, Restarts, Restores, Joiners, Operators, CompressionFormat.InStudy,
-            RareCauseFormat.Key, OldImageStops, MaxVersionFormat.InStudy, OrderingFormat.Key], Build)
+            RareCauseFormat.Key, OldImageStops, MaxVersionFormat.InStudy, OrderingFormat.Key,
+            .. ProcedureFormat.Keys], Build)
     {
         Advice = KeyHints.Empty,
         KeyAdvice = KeyHints.InStudy,
@@ -253,6 +263,11 @@ internal static class StudyFormat
         "Overrides the scenario's 'upgrade-study' key by key, except 'time-compression' and 'rare-cause'. Every set "
             + "runs under each of its strategies, with one divergence window for all.");
 
+    /// <summary>The same key in a condition, or in a variant under <c>assumed</c>.</summary>
+    public static readonly Field<YamlNode> InWorld = new(Key.Key, new UnreadShape(Key.Shape),
+        "Overrides the scenario's 'upgrade-study' key by key, except 'strategies', 'time-compression', 'rare-cause' "
+            + "and 'orderings'. A set's own keys take precedence.");
+
     private static WrittenStudy Build(Values at)
     {
         YamlMapping nothing = new(at.At, []);
@@ -264,6 +279,7 @@ internal static class StudyFormat
         {
             RareCause = at.Or(RareCauseFormat.Key, null!),
             Orderings = at.Or(OrderingFormat.Key, null!),
+            Procedure = ProcedureFormat.Of(at),
             StopsLate = at.Or(OldImageStops, false),
             Cap = at.Or(MaxVersionFormat.InStudy, VersionCap.None),
             Compression = at.Or(CompressionFormat.InStudy, null) is { } factor
@@ -273,7 +289,7 @@ internal static class StudyFormat
     }
 
     /// <summary>A section, or the word <c>none</c> for null.</summary>
-    private static EitherShape<T?> OrNone<T>(string example, Section<T?> section)
+    internal static EitherShape<T?> OrNone<T>(string example, Section<T?> section)
     {
         string expected = $"a mapping such as {example}, or 'none'";
         return new EitherShape<T?>(expected, new MappedShape<string, T?>(

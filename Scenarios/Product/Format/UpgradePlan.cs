@@ -72,6 +72,9 @@ internal sealed record PlannedRollout(string Image, YamlMapping Of, SimDuration 
 {
     public int CanariesPerRole { get; init; } = 1;
 
+    /// <summary>The finalized height that it also waits for; null for none.</summary>
+    public long? NotBefore { get; init; }
+
     /// <summary>Whether any node is left after the canaries.</summary>
     public bool HasRest { get; init; } = true;
 
@@ -83,7 +86,8 @@ internal sealed record PlannedRollout(string Image, YamlMapping Of, SimDuration 
         string? Time(SimDuration? length) => length is { } some ? time(some) : null;
         string? Share(long? share) => share is { } some ? Scalars.Percent.TextOf(some) : null;
         YamlMapping rest = Mapping(("rest", true)), never = Mapping(("never", Never > 0 ? Share(Never) : null));
-        YamlMapping start = Mapping(("image", Image), ("of", Of), ("from", time(From)), ("window", Time(Window)),
+        YamlMapping start = Mapping(("image", Image), ("of", Of), ("from", time(From)),
+            ("not-before-height", NotBefore), ("window", Time(Window)),
             ("restart", Window is null ? "false" : null), ("max-offline", Share(MaxOffline)));
         IEnumerable<YamlMapping>? shares =
             Waves?.Select(wave => Mapping(("share", Share(wave.Share)), ("soak", Time(wave.Soak))));

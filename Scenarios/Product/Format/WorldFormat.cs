@@ -100,6 +100,9 @@ public static class ProfileFormat
                     $"'{calibration.Constant.Text}' is already set under 'calibration'; remove it here");
         }
 
+        if (at.Or(AssumptionFormat.Assumed, []).SelectMany(one => one.Instead)
+            .FirstOrDefault(other => other.Study is not null) is { Study.At: var study })
+            throw study.Error("a profile has no 'upgrade-study'; move this assumption to the scenario");
         return new Profile(at.Get(Name), world, calibrations, at.Or(AssumptionFormat.Assumed, []))
         {
             Outages = at.Or(Outages, null!),
@@ -214,7 +217,11 @@ public static class AssumptionFormat
 /// <param name="Faults">What goes wrong there beside the scenario's faults.</param>
 /// <param name="Liars">Who departs from the protocol there beside the scenario's liars.</param>
 public sealed record OtherWorld(
-    YamlScalar Name, YamlMapping World, IReadOnlyList<WrittenFault> Faults, IReadOnlyList<WrittenLiar> Liars);
+    YamlScalar Name, YamlMapping World, IReadOnlyList<WrittenFault> Faults, IReadOnlyList<WrittenLiar> Liars)
+{
+    /// <summary>What it overrides of the scenario's <c>upgrade-study</c>; null for nothing.</summary>
+    internal YamlNode? Study { get; init; }
+}
 
 /// <summary>An entry of <c>conditions</c>, or of what may be true instead of an assumption.</summary>
 public static class OtherWorldFormat
@@ -233,12 +240,14 @@ public static class OtherWorldFormat
 
     /// <summary>The section.</summary>
     public static readonly Section<OtherWorld> Section = new("a model variant",
-        [Name, Faults, Liars, .. WorldFormat.Assumable], at =>
+        [Name, Faults, Liars, .. WorldFormat.Assumable, StudyFormat.InWorld], at =>
         {
             foreach (Field<YamlNode> field in WorldFormat.Assumable) at.Layer(field);
-            OtherWorld other = new(
-                at.Get(Name), at.Only(WorldFormat.Assumable), at.Or(Faults, []), at.Or(Liars, []));
-            return other.World.Entries.Count + other.Faults.Count + other.Liars.Count > 0
+            OtherWorld other = new(at.Get(Name), at.Only(WorldFormat.Assumable), at.Or(Faults, []), at.Or(Liars, []))
+            {
+                Study = at.Layer(StudyFormat.InWorld) is YamlMapping { Entries.Count: > 0 } study ? study : null,
+            };
+            return other.Study is not null || other.World.Entries.Count + other.Faults.Count + other.Liars.Count > 0
                 ? other
                 : throw at.At.Error("this changes nothing; write for instance 'processing: { build: 50ms }', or remove "
                     + "it, as all sets also run in the base case");

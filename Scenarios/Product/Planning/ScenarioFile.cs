@@ -162,9 +162,9 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             : null;
         profile = saved?.Profile ?? profile;
         if (OrderingExpansion.IsAsked(text)) text = OrderingExpansion.Of(text) with { Seeds = text.Seeds };
-        if (text.Study is not null) text = StudyExpansion.Of(text, profile, files) with { Seeds = text.Seeds };
         OtherWorlds others = new(text, profile);
         (IReadOnlyList<OtherWorld> below, IReadOnlyList<OtherWorld> above) = others.LayersOf(otherwise);
+        if (text.Study is not null) text = StudyExpansion.Of(text, profile, files, above) with { Seeds = text.Seeds };
         WorldLayers world = new(text, profile, [.. below.Select(other => other.World), text.World,
             .. above.Select(other => other.World)]);
         WrittenNetwork network = world.Read(NetworkFormat.Section, WorldFormat.Network);
@@ -208,6 +208,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             CommaNotes = commas,
             StudyAssumptions = text.Expanded?.Assumptions ?? [],
             Expansion = text.Expanded?.Scenario,
+            StudyOverrideAt = text.Expanded?.OverrideAt,
             StudyActivation = text.Expanded?.Activation,
             ExpectedActivation = text.Expanded?.ExpectedActivation,
             Arms = text.Expanded?.Arms ?? [],

@@ -12,7 +12,7 @@ internal static class OrderingExpansion
     private static readonly string[] ScenarioKeys = ["name", "question", "profile", "seeds", "sets", "upgrade-study"];
 
     private static readonly string[] StudyKeys =
-        ["strategies", "orderings", "max-version", "old-image-stops", "change"];
+        ["strategies", "orderings", "max-version", "old-image-stops", "change", "verifiers"];
 
     /// <summary>The cases that every arm meets.</summary>
     public static IReadOnlyList<YamlMapping> Cases => field ??=
@@ -72,6 +72,7 @@ internal static class OrderingExpansion
         RefuseOthers(merged, StudyKeys);
         RefuseOthers(((YamlMapping)merged).Find("change"), [DifferenceFormat.Key.Key, StudyFormat.Release.Key]);
         WrittenStudy study = StudyFormat.Key.Read(merged);
+        if (study.Orderings?.SwapsVerifiers is null) StudyConflicts.RefuseCappedSwaps(study);
         if (study is { IsCapped: true, Orderings: { SwapsVerifiers: true } or { ForgetsBeacons: true } })
             throw study.Orderings.At.Error(
                 "under a maximum version, verification nodes stop by themselves and joining nodes know the version "

@@ -64,7 +64,11 @@ internal static class OrderingGrid
     {
         string version = PlannedChange.NewVersion(arm.IsPatch);
         UpgradePlan plan = arm.Strategy.PlanFor(
-            new PlannedChange(version, Activation, 1, Seconds(ActivationSeconds), arm.Difference) { Cap = arm.Cap });
+            new PlannedChange(version, Activation, 1, Seconds(ActivationSeconds), arm.Difference)
+            {
+                Cap = arm.Cap,
+                SwapsVerifiers = arm.SwapsVerifiers,
+            });
         // Without a stop, no time to swap a verifier suits every chunk: the last old ones can be fetched only when the
         // executors are back, along with the first new ones. An early and a late verifier keep sealing alive.
         (Role Role, YamlMapping Of, int At)[] later = arm.SwapsVerifiers ?
@@ -79,8 +83,7 @@ internal static class OrderingGrid
             : [];
         plan = plan with
         {
-            Options = plan.Options.With("knowledge", arm.ForgetsBeacons ? "memory-only" : null)
-                .With("verifiers", arm.SwapsVerifiers ? null : plan.Options.Find("verifiers")),
+            Options = plan.Options.With("knowledge", arm.ForgetsBeacons ? "memory-only" : null),
             Old = arm.StopsLate ? Mapping() : plan.Old,
             Rollouts = [.. later.Select(one => new PlannedRollout(New, one.Of, Seconds(one.At), Seconds(0)))],
         };

@@ -17,11 +17,14 @@ internal static class BehaviourRules
     public static IEnumerable<Note> EarlyRollout(PlannedRun run)
     {
         if (run.Spec.Upgrade is not { Strategy: HeightCoordinatedUpgrade } upgrade) yield break;
+        // A study upgrades nodes early only on request, and its assumptions say so.
+        if (run.Scenario.Expansion is not null) yield break;
         SpecifiedChange.FromHeight[] changes = [.. ChangesOf(run).OfType<SpecifiedChange.FromHeight>()];
         foreach ((WrittenRollout text, Rollout rollout) in run.Met.Upgrade!.Rollouts.Zip(upgrade.Rollouts))
         {
-            ILookup<bool, SpecifiedChange.FromHeight> passed =
-                changes.ToLookup(change => PlannedLength.TimeOf(change.Height.Value, run.Set) <= rollout.From);
+            ILookup<bool, SpecifiedChange.FromHeight> passed = changes.ToLookup(change =>
+                change.Height <= rollout.NotBefore
+                || PlannedLength.TimeOf(change.Height.Value, run.Set) <= rollout.From);
             Behaviour own = upgrade.Images[rollout.Image].ForEveryBlock;
             if (!rollout.Restarts || RolesIn(rollout, run) is not [_, ..] roles
                 || !Differ(own, upgrade.Images[passed[true].LastOrDefault()?.Image ?? 0].ForEveryBlock)

@@ -35,6 +35,7 @@ internal static class RolloutRules
         foreach ((WrittenRollout text, Rollout rollout) in plan.Text.Rollouts.Zip(plan.Spec.Rollouts))
         {
             plan.PlannedLength.Refuse(text.FromAt, rollout.From);
+            if (rollout.NotBefore is { } height) plan.PlannedLength.Refuse(text.FromAt, "height", height.Value);
             RefuseTooLowLimit(plan.Nodes, text, rollout);
             if (plan.IsDue(text.Of)) RefuseLoneOperators(plan.Nodes, text, rollout);
         }
@@ -240,5 +241,6 @@ internal static class RolloutRules
     private static bool IsCertain(Rollout rollout) => rollout is
     {
         Restarts: true, NeverPerMillion: 0, WrongPerMillion: 0, Pace.Everybody: not null, Waves.Count: 0,
+        NotBefore: null,
     };
 }

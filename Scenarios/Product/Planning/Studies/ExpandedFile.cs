@@ -15,6 +15,9 @@ public static class ExpandedFile
         Scenario[] wanted = [.. scenarios.DistinctBy(scenario => scenario.NameInFile, StringComparer.Ordinal)];
         if (Array.Find(wanted, scenario => scenario.Strata is not null) is { Strata.Cause.At: var cause })
             throw cause.Error("--expand: an ordinary scenario cannot weight screened seeds; remove 'rare-cause' first");
+        if (Array.Find(wanted, scenario => scenario.StudyOverrideAt is not null) is { StudyOverrideAt: { } at })
+            throw at.Error("--expand: in an ordinary scenario, a condition or an assumption cannot change the upgrade; "
+                + "move these keys to a set first");
         StringBuilder text = new();
         foreach (Scenario study in wanted.Where(scenario => scenario.Expansion is not null))
         {

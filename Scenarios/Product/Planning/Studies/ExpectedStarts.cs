@@ -43,7 +43,7 @@ internal sealed class ExpectedStarts
         ulong[] keys = NodeSpec.Keys(spec.Nodes);
         joiners = [.. keys.Where((_, node) => spec.Nodes[node].FirstEpoch > 0)];
         earlyJoiners = run.Met.Protocol!.Members is [{ Of.Count: { } count }, ..] ? count : joiners.Length;
-        onNewImage = run.Met.Upgrade!.Initial is [{ ChancePerMillion: { } chance }] ? chance : 0;
+        onNewImage = run.Met.Upgrade!.Initial is [{ ChancePerMillion: { } chance }, ..] ? chance : 0;
         joinTimes = [PlannedWindow.Joining(1, run).From, PlannedWindow.Joining(2, run).From];
         members = [.. Enumerable.Range(0, keys.Length)
             .Where(node => spec.Nodes[node] is { Role: Role.Execution, TwinOf: null })

@@ -13,14 +13,17 @@ internal sealed record PlannedArm(StudyVariant Variant, StrategySetup Strategy, 
 internal static class StudyArms
 {
     /// <summary>Whether the study expands into a grid, whose cell names release 0.2.0 promised.</summary>
-    public static bool IsGrid(WrittenScenario text) => text.Sets is [{ Study: null, Levels: [] }];
+    /// <remarks>Those names include the share of chunks, which a condition may override.</remarks>
+    public static bool IsGrid(WrittenScenario text) =>
+        text.Sets is [{ Study: null, Levels: [] }] && !text.StudyOverrides.Any();
 
     /// <summary>All arms: by set, then strategy, then cell of the sweep.</summary>
     /// <exception cref="ScenarioException">There are too many.</exception>
     public static PlannedArm[] Of(WrittenScenario text, IReadOnlyList<StudyVariant> variants)
     {
         bool hasSets = text.Source!.Find("sets") is { SaysNothing: false };
-        bool namesStrategy = variants.Any(one => one.Study.Strategies.Count > 1);
+        bool namesStrategy = variants.Any(one => one.Study.Strategies.Count > 1)
+            || (!hasSets && text.Sets[0].Levels.Count == 0);
         IGrouping<string, StudyVariant>[] sets = [.. variants.GroupBy(one => SetOf(one.Set), StringComparer.Ordinal)];
         // Released arm names drop a plus at the end of a set's name; it stays only to tell two sets apart.
         ILookup<string, string> alike = sets.Select(set => set.Key)
@@ -58,6 +61,7 @@ internal static class StudyArms
             Decides = text.Decides,
             Criteria = text.Criteria,
             Conditions = text.Conditions,
+            Assumed = text.Assumed,
             Challenge = text.Challenge,
             Expectations = [.. text.Expectations.Select(one =>
                 one.Set is null ? one : one with { Set = SetCalled(one.Set, arms) })],

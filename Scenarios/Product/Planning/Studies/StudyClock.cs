@@ -164,6 +164,7 @@ internal sealed class StudyClock
                 .With("backup-age", Yaml.At(study.At,
                     $"{StudyText.Of(Simulated(rate.YoungestBackup))}..{StudyText.Of(Simulated(rate.OldestBackup))}")),
             Operators = shortened,
+            Procedure = study.Procedure with { EarlyBy = Simulated(study.Procedure.EarlyBy) },
         };
     }
 
@@ -205,7 +206,10 @@ internal sealed class StudyClock
             ("the time between restores", study.RestoreRate?.MeanBetween),
             ("the oldest backup's age", study.RestoreRate?.OldestBackup),
             ("the staging time", study.Rollout.Staged), ("the soak time", study.Rollout.Canary?.Soak),
+            ("the head start of early nodes", study.HasEarlyNodes ? study.Procedure.EarlyBy : null),
         ];
+        // Every chunk in that period would stand for several.
+        if (study.SwapsVerifiers) yield return new Limit(1, "'verifier-restarts' is in real time");
         foreach ((string name, SimDuration? length) in intervals)
         {
             if (length is not { Nanoseconds: > 0 } real) continue;

@@ -23,6 +23,15 @@ internal static class StudyDifferences
             + "joiners and affected chunks as far as their rates allow.";
     }
 
+    /// <summary>What conditions and variants of assumptions override; nothing if none does.</summary>
+    public static IEnumerable<string> OfWorlds(WrittenScenario text)
+    {
+        string[] each =
+            [.. text.StudyOverrides.Select(other => $" {other.Name.Text}: {FlowText.Inner(other.Study!)}.")];
+        return each.Length == 0 ? []
+            : [$"Conditions and assumptions override the study, within one schedule.{string.Concat(each)}"];
+    }
+
     private static string Between(WrittenScenario text, WrittenSet first, WrittenSet set)
     {
         string[] changes =

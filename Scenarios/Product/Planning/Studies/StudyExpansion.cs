@@ -13,15 +13,22 @@ internal static class StudyExpansion
     private static readonly string[] Question = ["decides", "limits", "expect", "conditions", "challenge"];
 
     /// <summary>The scenario that a study stands for.</summary>
+    /// <param name="text">The scenario.</param>
+    /// <param name="profile">Its profile.</param>
+    /// <param name="files">What it mentions.</param>
+    /// <param name="worlds">The conditions and variants of assumptions that apply, the lowest first.</param>
     /// <exception cref="ScenarioException">The study contradicts itself or the scenario's other keys.</exception>
-    public static WrittenScenario Of(WrittenScenario text, Profile profile, Closure files)
+    public static WrittenScenario Of(
+        WrittenScenario text, Profile profile, Closure files, IReadOnlyList<OtherWorld> worlds)
     {
-        List<StudyVariant> real = StudyVariant.AllOf(text, profile, files);
+        OtherWorld[] overrides = [.. worlds.Where(other => other.Study is not null)];
+        List<StudyVariant> real = StudyVariant.AllOf(text, profile, files, overrides);
         StudyClock clock = new(text, real);
         StudySchedule schedule = new([.. real.Select(one => one.Compressed(text, clock))], clock);
         StudyPeriod period = new(text, text.Study!.At, schedule, clock);
-        RealStudy[] variants = [.. schedule.Variants.Select(one => new RealStudy(one, schedule, clock, period))];
-        PlannedArm[] planned = StudyArms.Of(text, schedule.Variants);
+        StudyVariant[] own = [.. schedule.Variants.Where(one => one.Overrides.SequenceEqual(overrides))];
+        RealStudy[] variants = [.. own.Select(one => new RealStudy(one, schedule, clock, period))];
+        PlannedArm[] planned = StudyArms.Of(text, own);
         StudyArm[] arms = [.. planned.Select(one => one.Arm)];
 
         bool isGrid = StudyArms.IsGrid(text);
@@ -29,7 +36,7 @@ internal static class StudyExpansion
         YamlMapping unasked = Question.Aggregate(expanded, (all, key) => all.With(key, null));
         YamlMapping printed = isGrid && unasked.Entries.Count == expanded.Entries.Count ? expanded
             : Asked(isGrid ? Over(text, variants[0], planned, isGrid: false) : expanded, arms);
-        return StudyArms.Asking(ScenarioFormat.Section.Read(unasked), text, arms) with
+        return StudyArms.Asking(ScenarioFormat.Section.Read(unasked.With("assumed", null)), text, arms) with
         {
             Source = expanded.With(SweepFormat.Sweep.Key, text.Source!.Find(SweepFormat.Sweep.Key)),
             Expanded = new ExpandedStudy(printed, StudyText.Assumptions(text, variants[0]),
@@ -40,6 +47,7 @@ internal static class StudyExpansion
                 SimTime.Zero + schedule.ActivationTime)
             {
                 Arms = arms,
+                OverrideAt = text.StudyOverrides.FirstOrDefault()?.Study!.At,
                 ArmMechanisms = [.. planned.Select(one => OrderingArm.Of(one.Variant.Study, one.Strategy))],
                 ExpectedActivation = SimTime.Zero + schedule.ExpectedActivation,
             },
@@ -65,8 +73,8 @@ internal static class StudyExpansion
         static bool NamesBroadcast(YamlMapping world) =>
             (world.Find(WorldFormat.Network.Key) as YamlMapping)?.Find(NetworkFormat.Broadcast.Key) is not null;
 
-        YamlMapping protocol = Shared([.. schedule.Variants.Select(one => Protocol(one, schedule))]);
-        YamlMapping events = Shared([.. schedule.Variants.Select(one => Events(one.Study, one.World, clock))]);
+        YamlMapping protocol = Shared([.. arms.Select(arm => Protocol(arm.Variant, schedule))]);
+        YamlMapping events = Shared([.. arms.Select(arm => Events(arm.Variant.Study, arm.Variant.World, clock))]);
         YamlMapping epochs = Epochs(baseline, schedule);
         if (clock.Compression is { } compression)
             written = written.With(CompressionFormat.Key.Key, At(at, CompressionFormat.Written(compression)));
@@ -148,10 +156,13 @@ internal static class StudyExpansion
         YamlMapping operators = NodesFormat.Roles.Aggregate(study.Operators,
             (all, role) => all.With($"{role.Name}-crash-every", At(study.At, study.RestartsEvery)));
         long onNew = world.Joiners.Count > 0 ? StudyFormat.Everything - study.Joiners!.OnOldImage : 0;
+        YamlMapping Starting(string image, IEnumerable<NodeSpec> nodes) =>
+            Mapping(("image", image), ("of", UpgradePlan.Named(nodes.Select(node => node.Name))));
+        YamlList initial = List(
+            onNew == 0 ? null : Starting("new", world.Joiners).With("chance", Scalars.Percent.TextOf(onNew)),
+            world.Outdated.Count == 0 ? null : Starting("older", world.Outdated));
         return new YamlMapping(study.At, [])
-            .With("initial", onNew == 0 ? null : At(study.At, List(Mapping(("image", "new"),
-                ("of", UpgradePlan.Named(world.Joiners.Select(node => node.Name))),
-                ("chance", Scalars.Percent.TextOf(onNew))))))
+            .With("initial", initial.Items.Count == 0 ? null : At(study.At, initial))
             .With("operators", operators
                 .With("quiet-dkg", At(study.At, study is not { RestartsEvery: null, Restores: null }))
                 .With("restores", study.Restores))
@@ -163,11 +174,13 @@ internal static class StudyExpansion
     {
         WrittenStudy study = arm.Variant.Study;
         string version = PlannedChange.NewVersion(study.Change.IsPatch);
-        UpgradePlan plan = arm.Strategy.PlanFor(new(version, schedule.Activation, study.Change.ChunksAffected / 1e6,
+        PlannedChange change = new(version, schedule.Activation, study.Change.ChunksAffected / 1e6,
             StudySchedule.Seconds(schedule.ActivationTime), study.Change.Difference)
         {
             Cap = study.Cap,
-        });
+            SwapsVerifiers = study.SwapsVerifiers,
+        };
+        UpgradePlan plan = arm.Strategy.PlanFor(change);
         if (study.Change.Bug is { } bug)
             plan = plan.WithBug("bug", bug.ChunksAffected / 1e6, ("effect", bug.Effect),
                 DifferenceFormat.Entry(bug.Difference), ("below-height", lastBugHeight + 1));
@@ -175,10 +188,16 @@ internal static class StudyExpansion
         {
             Old = study.StopsLate ? Mapping() : plan.Old,
             New = plan.New.With(study.Change.Costs.OfImage),
-            Rollouts = arm.Variant.Waves.Rollouts(arm.Strategy, schedule.TimesOf(arm.Variant)),
+            Rollouts =
+            [
+                .. arm.Variant.Waves.Rollouts(arm.Strategy, schedule.TimesOf(arm.Variant)),
+                .. arm.Strategy == StrategySetup.Hcu ? HeightRollouts.Of(arm.Variant, schedule) : [],
+            ],
         };
-        YamlNode[] images =
+        List<YamlNode> images =
             [plan.Image("old", PlannedChange.OldVersion, isNew: false), plan.Image("new", version, isNew: true)];
+        if (arm.Variant.World.Outdated.Count > 0)
+            images.Add(plan.Image("older", PlannedChange.OlderVersion, isNew: false).With(change.Rules()));
         return Mapping(("protocol", plan.Governance.Count > 0 ? Mapping(("governance", plan.Governance)) : null),
             ("upgrade", plan.Written(images, "new", StudyText.Of)));
     }

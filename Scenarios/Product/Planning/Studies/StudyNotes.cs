@@ -69,6 +69,12 @@ internal static class StudyNotes
                 + "'strategies'";
         if (IsIdle(one => one.Cap != VersionCap.None, one => one == StrategySetup.Hcu))
             yield return "'max-version' applies only to hcu, which is not among the 'strategies'";
+        if (IsIdle(one => one.Procedure.ByOperatorAt is not null, one => one == StrategySetup.Hcu))
+            yield return "'verifiers' applies only to hcu, which is not among the 'strategies'";
+        if (IsIdle(one => one.Procedure.Early is not null, one => one == StrategySetup.Hcu))
+            yield return "'early' applies only to hcu, as the other strategies upgrade all nodes before activation";
+        if (studies.Any(one => one.Procedure.HasWrittenRestarts) && !studies.Any(one => one.SwapsVerifiers))
+            yield return "'verifier-restarts' applies only to hcu with 'verifiers: by-operator'";
         if (IsIdle(one => one.Rollout.Canary is not null, one => one != StrategySetup.Hcu))
             yield return "under hcu, execution and verification nodes change their image only at the height, so no "
                 + "'canary' executes the new rules, and none can prevent a divergence";

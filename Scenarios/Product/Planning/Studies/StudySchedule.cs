@@ -76,6 +76,8 @@ internal sealed class StudySchedule
         WindowFrom = SimDuration.Min(variants.Min(StagedAt) ?? lead.Until, Joiners > 0
             ? lead.FirstSetup - (rollout is null ? Scaled(2) : clock.Exact(Scaled(2)))
             : lead.Until - (rollout is null ? Seconds(clock.Simulated(Scaled(10))) : clock.Exact(Scaled(10))));
+        WindowFrom = variants.Any(one => one.World.Outdated.Count > 0) ? SimDuration.Zero
+            : SimDuration.Min(WindowFrom, TimeOf(HeightBefore(Reach)));
 
         SimDuration swap = variants.Max(Swap);
         SimDuration settled = variants.Max(Settled);
@@ -85,6 +87,7 @@ internal sealed class StudySchedule
         {
             WindowUntil = planned + variants.Max(ReadinessLag) + clock.Exact(
                 SimDuration.Max(rollout.Value.Times(1, 2), clock.RestoreTail) + variants.Max(one => Detour(one.Real)));
+            if (variants.Any(one => one.Study.SwapsVerifiers)) WindowUntil = SimDuration.Max(WindowUntil, settled);
         }
 
         bool hasLateJoiners = Joiners > 1;
@@ -143,6 +146,9 @@ internal sealed class StudySchedule
 
     public SimDuration TimeOf(long views) => view.Times(views);
 
+    /// <summary>The height that is planned for some time before the activation.</summary>
+    public long HeightBefore(SimDuration time) => long.Max(1, Activation - ViewsIn(time));
+
     /// <summary>Rounded up to whole seconds.</summary>
     public static SimDuration Seconds(SimDuration time) => SimDuration.FromSeconds(
         (time.Nanoseconds + SimDuration.NanosecondsPerSecond - 1) / SimDuration.NanosecondsPerSecond);
@@ -154,7 +160,8 @@ internal sealed class StudySchedule
         // Only in release 0.2.0 can a study with real durations have this lead.
         SimDuration backups = clock.HasRealDurations ? clock.Simulated(clock.RestoreTail) : SimDuration.Zero;
         SimDuration history = Seconds(backups + SimDuration.Max(SimDuration.Zero,
-            (variants.Max(one => one.Study.Rollout.Staged) ?? SimDuration.Zero) - LongestRollout));
+            SimDuration.Max(variants.Max(one => one.Study.Rollout.Staged) ?? SimDuration.Zero, Reach)
+                - LongestRollout));
         SimDuration setup = SimDuration.Max(Scaled(12), history - Seconds(dkg));
         if (!HasSwitchover)
             return new Lead(setup, 0, 0, Seconds(SimDuration.Max(history, seal + seal + TimeOf(SafetyThreshold))));
@@ -175,7 +182,8 @@ internal sealed class StudySchedule
     {
         // The first node to get the new image must be able to restore a backup of full age.
         SimDuration history = (clock.HasRealDurations ? clock.RestoreTail : SimDuration.Zero) + SimDuration.Max(
-            SimDuration.Zero, (variants.Max(one => one.Real.Study.Rollout.Staged) ?? SimDuration.Zero) - rollout);
+            SimDuration.Zero, SimDuration.Max(variants.Max(one => one.Real.Study.Rollout.Staged) ?? SimDuration.Zero,
+                clock.Real(Reach)) - rollout);
         SimDuration until = clock.Exact(SimDuration.Max(history, rollout.Times(1, HasSwitchover ? 3 : 10)));
         if (!HasSwitchover) return new Lead(until, 0, 0, SimDuration.Max(until, seal + seal + TimeOf(SafetyThreshold)));
         SimDuration setup = SimDuration.Max(Scaled(12), until - clock.Exact(rollout.Times(3, 10)));
@@ -188,6 +196,8 @@ internal sealed class StudySchedule
     }
 
     private SimDuration LongestRollout => variants.Max(one => one.Waves.Length);
+
+    private SimDuration Reach => variants.Max(one => one.Reach);
 
     private int Joiners => variants.Max(one => one.World.Joiners.Count);
 
@@ -212,9 +222,9 @@ internal sealed class StudySchedule
 
     /// <summary>By then the nodes that stop at activation are back. Under hcu there are two swaps in a row:
     /// verification nodes reach the height only once the execution nodes are back. Catching up adds a quarter.
-    /// </summary>
-    private SimDuration Settled(StudyVariant variant) =>
-        Activated(variant) + Swap(variant).Times(5, 4) + seal + variant.World.SwapDelay + seal;
+    /// Operators who restart verification nodes may take longer.</summary>
+    private SimDuration Settled(StudyVariant variant) => Activated(variant) + seal + seal
+        + SimDuration.Max(Swap(variant).Times(5, 4) + variant.World.SwapDelay, variant.Overrun);
 
     private SimDuration LastStep(StudyVariant variant) => SimDuration.Max(
         Settled(variant)

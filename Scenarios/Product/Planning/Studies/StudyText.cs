@@ -29,6 +29,7 @@ internal static class StudyText
     public static IReadOnlyList<string> Assumptions(WrittenScenario text, RealStudy real) =>
         [
             string.Join(' ', Events(real)), string.Join(' ', Timing(real)), .. StudyDifferences.Of(text),
+            .. StudyDifferences.OfWorlds(text),
             .. Strategies(real), Counts(real.World), .. Reduction(real.World), .. Clock(real),
         ];
 
@@ -55,6 +56,11 @@ internal static class StudyText
         if (world.Joiners.Count > 0)
             yield return $"{Words.Count(world.Joiners.Count, "node joins", "nodes join")}, with a "
                 + $"{Share(study.Joiners!.OnOldImage)} chance of the old image.";
+        if (study.HasEarlyNodes)
+            yield return $"Early under hcu: {Some(study.Procedure.Early!)}, with the new image for the last "
+                + $"{Interval(study.Procedure.EarlyBy)} before the height.";
+        if (study.Procedure.Outdated is { } outdated)
+            yield return $"Outdated: {Some(outdated)}, with an older release that differs as the new one does.";
     }
 
     private static IEnumerable<string> Timing(RealStudy real)
@@ -100,8 +106,12 @@ internal static class StudyText
     {
         StrategySetup[] all = [.. real.All.SelectMany(one => one.Strategies)];
         List<string> sentences = [];
-        if (all.Contains(StrategySetup.Hcu))
-            sentences.Add("Under hcu, verification nodes also stop at the height, unlike in flow-go.");
+        if (real.Study.SwapsVerifiers && real.Study.Procedure.Restarts is var (before, after))
+            sentences.Add($"Under hcu, operators restart verification nodes from {Interval(before)} before the height "
+                + $"to {Interval(after)} after it; as in flow-go, these do not stop.");
+        if (real.All.Any(one => one.Strategies.Contains(StrategySetup.Hcu) && !one.SwapsVerifiers))
+            sentences.Add((real.All.Any(one => one.SwapsVerifiers) ? "With 'verifiers: like-execution'" : "Under hcu")
+                + ", verification nodes also stop at the height, unlike in flow-go.");
         if (real.All.Any(one => one.IsCapped))
             sentences.Add("With max-version, which is not in flow-go, a node that is too new for a block stops; its "
                 + "operator runs the old image up to the height and then swaps back.");
@@ -178,6 +188,9 @@ internal static class StudyText
             + $"{Interval(rate.OldestBackup)} old" + (real.Clock.HasRealDurations && rate.OldestBackup <= real.WavesFrom
                 ? "."
                 : ", but no older than the run.");
+
+    private static string Some(NodeCounts counts) => Words.List([.. NodeCounts.Roles.Where(role => counts.Of(role) > 0)
+        .Select(role => Words.Count(counts.Of(role), $"{NodesFormat.NameOf(role)} node"))]);
 
     private static string Share(long millionths) => Scalars.Percent.TextOf(millionths);
 }

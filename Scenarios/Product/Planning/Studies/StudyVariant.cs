@@ -15,47 +15,79 @@ internal sealed record StudyVariant(WrittenSet Set, WrittenStudy Study, StudyWor
     /// <summary>The same in real time, which is itself unless it is compressed.</summary>
     public StudyVariant Real { get => field ?? this; private init; }
 
-    /// <summary>The variants of a scenario, in real time and in the order of its sets.</summary>
+    /// <summary>The conditions and variants of assumptions that override the study here, the lowest first.</summary>
+    public IReadOnlyList<OtherWorld> Overrides { get; private init; } = [];
+
+    /// <summary>How long before the activation height the first execution or verification node restarts under
+    /// <c>hcu</c>.</summary>
+    public SimDuration Reach => SimDuration.Max(Study.HasEarlyNodes ? EarlyLead : SimDuration.Zero,
+        Study.SwapsVerifiers ? Study.Procedure.Restarts.Before : SimDuration.Zero);
+
+    /// <summary>How long before that height early nodes restart, so that they are at work in time.</summary>
+    public SimDuration EarlyLead => Study.Procedure.EarlyBy + World.Downtime + World.LoadState;
+
+    /// <summary>How long after that height the last verification node that an operator restarts is back.</summary>
+    public SimDuration Overrun =>
+        Study.SwapsVerifiers ? Study.Procedure.Restarts.After + World.Downtime : SimDuration.Zero;
+
+    /// <summary>The variants that share a scenario's schedule, in real time: its sets in the base case, then under
+    /// each override of the study.</summary>
+    /// <param name="text">The scenario.</param>
+    /// <param name="profile">Its profile.</param>
+    /// <param name="files">What it mentions.</param>
+    /// <param name="wanted">The overrides of the model variant that is being planned.</param>
     /// <exception cref="ScenarioException">One contradicts itself or the scenario's other keys.</exception>
-    public static List<StudyVariant> AllOf(WrittenScenario text, Profile profile, Closure files)
+    public static List<StudyVariant> AllOf(
+        WrittenScenario text, Profile profile, Closure files, IReadOnlyList<OtherWorld> wanted)
     {
         IReadOnlyList<NodeSpec> nodes = StudyWorld.NodesOf(text, profile, files);
-        return [.. text.Sets.Select(set => Naming(text, set, () =>
+        List<IReadOnlyList<OtherWorld>> worlds = [[], .. text.StudyOverrides.Select(one => new[] { one })];
+        if (wanted.Count > 1) worlds.Add(wanted);
+        return [.. from overrides in worlds from set in text.Sets select Naming(text, set, overrides, () =>
         {
-            WrittenStudy study = StudyFormat.Key.Read(Merged(text, set));
+            WrittenStudy study = StudyFormat.Key.Read(Merged(text, set, overrides));
+            StudyConflicts.RefuseCappedSwaps(study);
             if (text.IsOfRelease020) study = study with { Strategies = [.. study.Strategies.Select(OfRelease020)] };
-            return new StudyVariant(set, study, new StudyWorld(text, set, study, profile, nodes));
-        }))];
+            return new StudyVariant(set, study, new StudyWorld(text, set, study, profile, nodes))
+            {
+                Overrides = overrides,
+            };
+        })];
     }
 
-    /// <summary>The keys of the study in a set.</summary>
-    public static YamlNode Merged(WrittenScenario text, WrittenSet set) =>
-        Layers.Merged(StudyFormat.Key.Shape, text.At, text.Source!.Find(StudyFormat.Key.Key), set.Study);
+    /// <summary>The keys of the study in a set, which lies over any conditions and assumptions.</summary>
+    public static YamlNode Merged(WrittenScenario text, WrittenSet set, params IEnumerable<OtherWorld> overrides) =>
+        Layers.Merged(StudyFormat.Key.Shape, text.At,
+            [text.Source!.Find(StudyFormat.Key.Key), .. overrides.Select(other => other.Study), set.Study]);
 
     /// <summary>The variant in simulated time.</summary>
     public StudyVariant Compressed(WrittenScenario text, StudyClock clock) => clock.Factor == 1 ? this
-        : Naming(text, Set, () =>
+        : Naming(text, Set, Overrides, () =>
         {
             WrittenStudy study = clock.Compressed(this);
             return new StudyVariant(Set, study, new StudyWorld(text, Set, study, World.Profile, World.Nodes))
             {
                 Real = this,
+                Overrides = Overrides,
             };
         });
 
     private static StrategySetup OfRelease020(StrategySetup strategy) =>
         strategy == StrategySetup.Rolling ? StrategySetup.RollingOfRelease020 : strategy;
 
-    /// <summary>An error may stand at a key of the study that is wrong only with a set's overrides.</summary>
-    private static StudyVariant Naming(WrittenScenario text, WrittenSet set, Func<StudyVariant> make)
+    /// <summary>An error may stand at a key of the study that is wrong only with some overrides.</summary>
+    private static StudyVariant Naming(
+        WrittenScenario text, WrittenSet set, IReadOnlyList<OtherWorld> overrides, Func<StudyVariant> make)
     {
         try
         {
             return make();
         }
-        catch (ScenarioException wrong) when (text.Sets.Count > 1 && set.Study is not null)
+        catch (ScenarioException wrong) when (overrides.Count > 0 || (text.Sets.Count > 1 && set.Study is not null))
         {
-            throw wrong.Reworded($"{wrong.Message} (in set '{set.Name}')");
+            IEnumerable<string> where = overrides.Select(other => $"under '{other.Name.Text}'");
+            if (text.Sets.Count > 1 && set.Study is not null) where = where.Prepend($"in set '{set.Name}'");
+            throw wrong.Reworded($"{wrong.Message} ({string.Join(", ", where)})");
         }
     }
 }

@@ -98,11 +98,12 @@ internal sealed class StudyWaves
     }
 
     private YamlMapping FoundersOf(Role role) => Yaml.Mapping(("role", NodesFormat.NameOf(role)),
-        ("except", world.Joiners.Where(node => node.Role == role).Select(node => Yaml.Quoted(node.Name))));
+        ("except", world.Joiners.Concat(world.Outdated).Where(node => node.Role == role)
+            .Select(node => Yaml.Quoted(node.Name))));
 
     private RoleWaves Planned(Role role)
     {
-        NodeSpec[] nodes = world.Founders(role);
+        NodeSpec[] nodes = world.Upgraded(role);
         int[] until = [.. rollout.Due.Select(due => new Upgrades.Wave.Share(due, default)
             .Until(new Upgrades.Standing(role, 0, nodes.Length, due)))];
         int[] sizes = [.. until.Select((last, wave) => last - (wave == 0 ? 0 : until[wave - 1]))];

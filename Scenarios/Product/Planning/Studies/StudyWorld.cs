@@ -32,6 +32,7 @@ internal sealed class StudyWorld
 
         PipelineSpec smallest = PipelineFormat.Section.Read(PipelineWith(study, clusters: 1)).Spec;
         Joiners = [.. NodesFormat.Roles.SelectMany(role => JoinersOf(role.Role, smallest, study.Joiners))];
+        (Early, Outdated) = EarlyAndOutdated(study.Procedure);
         YamlNode? usual = (profile.World.Find(WorldFormat.Pipeline.Key) as YamlMapping)?.Find("clusters");
         Pipeline = PipelineWith(study, long.Clamp(Founders(Role.Collection).Length / ClusterSize, 1,
             usual is null ? 1 : Scalars.Whole(1, long.MaxValue).Read(usual)));
@@ -50,6 +51,12 @@ internal sealed class StudyWorld
 
     /// <summary>The nodes that are not members of the first epoch.</summary>
     public IReadOnlyList<NodeSpec> Joiners { get; }
+
+    /// <summary>The nodes that get the new image before the upgrade height under <c>hcu</c>.</summary>
+    public IReadOnlyList<NodeSpec> Early { get; }
+
+    /// <summary>The nodes that start with an older image, and that no rollout reaches.</summary>
+    public IReadOnlyList<NodeSpec> Outdated { get; }
 
     public SimDuration TargetView { get; }
 
@@ -88,6 +95,9 @@ internal sealed class StudyWorld
     /// <summary>The members of a role in the first epoch.</summary>
     public NodeSpec[] Founders(Role role) => [.. Nodes.Where(node => node.Role == role).Except(Joiners)];
 
+    /// <summary>Those of them whose operators follow the plan.</summary>
+    public NodeSpec[] Upgraded(Role role) => [.. Founders(role).Except(Outdated)];
+
     /// <summary>How many nodes of a role the profile has; null if it gives no counts.</summary>
     public int? CountInProfile(Role role) => profile.World.Find(WorldFormat.Nodes.Key) is { } nodes
         && NodesFormat.Shape.Read(nodes) is { List: null, Counts: var counts }
@@ -101,6 +111,27 @@ internal sealed class StudyWorld
 
     private static T Read<T>(Shape<T> shape, Field field, WrittenScenario text, Profile profile) =>
         Layers.Read(shape, text.At, profile.World.Find(field.Key), text.World.Find(field.Key));
+
+    /// <summary>The first members of a role by name are early, and the last are outdated.</summary>
+    private (NodeSpec[], NodeSpec[]) EarlyAndOutdated(StudyProcedure procedure)
+    {
+        (List<NodeSpec> early, List<NodeSpec> outdated) = ([], []);
+        foreach (Role role in NodeCounts.Roles)
+        {
+            NodeSpec[] members = [.. Founders(role).Where(node => node.Weight > 0)];
+            (int first, int last) = (procedure.Early?.Of(role) ?? 0, procedure.Outdated?.Of(role) ?? 0);
+            string has = $"the first epoch has {Words.Count(members.Length, $"{NodesFormat.NameOf(role)} node")}";
+            if (last > 0 && last >= members.Length)
+                throw procedure.Outdated!.At.Error($"{has}, and at least one must follow the plan; write fewer");
+            if (first + last > members.Length)
+                throw procedure.Early!.At.Error(has + (last > 0 ? ", and no outdated one is early" : "")
+                    + FormattableString.Invariant($"; write at most {members.Length - last}"));
+            early.AddRange(members.Take(first));
+            outdated.AddRange(members.TakeLast(last));
+        }
+
+        return ([.. early], [.. outdated]);
+    }
 
     private SimDuration LoadStateIn(YamlMapping condition, WrittenSet set, WrittenStudy study)
     {

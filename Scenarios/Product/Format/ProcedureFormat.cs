@@ -1,0 +1,104 @@
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>How a study's execution and verification nodes really get the release.</summary>
+internal sealed record StudyProcedure
+{
+    /// <summary>Where <c>verifiers: by-operator</c> is written; null if verification nodes stop by themselves.
+    /// </summary>
+    public Place? ByOperatorAt { get; init; }
+
+    /// <summary>The period around the upgrade height in which operators restart verification nodes, in real time.
+    /// </summary>
+    public required (SimDuration Before, SimDuration After) Restarts { get; init; }
+
+    public bool HasWrittenRestarts { get; init; }
+
+    /// <summary>The nodes that run the new image before the height; null for none.</summary>
+    public NodeCounts? Early { get; init; }
+
+    /// <summary>How long before the height they are up with it.</summary>
+    public SimDuration EarlyBy { get; init; }
+
+    /// <summary>The nodes that run an older release and miss the upgrade; null for none.</summary>
+    public NodeCounts? Outdated { get; init; }
+}
+
+/// <summary>Numbers of execution and verification nodes, and where they are written.</summary>
+internal sealed record NodeCounts(int Execution, int Verification, Place At)
+{
+    public static readonly IReadOnlyList<Role> Roles = [Role.Execution, Role.Verification];
+
+    public int Of(Role role) => role == Role.Execution ? Execution : role == Role.Verification ? Verification : 0;
+}
+
+/// <summary>The keys <c>verifiers</c>, <c>verifier-restarts</c>, <c>early</c> and <c>outdated</c> of a study.</summary>
+internal static class ProcedureFormat
+{
+    /// <summary>Whether operators restart verification nodes.</summary>
+    public static readonly MappedShape<string, bool> Ways =
+        Choices.Of("a way to upgrade verifiers", [("like-execution", false), ("by-operator", true)]);
+
+    public static readonly Field<bool> Verifiers = new("verifiers", Ways,
+        "Under hcu. by-operator: as in flow-go, verification nodes do not stop, and their operators restart them "
+            + "around the height. like-execution: they stop at the height, which needs a change to flow-go. Default "
+            + "like-execution.");
+
+    private static readonly SimDuration Usual = SimDuration.FromSeconds(300);
+    private static readonly SimDuration Month = SimDuration.FromSeconds(30 * 86_400);
+
+    private static readonly Field<SimDuration> Before = new("before", Scalars.Duration(SimDuration.Zero, Month),
+        "How long before the upgrade height the period begins. Default 5m.");
+
+    private static readonly Field<SimDuration> After = new("after", Scalars.Duration(SimDuration.Zero, Month),
+        "How long after the upgrade height it ends. Default 5m.");
+
+    private static readonly Field<(SimDuration, SimDuration)> Restarts = new("verifier-restarts",
+        new Section<(SimDuration, SimDuration)>("the restarts of verification nodes", [Before, After],
+            at => (at.Or(Before, Usual), at.Or(After, Usual)))
+        { Advice = KeyHints.Empty },
+        "With 'verifiers: by-operator', each verification node restarts with the new image at a random time in this "
+            + "period. It is real time, and never compressed.");
+
+    private static readonly Field<long> Execution = new("execution", Scalars.Whole(0, 10_000),
+        "This many execution nodes. Default 0.");
+
+    private static readonly Field<long> Verification = new("verification", Scalars.Whole(0, 10_000),
+        "This many verification nodes. Default 0.");
+
+    private static readonly Field<SimDuration> EarlyBy = new("before",
+        Scalars.Duration(SimDuration.FromSeconds(1), Month),
+        "How long before the upgrade height they are up with the new image. Default 5m.");
+
+    private static readonly Field<(NodeCounts?, SimDuration)> Early = new("early",
+        StudyFormat.OrNone("{ execution: 2 }", new Section<(NodeCounts?, SimDuration)>("the early nodes",
+            [Execution, Verification, EarlyBy], at => (CountsOf(at), at.Or(EarlyBy, Usual)))),
+        "Under hcu, nodes that run the new image before the upgrade height. Default none.");
+
+    private static readonly Field<NodeCounts?> Outdated = new("outdated",
+        StudyFormat.OrNone("{ verification: 1 }",
+            new Section<NodeCounts?>("the outdated nodes", [Execution, Verification], CountsOf)),
+        "Nodes that run an older release, and get the new image only if they stop. That release differs from the "
+            + "current one as the new one does, so it approves the results of early nodes. Default none.");
+
+    public static readonly IReadOnlyList<Field> Keys = [Verifiers, Restarts, Early, Outdated];
+
+    public static StudyProcedure Of(Values study)
+    {
+        (NodeCounts? early, SimDuration by) = study.Or(Early, default);
+        return new StudyProcedure
+        {
+            ByOperatorAt = study.Or(Verifiers, false) ? study.Node(Verifiers)!.At : null,
+            Restarts = study.Or(Restarts, (Usual, Usual)),
+            HasWrittenRestarts = study.Has(Restarts),
+            Early = early,
+            EarlyBy = early is null ? SimDuration.Zero : by,
+            Outdated = study.Or(Outdated, null),
+        };
+    }
+
+    private static NodeCounts? CountsOf(Values at) => at.Or(Execution, 0) + at.Or(Verification, 0) == 0
+        ? null
+        : new NodeCounts((int)at.Or(Execution, 0), (int)at.Or(Verification, 0), at.At);
+}

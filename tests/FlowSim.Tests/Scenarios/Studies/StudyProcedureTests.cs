@@ -1,0 +1,163 @@
+using FlowSim.Tests.Tidy;
+using static FlowSim.Tests.Scenarios.Studies.SomeStudy;
+
+namespace FlowSim.Tests.Scenarios.Studies;
+
+/// <summary>The study keys for how an upgrade is really operated, and their overrides.</summary>
+public sealed class StudyProcedureTests
+{
+    private const string ByOperator = "strategies: hcu, verifiers: by-operator";
+    private const string Early = "conditions: [ { name: early, upgrade-study: { early: { execution: 2 } } } ]";
+
+    /// <summary>With so few consensus nodes, the waves delay the height by more than the period's length.</summary>
+    [Test]
+    public void Nodes_restart_by_the_height_and_not_by_the_clock()
+    {
+        PlannedRun run = Runs($"{ByOperator}, verifier-restarts: {{ before: 10s, after: 0s }}, "
+            + "rollout: { over: 1m }, change: { chunks-affected: 0% }, early: { execution: 1, before: 5s }")[0];
+        List<TraceEvent> trace = Upgrades.StrategyWorld.Run(run.Spec);
+        SimTime height = trace.First(entry =>
+            entry.Notice is Notice.Finalized { Block.Height.Value: var own } && own == ActivationOf(run)).At;
+        TraceEvent[] Of(Role role, Func<Notice, bool> isIt) =>
+            [.. trace.Where(entry => run.Spec.Nodes[entry.Node.Index].Role == role && isIt(entry.Notice))];
+        TraceEvent[] stops = Of(Role.Verification, notice => notice is Notice.Ending);
+        Assert.That(stops.Select(entry => entry.Notice), Is.EqualTo(
+            Enumerable.Repeat(new Notice.Ending(StopCause.Plan), 5)));
+        Assert.That(stops.Select(entry => (entry.At - height).TotalSeconds), Has.All.InRange(-12, 3));
+        Assert.That(Of(Role.Execution, notice => notice is Notice.Runs { Image: 1 })
+            .Count(entry => entry.At + SimDuration.FromSeconds(5) < height), Is.EqualTo(1));
+    }
+
+    [TestCase("verifier-restarts: { before: 20m, after: 15m }")]
+    [TestCase("verifier-restarts: { before: 1h, after: 1h }, rollout: { over: 30m }")]
+    [TestCase("verifier-restarts: { before: 20m, after: 15m }, joiners: {}, rollout: { across: epoch-switchover }")]
+    [TestCase("verifier-restarts: { before: 20m, after: 15m }, rollout: { over: 10h }, time-compression: 10")]
+    public void The_window_covers_the_whole_period_in_real_time(string keys)
+    {
+        PlannedRun run = Runs($"{ByOperator}, {keys}")[0];
+        Rollout verifiers = run.Spec.Upgrade!.Rollouts.Single(rollout => rollout.NotBefore is not null);
+        (int before, int after) = keys.Contains("1h", StringComparison.Ordinal) ? (3_600, 3_600) : (1_200, 900);
+        Assert.That((run.Scenario.StudyActivation!.Value - verifiers.From).TotalSeconds, Is.EqualTo(before).Within(1));
+        Assert.That(verifiers.Pace.Everybody!.Value.TotalSeconds, Is.EqualTo(before + after));
+        Assert.That(run.Scenario.DivergenceWindow!.From, Is.LessThanOrEqualTo(verifiers.From));
+        Assert.That(run.Scenario.DivergenceWindow.Until, Is.GreaterThan(verifiers.From + verifiers.Pace.Everybody));
+    }
+
+    [Test]
+    public void Restarts_by_operators_turn_automatic_compression_off()
+    {
+        Assert.That(Runs("strategies: hcu, rollout: { over: 10h }")[0].Scenario.Compression, Is.Not.Null);
+        Assert.That(Runs($"{ByOperator}, rollout: {{ over: 10h }}")[0].Scenario.Compression, Is.Null);
+    }
+
+    [TestCase("verifiers: like-execution, early: none, outdated: none, change: { release: minor }")]
+    [TestCase("early: { execution: 0 }, outdated: {}, verifier-restarts: { before: 1h }")]
+    public void Keys_that_ask_for_nothing_keep_the_runs(string keys) =>
+        Assert.That(Runs(keys).Select(run => run.Asked), Is.EqualTo(Runs("").Select(run => run.Asked)));
+
+    [Test]
+    public void No_rollout_reaches_an_outdated_node([Values("hcu", "protocol-version", "rolling")] string strategy)
+    {
+        RunSpec spec = Runs($"strategies: {strategy}, verifiers: by-operator, rollout: {{ staged: 1m }}, "
+            + "outdated: { execution: 1, verification: 2 }")[0].Spec;
+        int[] outdated = [.. Enumerable.Range(0, spec.Nodes.Count).Where(node => spec.Upgrade!.Initial[node] == 2)];
+        Assert.That(outdated.Select(node => spec.Nodes[node].Name),
+            Is.EqualTo(["execution-004", "verification-004", "verification-005"]));
+        Assert.That(spec.Upgrade!.Rollouts.Where(rollout => outdated.Any(rollout.Nodes.Contains)), Is.Empty);
+    }
+
+    [Test]
+    public void Conditions_and_assumptions_override_the_study_within_one_schedule()
+    {
+        string text = Text("strategies: hcu", Early, "assumed: [ { name: share, because: unknown, instead: "
+            + "[ { name: more, upgrade-study: { change: { chunks-affected: 5% } } } ] } ]",
+            "sets: [ { name: a }, { name: b, upgrade-study: { change: { chunks-affected: 2% } } } ]",
+            "challenge: [share=more, 'early,share=more']");
+        IReadOnlyList<PlannedRun> runs = Plan.Of(ScenarioFile.Of("s.yaml", text));
+        Assert.That(runs.Select(run => (run.Scenario.World, run.Set.Name,
+                run.Spec.Upgrade!.Rollouts.Any(rollout => rollout.NotBefore is not null),
+                run.Spec.Upgrade.Images[1].ForEveryBlock.SensitivityPerBillion / 10_000_000)),
+            Is.EqualTo(new (string?, string, bool, long)[]
+            {
+                (null, "a", false, 1), (null, "b", false, 2), ("early", "a", true, 1), ("early", "b", true, 2),
+                ("share=more", "a", false, 5), ("share=more", "b", false, 2),
+                ("early,share=more", "a", true, 5), ("early,share=more", "b", true, 2),
+            }));
+        Assert.That(runs.Select(run => (ActivationOf(run), run.Scenario.DivergenceWindow)).Distinct().Count(),
+            Is.EqualTo(1));
+    }
+
+    [Test]
+    public void Without_sets_an_arm_keeps_its_name_under_every_override() => Assert.That(
+        Runs("strategies: hcu", "conditions: [ { name: c, upgrade-study: { change: { chunks-affected: 5% } } } ]")
+            .Select(run => run.Set.Name), Is.EqualTo(["hcu", "hcu"]));
+
+    [TestCase("verifiers: by-operator, orderings: all", true)]
+    [TestCase("verifiers: by-operator, orderings: { knowledge: snapshot }", true)]
+    [TestCase("verifiers: by-operator, orderings: { verifiers: like-execution }, max-version: exact", false)]
+    [TestCase("orderings: all", false)]
+    public void Orderings_take_the_studys_verifiers_by_default(string keys, bool swaps) => Assert.That(
+        ScenarioFile.Of("s.yaml", Text($"strategies: hcu, {keys}").Replace(Small, "", StringComparison.Ordinal))
+            .Scenarios[0].OrderingArms.Single().SwapsVerifiers, Is.EqualTo(swaps));
+
+    [TestCase("verifiers: by-operator, max-version: exact", "", "write 'verifiers: like-execution' beside")]
+    [TestCase("outdated: { execution: 4 }", "", "at least one must follow the plan")]
+    [TestCase("outdated: { execution: 3 }", Early, "write at most 1 (under 'early')")]
+    [TestCase("", "conditions: [ { name: c, upgrade-study: { strategies: [hcu] } } ]", "cannot differ between cond")]
+    public void A_contradiction_is_refused(string study, string key, string words) =>
+        Assert.That(Assert.Throws<ScenarioException>(() => Runs(study, key))!.Message, Does.Contain(words));
+
+    [Test]
+    public void An_override_needs_a_study() => Assert.That(Assert.Throws<ScenarioException>(() => ScenarioFile.Of(
+            "s.yaml", Text("", Early).Replace("upgrade-study: {  }", "duration: 1m", StringComparison.Ordinal)))!
+        .Message, Does.Contain("this scenario has none"));
+
+    [TestCase("strategies: rolling, early: { execution: 1 }", "'early' applies only to hcu")]
+    [TestCase("strategies: rolling, verifiers: by-operator", "'verifiers' applies only to hcu")]
+    [TestCase("verifier-restarts: { after: 0s }", "'verifier-restarts' applies only")]
+    public void An_idle_key_is_noted(string study, string words) =>
+        Assert.That(Warnings(Runs(study)), Has.One.Contain(words));
+
+    [Test]
+    public void The_expanded_file_has_the_same_runs()
+    {
+        ScenarioFile file = ScenarioFile.Of("s.yaml",
+            Text($"{ByOperator}, early: {{ execution: 1, verification: 1 }}, outdated: {{ verification: 1 }}"));
+        Assert.That(Warnings(Plan.Of(file)), Is.Empty);
+        Assert.That(Plan.Of(ScenarioFile.Of("e.yaml", ExpandedFile.TextOf(file, file.Scenarios)))[0].Asked,
+            Is.EqualTo(Plan.Of(file)[0].Asked));
+    }
+
+    /// <summary>Every chunk differs, so that any exposure shows.</summary>
+    [TestCase(ByOperator + ", verifier-restarts: { before: 30s, after: 30s }", true)]
+    [TestCase("strategies: hcu, early: { execution: 3, before: 30s }", true)]
+    [TestCase("strategies: hcu, outdated: { execution: 1 }, max-version: exact", false)]
+    [TestCase("strategies: hcu, early: { execution: 3, verification: 5, before: 30s }, max-version: exact", false)]
+    [Long]
+    public void The_real_causes_halt_sealing_and_refute_no_zero(string keys, bool halts)
+    {
+        PlannedRun run = Runs($"{keys}, change: {{ chunks-affected: 100%, release: patch }}, "
+            + "rollout: { over: 1m }, restarts: { every: 5m }")[0];
+        Measurement measured = Simulate(run);
+        Assert.That(measured.UnsealedSince is not null, Is.EqualTo(halts));
+        Assert.That(measured.Divergence!.Cases.Where(one => one.Divergence is not null && StructuralZeros.Of(
+                [run.Spec], one.Role, one.Kind, one.Kind is CaseKind.Upgrade or CaseKind.OldVersion ? null : one.Group)
+            is not null), Is.Empty);
+    }
+
+    [Test, Long]
+    public void The_recorded_forks_halt_the_chain_before_the_height([Values("june-2024", "february-2026")] string name)
+    {
+        IEnumerable<PlannedRun> runs = Plan.Of(ScenarioFile.Load(
+                Path.Combine(Repository.Root, "Scenarios", "Library", "Studies", "recorded-forks.yaml")))
+            .Where(run => run.Scenario.Name.Equals(name, StringComparison.Ordinal));
+        Assert.That(runs.Select(Simulate).Any(run => run is { Halted: not null } && run["execution-forks"] > 0
+            && run["upgrades-passed"] == 0));
+    }
+
+    private static Measurement Simulate(PlannedRun run)
+    {
+        RunObserver observer = new(run.Key, run.Spec, run.Scenario.WarmupViews);
+        return observer.Measure(Simulation.Run(run.Spec, [observer, .. OracleCatalogue.All(run.Spec)]));
+    }
+}
