@@ -37,17 +37,19 @@ scenarios:
     expect:
       - { metric: epoch-end-error, min: -1, max: 1 }
 
-  # Every ordering of one node's events under four upgrade mechanisms; see docs/orderings.md.
+  # Every ordering of one node's events under five upgrade mechanisms; see docs/orderings.md.
   - name: limitations
     question: Which upgrade mechanism removes which limitation of the height-coordinated upgrade?
     profile: mainnet-2026
     seeds: [1]                                        # with more seeds, the gravest outcome counts
     upgrade-study: { strategies: [hcu], orderings: all }
     sets:                                             # the columns; in flow-go, operators swap the verification nodes
-      - { name: hcu-2024, upgrade-study: { orderings: { verifiers: by-operator, knowledge: memory-only } } }
-      - { name: hcu-today, upgrade-study: { orderings: { verifiers: by-operator } } }
-      - { name: hcu-max-version, upgrade-study: { max-version: true } }
+      - { name: hcu-today, upgrade-study: { verifiers: by-operator } }
+      - { name: hcu-verifiers-stop }
+      - { name: hcu-max-version, upgrade-study: { max-version: exact } }
       - { name: protocol-version, upgrade-study: { strategies: [protocol-version] } }
+      # Hypothetical: today's HCU, if snapshots lacked the version beacon.
+      - { name: hcu-2024, upgrade-study: { orderings: { verifiers: by-operator, knowledge: memory-only } } }
 
   # One factor: the target view time τ0. Both sets use the same flags, wide enough for either target: mainnet's maximum
   # view duration of 910 ms would not allow 1,250 ms.

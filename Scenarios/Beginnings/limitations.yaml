@@ -7,7 +7,9 @@ scenarios:
     seeds: [1]                                        # with more seeds, the gravest outcome counts
     upgrade-study: { strategies: [hcu], orderings: all }
     sets:                                             # the columns; in flow-go, operators swap the verification nodes
-      - { name: hcu-2024, upgrade-study: { orderings: { verifiers: by-operator, knowledge: memory-only } } }
-      - { name: hcu-today, upgrade-study: { orderings: { verifiers: by-operator } } }
-      - { name: hcu-max-version, upgrade-study: { max-version: true } }
+      - { name: hcu-today, upgrade-study: { verifiers: by-operator } }
+      - { name: hcu-verifiers-stop }
+      - { name: hcu-max-version, upgrade-study: { max-version: exact } }
       - { name: protocol-version, upgrade-study: { strategies: [protocol-version] } }
+      # Hypothetical: today's HCU, if snapshots lacked the version beacon.
+      - { name: hcu-2024, upgrade-study: { orderings: { verifiers: by-operator, knowledge: memory-only } } }

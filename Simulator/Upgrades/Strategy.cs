@@ -63,7 +63,7 @@ public enum AwaitedEvent : byte
 /// <summary>What a node that joins learns of the version beacons before.</summary>
 public enum BeaconKnowledge : byte
 {
-    /// <summary>Nothing: a node knows the beacons that it indexed itself (flow-go before August 2023).</summary>
+    /// <summary>Nothing: a node knows the beacons that it indexed itself. This is hypothetical.</summary>
     MemoryOnly,
 
     /// <summary>The newest one, which its snapshot carries (state/protocol/inmem/convert.go).</summary>

@@ -20,6 +20,7 @@ public static class ConformCommand
     [
         new ConsensusRecordings(),
         new SealingRecordings(),
+        new OrderingRecordings(),
     ];
 
     /// <summary>Replays a folder of families, one family's folder, or one recorded network.</summary>

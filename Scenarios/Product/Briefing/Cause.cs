@@ -29,8 +29,9 @@ public abstract partial class Cause(string name)
         ("To " + CheckAgain, "Start the verification node from a backup taken before the halt. It never verifies a "
             + "block twice on its own."),
         ("To " + CleanUp, "Finish each step on all nodes before the next. 1: Diverged execution nodes stop, roll "
-            + "back to the last sealed height with 'util rollback-executed-height --height HEIGHT --datadir DIR "
-            + $"--chunk_data_pack_dir DIR', and re-execute. 2: Verification nodes {CheckAgain}. 3: Consensus nodes "
+            + "back to the last height at which their result matches the seal with 'util rollback-executed-height "
+            + "--height HEIGHT --datadir DIR --chunk_data_pack_dir DIR', and re-execute. "
+            + $"2: Verification nodes {CheckAgain}. 3: Consensus nodes "
             + "stop, delete the fork evidence with 'util remove-execution-fork --datadir DIR', and restart."),
     ];
 

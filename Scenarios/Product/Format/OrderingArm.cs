@@ -16,7 +16,8 @@ internal sealed record OrderingArm(StrategySetup Strategy)
     /// <summary>How an affected chunk differs.</summary>
     public Difference Difference { get; init; }
 
-    /// <summary>Under <c>hcu</c>, whether a joining node knows no earlier version beacon, as in 2024.</summary>
+    /// <summary>Under <c>hcu</c>, whether a joining node knows no earlier version beacon. This is hypothetical:
+    /// flow-go's snapshots have carried the beacon for as long as nodes have stopped for it.</summary>
     public bool ForgetsBeacons { get; init; }
 
     /// <summary>Under <c>hcu</c>, whether verification nodes run on until their operators swap them, as in flow-go.
@@ -28,6 +29,7 @@ internal sealed record OrderingArm(StrategySetup Strategy)
     {
         get
         {
+            if (ForgetsBeacons) yield return "snapshots lack the version beacon, which is hypothetical";
             if (Cap == VersionCap.Minor) yield return "boundaries give a maximum version";
             if (Cap == VersionCap.Exact) yield return "every release has a boundary with an exact maximum version";
             if (Strategy == StrategySetup.Hcu && !SwapsVerifiers) yield return "verification nodes stop by themselves";
@@ -35,8 +37,6 @@ internal sealed record OrderingArm(StrategySetup Strategy)
             if (StrategyFormat.Kinds.First(kind => kind.Name.Equals(Strategy.Name, StringComparison.Ordinal)) is
                 { Ahead: not null, Condition: { } condition })
                 yield return $"each block's rules follow from '{condition.Key}'";
-            if (!StopsLate && (Strategy == StrategySetup.ProtocolVersion || Strategy == StrategySetup.WhenReady))
-                yield return "the old image stops before the first new block, not after it";
         }
     }
 

@@ -16,7 +16,7 @@ internal static class OrderingFormat
     private static readonly Field<bool> Knowledge = new("knowledge",
         Choices.Of("a source of version beacons", [("snapshot", false), ("memory-only", true)]),
         "Under hcu, which version beacons a joining node knows: the latest (snapshot, as in flow-go), or none "
-            + "(memory-only, as in 2024). Default snapshot.");
+            + "(memory-only, which is hypothetical). Default snapshot.");
 
     private static readonly Field<bool> Verifiers = new(ProcedureFormat.Verifiers.Key, ProcedureFormat.Ways,
         "Under hcu. like-execution: verification nodes stop at the height. by-operator: as in flow-go they do not "

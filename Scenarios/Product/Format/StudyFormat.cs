@@ -25,7 +25,7 @@ internal sealed record WrittenStudy(
     /// <summary>The factor of <c>time-compression</c>, and where it is written; null for <c>auto</c>.</summary>
     public (int Factor, Place At)? Compression { get; init; }
 
-    /// <summary>Whether the old image handles the first block of a new protocol version, as in flow-go.</summary>
+    /// <summary>Whether the old image handles the first block of a new protocol version.</summary>
     public bool StopsLate { get; init; }
 
     /// <summary>The maximum version of the boundary of <c>hcu</c>.</summary>
@@ -244,8 +244,8 @@ internal static class StudyFormat
     private static readonly Field<bool> OldImageStops = new("old-image-stops",
         Choices.Of("a stop", [("at-activation", false), ("one-block-later", true)]),
         "Under protocol-version and when-ready. at-activation: the old image stops before the first block of the new "
-            + "version. one-block-later: as in flow-go, it can still execute that block, under the old rules. Default "
-            + "at-activation.");
+            + "version. one-block-later: it can still execute that block, under the old rules, like a flow-go build "
+            + "that can create the version but not decode it. Default at-activation.");
 
     public static readonly Field<WrittenStudy> Key = new("upgrade-study", new Section<WrittenStudy>("an upgrade study",
         [Strategies, Change, Rollout, Restarts, Restores, Joiners, Operators, CompressionFormat.InStudy,

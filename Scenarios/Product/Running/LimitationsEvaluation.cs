@@ -43,9 +43,7 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string name)
         {
             Name = name,
             Strategy = arm.Strategy.Name,
-            InFlowGo = assumes.Length > 0 ? FlowGoSupport.No
-                : arm.ForgetsBeacons ? FlowGoSupport.Formerly
-                : FlowGoSupport.Yes,
+            InFlowGo = assumes.Length > 0 ? FlowGoSupport.No : FlowGoSupport.Yes,
             Assumes = assumes,
             Limitations = limitations,
             Goals =

@@ -6,7 +6,7 @@ using PuppeteerSharp;
 
 namespace FlowSim.Tests.Browser;
 
-/// <summary>The column of the HCU of 2024, which has all four limitations, in each format.</summary>
+/// <summary>The column of a hypothetical HCU, which has all four limitations, in each format.</summary>
 [Long]
 public sealed class LimitationsTests
 {
@@ -35,7 +35,7 @@ public sealed class LimitationsTests
             .ToLookup(one => one.Text("outcome") is "diverges", one => one.GetProperty("limitation"));
         Assert.That(limitations[true].Select(one => one.GetInt32()).Distinct(), Is.EquivalentTo((int[])[1, 3, 4]));
         Assert.That(limitations[false].Select(one => one.ValueKind), Is.Not.Empty.And.All.EqualTo(JsonValueKind.Null));
-        Assert.That(column.Text("inFlowGo"), Is.EqualTo("formerly"));
+        Assert.That(column.Text("inFlowGo"), Is.EqualTo("no"));
         Assert.That(column.GetProperty("executionPausedSeconds").GetDouble(),
             Is.InRange(OrderingGrid.SwapDelaySeconds, OrderingGrid.SwapDelaySeconds + 5));
     }

@@ -22,7 +22,7 @@ internal sealed class RecordedFiles : IDisposable
         string vectors = Path.Combine(TestContext.CurrentContext.TestDirectory, "vectors");
         foreach (string path in Directory.GetFiles(vectors, "*.zip"))
         {
-            if (Path.GetFileNameWithoutExtension(path) is not ("consensus" or "sealing"))
+            if (Path.GetFileNameWithoutExtension(path) is not ("consensus" or "sealing" or "orderings"))
                 ZipFile.ExtractToDirectory(path, Folder);
         }
 

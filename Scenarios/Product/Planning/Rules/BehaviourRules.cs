@@ -100,8 +100,8 @@ internal static class BehaviourRules
         }
     }
 
-    /// <summary>Like flow-go, an old image computes the first state of the next protocol version before it stops.
-    /// </summary>
+    /// <summary>An old image that can create the next protocol version, but not decode it, stops one block late.
+    /// flow-go does so with its unfinished version 3.</summary>
     public static IEnumerable<Note> StopsLate(PlannedRun run)
     {
         if (run.Spec.Upgrade is not { Strategy: ProtocolVersionUpgrade } upgrade) yield break;
@@ -117,7 +117,7 @@ internal static class BehaviourRules
                 && handles.NewestRead < change.Version && change.Version <= handles.NewestMade
                 && Differ(image.BehaviourFor(change.Version), due)))
             {
-                yield return new Note($"stops late {old.Name}", $"like flow-go, '{old.Name}' stops only after the "
+                yield return new Note($"stops late {old.Name}", $"'{old.Name}' stops only after the "
                     + Invariant($"first block of protocol version {change.Version}, so nodes that still run it can ")
                     + "diverge on that block; roll the new image out to them, or write 'protocol-versions: "
                     + Invariant($"[{old.Protocol.Oldest}, {old.Protocol.NewestRead}]' for an image that stops before"));

@@ -123,8 +123,8 @@ internal static class StudyText
             .Select(one => one.Name)];
         if (versioned.Length > 0)
             sentences.Add($"Under {Words.List(versioned)}, the old image stops " + (real.Study.StopsLate
-                ? "after the first block of the new version, as in flow-go"
-                : "before the first block of the new version; flow-go stops one block later")
+                ? "after the first block of the new version"
+                : "before the first block of the new version")
                 + (real.All.All(one => one.StopsLate == real.Study.StopsLate) ? "." : " (unless a set changes it)."));
         if (all.Contains(StrategySetup.WhenReady))
             sentences.Add("Under when-ready, the version activates once 90% of the consensus weight has signalled "

@@ -90,7 +90,7 @@ public sealed class StudyAssumptionTests
             [.. measured.Divergence!.Cases.Where(one => one is { Role: Role.Execution, Kind: CaseKind.OldVersion })];
         Assert.That(old.Select(one => one.Divergence?.Height),
             Is.Not.Empty.And.All.EqualTo(measured.Upgrade!.Changes[0].Height));
-        Assert.That(run.Scenario.StudyAssumptions, Has.Some.Contain("as in flow-go"));
+        Assert.That(run.Scenario.StudyAssumptions, Has.Some.Contain("stops after the first block"));
     }
 
     [Test]

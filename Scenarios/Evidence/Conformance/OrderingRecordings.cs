@@ -1,0 +1,45 @@
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Embedding;
+
+namespace FlowSim.Scenarios.Evidence.Conformance;
+
+/// <summary>What became of one of flow-go's execution nodes in the orderings of a height-coordinated upgrade.</summary>
+/// <remarks>The layout and the columns are described in tests/vectors/README.md.</remarks>
+internal sealed class OrderingRecordings : IRunRecordings
+{
+    private const string ScenarioName = "orderings.yaml";
+    private const string RowsName = "orderings.csv";
+
+    public string Name => "orderings";
+
+    public bool IsIn(string folder) =>
+        File.Exists(Path.Combine(folder, ScenarioName)) || File.Exists(Path.Combine(folder, RowsName));
+
+    public void Replay(string folder, Comparison comparison)
+    {
+        foreach (string name in (string[])[ScenarioName, RowsName])
+        {
+            if (!File.Exists(Path.Combine(folder, name))) throw new RecordingException($"{name} is missing");
+        }
+
+        List<RecordedRow> rows = RecordedRow.Read(Path.Combine(folder, RowsName));
+        LimitationsResult result =
+            Simulate.Yaml(File.ReadAllText(Path.Combine(folder, ScenarioName)), ScenarioName).Scenarios[0].Limitations
+            ?? throw new RecordingException($"{ScenarioName} has no study with 'orderings'");
+        foreach (RecordedRow row in rows)
+        {
+            comparison.Case($"{row.Text("setting")}/{row.Text("ordering")}",
+                () => comparison.Same("outcome", row.Text("outcome"), OutcomeOf(row, result)));
+        }
+    }
+
+    private static string OutcomeOf(RecordedRow row, LimitationsResult result)
+    {
+        OrderingResult found = result.Mechanisms
+            .Where(one => one.Name.Equals(row.Text("set"), StringComparison.Ordinal)).SelectMany(one => one.Orderings)
+            .FirstOrDefault(one => one.Ordering.Role == Role.Execution
+                && one.Ordering.Name.Equals(row.Text("ordering"), StringComparison.Ordinal))
+            ?? throw new RecordingException($"{ScenarioName} has no such ordering in set '{row.Text("set")}'");
+        return JsonNamingPolicy.KebabCaseLower.ConvertName(found.Outcome.ToString());
+    }
+}
