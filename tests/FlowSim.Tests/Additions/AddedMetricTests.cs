@@ -6,33 +6,6 @@ namespace FlowSim.Tests.Additions;
 [Long]
 public sealed class AddedMetricTests
 {
-    private const string Source = """
-        using FlowSim.Analysis.Measures;
-
-        namespace FlowSim.Analysis.Metrics;
-
-        /// <summary>When a run has its first final block.</summary>
-        public sealed class FirstBlock : IMeter
-        {
-            public static readonly MetricDefinition Time = new("first-block", "s",
-                "Time from the start of the run to the first block that is final at any node.",
-                Criterion.Absolute(Good.Lower, 0.25, "a quarter of a second"), Unfinished.Nothing, 3);
-
-            public static readonly MeterKind Kind = new([Time], (_, _) => new FirstBlock());
-
-            private SimTime? first;
-
-            public void On(in TraceEvent entry)
-            {
-                if (entry.Notice is Notice.Finalized) first ??= entry.At;
-            }
-
-            public void Report(MetricSheet sheet, SimTime end, RunResult? result) =>
-                sheet.Put(Time, first?.TotalSeconds);
-        }
-
-        """;
-
     private const string Grid = """
 
           - name: cells
@@ -57,7 +30,7 @@ public sealed class AddedMetricTests
     /// <summary>Takes the steps.</summary>
     public static void AddTo(ChangedSources sources)
     {
-        sources.Add("Analysis/Metrics/FirstBlock.cs", Source);
+        sources.AddSample("Analysis/Metrics/FirstBlock.cs");
         sources.AddLine("Analysis/Metrics/MetricCatalogue.cs", below: "ConsensusObserver.Kind,", "FirstBlock.Kind,");
     }
 

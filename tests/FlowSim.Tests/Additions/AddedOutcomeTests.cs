@@ -5,22 +5,6 @@ namespace FlowSim.Tests.Additions;
 [Long]
 public sealed class AddedOutcomeTests
 {
-    private const string Source = """
-        namespace FlowSim.Analysis.Divergence;
-
-        /// <summary>A node gets an image for its next start.</summary>
-        public sealed class Installation : IOutcome
-        {
-            public static readonly OutcomeKind Kind = new("installations", "times",
-                "Times that an image was installed on a node.", () => new Installation());
-
-            public long Count { get; private set; }
-
-            public void On(Scene scene, in TraceEvent entry) => Count += entry.Notice is Notice.Installed ? 1 : 0;
-        }
-
-        """;
-
     /// <summary>Each of twelve nodes gets the new image once.</summary>
     private const string World = """
             question: How many nodes get the new image?
@@ -58,7 +42,7 @@ public sealed class AddedOutcomeTests
     /// <summary>Takes the steps.</summary>
     public static void AddTo(ChangedSources sources)
     {
-        sources.Add("Analysis/Divergence/Installation.cs", Source);
+        sources.AddSample("Analysis/Divergence/Installation.cs");
         sources.AddLine("Analysis/Divergence/Outcomes.cs",
             below: "ChunkCrash.Kind, UnreadableMessage.Kind, NoticedIncident.Kind,",
             "Installation.Kind,");

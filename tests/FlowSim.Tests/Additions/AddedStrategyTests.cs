@@ -5,28 +5,6 @@ namespace FlowSim.Tests.Additions;
 [Long]
 public sealed class AddedStrategyTests
 {
-    private const string Source = """
-        namespace FlowSim.Upgrades;
-
-        /// <summary>Images execute as specified below a height that they know, and in their own way from there on.
-        /// </summary>
-        public sealed record ByOwnHeight(Height First) : Strategy
-        {
-            public override IBehaviours BehavioursOf(Image image, SealedBeacons known) => new FromFirst(First, image);
-
-            public override IReadOnlyList<SpecifiedChange> Changes(
-                IReadOnlyList<Image> images, IReadOnlyList<ContractCall> asked) =>
-                [new SpecifiedChange.FromHeight(First, images.Count - 1)];
-
-            private sealed class FromFirst(Height first, Image image) : IBehaviours
-            {
-                public Behaviour Of(Height height, CommittedState? state) =>
-                    height < first ? Behaviour.Specified : image.ForEveryBlock;
-            }
-        }
-
-        """;
-
     /// <summary>All nodes change one after the other, long before the height.</summary>
     private const string World = """
             question: Does anybody diverge?
@@ -69,7 +47,7 @@ public sealed class AddedStrategyTests
     /// <summary>Takes the steps.</summary>
     public static void AddTo(ChangedSources sources)
     {
-        sources.Add("Simulator/Upgrades/ByOwnHeight.cs", Source);
+        sources.AddSample("Simulator/Upgrades/ByOwnHeight.cs");
         sources.AddLine("Scenarios/Product/Format/StrategyFormat.cs", below: "Rolling,",
             "new(\"by-own-height\", \"images change at a height that they know\", new ByOwnHeight(new Height(40))),");
     }

@@ -28,6 +28,9 @@ public sealed class ChangedSources : IDisposable
         Write(path, System.Text.Encoding.UTF8.GetBytes(text));
     }
 
+    /// <summary>Adds the file that has this path under tests/additions. <c>.ci/lint</c> analyzes those files.</summary>
+    public void AddSample(string path) => Add(path, Repository.Text($"tests/additions/{path}"));
+
     /// <summary>Adds a line below another one, with its indentation.</summary>
     public void AddLine(string path, string below, string line)
     {
@@ -54,9 +57,9 @@ public sealed class ChangedSources : IDisposable
     /// <param name="isStrict">Whether a warning is an error, as in the repository.</param>
     public void Build(bool isStrict = true)
     {
-        (int code, string output) = Start("build", "Scenarios/Scenarios.csproj", "--configuration", "Release",
-            "--output", PathOf("built"), "--nologo", "--verbosity", "quiet", "--disable-build-servers",
-            "-p:NuGetAudit=false", $"-p:RunAnalyzers={isStrict}", $"-p:TreatWarningsAsErrors={isStrict}");
+        (int code, string output) = Start("build", "Scenarios/Scenarios.csproj", "--configuration", "Debug",
+            "--output", PathOf("built"), "--nologo", "--verbosity", "quiet", "-nodeReuse:false",
+            "-p:NuGetAudit=false", $"-p:TreatWarningsAsErrors={isStrict}");
         Assert.That(code, Is.Zero, output);
     }
 

@@ -1,0 +1,12 @@
+namespace FlowSim.Analysis.Divergence;
+
+/// <summary>A node gets an image for its next start.</summary>
+public sealed class Installation : IOutcome
+{
+    public static readonly OutcomeKind Kind = new("installations", "times",
+        "Times that an image was installed on a node.", () => new Installation());
+
+    public long Count { get; private set; }
+
+    public void On(Scene scene, in TraceEvent entry) => Count += entry.Notice is Notice.Installed ? 1 : 0;
+}

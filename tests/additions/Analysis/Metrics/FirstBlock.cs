@@ -1,0 +1,23 @@
+using FlowSim.Analysis.Measures;
+
+namespace FlowSim.Analysis.Metrics;
+
+/// <summary>When a run has its first final block.</summary>
+public sealed class FirstBlock : IMeter
+{
+    public static readonly MetricDefinition Time = new("first-block", "s",
+        "Time from the start of the run to the first block that is final at any node.",
+        Criterion.Absolute(Good.Lower, 0.25, "a quarter of a second"), Unfinished.Nothing, 3);
+
+    public static readonly MeterKind Kind = new([Time], (_, _) => new FirstBlock());
+
+    private SimTime? first;
+
+    public void On(in TraceEvent entry)
+    {
+        if (entry.Notice is Notice.Finalized) first ??= entry.At;
+    }
+
+    public void Report(MetricSheet sheet, SimTime end, RunResult? result) =>
+        sheet.Put(Time, first?.TotalSeconds);
+}
