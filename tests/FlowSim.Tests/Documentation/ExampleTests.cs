@@ -11,6 +11,9 @@ public sealed class ExampleTests
     private const string UpdateVariable = "FLOWSIM_UPDATE_SNAPSHOTS";
     private const string RunCache = "results/records";
 
+    /// <summary>Names a folder for the examples' cached runs. <c>.ci/run</c> reuses them for scenarios.yaml.</summary>
+    private const string KeepVariable = "FLOWSIM_KEEP_RUNS";
+
     /// <summary>A scenario that lacks nothing, for examples that are some keys of one.</summary>
     private static readonly (string Key, string Text)[] Usual =
     [
@@ -34,7 +37,11 @@ public sealed class ExampleTests
             .Distinct(StringComparer.Ordinal)];
 
     [OneTimeTearDown]
-    public void DeleteEarlierRuns() => earlier.Dispose();
+    public void DeleteEarlierRuns()
+    {
+        if (Environment.GetEnvironmentVariable(KeepVariable) is { } kept) Copy(earlier.Root, kept);
+        earlier.Dispose();
+    }
 
     [TestCaseSource(nameof(Commands))]
     public void Commands_are_of_this_program(Example example)

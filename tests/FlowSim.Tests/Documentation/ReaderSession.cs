@@ -11,7 +11,13 @@ internal sealed partial class ReaderSession : IDisposable
 {
     private const string Prompt = "$ ";
     private const string ShowExitCode = "$ echo $?";
-    private static readonly string Program = typeof(CommandLine).Assembly.Location;
+
+    /// <summary>The installed tool if <c>FLOWSIM_INSTALLED</c> names one, as in <c>.ci/run</c>; else this build.
+    /// </summary>
+    private static readonly string[] Program =
+        Environment.GetEnvironmentVariable("FLOWSIM_INSTALLED") is { Length: > 0 } installed
+            ? [installed]
+            : ["dotnet", typeof(CommandLine).Assembly.Location];
 
     private readonly Written folder = new();
 
@@ -60,7 +66,7 @@ internal sealed partial class ReaderSession : IDisposable
 
     private (int Code, string Output) Start(string[] words)
     {
-        ProcessStartInfo start = new("dotnet", [Program, .. words])
+        ProcessStartInfo start = new(Program[0], [.. Program[1..], .. words])
         {
             WorkingDirectory = folder.Root,
             RedirectStandardOutput = true,
