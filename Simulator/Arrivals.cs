@@ -29,6 +29,9 @@ internal sealed class Arrivals
     private readonly Quantiles gap;
     private readonly Luck.Purpose draws;
     private readonly Queue<(SimTime Since, int Node, ClientCall Call)> waiting = new();
+    private readonly IReadOnlyList<GovernanceAct> governance;
+    private readonly Luck.Purpose transactions;
+    private ulong submitted;
     private ClientCall? newest;
     private long made;
     private SimTime at;
@@ -48,7 +51,8 @@ internal sealed class Arrivals
         nodes = [.. access];
         gap = Gap(this.workload);
         at = this.workload.From;
-        Govern(governance ?? [], luck.For("governance"));
+        (this.governance, transactions) = (governance ?? [], luck.For("governance"));
+        Govern(this.governance);
         if (this.workload.CallsPerThousandSeconds > 0 && nodes.Length > 0) Next();
     }
 
@@ -98,14 +102,25 @@ internal sealed class Arrivals
         }
     }
 
-    /// <summary>The service account's transactions, each to some access node.</summary>
-    private void Govern(IReadOnlyList<GovernanceAct> acts, Luck.Purpose purpose)
+    /// <summary>The service account repeats what it has sent of an upgrade's announcement, at the same intervals.
+    /// </summary>
+    public void AnnounceAgain(SimTime now)
     {
-        for (int i = 0; i < acts.Count; i++)
+        GovernanceAct[] sent = [.. governance.Where(act => act.At < now && act.Call is ContractCall.SetFreezePeriod
+            or ContractCall.SetBoundary or ContractCall.DeleteBoundary
+            or ContractCall.Emit { Event: ServiceEvent.Activation })];
+        Govern([.. sent.Select(act => act with { At = now + (act.At - sent.Min(first => first.At)) })]);
+    }
+
+    /// <summary>The service account's transactions, each to some access node.</summary>
+    private void Govern(IReadOnlyList<GovernanceAct> acts)
+    {
+        foreach (GovernanceAct act in acts)
         {
-            var call = new ClientCall(purpose.Draw((ulong)i, 0), false, GovernanceBytes, GovernanceGas, acts[i].Call);
-            int node = nodes[Luck.Below(purpose.Draw((ulong)i, 1), nodes.Length)];
-            agenda.Push(acts[i].At, EventClass.Call, node, node, call);
+            ulong number = submitted++;
+            var call = new ClientCall(transactions.Draw(number, 0), false, GovernanceBytes, GovernanceGas, act.Call);
+            int node = nodes[Luck.Below(transactions.Draw(number, 1), nodes.Length)];
+            agenda.Push(act.At, EventClass.Call, node, node, call);
         }
     }
 

@@ -49,7 +49,7 @@ internal sealed class Boot
         archive = new Archive(root, Readers());
         if (spec.Upgrade is not null && spec.Pipeline?.Deviations.Count > 0)
             throw new ArgumentException("a run can have images or execution deviations, but not both", nameof(spec));
-        if (spec.Upgrade?.Strategy.Spork is not null && (spec.Protocol is null || spec.Sync is null))
+        if (spec.Upgrade is { MaySpork: true } && (spec.Protocol is null || spec.Sync is null))
             throw new ArgumentException("a spork needs a protocol state, and nodes that serve blocks", nameof(spec));
         if (spec.Upgrade is { } upgrade)
             Installations = new Installations(upgrade.Images, upgrade.Initial, spec.Nodes.Count);

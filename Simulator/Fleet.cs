@@ -147,9 +147,10 @@ internal sealed class NodeDisk
     public Height Head => Written?.Finalized.Height ?? default;
 
     /// <summary>How many chunks a verification node has found fault with, by its log.</summary>
-    public int Faults => ((Written?.Engine as KeeperDisk)?.Role ?? Written?.Engine) is VerificationDisk disk
-        ? disk.Faults
-        : 0;
+    public int Faults => OfRole is VerificationDisk disk ? disk.Faults : 0;
+
+    /// <summary>What the engine of the node's role has written.</summary>
+    public object? OfRole => (Written?.Engine as KeeperDisk)?.Role ?? Written?.Engine;
 
     /// <summary>Operators change what the engine of the node's role has written; its process is down.</summary>
     public void Mend(Remedy what)

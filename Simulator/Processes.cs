@@ -32,8 +32,9 @@ internal sealed class Processes
     /// <param name="fleet">Who is up.</param>
     /// <param name="observation">Hears of it.</param>
     /// <param name="forget">Drops what a process had going.</param>
-    public Processes(
-        RunSpec spec, Agenda agenda, Boot boot, Fleet fleet, Observation observation, Action<int> forget)
+    /// <param name="announceAgain">Has governance repeat the announcement of the upgrade.</param>
+    public Processes(RunSpec spec, Agenda agenda, Boot boot, Fleet fleet, Observation observation, Action<int> forget,
+        Action<SimTime> announceAgain)
     {
         (this.spec, this.agenda, this.boot, this.fleet) = (spec, agenda, boot, fleet);
         (this.observation, this.forget) = (observation, forget);
@@ -42,7 +43,9 @@ internal sealed class Processes
         {
             startUps = new StartUps(spec.Nodes, new Luck(spec.Seed));
             operations = new Operations(upgrade, spec.Nodes, installations!, fleet.ChainOf,
-                node => fleet.DiskOf(node).Faults, CanStart, new Luck(spec.Seed), Take, Report, IsStartingUp);
+                node => fleet.DiskOf(node).Faults, CanStart, new Luck(spec.Seed), Take, Report, IsStartingUp,
+                upgrade.Runbook is null ? null : operators => RunbookOf(operators, announceAgain));
+            observation.Runbook = operations.Runbook;
             migrations = new Migrations(upgrade.Operators, spec.Nodes, new Luck(spec.Seed));
         }
     }
@@ -112,8 +115,8 @@ internal sealed class Processes
                 fleet.DiskOf(node).Mend(mend.What);
                 Report(now, node, new Notice.Mended(mend.What));
                 break;
-            case Order.BeginAnew:
-                (int whose, Block root) = boot.BeginAnew(fleet, now + spec.Upgrade!.Strategy.Spork!.Preparation);
+            case Order.BeginAnew spork:
+                (int whose, Block root) = boot.BeginAnew(fleet, now + spork.Preparation);
                 Report(now, whose, new Notice.Sporked(root));
                 break;
             case Order.Attend attend:
@@ -151,6 +154,12 @@ internal sealed class Processes
             .FirstOrDefault(version => own.CompareTo(version) < 0);
         return required is null ? null : image => !(image.Version?.CompareTo(required) < 0);
     }
+
+    private RunbookRun RunbookOf(OperatorContext operators, Action<SimTime> announceAgain) => new(operators,
+        new VersionPlan(spec.Upgrade!, [.. spec.Protocol!.Governance.Select(act => act.Call)]), spec.Stop.Time,
+        spec.Stop.Awaited?.Last,
+        node => spec.Nodes[node].Role == Role.Execution ? fleet.DiskOf(node).OfRole as IExecutionDatabase : null)
+    { AnnounceAgain = announceAgain };
 
     private bool CanStart(int node, SimTime at) => !IsSchemaTooNew(node) && fleet.DiskOf(node).MigratedAt <= at
         && !Orders.IsHeldDown(node, at, spec.NodeFaults);
@@ -310,7 +319,7 @@ internal static class Orders
     public static bool IsGone(int node, SimTime at, RunSpec spec) => IsHeldDown(node, at, spec.NodeFaults)
         && spec.NodeFaults.All(fault => !fault.Effect.IsDown || !fault.Nodes.Contains(node)
             || fault.During.Until == SimTime.Never || fault.During.Until < at)
-        && spec.Upgrade?.Strategy.Spork is null
+        && spec.Upgrade is not { MaySpork: true }
         && spec.Upgrade?.Acts.Any(act => act is OperatorAct.CopyDisk copy && copy.From == node) != true;
 
     private static void Schedule(Agenda agenda, int node, NodeFault fault)

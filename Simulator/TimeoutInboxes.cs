@@ -67,7 +67,7 @@ internal sealed class TimeoutInboxes : IAside, IGatherer
     /// depends on when it is looked at.</remarks>
     public static TimeoutInboxes? Of(RunSpec spec, Seams seams, Agenda agenda, Fleet fleet, Links links,
         Processing processing, WorkScheduler work) =>
-        spec is { Liars.Count: 0, MayEject: false } && seams.KeepsNodes && spec.Upgrade?.Strategy.Spork is null
+        spec is { Liars.Count: 0, MayEject: false } && seams.KeepsNodes && spec.Upgrade is not { MaySpork: true }
         && spec.Upgrade?.AllImagesRead(MessageKind.Timeout) != false
         && spec.Nodes.All(node => node.TwinOf is null)
         && spec.NodeFaults.All(fault => fault.Effect.Loses == DiskLoss.Nothing)

@@ -73,7 +73,7 @@ internal sealed partial class World
         alarms = new Alarms(agenda, spec.Nodes.Count);
         arrivals = new Arrivals(agenda, spec.Pipeline?.Workload, spec.Nodes, luck, spec.Protocol?.Governance);
         clocks = new Clocks(spec.NodeFaults);
-        processes = new Processes(spec, agenda, boot, fleet, observation, Forget);
+        processes = new Processes(spec, agenda, boot, fleet, observation, Forget, arrivals.AnnounceAgain);
         if (passages is null) inboxes = TimeoutInboxes.Of(spec, seams, agenda, fleet, links, processing, work);
         transport.Gatherer = inboxes;
         if (passages is not null || !DeferredDelivery.IsPossible(spec, seams, agenda)) return;

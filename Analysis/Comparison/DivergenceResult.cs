@@ -97,8 +97,14 @@ public sealed record DivergenceArm
     /// <summary>Every halt, in the window or after it.</summary>
     public required IReadOnlyList<RunHalt> Halts { get; init; }
 
-    /// <summary>Runs that were halted when the window closed.</summary>
+    /// <summary>Runs that were halted when the window closed, or until operators repaired the network.</summary>
     public required Frequency RunsHalted { get; init; }
+
+    /// <summary>Null without a runbook.</summary>
+    internal ArmRecovery? Recovery { get; init; }
+
+    /// <summary>Whether verification nodes stop at the height of an HCU, which those of flow-go cannot.</summary>
+    internal bool HasStoppingVerifiers { get; init; }
 
     /// <summary>Runs that had entered epoch fallback mode when the window closed.</summary>
     public required Frequency RunsInFallback { get; init; }
@@ -174,7 +180,8 @@ public sealed record DivergenceArm
         Measurement[] runs = [.. arm.Runs.Where(run => run.ForkedSince is null)];
         WindowedCase[][] cases = [.. runs.Select(run => WindowedCase.Of(run, window)
             .Where(one => one.Case.Kind != CaseKind.FirstStart || needFirstStarts.Contains(one.Case.Role)).ToArray())];
-        bool[] halted = [.. runs.Select(run => RunHalt.Of(run, window) is { IsInWindow: true })];
+        RunHalt?[] halts = [.. runs.Select(run => RunHalt.Of(run, window))];
+        bool[] halted = [.. halts.Select(halt => halt is { CutsWindowShort: true })];
         IReadOnlyList<RunSpec> plans = runs.All(WindowValues.TookEffect) ? arm.Plans : [];
         return new DivergenceArm
         {
@@ -188,8 +195,11 @@ public sealed record DivergenceArm
             Cases = [.. cases.SelectMany(run => run)],
             Roles = [.. roles.Select(role => RoleDivergence.Of(role.Role, role.Nodes, cases, halted, window, plans))],
             RunsWithDivergence = Frequency.OfRuns(cases.Select(run => run.Any(one => one.DivergedInWindow)), halted),
-            Halts = [.. runs.Select(run => RunHalt.Of(run, window)).OfType<RunHalt>()],
-            RunsHalted = Frequency.OfRuns(halted),
+            Halts = [.. halts.OfType<RunHalt>()],
+            RunsHalted = Frequency.OfRuns(halts.Select(halt => halt is { IsInWindow: true })),
+            Recovery = ArmRecovery.Of(runs),
+            HasStoppingVerifiers = arm.Plans.Any(plan =>
+                plan.Upgrade?.Strategy is Upgrades.HeightCoordinatedUpgrade { Others.Verification: not null }),
             RunsInFallback = Frequency.OfRuns(runs.Select(run => run.Divergence!.FallbackAt <= window.Until), halted),
             LateFallbacks = runs.Count(run => run.Divergence!.FallbackAt > window.Until),
             RunsWithWrongSeal = Frequency.OfRuns(runs.Select(run => window.HasIncorrectSeal(run.Divergence!)), halted),
@@ -199,7 +209,8 @@ public sealed record DivergenceArm
                 .Where(height => !(height > window.LastHeight))],
             HasHarmfulExposure = runs.Any(run => run.Starts.Any(start => start.IsExposed && start.ManifestChance > 0)),
             RunsNotActivated = runs.Count(run =>
-                run.Halted is null && run.Upgrade!.Changes.Any(change => change.PassedAt is null)),
+                run.Halted is null && !(run[RecoveryMetrics.CalledOff.Name] > 0)
+                && run.Upgrade!.Changes.Any(change => change.PassedAt is null)),
             RunsActivated = runs.Count(run =>
                 run.Upgrade!.Changes is [_, ..] changes && changes.All(change => change.PassedAt is not null)),
             Switchovers = runs.Select(run => run.Divergence!.Switchovers

@@ -19,8 +19,9 @@ internal static class HaltCensoring
         .Where(metric => metric is { IsOfWindow: false, Criterion.Good: Good.Lower or Good.Higher })
         .ToDictionary(metric => metric.Name, metric => metric.Criterion.OrWorse, StringComparer.Ordinal);
 
-    /// <summary>Whether the run was halted when its divergence window closed.</summary>
-    public static bool IsHalted(Measurement run) => run[WindowMetrics.Halted.Name] > 0;
+    /// <summary>Whether the run was halted when its divergence window closed, and never recovered.</summary>
+    public static bool IsHalted(Measurement run) =>
+        run[WindowMetrics.Halted.Name] > 0 && !RecoveryMetrics.HasRecovered(run);
 
     /// <summary>A run's values, with those that its halt cut short as bounds.</summary>
     public static IEnumerable<MetricValue> ValuesOf(Measurement run)
@@ -36,9 +37,10 @@ internal static class HaltCensoring
     }
 
     /// <summary>A window metric at its worst: every node is affected, or execution pauses for the whole window.
-    /// </summary>
+    /// A halt that nobody repairs has no longest downtime.</summary>
     public static double AtWorst(Measurement run, string metric, Bounded value) =>
         value.Bound is Bound.None || !OfWindow.TryGetValue(metric, out MetricDefinition? known) ? value.Value
         : known.Unit is "share" ? 1
+        : known == WindowMetrics.Downtime ? value.High
         : Math.Max(value.Value, (known.Unit is "s" ? run.Extent?.Seconds : run.Extent?.Nodes) ?? value.High);
 }

@@ -24,9 +24,13 @@ public enum HaltKind : byte
 
     /// <summary>Finalization, after a sealing stall filled the consensus nodes' pools of candidate seals.</summary>
     SealPoolOverflow,
+
+    /// <summary>Nothing: finalization or sealing was halted until operators repaired it by the runbook.</summary>
+    Recovered,
 }
 
-/// <summary>A run whose finalization or sealing was stalled at its end, or when the window closed.</summary>
+/// <summary>A run whose finalization or sealing was stalled at its end, when the window closed, or until operators
+/// repaired it.</summary>
 /// <param name="Seed">The run's seed.</param>
 /// <param name="Kind">What was stalled.</param>
 /// <param name="Since">Since when.</param>
@@ -39,6 +43,9 @@ public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
     /// <summary>Whether the halt was established when the window closed, or left its last block unsealed. Only those
     /// count in the rate of halts, which so does not depend on the duration.</summary>
     public bool IsInWindow { get; private init; }
+
+    /// <summary>Whether it ended the observation of the window. After a recovery the run goes on.</summary>
+    internal bool CutsWindowShort => IsInWindow && Kind is not HaltKind.Recovered;
 
     /// <summary>Messages that nodes dropped because they could not decode the format. It is 0 after an execution fork,
     /// which is a cause by itself.</summary>
@@ -55,6 +62,19 @@ public sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
     {
         UpgradeCourse course = run.Upgrade!;
         RunHalt? atEnd = AtEnd(run);
+        if (run[RecoveryMetrics.Outages.Name] is > 0 and { } outages)
+        {
+            // The record does not say which stalls they were, only how long they lasted together.
+            double mean = run[RecoveryMetrics.OutageTime.Name]!.Value / outages;
+            SimTime began = course.Layers.Single(layer => layer.Name is "sealing").Standstills
+                .OrderBy(stall => Math.Abs(((stall.Until ?? course.End) - stall.From).TotalSeconds - mean))
+                .Take((int)outages).Min(stall => stall.From);
+            return (atEnd ?? new RunHalt(run.Key.Seed, HaltKind.Recovered, began)) with
+            {
+                IsInWindow = began <= window.ObservedUntil,
+            };
+        }
+
         SimTime? atClose = window.LastHeight is { } last && run.Divergence!.Heights is { } heights
             ? heights.Sealed < last ? atEnd?.Since ?? HaltedSince(course, course.End) : null
             : course.End < window.Until ? atEnd?.Since : HaltedSince(course, window.Until);

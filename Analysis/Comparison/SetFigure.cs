@@ -184,20 +184,25 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
             groups[set].Add(run);
         }
 
-        var sets = new SetOfRuns[names.Count];
-        for (int i = 0; i < sets.Length; i++) sets[i] = new SetOfRuns(names[i], groups[i]);
-        return sets;
+        double outage = OutageLength.Unseen(runs);
+        return [.. names.Zip(groups, (name, own) => new SetOfRuns(name, own) { UnseenOutage = outage })];
     }
+
+    /// <summary>The length of an outage that its runs may have missed, from all sets of its scenario.</summary>
+    internal double? UnseenOutage { get; private init; }
 
     /// <summary>A metric of every run that was measured by it.</summary>
     public IReadOnlyList<Bounded> Values(string metric) => [.. measured[metric].Select(one => one.Value)];
 
     /// <summary>The largest value that a run can have in a window metric. A time or a count has no useful bound, so
-    /// the largest in these runs stands in for it, or the planned pause, and its intervals are approximate.</summary>
+    /// the largest in these runs stands in for it, or the planned pause, or an unseen outage, and its intervals are
+    /// approximate.</summary>
     internal double Ceiling(MetricDefinition metric) =>
         Runs.All(run => run.RuledOut?.Contains(metric.Name, StringComparer.Ordinal) == true) ? 0
-        : Values(metric.Name).Select(one => one.Value).Append(metric != WindowMetrics.Paused ? 1
-            : Runs.Max(run => run.PlannedPause) ?? UsualPauseSeconds).Max();
+        : Values(metric.Name).Select(one => one.Value).Append(
+            metric == WindowMetrics.Downtime ? UnseenOutage ?? OutageLength.Unseen(Runs)
+            : metric == WindowMetrics.Paused ? Runs.Max(run => run.PlannedPause) ?? UsualPauseSeconds
+            : 1).Max();
 
     /// <summary>A window metric of every run, with the values that a halt cut short at their worst.</summary>
     internal double[] AtWorst(string metric) =>

@@ -62,6 +62,14 @@ public static class WindowValues
             cases.Where(isSo).DistinctBy(one => one.Case.Node, StringComparer.Ordinal).Count();
     }
 
+    /// <summary>A run that has its other window metrics, with its downtime too.</summary>
+    public static Measurement WithDowntime(Measurement run, RunSpec plan) =>
+        run.ForkedSince is not null || run.Find(DivergenceMetrics.SealingLost.Name) is not { } lost ? run : run with
+        {
+            Values = [.. run.Values, new MetricValue(WindowMetrics.Downtime.Name, lost.Value, lost.Bound)],
+            PlannedOutage = OutageLength.Planned(plan.Upgrade!.Runbook, plan.Upgrade.Operators),
+        };
+
     /// <summary>A run's value as an expectation or a map judges it. Events count as they were at a halt, but a pause
     /// that the halt cut short is a lower bound.</summary>
     public static Bounded? Find(Measurement run, string metric) =>

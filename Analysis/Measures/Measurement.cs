@@ -74,6 +74,9 @@ public sealed record Measurement(
     /// </summary>
     internal double? PlannedPause { get; init; }
 
+    /// <summary>The seconds that an outage would last on average by its plan; null if unknown.</summary>
+    internal double? PlannedOutage { get; init; }
+
     /// <summary>The shares of transactions for which a run keeps the latency.</summary>
     internal static IReadOnlyList<double> LatencyShares { get; } =
         [0.001, 0.02, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.85, 0.9, 0.93, 0.95, 0.97, 0.98, 0.99];

@@ -181,6 +181,9 @@ public sealed record Requirement(string Text, Predicate<RunSpec> IsMet)
 
     public static readonly Requirement Upgrade = new("an 'upgrade'", spec => spec.Upgrade is not null);
 
+    internal static readonly Requirement Runbook =
+        new("'recovery: runbook'", spec => spec.Upgrade?.Runbook is not null);
+
     public static readonly Requirement WholeEpoch = new("a run that completes an epoch",
         spec => spec.Epochs[0].FinalView < spec.Stop.View);
 }

@@ -19,6 +19,7 @@ public static class MetricCatalogue
         DivergenceObserver.Kind,
         FinalityLag.Kind,
         SkippedActions.Kind,
+        RecoveryObserver.Kind,
     ];
 
     public static readonly IReadOnlyList<MetricDefinition> All = [.. Meters.SelectMany(meter => meter.Metrics)];

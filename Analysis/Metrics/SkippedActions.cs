@@ -9,7 +9,7 @@ public sealed class SkippedActions : IMeter
         "Planned operator actions that were not carried out, counted per node: entries of `mistakes`, rollout steps, "
         + "release installations, recovery steps, and restarts that a fault prevents. Includes actions still pending "
         + "at the end of the run. `flowsim replay` gives the reason for each. Random crashes and restores are not "
-        + "operator actions.",
+        + "operator actions, and steps that `recovery: runbook` replaces or calls off do not count.",
         Criterion.NoneIsBest, Unfinished.Nothing, 2)
     { IsOccasional = true, Label = "skipped operator actions" };
 
@@ -17,11 +17,21 @@ public sealed class SkippedActions : IMeter
     { Needs = Requirement.Upgrade, Frequent = [] };
 
     private int skipped;
+    private bool isDiagnosed;
 
     /// <remarks>A node that a random restore took out of its version range just before the end is no deviation.
     /// </remarks>
-    public void On(in TraceEvent entry) => skipped += entry.Notice is Notice.Skipped
-        and not Notice.Skipped { Action.Kind: ActionKind.VersionSwap, Reason: SkipReason.RunEnded } ? 1 : 0;
+    public void On(in TraceEvent entry)
+    {
+        isDiagnosed |= entry.Notice is Notice.Diagnosed;
+        skipped += entry.Notice switch
+        {
+            Notice.Skipped { Action.Kind: ActionKind.VersionSwap, Reason: SkipReason.RunEnded } => 0,
+            Notice.Skipped { Reason: SkipReason.Superseded or SkipReason.CalledOff } when isDiagnosed => 0,
+            Notice.Skipped => 1,
+            _ => 0,
+        };
+    }
 
     public void Report(MetricSheet sheet, SimTime end, RunResult? result) => sheet.Put(Count, skipped);
 }

@@ -14,7 +14,7 @@ public static class WindowMetrics
         "Share of the execution nodes that diverged. A node counts once.");
 
     public static readonly MetricDefinition Halted = Share("halted", "halted runs",
-        "1 if finalization or sealing was halted when the window closed, and otherwise 0.");
+        "1 if finalization or sealing was halted when the window closed, or until a recovery, and otherwise 0.");
 
     public static readonly MetricDefinition Paused = Of("execution-paused", "s", "execution pause",
         "Longest stall of execution that lasted over 10 s and then ended; 0 without one. A stall that never ends is "
@@ -34,10 +34,14 @@ public static class WindowMetrics
     public static readonly MetricDefinition IncorrectSeal = Share("incorrect-seal", "runs with an incorrect seal",
         "1 if an incorrect execution result was sealed, and otherwise 0.");
 
-    public static readonly IReadOnlyList<MetricDefinition> All =
-        [Diverged, Halted, Paused, Operators, Stuck, Verifiers, IncorrectSeal];
+    public static readonly MetricDefinition Downtime = Of("expected-downtime", "s", "expected downtime",
+        "The mean of `sealing-lost`, whose median would hide outages. It covers the whole run, and is measured only if "
+        + "some set has `recovery: runbook`, or if the scenario names it.", Absolute(Good.Lower, 10, TenViews));
 
-    /// <summary>What decides a study that has no <c>decides</c>.</summary>
+    public static readonly IReadOnlyList<MetricDefinition> All =
+        [Diverged, Halted, Paused, Operators, Stuck, Verifiers, IncorrectSeal, Downtime];
+
+    /// <summary>What decides a study that has no <c>decides</c> and no runbook.</summary>
     public static readonly IReadOnlyList<string> Primary = [Diverged.Name, Halted.Name];
 
     private static MetricDefinition Share(string name, string label, string meaning) =>

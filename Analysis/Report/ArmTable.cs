@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
@@ -25,14 +26,17 @@ internal static class ArmTable
             .Where(metric => result.Sets.Any(set => result.Find(metric, set)?.Estimate is not null))];
         (string Condition, string Set)[] rows =
             [.. result.Conditions.SelectMany(condition => result.Sets.Select(set => (condition, set)))];
+        (string Heading, Func<ArmRecovery, string> Cell)[] recovery = RecoveryText.Columns(result);
         bool isPaired = result.Sets.Count > 1;
         string level = MetricCatalogue.Named(main).IsOfWindow ? "95%" : "90%";
         return new SummaryTable(
-            "Execution nodes that diverged, runs that halted, and the mean price per upgrade"
+            (main.Equals(WindowMetrics.Downtime.Name, StringComparison.Ordinal)
+                ? "Means per upgrade; expected downtime with its 95% CI"
+                : "Execution nodes that diverged, runs that halted, and the mean price per upgrade")
                 + (result.PrimaryMetrics.All(metric => MetricCatalogue.Named(metric).IsOfWindow) ? ""
                     : "; other metrics are medians"),
             ["", Heading(main), .. isPaired ? [$"vs {result.Sets[0]}, paired ({level} CI)"] : (string[])[],
-                .. others.Select(Heading)],
+                .. others.Select(Heading), .. recovery.Select(column => column.Heading)],
             [.. rows.Select(row => (string[])
             [
                 (result.Conditions.Count > 1 ? Digits.Heading(row.Condition) + PlainTable.GroupMark : "") + row.Set
@@ -42,8 +46,14 @@ internal static class ArmTable
                 .. others.Select(metric => Marked(metric, row.Set, row.Condition)
                     + (result.PrimaryMetrics.Contains(metric, StringComparer.Ordinal)
                         ? Word(result.Find(metric, row.Set, row.Condition)?.VersusBaseline) : "")),
+                .. recovery.Select(column =>
+                    ArmOf(result, row.Set, row.Condition)?.Recovery is { } own ? column.Cell(own) : "-"),
             ])],
-            result.Estimates.Any(one => Mark(one).Length > 0) && !isExplained ? [DivergenceTable.Censored] : []);
+            isExplained ? [] :
+            [
+                .. result.Estimates.Any(one => Mark(one).Length > 0) ? [DivergenceTable.Censored] : (string[])[],
+                .. RecoveryText.Legend(result.Divergence?.Arms ?? []),
+            ]);
 
         string Marked(string metric, string set, string condition) =>
             Cell(result, metric, set, condition, isStarred: true);
@@ -70,15 +80,15 @@ internal static class ArmTable
         Role? role = metric.Equals(WindowMetrics.Diverged.Name, StringComparison.Ordinal) ? Role.Execution
             : metric.Equals(WindowMetrics.Verifiers.Name, StringComparison.Ordinal) ? Role.Verification
             : null;
-        string scenario = condition is null || condition.Equals(result.Conditions[0], StringComparison.Ordinal)
-            ? result.Scenario
-            : $"{result.Scenario}@{condition}";
         string value = ArmText.Value(metric, mean.Value);
+        if (isStarred && MetricCatalogue.Named(metric) == WindowMetrics.Downtime
+            && mean is { Low: { } low, High: { } high, Censoring: Bound.None })
+            value += Invariant($" ({RecoveryText.Minutes(low)} to {RecoveryText.Minutes(high)})");
         if (mean.Statistic is Statistic.Share)
         {
             value = role is null ? Invariant($"{mean.Value * mean.Runs:0}/{mean.Runs}")
-                : result.Divergence!.Arms.FirstOrDefault(arm => (arm.Scenario, arm.Set) == (scenario, set))
-                    ?.Of(role.Value)?.Nodes is { } nodes ? $"{DivergenceTable.Counts(nodes)} = {value}"
+                : ArmOf(result, set, condition)?.Of(role.Value)?.Nodes is { } nodes
+                    ? $"{DivergenceTable.Counts(nodes)} = {value}"
                 : value;
         }
 
@@ -98,7 +108,8 @@ internal static class ArmTable
     {
         if (contrast is not { Difference: { } difference, Compared: ({ } set, { } reference) }) return "";
         MetricDefinition metric = MetricCatalogue.Named(contrast.Metric);
-        string unit = metric.Unit is "share" ? " pp" : metric.Unit is "s" ? " s" : "";
+        string unit = metric.Unit is "share" ? " pp" : metric == WindowMetrics.Downtime ? " min"
+            : metric.Unit is "s" ? " s" : "";
         double gap = Printed(set.Value) - Printed(reference.Value);
         return difference.Censoring is Bound.InPart && !contrast.IsSignificant ? "unknown"
             : Digits.Censored(gap.ToString("+0.######;-0.######;0", CultureInfo.InvariantCulture) + unit,
@@ -106,8 +117,17 @@ internal static class ArmTable
 
         double Printed(double value) => metric is { IsOfWindow: true, Unit: "share" }
             ? Bounded.Printed(100 * value, DivergenceTable.DecimalsOf(value))
+            : metric == WindowMetrics.Downtime ? RecoveryText.Minutes(value)
             : metric.IsOfWindow ? Bounded.Printed(value, metric.Unit is "s" ? 0 : 1)
             : new Digits(metric.Name, [value]).Printed(value);
+    }
+
+    private static DivergenceArm? ArmOf(ScenarioResult result, string set, string? condition)
+    {
+        string scenario = condition is null || condition.Equals(result.Conditions[0], StringComparison.Ordinal)
+            ? result.Scenario
+            : $"{result.Scenario}@{condition}";
+        return result.Divergence?.Arms.FirstOrDefault(arm => (arm.Scenario, arm.Set) == (scenario, set));
     }
 
     /// <summary>An end of an interval. A share has whole percentage points, or a decimal where they would be 0.
@@ -115,6 +135,8 @@ internal static class ArmTable
     private static string Signed(string metric, double value) => MetricCatalogue.Named(metric).Unit is "share"
         ? (100 * value).ToString(Math.Abs(value) is > 0 and < 0.01 ? "+0.0;-0.0;0" : "+0;-0;0",
             CultureInfo.InvariantCulture)
+        : MetricCatalogue.Named(metric) == WindowMetrics.Downtime
+            ? RecoveryText.Minutes(value).ToString("+0.#;-0.#;0", CultureInfo.InvariantCulture)
         : MetricCatalogue.Named(metric) is { IsOfWindow: true, Unit: "s" }
             ? value.ToString("+0;-0;0", CultureInfo.InvariantCulture)
             : new Digits(metric, [value]).Number(value, isSigned: true);

@@ -29,7 +29,7 @@ internal sealed class ArmText(ScenarioResult result)
         {
             return (rates with
             {
-                Details = [.. ExpectationText.Tally(result)],
+                Details = [.. rates.Details, .. ExpectationText.Tally(result)],
                 Tables = [.. result.Conditions.Count > 1 ? [ArmTable.Of(result)] : rates.Tables],
             }).WithImpact(divergence);
         }
@@ -51,7 +51,8 @@ internal sealed class ArmText(ScenarioResult result)
                     : sweep?.Details() ?? DecisionText.Contention(result, decision),
                 .. sweep is null && verdict is not null && decision is not { Winners.Count: 1, Gains.Count: 0 }
                     ? Unconfirmed() : [],
-                .. sweep is null ? InFlowGo() : [], .. LimitText.Exclusions(result, decision.Ranking, isShort),
+                .. RecoveryText.Failures(result), .. sweep is null ? InFlowGo() : [],
+                .. LimitText.Exclusions(result, decision.Ranking, isShort),
                 .. ExpectationText.Tally(result),
             ],
             Tables = [.. sweep?.Tables() ?? [ArmTable.Of(result, isExplained)], .. cases],
@@ -71,6 +72,7 @@ internal sealed class ArmText(ScenarioResult result)
     {
         { IsOfWindow: false } => new Digits(metric, [value]).Text(value),
         { Unit: "share" } => $"{DivergenceTable.Percent(value)}%",
+        var known when known == WindowMetrics.Downtime => Invariant($"{RecoveryText.Minutes(value)} min"),
         { Unit: "s" } => Invariant($"{value:F0} s"),
         _ => Invariant($"{value:F1}"),
     };
@@ -117,6 +119,7 @@ internal sealed class ArmText(ScenarioResult result)
         string where = Digits.Under(gain.Condition, result);
         string? what = Same(gain.Metric, WindowMetrics.Diverged.Name) ? "of execution nodes diverge"
             : Same(gain.Metric, WindowMetrics.Halted.Name) ? "of runs halt"
+            : Same(gain.Metric, WindowMetrics.Downtime.Name) ? "of downtime per upgrade"
             : null;
         // The primary metrics may leave out halts, which the answer must not hide.
         string halts = result.Conditions.Where(one => HaltShare(leader, one) > HaltShare(gain.Reference, one))
@@ -203,7 +206,7 @@ internal sealed class ArmText(ScenarioResult result)
                 ? $"{Start} {Joined(decision.At(SetPlace.Unbeaten), "and")} each win in one primary metric."
             : Tied(decision) is { } tied ? $"{Start} {best} leads, but {tied}."
             : $"{Start} {best} is best.";
-        if (place <= SetPlace.Unbeaten && ArmOf(result, best).Strategy is "hcu")
+        if (place <= SetPlace.Unbeaten && divergence.Arms.Any(arm => Same(arm.Set, best) && arm.HasStoppingVerifiers))
             yield return "That assumes that verification nodes stop at the height, which flow-go leaves to operators.";
     }
 
@@ -223,6 +226,14 @@ internal sealed class ArmText(ScenarioResult result)
                 + "downtime, and of at least 10 s.";
         }
 
+
+        if (Same(MainMetric(result), WindowMetrics.Downtime.Name))
+        {
+            yield return "The intervals of expected downtime allow for an outage that no run showed. It is assumed to "
+                + $"last {HaltFindings.Length(OutageLength.Unseen([.. result.Samples.Where(sample =>
+                    sample.Scope.Condition is null).SelectMany(sample => sample.Runs)]))}: the mean of those seen, or "
+                + "else the recovery's expected length.";
+        }
 
         if (result.Limits.Count > 0)
             yield return "A limit is met if the confidence interval is within it, and broken if it is beyond it.";

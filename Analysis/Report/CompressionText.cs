@@ -38,13 +38,17 @@ public static class CompressionText
     /// <summary>What follows the name of a metric that is a duration on the simulated clock; empty for others.
     /// </summary>
     internal static string ClockOf(ScenarioResult result, string metric) =>
-        result.TimeCompression is not null && MetricCatalogue.Named(metric).Unit is "s" ? " (simulated)" : "";
+        result.TimeCompression is not null && MetricCatalogue.Named(metric) is { Unit: "s" } time
+        && !(time.IsOfWindow && result.Divergence?.Arms.Any(arm => arm.Recovery is not null) is true)
+            ? " (simulated)"
+            : "";
 
     /// <summary>What the marks in a table mean, and what it lacks.</summary>
-    internal static IEnumerable<string> Notes(TimeCompression compression)
+    internal static IEnumerable<string> Notes(TimeCompression compression, bool hasRunbook = false)
     {
-        yield return $"{Mark} Possibly biased, as the protocol's own times are not compressed. Durations are simulated "
-            + Invariant($"ones; real ones can be up to {compression.Factor} times as long.");
+        yield return $"{Mark} Possibly biased, as the protocol's own times are not compressed. " + (hasRunbook
+            ? "Outages and pauses have their real length."
+            : Invariant($"Durations are simulated ones; real ones can be up to {compression.Factor} times as long."));
         if (compression.Withheld.Contains(TimedFigure.Stalls))
             yield return "Stalls are withheld, because downtimes were shortened. 'time-compression: 1' measures them.";
     }

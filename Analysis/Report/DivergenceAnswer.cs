@@ -20,11 +20,13 @@ public static class DivergenceAnswer
     ];
 
     /// <summary>The statement without findings.</summary>
-    internal static Statement Of(DivergenceResult result) => new(DivergenceText.Answer(result))
-    {
-        Size = DivergenceText.Size(result),
-        Tables = [DivergenceTable.Of(result)],
-        Drawbacks = [.. DivergenceText.Drawbacks(result)],
-        Notes = [.. DivergenceText.Limits(result)],
-    };
+    internal static Statement Of(DivergenceResult result) =>
+        new(RecoveryText.Answer(result) ?? DivergenceText.Answer(result))
+        {
+            Details = RecoveryText.Answer(result) is null ? [] : [DivergenceText.Answer(result)],
+            Size = DivergenceText.Size(result),
+            Tables = [DivergenceTable.Of(result)],
+            Drawbacks = [.. DivergenceText.Drawbacks(result)],
+            Notes = [.. DivergenceText.Limits(result)],
+        };
 }

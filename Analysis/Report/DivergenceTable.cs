@@ -90,6 +90,7 @@ public static class DivergenceTable
         if (isWhole && arms.Any(arm => arm.UnplannedChanges.Count > 0))
             Row("runs: unplanned change", arm => Cell(result, arm.RunsWithUnplannedChange));
         Row("runs: halted", arm => Cell(result, arm.RunsHalted));
+        foreach ((string label, Func<DivergenceArm, string> cell) in RecoveryText.Rows(arms)) Row(label, cell);
         Row("runs: epoch fallback" + Mark(TimedFigure.EpochFallback), arm => Cell(result, arm.RunsInFallback));
         foreach (string layer in arms.SelectMany(arm => arm.Stalls).Where(IsStalled).Select(stalls => stalls.Name)
             .Distinct(StringComparer.Ordinal).Where(layer => isWhole || IsNews(layer, arms)))
@@ -99,7 +100,9 @@ public static class DivergenceTable
             notes.Add(Legend + (all.Any(row => row.Groups.Any(one => one.IsStateOld is not null)) ? OldState : ""));
         if (DivergenceRows.Reasons(all, arms, namesArms: result.Arms.Count > 1).ToArray() is [_, ..] reasons)
             notes.Add($"Zero {DivergenceRows.ByConstruction}: {string.Join(' ', reasons)}");
-        if (result.Compression is { } compression) notes.AddRange(CompressionText.Notes(compression));
+        notes.AddRange(RecoveryText.Legend(arms));
+        if (result.Compression is { } compression)
+            notes.AddRange(CompressionText.Notes(compression, arms.All(arm => arm.Recovery is not null)));
         if (HasLowerBounds(arms) || all.Any(row => arms.Any(arm =>
             row.In(arm) is { Censored: > 0, RepeatsUpgrades: false, ByConstruction: null }))) notes.Add(Censored);
 
@@ -139,7 +142,8 @@ public static class DivergenceTable
             .. HasLowerBounds(result.Arms) ? [Censored] : (string[])[]]);
 
     /// <summary>Whether a halt cut short a run of some arms.</summary>
-    internal static bool HasLowerBounds(IEnumerable<DivergenceArm> arms) => arms.Any(arm => arm.RunsHalted.Events > 0);
+    internal static bool HasLowerBounds(IEnumerable<DivergenceArm> arms) =>
+        arms.Any(arm => arm.Halts.Any(halt => halt.CutsWindowShort));
 
     private static string[] IfStuck(DivergenceResult result, string cell) =>
         result.Arms.Any(arm => arm.Roles.Any(role => role.Stuck?.Events > 0)) ? [cell] : [];

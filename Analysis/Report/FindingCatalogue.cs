@@ -52,7 +52,8 @@ public static class FindingCatalogue
         new("halt", Critical, HaltFindings.Halts, HaltFindings.SayHalts,
             "Finalization or sealing was [halted](../read-results.md#halts-and-outages) when the run ended, or when "
             + "the divergence window closed. `cause` is `finalization`, `finalization-may-resume`, `execution-fork`, "
-            + "`seal-pool-overflow`, `sealing` or `resumed`.") { Concern = Concern.Halt },
+            + "`seal-pool-overflow`, `sealing` or `resumed`; or `recovered` if operators repaired it, with the mean "
+            + "outage in seconds as `value`.") { Concern = Concern.Halt },
         new("incorrect-seal", Critical, UpgradeFindings.IncorrectSeals,
             text => text.InRuns("An incorrect execution result was sealed"),
             "An incorrect execution result was sealed, in the divergence window or after it.")
@@ -61,6 +62,10 @@ public static class FindingCatalogue
             "`finalization` or `sealing` (the `cause`) stalled for a minute or more, and then resumed. `value` is the "
             + "longest stall in simulated seconds. With `finalization-to-the-end`, the run ended first, but does not "
             + "count as halted.") { Concern = Concern.Halt },
+        new("verifiers-stop", Warning, UpgradeFindings.StoppingVerifiers,
+            _ => "Unlike flow-go's, these verifiers stop at the height; use 'verifiers: by-operator'.",
+            "In a study, verification nodes stop at the height of an HCU. Those of flow-go cannot, and [their "
+            + "restarts](../divergence-study.md#the-procedure) can halt sealing."),
         new("missed-expectation", Warning, ProblemFindings.MissedExpectations, text => text.Each(),
             "A `metric` was outside the scenario's `expect` bounds; `value` is its worst value. Runs under a "
             + "condition are not checked."),
@@ -91,6 +96,10 @@ public static class FindingCatalogue
         new("not-activated", Warning, UpgradeFindings.NotActivated,
             text => text.InRuns("The upgrade never took effect"),
             "The new rules never took effect, although finalization did not halt."),
+        new("called-off", Warning, UpgradeFindings.CalledOff, text => text.InRuns("The upgrade was called off"),
+            "Operators who follow the [runbook](../divergence-study.md#recovery) gave the upgrade up."),
+        new("spork", Warning, UpgradeFindings.Sporks, text => text.InRuns("Repairs failed, and the network sporked"),
+            "The runbook's repairs did not end an outage, so operators took its last resort."),
         new("stuck-nodes", Warning, UpgradeFindings.StuckNodes,
             text => text.InRuns("Nodes stopped working and never recovered"),
             "A node stopped working and never recovered, although the network was live."),

@@ -28,7 +28,7 @@ internal static class HaltFindings
            },
         .. from arm in UpgradeFindings.Arms(result)
            from halts in arm.Arm.Halts.GroupBy(halt => halt.Kind).OrderBy(same => same.Key)
-           select Of(result, arm.Place, [.. halts]),
+           select Of(result, arm.Place, [.. halts], arm.Arm.Recovery),
     ];
 
     /// <summary>One sentence for all sets and causes.</summary>
@@ -77,7 +77,8 @@ internal static class HaltFindings
             : $"{ofOneLayer.First().Evidence.Cause} stalled for "
                 + (ofOneLayer.Sum(one => one.Evidence.Runs) > 1 ? "up to " : ""))
         + Length(ofOneLayer.Max(one => one.Evidence.Value!.Value))
-        + (result.TimeCompression is null ? "" : " of compressed time");
+        + (result.TimeCompression is null || result.Divergence?.Arms.All(arm => arm.Recovery is not null) is true ? ""
+            : " of compressed time");
 
     public static IEnumerable<Occurrence> UnapprovedSeals(ScenarioResult result) =>
         from sample in result.Samples
@@ -95,7 +96,7 @@ internal static class HaltFindings
         : seconds < 7200 ? Invariant($"{seconds / 60:0} min")
         : Invariant($"{seconds / 3600:0.#} h");
 
-    private static Occurrence Of(ScenarioResult result, Occurrence place, RunHalt[] halts)
+    private static Occurrence Of(ScenarioResult result, Occurrence place, RunHalt[] halts, ArmRecovery? recovery)
     {
         HaltKind kind = halts[0].Kind;
         int late = halts.Count(halt => !halt.IsInWindow);
@@ -105,6 +106,7 @@ internal static class HaltFindings
             {
                 Runs = halts.Length,
                 Cause = NameOf(kind),
+                Value = kind is HaltKind.Recovered ? recovery?.MeanOutage?.Value : null,
                 FirstSeconds = halts.Min(halt => halt.Since).TotalSeconds,
                 LastSeconds = halts.Max(halt => halt.Since).TotalSeconds,
             },
@@ -113,6 +115,7 @@ internal static class HaltFindings
             Detail = FindingText.Details(
                 kind is HaltKind.ExecutionFork ? $"an execution fork in {Count(halts.Length, "run")}"
                     : kind is HaltKind.SealPoolOverflow ? $"too many candidate seals in {Count(halts.Length, "run")}"
+                    : kind is HaltKind.Recovered ? RecoveryText.Outages(recovery)
                     : null,
                 late > 0 ? UpgradeFindings.Late(late) : null,
                 Unreadable(halts.Sum(halt => halt.UnreadableMessages))),
@@ -138,6 +141,7 @@ internal static class HaltFindings
             HaltKind.FinalizationMayResume => "Finalization stalled until the end",
             HaltKind.Sealing => "Sealing stopped",
             HaltKind.Resumed => "The chain halted, and resumed only after the counted period,",
+            HaltKind.Recovered => "The network halted until operators repaired it",
             _ => "Finalization stopped",
         };
 }

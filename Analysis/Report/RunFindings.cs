@@ -24,6 +24,8 @@ public static class RunFindings
     /// lasted to the end without counting as a halt, as it does in the grace period after a fault.</summary>
     internal static (double? Finalization, double? Sealing, double? Open) OutagesOf(Measurement run)
     {
+        // An outage that needed a recovery is reported as a halt.
+        if (RecoveryMetrics.HasRecovered(run)) return default;
         (double finalization, double sealing) = run.Outages is { } stalls
             ? (stalls.Finalization.TotalSeconds, stalls.Sealing.TotalSeconds)
             : OfOlderRecord(run);

@@ -22,7 +22,7 @@ public static class RunsCsv
     private static readonly MetricDefinition[] Appended =
     [
         DivergenceMetrics.DivergedNodes, SkippedActions.Count, PipelineMetrics.SealPoolCrashes,
-        UnplannedRuleChange.Kind.Metric,
+        UnplannedRuleChange.Kind.Metric, .. RecoveryMetrics.All,
     ];
 
     public static readonly IReadOnlyList<Column<Measurement>> Columns =

@@ -21,6 +21,17 @@ internal static class UpgradeFindings
     public static IEnumerable<Occurrence> NotActivated(ScenarioResult result) =>
         InArms(result, arm => arm.RunsNotActivated);
 
+    public static IEnumerable<Occurrence> CalledOff(ScenarioResult result) =>
+        InArms(result, arm => arm.Recovery?.CalledOff ?? 0);
+
+    public static IEnumerable<Occurrence> Sporks(ScenarioResult result) =>
+        InArms(result, arm => arm.Recovery?.Sporks ?? 0);
+
+    /// <summary>Arms of a study whose names do not say already that flow-go lacks something.</summary>
+    public static IEnumerable<Occurrence> StoppingVerifiers(ScenarioResult result) =>
+        result.Divergence?.PlannedActivation is null ? []
+            : InArms(result, arm => arm is { HasStoppingVerifiers: true, Drawback: null } ? arm.Runs : 0);
+
     public static IEnumerable<Occurrence> Divergences(ScenarioResult result) =>
     [
         .. ProblemFindings.Where(result, ProblemKind.Divergence).Select(problem => ProblemFindings.Of(problem) with

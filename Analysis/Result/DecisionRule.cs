@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;
 
@@ -27,13 +28,15 @@ internal sealed class DecisionRule
         this.worlds = worlds;
         this.limits = limits;
         baseline = worlds[0].Judged.Study.Sets[0];
-        sets = [.. worlds[0].Judged.Study.Sets.Where(competes ?? (_ => true)).OrderBy(Behind)];
+        string[] competing = [.. worlds[0].Judged.Study.Sets.Where(competes ?? (_ => true))];
+        sets = [.. competing.OrderBy(set => competing.Any(other => FailsMore(set, other))).ThenBy(Behind)];
         foreach (string set in sets)
         {
             foreach (string other in sets)
             {
                 Contrast[] aims = Aims(set, other);
-                if (aims.Any(aim => aim.Prevails) && !aims.Any(aim => aim.IsCost || aim.IsSuspect))
+                if (aims.Any(aim => aim.Prevails) && !aims.Any(aim => aim.IsCost || aim.IsSuspect)
+                    && !FailsMore(set, other))
                     beats.Add((set, other));
             }
         }
@@ -126,6 +129,18 @@ internal sealed class DecisionRule
             || (double.IsPositiveInfinity(Behind(set)) && double.IsFinite(Behind(other)))
             || (Aims(other, set) is var aims && aims.Any(aim => aim.AtWorst.Sign > 0)
                 && !aims.Any(aim => aim.IsCost || aim.IsSuspect)));
+
+    /// <summary>Where downtime decides: whether a set calls the upgrade off, or seals an incorrect result, more often
+    /// than another. Neither costs downtime, and neither is a success.</summary>
+    private bool FailsMore(string set, string other) =>
+        worlds[0].Judged.Metrics.Take(worlds[0].Judged.Decisive).Any(one => one.Metric == WindowMetrics.Downtime)
+        && ((MetricDefinition[])[RecoveryMetrics.CalledOff, WindowMetrics.IncorrectSeal])
+            .Any(metric => Total(set, metric) > Total(other, metric));
+
+    private double Total(string set, MetricDefinition metric) => worlds.Sum(there =>
+        there.Judged.IndexOf(set) is >= 0 and var at
+            ? there.Judged.Groups[at].Values(metric.Name).Sum(one => one.Value)
+            : 0);
 
     private static bool IsCutShort(JudgedThere there, string set) =>
         there.Judged.IndexOf(set) is >= 0 and var at && there.Judged.Groups[at].Runs.Any(HaltCensoring.IsHalted);

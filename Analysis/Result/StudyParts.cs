@@ -69,6 +69,7 @@ public sealed record DivergenceRates(double FromSeconds, double UntilSeconds, IR
                 SkippedActions = arm.SkippedActions,
                 StuckNodes = arm.StuckNodes,
                 Drawback = arm.Drawback,
+                Recovery = RecoveryResult.Of(arm.Recovery),
                 Impact = ImpactResult.Of(arm.Impact),
             }),
         ])
@@ -119,6 +120,9 @@ public sealed record ArmRates(string Name, string Set, RateResult RunsWithDiverg
 
     /// <summary>That height in each of them.</summary>
     public IReadOnlyList<ulong> UnplannedChangeHeights { get; init; } = [];
+
+    /// <summary>What the runbook's recoveries came to; null without a runbook.</summary>
+    public RecoveryResult? Recovery { get; init; }
 }
 
 /// <summary>The rates of one role.</summary>

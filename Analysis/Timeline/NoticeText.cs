@@ -171,6 +171,9 @@ internal static class ProcessNotices
             $"cannot start image {ImageOf(refused.Image, directory)}: the database schema is too new for it",
         Notice.IncidentNoticed noticed => FormattableString.Invariant(
             $"alerts operators to incident {noticed.Number + 1}; the diagnosis starts"),
+        Notice.Diagnosed found => $"is told the diagnosis: {Of(found.Cause)}",
+        Notice.StepTaken => "gets a step of the runbook",
+        Notice.CalledOff => "is told that the upgrade is called off",
         Notice.Mended mended => Of(mended.What),
         Notice.StartsUp launch => FormattableString.Invariant(
             $"starts up image {ImageOf(launch.Image, directory)}, which takes {launch.Time.TotalSeconds:0.#} s"),
@@ -205,12 +208,25 @@ internal static class ProcessNotices
         _ => throw new ArgumentOutOfRangeException(nameof(cause)),
     };
 
+    private static string Of(IncidentCause cause) => cause switch
+    {
+        IncidentCause.DivergedNode => "an execution node has diverged",
+        IncidentCause.WrongVersion => "execution nodes ran the wrong version",
+        IncidentCause.FaultyRelease => "the release is faulty",
+        IncidentCause.RefusingVerifiers => "verification nodes refuse a result",
+        IncidentCause.OfflineNodes => "nodes are offline",
+        IncidentCause.Unknown => "no cause is found",
+        IncidentCause.RepairFailed => "repairs have failed, so the network sporks",
+        _ => throw new ArgumentOutOfRangeException(nameof(cause)),
+    };
+
     private static string Of(Remedy what) => what switch
     {
         Remedy.RollBack => "is rolled back to the last sealed block that matches its own state",
         Remedy.VerifyAgain => "is reset to verify the chunks of unsealed results again",
         Remedy.ClearForkEvidence => "has its execution fork evidence removed",
         Remedy.EmergencySealing => "has emergency sealing enabled",
+        Remedy.MoreChunkWorkers => "has its limit on chunk workers lifted",
         _ => throw new ArgumentOutOfRangeException(nameof(what)),
     };
 

@@ -35,6 +35,7 @@ internal static class SkippedText
         SkipReason.ChainResumed => "the chain resumed before the diagnosis was complete",
         SkipReason.Sporked => "the spork has ended the incident",
         SkipReason.NoSuitableImage => "no release and no image that the node has had is within that range",
+        SkipReason.CalledOff => "the upgrade is called off",
         _ => throw new ArgumentOutOfRangeException(nameof(reason)),
     };
 }

@@ -246,6 +246,7 @@ internal static class MetricsPage
         ("Transactions, execution and seals", PipelineObserver.Kind.Metrics),
         ("Epochs and membership", EpochObserver.Kind.Metrics),
         ("Upgrades", [.. ExecutionPauses.Kind.Metrics, .. DivergenceObserver.Kind.Metrics, SkippedActions.Count]),
+        ("Recovery", RecoveryMetrics.All),
         ("Upgrade studies: means within the divergence window, in arms.csv", WindowMetrics.All),
     ];
 

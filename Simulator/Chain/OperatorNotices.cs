@@ -76,6 +76,9 @@ public enum SkipReason : byte
     /// <summary>The operator has no image within the version range of the node's next block, and none will be released.
     /// </summary>
     NoSuitableImage,
+
+    /// <summary>Operators have called the upgrade off.</summary>
+    CalledOff,
 }
 
 /// <content>What operators leave undone.</content>

@@ -38,6 +38,9 @@ public enum Remedy : byte
 
     /// <summary>A consensus node seals old results without approvals from now on (emergency-sealing-active).</summary>
     EmergencySealing,
+
+    /// <summary>A verification node works on any number of chunks at once from now on (chunk-workers).</summary>
+    MoreChunkWorkers,
 }
 
 /// <content>What the world states about images and processes; only in worlds with upgrades.</content>

@@ -1,5 +1,6 @@
 using FlowSim.HotStuff;
 using FlowSim.Pipeline;
+using FlowSim.Upgrades;
 
 namespace FlowSim.Executing;
 
@@ -114,7 +115,7 @@ internal sealed class ExecutionArchive(
 /// <param name="History">The system contracts as of blocks below, ascending.</param>
 internal sealed record ExecutionDisk(
     IReadOnlyList<ExecutionDisk.Entry> Blocks, IReadOnlyList<Collection> Collections, Seal LastSeal,
-    IReadOnlyList<ContractHistory.Entry> History) : IMendable
+    IReadOnlyList<ContractHistory.Entry> History) : IMendable, IExecutionDatabase
 {
     public object Mended(Remedy what) => what == Remedy.RollBack ? RolledBack() : this;
 
@@ -144,14 +145,7 @@ internal sealed record ExecutionDisk(
     /// node had given it.</remarks>
     private ExecutionDisk RolledBack()
     {
-        Dictionary<BlockId, ExecutionResult> seals = [];
-        foreach (Entry entry in Blocks)
-        {
-            if (!entry.IsFinalized || entry.Block.Payload is not Payload.Main payload) continue;
-            foreach (Seal seal in payload.Seals) seals[seal.BlockId] = seal.Result;
-            if (entry.Block.IsSporkRoot()) seals[payload.LastSeal.BlockId] = payload.LastSeal.Result;
-        }
-
+        Dictionary<BlockId, ExecutionResult> seals = Seals();
         var entries = new Entry[Blocks.Count];
         for (int i = 0; i < entries.Length; i++)
         {
@@ -163,6 +157,27 @@ internal sealed record ExecutionDisk(
         }
 
         return this with { Blocks = entries };
+    }
+
+    public Height LastExecuted => Blocks.Where(entry => entry is { IsFinalized: true, Result: not null })
+        .Max(entry => entry.Block.Height);
+
+    public Height LastMatching => RolledBack().LastExecuted;
+
+    public bool ContradictsSeal => Seals() is var seals && Blocks.Any(entry => entry.Result is { } own
+        && seals.TryGetValue(entry.Block.Id, out ExecutionResult? known) && known.Id != own.Id);
+
+    private Dictionary<BlockId, ExecutionResult> Seals()
+    {
+        Dictionary<BlockId, ExecutionResult> seals = [];
+        foreach (Entry entry in Blocks)
+        {
+            if (!entry.IsFinalized || entry.Block.Payload is not Payload.Main payload) continue;
+            foreach (Seal seal in payload.Seals) seals[seal.BlockId] = seal.Result;
+            if (entry.Block.IsSporkRoot()) seals[payload.LastSeal.BlockId] = payload.LastSeal.Result;
+        }
+
+        return seals;
     }
 
     /// <summary>A block and what is known of it.</summary>

@@ -14,7 +14,7 @@ public sealed record SealingDisk(
     {
         Remedy.ClearForkEvidence => this with { Evidence = null },
         Remedy.EmergencySealing => this with { IsEmergency = true },
-        Remedy.RollBack or Remedy.VerifyAgain => this,
+        Remedy.RollBack or Remedy.VerifyAgain or Remedy.MoreChunkWorkers => this,
         _ => throw new ArgumentOutOfRangeException(nameof(what)),
     };
 }

@@ -97,7 +97,7 @@ public sealed record RunSpec
 
     /// <summary>How many epochs the run can reach. A spork cuts one short, so it needs one more than are planned.
     /// </summary>
-    public int MostEpochs() => Epochs.Count + (Upgrade?.Strategy.Spork is null ? 0 : 1);
+    public int MostEpochs() => Epochs.Count + (Upgrade is { MaySpork: true } ? 1 : 0);
 
     /// <summary>The members and clusters of those epochs. One beyond the plan has the members of the last.</summary>
     internal ClusterPlan PlanClusters()

@@ -25,13 +25,17 @@ internal sealed class Incidents
     /// <summary>When a spork stops everybody, and when it usually has them back; never where none is planned.</summary>
     private readonly (SimTime Stop, SimTime Back) spork = (SimTime.Never, SimTime.Never);
 
+    /// <summary>Null if the recoveries are scripted.</summary>
+    private readonly RunbookRun? runbook;
+
     private int count;
 
-    public Incidents(OperatorContext context)
+    public Incidents(OperatorContext context, RunbookRun? runbook)
     {
         (this.context, installations, chain) = (context, context.Installations, context.Chain);
-        reactions = context.Reactions;
-        watches = [.. context.Spec.Recoveries.Select((plan, index) => new Watch(plan, index))];
+        (reactions, this.runbook) = (context.Reactions, runbook);
+        IReadOnlyList<RecoveryPlan> plans = runbook is null ? context.Spec.Recoveries : [context.Spec.Runbook!.Alert];
+        watches = [.. plans.Select((plan, index) => new Watch(plan, index))];
         (isSuspect, isSeenTo) = (new bool[context.Nodes.Count], new bool[context.Nodes.Count]);
         if (context.Spec.Strategy.Spork is { } plan) spork = (plan.At, plan.At + plan.Preparation + reactions.Usual);
     }
@@ -63,19 +67,39 @@ internal sealed class Incidents
             if (watch.Plan.When == Alarm.NodeFailure) continue;
             Height reached = watch.Plan.When == Alarm.NoFinalBlock ? chain.Final : chain.Sealed;
             if (now >= spork.Stop) watch.Since = SimTime.Max(watch.Since, spork.Back);
-            if (reached != watch.Reached) (watch.Reached, watch.Since) = (reached, now);
-            else if (now >= watch.Since + watch.Plan.For && now >= watch.OpenUntil)
+            bool isStalled = reached == watch.Reached;
+            if (!isStalled) (watch.Reached, watch.Since) = (reached, now);
+            if (runbook is not null) Follow(now, watch, runbook, isStalled);
+            else if (watch.IsAlerted(now) && now >= watch.OpenUntil)
                 Open(now, watch, [.. Enumerable.Range(0, isSuspect.Length)]);
         }
 
         context.Attend(now + Interval, 0, Look);
     }
 
-    private void Open(SimTime now, Watch watch, int[] nodes)
+    /// <remarks>After the steps of one incident, a stall that goes on takes as long to alert as a new one.</remarks>
+    private void Follow(SimTime now, Watch watch, RunbookRun operators, bool isStalled)
+    {
+        bool wasOpen = operators.IsOpen;
+        operators.Look(now, isStalled, watch.IsAlerted(now));
+        if (wasOpen) watch.OpenUntil = now + watch.Plan.For;
+        if (operators.IsOpen || !(operators.HasNodeAlert(now) || (watch.IsAlerted(now) && now >= watch.OpenUntil)))
+            return;
+        operators.Open(now);
+        context.Attend(Alert(now, watch, 0).Known, 0, due => operators.Diagnose(due, watch.IsAlerted(due)));
+    }
+
+    /// <returns>The incident's number, and when its diagnosis is complete.</returns>
+    private (int Incident, SimTime Known) Alert(SimTime now, Watch watch, int node)
     {
         int incident = count++;
-        context.Report(now, nodes[0], new Notice.IncidentNoticed(incident));
-        SimTime known = now + reactions.Diagnosis(watch.Plan.Diagnosis, incident);
+        context.Report(now, node, new Notice.IncidentNoticed(incident));
+        return (incident, now + reactions.Diagnosis(watch.Plan.Diagnosis, incident));
+    }
+
+    private void Open(SimTime now, Watch watch, int[] nodes)
+    {
+        (int incident, SimTime known) = Alert(now, watch, nodes[0]);
         watch.OpenUntil = known + watch.Plan.Steps.Max(step => step.After) + reactions.Usual + watch.Plan.For;
         OpenActions.Entry action = context.Actions.Open(nodes[0], new OperatorAction(ActionKind.Recovery, watch.Index));
         context.Attend(known, nodes[0], due =>
@@ -173,116 +197,8 @@ internal sealed class Incidents
 
         /// <summary>Until when something is done about the last incident.</summary>
         public SimTime OpenUntil { get; set; }
-    }
-}
 
-/// <summary>How long those who run nodes take: draws named by node and occasion.</summary>
-internal sealed class Reactions
-{
-    private const long Million = 1_000_000;
-    public const ulong NineInTen = ulong.MaxValue / 10 * 9;
-
-    private readonly OperatorSpec spec;
-    private readonly IReadOnlyList<NodeSpec> nodes;
-    private readonly ulong[] keys;
-    private readonly ulong[] operators;
-    private readonly ulong[] restarts;
-    private readonly Luck.Purpose downtime;
-    private readonly Luck.Purpose swap;
-    private readonly Luck.Purpose asleep;
-    private readonly Luck.Purpose diagnoses;
-
-    public Reactions(OperatorSpec spec, IReadOnlyList<NodeSpec> nodes, Luck luck)
-    {
-        (this.spec, this.nodes) = (spec, nodes);
-        keys = NodeSpec.Keys(nodes);
-        operators = new ulong[nodes.Count];
-        for (int node = 0; node < operators.Length; node++) operators[node] = Mix64.OfText(nodes[node].Operator);
-        restarts = new ulong[nodes.Count];
-        downtime = luck.For("downtime of a restart");
-        swap = luck.For("delay of a swap");
-        asleep = luck.For("operator asleep");
-        diagnoses = luck.For("diagnosis of an incident");
-    }
-
-    /// <summary>How long the next restart of a node takes.</summary>
-    public SimDuration Downtime(int node) => new(spec.DowntimeOf(nodes[node].Role)
-        .Value(downtime.About(keys[node]).Draw(restarts[node]++)));
-
-    /// <summary>What nine in ten operators need to act and to restart a node.</summary>
-    public SimDuration Usual =>
-        new SimDuration(spec.SwapDelay.Value(NineInTen) + spec.Downtime.Value(NineInTen)) + StartUp;
-
-    /// <summary>What operators allow for the start-up of an image.</summary>
-    public SimDuration StartUp { get; init; }
-
-    /// <summary>From an incident's alarm until those who must act know what to do.</summary>
-    public SimDuration Diagnosis(Quantiles time, int incident) => new(time.Value(diagnoses.Draw((ulong)incident)));
-
-    /// <summary>From the end of a node that is too old to its start with an image.</summary>
-    public SimDuration SwapDelay(int node, int image) => ByOperator(node, (ulong)image);
-
-    /// <summary>Until a node's operator does what an incident asks for: as long as a swap takes.</summary>
-    public SimDuration Response(int node, int incident) => ByOperator(node, (1UL << 32) + (ulong)incident);
-
-    private SimDuration ByOperator(int node, ulong occasion)
-    {
-        var delay = new SimDuration(spec.SwapDelay.Value(swap.About(keys[node]).Draw(occasion)));
-        bool sleeps = Luck.Below(asleep.Draw(operators[node], occasion), Million) < spec.AsleepPerMillion;
-        return sleeps ? delay + new SimDuration(spec.Asleep.Value(asleep.Draw(operators[node], occasion, 1))) : delay;
-    }
-}
-
-/// <summary>What operators read of the chain, at the node that has most of it.</summary>
-/// <param name="chainOf">A node's finalized chain; null as long as it has none.</param>
-/// <param name="nodes">How many nodes there are.</param>
-internal sealed class ChainView(Func<int, Ledger?> chainOf, int nodes)
-{
-    /// <summary>The last final height.</summary>
-    public Height Final => Longest?.Height ?? default;
-
-    /// <summary>The last height whose seal is final; the last final one in worlds that seal nothing.</summary>
-    public Height Sealed => Longest is { } chain && chain.At(chain.Height)?.Block.Payload is Payload.Main last
-        ? last.LastSeal.Height
-        : Final;
-
-    /// <summary>Whether a node has a chain: one that joins has none until it is bootstrapped.</summary>
-    public bool HasRoot(int node) => chainOf(node) is not null;
-
-    private Ledger? Longest
-    {
-        get
-        {
-            Ledger? longest = null;
-            for (int node = 0; node < nodes; node++)
-            {
-                if (chainOf(node) is { } chain && !(chain.Height <= longest?.Height)) longest = chain;
-            }
-
-            return longest;
-        }
-    }
-
-    /// <summary>Whether the chain has a receipt by some nodes that contradicts another one.</summary>
-    /// <param name="some">Whether a node is one of them.</param>
-    /// <param name="from">The first height to look at.</param>
-    public bool Contradicts(Predicate<int> some, Height from)
-    {
-        Ledger? chain = Longest;
-        Dictionary<BlockId, (ResultId Result, bool IsTheirs)> signed = [];
-        for (Height height = from; height <= chain?.Height; height = height.Next)
-        {
-            if (chain.At(height)?.Block.Payload is not Payload.Main payload) continue;
-            foreach (ExecutionReceipt receipt in payload.Receipts)
-            {
-                bool isTheirs = some(receipt.Executor.Index);
-                (ResultId Result, bool IsTheirs) first =
-                    signed.GetValueOrDefault(receipt.Result.BlockId, (receipt.Result.Id, isTheirs));
-                if (first.Result != receipt.Result.Id && (isTheirs || first.IsTheirs)) return true;
-                signed[receipt.Result.BlockId] = (first.Result, first.IsTheirs || isTheirs);
-            }
-        }
-
-        return false;
+        /// <summary>Whether the chain has stood still for long enough to alert.</summary>
+        public bool IsAlerted(SimTime now) => now >= Since + plan.For;
     }
 }

@@ -31,14 +31,17 @@ internal sealed class Operations
     /// <param name="report">Takes what observers may know.</param>
     /// <param name="isStartingUp">Whether a node that is started at a time has its image's start-up ahead of it.
     /// </param>
+    /// <param name="runbook">Makes the operators who follow the runbook; null without one.</param>
     public Operations(UpgradeSpec spec, IReadOnlyList<NodeSpec> nodes, Installations installations,
         Func<int, Ledger?> chainOf, Func<int, int> faultsOf, Func<int, SimTime, bool> canStart, Luck luck,
         Action<SimTime, int, Order> give, Action<SimTime, int, Notice> report,
-        Func<int, SimTime, bool>? isStartingUp = null)
+        Func<int, SimTime, bool>? isStartingUp = null, Func<OperatorContext, RunbookRun>? runbook = null)
     {
         this.spec = spec;
         this.give = (at, node, order) =>
         {
+            if (order is Order.Install && Runbook is { Plan: var plan })
+                order = new Order.Install(plan.Current(order.Image, at));
             if (order is Order.Install) context!.Announcements.Ordered(node, order.Image);
             give(at, node, order);
         };
@@ -53,9 +56,14 @@ internal sealed class Operations
                 other != index && spec.Rollouts[other].SharesGate && spec.Rollouts[other].Image == own.Image)];
         }
 
-        releases = new ReleaseSwaps(context);
-        incidents = new Incidents(context);
+        context.Pause.Rollouts = rollouts;
+        Runbook = runbook?.Invoke(context);
+        releases = new ReleaseSwaps(context, Runbook?.Plan);
+        incidents = new Incidents(context, Runbook);
     }
+
+    /// <summary>The operators who follow the runbook; null without one.</summary>
+    public RunbookRun? Runbook { get; }
 
     /// <summary>The run begins.</summary>
     public void Begin()
@@ -72,7 +80,7 @@ internal sealed class Operations
         context.Attend(spork.At, 0, now =>
         {
             action.Done();
-            Spork(now, spork);
+            context.Spork(now, spork.Preparation, _ => spork.Image);
         });
     }
 
@@ -138,7 +146,7 @@ internal sealed class Operations
     /// <summary>A random restore: it takes place if the node is up and has joined.</summary>
     public void Restore(SimTime now, int node, int backup, SimDuration downtime)
     {
-        if (restarts.IsUp(node) && context.Chain.HasRoot(node))
+        if (restarts.IsUp(node) && context.Chain.HasRoot(node) && Runbook?.SuspendsRestores(now) != true)
             restarts.Rework(now, node, [new Order.Restore(backup)], downtime);
         else give(now, node, new Order.DropBackup(backup));
     }
@@ -209,16 +217,4 @@ internal sealed class Operations
 
     private static Order[] With(int? image, Order disk) =>
         image is { } also ? [disk, new Order.Install(also)] : [disk];
-
-    /// <remarks>The image is on every disk at once, so that a node that is up again for some other reason runs it.
-    /// </remarks>
-    private void Spork(SimTime now, SporkPlan plan)
-    {
-        int nodes = context.Nodes.Count;
-        for (int node = 0; node < nodes; node++) give(now, node, new Order.Stop(StopCause.Plan));
-        give(now, 0, new Order.BeginAnew());
-        for (int node = 0; node < nodes; node++) give(now, node, new Order.Install(plan.Image));
-        for (int node = 0; node < nodes; node++)
-            restarts.StartAfter(plan.Preparation + reactions.SwapDelay(node, plan.Image), now, node);
-    }
 }

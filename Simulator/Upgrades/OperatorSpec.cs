@@ -206,5 +206,6 @@ internal abstract record Order(ulong Number, int Image = 0)
     public sealed record Mend(Remedy What) : Order(10, (int)What);
 
     /// <summary>All nodes, none of them up, get one new root. The order goes to any of them.</summary>
-    public sealed record BeginAnew() : Order(8);
+    /// <param name="Preparation">How much later the new epoch is scheduled to begin.</param>
+    public sealed record BeginAnew(SimDuration Preparation) : Order(8);
 }

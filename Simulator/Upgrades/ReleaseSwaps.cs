@@ -5,7 +5,9 @@ namespace FlowSim.Upgrades;
 /// arrives while the node waits. Otherwise its operator installs the newest release after the swap delay. A release
 /// replaces a newer version only if it is sufficient and that one is not. For a version range the operator chooses
 /// among the <see cref="AvailableImages"/> instead.</remarks>
-internal sealed class ReleaseSwaps(OperatorContext context)
+/// <param name="context">The operators.</param>
+/// <param name="runbook">What the runbook has decided; null without one.</param>
+internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook)
 {
     private readonly Swap?[] waiting = new Swap?[context.Nodes.Count];
     private readonly AvailableImages available = new(context.Spec);
@@ -82,6 +84,9 @@ internal sealed class ReleaseSwaps(OperatorContext context)
     /// <summary>Plans a swap, whose delay counts from when the operator has the image.</summary>
     private void Await(SimTime now, Swap swap, SimTime from)
     {
+        // The bug of a withdrawn release is in execution, so the other roles do not wait for its fix.
+        if (runbook?.FixAt is { } fix && runbook.KindOf(swap.Image) == ImageKind.Release
+            && context.Nodes[swap.Node].Role is Role.Execution or Role.Verification) from = SimTime.Max(from, fix);
         waiting[swap.Node] = swap;
         swap.Open = context.Actions.Open(swap.Node, swap.Action);
         swap.Due = from + context.Reactions.SwapDelay(swap.Node, swap.Image);
@@ -92,8 +97,8 @@ internal sealed class ReleaseSwaps(OperatorContext context)
     {
         if (swap.Open is null) return;
         Close(swap);
-        // A version range leaves no choice, so a later announcement does not supersede its swap.
-        if (starts && (TryFollow(swap) || swap.Range is not null))
+        // A version range leaves no choice, and the runbook finishes the upgrade, so nothing supersedes these swaps.
+        if (starts && (TryFollow(swap) || swap.Range is not null || runbook is not null))
         {
             installing[swap.Node] = swap.Image;
             context.Give(now, swap.Node, new Order.Install(swap.Image));

@@ -37,6 +37,9 @@ internal sealed class Restarts
 
     public bool IsUp(int node) => isUp[node];
 
+    /// <summary>Whether a node that is started at a time would come up then.</summary>
+    public bool CanStart(int node, SimTime at) => canStart(node, at);
+
     /// <summary>When a node's newest start is due.</summary>
     public SimTime DueAt(int node) => due[node];
 
@@ -50,6 +53,15 @@ internal sealed class Restarts
 
     /// <summary>A node is down, and nobody is going to start it.</summary>
     public void Abandon(int node) => due[node] = SimTime.Never;
+
+    /// <summary>Stops a node, does something to it, and leaves it down until somebody starts it.</summary>
+    public void Hold(SimTime now, int node, IReadOnlyList<Order> orders)
+    {
+        give(now, node, new Order.Stop(StopCause.Plan));
+        foreach (Order order in orders) give(now, node, order);
+        planned[node]++;
+        Abandon(node);
+    }
 
     /// <summary>Whether a node that was restarted at a time has come up since, or does so in this instant.</summary>
     public bool HasReturned(int node, SimTime since, SimTime now) =>
@@ -69,8 +81,7 @@ internal sealed class Restarts
     /// <param name="downtime">How long it is down; null for a draw.</param>
     public void Rework(SimTime now, int node, IReadOnlyList<Order> orders, SimDuration? downtime = null)
     {
-        give(now, node, new Order.Stop(StopCause.Plan));
-        foreach (Order order in orders) give(now, node, order);
+        Hold(now, node, orders);
         StartAfter(downtime ?? reactions.Downtime(node), now, node);
     }
 
@@ -143,6 +154,20 @@ internal sealed record OperatorContext(
 
     public OpenActions Actions { get; } = new(Report);
 
+    public RolloutPause Pause { get; } = new((at, node, act) => Give(at, node, new Order.Attend(act)));
+
     /// <summary>Has something decided at a time, about a node.</summary>
     public void Attend(SimTime at, int node, Action<SimTime> act) => Give(at, node, new Order.Attend(act));
+
+    /// <summary>Stops all nodes, and starts them from a new root with the given images.</summary>
+    /// <remarks>The image is on every disk at once, so that a node that is up again for some other reason runs it.
+    /// </remarks>
+    public void Spork(SimTime now, SimDuration preparation, Func<int, int> imageOf)
+    {
+        for (int node = 0; node < Nodes.Count; node++) Give(now, node, new Order.Stop(StopCause.Plan));
+        Give(now, 0, new Order.BeginAnew(preparation));
+        for (int node = 0; node < Nodes.Count; node++) Give(now, node, new Order.Install(imageOf(node)));
+        for (int node = 0; node < Nodes.Count; node++)
+            Restarts.StartAfter(preparation + Reactions.SwapDelay(node, imageOf(node)), now, node);
+    }
 }

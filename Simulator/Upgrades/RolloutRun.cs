@@ -57,7 +57,7 @@ internal sealed class RolloutRun
         }
 
         if (rollout.NotBefore is null) BeginWave(rollout.From, SimTime.Zero);
-        else context.Attend(rollout.From, Speaker, AwaitHeight);
+        else context.Pause.Attend(rollout.From, Speaker, AwaitHeight);
     }
 
     /// <summary>A process has ended by itself.</summary>
@@ -66,7 +66,7 @@ internal sealed class RolloutRun
     /// <summary>A process is up: steps that wait may fit now.</summary>
     public void Started(SimTime now)
     {
-        if (waiting.Count == 0) return;
+        if (waiting.Count == 0 || context.Pause.IsOn) return;
         RolloutStep[] steps = [.. waiting];
         waiting.Clear();
         foreach (RolloutStep step in steps) Follow(now, step);
@@ -78,7 +78,7 @@ internal sealed class RolloutRun
     private void AwaitHeight(SimTime now)
     {
         if (context.Chain.Final >= rollout.NotBefore) BeginWave(now, now);
-        else if (!isClosed) context.Attend(now + LookInterval, Speaker, AwaitHeight);
+        else if (!isClosed) context.Pause.Attend(now + LookInterval, Speaker, AwaitHeight);
     }
 
     /// <param name="from">When the wave begins.</param>
@@ -89,12 +89,12 @@ internal sealed class RolloutRun
         {
             SimTime at = from + step.After;
             SimTime staged = SimTime.Max(now, at - rollout.Lead);
-            if (staged < at || !rollout.Restarts) context.Attend(staged, step.Node, due => Stage(due, step));
-            if (rollout.Restarts) context.Attend(at, step.Node, due => Follow(due, step));
+            if (staged < at || !rollout.Restarts) context.Pause.Attend(staged, step.Node, due => Stage(due, step));
+            if (rollout.Restarts) context.Pause.Attend(at, step.Node, due => Follow(due, step));
         }
 
         waveEnd = from + plan.LengthOf(wave);
-        context.Attend(waveEnd + plan.SoakOf(wave), Speaker, Review);
+        context.Pause.Attend(waveEnd + plan.SoakOf(wave), Speaker, Review);
     }
 
     private void Stage(SimTime now, RolloutStep step)
@@ -151,7 +151,7 @@ internal sealed class RolloutRun
         if (isClosed) return;
         if (now < waveEnd + plan.SoakOf(wave))
         {
-            context.Attend(waveEnd + plan.SoakOf(wave), Speaker, Review);
+            context.Pause.Attend(waveEnd + plan.SoakOf(wave), Speaker, Review);
             return;
         }
 
@@ -161,7 +161,7 @@ internal sealed class RolloutRun
         context.Report(now, Speaker, new Notice.WaveReviewed(index, wave, goesOn));
         if (!goesOn)
         {
-            foreach (RolloutRun run in Peers.Prepend(this)) run.Close(now);
+            foreach (RolloutRun run in Peers.Prepend(this)) run.Close(now, SkipReason.GateClosed);
         }
         else if (wave + 1 < plan.Waves)
         {
@@ -170,11 +170,12 @@ internal sealed class RolloutRun
         }
     }
 
-    private void Close(SimTime now)
+    /// <summary>Ends the rollout; the nodes that it has not reached keep their image.</summary>
+    public void Close(SimTime now, SkipReason reason)
     {
         isClosed = true;
         waiting.Clear();
-        foreach (OpenActions.Entry? action in open) action?.Skip(now, SkipReason.GateClosed);
+        foreach (OpenActions.Entry? action in open) action?.Skip(now, reason);
     }
 
     /// <summary>Whether a node that was restarted has not come back, or is down for more than a restart.</summary>
@@ -191,10 +192,6 @@ internal sealed class RolloutRun
 /// <param name="faultsOf">How many chunks a verification node has found fault with.</param>
 internal sealed class HealthGate(int nodes, Func<int, int> faultsOf)
 {
-    /// <summary>Final heights without a seal from which on sealing lags: where flow-go's emergency sealing would begin
-    /// (approvals/verifying_assignment_collector.go).</summary>
-    private const ulong LongestLag = 100;
-
     private readonly bool[] isChanged = new bool[nodes];
     private readonly int[] faultsBefore = new int[nodes];
     private Height? from;
@@ -211,7 +208,7 @@ internal sealed class HealthGate(int nodes, Func<int, int> faultsOf)
     public void Ended(int node) => hasEnded |= isChanged[node];
 
     public bool HasFailed(ChainView chain) => hasEnded || FoundFault()
-        || chain.Final.Value > chain.Sealed.Value + LongestLag
+        || chain.IsSealingLate
         || (from is { } since && chain.Contradicts(node => isChanged[node], since));
 
     private bool FoundFault()

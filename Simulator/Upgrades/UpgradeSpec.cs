@@ -35,6 +35,12 @@ public sealed record UpgradeSpec
     /// <summary>What they do about incidents.</summary>
     public IReadOnlyList<RecoveryPlan> Recoveries { get; init; } = [];
 
+    /// <summary>The runbook that they follow instead; null for none.</summary>
+    public Runbook? Runbook { get; init; }
+
+    /// <summary>Whether the run can have a spork: as planned, or as the runbook's last resort.</summary>
+    internal bool MaySpork => Strategy.Spork is not null || Runbook is not null;
+
     public OperatorSpec Operators { get; init; } = OperatorSpec.Assumed;
 
     /// <summary>Which image executes as specified from where on, in order; the first image does so before.</summary>

@@ -26,6 +26,7 @@ public sealed class VerificationEngine : IEngine
     private readonly List<ChunkJob> past = [];
     private readonly IReadOnlyList<(ExecutionResult Result, int Chunk)> unfinished;
     private readonly bool isToRepeat;
+    private readonly bool hasMoreWorkers;
     private int faults;
     private readonly Block newest;
     private readonly List<(ExecutionResult Result, int Chunk)> left = [];
@@ -48,7 +49,8 @@ public sealed class VerificationEngine : IEngine
         VerificationDisk disk = start.Disk.Engine as VerificationDisk
             ?? VerificationDisk.Bootstrapped(Seal.LastAsOf(start.Disk.Finalized, Seal.OfRoot(start.Root)));
         files = new ResultFiles(disk.Files, disk.LastSeal);
-        queue = new ChunkQueue(spec.ChunkWorkers);
+        hasMoreWorkers = disk.HasMoreWorkers;
+        queue = new ChunkQueue(hasMoreWorkers ? int.MaxValue : spec.ChunkWorkers);
         foreach (ResultFile written in disk.Files)
         {
             if (written.Withheld.Count > 0) withholding.Add(files.Find(written.Result.Id)!);
@@ -63,9 +65,10 @@ public sealed class VerificationEngine : IEngine
     }
 
     /// <remarks>A process that is stopped in the instant of its start leaves its work as it found it.</remarks>
-    public object? Saved => hasStarted
+    public object? Saved => (hasStarted
         ? new VerificationDisk(files.ToList(), [.. queue.ToList(), .. left], files.LastSeal, faults)
-        : new VerificationDisk(files.ToList(), unfinished, files.LastSeal, faults, isToRepeat);
+        : new VerificationDisk(files.ToList(), unfinished, files.LastSeal, faults, isToRepeat)) with
+    { HasMoreWorkers = hasMoreWorkers };
 
     public void Start(SimTime now, Effects into)
     {

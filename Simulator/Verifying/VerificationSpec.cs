@@ -54,9 +54,12 @@ internal sealed record VerificationDisk(
     IReadOnlyList<ResultFile> Files, IReadOnlyList<(ExecutionResult Result, int Chunk)> Unfinished, Seal LastSeal,
     int Faults = 0, bool IsToRepeat = false) : IMendable
 {
+    /// <summary>Whether its operator has lifted the limit on chunk workers.</summary>
+    public bool HasMoreWorkers { get; init; }
+
     public object Mended(Remedy what) => what == Remedy.VerifyAgain
         ? this with { Files = [.. Files.Select(file => file.WithoutVerdicts())], Unfinished = [], IsToRepeat = true }
-        : this;
+        : this with { HasMoreWorkers = HasMoreWorkers || what == Remedy.MoreChunkWorkers };
 
     /// <summary>What is there before a node first starts.</summary>
     public static VerificationDisk Bootstrapped(Seal ofRoot) => new([], [], ofRoot);

@@ -20,7 +20,7 @@ internal sealed record Mechanisms(
         {
             Listed =
             [
-                .. from one in result.Mechanisms.OrderBy(one => one.InFlowGo is FlowGoSupport.Formerly)
+                .. from one in result.Mechanisms
                        .Take(Overview.MostNumbers)
                    let cell = LimitationsTables.Counted(one, OrderingOutcome.Diverges, one.Orderings)
                    select new KeyNumber("unsafe orderings",

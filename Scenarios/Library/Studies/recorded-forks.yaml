@@ -5,8 +5,9 @@
 #  - february-2026: one of five execution nodes ran the new version, and one verification node an older one. Consensus
 #    nodes exited on conflicting seals (status.flow.com/incidents/d2rdc04vx65w).
 #
-# Expected: the early nodes diverge, and in some runs consensus nodes exit before the upgrade height. The share of
-# changed chunks and the head start are assumptions.
+# Expected: the early nodes diverge, and in some runs consensus nodes exit before the upgrade height. Operators
+# repair the network by the runbook, and finish the upgrade. The share of changed chunks, the head start and all
+# response times are assumptions; none is fitted to the 240 minutes that the halt of February 2026 lasted.
 #
 # Scale: 5 consensus nodes, one collection node, 12 verification nodes.
 format: 2
@@ -22,6 +23,7 @@ scenarios:
       change: { chunks-affected: 2%, release: patch }
       verifiers: by-operator
       early: { execution: 2 }
+      recovery: runbook
   - name: february-2026
     question: What happens if one execution node is early and one verification node is outdated?
     profile: mainnet-2026
@@ -34,3 +36,4 @@ scenarios:
       verifiers: by-operator
       early: { execution: 1 }
       outdated: { verification: 1 }
+      recovery: runbook

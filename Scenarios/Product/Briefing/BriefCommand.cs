@@ -46,10 +46,10 @@ public sealed class BriefCommand(
         if (made.Folder is null || !made.Outcomes.ContainsKey(rehearsals[0].Name)) return made.Code;
         Outcome[] outcomes = [.. rehearsals.Select(one => made.Outcomes.GetValueOrDefault(one.Name)).OfType<Outcome>()];
         Rehearsal[] trials =
-            [.. Trouble.Of(order, outcomes).Select(trouble => trouble.Trial(order)).OfType<Rehearsal>()];
+            [.. Trouble.Of(order, outcomes).Select(trouble => trouble.Trial()).OfType<Rehearsal>()];
         if (made.Code == ExitCode.Ok && trials.Length > 0)
         {
-            output.Write("\nSome runs halted. Simulating the runbook's recovery steps on them.\n");
+            output.Write("\nSome runs halted or lost a node. Simulating the runbook's recovery steps on them.\n");
             made = Make(file, command, [.. rehearsals, .. trials], isContinued: true, cancel);
             if (made.Folder is null) return made.Code;
         }

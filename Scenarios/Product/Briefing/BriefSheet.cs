@@ -99,7 +99,9 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     };
 
     private SheetPart Trouble() => new("What if finalization or sealing stalls?",
-        "Identify the cause before you change any software.")
+        "Identify the cause before you change any software. If consensus nodes exit with 'inconsistent seals for the "
+            + "same block', execution nodes disagree, and restarts do not help. Take each step on all nodes before "
+            + "the next.")
     {
         Table =
         [
@@ -115,8 +117,13 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
             : $"Seen in runs of {Words.Time(order.Rehearsed.Window)}"],
         .. Briefing.Trouble.Of(order, outcomes)
             .Select(trouble => trouble.Row(order, trials.GetValueOrDefault(trouble.Cause.Name))),
-        ["Anything else", $"Change nothing. Call {order.Contact ?? Blank}.", Briefing.Trouble.Unexplained(outcomes)
-            is > 0 and { } others ? $"In {Words.Count(others, "run")}." : "In no run."],
+        [
+            "Anything else", $"Change nothing. Call {order.Contact ?? Blank}, who may order all nodes to "
+                + $"{StepText.Names(IncidentCause.Unknown)}. If two repairs fail, "
+                + $"{StepText.Names(IncidentCause.RepairFailed)}.",
+            Briefing.Trouble.Unexplained(outcomes) is > 0 and { } others ? $"In {Words.Count(others, "run")}."
+                : "In no run.",
+        ],
     ];
 
     private SheetPart Halt() => new(MayHalt,
@@ -307,65 +314,4 @@ public sealed class FirstAnswer(Outcome planned, bool isStop, string? certain)
         : $"Finalization never stalled in {Words.Count(n, "run")}; rare halts may have been missed.";
 
     private string In(int runs) => FormattableString.Invariant($"In {runs} of {Words.Count(n, "run")}");
-}
-
-/// <summary>A cause, with the runs that stopped for good over it.</summary>
-/// <param name="Cause">The cause.</param>
-/// <param name="Stopped">These runs, each with what was rehearsed.</param>
-internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, Measurement Run)> Stopped)
-{
-    /// <summary>For the alarm, the last step and the way back.</summary>
-    private static readonly SimDuration Spare = SimDuration.FromSeconds(1500);
-
-    /// <summary>What can stop a network that changes in some way, with what did in its rehearsals. What is mended most
-    /// easily comes first.</summary>
-    public static IReadOnlyList<Trouble> Of(BriefOrder order, IReadOnlyList<Outcome> outcomes)
-    {
-        ILookup<Cause?, (Rehearsal, Measurement)> stopped = outcomes
-            .SelectMany(outcome => outcome.Runs.Where(Outcome.IsStuck), (outcome, run) => (outcome.Rehearsal, Run: run))
-            .ToLookup(one => Cause.Of(one.Run));
-        return
-        [
-            .. Cause.All.Reverse().Where(cause => cause.Threatens(order.Playbook) || stopped.Contains(cause))
-                .Select(cause => new Trouble(cause, [.. stopped[cause]])),
-        ];
-    }
-
-    /// <summary>How many runs stopped over something that is none of the causes.</summary>
-    public static int Unexplained(IReadOnlyList<Outcome> outcomes) => outcomes.Sum(outcome =>
-        outcome.Runs.Count(run => Outcome.IsStuck(run) && Cause.Of(run) is null));
-
-    /// <summary>The first of the runs, in which operators do what they are told; null if none stopped, or if no
-    /// scenario can have that.</summary>
-    public Rehearsal? Trial(BriefOrder order) =>
-        Stopped is [var (rehearsal, run), ..] && Cause.Recovery(order, run) is { } steps
-            ? (rehearsal with { Seed = run.Key.Seed }).Variant(Cause.Name,
-                (rehearsal.If.Length == 0 ? "If" : $"{rehearsal.If}, and") + " operators follow the recovery steps",
-                rehearsal.Upgrade.With("recovery",
-                    Yaml.List(Yaml.Mapping(("when", "no-seal"), ("diagnosis", "1s"), ("steps", steps)))), Spare)
-            : null;
-
-    /// <summary>The row of a table: what is seen, what is done, and what runs showed.</summary>
-    /// <param name="order">The upgrade.</param>
-    /// <param name="trial">What the trial came to; null for none.</param>
-    public IReadOnlyList<string> Row(BriefOrder order, Outcome? trial) =>
-        [Cause.Seen(order), Cause.Remedy(order), $"{Found()} {Tried(trial)}".TrimEnd()];
-
-    private string Found()
-    {
-        if (Stopped.Count == 0) return "In no run.";
-        string[] when = [.. Stopped.GroupBy(one => one.Rehearsal.If, StringComparer.Ordinal).Select(alike =>
-            $"{Words.Count(alike.Count(), "run")} "
-                + (alike.Key.Length == 0 ? "as planned" : $"{char.ToLowerInvariant(alike.Key[0])}{alike.Key[1..]}"))];
-        return $"In {string.Join("; in ", when)}. Nodes involved in the first: "
-            + $"{Words.Nodes(Cause.Guilty(Stopped[0].Run).Select(start => start.Node))}.";
-    }
-
-    private static string Tried(Outcome? trial) => trial switch
-    {
-        null => "",
-        { Stuck: 0 } => "With these steps, sealing was back to normal "
-            + $"{trial.HalfText(DivergenceMetrics.SealingNormalAfter)} after the halt began.",
-        _ => "With these steps, the network did not recover within 25 min.",
-    };
 }

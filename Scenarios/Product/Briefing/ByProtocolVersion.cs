@@ -87,7 +87,8 @@ internal sealed class ByProtocolVersion() : Playbook("protocol-version", "the st
             + $"{order.Inventory.To} stop.";
 
     public override string InsteadOfFaulty(BriefOrder order) =>
-        $"Reinstall {order.Inventory.Usual}, and have the activation postponed.";
+        $"Before the activation, execution and verification nodes revert to {order.Inventory.Usual}. After it, wait "
+            + "for a fixed release.";
 
     public override IReadOnlyList<Rehearsal> Rehearsals(BriefOrder order)
     {

@@ -1,9 +1,6 @@
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
-using FlowSim.Scenarios.Format;
-using FlowSim.Scenarios.Reading;
 using FlowSim.Upgrades;
-using static FlowSim.Scenarios.Reading.Yaml;
 
 namespace FlowSim.Scenarios.Briefing;
 
@@ -12,32 +9,12 @@ namespace FlowSim.Scenarios.Briefing;
 /// <param name="name">Names the scenario in which its remedy is tried.</param>
 public abstract partial class Cause(string name)
 {
-    private const string CheckAgain = "re-verify";
-    private const string CleanUp = "clean up";
-
-    /// <summary>How a remedy ends if nodes refused something right.</summary>
-    protected const string ThenCheck = $"Then they {CheckAgain} (see below).";
-
-    /// <summary>How a remedy ends if nodes executed something wrongly.</summary>
-    protected const string ThenClean = $"Then {CleanUp} (see below).";
-
-    /// <summary>What these words mean.</summary>
-    /// <remarks>flow-go has no command by which a verification node looks at a chunk twice. Each step of cleaning up
-    /// undoes what the one before leaves behind; in another order the network halts again.</remarks>
-    public static IReadOnlyList<(string Name, string Text)> Terms { get; } =
-    [
-        ("To " + CheckAgain, "Start the verification node from a backup taken before the halt. It never verifies a "
-            + "block twice on its own."),
-        ("To " + CleanUp, "Finish each step on all nodes before the next. 1: Diverged execution nodes stop, roll "
-            + "back to the last height at which their result matches the seal with 'util rollback-executed-height "
-            + "--height HEIGHT --datadir DIR --chunk_data_pack_dir DIR', and re-execute. "
-            + $"2: Verification nodes {CheckAgain}. 3: Consensus nodes "
-            + "stop, delete the fork evidence with 'util remove-execution-fork --datadir DIR', and restart."),
-    ];
+    /// <summary>What the names of the steps mean.</summary>
+    public static IReadOnlyList<(string Name, string Text)> Terms => StepText.Terms;
 
     /// <summary>All of them, what is worst first. Of two that fit a run the first is its cause.</summary>
     public static IReadOnlyList<Cause> All { get; } =
-        [new FaultyVersion(), new EarlyExecution(), new RefusingVerifiers(), new OutdatedNodes()];
+        [new FaultyVersion(), new EarlyExecution(), new RefusingVerifiers(), new OutdatedNodes(), DivergedNode.Only];
 
     public string Name => name;
 
@@ -56,22 +33,8 @@ public abstract partial class Cause(string name)
     /// <summary>What they do, in this order.</summary>
     public abstract string Remedy(BriefOrder order);
 
-    /// <summary>The same as steps of a scenario's recovery; null if it takes a version that nobody has yet.</summary>
-    internal virtual YamlNode[]? Recovery(BriefOrder order, Measurement run) => null;
-
-    /// <summary>The step in which some nodes get a version.</summary>
-    private protected static YamlMapping Installs(
-        SemanticVersion version, IEnumerable<ProcessStart> at, string after = "0s") =>
-        Mapping(("act", "install"), ("image", Rehearsal.ImageOf(version)), ("after", after), ("of", NodesOf(at)));
-
-    private protected static YamlMapping NodesOf(IEnumerable<ProcessStart> starts) =>
-        UpgradePlan.Named(starts.Select(start => start.Node).Distinct(StringComparer.Ordinal));
-
-    private protected static readonly YamlNode[] CleanUpSteps =
-    [
-        Mapping(("act", "roll-back")), Mapping(("act", "verify-again"), ("after", "5m")),
-        Mapping(("act", "clear-fork-evidence"), ("after", "10m")),
-    ];
+    /// <summary>What simulated operators call it, which decides their steps.</summary>
+    internal virtual IncidentCause Diagnosis => IncidentCause.Unknown;
 }
 
 /// <summary>Execution nodes run the new version on blocks before the height.</summary>
@@ -85,11 +48,10 @@ internal sealed class EarlyExecution() : Cause("early-execution")
     public override string Seen(BriefOrder order) => $"Execution nodes that ran {order.Inventory.To} before the height "
         + "have diverged from the rest, or crash repeatedly.";
 
-    public override string Remedy(BriefOrder order) => $"Revert these nodes to {order.Plan.Previous}. {ThenClean} "
-        + $"Start each with {order.Inventory.To} once it has stopped at the height.";
+    internal override IncidentCause Diagnosis => IncidentCause.WrongVersion;
 
-    internal override YamlNode[] Recovery(BriefOrder order, Measurement run) =>
-        [Installs(order.Plan.Previous, Guilty(run)), .. CleanUpSteps, Installs(order.Inventory.To, Guilty(run), "10m")];
+    public override string Remedy(BriefOrder order) =>
+        $"Revert these nodes to {order.Plan.Previous} for the blocks before the height.{StepText.Then(Diagnosis)}";
 }
 
 /// <summary>Software comes to wrong results by the very rules that it is for.</summary>
@@ -106,12 +68,10 @@ internal sealed class FaultyVersion() : Cause("faulty-version")
     public override string Seen(BriefOrder order) =>
         "Execution nodes report different results, although each runs the correct version.";
 
-    public override string Remedy(BriefOrder order) =>
-        $"{order.Inventory.To} has a bug. {order.Playbook.InsteadOfFaulty(order)} {ThenClean}";
+    internal override IncidentCause Diagnosis => IncidentCause.FaultyRelease;
 
-    internal override YamlNode[]? Recovery(BriefOrder order, Measurement run) => order.Playbook.IsOldSound
-        ? [Mapping(("act", "install"), ("image", Rehearsal.ImageOf(order.Plan.Previous))), .. CleanUpSteps]
-        : null;
+    public override string Remedy(BriefOrder order) =>
+        $"{order.Inventory.To} has a bug. {order.Playbook.InsteadOfFaulty(order)}{StepText.Then(Diagnosis)}";
 }
 
 /// <summary>All verification nodes of a correct chunk have the version of the other side of the height, and refuse it.
@@ -134,18 +94,10 @@ internal sealed class RefusingVerifiers() : Cause("refusing-verifiers")
     public override string Seen(BriefOrder order) =>
         "Execution nodes agree, but verification nodes report a chunk fault, and sealing has stalled.";
 
-    public override string Remedy(BriefOrder order) =>
-        "Do not roll back the upgrade. The verification nodes that report the fault install the version for that "
-            + $"block: {order.Inventory.To} from the height on, {order.Plan.Previous} before it. {ThenCheck}";
+    internal override IncidentCause Diagnosis => IncidentCause.RefusingVerifiers;
 
-    internal override YamlNode[] Recovery(BriefOrder order, Measurement run)
-    {
-        IReadOnlyList<ProcessStart> guilty = Guilty(run);
-        bool isBeforeHeight = order.Inventory.Newer.Select(one => one.Version).Append(order.Inventory.To)
-            .Select(Rehearsal.ImageOf).Contains(guilty[0].Image, StringComparer.Ordinal);
-        SemanticVersion right = isBeforeHeight ? order.Plan.Previous : order.Inventory.To;
-        return [Installs(right, guilty), Mapping(("act", "verify-again"), ("of", NodesOf(guilty)))];
-    }
+    public override string Remedy(BriefOrder order) => "Do not roll back the upgrade. A block needs "
+        + $"{order.Inventory.To} from the height on, and {order.Plan.Previous} before it.{StepText.Then(Diagnosis)}";
 }
 
 /// <summary>Too many nodes have stopped as their version is too old.</summary>
@@ -162,8 +114,26 @@ internal sealed class OutdatedNodes() : Cause("outdated-nodes")
     public override string Seen(BriefOrder order) =>
         "Nodes that stopped because their version is too old are still offline.";
 
-    public override string Remedy(BriefOrder order) => $"Start them with {order.Inventory.To}.";
+    internal override IncidentCause Diagnosis => IncidentCause.OfflineNodes;
 
-    internal override YamlNode[] Recovery(BriefOrder order, Measurement run) =>
-        [Installs(order.Inventory.To, Guilty(run))];
+    public override string Remedy(BriefOrder order) =>
+        $"Start them with {order.Inventory.To}, and also any that stop later.{StepText.Then(Diagnosis)}";
+}
+
+/// <summary>An execution node ran the wrong version and has diverged, while the network goes on.</summary>
+internal sealed class DivergedNode() : Cause("diverged-node")
+{
+    public static readonly DivergedNode Only = new();
+
+    internal override IncidentCause Diagnosis => IncidentCause.DivergedNode;
+
+    public override bool Threatens(Playbook playbook) => playbook is ByHeight;
+
+    public override IReadOnlyList<ProcessStart> Guilty(Measurement run) =>
+        Outcome.IsStuck(run) ? [] : [.. Outcome.WrongOf(run).Where(start => start.IsExposed)];
+
+    public override string Seen(BriefOrder order) =>
+        "Sealing goes on, but an execution node exits repeatedly because its state differs from the seal.";
+
+    public override string Remedy(BriefOrder order) => $"Leave all other nodes running.{StepText.Then(Diagnosis)}";
 }

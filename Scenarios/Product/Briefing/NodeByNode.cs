@@ -50,7 +50,9 @@ internal class NodeByNode(string name = "rolling") : Playbook(name, "the start")
         "At any time, if a restarted node crashes or sealing stops. Restarted nodes then return to "
             + $"{PlanFor(order).Previous}.";
 
-    public override string InsteadOfFaulty(BriefOrder order) => $"Reinstall {PlanFor(order).Previous}.";
+    public override string InsteadOfFaulty(BriefOrder order) =>
+        $"Call the upgrade off, and reinstall {PlanFor(order).Previous}. If no node with that version matches the "
+            + "seals, it is too late: upgrade all nodes.";
 
     public override IReadOnlyList<Rehearsal> Rehearsals(BriefOrder order)
     {

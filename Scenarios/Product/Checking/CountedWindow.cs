@@ -38,7 +38,7 @@ internal sealed record CountedWindow(string Period, int Executors, int Verifiers
     public static RunRecord Measured(PlannedRun run, RunRecord record, DivergenceWindow? window) =>
         window is null || record.Measurement[WindowMetrics.Halted.Name] is not null ? record : record with
         {
-            Measurement = WindowValues.Of(record.Measurement, run.Spec, window, run.Scenario.Compression),
+            Measurement = run.Scenario.InWindow(record.Measurement, run.Spec, window),
         };
 
     /// <summary>Null without an upgrade, and in baselines of 0.2.0 or earlier.</summary>

@@ -80,20 +80,40 @@ public abstract partial class Playbook
 
 public abstract partial class Cause
 {
-    /// <summary>Replaced by <see cref="CleanUpSteps"/>.</summary>
+    /// <summary>Replaced by <see cref="StepText"/>.</summary>
+    protected const string ThenCheck = "Then they re-verify (see below).", ThenClean = "Then clean up (see below).";
+
+    /// <summary>Replaced by <c>recovery: runbook</c>.</summary>
     protected const string CleaningUp =
         "{ act: roll-back }, { act: verify-again, after: 5m }, { act: clear-fork-evidence, after: 10m }";
 
-    /// <summary>Replaced by <see cref="Recovery"/>.</summary>
-    public virtual string? Steps(BriefOrder order, Measurement run) =>
-        Recovery(order, run) is { } steps ? Inside(Yaml.List(steps)) : null;
+    /// <summary>The remedy as steps of a scripted recovery. Replaced by <c>recovery: runbook</c>, as a script may not
+    /// finish the upgrade.</summary>
+    public virtual string? Steps(BriefOrder order, Measurement run)
+    {
+        (IReadOnlyList<ProcessStart> guilty, SemanticVersion to) = (Guilty(run), order.Inventory.To);
+        return Diagnosis switch
+        {
+            IncidentCause.WrongVersion =>
+                $"{Install(order.Plan.Previous, guilty)}, {CleaningUp}, {Install(to, guilty, "10m")}",
+            IncidentCause.FaultyRelease when order.Playbook.IsOldSound =>
+                $"{{ act: install, image: {Rehearsal.ImageOf(order.Plan.Previous)} }}, {CleaningUp}",
+            IncidentCause.RefusingVerifiers => Install(order.Inventory.Newer.Select(one => one.Version).Append(to)
+                    .Select(Rehearsal.ImageOf).Contains(guilty[0].Image, StringComparer.Ordinal)
+                    ? order.Plan.Previous
+                    : to, guilty) + $", {{ act: verify-again, of: {Named(guilty)} }}",
+            IncidentCause.OfflineNodes => Install(to, guilty),
+            _ => null,
+        };
+    }
 
-    /// <summary>Replaced by <see cref="Installs"/>.</summary>
+    /// <summary>A scripted step in which some nodes get a version.</summary>
     protected static string Install(SemanticVersion version, IEnumerable<ProcessStart> at, string after = "0s") =>
-        Flow(Installs(version, at, after))!;
+        $"{{ act: install, image: {Rehearsal.ImageOf(version)}, after: {after}, of: {Named(at)} }}";
 
-    /// <summary>Replaced by <see cref="NodesOf"/>.</summary>
-    protected static string Named(IEnumerable<ProcessStart> starts) => Flow(NodesOf(starts))!;
+    /// <summary>A choice of the nodes of some starts.</summary>
+    protected static string Named(IEnumerable<ProcessStart> starts) =>
+        Flow(UpgradePlan.Named(starts.Select(start => start.Node).Distinct(StringComparer.Ordinal)))!;
 }
 
 public sealed partial record BriefOrder

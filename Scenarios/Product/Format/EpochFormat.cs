@@ -198,7 +198,12 @@ public sealed record Timeline(
     /// <param name="length">The length.</param>
     /// <param name="cruise">How fast views may pass.</param>
     /// <param name="at">Where the scenario stands.</param>
-    public static Timeline Of(EpochPlan plan, RunLength length, CruiseControlConfig cruise, Place at)
+    public static Timeline Of(EpochPlan plan, RunLength length, CruiseControlConfig cruise, Place at) =>
+        Of(plan, length, cruise, at, SimDuration.Zero);
+
+    /// <summary>The same with epochs for as much longer as a run of a fixed time may go on.</summary>
+    internal static Timeline Of(
+        EpochPlan plan, RunLength length, CruiseControlConfig cruise, Place at, SimDuration extension)
     {
         ulong views = plan.Views;
         if (length.Epochs is { } epochs)
@@ -219,11 +224,11 @@ public sealed record Timeline(
         }
 
         SimDuration time = length.Time!.Value;
-        long wholeSeconds = (time.Nanoseconds - 1) / SimDuration.NanosecondsPerSecond + 1;
+        long wholeSeconds = ((time + extension).Nanoseconds - 1) / SimDuration.NanosecondsPerSecond + 1;
         long covered = LeastSpeedUp * ((wholeSeconds - 1) / plan.TargetSeconds + 1);
         SimDuration fastest = SimDuration.Max(
             ShortestView, cruise.Enabled ? cruise.MinViewDuration : cruise.FallbackProposalDelay);
-        long atFastest = time.Nanoseconds / fastest.Nanoseconds / (long)views + 1;
+        long atFastest = (time + extension).Nanoseconds / fastest.Nanoseconds / (long)views + 1;
         if (covered < atFastest) covered = long.Min(atFastest, MostEpochs);
         // Of the first epoch there may be only a little left.
         if (plan.State is not null) covered = long.Min(covered + 1, MostEpochs);

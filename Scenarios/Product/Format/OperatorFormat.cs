@@ -151,10 +151,10 @@ public static class RecoveryFormat
         "The alert that triggers the recovery: finalization stalls, sealing stalls, or a node exits with an error. "
         + "After node-failure the steps apply only to that node.", true);
 
-    private static readonly Field<SimDuration> For = new("for", Scalars.Duration(SimDuration.FromSeconds(10), Month),
+    internal static readonly Field<SimDuration> For = new("for", Scalars.Duration(SimDuration.FromSeconds(10), Month),
         "How long the stall must last before the alert fires. Default 5m. ASSUMPTION.");
 
-    private static readonly Field<Quantiles> Diagnosis = new("diagnosis", Distributions.OfLongDurations,
+    internal static readonly Field<Quantiles> Diagnosis = new("diagnosis", Distributions.OfLongDurations,
         "Time from the alert until operators know what to do. Default lognormal, median 30m, sigma 0.8. ASSUMPTION.");
 
     private static readonly Field<(string Act, Remedy? What, Role? Role)> Act = new("act", Choices.Of(

@@ -49,10 +49,10 @@ internal static class ProcedureFormat
     private static readonly SimDuration Month = SimDuration.FromSeconds(30 * 86_400);
 
     private static readonly Field<SimDuration> Before = new("before", Scalars.Duration(SimDuration.Zero, Month),
-        "How long before the upgrade height the period begins. Default 5m.");
+        "How long before the upgrade height the period begins. Default 5m. ASSUMPTION.");
 
     private static readonly Field<SimDuration> After = new("after", Scalars.Duration(SimDuration.Zero, Month),
-        "How long after the upgrade height it ends. Default 5m.");
+        "How long after the upgrade height it ends. Default 5m. ASSUMPTION.");
 
     private static readonly Field<(SimDuration, SimDuration)> Restarts = new("verifier-restarts",
         new Section<(SimDuration, SimDuration)>("the restarts of verification nodes", [Before, After],

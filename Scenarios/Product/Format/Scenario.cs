@@ -1,7 +1,10 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
 using FlowSim.HotStuff;
 using FlowSim.Network;
 using FlowSim.Scenarios.Reading;
+using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Format;
 
@@ -171,11 +174,37 @@ public sealed record Scenario
     /// <summary>How its sets are judged.</summary>
     public required Criteria Criteria
     {
-        get => Arms.Count > 0 && field.Decides.Count == 0
-            ? field with { Decides = Analysis.Metrics.WindowMetrics.Primary }
+        get => Arms.Count > 0 && field.Decides.Count == 0 ? field with { Decides = UsualDecides(HasRunbook) }
+            : field.Decides.Contains(SealingLost, StringComparer.Ordinal) && HasRunbook ? field with
+            {
+                Decides = [.. field.Decides.Select(name => name.Equals(SealingLost, StringComparison.Ordinal)
+                    ? WindowMetrics.Downtime.Name
+                    : name).Distinct(StringComparer.Ordinal)],
+            }
             : field;
         init;
     }
+
+    /// <summary>Whether operators follow the runbook in some set.</summary>
+    internal bool HasRunbook => Upgrade?.Runbook is not null || Sets.Any(set => set.Upgrade?.Runbook is not null);
+
+    /// <summary>The metrics that it names as primary, in a limit or an expectation, or as its map's outcome.</summary>
+    internal IEnumerable<MetricDefinition> NamedMetrics => Criteria.Decides
+        .Concat(Expectations.Select(one => one.Metric)).Select(MetricCatalogue.Named)
+        .Concat(Limits.Select(limit => limit.Limit.Metric)).Concat(Map is null ? [] : [Map.Text.Outcome.Metric]);
+
+    private static string SealingLost => Analysis.Divergence.DivergenceMetrics.SealingLost.Name;
+
+    /// <summary>What decides a study that has no <c>decides</c>.</summary>
+    internal static IReadOnlyList<string> UsualDecides(bool hasRunbook) =>
+        hasRunbook ? [WindowMetrics.Downtime.Name] : WindowMetrics.Primary;
+
+    /// <summary>One of its runs with the metrics of a divergence window.</summary>
+    internal Measurement InWindow(Measurement run, RunSpec plan, DivergenceWindow window) =>
+        WindowValues.Of(run, plan, window, Compression) is var measured
+            && (HasRunbook || NamedMetrics.Contains(WindowMetrics.Downtime))
+            ? WindowValues.WithDowntime(measured, plan)
+            : measured;
 
     /// <summary>The search for other sets; null for none.</summary>
     public WrittenTune? Tune { get; init; }

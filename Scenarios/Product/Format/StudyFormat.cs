@@ -36,6 +36,9 @@ internal sealed record WrittenStudy(
 
     public required StudyProcedure Procedure { get; init; }
 
+    /// <summary>How operators recover; null if they do not.</summary>
+    public WrittenRunbook? Runbook { get; init; }
+
     /// <summary>Whether operators restart the verification nodes under some strategy, as in flow-go.</summary>
     public bool SwapsVerifiers => (Orderings?.SwapsVerifiers ?? Procedure.ByOperatorAt is not null)
         && Strategies.Contains(StrategySetup.Hcu);
@@ -249,7 +252,7 @@ internal static class StudyFormat
 
     public static readonly Field<WrittenStudy> Key = new("upgrade-study", new Section<WrittenStudy>("an upgrade study",
         [Strategies, Change, Rollout, Restarts, Restores, Joiners, Operators, CompressionFormat.InStudy,
-            RareCauseFormat.Key, OldImageStops, MaxVersionFormat.InStudy, OrderingFormat.Key,
+            RareCauseFormat.Key, OldImageStops, MaxVersionFormat.InStudy, OrderingFormat.Key, RunbookFormat.InStudy,
             .. ProcedureFormat.Keys], Build)
     {
         Advice = KeyHints.Empty,
@@ -280,6 +283,7 @@ internal static class StudyFormat
             RareCause = at.Or(RareCauseFormat.Key, null!),
             Orderings = at.Or(OrderingFormat.Key, null!),
             Procedure = ProcedureFormat.Of(at),
+            Runbook = at.Or(RunbookFormat.InStudy, null),
             StopsLate = at.Or(OldImageStops, false),
             Cap = at.Or(MaxVersionFormat.InStudy, VersionCap.None),
             Compression = at.Or(CompressionFormat.InStudy, null) is { } factor

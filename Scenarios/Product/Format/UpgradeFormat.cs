@@ -44,10 +44,11 @@ public static class UpgradeFormat
         new ListShape<WrittenAct>("a list of actions", ActFormat.Section, 0, 1_000),
         "Operator actions outside any rollout.");
 
-    private static readonly Field<IReadOnlyList<WrittenRecovery>> Recovery = new("recovery",
-        new ListShape<WrittenRecovery>("a list of incident recoveries", RecoveryFormat.Section, 0, 3),
-        "How operators respond to incidents. With a recovery, the impact of an incident does not depend on the length "
-        + "of the run.");
+    private static readonly Field<(IReadOnlyList<WrittenRecovery>? Scripts, WrittenRunbook? Runbook)> Recovery =
+        new(RunbookFormat.Key, RunbookFormat.Or(
+            new ListShape<WrittenRecovery>("a list of incident recoveries", RecoveryFormat.Section, 0, 3)),
+        "How operators respond to incidents: a list of scripted recoveries, or the runbook as in an 'upgrade-study'. "
+        + "With a recovery, the impact of an incident does not depend on the length of the run.");
 
     private static readonly Field<WrittenOperator> Operators = new("operators", OperatorFormat.Section,
         "Restart times and operator response times.");
@@ -100,7 +101,7 @@ public static class UpgradeFormat
             at.Or(Initial, []), at.Or(Releases, []), at.Or(Rollouts, []), at.Or(Mistakes, []),
             at.Or(Operators, new WrittenOperator(OperatorSpec.Assumed, [], null, null)), at.Or(Specified, []))
         {
-            Recoveries = at.Or(Recovery, []),
+            Recoveries = at.Or(Recovery, default).Scripts ?? [],
             HasNetworkReference = at.Or(Reference, false),
             DrawsChunksByHeight = at.Or(AffectedChunks, false),
         };
@@ -121,7 +122,7 @@ public static class UpgradeFormat
                     $"'{wrong.Text}' is the intended image of this rollout; name a different one under 'wrong'");
         }
 
-        return text;
+        return at.Or(Recovery, default).Runbook is { } runbook ? RunbookFormat.With(text, runbook) : text;
     }
 }
 
@@ -143,6 +144,9 @@ public sealed record WrittenUpgrade(
 {
     /// <summary>What operators do about incidents.</summary>
     public IReadOnlyList<WrittenRecovery> Recoveries { get; init; } = [];
+
+    /// <inheritdoc cref="UpgradeSpec.Runbook"/>
+    internal WrittenRunbook? Runbook { get; init; }
 
     /// <inheritdoc cref="UpgradeSpec.HasNetworkReference"/>
     internal bool HasNetworkReference { get; init; }

@@ -169,6 +169,8 @@ public static class PlanText
             to.Write(Line($"  restores: per node every {GoDuration.Format(rate.MeanBetween)} on average"));
         if (upgrade.Recoveries.Count > 0)
             to.Write(Line($"  recovery: after {string.Join(", ", upgrade.Recoveries.Select(AlarmOf))}"));
+        if (upgrade.Runbook is { Spec: var runbook })
+            to.Write($"  recovery: runbook; {RunbookFormat.Assumptions(runbook, StudyText.Interval)}\n");
         to.Write("  operators: all response times are assumptions; no measurements are published\n");
     }
 

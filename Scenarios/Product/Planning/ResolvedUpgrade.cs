@@ -67,6 +67,7 @@ internal sealed class ResolvedUpgrade(
             Rollouts = Rollouts(),
             Acts = Acts(),
             Recoveries = [.. text.Recoveries.Select(RecoveryOf)],
+            Runbook = text.Runbook?.Spec,
             Operators = text.WrittenOperator.Spec with { Restores = RestoresOf(text.WrittenOperator.Restores) },
             Specified = [.. text.Specified.Select(entry => entry.Of(IndexOf(entry.Image)))],
             HasNetworkReference = text.HasNetworkReference,

@@ -295,7 +295,8 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
                 State = set.State is { } own ? StateFormat.Shape.Read(own) : text.State,
             };
             Parameters parameters = world.Parameters(set.Parameters, epoch.TargetView);
-            Timeline timeline = Timeline.Of(epoch, text.Length, parameters.CruiseControl, text.At);
+            Timeline timeline = Timeline.Of(epoch, text.Length, parameters.CruiseControl, text.At,
+                RunbookFormat.MayBeIn(text.Source) ? Upgrades.Runbook.LongestExtension : SimDuration.Zero);
             ParameterSet made = new(set.Name, set.NameAt.At, parameters, epoch, timeline);
             PlanRules.Refuse((text, made));
             sets.Add(made with

@@ -76,7 +76,7 @@ public sealed record OnRecord(
             DivergenceWindow window = PlannedWindow.Of(planned);
             runs = [.. runs.Select(run => (run.Item1, run.Item2 with
             {
-                Measurement = WindowValues.Of(run.Item2.Measurement, run.Item1.Spec, window, scenario.Compression),
+                Measurement = scenario.InWindow(run.Item2.Measurement, run.Item1.Spec, window),
             }))];
         }
 
@@ -89,10 +89,8 @@ public sealed record OnRecord(
     }
 
     /// <summary>A study has them, and so has any other scenario that names one.</summary>
-    private static bool HasWindowMetrics(Scenario scenario) => scenario.Arms.Count > 0 || scenario.Criteria.Decides
-        .Concat(scenario.Expectations.Select(one => one.Metric)).Select(MetricCatalogue.Named)
-        .Concat(scenario.Limits.Select(limit => limit.Limit.Metric)).Append(scenario.Map?.Text.Outcome.Metric)
-        .Any(metric => metric is { IsOfWindow: true });
+    private static bool HasWindowMetrics(Scenario scenario) =>
+        scenario.Arms.Count > 0 || scenario.NamedMetrics.Any(metric => metric.IsOfWindow);
 
     /// <summary>Whether a scenario's reports need the course of views.</summary>
     internal static bool ShowsViews(Scenario scenario) => scenario is { Map: null, Grid: null, Arms.Count: 0 };

@@ -174,7 +174,7 @@ internal static class ProblemSearch
         HaltKind.ExecutionFork or HaltKind.SealPoolOverflow or HaltKind.Finalization => ProblemKind.Halt,
         HaltKind.FinalizationMayResume => ProblemKind.Stall,
         HaltKind.Sealing => ProblemKind.SealingStall,
-        HaltKind.Resumed => ProblemKind.ResumedHalt,
+        HaltKind.Resumed or HaltKind.Recovered => ProblemKind.ResumedHalt,
         _ => throw new ArgumentOutOfRangeException(nameof(kind)),
     };
 

@@ -172,7 +172,7 @@ public sealed record Attempt(YamlMapping Scenario, PlannedRun Run, Ending Ending
     /// <summary>A record has no window metrics, which an expectation may name.</summary>
     private static Measurement Measured(PlannedRun run, RunRecord record) =>
         run.Scenario.Expectations.Any(one => MetricCatalogue.Named(one.Metric).IsOfWindow)
-            ? WindowValues.Of(record.Measurement, run.Spec, PlannedWindow.Of([run]), run.Scenario.Compression)
+            ? run.Scenario.InWindow(record.Measurement, run.Spec, PlannedWindow.Of([run]))
             : record.Measurement;
 
     private string MissedLine(Measurement run)

@@ -36,6 +36,11 @@ public sealed partial class EveryFindingTests
         {
             Upgrade = Run([]).Upgrade! with { Changes = [new RuleChange("new", 9, null, null, null)] },
         }),
+        ["called-off"] = () => Upgrade(Run([]), arm => arm with { Recovery = new([], [new(0, Bound.None)], 0, 0, 1) }),
+        ["spork"] = () => Upgrade(Run([]), arm => arm with { Recovery = new([], [new(0, Bound.None)], 0, 1, 0) }),
+        ["verifiers-stop"] = () => Upgrade(Run([]), arm => arm with { HasStoppingVerifiers = true }) is var result
+            ? result with { Divergence = result.Divergence! with { PlannedActivation = At(100) } }
+            : result,
         ["stuck-nodes"] = () => Upgrade(Run([Case(CaseKind.Restart, 150) with { IsStuck = true }])),
         ["unplanned-change"] = () => Upgrade(Logged(log => log with { Heights = new ChainHeights(9, 9, null, 5) })),
         ["outside-window"] = () => Upgrade(Run([Case(CaseKind.Restart, 420, diverged: 430)])),

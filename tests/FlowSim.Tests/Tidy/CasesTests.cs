@@ -76,6 +76,7 @@ public sealed class CasesTests
         new Notice.Skipped(new OperatorAction(ActionKind.Start), SkipReason.HeldDown),
         new Notice.Cloned(new NodeId(1)), new Notice.Unreadable(new NodeId(1), MessageKind.Vote),
         new Notice.IncidentNoticed(0), new Notice.Mended(Remedy.RollBack),
+        new Notice.Diagnosed(IncidentCause.Unknown, true), new Notice.StepTaken(), new Notice.CalledOff(),
         new Notice.WaveReviewed(0, 0, true), new Notice.StoppedAtBoundary(Block.Height),
         new Notice.UnsupportedVersion(Block.View, 3), new Notice.Sporked(Block),
         new Notice.OutsideVersionRange(Block.Height, new(default, "0.0.0") { MaxVersion = "0.41" }, IsTooNew: true),

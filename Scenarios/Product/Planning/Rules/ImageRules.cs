@@ -260,6 +260,7 @@ internal static class ImageRules
         given.UnionWith(upgrade.Releases.Select(release => release.Image));
         if (upgrade.Strategy.Spork is { } spork) given.Add(spork.Image);
         if (upgrade.Strategy.InitialRange is not null) given.Add(0);
+        if (upgrade.Runbook?.Fix is { } fix) given.Add(fix);
         bool AreMeant(NodeSet nodes) => nodes.Members.ToArray().Any(isMeant);
         foreach (Rollout rollout in upgrade.Rollouts.Where(rollout => AreMeant(rollout.Nodes)))
         {

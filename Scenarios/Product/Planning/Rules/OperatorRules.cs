@@ -25,7 +25,7 @@ internal static class OperatorRules
             throw migration.Error("all images have the same 'schema', so no database is ever migrated; write "
                 + "'schema: 1' for the new image, or remove this");
         if (plan.Text.WrittenOperator.AsleepAt is { } asleep && plan.Text.Releases.Count == 0
-            && plan.Text.Recoveries.Count == 0 && plan.Spec.Strategy is { Spork: null, InitialRange: null })
+            && plan.Spec is { Recoveries: [], Runbook: null, Strategy: { Spork: null, InitialRange: null } })
             throw asleep.Error("'asleep' only delays releases and recoveries, and there are none; write 'releases' or "
                 + "'recovery', or remove this");
     }
@@ -190,6 +190,15 @@ internal static class OperatorRules
     /// <summary>What they do about incidents.</summary>
     public static void Recoveries(PlannedUpgrade plan)
     {
+        if (plan.Text.Runbook is { Text.At: var at })
+        {
+            if (plan.Scenario is not { Pipeline: not null, Protocol: not null })
+                throw at.Error("the runbook repairs execution and sealing, and may end in a spork; add the sections "
+                    + "'pipeline' and 'protocol'");
+            if (plan.Scenario.Sets.Any(set => set.Timeline.Stop.Time == SimTime.Never))
+                throw at.Error("the runbook extends a run until the network is back, so 'duration' must be a time");
+        }
+
         for (int i = 0; i < plan.Text.Recoveries.Count; i++)
         {
             WrittenRecovery text = plan.Text.Recoveries[i];

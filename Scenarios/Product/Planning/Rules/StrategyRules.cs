@@ -107,5 +107,8 @@ internal static class StrategyRules
         run.Spec.Upgrade?.Strategy.InitialRange is not null ? (MaxVersionFormat.OfBoundary.Key, MaxVersionFormat.Ahead)
         : run.Met.Upgrade is { WrittenStrategy.Kind: { Ahead: { } ahead, Name: var strategy } } upgrade
             && upgrade.Images.Any(image => image.Behaviours.Count > 0) ? (strategy, ahead)
+        : run.Spec.Upgrade?.Strategy is HeightCoordinatedUpgrade { Others.Verification: not null }
+            && run.Scenario is { OrderingArms: [] } && run.Scenario.ArmMechanisms.Any(arm => arm.SwapsVerifiers)
+            ? ("verifiers: like-execution", "whose verification nodes do not stop at a version boundary")
         : null;
 }

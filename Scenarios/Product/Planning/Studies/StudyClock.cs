@@ -25,8 +25,10 @@ internal sealed class StudyClock
     private static readonly SimDuration ShortestReal = SimDuration.FromSeconds(3_600);
 
     private static readonly SimDuration Second = SimDuration.FromSeconds(1);
-    private static readonly SimDuration LeastDowntime = SimDuration.FromSeconds(10);
-    private static readonly SimDuration LeastSwapDelay = SimDuration.FromSeconds(20);
+
+    /// <summary>The medians below which no downtime and no swap delay is shortened.</summary>
+    private readonly SimDuration leastDowntime = SimDuration.FromSeconds(10);
+    private readonly SimDuration leastSwapDelay = SimDuration.FromSeconds(20);
 
     private readonly IReadOnlyList<StudyVariant> variants;
     private readonly (int Factor, Place At)? written;
@@ -42,6 +44,9 @@ internal sealed class StudyClock
     public StudyClock(WrittenScenario text, IReadOnlyList<StudyVariant> variants)
     {
         (this.variants, written) = (variants, text.Study!.Compression);
+        // They are part of every repair, and an outage's length is real time.
+        if (variants.Any(one => one.Study.Runbook is not null))
+            leastDowntime = leastSwapDelay = SimDuration.FromSeconds(366 * 86_400);
         rollout = variants.Max(one => one.Waves.Length);
         HasRealDurations = rollout >= ShortestReal;
         IsOfRelease020 = text.IsOfRelease020;
@@ -79,7 +84,7 @@ internal sealed class StudyClock
     public TimeCompression? Compression => Factor == 1 ? null : new TimeCompression(Factor)
     {
         ShortensDowntimes = variants.Select(one => OperatorsOf(one.Study)).Any(operators =>
-            Median(operators.Downtime) > LeastDowntime || Median(operators.SwapDelay) > LeastSwapDelay),
+            Median(operators.Downtime) > leastDowntime || Median(operators.SwapDelay) > leastSwapDelay),
         ExceedsRule = Factor > limit.Factor,
     };
 
@@ -94,6 +99,7 @@ internal sealed class StudyClock
     /// <summary>What the simulated downtime and swap delay stand for, as they shrink less than other times.</summary>
     public string Downtimes(StudyVariant variant)
     {
+        if (variants.Any(one => one.Study.Runbook is not null)) return "Downtimes and recoveries are not compressed.";
         OperatorSpec simulated = OperatorsOf(Compressed(variant));
         (SimDuration down, SimDuration swap) = (Median(simulated.Downtime), Median(simulated.SwapDelay));
         return $"Downtime and swap delay are simulated as {StudyText.Span(down)} and {StudyText.Span(swap)}, which "
@@ -107,9 +113,12 @@ internal sealed class StudyClock
             if (Factor > limit.Factor)
                 yield return Invariant($"'time-compression: {Factor}' may bias every rate: {limit.Why}, which allows ")
                     + Invariant($"{limit.Factor}; remove the key to use that factor");
-            if (IsOutOfScale(one => one.Downtime, LeastDowntime) || IsOutOfScale(one => one.SwapDelay, LeastSwapDelay))
-                yield return $"time compression shortens no downtime below {StudyText.Span(LeastDowntime)} and no swap "
-                    + $"delay below {StudyText.Span(LeastSwapDelay)}, so the sets' different 'operators' are not to "
+            if (Factor > 1 && variants.Any(one => one.Study is { Runbook: not null, Change.Bug: not null }))
+                yield return "a recovery is not compressed, so activation overtakes it more often than in real time, "
+                    + "and more outages wait for the bug's fix; write a smaller 'time-compression' to measure them";
+            if (IsOutOfScale(one => one.Downtime, leastDowntime) || IsOutOfScale(one => one.SwapDelay, leastSwapDelay))
+                yield return $"time compression shortens no downtime below {StudyText.Span(leastDowntime)} and no swap "
+                    + $"delay below {StudyText.Span(leastSwapDelay)}, so the sets' different 'operators' are not to "
                     + "scale; write a smaller 'time-compression' to compare them";
         }
     }
@@ -140,8 +149,8 @@ internal sealed class StudyClock
         if (Factor == 1) return study;
         OperatorSpec operators = OperatorsOf(study);
         YamlMapping shortened = study.Operators
-            .With("downtime", Shortened(study.Operators.Find("downtime")!, operators.Downtime, LeastDowntime))
-            .With("swap-delay", Shortened(study.Operators.Find("swap-delay")!, operators.SwapDelay, LeastSwapDelay));
+            .With("downtime", Shortened(study.Operators.Find("downtime")!, operators.Downtime, leastDowntime))
+            .With("swap-delay", Shortened(study.Operators.Find("swap-delay")!, operators.SwapDelay, leastSwapDelay));
         SimDuration over = Simulated(waves.Length);
         SimDuration least = (StudyWorld.Long(OperatorFormat.Section.Read(shortened).Spec.Downtime)
             + variant.World.StartUp).Times(waves.Batches * study.Rollout.Due.Count);
@@ -188,12 +197,12 @@ internal sealed class StudyClock
         Median(of) > least ? time.Times(least.Nanoseconds, Median(of).Nanoseconds) : time;
 
     /// <summary>The largest factor that each interval allows.</summary>
-    private static IEnumerable<Limit> Limits(StudyVariant variant)
+    private IEnumerable<Limit> Limits(StudyVariant variant)
     {
         (WrittenStudy study, StudyWorld world, StudyWaves waves) = (variant.Study, variant.World, variant.Waves);
         (OperatorSpec operators, SimDuration startUp) = (OperatorsOf(study), world.StartUp);
-        SimDuration downtime = AtLeast(world.Downtime - startUp, operators.Downtime, LeastDowntime) + startUp;
-        SimDuration swap = AtLeast(world.SwapDelay - startUp, operators.SwapDelay, LeastSwapDelay) + startUp;
+        SimDuration downtime = AtLeast(world.Downtime - startUp, operators.Downtime, leastDowntime) + startUp;
+        SimDuration swap = AtLeast(world.SwapDelay - startUp, operators.SwapDelay, leastSwapDelay) + startUp;
         (string slowest, SimDuration time) = ((ValueTuple<string, SimDuration>[])
         [
             ("detection", SimDuration.Max(world.PipelineSpec.Execution.CheckInterval, DivergenceWindow.FollowUp)),
@@ -206,10 +215,11 @@ internal sealed class StudyClock
             ("the time between restores", study.RestoreRate?.MeanBetween),
             ("the oldest backup's age", study.RestoreRate?.OldestBackup),
             ("the staging time", study.Rollout.Staged), ("the soak time", study.Rollout.Canary?.Soak),
-            ("the head start of early nodes", study.HasEarlyNodes ? study.Procedure.EarlyBy : null),
         ];
         // Every chunk in that period would stand for several.
         if (study.SwapsVerifiers) yield return new Limit(1, "'verifier-restarts' is in real time");
+        // Early nodes would meet most affected chunks while they catch up, where a divergence forks nothing.
+        if (study.HasEarlyNodes) yield return new Limit(1, "whether 'early' nodes cause a fork depends on real time");
         foreach ((string name, SimDuration? length) in intervals)
         {
             if (length is not { Nanoseconds: > 0 } real) continue;
@@ -221,7 +231,7 @@ internal sealed class StudyClock
         // As long as downtimes shrink with the wave, its restarts fit as they do in real time.
         if (downtime == SimDuration.Zero) yield break;
         long inStep = startUp > SimDuration.Zero ? 1
-            : Median(operators.Downtime).Nanoseconds / LeastDowntime.Nanoseconds;
+            : Median(operators.Downtime).Nanoseconds / leastDowntime.Nanoseconds;
         yield return Limit.Of(long.Max(inStep, waves.Slot.Nanoseconds / downtime.Times(2 * waves.Batches).Nanoseconds),
             $"a wave ({StudyText.Interval(waves.Slot)})",
             $"twice as long as its {Words.Count(waves.Batches, "batch", "batches")} of restarts");

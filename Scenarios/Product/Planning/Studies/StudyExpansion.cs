@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
@@ -60,7 +59,8 @@ internal static class StudyExpansion
             or [_, "limits" or "limits[]", "than"]
             ? StudyArms.SetCalled(word, arms)
             : word)
-        .With("decides", scenario.Find("decides") ?? (arms.Length > 1 ? List(WindowMetrics.Primary) : null));
+        .With("decides", scenario.Find("decides")
+            ?? (arms.Length > 1 ? List(Scenario.UsualDecides(RunbookFormat.MayBeIn(scenario))) : null));
 
     /// <summary>The scenario's keys with those of its study, which is in simulated time from here on.</summary>
     private static YamlMapping Over(WrittenScenario text, RealStudy first, PlannedArm[] arms, bool isGrid)
@@ -184,6 +184,8 @@ internal static class StudyExpansion
         if (study.Change.Bug is { } bug)
             plan = plan.WithBug("bug", bug.ChunksAffected / 1e6, ("effect", bug.Effect),
                 DifferenceFormat.Entry(bug.Difference), ("below-height", lastBugHeight + 1));
+        if (study.Runbook is { Text: var times })
+            plan = plan.With(RunbookFormat.Key, times is YamlMapping { Entries: [] } ? RunbookFormat.Word : times);
         plan = plan with
         {
             Old = study.StopsLate ? Mapping() : plan.Old,

@@ -90,11 +90,14 @@ internal sealed class StudySchedule
             if (variants.Any(one => one.Study.SwapsVerifiers)) WindowUntil = SimDuration.Max(WindowUntil, settled);
         }
 
+        // An epoch transition during an outage would end in fallback mode only because these epochs are short.
+        SimDuration extension =
+            variants.Any(one => one.Study.Runbook is not null) ? Upgrades.Runbook.LongestExtension : SimDuration.Zero;
         bool hasLateJoiners = Joiners > 1;
         secondSetup = hasLateJoiners
             ? SimDuration.Max(settled, planned + clock.Exact(rollout ?? SimDuration.Zero).Times(1, 5))
-            : SimDuration.Max(last, WindowUntil) + DivergenceWindow.FollowUp + seal + seal;
-        if (SimDuration.Max(secondSetup + transition + swap, WindowUntil) > clock.Simulated(Longest))
+            : SimDuration.Max(last, WindowUntil) + DivergenceWindow.FollowUp + seal + seal + extension;
+        if (SimDuration.Max(secondSetup + transition + swap, WindowUntil) > clock.Simulated(Longest) + extension)
             throw variants[0].Study.At.Error("this study would last longer than a year; write shorter times");
         // Late joiners on the old image are swapped; under hcu a verification node only once it is assigned a chunk.
         if (hasLateJoiners && rollout is null)

@@ -30,7 +30,7 @@ internal static class StudyText
         [
             string.Join(' ', Events(real)), string.Join(' ', Timing(real)), .. StudyDifferences.Of(text),
             .. StudyDifferences.OfWorlds(text),
-            .. Strategies(real), Counts(real.World), .. Reduction(real.World), .. Clock(real),
+            .. Strategies(real), .. Recovery(real), Counts(real.World), .. Reduction(real.World), .. Clock(real),
         ];
 
     private static IEnumerable<string> Events(RealStudy real)
@@ -102,13 +102,24 @@ internal static class StudyText
             + $"swap delay {TimeOf("swap-delay", world.SwapDelay)}.";
     }
 
+    private static IEnumerable<string> Recovery(RealStudy real)
+    {
+        if (real.All.Prepend(real.Study).FirstOrDefault(one => one.Runbook is not null) is not { } study) yield break;
+        yield return $"Recovery, in assumed real time: {RunbookFormat.Assumptions(study.Runbook!.Spec, Interval)}. "
+            + "The times under 'operators' set the planned pause and the length of each step."
+            + (real.World.Joiners.Count > 1
+                ? " Joiners need short epochs, so an outage ends in epoch fallback mode more often than on mainnet."
+                : "");
+    }
+
     private static IEnumerable<string> Strategies(RealStudy real)
     {
         StrategySetup[] all = [.. real.All.SelectMany(one => one.Strategies)];
         List<string> sentences = [];
         if (real.Study.SwapsVerifiers && real.Study.Procedure.Restarts is var (before, after))
-            sentences.Add($"Under hcu, operators restart verification nodes from {Interval(before)} before the height "
-                + $"to {Interval(after)} after it; as in flow-go, these do not stop.");
+            sentences.Add("Under hcu, verification nodes do not stop, as in flow-go. Operators are assumed to restart "
+                + $"them from {Interval(before)} before the height to {Interval(after)} after it; "
+                + "'verifier-restarts' changes this, and with it the rate of halts.");
         if (real.All.Any(one => one.Strategies.Contains(StrategySetup.Hcu) && !one.SwapsVerifiers))
             sentences.Add((real.All.Any(one => one.SwapsVerifiers) ? "With 'verifiers: like-execution'" : "Under hcu")
                 + ", verification nodes also stop at the height, unlike in flow-go.");

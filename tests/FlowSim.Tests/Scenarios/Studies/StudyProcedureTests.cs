@@ -44,10 +44,12 @@ public sealed class StudyProcedureTests
     }
 
     [Test]
-    public void Restarts_by_operators_turn_automatic_compression_off()
+    public void Restarts_by_operators_and_early_nodes_turn_automatic_compression_off()
     {
         Assert.That(Runs("strategies: hcu, rollout: { over: 10h }")[0].Scenario.Compression, Is.Not.Null);
         Assert.That(Runs($"{ByOperator}, rollout: {{ over: 10h }}")[0].Scenario.Compression, Is.Null);
+        Assert.That(Runs("strategies: hcu, rollout: { over: 10h }, early: { execution: 2, before: 5h }")[0].Scenario
+            .Compression, Is.Null);
     }
 
     [TestCase("verifiers: like-execution, early: none, outdated: none, change: { release: minor }")]
@@ -146,13 +148,17 @@ public sealed class StudyProcedureTests
     }
 
     [Test, Long]
-    public void The_recorded_forks_halt_the_chain_before_the_height([Values("june-2024", "february-2026")] string name)
+    public void The_recorded_forks_halt_the_chain_and_recover([Values("june-2024", "february-2026")] string name)
     {
         IEnumerable<PlannedRun> runs = Plan.Of(ScenarioFile.Load(
                 Path.Combine(Repository.Root, "Scenarios", "Library", "Studies", "recorded-forks.yaml")))
             .Where(run => run.Scenario.Name.Equals(name, StringComparison.Ordinal));
-        Assert.That(runs.Select(Simulate).Any(run => run is { Halted: not null } && run["execution-forks"] > 0
-            && run["upgrades-passed"] == 0));
+        Upgrades.RunbookWorld world = runs.Select(run => new Upgrades.RunbookWorld(run))
+            .First(one => one.Measured["execution-forks"] > 0);
+        Assert.That(world.Measured["finality-lost"], Is.GreaterThan(300));
+        Assert.That(world.Causes.First(), Is.EqualTo(IncidentCause.WrongVersion));
+        Assert.That((world.Measured["called-off"], world.Measured["recovery-sporks"]), Is.EqualTo((0, 0)));
+        world.AssertRecovered();
     }
 
     private static Measurement Simulate(PlannedRun run)

@@ -1,0 +1,38 @@
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>What the runbook's recoveries came to in the runs of one arm.</summary>
+/// <param name="Outages">For each run with an outage that needed a recovery, its total length in seconds.</param>
+/// <param name="Downtime">For each run, the seconds without a new seal, planned pauses included.</param>
+/// <param name="RepairedNodes">Execution nodes that were rolled back, over all runs.</param>
+/// <param name="Sporks">Runs in which repairs failed and the network sporked.</param>
+/// <param name="CalledOff">Runs in which the upgrade was called off.</param>
+internal sealed record ArmRecovery(
+    IReadOnlyList<Bounded> Outages, IReadOnlyList<Bounded> Downtime, int RepairedNodes, int Sporks, int CalledOff)
+{
+    /// <summary>The mean of <see cref="Outages"/>; null without any.</summary>
+    public Bounded? MeanOutage => Outages.Count == 0 ? null : Mean(Outages);
+
+    public Bounded MeanDowntime => Mean(Downtime);
+
+    /// <summary>Null unless the runs have a runbook.</summary>
+    public static ArmRecovery? Of(IReadOnlyList<Measurement> runs) =>
+        runs.Count == 0 || runs.Any(run => run[RecoveryMetrics.Outages.Name] is null) ? null : new(
+            [
+                .. runs.Where(run => run[RecoveryMetrics.Outages.Name] > 0)
+                    .Select(run => run.Find(RecoveryMetrics.OutageTime.Name)!.Value),
+            ],
+            [.. runs.Select(run => run.Find(DivergenceMetrics.SealingLost.Name)!.Value)],
+            Sum(runs, RecoveryMetrics.RepairedNodes), Sum(runs, RecoveryMetrics.Sporks),
+            Sum(runs, RecoveryMetrics.CalledOff));
+
+    private static int Sum(IReadOnlyList<Measurement> runs, MetricDefinition metric) =>
+        (int)runs.Sum(run => run[metric.Name] ?? 0);
+
+    private static Bounded Mean(IReadOnlyList<Bounded> values) => new(values.Average(one => one.Value),
+        values.Any(one => one.Bound is not Bound.None) ? Bound.AtLeast : Bound.None);
+}

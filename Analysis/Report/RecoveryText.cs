@@ -1,0 +1,83 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The recoveries of an upgrade's arms, as table rows and as a clause.</summary>
+internal static class RecoveryText
+{
+    private const string Repaired = "nodes repaired", Downtime = "mean downtime";
+
+    /// <summary>The rows that some arms have something for; none without a runbook.</summary>
+    public static IEnumerable<(string Label, Func<DivergenceArm, string> Cell)> Rows(IEnumerable<DivergenceArm> arms) =>
+        Figures(arms).Select(figure => ($"runs: {figure.Heading}",
+            new Func<DivergenceArm, string>(arm => arm.Recovery is { } recovery ? figure.Cell(recovery) : "-")));
+
+    /// <summary>The same as columns, without those that a table of many arms has no room for.</summary>
+    public static (string Heading, Func<ArmRecovery, string> Cell)[] Columns(ScenarioResult result) =>
+    [
+        .. Figures(result.Divergence?.Arms ?? []).Where(figure => figure.Heading is not Repaired
+            && !(figure.Heading is Downtime && Decides(result))),
+    ];
+
+    /// <summary>Seconds as minutes, with a decimal below ten.</summary>
+    public static double Minutes(double seconds) => Bounded.Printed(seconds / 60, Math.Abs(seconds) < 597 ? 1 : 0);
+
+    /// <summary>The answer of a study with one arm; null without a runbook.</summary>
+    public static string? Answer(DivergenceResult result) => result.Arms is [{ Recovery: { } only }]
+        ? $"Sealing was down for {Length(only.MeanDowntime)} per upgrade on average. "
+            + Invariant($"{only.Outages.Count} of {DivergenceText.Count(only.Downtime.Count, "run")} had an outage ")
+            + "that needed a recovery."
+        : null;
+
+    /// <summary>The arms that cannot lead in downtime, as they fail more often in a way that costs none.</summary>
+    public static IEnumerable<string> Failures(ScenarioResult result)
+    {
+        if (!Decides(result)) yield break;
+        ILookup<string, DivergenceArm> arms = result.Divergence!.Arms.ToLookup(arm => arm.Set, StringComparer.Ordinal);
+        foreach ((string what, Func<DivergenceArm, int> count) in ((string, Func<DivergenceArm, int>)[])
+        [
+            ("was called off", arm => arm.Recovery?.CalledOff ?? 0),
+            ("sealed an incorrect result", arm => arm.RunsWithWrongSeal.Events),
+        ])
+        {
+            string[] worse = [.. result.Sets.Where(set => arms[set].Sum(count) > arms.Min(all => all.Sum(count)))];
+            if (worse.Length > 0)
+                yield return $"{DivergenceText.Joined(worse, "and")} cannot lead: the upgrade {what} more often.";
+        }
+    }
+
+    private static bool Decides(ScenarioResult result) =>
+        result.PrimaryMetrics.Contains(WindowMetrics.Downtime.Name, StringComparer.Ordinal);
+
+    /// <summary>What the figures mean; nothing without a runbook.</summary>
+    public static string[] Legend(IEnumerable<DivergenceArm> arms) => arms.Any(arm => arm.Recovery is not null)
+        ? ["Outage: a run's stalls of sealing that needed a recovery; the assumed diagnosis is most of their length. "
+            + "Downtime: all its stalls of sealing, each less the first 10 s."]
+        : [];
+
+    /// <summary>For instance <c>down for 52 min on average</c>; null without an outage.</summary>
+    public static string? Outages(ArmRecovery? recovery) => recovery?.MeanOutage is { } mean
+        ? $"down for {Length(mean)}{(recovery.Outages.Count > 1 ? " on average" : "")}"
+        : null;
+
+    private static IEnumerable<(string Heading, Func<ArmRecovery, string> Cell)> Figures(
+        IEnumerable<DivergenceArm> arms)
+    {
+        ArmRecovery[] all = [.. arms.Select(arm => arm.Recovery).OfType<ArmRecovery>()];
+        if (all.Any(one => one.Outages.Count > 0))
+            yield return ("mean outage", one => one.MeanOutage is { } mean ? Length(mean) : "-");
+        if (all.Length > 0) yield return (Downtime, one => Length(one.MeanDowntime));
+        if (all.Any(one => one.RepairedNodes > 0)) yield return (Repaired, one => Invariant($"{one.RepairedNodes}"));
+        if (all.Any(one => one.Outages.Count > 0)) yield return ("sporked", one => Of(one.Sporks, one));
+        if (all.Any(one => one.CalledOff > 0)) yield return ("called off", one => Of(one.CalledOff, one));
+
+        static string Of(int runs, ArmRecovery recovery) => Invariant($"{runs}/{recovery.Downtime.Count}");
+    }
+
+    private static string Length(Bounded time) =>
+        (time.Bound is Bound.None ? "" : "at least ") + HaltFindings.Length(time.Value);
+}

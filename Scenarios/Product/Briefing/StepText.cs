@@ -1,0 +1,50 @@
+using FlowSim.Scenarios.Planning;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Scenarios.Briefing;
+
+/// <summary>The runbook's steps in words. Which steps a cause takes, and in which order, is up to
+/// <see cref="Runbook.StepsFor"/>, which simulated operators follow too.</summary>
+internal static class StepText
+{
+    /// <summary>What each step means that has a name.</summary>
+    /// <remarks>flow-go has no command by which a verification node looks at a chunk twice.</remarks>
+    public static IReadOnlyList<(string Name, string Text)> Terms { get; } =
+    [
+        .. Enum.GetValues<RunbookStep>().Select(Of).OfType<(string Name, string Text)>()
+            .Select(step => ($"To {step.Name}", step.Text)),
+    ];
+
+    /// <summary>For instance <c>re-verify, and finish</c>.</summary>
+    public static string Names(IncidentCause cause) =>
+        Words.List([.. Runbook.StepsFor(cause).Select(step => Of(step)?.Name).OfType<string>()]);
+
+    /// <summary>The named steps of a cause as a sentence that follows another; empty if it has none.</summary>
+    public static string Then(IncidentCause cause) =>
+        Runbook.StepsFor(cause).Any(step => Of(step) is not null) ? $" Steps: {Names(cause)}." : "";
+
+    /// <returns>Null for a step that a cause's own sentence describes, as it depends on the versions.</returns>
+    private static (string Name, string Text)? Of(RunbookStep step) => step switch
+    {
+        RunbookStep.WithdrawRelease or RunbookStep.StartNodes => null,
+        RunbookStep.RollBack => ("roll back", "Stop each execution node that diverged or ran the wrong version, and "
+            + "copy its data. Run 'util rollback-executed-height --height LAST_GOOD --datadir PROTOCOL_DIR "
+            + "--chunk_data_pack_dir CHUNK_DIR'. LAST_GOOD is the last height at which its result matches the seal. "
+            + "If its ledger no longer has that state (it keeps 500), restore an earlier backup. Install the version "
+            + "for the next block."),
+        RunbookStep.Reverify => ("re-verify", "Start each verification node from a copy of its --datadir that "
+            + "predates the first unsealed block, so make one before the upgrade. Use the version for that block, and "
+            + "--chunk-workers 10000, because chunks that were rolled back block the usual 15. Do not wait for "
+            + "approvals."),
+        RunbookStep.ClearForkEvidence => ("clear the fork", "Restart all consensus nodes, so that they forget old "
+            + "approvals. Where one logged a fork, first run 'util remove-execution-fork --datadir PROTOCOL_DIR'."),
+        RunbookStep.Reexecute => ("re-execute", "Start the nodes that were rolled back. If one diverges again, copy "
+            + "the state of a node that matches the seal."),
+        RunbookStep.Spork =>
+            ("spork", "Restart the network from the last sealed block, with a new epoch and new keys."),
+        RunbookStep.FinishUpgrade => ("finish", "Unless the upgrade is called off, give the nodes that you reverted "
+            + "the new or fixed version. Under an HCU, an execution node gets it when it stops at the upgrade height. "
+            + "Once the block before that height is sealed, a verification node re-verifies a second time with it."),
+        _ => throw new ArgumentOutOfRangeException(nameof(step)),
+    };
+}

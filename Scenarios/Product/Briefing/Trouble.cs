@@ -1,0 +1,77 @@
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Briefing;
+
+/// <summary>A cause, with the runs that it halted, or in which it cost a node.</summary>
+/// <param name="Cause">The cause.</param>
+/// <param name="Stopped">These runs, each with what was rehearsed.</param>
+internal sealed record Trouble(Cause Cause, IReadOnlyList<(Rehearsal Rehearsal, Measurement Run)> Stopped)
+{
+    /// <summary>The diagnosis of a trial: long enough for a diverged node to halt the network first, if it does.
+    /// </summary>
+    private static readonly SimDuration Diagnosis = SimDuration.FromSeconds(600);
+
+    /// <summary>What can stop a network that changes in some way, with what did in its rehearsals. What is mended most
+    /// easily comes first.</summary>
+    public static IReadOnlyList<Trouble> Of(BriefOrder order, IReadOnlyList<Outcome> outcomes)
+    {
+        ILookup<Cause?, (Rehearsal, Measurement)> stopped = outcomes
+            .SelectMany(outcome => outcome.Runs, (outcome, run) => (outcome.Rehearsal, Run: run))
+            .ToLookup(one => Outcome.IsStuck(one.Run) ? Cause.Of(one.Run)
+                : DivergedNode.Only.Guilty(one.Run).Count > 0 ? DivergedNode.Only
+                : null);
+        return
+        [
+            .. Cause.All.Reverse().Where(cause => cause.Threatens(order.Playbook) || stopped.Contains(cause))
+                .Select(cause => new Trouble(cause, [.. stopped[cause]])),
+        ];
+    }
+
+    /// <summary>How many runs stopped over something that is none of the causes.</summary>
+    public static int Unexplained(IReadOnlyList<Outcome> outcomes) => outcomes.Sum(outcome =>
+        outcome.Runs.Count(run => Outcome.IsStuck(run) && Cause.Of(run) is null));
+
+    /// <summary>The first of the runs, in which operators follow the runbook; null if there is none.</summary>
+    public Rehearsal? Trial() => Stopped is [var (rehearsal, run), ..]
+        ? (rehearsal with { Seed = run.Key.Seed }).Variant(Cause.Name,
+            (rehearsal.If.Length == 0 ? "If" : $"{rehearsal.If}, and") + " operators follow the recovery steps",
+            rehearsal.Upgrade.With(RunbookFormat.Key,
+                Yaml.Mapping(("diagnosis", Rehearsal.Text(Diagnosis)), ("fix-after", "0s"))))
+        : null;
+
+    /// <summary>The row of a table: what is seen, what is done, and what runs showed.</summary>
+    /// <param name="order">The upgrade.</param>
+    /// <param name="trial">What the trial came to; null for none.</param>
+    public IReadOnlyList<string> Row(BriefOrder order, Outcome? trial) =>
+        [Cause.Seen(order), Cause.Remedy(order), $"{Found()} {Tried(trial)}".TrimEnd()];
+
+    private string Found()
+    {
+        if (Stopped.Count == 0) return "In no run.";
+        string[] when = [.. Stopped.GroupBy(one => one.Rehearsal.If, StringComparer.Ordinal).Select(alike =>
+            $"{Words.Count(alike.Count(), "run")} "
+                + (alike.Key.Length == 0 ? "as planned" : $"{char.ToLowerInvariant(alike.Key[0])}{alike.Key[1..]}"))];
+        return $"In {string.Join("; in ", when)}. Nodes involved in the first: "
+            + $"{Words.Nodes(Cause.Guilty(Stopped[0].Run).Select(start => start.Node))}.";
+    }
+
+    private string Tried(Outcome? trial) => trial is not { Runs: [var tried] } ? ""
+        : !Outcome.IsStuck(tried)
+            && tried[RecoveryMetrics.Outages.Name] + tried[RecoveryMetrics.RepairedNodes.Name] == 0
+            ? "In a longer run, the network resumed without these steps."
+        : $"With these steps after a diagnosis of {Words.Time(Diagnosis)}"
+            + (Cause is FaultyVersion ? " and any fix at hand, " : ", ") + tried switch
+            {
+                var run when Outcome.IsStuck(run) => "the network did not recover.",
+                var run when run[RecoveryMetrics.Sporks.Name] > 0 => "the network needed a spork.",
+                var run when run[RecoveryMetrics.Outages.Name] > 0 =>
+                    $"sealing was down for {trial.HalfText(DivergenceMetrics.SealingLost)}.",
+                var run when run[DivergenceMetrics.NotBack.Name] > 0 => "a node did not recover.",
+                _ => "all nodes recovered without a halt.",
+            };
+}

@@ -1,0 +1,126 @@
+using FlowSim.Scenarios.Reading;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary><c>recovery: runbook</c> as written.</summary>
+/// <param name="Text">The word, or the mapping with its times.</param>
+/// <param name="Spec">The times; the images are known only with the upgrade's other keys.</param>
+internal sealed record WrittenRunbook(YamlNode Text, Runbook Spec);
+
+/// <summary>The value of <c>recovery</c> that has operators follow the runbook, in an upgrade and in a study.</summary>
+internal static class RunbookFormat
+{
+    public const string Key = "recovery";
+    public const string Word = "runbook";
+
+    private static readonly SimDuration Longest = SimDuration.FromSeconds(12 * 3_600);
+
+    private static readonly Field<SimDuration> FixAfter = new("fix-after", Scalars.Duration(SimDuration.Zero, Longest),
+        "Time from the diagnosis of a bug to the fixed release. Default 2h. ASSUMPTION.");
+
+    private static readonly Field<SimDuration> SporkAfter = new("spork-after",
+        Scalars.Duration(SimDuration.Zero, Longest),
+        "Time from the decision to spork until operators have the new root. Default 150m. ASSUMPTION.");
+
+    private static readonly Section<WrittenRunbook?> Times = new("the runbook's times",
+        [RecoveryFormat.For, RecoveryFormat.Diagnosis, FixAfter, SporkAfter], Build)
+    {
+        KeyAdvice = entry => entry.Key.Text is "when" or "steps"
+            ? "a scripted recovery is an entry of a list under 'upgrade': write '- ' before it"
+            : null,
+    };
+
+    private static readonly MappedShape<string, WrittenRunbook?> Words = new(
+        Scalars.OneOf("a recovery", [Word, "none"]),
+        (word, node) => word is Word ? new WrittenRunbook(node, new Runbook(0)) : null);
+
+    public static readonly Field<WrittenRunbook?> InStudy = new(Key,
+        new EitherShape<WrittenRunbook?>("'runbook', 'none' or the runbook's times", Words, null, Times),
+        "runbook: operators diagnose and repair outages and diverged nodes, and finish the upgrade. A run goes on "
+            + "until the network is back, for up to a day longer. A mapping does the same with other times. Default "
+            + "none: a halt never ends.");
+
+    /// <summary>The same values beside the list of scripted recoveries.</summary>
+    public static Shape<(IReadOnlyList<WrittenRecovery>?, WrittenRunbook?)> Or(
+        Shape<IReadOnlyList<WrittenRecovery>> scripted)
+    {
+        return new EitherShape<(IReadOnlyList<WrittenRecovery>?, WrittenRunbook?)>(
+            $"'runbook', 'none' or {scripted.Expected}", Of(Words),
+            new MappedShape<IReadOnlyList<WrittenRecovery>, (IReadOnlyList<WrittenRecovery>?, WrittenRunbook?)>(
+                scripted, (list, _) => (list, null)), Of(Times));
+
+        static Shape<(IReadOnlyList<WrittenRecovery>?, WrittenRunbook?)> Of(Shape<WrittenRunbook?> shape) =>
+            new MappedShape<WrittenRunbook?, (IReadOnlyList<WrittenRecovery>?, WrittenRunbook?)>(
+                shape, (runbook, _) => (null, runbook));
+    }
+
+    /// <summary>An upgrade with a runbook for its release. A release with bugs gets an image without them as its fix.
+    /// </summary>
+    /// <exception cref="ScenarioException">The upgrade does not lead from the first image to one other.</exception>
+    public static WrittenUpgrade With(WrittenUpgrade text, WrittenRunbook runbook)
+    {
+        int[] planned = [.. text.Releases.Select(one => one.Image).Concat(text.Rollouts.Select(one => one.Image))
+            .Select(name => ImageName.IndexOf(name, text.Images)).Append(text.Strategy.Spork?.Image ?? 0)
+            .Where(image => image > 0).Distinct()];
+        if (planned is not [var release])
+            throw runbook.Text.At.Error("the runbook is for an upgrade from the first image to one other, and "
+                + (planned.Length == 0 ? "no release, rollout or spork names one; add one"
+                    : $"this one has {string.Join(", ", planned.Select(image => text.Images[image].Name))}; keep one")
+                + ", or script the recovery as a list");
+        WrittenImage faulty = text.ImageTexts[release];
+        if (faulty.Bugs.Count == 0 || text.Strategy is RollingUpgrade)
+            return text with { Runbook = runbook with { Spec = runbook.Spec with { Release = release } } };
+
+        string name = $"{faulty.Name.Text}-fixed";
+        if (text.ImageTexts.FirstOrDefault(one => one.Name.Text.Equals(name, StringComparison.Ordinal)) is { } taken)
+            throw taken.Name.At.Error($"the runbook adds an image '{name}' as the fix of the release; rename this one");
+        WrittenImage fix = faulty with
+        {
+            Image = faulty.Image with { Name = name, Bugs = [] },
+            Name = faulty.Name with { Text = name },
+            Bugs = [],
+        };
+        return text with
+        {
+            ImageTexts = [.. text.ImageTexts, fix],
+            Images = [.. text.Images, fix.Image],
+            Runbook = runbook with { Spec = runbook.Spec with { Release = release, Fix = text.Images.Count } },
+        };
+    }
+
+    /// <summary>Whether some part of a scenario may have a runbook: its sets share their epochs with its conditions
+    /// and cells.</summary>
+    public static bool MayBeIn(YamlNode? scenario) => scenario switch
+    {
+        YamlMapping keys => keys.Find(Key) is YamlMapping or YamlScalar { SaysNothing: false, Text: not "none" }
+            || keys.Entries.Any(entry => MayBeIn(entry.Value)),
+        YamlList list => list.Items.Any(MayBeIn),
+        _ => false,
+    };
+
+    /// <summary>What the runbook assumes, in a sentence.</summary>
+    public static string Assumptions(Runbook runbook, Func<SimDuration, string> text)
+    {
+        var median = SimDuration.FromSeconds(
+            (long)Math.Round(new SimDuration(runbook.Alert.Diagnosis.Value(1UL << 63)).TotalSeconds));
+        return $"the alert fires after {text(runbook.Alert.For)} without a seal or when a node fails, a diagnosis "
+            + $"takes {text(median)} (median), a bug's fix {text(runbook.FixAfter)}, and a spork "
+            + text(runbook.SporkAfter);
+    }
+
+    private static WrittenRunbook Build(Values at)
+    {
+        Runbook usual = new(0);
+        return new WrittenRunbook(at.Only(Times.Fields), usual with
+        {
+            Alert = usual.Alert with
+            {
+                For = at.Or(RecoveryFormat.For, usual.Alert.For),
+                Diagnosis = at.Or(RecoveryFormat.Diagnosis, usual.Alert.Diagnosis),
+            },
+            FixAfter = at.Or(FixAfter, usual.FixAfter),
+            SporkAfter = at.Or(SporkAfter, usual.SporkAfter),
+        });
+    }
+}

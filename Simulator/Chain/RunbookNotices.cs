@@ -1,0 +1,50 @@
+namespace FlowSim.Chain;
+
+/// <summary>What a diagnosis finds.</summary>
+public enum IncidentCause : byte
+{
+    /// <summary>An execution node has diverged from the seals, while the network goes on.</summary>
+    DivergedNode,
+
+    /// <summary>Execution nodes ran a version on blocks that it is not for, and the network is down.</summary>
+    WrongVersion,
+
+    /// <summary>The release crashes, or its results differ where they must not.</summary>
+    FaultyRelease,
+
+    /// <summary>Execution nodes agree, but verification nodes refuse an unsealed result.</summary>
+    RefusingVerifiers,
+
+    /// <summary>Nodes are offline.</summary>
+    OfflineNodes,
+
+    /// <summary>The network is down for none of these reasons.</summary>
+    Unknown,
+
+    /// <summary>Repairs have not ended the outage.</summary>
+    RepairFailed,
+}
+
+/// <content>What operators decide when they follow the runbook.</content>
+public abstract partial record Notice
+{
+    /// <summary>A diagnosis has found something to repair, and the steps for its cause begin.</summary>
+    /// <param name="Cause">What it found.</param>
+    /// <param name="IsOutage">Whether the network is down.</param>
+    public sealed record Diagnosed(IncidentCause Cause, bool IsOutage) : Notice
+    {
+        public override void Into(TraceDigest digest) => digest.Add(173, (ulong)Cause, IsOutage ? 1UL : 0, 0);
+    }
+
+    /// <summary>The node's operator takes a step of the runbook.</summary>
+    public sealed record StepTaken : Notice
+    {
+        public override void Into(TraceDigest digest) => digest.Add(175, 0, 0, 0);
+    }
+
+    /// <summary>Operators give the upgrade up.</summary>
+    public sealed record CalledOff : Notice
+    {
+        public override void Into(TraceDigest digest) => digest.Add(174, 0, 0, 0);
+    }
+}

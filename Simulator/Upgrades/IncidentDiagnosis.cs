@@ -1,0 +1,114 @@
+namespace FlowSim.Upgrades;
+
+/// <summary>What operators can read from an execution node's database.</summary>
+internal interface IExecutionDatabase
+{
+    /// <summary>The highest finalized block that has a result.</summary>
+    Height LastExecuted { get; }
+
+    /// <summary>The last height at which its result matches the seal.</summary>
+    Height LastMatching { get; }
+
+    /// <summary>Whether one of its results differs from the block's seal.</summary>
+    bool ContradictsSeal { get; }
+}
+
+/// <summary>Finds the cause of an incident from the chain, the logs and the nodes' databases.</summary>
+/// <param name="context">The operators.</param>
+/// <param name="plan">Which version is for which block.</param>
+/// <param name="logs">What the nodes have logged.</param>
+/// <param name="databaseOf">An execution node's database; null as long as it has none.</param>
+internal sealed class IncidentDiagnosis(
+    OperatorContext context, VersionPlan plan, NodeLogs logs, Func<int, IExecutionDatabase?> databaseOf)
+{
+    /// <summary>Repairs without a new seal, and repairs of any outage, after which operators give up repairing.
+    /// </summary>
+    private const int FruitlessRepairs = 2, MostRepairs = 6;
+
+    private Height stalledAt;
+    private int fruitless;
+    private int repairs;
+    private bool maySpork = context.Spec.Strategy.Spork is null;
+
+    private IEnumerable<int> All => Enumerable.Range(0, context.Nodes.Count);
+
+    /// <summary>Whether a node has exited for a reason that alerts its operator.</summary>
+    public bool HasFailedNodes => All.Any(node => logs[node].HasFailed);
+
+    /// <summary>Whether a consensus node has found an execution fork, which takes the network down.</summary>
+    public bool HasFork => All.Any(node => logs[node].HasForkEvidence);
+
+    public IEnumerable<int> Of(Role role) => All.Where(node => context.Nodes[node].Role == role);
+
+    /// <summary>The cause; null if nothing is left to repair.</summary>
+    public IncidentCause? Find(SimTime now, bool isDown)
+    {
+        if (!isDown && !HasFailedNodes) return null;
+        IncidentCause cause = Examine(isDown);
+        // A bug is repaired by its fix, and a spork brings no node back that cannot be started.
+        if (!isDown || cause is IncidentCause.FaultyRelease
+            || (cause is IncidentCause.OfflineNodes && Offline().Any(node => !context.Restarts.CanStart(node, now))))
+            return cause;
+        (fruitless, stalledAt) = (context.Chain.Sealed == stalledAt ? fruitless + 1 : 1, context.Chain.Sealed);
+        if (!maySpork || (fruitless <= FruitlessRepairs && ++repairs <= MostRepairs)) return cause;
+        maySpork = false;
+        return IncidentCause.RepairFailed;
+    }
+
+    /// <summary>Whether an execution node contradicts a seal, or has unsealed results from a version that is no longer
+    /// or not yet for their blocks.</summary>
+    public bool IsSuspect(int node)
+    {
+        (NodeLogs.Log log, Height lastSealed) = (logs[node], context.Chain.Sealed);
+        return databaseOf(node) is { } database && (log.HasFailed || log.WithWrongVersion > lastSealed
+            || (plan.IsWithdrawn && log.WithRelease > lastSealed)
+            || (plan is { IsForced: true, IsCalledOff: false } && log.WithPrevious > lastSealed)
+            || database.ContradictsSeal);
+    }
+
+    /// <summary>The first block that an execution node executes after a rollback.</summary>
+    public Height AfterRollBack(int node) => databaseOf(node)!.LastMatching.Next;
+
+    /// <summary>The next block of an execution or verification node.</summary>
+    public Height NextOf(int node) => (databaseOf(node)?.LastExecuted ?? context.Chain.Sealed).Next;
+
+    /// <summary>The execution node whose state matches the most seals; null if all contradict one.</summary>
+    public int? BestMatch(int except) => Of(Role.Execution).Where(node => node != except && Matches(node))
+        .OrderByDescending(AfterRollBack).Select(node => (int?)node).FirstOrDefault();
+
+    /// <summary>The nodes that are down, or that idle with the version with which they stopped as outdated.</summary>
+    public IEnumerable<int> Offline() =>
+        All.Where(node => context.Chain.HasRoot(node) && !context.Restarts.IsUp(node)).Union(Outdated());
+
+    /// <summary>The nodes that have stopped as outdated, and still have no release.</summary>
+    public IEnumerable<int> Outdated() => All.Where(node =>
+        logs[node].IsOutdated && plan.KindOf(context.Installations.Running(node)) < ImageKind.Release);
+
+    private bool Matches(int node) => !logs[node].HasDiverged && databaseOf(node) is { ContradictsSeal: false };
+
+    private IncidentCause Examine(bool isDown)
+    {
+        bool isRefused = logs.LastFault > context.Chain.Sealed;
+        if (IsReleaseFaulty(isRefused)) return IncidentCause.FaultyRelease;
+        if (!isDown) return IncidentCause.DivergedNode;
+        if (HasFork || Of(Role.Execution).Any(IsSuspect)) return IncidentCause.WrongVersion;
+        return isRefused ? IncidentCause.RefusingVerifiers
+            : Offline().Any() ? IncidentCause.OfflineNodes
+            : IncidentCause.Unknown;
+    }
+
+    /// <remarks>A rolling upgrade that changes results is completed if it is too late to go back: when no node with
+    /// the previous version matches the seals.</remarks>
+    private bool IsReleaseFaulty(bool isRefused)
+    {
+        if (!plan.IsRolling && context.Spec.Runbook!.Fix is null) return false;
+        if (plan.IsWithdrawn)
+            return All.Any(node => context.Nodes[node].Role is Role.Execution or Role.Verification
+                && plan.KindOf(context.Installations.Running(node)) == ImageKind.Release);
+        if (logs.IsReleaseUnstable || !plan.IsRolling) return logs.IsReleaseUnstable || logs.DoesReleaseDiffer;
+        if (plan.IsForced || !(HasFailedNodes || isRefused)) return false;
+        plan.IsForced = !Of(Role.Execution).Any(node => Matches(node) && NextOf(node) > context.Chain.Sealed
+            && plan.KindOf(context.Installations.Running(node)) == ImageKind.Previous);
+        return !plan.IsForced;
+    }
+}

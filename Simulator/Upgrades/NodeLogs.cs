@@ -1,0 +1,141 @@
+namespace FlowSim.Upgrades;
+
+/// <summary>What operators can read in the logs of their nodes: results, chunk faults and the reasons for exits.
+/// </summary>
+/// <remarks>Results are compared only with each other. Nothing here knows which is correct.</remarks>
+internal sealed class NodeLogs(VersionPlan plan, Installations installations, int nodes)
+{
+    /// <summary>Heights below the sealed one whose results are still compared.</summary>
+    private const ulong Kept = 200;
+
+    private readonly Log[] logs = [.. Enumerable.Range(0, nodes).Select(_ => new Log())];
+    private readonly Dictionary<ResultId, Signed> results = [];
+    private readonly Dictionary<(BlockId Block, ResultId Previous), Signed> byStart = [];
+    private readonly Queue<ExecutionResult> byAge = new();
+
+    /// <summary>Whether the release has crashed, or has disagreed with itself.</summary>
+    public bool IsReleaseUnstable { get; private set; }
+
+    /// <summary>Whether the release and the previous version have disagreed on a block that both may process.</summary>
+    public bool DoesReleaseDiffer { get; private set; }
+
+    /// <summary>The highest block in which a verification node has found a chunk fault since they last re-verified.
+    /// </summary>
+    public Height LastFault { get; set; }
+
+    public Log this[int node] => logs[node];
+
+    /// <summary>A node is repaired: what it has logged is dealt with.</summary>
+    public void Clear(int node) => logs[node] = new Log();
+
+    public void On(int node, Notice notice)
+    {
+        switch (notice)
+        {
+            case Notice.Executed { Result: var result }:
+                Executed(node, result);
+                break;
+            case Notice.ChunkFault fault when results.TryGetValue(fault.ResultId, out Signed? signed):
+                if (signed.Result.Height > LastFault) LastFault = signed.Result.Height;
+                if (plan.Allows(KindAt(node), signed.Result)) Disagrees(KindAt(node), signed);
+                break;
+            case Notice.ChunkCrashed:
+                logs[node].HasCrashed = true;
+                IsReleaseUnstable |= KindAt(node) == ImageKind.Release;
+                break;
+            case Notice.Diverged:
+                logs[node].HasDiverged = true;
+                break;
+            case Notice.ExecutionFork:
+                logs[node].HasForkEvidence = true;
+                break;
+            case Notice.Ending { Cause: StopCause.Outdated }:
+                logs[node].IsOutdated = true;
+                break;
+            case Notice.Sporked:
+                for (int each = 0; each < logs.Length; each++) Clear(each);
+                LastFault = default;
+                break;
+        }
+    }
+
+    /// <summary>Forgets results that are long sealed.</summary>
+    public void Prune(Height lastSealed)
+    {
+        while (byAge.TryPeek(out ExecutionResult? oldest) && oldest.Height.Value + Kept < lastSealed.Value)
+        {
+            results.Remove(byAge.Dequeue().Id);
+            byStart.Remove((oldest.BlockId, oldest.PreviousId));
+        }
+    }
+
+    private ImageKind KindAt(int node) => plan.KindOf(installations.Running(node));
+
+    private void Executed(int node, ExecutionResult result)
+    {
+        (Log log, ImageKind kind) = (logs[node], KindAt(node));
+        if (!results.TryGetValue(result.Id, out Signed? signed))
+        {
+            results.Add(result.Id, signed = new Signed(result));
+            byAge.Enqueue(result);
+        }
+
+        log.Executed = result.Height;
+        if (kind == ImageKind.Release) log.WithRelease = result.Height;
+        if (kind == ImageKind.Previous) log.WithPrevious = result.Height;
+        if (!plan.Allows(kind, result))
+        {
+            log.WithWrongVersion = result.Height;
+            return;
+        }
+
+        signed.IsByRelease |= kind == ImageKind.Release;
+        signed.IsByPrevious |= kind == ImageKind.Previous;
+        if (byStart.TryAdd((result.BlockId, result.PreviousId), signed)) return;
+        if (byStart[(result.BlockId, result.PreviousId)] is var first && first != signed) Disagrees(kind, first);
+    }
+
+    private void Disagrees(ImageKind kind, Signed other)
+    {
+        IsReleaseUnstable |= kind == ImageKind.Release && other.IsByRelease;
+        DoesReleaseDiffer |= (kind == ImageKind.Release && other.IsByPrevious)
+            || (kind == ImageKind.Previous && other.IsByRelease);
+    }
+
+    /// <summary>One node's log since its last repair. The heights are those of the last block that it executed.
+    /// </summary>
+    internal sealed class Log
+    {
+        public Height Executed { get; set; }
+
+        public Height WithPrevious { get; set; }
+
+        public Height WithRelease { get; set; }
+
+        public Height WithWrongVersion { get; set; }
+
+        /// <summary>Whether it has exited because its state contradicts a seal.</summary>
+        public bool HasDiverged { get; set; }
+
+        /// <summary>Whether it has crashed on a chunk.</summary>
+        public bool HasCrashed { get; set; }
+
+        public bool HasForkEvidence { get; set; }
+
+        /// <summary>Whether it has exited because it needs another version.</summary>
+        public bool IsOutdated { get; set; }
+
+        /// <summary>Whether it has exited for a reason that alerts its operator.</summary>
+        public bool HasFailed => HasDiverged || HasCrashed || HasForkEvidence;
+    }
+
+    /// <summary>A result, and which of the versions that may process its block have produced it.</summary>
+    private sealed class Signed(ExecutionResult result)
+    {
+        public ExecutionResult Result => result;
+
+        public bool IsByPrevious { get; set; }
+
+        public bool IsByRelease { get; set; }
+    }
+}

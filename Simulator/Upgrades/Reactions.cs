@@ -1,0 +1,58 @@
+namespace FlowSim.Upgrades;
+
+/// <summary>How long those who run nodes take: draws named by node and occasion.</summary>
+internal sealed class Reactions
+{
+    private const long Million = 1_000_000;
+    public const ulong NineInTen = ulong.MaxValue / 10 * 9;
+
+    private readonly OperatorSpec spec;
+    private readonly IReadOnlyList<NodeSpec> nodes;
+    private readonly ulong[] keys;
+    private readonly ulong[] operators;
+    private readonly ulong[] restarts;
+    private readonly Luck.Purpose downtime;
+    private readonly Luck.Purpose swap;
+    private readonly Luck.Purpose asleep;
+    private readonly Luck.Purpose diagnoses;
+
+    public Reactions(OperatorSpec spec, IReadOnlyList<NodeSpec> nodes, Luck luck)
+    {
+        (this.spec, this.nodes) = (spec, nodes);
+        keys = NodeSpec.Keys(nodes);
+        operators = new ulong[nodes.Count];
+        for (int node = 0; node < operators.Length; node++) operators[node] = Mix64.OfText(nodes[node].Operator);
+        restarts = new ulong[nodes.Count];
+        downtime = luck.For("downtime of a restart");
+        swap = luck.For("delay of a swap");
+        asleep = luck.For("operator asleep");
+        diagnoses = luck.For("diagnosis of an incident");
+    }
+
+    /// <summary>How long the next restart of a node takes.</summary>
+    public SimDuration Downtime(int node) => new(spec.DowntimeOf(nodes[node].Role)
+        .Value(downtime.About(keys[node]).Draw(restarts[node]++)));
+
+    /// <summary>What nine in ten operators need to act and to restart a node.</summary>
+    public SimDuration Usual =>
+        new SimDuration(spec.SwapDelay.Value(NineInTen) + spec.Downtime.Value(NineInTen)) + StartUp;
+
+    /// <summary>What operators allow for the start-up of an image.</summary>
+    public SimDuration StartUp { get; init; }
+
+    /// <summary>From an incident's alarm until those who must act know what to do.</summary>
+    public SimDuration Diagnosis(Quantiles time, int incident) => new(time.Value(diagnoses.Draw((ulong)incident)));
+
+    /// <summary>From the end of a node that is too old to its start with an image.</summary>
+    public SimDuration SwapDelay(int node, int image) => ByOperator(node, (ulong)image);
+
+    /// <summary>Until a node's operator does what an incident asks for: as long as a swap takes.</summary>
+    public SimDuration Response(int node, int incident) => ByOperator(node, (1UL << 32) + (ulong)incident);
+
+    private SimDuration ByOperator(int node, ulong occasion)
+    {
+        var delay = new SimDuration(spec.SwapDelay.Value(swap.About(keys[node]).Draw(occasion)));
+        bool sleeps = Luck.Below(asleep.Draw(operators[node], occasion), Million) < spec.AsleepPerMillion;
+        return sleeps ? delay + new SimDuration(spec.Asleep.Value(asleep.Draw(operators[node], occasion, 1))) : delay;
+    }
+}

@@ -1,0 +1,222 @@
+namespace FlowSim.Upgrades;
+
+/// <summary>Carries out the steps of the runbook at the nodes.</summary>
+/// <remarks>Each operator acts after a response time. From then on the node follows no rollout.</remarks>
+internal sealed class Repairs(
+    OperatorContext context, VersionPlan plan, NodeLogs logs, IncidentDiagnosis diagnosis)
+{
+    /// <summary>When the operator acts on each node that is being repaired; null once the node is back.</summary>
+    private readonly SimTime?[] actsAt = new SimTime?[context.Nodes.Count];
+
+    /// <summary>The nodes that the runbook has taken out of the rollouts, and has to upgrade itself.</summary>
+    private readonly SortedSet<int> managed = [];
+
+    /// <summary>Execution nodes that are rolled back, and stay down until the other roles are ready.</summary>
+    private readonly SortedSet<int> held = [];
+
+    /// <summary>Execution nodes that were rolled back, and get a copy if they diverge again.</summary>
+    private readonly SortedSet<int> rolledBack = [];
+
+    /// <summary>Execution nodes that have not caught up since an incident.</summary>
+    private readonly SortedSet<int> behind = [];
+
+    private SimTime busyUntil;
+    private bool finishes;
+    private bool startsOutdated;
+    private int occasion;
+
+    /// <summary>Whether an execution node has yet to catch up with the seals.</summary>
+    public bool IsCatchingUp => behind.Count > 0;
+
+    private IEnumerable<int> Executing => diagnosis.Of(Role.Execution).Concat(diagnosis.Of(Role.Verification));
+
+    /// <summary>Whether a step is still under way at some node.</summary>
+    public bool IsBusy(SimTime now)
+    {
+        for (int node = 0; node < actsAt.Length; node++)
+        {
+            if (actsAt[node] is { } at && at < now && HasEnded(node, at, now)) actsAt[node] = null;
+        }
+
+        return now < busyUntil || Array.Exists(actsAt, at => at is not null);
+    }
+
+    /// <summary>Begins a step.</summary>
+    /// <param name="now">The time.</param>
+    /// <param name="step">The step.</param>
+    /// <param name="cause">What it is for.</param>
+    public void Begin(SimTime now, RunbookStep step, IncidentCause cause)
+    {
+        occasion++;
+        switch (step)
+        {
+            case RunbookStep.WithdrawRelease:
+                Withdraw(now);
+                break;
+            case RunbookStep.RollBack:
+                foreach (int node in diagnosis.Of(Role.Execution))
+                {
+                    if (diagnosis.IsSuspect(node)) Act(now, node, due => RollBack(due, node), isHeld: true);
+                    else if (cause != IncidentCause.DivergedNode) Align(now, node);
+                }
+
+                break;
+            case RunbookStep.Reverify:
+                logs.LastFault = default;
+                foreach (int node in diagnosis.Of(Role.Verification)) Reverify(now, node);
+                break;
+            case RunbookStep.ClearForkEvidence:
+                foreach (int node in diagnosis.Of(Role.Consensus).Where(context.Chain.HasRoot))
+                    Act(now, node, _ => [new Order.Mend(Remedy.ClearForkEvidence)]);
+                break;
+            case RunbookStep.Reexecute:
+                foreach (int node in held) Act(now, node, _ => []);
+                rolledBack.UnionWith(held);
+                held.Clear();
+                break;
+            case RunbookStep.StartNodes:
+                foreach (int node in diagnosis.Offline()) Start(now, node);
+                startsOutdated = true;
+                break;
+            case RunbookStep.Spork:
+                Spork(now);
+                break;
+            case RunbookStep.FinishUpgrade:
+                finishes = true;
+                break;
+            default:
+                throw new ArgumentOutOfRangeException(nameof(step));
+        }
+    }
+
+    /// <summary>Does what needs no diagnosis: a copy after a rollback that failed, and the start of further nodes that
+    /// stop as outdated.</summary>
+    public void Watch(SimTime now)
+    {
+        foreach (int node in diagnosis.Outdated().Where(node => startsOutdated && actsAt[node] is null).ToList())
+        {
+            if (Install(now, node).Image != context.Installations.OnDisk(node)) Start(now, node);
+        }
+
+        behind.RemoveWhere(node => actsAt[node] is null && logs[node].Executed >= context.Chain.Sealed);
+        foreach (int node in rolledBack.Where(node => actsAt[node] is null && logs[node].HasDiverged).ToList())
+        {
+            rolledBack.Remove(node);
+            behind.Add(node);
+            Act(now, node, due => diagnosis.BestMatch(except: node) is { } from
+                ? [new Order.CopyDisk(from), .. RollBack(due, from)]
+                : null);
+        }
+    }
+
+    /// <summary>Upgrades the repaired nodes that may run the release, or its fix, by now.</summary>
+    public void FinishUpgrade(SimTime now)
+    {
+        if (!finishes || now < plan.FixAt) return;
+        foreach (int node in managed.Where(node => IsDue(now, node)).ToList())
+        {
+            if (context.Nodes[node].Role == Role.Verification) Reverify(now, node);
+            else Align(now, node);
+        }
+    }
+
+    /// <summary>An incident is closed: every execution node has to catch up with the seals.</summary>
+    public void AwaitCatchUp() => behind.UnionWith(diagnosis.Of(Role.Execution).Where(context.Chain.HasRoot));
+
+    public void CallOff(SimTime now)
+    {
+        plan.CallOff();
+        context.Report(now, 0, new Notice.CalledOff());
+        context.Pause.CallOff(now);
+    }
+
+    private bool HasEnded(int node, SimTime since, SimTime now) => context.Restarts.HasReturned(node, since, now)
+        || (context.Restarts.DueAt(node) < now && context.Restarts.IsStuck(node, now))
+        || context.Restarts.IsAbandoned(node);
+
+    /// <remarks>Under an HCU, a node that stops at the height gets the release as planned.</remarks>
+    private bool IsDue(SimTime now, int node)
+    {
+        Strategy strategy = context.Spec.Strategy;
+        bool stops = strategy.InitialRange is not null
+            || strategy.StopOf(context.Nodes[node].Role, context.Spec.Images[0], default) is not null;
+        return (plan.HasOldRules || !stops) && context.Installations.OnDisk(node) != Install(now, node).Image;
+    }
+
+    private void Withdraw(SimTime now)
+    {
+        foreach (int node in Executing.Where(_ => !plan.HasDeadline)) Manage(node);
+        if (plan.IsRolling && !plan.IsCalledOff) CallOff(now);
+        if (plan.IsCalledOff) return;
+        plan.Withdraw(now);
+        if (plan.HasDeadline || plan.IsActive(context.Chain.Final)) busyUntil = plan.FixAt!.Value;
+    }
+
+    private void Spork(SimTime now)
+    {
+        foreach (int node in Executing) Manage(node);
+        int image = plan.ImageFor(context.Chain.Sealed.Next, now);
+        context.Spork(now, context.Spec.Runbook!.SporkAfter,
+            node => managed.Contains(node) ? image : context.Installations.OnDisk(node));
+        Array.Fill(actsAt, now);
+    }
+
+    /// <summary>Starts a node, unless it is back when its operator responds, or cannot be started.</summary>
+    private void Start(SimTime now, int node) => Act(now, node, due =>
+        diagnosis.Offline().Contains(node) && context.Restarts.CanStart(node, due) ? [Install(due, node)] : null);
+
+    private void Reverify(SimTime now, int node) => Act(now, node, due => context.Chain.HasRoot(node)
+        ? [Install(due, node), new Order.Mend(Remedy.VerifyAgain), new Order.Mend(Remedy.MoreChunkWorkers)]
+        : [Install(due, node)]);
+
+    /// <summary>Gives a node the version for its next block, with a restart only if it runs another.</summary>
+    private void Align(SimTime now, int node)
+    {
+        if (!context.Chain.HasRoot(node) && !plan.HasOldRules && !plan.IsWithdrawn) return;
+        Order.Install install = Install(now, node);
+        Manage(node);
+        if (context.Installations.Running(node) != install.Image || context.Restarts.IsAbandoned(node))
+            Act(now, node, due => [Install(due, node)]);
+        else if (context.Installations.OnDisk(node) != install.Image) context.Give(now, node, install);
+    }
+
+    private Order.Install Install(SimTime now, int node) =>
+        new(context.Nodes[node].Role is Role.Execution or Role.Verification
+            ? plan.ImageFor(diagnosis.NextOf(node), now)
+            : logs[node].IsOutdated ? context.Spec.Runbook!.Release
+            : context.Installations.OnDisk(node));
+
+    /// <summary>What rolls back a node's database, or a copy of it.</summary>
+    private Order[] RollBack(SimTime now, int node) =>
+        [new Order.Mend(Remedy.RollBack), new Order.Install(plan.ImageFor(diagnosis.AfterRollBack(node), now))];
+
+    /// <summary>A node's operator stops it, does what seems right by then, and starts it unless it is held.
+    /// Without orders the node is left alone.</summary>
+    private void Act(SimTime now, int node, Func<SimTime, Order[]?> orders, bool isHeld = false)
+    {
+        SimTime at = now + context.Reactions.Response(node, occasion);
+        actsAt[node] = at;
+        if (isHeld) held.Add(node);
+        if (context.Nodes[node].Role is Role.Execution or Role.Verification) Manage(node);
+        context.Attend(at, node, due =>
+        {
+            if (orders(due) is not { } chosen)
+            {
+                actsAt[node] = null;
+                return;
+            }
+
+            context.Report(due, node, new Notice.StepTaken());
+            if (isHeld) context.Restarts.Hold(due, node, chosen);
+            else context.Restarts.Rework(due, node, chosen);
+            // The process runs until the orders are carried out.
+            context.Attend(due, node, _ => logs.Clear(node));
+        });
+    }
+
+    private void Manage(int node)
+    {
+        managed.Add(node);
+        context.Announcements.Revoke(node, SimTime.Never);
+    }
+}

@@ -1,0 +1,75 @@
+namespace FlowSim.Upgrades;
+
+/// <summary>A recovery in which operators diagnose each incident, repair its cause and finish the upgrade.</summary>
+/// <remarks>The upgrade leads from the first image to one release. All times are assumptions.</remarks>
+/// <param name="Release">The number of the release's image.</param>
+public sealed record Runbook(int Release)
+{
+    /// <summary>How long a run goes on after its planned end, at most.</summary>
+    public static readonly SimDuration LongestExtension = SimDuration.FromSeconds(86_400);
+
+    /// <summary>The number of the image that is the release without its bugs; null if none is needed.</summary>
+    public int? Fix { get; init; }
+
+    /// <summary>How long sealing stalls before the alert, and how long a diagnosis takes.</summary>
+    public RecoveryPlan Alert { get; init; } = new(Alarm.NoSeal, []);
+
+    /// <summary>From the diagnosis of a bug to its fix: about as long as on mainnet on 2025-05-23.</summary>
+    public SimDuration FixAfter { get; init; } = SimDuration.FromSeconds(7_200);
+
+    /// <summary>From the decision to spork to the new root: as long as mainnet's spork of 2023-11-08.</summary>
+    public SimDuration SporkAfter { get; init; } = SimDuration.FromSeconds(9_000);
+
+    /// <summary>The steps for a cause, in order. Simulated operators take them, and runbooks print them.</summary>
+    public static IReadOnlyList<RunbookStep> StepsFor(IncidentCause cause) => cause switch
+    {
+        IncidentCause.DivergedNode => [RunbookStep.RollBack, RunbookStep.Reexecute, RunbookStep.FinishUpgrade],
+        IncidentCause.WrongVersion or IncidentCause.Unknown =>
+        [
+            RunbookStep.RollBack, RunbookStep.Reverify, RunbookStep.ClearForkEvidence, RunbookStep.Reexecute,
+            RunbookStep.FinishUpgrade,
+        ],
+        IncidentCause.FaultyRelease => [RunbookStep.WithdrawRelease, .. StepsFor(IncidentCause.WrongVersion)],
+        IncidentCause.RefusingVerifiers => [RunbookStep.Reverify, RunbookStep.FinishUpgrade],
+        IncidentCause.OfflineNodes => [RunbookStep.StartNodes],
+        IncidentCause.RepairFailed => [RunbookStep.Spork, RunbookStep.FinishUpgrade],
+        _ => throw new ArgumentOutOfRangeException(nameof(cause)),
+    };
+}
+
+/// <summary>A step of the runbook. It ends on all nodes before the next begins.</summary>
+public enum RunbookStep : byte
+{
+    /// <summary>A rolling upgrade is called off. Any other goes on with a fixed release. Operators wait for it at once,
+    /// unless the previous version can still execute new blocks and stops before the activation.</summary>
+    WithdrawRelease,
+
+    /// <summary>Execution nodes that diverged or ran a wrong version stop, roll back to the last height at which their
+    /// result matches the seal, and get the version for the next block.</summary>
+    RollBack,
+
+    /// <summary>Verification nodes start with the version for the first unsealed block, and verify the unsealed results
+    /// again.</summary>
+    /// <remarks>They need more chunk workers: no node serves the data of a result that was rolled back, and each of its
+    /// chunks occupies a worker until the block is sealed.</remarks>
+    Reverify,
+
+    /// <summary>Consensus nodes restart without their execution fork evidence, and so forget all approvals.</summary>
+    ClearForkEvidence,
+
+    /// <summary>The nodes that were rolled back start. One that diverges again gets a copy of the state of a node that
+    /// matches the seal.</summary>
+    /// <remarks>Their receipts would not survive the restart of the consensus nodes, which ask for none as long as
+    /// another result of the block has two (engine/consensus/matching/core.go).</remarks>
+    Reexecute,
+
+    /// <summary>Offline nodes start with the version for their next block, and so do nodes that stop as outdated later.
+    /// </summary>
+    StartNodes,
+
+    /// <summary>The network restarts from the last sealed block, with a new epoch and new keys.</summary>
+    Spork,
+
+    /// <summary>A repaired node that does not stop by itself gets the release as soon as it may run it.</summary>
+    FinishUpgrade,
+}

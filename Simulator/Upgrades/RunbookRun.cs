@@ -1,0 +1,156 @@
+namespace FlowSim.Upgrades;
+
+/// <summary>Follows the runbook through one incident at a time, and keeps the run going until the network is back.
+/// </summary>
+internal sealed class RunbookRun
+{
+    /// <summary>How long a run goes on after the last trouble: one self-check of the execution nodes, and a look at it.
+    /// </summary>
+    private static readonly SimDuration FollowUp = SimDuration.FromSeconds(80);
+
+    /// <summary>How long after an incident operators wait for nodes to catch up and for the upgrade to activate.
+    /// </summary>
+    private static readonly SimDuration Settling = SimDuration.FromSeconds(3_600);
+
+    private readonly OperatorContext context;
+    private readonly SimTime end;
+    private readonly Height? awaited;
+    private readonly NodeLogs logs;
+    private readonly IncidentDiagnosis diagnosis;
+    private readonly Repairs repairs;
+    private readonly Queue<RunbookStep> steps = new();
+
+    /// <summary>When the open incident was noticed; null without one.</summary>
+    private SimTime? openSince;
+
+    /// <summary>Null until the open incident is diagnosed.</summary>
+    private IncidentCause? cause;
+
+    private bool wasDown;
+    private bool mayHaveLostCalls;
+
+    /// <summary>Whether the last diagnosis found nodes offline that cannot start before the run has to end.</summary>
+    private bool isHopeless;
+
+    private SimDuration lost;
+    private SimTime settlesBy;
+
+    /// <param name="context">The operators.</param>
+    /// <param name="plan">Which version is for which block.</param>
+    /// <param name="end">When the run is planned to end.</param>
+    /// <param name="awaited">The last block that the run waits for; null for none.</param>
+    /// <param name="databaseOf">An execution node's database; null as long as it has none.</param>
+    public RunbookRun(OperatorContext context, VersionPlan plan, SimTime end, Height? awaited,
+        Func<int, IExecutionDatabase?> databaseOf)
+    {
+        (this.context, Plan, this.end, this.awaited) = (context, plan, end, awaited);
+        logs = new NodeLogs(Plan, context.Installations, context.Nodes.Count);
+        diagnosis = new IncidentDiagnosis(context, Plan, logs, databaseOf);
+        repairs = new Repairs(context, Plan, logs, diagnosis);
+    }
+
+    public VersionPlan Plan { get; }
+
+    /// <summary>Has governance repeat the announcement, whose transactions an outage may have lost.</summary>
+    public required Action<SimTime> AnnounceAgain { get; init; }
+
+    /// <summary>Until when the run has to go on.</summary>
+    public SimTime Until { get; private set; }
+
+    /// <summary>Whether an incident is being diagnosed or repaired.</summary>
+    public bool IsOpen => openSince is not null;
+
+    /// <summary>Whether the exit of a node calls for a diagnosis.</summary>
+    public bool HasNodeAlert(SimTime now) => !IsOpen && diagnosis.HasFailedNodes && !repairs.IsBusy(now);
+
+    /// <summary>Whether operators put off restores: while the network is down, and after the planned end.</summary>
+    public bool SuspendsRestores(SimTime now) => (IsOpen && wasDown) || now > end;
+
+    /// <summary>Takes what a node logs.</summary>
+    public void On(in TraceEvent entry)
+    {
+        Plan.On(entry.Notice);
+        logs.On(entry.Node.Index, entry.Notice);
+    }
+
+    /// <summary>An alert fires.</summary>
+    public void Open(SimTime now) => (openSince, wasDown) = (now, false);
+
+    /// <summary>The diagnosis is complete.</summary>
+    /// <param name="now">The time.</param>
+    /// <param name="isAlerted">Whether sealing has stalled for long enough to alert.</param>
+    public void Diagnose(SimTime now, bool isAlerted)
+    {
+        wasDown = isAlerted || diagnosis.HasFork;
+        cause = diagnosis.Find(now, wasDown);
+        isHopeless = cause is IncidentCause.OfflineNodes
+            && diagnosis.Offline().All(node => !context.Restarts.CanStart(node, end + Runbook.LongestExtension));
+        if (cause is not { } found)
+        {
+            Close(now);
+            return;
+        }
+
+        context.Report(now, 0, new Notice.Diagnosed(found, wasDown));
+        foreach (RunbookStep step in Runbook.StepsFor(found)) steps.Enqueue(step);
+        GoOn(now);
+    }
+
+    /// <summary>Operators look at the network.</summary>
+    /// <param name="now">The time.</param>
+    /// <param name="isStalled">Whether nothing was sealed since the last look.</param>
+    /// <param name="isAlerted">Whether sealing has stalled for long enough to alert.</param>
+    public void Look(SimTime now, bool isStalled, bool isAlerted)
+    {
+        logs.Prune(context.Chain.Sealed);
+        wasDown |= isAlerted || diagnosis.HasFork;
+        repairs.Watch(now);
+        if (cause is not null) GoOn(now);
+        else if (!IsOpen && !repairs.IsBusy(now)) repairs.FinishUpgrade(now);
+        // Under an HCU, pausing the restarts of verification nodes over a single node would itself halt sealing.
+        if (IsOpen && !Plan.HasDeadline && (wasDown || Plan.HasOldRules)) context.Pause.Begin(now);
+        else if (!IsOpen && !isStalled) Resume(now);
+
+        bool isSettled = !repairs.IsCatchingUp && !context.Chain.IsSealingLate && IsUpgradeOver;
+        if (!IsOpen && lost > SimDuration.Zero && now >= settlesBy && !isStalled && !IsInEffect) repairs.CallOff(now);
+        if (isHopeless && isStalled) return;
+        if (IsOpen || isStalled || diagnosis.HasFailedNodes || repairs.IsBusy(now) || now <= Plan.FixAt
+            || (now < settlesBy && !isSettled))
+            Until = SimTime.Min(now + FollowUp, end + Runbook.LongestExtension);
+    }
+
+    private bool IsInEffect => Plan.IsCalledOff || Plan.IsRolling || Plan.IsActive(context.Chain.Sealed);
+
+    private bool IsUpgradeOver =>
+        IsInEffect && !context.Pause.HasSteps && !(context.Chain.Sealed < awaited);
+
+    private void Resume(SimTime now)
+    {
+        context.Pause.End(now);
+        if (mayHaveLostCalls && Plan is { IsAnnounced: false, IsCalledOff: false }) AnnounceAgain(now);
+        mayHaveLostCalls = false;
+    }
+
+    private void GoOn(SimTime now)
+    {
+        while (!repairs.IsBusy(now))
+        {
+            if (!steps.TryDequeue(out RunbookStep step))
+            {
+                Close(now);
+                return;
+            }
+
+            repairs.Begin(now, step, cause!.Value);
+        }
+    }
+
+    private void Close(SimTime now)
+    {
+        lost += now - openSince!.Value;
+        (openSince, cause) = (null, null);
+        mayHaveLostCalls |= wasDown;
+        repairs.AwaitCatchUp();
+        settlesBy = SimTime.Max(SimTime.Max(now, Plan.FixAt ?? now) + Settling, end + lost);
+    }
+}

@@ -1,0 +1,109 @@
+namespace FlowSim.Upgrades;
+
+/// <summary>An image as the announcement of an upgrade sees it.</summary>
+internal enum ImageKind : byte
+{
+    Outdated,
+    Previous,
+    Release,
+    Fix,
+}
+
+/// <summary>Which version operators are told to run on which block.</summary>
+/// <remarks>It follows from the announcement and from their own decisions, never from any result.</remarks>
+internal sealed class VersionPlan
+{
+    private readonly UpgradeSpec upgrade;
+    private readonly Runbook runbook;
+    private readonly SpecifiedChange? change;
+    private Height? sporked;
+    private Height? activation;
+
+    /// <param name="upgrade">The upgrade, which has a runbook.</param>
+    /// <param name="asked">The calls of governance.</param>
+    public VersionPlan(UpgradeSpec upgrade, IReadOnlyList<ContractCall> asked)
+    {
+        (this.upgrade, runbook) = (upgrade, upgrade.Runbook!);
+        change = IsRolling ? null
+            : upgrade.Strategy.Changes(upgrade.Images, asked).FirstOrDefault(one => one.Image > 0);
+        IsAnnounced = upgrade.Strategy.Awaits == AwaitedEvent.Nothing;
+    }
+
+    /// <summary>Whether the service event of the upgrade was emitted, if it needs one.</summary>
+    public bool IsAnnounced { get; private set; }
+
+    public bool IsRolling => upgrade.Strategy is RollingUpgrade;
+
+    /// <summary>Whether the release may also process the blocks before its activation.</summary>
+    public bool HasOldRules => upgrade.Strategy is not (HeightCoordinatedUpgrade or SporkUpgrade);
+
+    /// <summary>Whether the activation is compiled in: nothing stops a node that lacks the release by then, so the
+    /// rollout has to go on whatever happens.</summary>
+    public bool HasDeadline => upgrade.Strategy is CompiledHeightUpgrade or CompiledTimeUpgrade;
+
+    /// <summary>When the fix of a withdrawn release comes out; null while the release is not withdrawn.</summary>
+    public SimTime? FixAt { get; private set; }
+
+    public bool IsCalledOff { get; private set; }
+
+    /// <summary>Whether operators have decided to complete a rolling upgrade although it changes results.</summary>
+    public bool IsForced { get; set; }
+
+    public bool IsWithdrawn => IsCalledOff || FixAt is not null;
+
+    public void Withdraw(SimTime now) => FixAt ??= now + runbook.FixAfter;
+
+    public void CallOff() => IsCalledOff = true;
+
+    /// <summary>Takes what the chain says of the activation.</summary>
+    public void On(Notice notice)
+    {
+        switch (notice)
+        {
+            case Notice.ServiceEventEmitted emitted:
+                IsAnnounced |= change?.IsAnnouncedBy(emitted.Event) == true;
+                break;
+            case Notice.Sporked spork when upgrade.Strategy.Spork is not null:
+                activation = sporked = spork.FirstExecuted;
+                break;
+            case Notice.Finalized { Block: var block } when activation is null && IsAnnounced && change is not null:
+                activation = change.First(sporked)
+                    ?? (change.Applies(block.Height, block.State, sporked, block.Timestamp) ? block.Height : null);
+                break;
+        }
+    }
+
+    /// <summary>Whether a finalized block, or the next one, is under the new rules.</summary>
+    public bool IsActive(Height height) => height >= activation;
+
+    public ImageKind KindOf(int image)
+    {
+        if (image == runbook.Fix) return ImageKind.Fix;
+        if (image == runbook.Release || image == 0) return image == 0 ? ImageKind.Previous : ImageKind.Release;
+        int Against(int other) => upgrade.Images[image].Version is { } own && upgrade.Images[other].Version is { } its
+            ? own.CompareTo(its)
+            : -1;
+        return Against(0) == 0 ? ImageKind.Previous : Against(runbook.Release) >= 0 ? ImageKind.Release
+            : Against(0) > 0 ? ImageKind.Previous : ImageKind.Outdated;
+    }
+
+    /// <summary>Whether the announcement lets an image process the block of a result.</summary>
+    public bool Allows(ImageKind kind, ExecutionResult result)
+    {
+        bool isActive = IsAnnounced && change?.Applies(result.Height, result.State, sporked, result.Timestamp) == true;
+        return kind switch
+        {
+            ImageKind.Outdated => false,
+            ImageKind.Previous => !isActive,
+            _ => isActive || HasOldRules,
+        };
+    }
+
+    /// <summary>The image for a node whose next block has a height.</summary>
+    public int ImageFor(Height next, SimTime now) =>
+        IsCalledOff || (!IsActive(next) && (!HasOldRules || now < FixAt)) ? 0 : Current(runbook.Release, now);
+
+    /// <summary>What operators install in the place of an image: the fix, once it has replaced the release.</summary>
+    public int Current(int image, SimTime now) =>
+        image == runbook.Release && now >= FixAt ? runbook.Fix ?? image : image;
+}
