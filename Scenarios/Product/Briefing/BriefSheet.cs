@@ -3,7 +3,6 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report.Page;
 using FlowSim.Analysis.Statistics;
 using FlowSim.Scenarios.Planning;
-using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Briefing;
 

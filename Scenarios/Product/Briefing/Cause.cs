@@ -1,6 +1,5 @@
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
-using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Briefing;
 

@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Text;
 using System.Threading;
-using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;

@@ -1,4 +1,3 @@
-using FlowSim.Scenarios.Briefing;
 using static FlowSim.Tests.Upgrades.RunbookWorld;
 
 namespace FlowSim.Tests.Upgrades;
