@@ -30,14 +30,16 @@ public sealed class FileOverviewTests
             string[] summary = output.Split("\nSummary\n")[1].Split('\n')[..order.Length];
             Assert.That(summary.Select(line => line.Split(' ')[0]),
                 Is.EqualTo(((string[])["failed", "counted", "many-diverge", "none-diverge"])[^order.Length..]));
-            Assert.That(summary[^2], Does.Contain("  divergence in 1 of 1 run; 2 of 6 execution nodes diverged"));
+            Assert.That(summary[^2],
+                Does.Contain("  divergence in 1 of 1 run; verifiers stop; 2 of 6 execution nodes diverged"));
             await using OpenReport report = await OpenReport.Open(browser, Path.Combine(tiny.Results, "s.html"));
             Assert.That(await report.Text("#answer"), Is.EqualTo(answer));
             Assert.That(await report.Text("#more-answers"), Does.Contain("scenarios: counted.")
                 .And.Contain("Nodes diverged in 1 of"));
             Assert.That(await report.Texts(".scenarios button"), Is.EqualTo(order));
             Assert.That(await report.Texts(".scenarios .main"), Has.Length.EqualTo(cards));
-            Assert.That(await report.Texts(".scenarios .tag.minor"), Is.EqualTo((string[])["wrong rules"]));
+            Assert.That(await report.Texts(".scenarios .tag.minor"),
+                Is.EquivalentTo((string[])["wrong rules", "verifiers stop", "verifiers stop"]));
         }
     }
 

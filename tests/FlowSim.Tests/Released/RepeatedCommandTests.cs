@@ -14,8 +14,12 @@ public sealed class RepeatedCommandTests(string commit)
     /// runs are still compared, and <see cref="StoredRunsTests"/> compares their stored values.</summary>
     /// <remarks>Apart from <c>defaults</c> and <c>study</c>, the scenarios of 0.2.0 have no disk latency.</remarks>
     private readonly string[] corrected = commit is "a25a2a3a"
-        // The values that a halt cut short are lower bounds.
-        ? ["compressed.csv", "compressed/compressed/arms.csv", "compressed/compressed/result.json"]
+        ? [
+            // The values that a halt cut short are lower bounds.
+            "compressed.csv", "compressed/compressed/arms.csv", "compressed/compressed/result.json",
+            // The remedy for a faulty release was printed, but not simulated.
+            "faulty-version",
+        ]
         : commit is not "59b6fc07" ? [] :
     [
         // A view change costs a disk write.

@@ -40,7 +40,7 @@ public sealed class OperatorNamesTests
         ("util rollback-executed-height", RollbackTool, 27), ("--height", RollbackTool, 35),
         ("--chunk_data_pack_dir", RollbackTool, 41), ("--datadir", "cmd/util/cmd/common/flags.go", 11),
         ("util remove-execution-fork", "cmd/util/cmd/remove-execution-fork/cmd/root.go", 19),
-        ("without-netgo-without-adx", "Makefile", 23),
+        ("without-netgo-without-adx", "Makefile", 23), ("--chunk-workers", "cmd/verification_builder.go", 83),
     ];
 
     private static readonly (string Name, string File, int Line)[] NodeFlags =
@@ -194,6 +194,8 @@ public sealed class OperatorNamesTests
                 .. CommandLine.Verbs.Subcommands.Single(one => one.Name.Equals(verb, StringComparison.Ordinal)).Options
                     .Select(option => option.Name),
                 .. MetricCatalogue.All.Select(metric => metric.Name), "FlowSim",
+                // Placeholders for the operator's values.
+                "LAST_GOOD", "PROTOCOL_DIR", "CHUNK_DIR",
             ], StringComparer.Ordinal),
     ];
 
