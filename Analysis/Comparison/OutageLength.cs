@@ -9,10 +9,21 @@ namespace FlowSim.Analysis.Comparison;
 /// </remarks>
 internal static class OutageLength
 {
-    /// <summary>The mean outage of some runs, or else that of their plans, in seconds.</summary>
+    /// <summary>The mean outage of some runs and of their weighted conditions, or else of their plans, in seconds.
+    /// </summary>
     public static double Unseen(IReadOnlyList<Measurement> runs) =>
-        runs.Where(RecoveryMetrics.HasRecovered).Average(run => run[RecoveryMetrics.OutageTime.Name])
+        runs.SelectMany(WeightedRun.Of, (_, term) => term.Run).Where(RecoveryMetrics.HasRecovered)
+            .Average(run => run[RecoveryMetrics.OutageTime.Name])
         ?? runs.Max(run => run.PlannedOutage) ?? Planned(null, OperatorSpec.Assumed);
+
+    /// <summary>The downtime of a run that a sample has missed: such an outage or the longest run, on top of the mean.
+    /// </summary>
+    /// <remarks>Without the mean, an arm with frequent lognormal outages has a coverage of only 90% at 10 seeds.
+    /// </remarks>
+    /// <param name="downtimes">The sample of one arm.</param>
+    /// <param name="unseen">The length of an unseen outage.</param>
+    public static double Ceiling(IReadOnlyList<double> downtimes, double unseen) =>
+        downtimes.Append(unseen).Max() + downtimes.DefaultIfEmpty().Average();
 
     /// <summary>The alert, one diagnosis and one step; without a runbook, by the default times.</summary>
     public static double Planned(Runbook? runbook, OperatorSpec operators)

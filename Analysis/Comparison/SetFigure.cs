@@ -199,10 +199,10 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
     /// approximate.</summary>
     internal double Ceiling(MetricDefinition metric) =>
         Runs.All(run => run.RuledOut?.Contains(metric.Name, StringComparer.Ordinal) == true) ? 0
+        : metric == WindowMetrics.Downtime ? OutageLength.Ceiling(
+            [.. Values(metric.Name).Select(one => one.Value)], UnseenOutage ?? OutageLength.Unseen(Runs))
         : Values(metric.Name).Select(one => one.Value).Append(
-            metric == WindowMetrics.Downtime ? UnseenOutage ?? OutageLength.Unseen(Runs)
-            : metric == WindowMetrics.Paused ? Runs.Max(run => run.PlannedPause) ?? UsualPauseSeconds
-            : 1).Max();
+            metric == WindowMetrics.Paused ? Runs.Max(run => run.PlannedPause) ?? UsualPauseSeconds : 1).Max();
 
     /// <summary>A window metric of every run, with the values that a halt cut short at their worst.</summary>
     internal double[] AtWorst(string metric) =>
@@ -221,7 +221,10 @@ public sealed record SetOfRuns(string Name, IReadOnlyList<Measurement> Runs)
         {
             if (!bySeed.TryGetValue(run.Key.Seed, out (Measurement Run, Bounded Value) paired)) continue;
             bool isSame = run.Digest is { } digest
-                && string.Equals(digest, paired.Run.Digest, StringComparison.Ordinal);
+                && string.Equals(digest, paired.Run.Digest, StringComparison.Ordinal)
+                && (!metric.Equals(WindowMetrics.Downtime.Name, StringComparison.Ordinal) || run.Terms
+                    .Select(one => one.Run.Digest)
+                    .SequenceEqual(paired.Run.Terms.Select(one => one.Run.Digest), StringComparer.Ordinal));
             (Bounded own, Bounded theirs) = isSame ? (value.Value, paired.Value.Value) : (value, paired.Value);
             pairs.Add(new Pair(own, theirs, isSame)
             {

@@ -10,9 +10,12 @@ namespace FlowSim.Analysis.Comparison;
 /// <param name="In">Under which conditions it holds; none for all of them and calm.</param>
 public sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> In)
 {
+    /// <summary>The conditions whose values its metric already includes by their chances.</summary>
+    public IReadOnlyList<string> NotIn { get; init; } = [];
+
     /// <summary>Whether it holds under a condition, or under several at once that stand with commas.</summary>
-    public bool HoldsIn(string condition) =>
-        In.Count == 0 || condition.Split(',').Any(one => In.Contains(one, StringComparer.Ordinal));
+    public bool HoldsIn(string condition) => !NotIn.Contains(condition, StringComparer.Ordinal)
+        && (In.Count == 0 || condition.Split(',').Any(one => In.Contains(one, StringComparer.Ordinal)));
 
     /// <summary>For instance <c>publication-delay − that of before ≥ 0 s</c>.</summary>
     public string Text

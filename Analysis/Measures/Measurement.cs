@@ -77,6 +77,9 @@ public sealed record Measurement(
     /// <summary>The seconds that an outage would last on average by its plan; null if unknown.</summary>
     internal double? PlannedOutage { get; init; }
 
+    /// <summary>The runs whose weighted sum is its expected downtime, itself first; empty without chances.</summary>
+    internal IReadOnlyList<Comparison.WeightedRun> Terms { get; init; } = [];
+
     /// <summary>The shares of transactions for which a run keeps the latency.</summary>
     internal static IReadOnlyList<double> LatencyShares { get; } =
         [0.001, 0.02, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.85, 0.9, 0.93, 0.95, 0.97, 0.98, 0.99];

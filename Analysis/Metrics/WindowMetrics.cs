@@ -35,8 +35,9 @@ public static class WindowMetrics
         "1 if an incorrect execution result was sealed, and otherwise 0.");
 
     public static readonly MetricDefinition Downtime = Of("expected-downtime", "s", "expected downtime",
-        "The mean of `sealing-lost`, whose median would hide outages. It covers the whole run, and is measured only if "
-        + "some set has `recovery: runbook`, or if the scenario names it.", Absolute(Good.Lower, 10, TenViews));
+        "The mean of `sealing-lost`, whose median would hide outages. If conditions have a `chance`, it is their "
+        + "weighted sum with the base case. It covers the whole run, and is measured only if some set has "
+        + "`recovery: runbook`, or if the scenario names it.", Absolute(Good.Lower, 10, TenViews));
 
     public static readonly IReadOnlyList<MetricDefinition> All =
         [Diverged, Halted, Paused, Operators, Stuck, Verifiers, IncorrectSeal, Downtime];

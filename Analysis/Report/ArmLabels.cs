@@ -49,6 +49,11 @@ internal sealed class ArmLabels
         Expectations = [.. result.Expectations.Select(one => one with { Set = OfAny(one.Set) })],
         Decision = Of(result.Decision),
         BestInFlowGo = Of(result.BestInFlowGo),
+        Downtime = result.Downtime is not { } terms ? null : terms with
+        {
+            Arms = [.. terms.Arms.Select(arm => arm with { Set = Of(arm.Set) })],
+            BreakEvens = [.. terms.BreakEvens.Select(one => one with { Below = Of(one.Below), Above = Of(one.Above) })],
+        },
         Contrasts = Of(result.Contrasts),
         Drawbacks = [.. result.Drawbacks.Select(one => one with { Contrast = Of(one.Contrast) })],
         Limits = [.. result.Limits.Select(one => one with { Set = Of(one.Set), Limit = InProse(one.Limit) })],
@@ -99,6 +104,7 @@ internal sealed class ArmLabels
     {
         Ranking = [.. decision.Ranking.Select(one => one with { Set = Of(one.Set), Beats = Of(one.Beats) })],
         Contenders = Of(decision.Contenders),
+        FailsMore = [.. decision.FailsMore.Select(one => (Of(one.Set), one.Metric))],
         Best = Of(decision.Best),
         NotRuledOut = Of(decision.NotRuledOut),
         Leader = OfAny(decision.Leader),

@@ -20,9 +20,10 @@ internal static class ArmTable
     /// <param name="isExplained">Whether a table follows whose notes explain the mark of lower bounds.</param>
     public static SummaryTable Of(ScenarioResult result, bool isExplained = false)
     {
-        string main = ArmText.MainMetric(result);
-        string[] others = [.. result.PrimaryMetrics.Concat(Usual.Select(one => one.Metric))
-            .Distinct(StringComparer.Ordinal).Skip(1)
+        string[] shown = [.. result.PrimaryMetrics.Union(Usual.Select(one => one.Metric), StringComparer.Ordinal)
+            .Where(metric => !Digits.IsWeighted(result, metric))];
+        string main = shown[0];
+        string[] others = [.. shown.Skip(1)
             .Where(metric => result.Sets.Any(set => result.Find(metric, set)?.Estimate is not null))];
         (string Condition, string Set)[] rows =
             [.. result.Conditions.SelectMany(condition => result.Sets.Select(set => (condition, set)))];
@@ -122,7 +123,7 @@ internal static class ArmTable
             : new Digits(metric.Name, [value]).Printed(value);
     }
 
-    private static DivergenceArm? ArmOf(ScenarioResult result, string set, string? condition)
+    public static DivergenceArm? ArmOf(ScenarioResult result, string set, string? condition)
     {
         string scenario = condition is null || condition.Equals(result.Conditions[0], StringComparison.Ordinal)
             ? result.Scenario

@@ -12,6 +12,8 @@ internal sealed class ArmText(ScenarioResult result)
 {
     private readonly DivergenceResult divergence = result.Divergence!;
 
+    private readonly DowntimeText downtime = new(result);
+
     /// <summary>Whether the arms differ in their strategy alone.</summary>
     private bool IsOfStrategies =>
         result.Arms.All(arm => Same(arm.Label, arm.Strategy)) && result.Conditions.Count == 1;
@@ -30,12 +32,15 @@ internal sealed class ArmText(ScenarioResult result)
             return (rates with
             {
                 Details = [.. rates.Details, .. ExpectationText.Tally(result)],
-                Tables = [.. result.Conditions.Count > 1 ? [ArmTable.Of(result)] : rates.Tables],
+                Tables = [.. result.Conditions.Count > 1 ? Tables(isShort, isExplained: false) : rates.Tables],
+                Answer = downtime.OfOneArm() ?? rates.Answer,
+                Notes = [.. downtime.Notes(), .. rates.Notes],
             }).WithImpact(divergence);
         }
 
         SweepText? sweep = new SweepText(result) is { HasLines: true } lines ? lines : null;
-        string? verdict = sweep is null ? Verdict(decision) : sweep.Answer();
+        string? today = sweep is null && !IsRankedAsUsual(result.BestInFlowGo ?? decision) ? downtime.Today() : null;
+        string? verdict = today ?? (sweep is null ? Verdict(decision) : sweep.Answer());
         string open = verdict is null ? Inconclusive(decision) : "";
         IReadOnlyList<SummaryTable> cases = IsOfStrategies ? rates.Tables : [];
         bool isExplained = cases.Count > 0;
@@ -46,24 +51,40 @@ internal sealed class ArmText(ScenarioResult result)
             Answer = verdict ?? (AsksForRates ? rates.Answer : open),
             Details =
             [
-                .. sweep is null && IsRankedAsUsual(decision) ? DecisionText.Second(result, decision) : [],
-                .. verdict is null ? [AsksForRates ? open : Advice()]
-                    : sweep?.Details() ?? DecisionText.Contention(result, decision),
-                .. sweep is null && verdict is not null && decision is not { Winners.Count: 1, Gains.Count: 0 }
-                    ? Unconfirmed() : [],
-                .. RecoveryText.Failures(result), .. sweep is null ? InFlowGo() : [],
+                .. today is null ? Ranking() : downtime.Changes(),
+                .. downtime.Failures(), .. downtime.BreakEvens(),
                 .. LimitText.Exclusions(result, decision.Ranking, isShort),
                 .. ExpectationText.Tally(result),
             ],
-            Tables = [.. sweep?.Tables() ?? [ArmTable.Of(result, isExplained)], .. cases],
+            Tables = [.. sweep?.Tables() ?? Tables(isShort, isExplained), .. cases],
             Drawbacks = sweep is not null ? [] :
             [
                 .. DrawbackText.Lines(result, [.. result.Drawbacks.Where(IsTold)], isShort),
                 .. rates.Drawbacks,
             ],
-            Notes = [.. Notes(sweep), .. DecisionText.Model(result), .. Limits(divergence, IsOfStrategies)],
+            Notes = [.. Notes(sweep, isShort), .. DecisionText.Model(result), .. Limits(divergence, IsOfStrategies)],
         }).WithImpact(divergence);
+
+        string[] Ranking() =>
+        [
+            .. sweep is null && IsRankedAsUsual(decision) ? DecisionText.Second(result, decision) : [],
+            .. verdict is null ? [AsksForRates ? open : Advice()]
+                : sweep?.Details() ?? DecisionText.Contention(result, decision),
+            .. sweep is null && verdict is not null && decision is not { Winners.Count: 1, Gains.Count: 0 }
+                ? Unconfirmed() : [],
+            .. sweep is null ? InFlowGo() : [],
+        ];
     }
+
+    private IEnumerable<SummaryTable> Tables(bool isShort, bool isExplained)
+    {
+        if (result.Downtime is not null) yield return DowntimeTable.Of(result);
+        if (HasRowsByCondition(isShort)) yield return ArmTable.Of(result, isExplained);
+    }
+
+    /// <summary>With chances they are details, unless they hold another primary metric.</summary>
+    private bool HasRowsByCondition(bool isShort) =>
+        !isShort || !result.PrimaryMetrics.All(metric => Digits.IsWeighted(result, metric));
 
     public static StudyArm ArmOf(ScenarioResult result, string set) => result.Arms.First(arm => Same(arm.Set, set));
 
@@ -116,7 +137,7 @@ internal sealed class ArmText(ScenarioResult result)
             > 1 when decision.NotRuledOut.Count == 0 => "ties for best",
             _ => "leads",
         };
-        string where = Digits.Under(gain.Condition, result);
+        string where = Digits.Under(gain, result);
         string? what = Same(gain.Metric, WindowMetrics.Diverged.Name) ? "of execution nodes diverge"
             : Same(gain.Metric, WindowMetrics.Halted.Name) ? "of runs halt"
             : Same(gain.Metric, WindowMetrics.Downtime.Name) ? "of downtime per upgrade"
@@ -164,7 +185,7 @@ internal sealed class ArmText(ScenarioResult result)
             is { SetValue: not null, ReferenceValue: not null, MeanGain: > 0 }
             ? $"Inconclusive with {seeds}: {leader} is ahead in {called}, at {Value(result, metric, leader)} vs "
                 + $"{Value(result, metric, result.Sets[0])} with {result.Sets[0]}"
-                + $"{Digits.Under(result.Conditions[0], result)}."
+                + $"{Digits.Under(result.Conditions[0], result, metric)}."
             : $"Inconclusive with {seeds}: no set is significantly better than {result.Sets[0]} in {called}.";
     }
 
@@ -210,15 +231,15 @@ internal sealed class ArmText(ScenarioResult result)
             yield return "That assumes that verification nodes stop at the height, which flow-go leaves to operators.";
     }
 
-    private IEnumerable<string> Notes(SweepText? sweep)
+    private IEnumerable<string> Notes(SweepText? sweep, bool isShort)
     {
-        if (sweep is null)
+        if (sweep is null && HasRowsByCondition(isShort))
         {
             yield return "Paused: the longest stall of execution that ended. Operator: how often a node stopped "
                 + "until its image was changed. A node that gets the new image too early lowers both. A difference "
                 + "without a verdict is inconclusive.";
         }
-        else if (sweep.HasLowerBounds) yield return DivergenceTable.Censored;
+        else if (sweep is { HasLowerBounds: true }) yield return DivergenceTable.Censored;
         if (result.PrimaryMetrics.Concat(result.Limits.Select(limit => limit.Metric)).Any(IsPause)
             && result.Estimates.Any(one => IsPause(one.Metric) && one.Estimate?.Value == 0))
         {
@@ -226,15 +247,7 @@ internal sealed class ArmText(ScenarioResult result)
                 + "downtime, and of at least 10 s.";
         }
 
-
-        if (Same(MainMetric(result), WindowMetrics.Downtime.Name))
-        {
-            yield return "The intervals of expected downtime allow for an outage that no run showed. It is assumed to "
-                + $"last {HaltFindings.Length(OutageLength.Unseen([.. result.Samples.Where(sample =>
-                    sample.Scope.Condition is null).SelectMany(sample => sample.Runs)]))}: the mean of those seen, or "
-                + "else the recovery's expected length.";
-        }
-
+        foreach (string note in downtime.Notes()) yield return note;
         if (result.Limits.Count > 0)
             yield return "A limit is met if the confidence interval is within it, and broken if it is beyond it.";
 

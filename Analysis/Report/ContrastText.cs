@@ -168,7 +168,7 @@ internal static class DrawbackText
         Digits amounts = new(contrast);
         string start =
             $"{(drawback.Kind is DrawbackKind.LargeChange ? "Side effect" : "Drawback")} of {contrast.Set}: ";
-        string where = Digits.Under(contrast.Condition, result);
+        string where = Digits.Under(contrast, result);
         if (drawback.Kind is DrawbackKind.RareHarm)
         {
             double mean = contrast.MeanDifference!.Value;

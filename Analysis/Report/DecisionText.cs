@@ -109,7 +109,7 @@ internal static class DecisionText
         [
             .. result.Contrasts.Where(one => (one.Set, one.Reference) == (decision.Reference, baseline) && one.IsCost)
                 .OrderByDescending(one => one.Size).Take(1)
-                .Select(loss => $"{tie}, and {loss.Set} {Effect(loss)}{Digits.Under(loss.Condition, result)}."),
+                .Select(loss => $"{tie}, and {loss.Set} {Effect(loss)}{Digits.Under(loss, result)}."),
             $"{tie}.", $"{none}.",
         ];
     }
@@ -167,7 +167,7 @@ internal static class DecisionText
     private static string[] Compared(
         ScenarioResult result, string verdict, string subject, Contrast change, string than = "")
     {
-        string where = Digits.Under(change.Condition, result);
+        string where = Digits.Under(change, result);
         if (change.IsOfMostRuns && OutageText.AreRare(result))
         {
             return [$"In typical runs, {change.Set} {Effect(change)} vs {change.Reference}{where}.",
@@ -269,7 +269,7 @@ internal static class DecisionText
         string head = decision.NotRuledOut.Count > 0 ? $"{decision.Leader} leads{typical}"
             : $"{Joined(decision.Best, "and")} tie for best{typical}";
         string effect = decision.Gains is [var gain, ..]
-            ? $"; {gain.Set} {Effect(gain)} vs {gain.Reference}{Digits.Under(gain.Condition, result)}"
+            ? $"; {gain.Set} {Effect(gain)} vs {gain.Reference}{Digits.Under(gain, result)}"
             : "";
         return [$"{head}{effect}.", $"{head}.", $"{Count(decision.Best.Count, "set")} tie for best{typical}."];
     }
@@ -293,7 +293,7 @@ internal static class DecisionText
         return [$"{head} {Effect(gain)}{Under(gain)} but {Effect(cost)}{Under(cost)}.",
             $"{head} {Effect(gain, false)}{Under(gain)} but {Effect(cost, false)}{Under(cost)}."];
 
-        string Under(Contrast contrast) => Digits.Under(contrast.Condition, result);
+        string Under(Contrast contrast) => Digits.Under(contrast, result);
     }
 
     private static string[] Equivalent(ScenarioResult result, Decision decision)
@@ -312,7 +312,7 @@ internal static class DecisionText
     private static string[] Unranked(ScenarioResult result, Decision decision)
     {
         Contrast change = decision.Open.FirstOrDefault(one => one.IsSignificant, decision.Open[0]);
-        string start = $"{change.Set} {Effect(change)} vs {change.Reference}{Digits.Under(change.Condition, result)}";
+        string start = $"{change.Set} {Effect(change)} vs {change.Reference}{Digits.Under(change, result)}";
         return [$"{start}; this metric has no preferred direction.", $"{start}."];
     }
 
@@ -328,7 +328,7 @@ internal static class DecisionText
                 ((string, IReadOnlyList<Contrast>)[])[("gains", decision.Gains), ("pays", decision.Costs)])
             {
                 string[] changes = [.. all.Where(one => !one.IsMixed).Select(one =>
-                    $"{Called(one)} {Change(one)}{Digits.Under(one.Condition, result)}")];
+                    $"{Called(one)} {Change(one)}{Digits.Under(one, result)}")];
                 if (changes.Length > 0) yield return $"{decision.Leader} {what}: {string.Join("; ", changes)}.";
             }
         }

@@ -51,7 +51,7 @@ internal sealed class Digits
     public string Absolute => metric.Criterion.Good is Good.Zero ? "absolute " : "";
 
     /// <summary>What an axis calls it: always with the unit.</summary>
-    public string Axis => IsShare ? $"{Called} (%)" : IsInName ? Called : $"{Called} ({metric.Unit})";
+    public string Axis => IsShare ? $"{Called} (%)" : IsInName ? Called : $"{Called} ({ShownUnit})";
 
     /// <summary>The same for a difference.</summary>
     public string DifferenceAxis => $"difference in {Absolute}{(IsShare ? $"{Called} (pp)" : Axis)}";
@@ -65,9 +65,12 @@ internal sealed class Digits
 
     private bool IsInName => Called.Split(' ').Contains(metric.Unit, StringComparer.Ordinal);
 
-    public double Scale => IsShare ? 100 : 1;
+    /// <summary>Operators count downtime in minutes.</summary>
+    private string ShownUnit => metric == WindowMetrics.Downtime ? "min" : metric.Unit;
 
-    private string CellUnit => IsShare ? "%" : metric.Unit is "s" ? " s" : "";
+    public double Scale => IsShare ? 100 : ShownUnit is "min" ? 1 / 60d : 1;
+
+    private string CellUnit => IsShare ? "%" : metric.Unit is "s" ? $" {ShownUnit}" : "";
 
     private string Unit => CellUnit.Length > 0 || IsInName ? CellUnit
         : metric.Unit is "1/s" ? " per second"
@@ -143,6 +146,17 @@ internal sealed class Digits
         : condition is JudgedThere.Calm ? " in the base case"
         : result.Conditions.Contains(condition, StringComparer.Ordinal) ? $" under condition '{condition}'"
         : $" under {condition}";
+
+    /// <summary>The same of a metric's value. An expected downtime that is weighted by chances has no condition.
+    /// </summary>
+    public static string Under(string? condition, ScenarioResult result, string metric) =>
+        IsWeighted(result, metric) && condition is JudgedThere.Calm ? "" : Under(condition, result);
+
+    public static string Under(Contrast contrast, ScenarioResult result) =>
+        Under(contrast.Condition, result, contrast.Metric);
+
+    public static bool IsWeighted(ScenarioResult result, string metric) =>
+        result.Downtime is not null && metric.Equals(WindowMetrics.Downtime.Name, StringComparison.Ordinal);
 
     /// <summary>A metric with its verb.</summary>
     public static string SubjectOf(MetricDefinition metric) => $"{metric.Called} {(IsPlural(metric) ? "are" : "is")}";

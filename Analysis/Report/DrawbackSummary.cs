@@ -44,7 +44,7 @@ internal static class DrawbackSummary
                 + (contrast.Reference.Equals(result.Sets[0], StringComparison.Ordinal) ? ""
                     : $" with {contrast.Reference}"),
             _ => $"worse {amounts.Called}",
-        } + Digits.Under(contrast.Condition, result)
+        } + Digits.Under(contrast, result)
             + (drawback.Kind is DrawbackKind.NotSignificant ? " (inconclusive)" : "");
     }
 }

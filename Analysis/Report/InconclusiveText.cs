@@ -17,12 +17,12 @@ internal static class InconclusiveText
         {
             Contrast largest = decision.Open[0];
             return [$"{largest.Set} and {largest.Reference} do not differ significantly in {Called(largest)}"
-                + $"{Digits.Under(largest.Condition, result)}; "
+                + $"{Digits.Under(largest, result)}; "
                 + Seeds(decision.Open.Min(one => one.SeedsNeeded), result.Seeds)];
         }
 
         double mean = open.MeanDifference!.Value;
-        string where = Digits.Under(open.Condition, result), seeds = Seeds(open.SeedsNeeded, open.Pairs);
+        string where = Digits.Under(open, result), seeds = Seeds(open.SeedsNeeded, open.Pairs);
         bool isReversed = mean * open.Difference!.Value < 0;
         string start = $"vs {open.Reference}, {open.Set}{(isReversed ? " typically" : "")}";
         string why = isReversed ? "but rare runs reverse that on average"
@@ -78,14 +78,14 @@ internal static class InconclusiveText
         {
             Contrast loss = decision.Open.FirstOrDefault(one => one.IsSuspect, largest);
             return $"{gain.Set} {Effect(gain, hasAmount: false)} vs {gain.Reference}"
-                + $"{Digits.Under(gain.Condition, result)} but may be worse in {Called(loss)}"
-                + $"{Digits.Under(loss.Condition, result)}; add seeds";
+                + $"{Digits.Under(gain, result)} but may be worse in {Called(loss)}"
+                + $"{Digits.Under(loss, result)}; add seeds";
         }
 
         if (decision.Open.FirstOrDefault(one => one.Verdict is Claim.Incomplete) is { } censored)
         {
             return $"{censored.Set} and {censored.Reference} cannot be compared in {Called(censored)}"
-                + $"{Digits.Under(censored.Condition, result)}, because runs "
+                + $"{Digits.Under(censored, result)}, because runs "
                 + (result.Problems.Any(one => one.IsHalt) || result.Divergence is not null ? "halted or ended first"
                     : "ended first; lengthen them");
         }

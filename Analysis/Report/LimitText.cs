@@ -110,7 +110,8 @@ internal static class LimitText
     {
         Digits amounts = new(limit.Metric, [limit.Estimate is { Value: 0 } zero ? zero.High : limit.Estimate?.Value]);
         return $"{limit.Set} {(limit.State is LimitState.Broken ? "breaks" : "may break")} {limit.Limit}"
-            + $"{Digits.Under(limit.Condition, result)}: " + (limit.Estimate is not { } value ? "not measured"
+            + $"{Digits.Under(limit.Condition, result, limit.Metric)}: "
+            + (limit.Estimate is not { } value ? "not measured"
                 : amounts.Text(value) + (amounts.Interval(value) is { } interval ? $" ({interval})"
                     : value.Censoring is Bound.None ? "" : " (runs halted or ended first)")) + ".";
     }

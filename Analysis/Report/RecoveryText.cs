@@ -20,7 +20,7 @@ internal static class RecoveryText
     public static (string Heading, Func<ArmRecovery, string> Cell)[] Columns(ScenarioResult result) =>
     [
         .. Figures(result.Divergence?.Arms ?? []).Where(figure => figure.Heading is not Repaired
-            && !(figure.Heading is Downtime && Decides(result))),
+            && !(figure.Heading is Downtime && Decides(result) && result.Downtime is null)),
     ];
 
     /// <summary>Seconds as minutes, with a decimal below ten.</summary>
@@ -32,23 +32,6 @@ internal static class RecoveryText
             + Invariant($"{only.Outages.Count} of {DivergenceText.Count(only.Downtime.Count, "run")} had an outage ")
             + "that needed a recovery."
         : null;
-
-    /// <summary>The arms that cannot lead in downtime, as they fail more often in a way that costs none.</summary>
-    public static IEnumerable<string> Failures(ScenarioResult result)
-    {
-        if (!Decides(result)) yield break;
-        ILookup<string, DivergenceArm> arms = result.Divergence!.Arms.ToLookup(arm => arm.Set, StringComparer.Ordinal);
-        foreach ((string what, Func<DivergenceArm, int> count) in ((string, Func<DivergenceArm, int>)[])
-        [
-            ("was called off", arm => arm.Recovery?.CalledOff ?? 0),
-            ("sealed an incorrect result", arm => arm.RunsWithWrongSeal.Events),
-        ])
-        {
-            string[] worse = [.. result.Sets.Where(set => arms[set].Sum(count) > arms.Min(all => all.Sum(count)))];
-            if (worse.Length > 0)
-                yield return $"{DivergenceText.Joined(worse, "and")} cannot lead: the upgrade {what} more often.";
-        }
-    }
 
     private static bool Decides(ScenarioResult result) =>
         result.PrimaryMetrics.Contains(WindowMetrics.Downtime.Name, StringComparer.Ordinal);
@@ -78,6 +61,6 @@ internal static class RecoveryText
         static string Of(int runs, ArmRecovery recovery) => Invariant($"{runs}/{recovery.Downtime.Count}");
     }
 
-    private static string Length(Bounded time) =>
+    public static string Length(Bounded time) =>
         (time.Bound is Bound.None ? "" : "at least ") + HaltFindings.Length(time.Value);
 }

@@ -52,7 +52,7 @@ internal static class ResultTables
         return new SummaryTable(Title("Medians", result, printed), header, [.. shown.Select(Row)],
         [
             .. InconclusiveText.Note(shown.Select(one => one.VersusBaseline),
-                one => ContrastText.Called(one) + Digits.Under(one.Condition, result)),
+                one => ContrastText.Called(one) + Digits.Under(one, result)),
             .. Notes(result, printed),
         ])
         {

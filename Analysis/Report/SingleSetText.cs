@@ -25,7 +25,7 @@ internal static class SingleSetText
     /// </summary>
     private static string? Limits(ScenarioResult result, LimitResult? unmet) =>
         unmet is { State: LimitState.Broken }
-            ? $"{unmet.Set} breaks the limit {unmet.Limit}{Digits.Under(unmet.Condition, result)}."
+            ? $"{unmet.Set} breaks the limit {unmet.Limit}{Digits.Under(unmet.Condition, result, unmet.Metric)}."
         : !result.HasDefaultMetric || result.Problems.Any(problem => problem.IsHalt) ? null
         : unmet is not null ? $"Inconclusive: {unmet.Set} is not shown to meet the limits; {LimitText.Advice(result)}."
         : LimitText.RarelyBroken(result, result.Sets[0]).FirstOrDefault() is { } rare

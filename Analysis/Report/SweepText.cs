@@ -56,7 +56,7 @@ internal sealed class SweepText(ScenarioResult result)
         string change = $"{Called} {(isPlural ? "go" : "goes")} from "
             + $"{ArmText.Value(result, metric, ends.Reference)} at {Factor} {line[0].Factors[0].Text} to "
             + $"{ArmText.Value(result, metric, ends.Set)} at {line[^1].Factors[0].Text}"
-            + Digits.Under(result.Conditions[0], result) + (ends.IsSignificant ? "" : " (not significant)");
+            + Digits.Under(ends, result) + (ends.IsSignificant ? "" : " (not significant)");
         return $"Under {line[0].Series}{(line[0].Panel is "" ? "" : $" with {line[0].Panel}")}, {change}.";
     }
 
@@ -89,10 +89,11 @@ internal sealed class SweepText(ScenarioResult result)
         return
             from shown in Metrics(result)
             from condition in result.Conditions
+            where result.Sets.Any(set => result.Find(shown, set, condition)?.Estimate is not null)
             let definition = MetricCatalogue.Named(shown)
             select new SummaryTable(Digits.Capitalized(definition.Called) + CompressionText.ClockOf(result, shown)
                     + $" by {Factor}"
-                    + $"{Digits.Under(condition, result)} ({(definition.IsOfWindow ? "95" : "90")}% CI)",
+                    + $"{Digits.Under(condition, result, shown)} ({(definition.IsOfWindow ? "95" : "90")}% CI)",
                 ["", .. levels],
                 [.. lines.OrderBy(line => Array.FindIndex(lines, one =>
                         one[0].Series.Equals(line[0].Series, StringComparison.Ordinal)))

@@ -99,6 +99,10 @@ public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> 
     /// with an interval that excludes 0.</summary>
     internal IReadOnlyList<string> Contenders { get; init; } = [];
 
+    /// <summary>The sets that cannot lead in downtime, each with the failure that it has more often than another.
+    /// </summary>
+    internal IReadOnlyList<(string Set, string Metric)> FailsMore { get; init; } = [];
+
     /// <summary>With fewer seeds no difference can be significant.</summary>
     public int FewestSeeds { get; init; }
 

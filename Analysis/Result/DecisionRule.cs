@@ -14,6 +14,7 @@ internal sealed class DecisionRule
     private readonly IReadOnlyList<JudgedThere> worlds;
     private readonly Shortlist? limits;
     private readonly string baseline;
+    private readonly UpgradeFailures failures;
 
     /// <summary>All sets, those with the best point estimates first.</summary>
     private readonly string[] sets;
@@ -28,6 +29,7 @@ internal sealed class DecisionRule
         this.worlds = worlds;
         this.limits = limits;
         baseline = worlds[0].Judged.Study.Sets[0];
+        failures = new UpgradeFailures(worlds);
         string[] competing = [.. worlds[0].Judged.Study.Sets.Where(competes ?? (_ => true))];
         sets = [.. competing.OrderBy(set => competing.Any(other => FailsMore(set, other))).ThenBy(Behind)];
         foreach (string set in sets)
@@ -84,6 +86,12 @@ internal sealed class DecisionRule
             Costs = [.. aims.Where(aim => aim.IsCost)],
             Open = [.. aims.Where(aim => aim is { IsGain: false, IsCost: false, IsEqual: false })],
             Unmeasured = [.. Unmeasured()],
+            FailsMore =
+            [
+                .. from set in sets
+                   from metric in sets.SelectMany(other => failures.Of(set, other)).Distinct()
+                   select (set, metric.Name),
+            ],
             FewestSeeds = worlds[0].Judged.FewestSeeds,
         };
 
@@ -130,17 +138,7 @@ internal sealed class DecisionRule
             || (Aims(other, set) is var aims && aims.Any(aim => aim.AtWorst.Sign > 0)
                 && !aims.Any(aim => aim.IsCost || aim.IsSuspect)));
 
-    /// <summary>Where downtime decides: whether a set calls the upgrade off, or seals an incorrect result, more often
-    /// than another. Neither costs downtime, and neither is a success.</summary>
-    private bool FailsMore(string set, string other) =>
-        worlds[0].Judged.Metrics.Take(worlds[0].Judged.Decisive).Any(one => one.Metric == WindowMetrics.Downtime)
-        && ((MetricDefinition[])[RecoveryMetrics.CalledOff, WindowMetrics.IncorrectSeal])
-            .Any(metric => Total(set, metric) > Total(other, metric));
-
-    private double Total(string set, MetricDefinition metric) => worlds.Sum(there =>
-        there.Judged.IndexOf(set) is >= 0 and var at
-            ? there.Judged.Groups[at].Values(metric.Name).Sum(one => one.Value)
-            : 0);
+    private bool FailsMore(string set, string other) => failures.Of(set, other).Any();
 
     private static bool IsCutShort(JudgedThere there, string set) =>
         there.Judged.IndexOf(set) is >= 0 and var at && there.Judged.Groups[at].Runs.Any(HaltCensoring.IsHalted);

@@ -147,6 +147,11 @@ public sealed record ScenarioResult
     /// <summary>The arms of an upgrade study, in the order of its sets; empty for other scenarios.</summary>
     public IReadOnlyList<StudyArm> Arms { get; init; } = [];
 
+    /// <summary>The terms of the expected downtime, and its break-even values; null unless conditions have chances.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DowntimeResult? Downtime { get; init; }
+
     /// <summary>What gets worse or changes much with the leading sets, the largest first.</summary>
     public IReadOnlyList<Drawback> Drawbacks { get; init; } = [];
 

@@ -65,13 +65,18 @@ public static class SetEvaluation
         // A sweep also compares the ends of each line.
         IEnumerable<Contrast> ends = StudyArm.Lines(arms.Where(arm => judged.IndexOf(arm.Set) >= 0))
             .SelectMany(line => Contrast.Between(judged.Worlds, line[^1].Set, line[0].Set, Primary));
-        return result with
+        result = result with
         {
             Kind = StudyKind.Divergence,
             Arms = arms,
             BestInFlowGo = best,
+            // The answer about downtime recommends that arm first.
+            Drawbacks = best is null || Primary(judged).All(one => one.Metric != WindowMetrics.Downtime)
+                ? result.Drawbacks
+                : [.. DrawbacksOf(judged.Worlds, best), .. result.Drawbacks],
             Contrasts = [.. ends.Union(ContrastsOf(judged.Worlds, leaders, result.Sets))],
         };
+        return result with { Downtime = DowntimeResult.Of(result, judged) };
     }
 
     /// <summary>Every set against the baseline, and the leaders against all others, in the primary metrics.</summary>

@@ -23,7 +23,7 @@ internal static class FilesPage
             """);
         Write("FILE.csv", "Next to the scenario file's HTML report: one row per run and metric, for all scenarios that "
             + "the last `run` or `compare` compared. Maps and grids have their own files.", ValuesCsv.Columns);
-        Write("runs.csv", "One row per run.", RunsCsv.First);
+        Write("runs.csv", "One row per run, of the base case and of each condition with a `chance`.", RunsCsv.First);
         page.Line("Then a column for each [metric](metrics.md), with its unit in brackets.");
         Write("views.csv", "One row per run and view; a sample of the views in runs of over 20,000.", ViewsCsv.Columns);
         Write("divergence-cases.csv", "One row per [case](../divergence.md#cases) of a scenario with an upgrade.",

@@ -201,7 +201,7 @@ internal sealed class ArmOverview(ScenarioResult result)
     private ChartRow Row(Contrast contrast)
     {
         StudyArm arm = ArmText.ArmOf(result, contrast.Set);
-        string where = Digits.Under(contrast.Condition, result);
+        string where = Digits.Under(contrast, result);
         string story = $"{arm.Label} vs {Arms[0].Label}{where}: {ContrastText.Called(contrast)} "
             + $"{ContrastText.Values(contrast)}; {ArmTable.Difference(contrast)}.";
         return new ChartRow(arm.Label + where, ArmTable.Gap(contrast),

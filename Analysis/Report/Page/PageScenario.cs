@@ -91,6 +91,7 @@ public sealed partial record PageScenario(string Name, string Question, IReadOnl
                 .. Pictures.Where(one => one is not (Map or Trades or Lanes or Journey)
                     || !overview.Charts.Concat(overview.More).Any(chart => chart.GetType() == one.GetType()))
                     .Select(one => one is Sliders sweep && judged is not null ? sweep.With(result, judged) : one),
+                .. ChanceSliders.Of(result) is { } chances ? [chances] : (Panel[])[],
                 .. overview.More,
             ],
             Divergences = (result.Divergence ?? RiskOverview.WithCause(result.RareCause)) is { } divergence

@@ -8,6 +8,7 @@ using FlowSim.Analysis.Statistics;
 namespace FlowSim.Analysis.Report.Page;
 
 /// <summary>A kind of picture on the page, as the data of one. The script of the same name draws it.</summary>
+[JsonDerivedType(typeof(ChanceSliders))]
 [JsonDerivedType(typeof(Controller))]
 [JsonDerivedType(typeof(Costs))]
 [JsonDerivedType(typeof(Curves))]

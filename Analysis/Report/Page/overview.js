@@ -72,12 +72,13 @@ const detailsTab = details => {
 
 /** @param {Scenario} scenario */
 const tabsOf = scenario => {
-  const { overview, details, beside } = scenario, order = ['sliders', 'software', 'lanes', 'controller'];
+  const { overview, details, beside } = scenario, own = ['sliders', 'chancesliders'];
+  const order = [...own, 'software', 'lanes', 'controller'];
   const panels = [...order.flatMap(kind => scenario.pictures.filter(panel => panel.kind === kind)),
     ...scenario.pictures.filter(panel => !order.includes(panel.kind)), ...(beside ? [beside] : [])];
   const first = overview ? overviewTabs(overview, scenario) : [];
   const others = panels.flatMap(panel => kinds[panel.kind](panel, scenario));
-  const sliders = panels[0]?.kind === 'sliders' ? 1 : 0;
+  const sliders = panels.filter(panel => own.includes(panel.kind)).length;
   const tabs = [
     ...first.slice(0, 1), ...others.slice(0, sliders), ...first.slice(1), ...others.slice(sliders),
     ...(details ? [detailsTab(details)] : []),

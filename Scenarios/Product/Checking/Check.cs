@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using FlowSim.Scenarios.Format;
@@ -172,11 +173,13 @@ public sealed record ComparedRun(
                 if (before is not null) gone.Remove(before);
             }
 
-            bool mayBeEdited = before is not null && !isSameFile && !before.HasInputsOf(now)
+            string[] differing = before is null ? [] : Differing(before, now, known);
+            // An expected downtime also depends on the chances, and on the runs under their conditions.
+            bool mayBeEdited = before is not null && !isSameFile
+                && (!before.HasInputsOf(now) || differing.Contains(WindowMetrics.Downtime.Name, StringComparer.Ordinal))
                 && !(before.Written is { } written && Same(written, now.Written ?? ""));
             bool isUnknown = mayBeEdited && before!.Written is null && now.IsOfStudy;
-            compared.Add(new ComparedRun(before, now, before is null ? [] : Differing(before, now, known),
-                mayBeEdited && !isUnknown)
+            compared.Add(new ComparedRun(before, now, differing, mayBeEdited && !isUnknown)
             {
                 IsCauseUnknown = isUnknown,
             });

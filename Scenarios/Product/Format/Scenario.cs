@@ -88,6 +88,15 @@ public sealed record Scenario
     /// <summary>Names of the worlds that its sets meet beside this one, to see what they cost.</summary>
     public required IReadOnlyList<string> Conditions { get; init; }
 
+    /// <summary>The chances of its conditions.</summary>
+    internal Chances Chances { get; init; } = Chances.None;
+
+    /// <summary>Whether its expected downtime is the weighted sum over the base case and the conditions.</summary>
+    internal bool IsWeighted => Chances.All.Count > 0 && Condition is JudgedThere.Calm;
+
+    /// <summary>Whether its condition has a chance, so that its downtime is a term of such a sum.</summary>
+    internal bool HasChance => Chances.All.Any(one => one.Condition.Equals(Condition, StringComparison.Ordinal));
+
     /// <summary>Names of the worlds that its answer has to stand.</summary>
     public required IReadOnlyList<string> Challenge { get; init; }
 
@@ -95,8 +104,10 @@ public sealed record Scenario
     public string? World { get; init; }
 
     /// <summary>The conditions that apply, separated by commas, or calm; a varied assumption is no condition.</summary>
-    internal string Condition =>
-        World?.Split(',').Where(part => !part.Contains('=', StringComparison.Ordinal)).ToArray()
+    internal string Condition => ConditionOf(World);
+
+    internal static string ConditionOf(string? world) =>
+        world?.Split(',').Where(part => !part.Contains('=', StringComparison.Ordinal)).ToArray()
             is { Length: > 0 } conditions ? string.Join(',', conditions) : JudgedThere.Calm;
 
     /// <summary>Its name in the file, where the world is no part of it.</summary>
@@ -199,10 +210,13 @@ public sealed record Scenario
     internal static IReadOnlyList<string> UsualDecides(bool hasRunbook) =>
         hasRunbook ? [WindowMetrics.Downtime.Name] : WindowMetrics.Primary;
 
-    /// <summary>One of its runs with the metrics of a divergence window.</summary>
+    internal bool MeasuresDowntime => (Arms.Count > 0 && HasRunbook) || NamedMetrics.Contains(WindowMetrics.Downtime);
+
+    /// <summary>One of its runs with the metrics of a divergence window. A weighted downtime needs other runs too.
+    /// </summary>
     internal Measurement InWindow(Measurement run, RunSpec plan, DivergenceWindow window) =>
         WindowValues.Of(run, plan, window, Compression) is var measured
-            && (HasRunbook || NamedMetrics.Contains(WindowMetrics.Downtime))
+            && !IsWeighted && (HasRunbook || MeasuresDowntime)
             ? WindowValues.WithDowntime(measured, plan)
             : measured;
 

@@ -197,6 +197,8 @@ public static class AssumptionFormat
     {
         Assumption assumption = new(at.Get(Name), at.Get(Because), at.Get(Instead));
         ScenarioFormat.RefuseSameNames("variant", assumption.Instead, other => other.Name);
+        if (assumption.Instead.FirstOrDefault(other => other.Chance is not null) is { Chance.At: var chance })
+            throw chance.Error("only a condition has a 'chance'; remove it, or move this entry under 'conditions'");
         return assumption;
     });
 
@@ -221,6 +223,10 @@ public sealed record OtherWorld(
 {
     /// <summary>What it overrides of the scenario's <c>upgrade-study</c>; null for nothing.</summary>
     internal YamlNode? Study { get; init; }
+
+    /// <summary>The share of upgrades that meet this condition, in millionths, and where it is written; null for none.
+    /// </summary>
+    internal (long Share, Place At)? Chance { get; init; }
 }
 
 /// <summary>An entry of <c>conditions</c>, or of what may be true instead of an assumption.</summary>
@@ -238,14 +244,23 @@ public static class OtherWorldFormat
         new ListShape<WrittenLiar>("a list of Byzantine behaviours", LiarFormat.Shape, 0, 1_000),
             "Byzantine nodes in addition to the scenario's.");
 
+    private static readonly Field<long> Chance = new("chance", StudyFormat.Share,
+        "For a condition: the share of upgrades that meet it, which weights it in 'expected-downtime'. Such "
+            + "conditions exclude each other, and the base case has the rest. Without it, a condition is judged by "
+            + "itself.")
+    {
+        Synonyms = ["probability", "likelihood", "weight"],
+    };
+
     /// <summary>The section.</summary>
     public static readonly Section<OtherWorld> Section = new("a model variant",
-        [Name, Faults, Liars, .. WorldFormat.Assumable, StudyFormat.InWorld], at =>
+        [Name, Chance, Faults, Liars, .. WorldFormat.Assumable, StudyFormat.InWorld], at =>
         {
             foreach (Field<YamlNode> field in WorldFormat.Assumable) at.Layer(field);
             OtherWorld other = new(at.Get(Name), at.Only(WorldFormat.Assumable), at.Or(Faults, []), at.Or(Liars, []))
             {
                 Study = at.Layer(StudyFormat.InWorld) is YamlMapping { Entries.Count: > 0 } study ? study : null,
+                Chance = at.Node(Chance) is { } chance ? (at.Get(Chance), chance.At) : null,
             };
             return other.Study is not null || other.World.Entries.Count + other.Faults.Count + other.Liars.Count > 0
                 ? other
@@ -259,6 +274,10 @@ public static class OtherWorldFormat
             new ListShape<OtherWorld>("a list of conditions", Section, 0, 100), (all, _) =>
             {
                 ScenarioFormat.RefuseSameNames("condition", all, one => one.Name);
+                if (all.Sum(one => one.Chance?.Share ?? 0) is > StudyFormat.Everything and var sum)
+                    throw all.Last(one => one.Chance is not null).Chance!.Value.At.Error("the chances add up to "
+                        + FormattableString.Invariant($"{sum / 1e4m}%, but conditions exclude each other; write at ")
+                        + "most 100% in all, and give conditions that coincide an entry of their own");
                 return all;
             }),
         "Conditions under which every set also runs, one at a time, to measure their impact: offline nodes, a "

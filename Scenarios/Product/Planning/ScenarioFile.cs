@@ -102,7 +102,8 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             };
             string?[] wanted = [null, .. text.Conditions.Select(world => world.Name.Text),
                 .. text.Challenge.Select(world => world.Text), .. worlds[text.NameAt.Text]];
-            foreach (string? world in wanted.Distinct(StringComparer.Ordinal))
+            foreach (string? world in wanted.Union(wanted.SelectMany(Chances.Of(text.Conditions).WorldsUnder),
+                StringComparer.Ordinal))
                 scenarios.Add(SeedScreening.Of(Resolved(extended, format, files, world),
                     screens ? text.Study?.RareCause : null, Extended(text.Seeds, leastSeeds), moreSeeds ?? []));
         }
@@ -222,6 +223,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             Calibrations = world.Calibrations,
             Assumed = others.Assumed,
             Conditions = [.. text.Conditions.Select(condition => condition.Name.Text)],
+            Chances = Chances.Of(text.Conditions),
             Challenge = [.. text.Challenge.Select(world => world.Text)],
             Faults = [.. text.Faults, .. below.Concat(above).SelectMany(other => other.Faults)],
             Outages = text.Outages?.Invoke(profile),

@@ -121,7 +121,8 @@ public sealed partial class Batch(
         IReadOnlyList<PlannedRun> chosen, CancellationToken cancel, Action<OnRecord>? early = null)
     {
         IReadOnlyList<PlannedRun> elsewhere = [.. OtherWorlds.Of(chosen, Plan).Where(run =>
-            Worlds?.Contains(run.Scenario.World, StringComparer.Ordinal) ?? true)];
+            Worlds?.Concat(Worlds.Prepend(null).SelectMany(run.Scenario.Chances.WorldsUnder))
+                .Contains(run.Scenario.World, StringComparer.Ordinal) ?? true)];
         runs = [.. chosen, .. elsewhere];
         if (!IsContinued)
         {

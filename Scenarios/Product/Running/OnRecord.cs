@@ -47,8 +47,11 @@ public sealed record OnRecord(
     internal static OnRecord Of(Scenario scenario, IEnumerable<Scenario> others, IReadOnlyList<PlannedRun> plan,
         Func<PlannedRun, RunRecord?> find, IReadOnlyList<FinishedRun> finished, IReadOnlySet<RunKey>? asked)
     {
-        return (One(scenario, isWhole: true) with { Others = [.. others.Select(other => One(other, isWhole: false))] })
-            .WithVariants(plan);
+        OnRecord[] variants = [.. others.Select(other => One(other, isWhole: false))];
+        return (One(scenario, isWhole: true).Weighted(variants) with
+        {
+            Others = [.. variants.Select(other => other.Weighted(variants))],
+        }).WithVariants(plan);
 
         OnRecord One(Scenario which, bool isWhole) => Of(which, plan, find, isWhole) with
         {
@@ -85,6 +88,30 @@ public sealed record OnRecord(
             Divergence = scenario is { Strata: null, OrderingArms: [] }
                 ? DivergenceEvaluation.Of(planned, runs)
                 : null,
+        };
+    }
+
+    /// <summary>The same with each run's expected downtime over the conditions that have a chance.</summary>
+    /// <param name="variants">The runs of all variants of its scenario.</param>
+    private OnRecord Weighted(OnRecord[] variants)
+    {
+        if (!Scenario.IsWeighted) return this;
+        var measured = variants.SelectMany(there => there.Runs)
+            .ToDictionary(run => run.Run.Key, run => run.Record.Measurement);
+        string[] names = [.. Scenario.Chances.WorldsUnder(Scenario.World)
+            .Select(world => OtherWorlds.NameIn(Scenario.NameInFile, world))];
+        return this with
+        {
+            Runs = [.. Runs.Select(run => (run.Run, run.Record with
+            {
+                Measurement = WeightedRun.Sum(
+                    new WeightedRun(JudgedThere.Calm, Scenario.Chances.Rest / 1e6,
+                        WindowValues.WithDowntime(run.Record.Measurement, run.Run.Spec)),
+                    Scenario.Chances.All.Zip(names, (chance, name) =>
+                        measured.GetValueOrDefault(run.Run.Key with { Scenario = name }) is { } there
+                            ? new WeightedRun(chance.Condition, chance.Share / 1e6, there)
+                            : null)),
+            }))],
         };
     }
 
@@ -174,6 +201,10 @@ public sealed record OnRecord(
     /// <summary>What the runs came to.</summary>
     public Measurement[] Measured => [.. Runs.Select(run => run.Record.Measurement)];
 
+    /// <summary>The runs under its conditions that have a chance.</summary>
+    internal IEnumerable<Measurement> RunsWithChance =>
+        In([.. Scenario.Chances.WorldsUnder(Scenario.World)]).SelectMany(there => there.Measured);
+
     /// <summary>The same with the runs of its variants, by set.</summary>
     internal IEnumerable<ScopedRuns> Samples => Others.Prepend(this).SelectMany((there, i) => ScopedRuns.Of(
         there.Measured, i == 0 ? null : there.Scenario.World));
@@ -184,6 +215,10 @@ public sealed record OnRecord(
         Runs.Any(other => other.Run.Spec.Seed == run.Run.Spec.Seed && CutShort.Met(fault, other.Record)))
             ? run.Record.Measurement with { Values = [] }
             : run.Record.Measurement)];
+
+    /// <summary>The same beside the base case. A downtime that has a chance counts there, and not again here.</summary>
+    private Measurement[] AsCondition =>
+        Scenario.HasChance ? [.. Comparable.Select(WeightedRun.WithoutDowntime)] : Comparable;
 
     /// <summary>The verdicts on its sets, and whether they stand in the worlds that challenge them.</summary>
     public JudgedStudy Judged => JudgedStudy.Of(Comparable, Scenario.Criteria) with
@@ -199,7 +234,7 @@ public sealed record OnRecord(
             .. from there in In(Scenario.Conditions)
                where there.Runs.Count > 0
                select new JudgedThere(there.Scenario.World!,
-                   JudgedStudy.Of(there.Comparable, Scenario.Criteria.Deciding) with { Violated = there.Violated }),
+                   JudgedStudy.Of(there.AsCondition, Scenario.Criteria.Deciding) with { Violated = there.Violated }),
         ],
         Shortlist = Shortlist,
     };
@@ -210,22 +245,29 @@ public sealed record OnRecord(
 
     /// <summary>What its conditions cost by some metrics.</summary>
     public IReadOnlyList<CostStudy> CostsOf(IReadOnlyList<MetricDefinition> metrics) =>
-        [.. metrics.Select(metric => CostStudy.Of(new RunsThere(Condition, Comparable), UnderConditions, metric))];
+        [.. metrics.Select(metric => CostStudy.Of(
+            new RunsThere(Condition, [.. Comparable.Select(run => WeightedRun.Of(run)[0].Run)]),
+            UnderConditions, metric))];
 
     /// <summary>Its sets in this world and in all others that were run.</summary>
     public RobustnessStudy Robustness => RobustnessStudy.Of(
         MetricCatalogue.Named(Scenario.Criteria.Deciding.Decides[0]),
-        [.. Others.Prepend(this).Where(there => there.Runs.Count > 0).Select(there => there.Sets)
-            .OrderBy(there => Scenario.Conditions.ToList().IndexOf(there.Condition))]);
+        [.. Others.Prepend(this).Where(there => there.Runs.Count > 0 && there.OwnCriteria.Decides.Count > 0)
+            .Select(there => there.Sets).OrderBy(there => Scenario.Conditions.ToList().IndexOf(there.Condition))]);
+
+    /// <summary>What decides in this variant by itself.</summary>
+    private Criteria OwnCriteria => !Scenario.HasChance ? Scenario.Criteria.Deciding : Scenario.Criteria with
+    {
+        Decides = [.. Scenario.Criteria.Decides.Except([WindowMetrics.Downtime.Name], StringComparer.Ordinal)],
+    };
 
     /// <summary>Its sets in this world alone.</summary>
     private JudgedThere Sets
     {
         get
         {
-            RunsThere there = new(Condition, Comparable);
-            return new JudgedThere(Condition,
-                JudgedStudy.Of(there.Runs, Scenario.Criteria.Deciding) with { Violated = Violated })
+            RunsThere there = new(Condition, AsCondition);
+            return new JudgedThere(Condition, JudgedStudy.Of(there.Runs, OwnCriteria) with { Violated = Violated })
             {
                 Instead = string.Join(", ", WorldParts.Except(Condition.Split(','), StringComparer.Ordinal)),
                 Out = [.. Scenario.Sets.Select(set => set.Name).Where(set => Limits.Any(limit =>
@@ -246,6 +288,8 @@ public sealed record OnRecord(
     private IReadOnlyList<SetLimit> Limits =>
     [
         .. Scenario.Limits.Select(limit => limit.AsSetLimit)
+            .Select(limit => limit.Limit.Metric != WindowMetrics.Downtime ? limit
+                : limit with { NotIn = [.. Scenario.Chances.All.Select(one => one.Condition)] })
             .Where(limit => limit.HoldsIn(Condition) || UnderConditions.Any(there => limit.HoldsIn(there.Condition))),
     ];
 

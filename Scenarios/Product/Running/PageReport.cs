@@ -132,6 +132,7 @@ public sealed partial class PageReport(IReadOnlyList<PlannedRun> plan, PageComma
             $"{scenario.DivergenceWindow?.Until.Nanoseconds}",
             .. scenario.Expectations.Select(one => $"{one.Metric} {one.Set} {one.Min} {one.Max}"),
             .. scenario.Limits.Select(limit => limit.AsSetLimit.Text),
+            .. scenario.Chances.All.Select(one => FormattableString.Invariant($"{one.Condition} {one.Share}")),
             .. scenario.Criteria.Margins.Select(margin => $"{margin.Key} {margin.Value}"),
             .. runs.Select(run => $"{run.Set.Name} {run.Id}"),
         ];

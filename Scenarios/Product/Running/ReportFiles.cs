@@ -67,7 +67,9 @@ internal static class ReportFiles
         if (outcome.Robustness is { } tested)
             reports.Text("robustness.csv", text => RobustnessTable.WriteCsv(text, tested));
         if (runs.Count == 0 || outcome.IsOfVariants) return;
-        if (outcome.HasRunsFile) reports.Text("runs.csv", text => files.Runs(text, runs));
+        // The expected downtime can be recomputed from this file and the chances.
+        if (outcome.HasRunsFile)
+            reports.Text("runs.csv", text => files.Runs(text, [.. runs, .. outcome.On?.RunsWithChance ?? []]));
         if (outcome.Result.RareCause is { } risks)
         {
             reports.Text(RareCauseCsv.RisksFile, text => RareCauseCsv.WriteRisks(text, risks));

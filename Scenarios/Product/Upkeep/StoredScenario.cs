@@ -49,6 +49,7 @@ internal sealed class StoredScenario
     /// <summary>The runs of the base case, with those under its conditions and challenges.</summary>
     public OnRecord Runs => field ??= OnRecord.Of(variants[0],
         variants.Where(one => variants[0].Conditions.Concat(variants[0].Challenge)
+            .Concat(variants[0].Challenge.SelectMany(one.Chances.WorldsUnder))
             .Contains(one.World, StringComparer.Ordinal)),
         plan, run => records.GetValueOrDefault(run.Key), violations, asked: null);
 

@@ -20,7 +20,7 @@ public sealed class ExpectedDowntimeTests
     {
         JudgedStudy judged = Judge(Arm("a", seed => seed switch { 1 => 1_000, 2 => 5_000, _ => 0 }), Arm("b", _ => 0));
         Assert.That(judged.Metrics[0].Others[0].Figure.Estimate!.High,
-            Is.EqualTo(Pause + (3_000 - Pause) * (1 - Math.Pow(0.025, 1 / 40d))).Within(1e-3));
+            Is.EqualTo(Pause + 3_000 * (1 - Math.Pow(0.025, 1 / 40d))).Within(1e-3));
     }
 
     [Test]

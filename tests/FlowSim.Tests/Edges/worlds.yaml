@@ -246,6 +246,23 @@ scenarios:
       joiners: { share: 10%, on-old-image: 50% }
       operators: { downtime: 5s, swap-delay: 5s }
 
+  - name: operated
+    question: Why?
+    profile: mainnet-2025
+    nodes: { consensus: 4, collection: 1, execution: 4, verification: 4, access: 1 }
+    seeds: 1
+    upgrade-study:
+      strategies: [hcu]
+      change: { chunks-affected: 0.01%, release: patch }
+      rollout: { waves: 1 }
+      verifiers: by-operator
+      verifier-restarts: { before: 10s, after: 10s }
+      early: { execution: 1, verification: 1, before: 10s }
+      outdated: { execution: 1, verification: 1 }
+      operators: { downtime: 5s, swap-delay: 5s }
+      recovery: { for: 30s, diagnosis: 10s, fix-after: 10s, spork-after: 10s }
+    conditions: [ { name: slow, chance: 10%, upgrade-study: { operators: { swap-delay: 9s } } } ]
+
   - name: moving
     question: Why?
     profile: mainnet-2025

@@ -22,7 +22,7 @@ public sealed class DecidingKeysTests
         "scenarios[]/grid/cases[]/name", "scenarios[]/grid/cases[]/class", "scenarios[]/grid/cases[]/of",
         "scenarios[]/grid/scoreboard", "scenarios[]/tune", "scenarios[]/upgrade-study/rare-cause/seeds-without",
         "scenarios[]/compressed/downtimes", "scenarios[]/compressed/beyond-rule",
-        "scenarios[]/divergence-window/during",
+        "scenarios[]/divergence-window/during", "scenarios[]/conditions[]/chance",
     ];
 
     /// <summary>Keys that have only one value, some as long as the worlds name no other file.</summary>
@@ -43,9 +43,10 @@ public sealed class DecidingKeysTests
         EditedWorlds worlds = new(1);
         using (Assert.EnterMultipleScope())
         {
-            // A set's study is read by the same section as the scenario's.
+            // The study of a set or a condition is read by the same section as the scenario's.
             foreach (string key in worlds.Keys
                 .Select(key => key.Replace("sets[]/upgrade-study/", "upgrade-study/", StringComparison.Ordinal))
+                .Select(key => key.Replace("conditions[]/upgrade-study/", "upgrade-study/", StringComparison.Ordinal))
                 .Distinct(StringComparer.Ordinal))
             {
                 // It excludes nearly every other key, so no world has it; OrderingTests tries its values.

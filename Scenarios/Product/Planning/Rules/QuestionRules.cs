@@ -3,6 +3,7 @@ using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
+using static System.StringComparison;
 
 namespace FlowSim.Scenarios.Planning;
 
@@ -31,6 +32,22 @@ internal static class QuestionRules
             NodeSelection.NamesOf(of, scenario);
     }
 
+    /// <summary>Chances weight something, and nothing asks a single run for their weighted sum.</summary>
+    public static void Chances(Scenario scenario)
+    {
+        if (scenario.Chances.All is not [var (_, _, at), ..]) return;
+        MetricDefinition downtime = WindowMetrics.Downtime;
+        if (scenario.Arms.Count == 0 || !scenario.ComparesSets || !scenario.MeasuresDowntime)
+            throw at.Error($"'chance' weights the '{downtime.Name}' of an 'upgrade-study' with 'recovery: runbook' and "
+                + "without 'rare-cause'; write such a study, or remove 'chance'");
+        foreach (Expectation expected in scenario.Expectations.Where(one => one.Metric.Equals(downtime.Name, Ordinal)))
+            throw expected.At.Error($"with a 'chance', '{downtime.Name}' is a sum over several runs, and 'expect' "
+                + "tests single runs; write it under 'limits', or expect 'sealing-lost'");
+        foreach (WrittenLimit limit in scenario.Limits.Where(one => one.Limit.Metric == downtime
+            && one.AsSetLimit.In.Count > 0 && scenario.Chances.All.Any(of => one.AsSetLimit.HoldsIn(of.Condition))))
+            throw limit.At.Error($"'{downtime.Name}' includes every condition with a 'chance'; remove 'in'");
+    }
+
     /// <summary>Some run can have each metric that is asked for: else all of them would be made for nothing.</summary>
     /// <remarks>The runs are those of one condition. A limit needs its metric only where it holds, and an expectation
     /// only in the scenario as written.</remarks>
@@ -51,7 +68,7 @@ internal static class QuestionRules
         foreach (WrittenCondition condition in grid.Scoreboard.SelectMany(criterion => criterion.All))
         {
             GridLayer one = grid.Cases.First(one =>
-                string.Equals(one.Name.Text, condition.Case.Text, StringComparison.Ordinal));
+                string.Equals(one.Name.Text, condition.Case.Text, Ordinal));
             string[] cells = [.. grid.Strategies.Select(strategy =>
                 ScenarioGrid.CellOf(strategy, one, grid.Sensitivities[0]))];
             RefuseUnmeasured(condition.Case.At, condition.Outcome.Metric,
@@ -72,7 +89,7 @@ internal static class QuestionRules
         throw at.Error($"{metric.Name} cannot be measured {where}, as it requires {lacking[0]!.Text}; {fix}");
     }
 
-    private static bool IsOf(PlannedRun run, string set) => string.Equals(run.Set.Name, set, StringComparison.Ordinal);
+    private static bool IsOf(PlannedRun run, string set) => string.Equals(run.Set.Name, set, Ordinal);
 
     /// <summary>A newcomer who writes 5 means five seeds; a large number is hardly a count.</summary>
     public static IEnumerable<Note> OneSeed(Scenario scenario)

@@ -1,0 +1,39 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Comparison;
+
+/// <summary>A term of the expected downtime of one arm and seed: its run under a condition, and that one's chance.
+/// </summary>
+public sealed record WeightedRun(string Condition, double Chance, Measurement Run)
+{
+    /// <summary>A lower bound if the run ended during an outage; null if it was not measured.</summary>
+    internal Bounded? Downtime => HaltCensoring.ValuesOf(Run).Where(IsDowntime)
+        .Select(value => (Bounded?)value.Number).FirstOrDefault();
+
+    /// <summary>The run of the base case, with the weighted sum as its expected downtime. It has none if a term is
+    /// missing, so that an incomplete seed is never the cheaper one.</summary>
+    /// <param name="own">The base case.</param>
+    /// <param name="conditions">The conditions; null for a run that has no result.</param>
+    public static Measurement Sum(WeightedRun own, IEnumerable<WeightedRun?> conditions)
+    {
+        WeightedRun?[] all = [own, .. conditions];
+        Measurement run = WithoutDowntime(own.Run);
+        if (all.Any(term => term?.Downtime is null)) return run;
+        WeightedRun[] terms = [.. all.OfType<WeightedRun>()];
+        MetricValue sum = new(WindowMetrics.Downtime.Name, terms.Sum(term => term.Chance * term.Downtime!.Value.Value),
+            Bounded.OfSum([.. terms.Where(term => term.Chance > 0).Select(term => term.Downtime!.Value)]));
+        return run with { Values = [.. run.Values, sum], Terms = terms };
+    }
+
+    public static Measurement WithoutDowntime(Measurement run) =>
+        run with { Values = [.. run.Values.Where(value => !IsDowntime(value))] };
+
+    /// <summary>The terms of a run; without chances, the run alone.</summary>
+    public static IReadOnlyList<WeightedRun> Of(Measurement run) =>
+        run.Terms.Count > 0 ? run.Terms : [new WeightedRun(JudgedThere.Calm, 1, run)];
+
+    private static bool IsDowntime(MetricValue value) =>
+        value.Name.Equals(WindowMetrics.Downtime.Name, StringComparison.Ordinal);
+}

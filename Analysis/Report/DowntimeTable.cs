@@ -1,0 +1,65 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The table of a study with chances: each arm's expected downtime, and the outages behind it.</summary>
+internal static class DowntimeTable
+{
+    public static SummaryTable Of(ScenarioResult result)
+    {
+        IReadOnlyList<ConditionChance> chances = result.Downtime!.Chances;
+        string metric = WindowMetrics.Downtime.Name;
+        List<(string Heading, Func<string, string> Cell)> columns =
+            [("expected downtime", set => ArmTable.Cell(result, metric, set, isStarred: true))];
+        if (result.Sets.Count > 1)
+        {
+            columns.Add(($"vs {result.Sets[0]}, paired",
+                set => ArmTable.Difference(result.Find(metric, set)?.VersusBaseline)));
+        }
+
+        foreach (ConditionChance one in chances)
+        {
+            columns.Add(($"outages {Where(one)} ({DowntimeText.Percent(one.Chance)})",
+                set => Outages(ArmTable.ArmOf(result, set, one.Condition))));
+        }
+
+        foreach ((string what, Func<DivergenceArm, int> runs) in ((string, Func<DivergenceArm, int>)[])
+        [
+            ("sporked", arm => arm.Recovery?.Sporks ?? 0), ("called off", arm => arm.Recovery?.CalledOff ?? 0),
+            ("incorrect seal", arm => arm.RunsWithWrongSeal.Events),
+        ])
+        {
+            foreach (ConditionChance one in chances.Where(one =>
+                result.Sets.Any(set => ArmTable.ArmOf(result, set, one.Condition) is { } arm && runs(arm) > 0)))
+            {
+                columns.Add(($"{what} {Where(one)}", set => ArmTable.ArmOf(result, set, one.Condition) is { } arm
+                    ? Invariant($"{runs(arm)}/{arm.Runs}")
+                    : "-"));
+            }
+        }
+
+        return new SummaryTable("Expected downtime per upgrade (95% CI); runs with an outage, and its mean length",
+            ["", .. columns.Select(column => column.Heading)],
+            [.. result.Sets.Select(set => (string[])
+            [
+                set + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo),
+                .. columns.Select(column => column.Cell(set)),
+            ])],
+            [
+                .. result.Sets.Any(set => ArmTable.Mark(result.Find(metric, set)).Length > 0)
+                    ? [DivergenceTable.Censored] : (string[])[],
+                .. RecoveryText.Legend(result.Divergence?.Arms ?? []),
+            ]);
+    }
+
+    private static string Where(ConditionChance one) =>
+        one.Condition is JudgedThere.Calm ? "as planned" : $"if {one.Condition}";
+
+    /// <summary>A halt that never ended is an outage too.</summary>
+    private static string Outages(DivergenceArm? arm) => arm is null ? "-"
+        : Invariant($"{Math.Max(arm.Halts.Count, arm.Recovery?.Outages.Count ?? 0)}/{arm.Runs}")
+            + (arm.Recovery?.MeanOutage is { } mean ? $", {RecoveryText.Length(mean)}" : "");
+}

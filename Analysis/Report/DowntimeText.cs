@@ -1,0 +1,119 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static System.FormattableString;
+using static FlowSim.Analysis.Report.DivergenceText;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>What a study says about expected downtime: the best arm on flow-go as it is, what a change to flow-go
+/// would save, and the chances at which the leader changes.</summary>
+internal sealed class DowntimeText(ScenarioResult result)
+{
+    private static readonly string Metric = WindowMetrics.Downtime.Name;
+
+    private Decision InFlowGo => result.BestInFlowGo ?? result.Decision!;
+
+    private string Best => InFlowGo.Ranking[0].Set;
+
+    public static string Percent(double chance) => Invariant($"{100 * chance:0.####}%");
+
+    /// <summary>The answer of a study with one arm; null without chances.</summary>
+    public string? OfOneArm() => result.Downtime is null ? null
+        : $"The expected downtime is {Value(result.Sets[0])} per upgrade.";
+
+    /// <summary>The answer about the arms that flow-go has; null unless downtime alone decides between these and
+    /// others.</summary>
+    public string? Today()
+    {
+        string[] present = [.. result.Sets.Where(result.IsInFlowGo)];
+        if (result.PrimaryMetrics is not [var only] || !Same(only, Metric) || present.Length == result.Sets.Count
+            || !present.Contains(Best, StringComparer.Ordinal)
+            || result.Divergence!.Arms.Any(arm => arm.HasStoppingVerifiers && result.IsInFlowGo(arm.Set))) return null;
+        string[] others = [.. present.Where(set => !Same(set, Best))];
+        string where = Digits.Under(result.Conditions[0], result, Metric);
+        if (others.Length == 0)
+            return $"With today's flow-go, {Best} has {Value(Best)} of downtime per upgrade{where}.";
+        string[] beaten = [.. others.Where(set => InFlowGo.Beats(Best, set))];
+        string other = beaten.Concat(others).First();
+        string values = $"{Value(Best)} of downtime per upgrade{where}, vs {Value(other)} with {other}.";
+        return beaten.Length == 0
+            ? $"With today's flow-go, {Count(result.Seeds, "seed")} show no best set: {Best} has {values}"
+            : $"With today's flow-go, {Best} {(beaten.Length == others.Length ? "is best" : "leads")}: {values}";
+    }
+
+    /// <summary>What follows <see cref="Today"/>: the arms that it does not rule out, and the best change to flow-go.
+    /// </summary>
+    public IEnumerable<string> Changes()
+    {
+        string[] open = [.. InFlowGo.Ranking.Skip(1).Where(one => one.IsEligible && result.IsInFlowGo(one.Set)
+            && !InFlowGo.Beats(Best, one.Set) && !FailsMore(InFlowGo, one.Set)).Select(one => one.Set)];
+        if (open.Length > 0)
+        {
+            yield return $"{Best} is not shown to be better than {Joined(open, "or")}" + (InFlowGo.SeedsNeeded
+                is { } needed and < SeedsNeeded.Most ? Invariant($"; about {needed} seeds should decide.") : ".");
+        }
+
+        string? changed = result.Decision!.Ranking.Where(one => one.IsEligible).Select(one => one.Set)
+            .FirstOrDefault(set => !result.IsInFlowGo(set) && !FailsMore(result.Decision, set));
+        if (result.Contrasts.FirstOrDefault(one => (one.Metric, one.Set, one.Reference, one.Condition)
+            == (Metric, Best, changed, result.Conditions[0]))?.Reversed is not { } change) yield break;
+        yield return change.MeanGain > 0
+            ? $"The best change to flow-go is {changed}, with {Value(changed!)}. Its paired difference from {Best} is "
+                + $"{ArmTable.Difference(change with { Verdict = Claim.Undecided })}: {ContrastText.Word(change)}."
+            : $"No simulated change to flow-go has less downtime; the best, {changed}, has {Value(changed!)}.";
+    }
+
+    /// <summary>The arms that cannot lead, as they fail more often in a way that costs no downtime.</summary>
+    public IEnumerable<string> Failures() =>
+        from failure in result.Decision!.FailsMore.GroupBy(one => one.Metric, one => one.Set, StringComparer.Ordinal)
+        let today = result.BestInFlowGo is not { } present ? [] : failure.Where(set =>
+            result.IsInFlowGo(set) && !present.FailsMore.Contains((set, failure.Key))).ToArray()
+        select $"{Joined(failure, "and")} cannot lead"
+            + (today.Length > 0 ? " over a change to flow-go" : "") + ": the upgrade "
+            + (Same(failure.Key, RecoveryMetrics.CalledOff.Name) ? "was called off" : "sealed an incorrect result")
+            + " more often.";
+
+    /// <summary>For each chance, where the leader changes, or that it does not.</summary>
+    public IEnumerable<string> BreakEvens()
+    {
+        if (result.Downtime is not { } terms || !terms.Contests.Any(contest => contest.Arms.Count > 1)) yield break;
+        foreach (BreakEven one in terms.BreakEvens.DistinctBy(one => (one.Condition, one.Below, one.Above)))
+        {
+            bool isAbove = one.Chance > terms.Chances.First(chance => Same(chance.Condition, one.Condition)).Chance;
+            yield return $"Break-even{(one.IsAmongFlowGo ? " on today's flow-go" : "")}: if the chance of "
+                + $"'{one.Condition}' is {(isAbove ? "above" : "below")} {DivergenceTable.Percent(one.Chance)}%, "
+                + (isAbove ? $"{one.Above} overtakes {one.Below}" : $"{one.Below} overtakes {one.Above}")
+                + (one.IsConfirmed ? "." : " in the means; the intervals do not confirm that.");
+        }
+
+        string[] stable = [.. terms.Chances.Skip(1).Select(one => one.Condition)
+            .Except(terms.BreakEvens.Select(one => one.Condition), StringComparer.Ordinal).Select(name => $"'{name}'")];
+        if (stable.Length > 0)
+            yield return $"In the means, no other chance of {Joined(stable, "or")} changes the leader.";
+    }
+
+    /// <summary>What the expected downtime and its intervals assume.</summary>
+    public IEnumerable<string> Notes()
+    {
+        if (result.Downtime is { } terms)
+        {
+            yield return "Assumed chances, by which the expected downtime is weighted: " + Joined(terms.Chances.Skip(1)
+                .Select(one => $"{Percent(one.Chance)} for '{one.Condition}'"), "and") + ". Changing them needs no new "
+                + "runs.";
+        }
+        else if (!Same(ArmText.MainMetric(result), Metric) || result.Decision is null) yield break;
+
+        double unseen = OutageLength.Unseen(
+            [.. result.Samples.Where(sample => sample.Scope.Condition is null).SelectMany(sample => sample.Runs)]);
+        yield return "The intervals of expected downtime allow for an outage that no run showed. It is assumed to last "
+            + $"{HaltFindings.Length(unseen)}: the mean of those seen, or else the recovery's expected length.";
+    }
+
+    private static bool FailsMore(Decision decision, string set) => decision.FailsMore.Any(one => Same(one.Set, set));
+
+    private string Value(string set) => ArmText.Value(result, Metric, set);
+
+    private static bool Same(string name, string other) => string.Equals(name, other, StringComparison.Ordinal);
+}

@@ -1,0 +1,55 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>Finds where the leader changes as one chance varies. Each arm's expected downtime is a line in that chance,
+/// so these are the corners of the lines' lower envelope.</summary>
+/// <param name="terms">The means.</param>
+/// <param name="sets">The runs of its arms.</param>
+/// <param name="contest">The arms that compete.</param>
+/// <param name="condition">The position of the chance that varies.</param>
+internal sealed class BreakEvenSearch(DowntimeResult terms, SetOfRuns[] sets, Contest contest, int condition)
+{
+    /// <summary>An arm that never leads by more than the equivalence margin changes no decision.</summary>
+    private static readonly double Margin = WindowMetrics.Downtime.Criterion.Margin.InUnit(0) ?? 0;
+
+    private readonly double written = terms.Chances[condition].Chance;
+    private readonly double most = terms.Chances[condition].Chance + terms.Chances[0].Chance;
+
+    /// <summary>The nearest change of the leader below the written chance, and the nearest above it.</summary>
+    public IEnumerable<BreakEven> All()
+    {
+        int leader = contest.Arms.MinBy(arm => Mean(arm, written));
+        foreach (double end in (double[])[0, most])
+        {
+            int[] rivals = [.. contest.Arms.Where(arm => Lead(arm, end) > Margin)];
+            if (rivals.Length == 0) continue;
+            int next = rivals.MinBy(arm => Math.Abs(Crossing(arm) - written));
+            (int below, int above) = end > written ? (leader, next) : (next, leader);
+            yield return new BreakEven(terms.Chances[condition].Condition, Crossing(next), terms.Arms[below].Set,
+                terms.Arms[above].Set, contest.IsInFlowGo, IsAhead(below, above, 0) && IsAhead(above, below, most));
+
+            double Crossing(int arm) =>
+                written + (end - written) * Lead(arm, written) / (Lead(arm, written) - Lead(arm, end));
+        }
+
+        double Lead(int arm, double chance) => Mean(leader, chance) - Mean(arm, chance);
+    }
+
+    private double Mean(int arm, double chance) => Weighted(i => terms.Arms[arm].MeanSeconds[i], chance);
+
+    private double Weighted(Func<int, double> seconds, double chance) => terms.Chances.Select((one, i) =>
+        (i == 0 ? most - chance : i == condition ? chance : one.Chance) * seconds(i)).Sum();
+
+    /// <summary>Whether the interval of the paired difference favours an arm at some chance.</summary>
+    private bool IsAhead(int arm, int other, double chance)
+    {
+        double Of(Measurement run) => Weighted(i => ArmDowntime.SecondsOf(run, i), chance);
+        return BoundedMean.High(
+            sets[arm].Runs.Join(sets[other].Runs, run => run.Key.Seed, run => run.Key.Seed, (a, b) => Of(a) - Of(b)),
+            OutageLength.Ceiling([.. sets[arm].Runs.Select(Of)], terms.UnseenOutageSeconds)) < 0;
+    }
+}

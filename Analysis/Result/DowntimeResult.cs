@@ -1,0 +1,100 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Result;
+
+/// <summary>The terms of the expected downtime, in a study whose conditions have chances.</summary>
+/// <param name="Chances">The base case first, then those conditions.</param>
+/// <param name="Arms">The arms that have an expected downtime.</param>
+/// <param name="UnseenOutageSeconds">The length of an outage that no run showed, for which the intervals allow.</param>
+/// <param name="BreakEvens">The chances at which the leading arm changes.</param>
+public sealed record DowntimeResult(IReadOnlyList<ConditionChance> Chances, IReadOnlyList<ArmDowntime> Arms,
+    double UnseenOutageSeconds, IReadOnlyList<BreakEven> BreakEvens)
+{
+    /// <summary>The groups of arms that compete for the lead: at each point of a sweep, those in flow-go and all.
+    /// </summary>
+    internal IReadOnlyList<Contest> Contests { get; init; } = [];
+
+    /// <summary>Null without chances.</summary>
+    /// <param name="result">The study, with its arms and decisions.</param>
+    /// <param name="judged">Its runs.</param>
+    internal static DowntimeResult? Of(ScenarioResult result, JudgedStudy judged)
+    {
+        SetOfRuns[] sets = [.. judged.Groups.Select(set =>
+            new SetOfRuns(set.Name, [.. set.Runs.Where(run => run.Terms.Count > 0)])).Where(set => set.Runs.Count > 0)];
+        if (sets.Length == 0) return null;
+        ConditionChance[] chances =
+            [.. sets[0].Runs[0].Terms.Select(one => new ConditionChance(one.Condition, one.Chance))];
+        DowntimeResult terms = new(chances, [.. sets.Select(ArmDowntime.Of)], OutageLength.Unseen(judged.Runs), []);
+        terms = terms with { Contests = [.. terms.ContestsOf(result)] };
+        return terms with
+        {
+            BreakEvens =
+            [
+                .. from contest in terms.Contests
+                   from condition in Enumerable.Range(1, chances.Length - 1)
+                   from found in new BreakEvenSearch(terms, sets, contest, condition).All()
+                   select found,
+            ],
+        };
+    }
+
+    private IEnumerable<Contest> ContestsOf(ScenarioResult result)
+    {
+        if (result.Decision is not { } all
+            || !result.PrimaryMetrics.Contains(WindowMetrics.Downtime.Name, StringComparer.Ordinal)) yield break;
+        foreach (var point in Enumerable.Range(0, Arms.Count).GroupBy(PointOf, StringComparer.Ordinal))
+        {
+            int[] present = [.. point.Where(i => ArmAt(i).IsInFlowGo)];
+            if (present.Length < point.Count() && Competing(present, result.BestInFlowGo ?? all) is [_, ..] own)
+                yield return new Contest(point.Key, IsInFlowGo: true, own);
+            if (Competing(point, all) is [_, ..] any) yield return new Contest(point.Key, IsInFlowGo: false, any);
+        }
+
+        string PointOf(int i) => string.Join(", ", ArmAt(i).Factors.Select(level => $"{level.Factor} {level.Text}"));
+
+        StudyArm ArmAt(int i) => result.Arms.First(arm => arm.Set.Equals(Arms[i].Set, StringComparison.Ordinal));
+
+        int[] Competing(IEnumerable<int> arms, Decision decision) => [.. arms.Where(i =>
+            Arms[i].Censoring is Bound.None && decision.PlaceOf(Arms[i].Set).IsEligible
+            && !decision.FailsMore.Any(one => one.Set.Equals(Arms[i].Set, StringComparison.Ordinal)))];
+    }
+}
+
+/// <param name="Condition">The condition; <c>calm</c> is the base case.</param>
+/// <param name="Chance">The share of upgrades that meet it.</param>
+public sealed record ConditionChance(string Condition, double Chance);
+
+/// <summary>An arm's mean downtime under each condition. Its expected downtime is their sum, weighted by the chances.
+/// </summary>
+/// <param name="Set">The arm.</param>
+/// <param name="MeanSeconds">The means, in the order of the chances.</param>
+/// <param name="Censoring">Whether any is a lower bound, because a run ended during an outage.</param>
+public sealed record ArmDowntime(string Set, IReadOnlyList<double> MeanSeconds, Bound Censoring)
+{
+    internal static ArmDowntime Of(SetOfRuns set) => new(set.Name,
+        [.. set.Runs[0].Terms.Select((_, i) => set.Runs.Average(run => SecondsOf(run, i)))],
+        Bounded.OfSum([.. set.Runs.SelectMany(run => run.Terms).Select(term => term.Downtime!.Value)]));
+
+    internal static double SecondsOf(Measurement run, int condition) => run.Terms[condition].Downtime!.Value.Value;
+}
+
+/// <summary>A chance at which two arms have the same expected downtime, if the other chances stay as they are.
+/// </summary>
+/// <param name="Condition">The condition whose chance varies. The base case takes the rest.</param>
+/// <param name="Chance">The break-even value, from the means.</param>
+/// <param name="Below">The arm that leads below it.</param>
+/// <param name="Above">The arm that leads above it.</param>
+/// <param name="IsAmongFlowGo">Whether only the arms that flow-go has compete, although there are others.</param>
+/// <param name="IsConfirmed">Whether the paired 95% intervals favour each arm at its end of the possible chances.
+/// </param>
+public sealed record BreakEven(
+    string Condition, double Chance, string Below, string Above, bool IsAmongFlowGo, bool IsConfirmed);
+
+/// <summary>Arms that compete for the least expected downtime.</summary>
+/// <param name="Point">Their point of a sweep; empty without one.</param>
+/// <param name="IsInFlowGo">Whether arms that flow-go lacks are left out.</param>
+/// <param name="Arms">Their positions in <see cref="DowntimeResult.Arms"/>.</param>
+internal sealed record Contest(string Point, bool IsInFlowGo, IReadOnlyList<int> Arms);

@@ -1,0 +1,24 @@
+# Which procedure loses the least time in a height-coordinated upgrade?
+# 'spread' and 'together' work with today's flow-go. The other two sets need a change to it.
+format: 2
+scenarios:
+  - name: procedures
+    question: Which procedure loses the least time in a height-coordinated upgrade?
+    profile: mainnet-2026
+    nodes: { consensus: 5, collection: 1, execution: 5, access: 1 }   # keeps mainnet's 19 verification nodes
+    seeds: 1..24
+    decides: [sealing-lost]                            # its mean, weighted by the chances: the expected downtime
+    upgrade-study:                                     # 'flowsim schema' describes all keys
+      strategies: [hcu]
+      change: { chunks-affected: 1%, release: patch }  # an assumption; ask the release's authors
+      verifiers: by-operator                           # as in flow-go, verification nodes do not stop
+      verifier-restarts: { before: 5m, after: 5m }     # around the upgrade height
+      operators: { downtime: 1m }
+      recovery: runbook                                # operators repair every outage
+    conditions:                                        # 2 of mainnet's 37 HCUs had early execution nodes
+      - { name: early, chance: 5%, upgrade-study: { early: { execution: 2 } } }
+    sets:
+      - { name: spread }                               # the baseline
+      - { name: together, upgrade-study: { verifier-restarts: { before: 10s, after: 0s } } }
+      - { name: verifiers-stop, upgrade-study: { verifiers: like-execution } }
+      - { name: max-version, upgrade-study: { verifiers: like-execution, max-version: exact } }
