@@ -10,11 +10,10 @@ scenarios:
     decides: [sealing-lost]                            # its mean, weighted by the chances: the expected downtime
     upgrade-study:                                     # 'flowsim schema' describes all keys
       strategies: [hcu]
-      change: { chunks-affected: 1%, release: patch }  # an assumption; ask the release's authors
+      change: { chunks-affected: 3%, release: patch }  # an assumption; at 1%, 24 seeds see too few outages
       verifiers: by-operator                           # as in flow-go, verification nodes do not stop
       verifier-restarts: { before: 5m, after: 5m }     # around the upgrade height
-      operators: { downtime: 1m }
-      recovery: runbook                                # operators repair every outage
+      recovery: { diagnosis: 40m }                     # the runbook; a constant, near the default's mean, cuts noise
     conditions:                                        # 2 of mainnet's 37 HCUs had early execution nodes
       - { name: early, chance: 5%, upgrade-study: { early: { execution: 2 } } }
     sets:

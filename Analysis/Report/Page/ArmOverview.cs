@@ -179,7 +179,8 @@ internal sealed class ArmOverview(ScenarioResult result)
     }
 
     private Intervals Differences() => Paired("Verdict",
-        result.PrimaryMetrics.All(one => MetricCatalogue.Named(one).IsOfWindow) ? "Risk" : "Primary metrics",
+        result.PrimaryMetrics is [var only] && Same(only, WindowMetrics.Downtime.Name) ? "Expected downtime"
+        : result.PrimaryMetrics.All(one => MetricCatalogue.Named(one).IsOfWindow) ? "Risk" : "Primary metrics",
         result.PrimaryMetrics);
 
     private Intervals Price() => Paired("Price", "Price", [WindowMetrics.Paused.Name, WindowMetrics.Operators.Name]);

@@ -72,6 +72,6 @@ internal static class DivergenceEvaluation
     }
 
     private static string? DrawbackOf(PlannedRun run) => StrategyRules.Ahead(run) is var (name, lack)
-        ? $"Drawback of {name}: it is not implemented in flow-go, {lack}."
+        ? $"Drawback of {name.Split(": ")[^1]}: it is not implemented in flow-go, {lack}."
         : null;
 }
