@@ -60,7 +60,9 @@ internal sealed class DowntimeText(ScenarioResult result)
         if (result.Contrasts.FirstOrDefault(one => (one.Metric, one.Set, one.Reference, one.Condition)
             == (Metric, Best, changed, result.Conditions[0]))?.Reversed is not { } change) yield break;
         yield return change.MeanGain > 0
-            ? $"The best change to flow-go is {changed}, with {Value(changed!)}. Its paired difference from {Best} is "
+            ? $"The best change to flow-go is {changed}, with {Value(changed!)}"
+                + (result.Decision.Beats(changed!, result.Sets[0]) ? $", which beats {result.Sets[0]}" : "")
+                + $". Its paired difference from {Best} is "
                 + $"{ArmTable.Difference(change with { Verdict = Claim.Undecided })}: {ContrastText.Word(change)}."
             : $"No simulated change to flow-go has less downtime; the best, {changed}, has {Value(changed!)}.";
     }

@@ -95,6 +95,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     {
         Table = Duties.Of(order),
         Heads = Duties.Heads,
+        Points = order.Playbook.Precautions(order),
     };
 
     private SheetPart Trouble() => new("What if finalization or sealing stalls?",

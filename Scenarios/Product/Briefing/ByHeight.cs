@@ -137,6 +137,23 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
         })];
     }
 
+    /// <remarks>A version boundary stops only nodes that are too old, so nothing else prevents these mistakes.
+    /// </remarks>
+    internal override IReadOnlyList<(string Name, string Text)> Precautions(BriefOrder order)
+    {
+        (SemanticVersion old, SemanticVersion target) = (PlanFor(order).Previous, order.Inventory.To);
+        return
+        [
+            ("Do not stage", $"Download {target}, but make sure that a crash or reboot does not start it before the "
+                + "time in the table."),
+            ("To restore an execution node", $"Never start {target} on a backup from before the height, even days "
+                + $"later: the node would execute old blocks with the new rules. Start {old}, wait until it stops at "
+                + $"the height, and then start {target}. Take a new backup once the height is sealed."),
+            ("To join, or to restore a verification node", "Wait until the height is sealed. Then start "
+                + $"{target} from a root snapshot or backup that was taken after that."),
+        ];
+    }
+
     public override string CallOff(BriefOrder order) =>
         $"Until {order.Clock.Time(SimDuration.Zero - Frozen)}, if sealing has stalled or fewer than two execution "
             + $"nodes are ready. Upgraded nodes then return to {PlanFor(order).Previous}. After that the boundary is "

@@ -88,6 +88,9 @@ public abstract partial class Playbook(string name, string moment)
     /// <summary>The upgrade as planned, and then with one thing otherwise at a time.</summary>
     public abstract IReadOnlyList<Rehearsal> Rehearsals(BriefOrder order);
 
+    /// <summary>How operators stage, restore and join without running the wrong version.</summary>
+    internal virtual IReadOnlyList<(string Name, string Text)> Precautions(BriefOrder order) => [];
+
     /// <summary>The playbook that applies to a fleet: another one if this one has nothing left to coordinate.
     /// </summary>
     internal virtual Playbook For(Inventory inventory) => this;

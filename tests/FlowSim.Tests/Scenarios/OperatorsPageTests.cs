@@ -43,6 +43,7 @@ public sealed class OperatorsPageTests
             .Member("| Ada | execution-1 | verification-1 and 2 (at most 1 offline at a time) | access-1 |")
             .And.Member("| Eve |  | verification-5 |  |")
             .And.Member("- **If something goes wrong, call:** Grace").And.Member("- **Announced in:** the forum"));
+        Assert.That(page, Has.One.Match("Never start 0.50.0 on a backup from before the height.* Start 0.49.0, wait"));
         string row = page.Single(line => line.Contains("report a chunk fault", StringComparison.Ordinal));
         Assert.That(row, Does.Contain("Do not roll back the upgrade.")
             .And.Contain("if verification-3, 4 and 5 miss this upgrade too")
