@@ -61,7 +61,7 @@ public sealed record Finding(Target Target, Estimate Simulated, FigureVerdict Ve
     public HeldAgainst? Against { get; init; }
 
     /// <summary>Its interval is not symmetric.</summary>
-    private bool IsShare { get; init; }
+    internal bool IsShare { get; init; }
 
     /// <summary>What was simulated, with its interval and n.</summary>
     public string SimulatedText() => IsShare
@@ -149,6 +149,6 @@ public static class PublishedFigures
         new PacemakerTable(), new OfflineLeaders(), new QuorumDelays(), new CruiseDisturbance(), new CruisePartition(),
         new GossipHops(), new JolteonLatency(), new MainnetFigures(), new BlockIntervals(), new EpochLosses(),
         new SevenNodes(), new DeadlineClaim(),
-        new TransactionLatency(), new CoordinatedPause(), new PauseBacktest(),
+        new TransactionLatency(), new CoordinatedPause(), new PauseBacktest(), new RecordBacktest(),
     ];
 }

@@ -149,10 +149,10 @@ internal sealed record BookedPause(string Date, double Minutes);
 internal sealed record BookedPauses(IReadOnlyList<BookedPause> Updates)
 {
     /// <summary>As long as execution nodes' state lived in their process, until 2026-02-13.</summary>
-    public static BookedPauses InProcess { get; } = Read("in-process");
+    public static BookedPauses InProcess { get; } = Read(hasService: false);
 
     /// <summary>Since a ledger service holds it, from 2026-02-24.</summary>
-    public static BookedPauses Service { get; } = Read("service");
+    public static BookedPauses Service { get; } = Read(hasService: true);
 
     /// <summary>Of each update, ascending.</summary>
     public IReadOnlyList<double> Minutes { get; } = [.. Updates.Select(update => update.Minutes).Order()];
@@ -175,21 +175,16 @@ internal sealed record BookedPauses(IReadOnlyList<BookedPause> Updates)
     public static double Median(IReadOnlyList<double> ascending) =>
         (ascending[(ascending.Count - 1) / 2] + ascending[ascending.Count / 2]) / 2;
 
-    private static BookedPauses Read(string ledger)
-    {
-        const int date = 0, place = 4, minutes = 5;
-        return new BookedPauses([.. OwnFile.Rows("hcu-mainnet.csv")
-            .Where(row => string.Equals(row[place].Text, ledger, StringComparison.Ordinal))
-            .Select(row => new BookedPause(row[date].Text,
-                double.Parse(row[minutes].Text, CultureInfo.InvariantCulture)))]);
-    }
+    private static BookedPauses Read(bool hasService) => new([.. MainnetRecord.Upgrades
+        .Where(one => one.HasService == hasService && one.PauseMinutes is not null)
+        .Select(one => new BookedPause(one.Date, one.PauseMinutes!.Value))]);
 }
 
 /// <summary>How long execution stands still at a height-coordinated update, held against what was booked.</summary>
 internal sealed class CoordinatedPause : IPublishedFigures
 {
     private const string Booked = "agendas of onflow/flow, mean of ";
-    private const double SecondsPerMinute = 60;
+    public const double SecondsPerMinute = 60;
 
     /// <summary>Half of what is booked, as that is rounded to seconds and always the same.</summary>
     private const double ServiceMargin = 0.065;
@@ -240,10 +235,10 @@ internal sealed class CoordinatedPause : IPublishedFigures
     {
         Finding[] findings =
         [
-            Of(loadByHand, BookedPauses.InProcess.StandardDeviation).AsUnlike(WhyLoadByHand),
-            Of(loadAtOnce, BookedPauses.InProcess.StandardDeviation).NotIndependent(WhyLoadAtOnce),
-            Of(reachByHand, ServiceMargin).AsUnlike(WhyReachByHand),
-            Of(reachAtOnce, ServiceMargin).AsFit(WhyReachAtOnce),
+            Of(loadByHand).AsUnlike(WhyLoadByHand),
+            Of(loadAtOnce).NotIndependent(WhyLoadAtOnce),
+            Of(reachByHand).AsUnlike(WhyReachByHand),
+            Of(reachAtOnce).AsFit(WhyReachAtOnce),
             Finding.Of(new Target("pause-by-hand-more", "manual minus automatic restart, with the service, paired, min",
                 "closed form HCU-RETURN-7", Second(7), ReturnMargin), Less(reachByHand, reachAtOnce)) with
             {
@@ -272,11 +267,14 @@ internal sealed class CoordinatedPause : IPublishedFigures
         "the 8 s to connect are the recorded pause itself. The model adds 2 s, because a node exits only once the "
         + "boundary is finalized";
 
-    private static Finding Of(Swap way, double margin) => Finding.Of(
-        new Target($"pause-{way.Name}", $"execution pause, {way.Name.Replace('-', ' ')}, min",
-            string.Create(CultureInfo.InvariantCulture, $"{Booked}{way.Booked.Minutes.Count}"), way.Booked.Mean,
-            margin),
-        way.Minutes);
+    private static Finding Of(Swap way) => Of(way.Name, way.Booked, way.Minutes);
+
+    /// <summary>Simulated pauses, in minutes, compared with the recorded ones of one period.</summary>
+    public static Finding Of(string name, BookedPauses recorded, double[] minutes) => Finding.Of(
+        new Target($"pause-{name}", $"execution pause, {name.Replace('-', ' ')}, min",
+            string.Create(CultureInfo.InvariantCulture, $"{Booked}{recorded.Minutes.Count}"), recorded.Mean,
+            ReferenceEquals(recorded, BookedPauses.Service) ? ServiceMargin : recorded.StandardDeviation),
+        minutes);
 
     private static double[] Less(Swap a, Swap b) => [.. a.Minutes.Zip(b.Minutes, (more, less) => more - less)];
 

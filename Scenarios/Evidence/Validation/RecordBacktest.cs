@@ -1,0 +1,207 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+using FlowSim.Scenarios.Planning;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Evidence.Validation;
+
+/// <summary>The runs of one set of hcu-record.yaml.</summary>
+/// <param name="Scenario">The scenario's name.</param>
+/// <param name="Share">The set's name, which is its share of changed chunks.</param>
+/// <param name="Runs">The metrics of each seed.</param>
+public sealed record BacktestArm(string Scenario, string Share, IReadOnlyList<RunFigures> Runs)
+{
+    public int Halts => Runs.Count(run => run[WindowMetrics.Halted] > 0);
+
+    public Estimate Halted => Proportion.Exact(Halts, Runs.Count);
+}
+
+/// <summary>Upgrade studies of flow-go's procedure, compared with mainnet's halts, pauses and outage.</summary>
+public sealed class RecordBacktest : IPublishedFigures
+{
+    private const double Significance = 1 - Estimate.Confidence;
+
+    /// <summary>The default of <c>chunks-affected</c>.</summary>
+    private const string DefaultShare = "1%";
+
+    private static readonly Procedure Spread = new("spread", "within 5 min of the height", HasService: false);
+
+    private static readonly Procedure[] Procedures =
+    [
+        Spread, new("together", "in the last 10 s before the height", HasService: false),
+        Spread with { Scenario = "service", HasService = true },
+    ];
+
+    public string Id => "hcu-record";
+
+    public string Title => "Halts, pauses and the outage of mainnet's HCUs";
+
+    public HeldAgainst HeldAgainst => HeldAgainst.Measurements;
+
+    public string Setup =>
+        "Upgrade studies in which operators restart the verification nodes, as in flow-go: 5 execution and 12 "
+        + "verification nodes, 0.5 transactions per second (`Validation/hcu-record.yaml` in FlowSim's source code). "
+        + Invariant($"The record has {MainnetRecord.Surveyed.Count} height-coordinated upgrades (HCUs) up to July ")
+        + Invariant($"2026. {MainnetRecord.Forks.Count} had an execution fork after new software ran early, and ")
+        + Invariant($"{MainnetRecord.Halts.Count} of these is known to have halted. The record is a small sample too, ")
+        + "so halts and the outage have no margin and cannot agree. A share of halts differs if Fisher's exact test "
+        + "rejects it (two-sided, 5 %). The outage differs if it lies outside the runs' 95 % prediction interval "
+        + "(lognormal). The tests were fixed after a pilot of 24 runs with other seeds.";
+
+    /// <summary>The runs of hcu-record.yaml.</summary>
+    public static IReadOnlyList<PlannedRun> Planned() =>
+        Plan.Of(ScenarioFile.Of("hcu-record", OwnFile.Read("hcu-record.yaml").Text));
+
+    public Func<FamilyResult> Prepare(Workbench bench)
+    {
+        (PlannedRun Run, Func<RunFigures> Values)[] asked = [.. Planned().Select(run => (run, Ask(bench, run)))];
+        return () => Compare([.. asked.GroupBy(one => (one.Run.Key.Scenario, one.Run.Key.Set), one => one.Values())
+            .Select(runs => new BacktestArm(runs.Key.Scenario, runs.Key.Set, [.. runs]))]);
+    }
+
+    /// <summary>Asks for a run's metrics, with those that a study counts in its window.</summary>
+    public static Func<RunFigures> Ask(Workbench bench, PlannedRun run)
+    {
+        Func<RunFigures[]> values = bench.Each([run.Spec], measured => RunFigures.Of(
+            WindowValues.Of(measured, run.Spec, run.Scenario.DivergenceWindow!, run.Scenario.Compression)),
+            run.Scenario.WarmupViews);
+        return () => values()[0];
+    }
+
+    /// <summary>Compares the sets of hcu-record.yaml, each scenario's in ascending shares, with the record.</summary>
+    public static FamilyResult Compare(IReadOnlyList<BacktestArm> all)
+    {
+        ILookup<string, BacktestArm> arms = all.ToLookup(arm => arm.Scenario, StringComparer.Ordinal);
+        BacktestArm[] spread = [.. arms[Spread.Scenario]];
+        BacktestArm fitted = spread.LastOrDefault(Spread.IsConsistent) ?? spread[0];
+        Finding[] findings =
+        [
+            AsPlanned(spread.Single(arm => arm.Share is DefaultShare)),
+            Overall(fitted, arms["early"].Single(arm => arm.Share.Equals(fitted.Share, StringComparison.Ordinal))),
+            Pause("study-in-process", BookedPauses.InProcess, spread[0])
+                .AsFit("the swap delay of 8 min is the recorded pause itself"),
+            Pause("study-service", BookedPauses.Service, arms["service"].First())
+                .AsFit("the 8 s to connect are the recorded pause itself. A study's default swap delay adds 20 s"),
+            Outage(arms["outage"].Single()),
+        ];
+        return new FamilyResult(findings, [.. Shares(arms), "", Early(arms["early"]), "", .. LeftOut()]);
+    }
+
+    private static Finding AsPlanned(BacktestArm arm) => new(
+        new Target("halts-planned", "share of HCUs without early nodes that halt, with a study's defaults",
+            Invariant($"mainnet, 0 of {Spread.Recorded}"), 0, 0, 2),
+        arm.Halted, Spread.IsConsistent(arm) ? FigureVerdict.Undecided : FigureVerdict.Differs,
+        Invariant($"p = {Spread.P(arm):F3}. The defaults are {DefaultShare} of chunks and restarts {Spread.Restarts}. ")
+        + "Both are assumptions; the table below varies them")
+    { IsShare = true };
+
+    /// <summary>The interval weights the limits of the two arms, which makes it wider than necessary.</summary>
+    private static Finding Overall(BacktestArm planned, BacktestArm early)
+    {
+        (int upgrades, int forks) = (MainnetRecord.Surveyed.Count, MainnetRecord.Forks.Count);
+        double Mixed(Func<Estimate, double> part) =>
+            (part(planned.Halted) * (upgrades - forks) + part(early.Halted) * forks) / upgrades;
+        return new Finding(
+            new Target("halts-all", $"share of all HCUs that halt, at {planned.Share} of chunks",
+                Invariant($"mainnet, {MainnetRecord.Halts.Count} of {upgrades}"),
+                (double)MainnetRecord.Halts.Count / upgrades, 0, 2),
+            new Estimate(Mixed(one => one.Value), Mixed(one => one.Low), Mixed(one => one.High), "share",
+                planned.Runs.Count + early.Runs.Count),
+            FigureVerdict.Fit,
+            Invariant($"the chance of early nodes, {forks} in {upgrades}, is the record's. The share of chunks is the ")
+            + $"largest tried that the record allows with restarts {Spread.Restarts}")
+        { IsShare = true };
+    }
+
+    private static Finding Pause(string name, BookedPauses recorded, BacktestArm arm) => CoordinatedPause.Of(
+        name, recorded, [.. arm.Runs.Select(run => run[ExecutionPauses.Pause] / CoordinatedPause.SecondsPerMinute)]);
+
+    /// <summary>Only runs in which consensus nodes exited on conflicting seals are like the recorded outage.</summary>
+    private static Finding Outage(BacktestArm arm)
+    {
+        RecordedIncident halt = MainnetRecord.Halts.Single();
+        double recorded = halt.Minutes!.Value;
+        double[] minutes = [.. arm.Runs.Where(run => run[PipelineMetrics.ExecutionForks] > 0)
+            .Select(run => run[RecoveryMetrics.OutageTime] / CoordinatedPause.SecondsPerMinute)];
+        Target target = new("outage-length", "outage after conflicting seals, with the runbook, min",
+            $"mainnet, {halt.Date}", recorded, 0, 0);
+        Finding finding = new(target, Estimate.OfMean(minutes, "") ?? new(double.NaN, double.NaN, double.NaN, "", 0),
+            FigureVerdict.Undecided, "too few runs had conflicting seals");
+        if (SmallSamples.Prediction(minutes) is not var (low, high)) return finding;
+        return finding with
+        {
+            Verdict = recorded < low || recorded > high ? FigureVerdict.Differs : FigureVerdict.Undecided,
+            Explanation = Invariant($"the runs predict {low:F0} to {high:F0} min for one outage, and the longest took ")
+                + Invariant($"{minutes.Max():F0} min. Their response times are a study's defaults, which are ")
+                + "assumptions; none is fitted to this outage",
+        };
+    }
+
+    private static IEnumerable<string> Shares(ILookup<string, BacktestArm> arms)
+    {
+        yield return "Halts of HCUs without early nodes, with exact 95 % CIs:";
+        yield return "";
+        yield return "| verifiers restart | execution pauses | changed chunks | simulated | recorded | p | record |";
+        yield return "|---|---|---|---|---|---|---|";
+        foreach (Procedure procedure in Procedures)
+        {
+            foreach (BacktestArm arm in arms[procedure.Scenario])
+            {
+                yield return $"| {procedure.Restarts} | {(procedure.HasService ? "10 s" : "8 min")} | {arm.Share} "
+                    + $"| {Count(arm.Halts, arm.Runs.Count)} | {Count(0, procedure.Recorded)} "
+                    + Invariant($"| {procedure.P(arm):F3} | {(procedure.IsConsistent(arm) ? "allows" : "rejects")} |");
+            }
+        }
+
+        yield return "";
+        yield return "A share that the record allows is not confirmed by it. Each row assumes that all releases "
+            + "changed the same share of chunks, and that every halt would have been published. Neither the shares "
+            + "nor the restart times are published. What counts is changed chunks per second, so a higher load "
+            + "lowers the allowed shares. The p values are not adjusted for the number of rows.";
+    }
+
+    private static string Early(IEnumerable<BacktestArm> arms) =>
+        "With one execution node 5 min early, one verification node outdated, and flow-go's rule for conflicting "
+        + "seals before 2026-02-26, these runs halted: "
+        + string.Join("; ", arms.Select(arm => $"{Count(arm.Halts, arm.Runs.Count)} at {arm.Share} of chunks"))
+        + ". The record cannot test these shares, because early nodes became known only through their forks.";
+
+    private static IEnumerable<string> LeftOut()
+    {
+        int Mishaps(string kind) =>
+            MainnetRecord.Surveyed.Count(one => one.Mishap.Equals(kind, StringComparison.Ordinal));
+        yield return Invariant($"The studies leave out failed boundary transactions ({Mishaps("failed transaction")} ")
+            + Invariant($"HCUs) and a second HCU on the same day ({Mishaps("repeated")}). Their releases have no bug, ")
+            + "and their nodes have no shared failures or resource limits. So they also leave out all of mainnet's "
+            + "other incidents, none of which the record attributes to an HCU:";
+        yield return "";
+        yield return "| date | cause | outcome | min |";
+        yield return "|---|---|---|---|";
+        foreach (RecordedIncident one in MainnetRecord.Incidents.Except(MainnetRecord.Forks)
+            .OrderByDescending(incident => incident.Minutes))
+        {
+            yield return $"| {one.Date} | {one.Cause} | {one.Outcome} "
+                + $"| {one.Minutes?.ToString(CultureInfo.InvariantCulture) ?? "not published"} |";
+        }
+    }
+
+    private static string Count(int halts, int upgrades)
+    {
+        Estimate share = Proportion.Exact(halts, upgrades);
+        return Invariant($"{halts} of {upgrades} ({100 * share.Low:F0} to {100 * share.High:F0} %)");
+    }
+
+    /// <summary>A way to upgrade without early nodes. No recorded upgrade of that kind halted.</summary>
+    /// <param name="Scenario">Its scenario in hcu-record.yaml.</param>
+    /// <param name="Restarts">When verification nodes restart.</param>
+    /// <param name="HasService">Whether it stands for the period with a ledger service.</param>
+    private sealed record Procedure(string Scenario, string Restarts, bool HasService)
+    {
+        public int Recorded => MainnetRecord.Uneventful(HasService);
+
+        public double P(BacktestArm arm) => SmallSamples.Fisher(arm.Halts, arm.Runs.Count, 0, Recorded);
+
+        public bool IsConsistent(BacktestArm arm) => P(arm) >= Significance;
+    }
+}

@@ -1,0 +1,30 @@
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Scenarios.Evidence.Validation;
+
+/// <summary>Tests for a reference that is itself a small sample, or a single observation.</summary>
+public static class SmallSamples
+{
+    /// <summary>The two-sided p value of Fisher's exact test that two shares are equal: twice the smaller tail.
+    /// </summary>
+    public static double Fisher(int events, int trials, int otherEvents, int otherTrials)
+    {
+        int all = events + otherEvents;
+        double Ways(int first) => Choose(trials, first) * Choose(otherTrials, all - first);
+        double atMost = Enumerable.Range(0, events + 1).Sum(Ways);
+        double atLeast = Enumerable.Range(events, otherEvents + 1).Sum(Ways);
+        return Math.Min(1, 2 * Math.Min(atMost, atLeast) / Choose(trials + otherTrials, all));
+    }
+
+    /// <summary>The 95 % prediction interval for one more lognormal value; null for fewer than two values.</summary>
+    public static (double Low, double High)? Prediction(IReadOnlyList<double> values)
+    {
+        if (Estimate.OfMean([.. values.Select(DeterministicMath.Log)], "") is not { HasInterval: true } mean)
+            return null;
+        double half = (mean.High - mean.Value) * Math.Sqrt(values.Count + 1);
+        return (DeterministicMath.Exp(mean.Value - half), DeterministicMath.Exp(mean.Value + half));
+    }
+
+    private static double Choose(int n, int k) =>
+        k > n ? 0 : Enumerable.Range(1, k).Aggregate(1.0, (ways, i) => ways * (n - k + i) / i);
+}

@@ -1,0 +1,61 @@
+# Upgrade studies of flow-go's height-coordinated upgrade (HCU), in which operators restart the verification nodes.
+# `flowsim validate --only hcu-record` compares them with mainnet's record (Data/hcu-mainnet.csv and
+# Data/incidents-mainnet.csv). Neither the share of changed chunks nor the verifiers' restart times are published, so
+# several are tried. Each set is named after its share.
+#
+# Scale: mainnet's five execution nodes of February 2026, 12 verification nodes, and just enough other nodes.
+format: 2
+scenarios:
+  # Until 2026-02-13, execution paused for about 8 min. The swap delay stands for that whole pause. All verifiers are
+  # back before it ends, so the window can close soon after execution resumes.
+  - &planned
+    name: spread
+    question: How often does an HCU halt if verifiers restart within 5 min of the height?
+    profile: mainnet-2026
+    nodes: &nodes { consensus: 4, collection: 1, execution: 5, verification: 12, access: 1 }
+    seeds: 1..36
+    divergence-window: 20s..900s
+    upgrade-study: &long-pause
+      strategies: [hcu]
+      verifiers: by-operator
+      operators: { swap-delay: 8m }
+    sets: &shares
+      - &rare { name: 0.01%, upgrade-study: { change: { chunks-affected: 0.01% } } }
+      - &some { name: 0.1%, upgrade-study: { change: { chunks-affected: 0.1% } } }
+      - &usual { name: 1%, upgrade-study: { change: { chunks-affected: 1% } } }
+  - <<: *planned
+    name: together
+    question: How often if they restart in the last 10 s before it?
+    seeds: 1..20
+    upgrade-study: { <<: *long-pause, verifier-restarts: { before: 10s, after: 0s } }
+    sets: [ *rare, *some, *usual, &many { name: 10%, upgrade-study: { change: { chunks-affected: 10% } } } ]
+
+  # Since 2026-02-24, a ledger service holds the state and the swap is automatic.
+  - name: service
+    question: How often if verifiers restart within 5 min of the height, and execution pauses for seconds?
+    profile: mainnet-2026
+    nodes: *nodes
+    seeds: 1..20
+    upgrade-study: { strategies: [hcu], verifiers: by-operator, operators: { swap-delay: 0s } }
+    sets: [ *usual ]
+
+  # The nodes of 2026-02-23, and the rule for conflicting seals that flow-go had until 2026-02-26.
+  - &february
+    name: early
+    question: How often if one execution node is early and one verification node is outdated?
+    profile: mainnet-2026
+    nodes: *nodes
+    pipeline: { switches: { fork-rule: pre-fix } }
+    seeds: 1..16
+    upgrade-study: &early
+      strategies: [hcu]
+      verifiers: by-operator
+      early: { execution: 1 }
+      outdated: { verification: 1 }
+    sets: *shares
+  # The large share makes consensus nodes exit in most runs. All response times are the study's defaults.
+  - <<: *february
+    name: outage
+    question: How long does that outage last if operators follow the runbook?
+    upgrade-study: { <<: *early, recovery: runbook }
+    sets: [ *many ]

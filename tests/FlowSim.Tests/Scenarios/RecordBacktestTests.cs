@@ -1,0 +1,79 @@
+using System.Threading;
+
+namespace FlowSim.Tests.Scenarios;
+
+/// <summary>The backtest against mainnet's record: its tests and its verdicts.</summary>
+public sealed class RecordBacktestTests
+{
+    private static readonly IReadOnlyList<PlannedRun> Planned = RecordBacktest.Planned();
+
+    // The first is Fisher's tea tasting, 2 × 17/70. The second is 2 × C(36, 5) / C(68, 5).
+    [TestCase(3, 4, 1, 4, 34.0 / 70)]
+    [TestCase(5, 36, 0, 32, 2 * 376_992.0 / 10_424_128)]
+    [TestCase(0, 32, 5, 36, 2 * 376_992.0 / 10_424_128)]
+    [TestCase(20, 20, 0, 3, 2.0 / 1771)]
+    [TestCase(0, 20, 0, 32, 1)]
+    public void Fishers_test(int events, int trials, int others, int otherTrials, double p) =>
+        Assert.That(SmallSamples.Fisher(events, trials, others, otherTrials), Is.EqualTo(p).Within(1e-12));
+
+    /// <summary>The logarithms to base 2 have mean 1 and standard deviation 1, and t is 4.3027.</summary>
+    [Test]
+    public void A_prediction_interval_covers_the_spread_and_the_error_of_the_mean()
+    {
+        (double low, double high) = SmallSamples.Prediction([1, 2, 4])!.Value;
+        double half = 4.3027 * Math.Sqrt(1 + 1.0 / 3);
+        Assert.That(new[] { Math.Log2(low), Math.Log2(high) }, Is.EqualTo(new[] { 1 - half, 1 + half }).Within(1e-3));
+        Assert.That(SmallSamples.Prediction([1]), Is.Null);
+    }
+
+    [TestCase(5, 200, FigureVerdict.Undecided, "at 1% of chunks")]
+    [TestCase(6, 50, FigureVerdict.Differs, "at 0.1% of chunks")]
+    public void The_record_can_reject_a_study_but_not_confirm_it(
+        int halts, double outageMinutes, FigureVerdict verdict, string share)
+    {
+        // Even seeds have a fork. The others' outages are of another kind, and must not count.
+        RunFigures Of(PlannedRun run) => new(new Dictionary<string, double>(StringComparer.Ordinal)
+        {
+            ["halted"] = run.Key is { Scenario: "spread", Set: "1%" } && (int)run.Key.Seed <= halts ? 1 : 0,
+            ["execution-pause"] = 10,
+            ["execution-forks"] = 1 - run.Key.Seed % 2,
+            ["outage-time"] = run.Key.Seed % 2 == 0 ? 60 * (outageMinutes + 5 * run.Key.Seed) : 1,
+        });
+        var rows = RecordBacktest.Compare([.. Planned.GroupBy(run => (run.Key.Scenario, run.Key.Set), Of)
+                .Select(runs => new BacktestArm(runs.Key.Scenario, runs.Key.Set, [.. runs]))])
+            .Findings.ToDictionary(finding => finding.Target.Id, StringComparer.Ordinal);
+        Assert.That((rows["halts-planned"].Verdict, rows["outage-length"].Verdict), Is.EqualTo((verdict, verdict)));
+        Assert.That(rows["outage-length"].Simulated.Value, Is.EqualTo(outageMinutes + 45).Within(1e-9));
+        Assert.That(rows.Values.Select(row => row.Target.Source), Is.EquivalentTo((string[])[
+            "mainnet, 0 of 32", "mainnet, 1 of 37", "agendas of onflow/flow, mean of 22",
+            "agendas of onflow/flow, mean of 5", "mainnet, 2026-02-23"]));
+        Assert.That(rows["halts-all"].Target.What, Does.EndWith(share));
+        foreach (string id in (string[])["halts-all", "pause-study-in-process", "pause-study-service"])
+            Assert.That(rows[id].Verdict, Is.EqualTo(FigureVerdict.Fit), id);
+    }
+
+    [Test]
+    public void Every_run_is_flow_gos_upgrade_with_the_share_that_names_its_set()
+    {
+        foreach (PlannedRun run in Planned)
+        {
+            Assert.That(run.Spec.Upgrade!.Strategy, Is.EqualTo(new HeightCoordinatedUpgrade()));
+            Assert.That(run.Spec.Upgrade.Images[1].ForEveryBlock.SensitivityPerBillion / 1e7,
+                Is.EqualTo(double.Parse(run.Key.Set.TrimEnd('%'), CultureInfo.InvariantCulture)).Within(1e-9));
+        }
+    }
+
+    [Test]
+    [Long]
+    public void A_long_pause_is_no_halt_and_a_repaired_fork_is_one()
+    {
+        Workbench bench = new();
+        Func<RunFigures> Ask(string scenario) => RecordBacktest.Ask(
+            bench, Planned.First(run => run.Key.Scenario.Equals(scenario, StringComparison.Ordinal)));
+        (Func<RunFigures> planned, Func<RunFigures> outage) = (Ask("spread"), Ask("outage"));
+        bench.DoAll("hcu-record", 1, CancellationToken.None);
+        Assert.That((planned().Values["halted"], outage().Values["halted"]), Is.EqualTo((0, 1)));
+        Assert.That(planned().Values["execution-pause"], Is.InRange(480, 495));
+        Assert.That(outage().Values["outage-time"], Is.GreaterThan(300), "the alert alone takes 5 min");
+    }
+}
