@@ -1,10 +1,13 @@
 # Example scenarios, the three main questions first. `flowsim run scenarios.yaml --scenario NAME` prints one in full,
 # and `flowsim schema` has the keys, units and defaults. The network profiles are in Scenarios/Profiles.
+# Not in flow-go: except in the sets hcu-today and hcu-2024, verification nodes stop at the height of a
+# height-coordinated upgrade ('verifiers: like-execution', a study's default). 'max-version' and 'memory-only' are
+# hypothetical too.
 format: 2
 scenarios:
   # A staged upgrade: three waves across an epoch switchover, under three strategies, with restarts, restores and
-  # joiners. It keeps mainnet's 7 execution and 19 verification nodes, and shrinks the other roles to afford enough
-  # seeds. The keys are explained in docs/divergence-study.md.
+  # joiners. It keeps the profile's 7 execution and 19 verification nodes, and shrinks the other roles to afford
+  # enough seeds. The keys are explained in docs/divergence-study.md.
   - name: staged-upgrade
     question: How often do rolling or rejoining nodes diverge in a three-minute upgrade with frequent restores?
     profile: mainnet-2026

@@ -1,10 +1,10 @@
 # How often do rolling or rejoining nodes diverge under each upgrade strategy?
-format: 2
+format: 2   # Not in flow-go: under hcu, verification nodes stop at the height (the default, verifiers: like-execution).
 scenarios:
   - name: divergence
     question: How often do rolling or rejoining nodes diverge?
     profile: mainnet-2026
-    nodes: { consensus: 8, collection: 2, access: 2 }   # keeps mainnet's 7 execution and 19 verification nodes
+    nodes: { consensus: 8, collection: 2, access: 2 }   # keeps the profile's 7 execution and 19 verification nodes
     seeds: 1..15
     upgrade-study:                                    # 'flowsim schema' describes all keys
       strategies: [hcu, protocol-version, rolling]

@@ -1,4 +1,6 @@
 # Which upgrade mechanism removes which limitation of height-coordinated upgrades (HCUs)?
+# Not in flow-go: only the set hcu-today is flow-go. The others add verification nodes that stop at the height (the
+# default, verifiers: like-execution), a max-version, protocol versions for execution, or memory-only beacons.
 format: 2
 scenarios:
   - name: limitations

@@ -1,4 +1,5 @@
 # Which nodes diverge in one scripted upgrade, and who detects it?
+# Not in flow-go: verification nodes stop at the upgrade height (verifiers: like-execution).
 format: 2
 scenarios:
   - name: upgrade

@@ -1,3 +1,6 @@
+# Not in flow-go: verification nodes stop at the height of an HCU ('verifiers: like-execution'); with 'protocol-state',
+# the chain keeps all version beacons.
+#
 # Later processing of data, the working group's third goal (2024-03-28): a new execution node or an indexer re-executes
 # old blocks. Which share of the results is incorrect, and is that detected? The new rules affect every chunk and apply
 # from the middle of the run.

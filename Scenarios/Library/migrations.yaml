@@ -1,3 +1,5 @@
+# Not in flow-go: verification nodes stop at the height of an HCU ('verifiers: like-execution').
+#
 # Images that migrate the database: is a rollback possible, and what does a missed migration do? An image with `schema:
 # 1` reads only the new schema. For the downtime of a migration see Studies/migration.yaml.
 #

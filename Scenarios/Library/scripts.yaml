@@ -1,3 +1,5 @@
+# Not in flow-go: verification nodes stop at the height of an HCU ('verifiers: like-execution').
+#
 # Access nodes that execute scripts locally (flow-go's script-execution-mode) around a height-coordinated upgrade. Their
 # version control derives the heights that their image supports from version beacons. One of three access nodes gets the
 # new image early.

@@ -1,3 +1,6 @@
+# Not in flow-go: verification nodes stop at the height of an HCU, as with 'like-execution', and so do the other roles
+# ('also-stop').
+#
 # Height-coordinated upgrades of all roles: every node stops at its assigned height and restarts on the new image.
 # flow-go stops only execution nodes; the working group asked about stopping every role (meetings of 2024-03-28 and
 # 2024-05-04). Expected:

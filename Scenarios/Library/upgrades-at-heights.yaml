@@ -1,3 +1,6 @@
+# Not in flow-go: with 'verifiers: like-execution', verification nodes stop at the height of an HCU; with 'memory-only',
+# joining nodes miss the version beacon.
+#
 # Height-coordinated upgrades (HCUs) of execution nodes, compared with upgrades by protocol version, with nodes that
 # join or rejoin around them. The cases are incidents and thought experiments of the working group on upgrades (meetings
 # of 2024-02-22 to 2025-02-27, flow-go's stop control and version beacon, FLIP 298). Expected:

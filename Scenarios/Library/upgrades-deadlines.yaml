@@ -1,3 +1,5 @@
+# Not in flow-go: verification nodes stop at the height of an HCU ('verifiers: like-execution').
+#
 # Activations during a fault, at an epoch switchover, after a late announcement, or postponed at the last moment.
 # Expected, from flow-go's rules for protocol versions and epochs:
 #  - stalled-announcement: verifiers are offline when the event is emitted. It is sealed within the safety threshold of

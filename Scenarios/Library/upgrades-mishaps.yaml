@@ -1,3 +1,5 @@
+# Not in flow-go: with 'verifiers: like-execution', verification nodes stop at the height of an HCU.
+#
 # Operator mistakes during a correctly planned upgrade: early or late nodes of each role, small clusters, an unavailable
 # operator, a rollback. Expected, from flow-go's rules:
 #  - two-early: two of five execution nodes run the new image. Both sides have two receipts, and chunks are approved

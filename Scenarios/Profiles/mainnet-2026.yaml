@@ -8,17 +8,18 @@ format: 2
 profile: mainnet-2026
 description: 94 consensus, 25 collection, 7 execution, 19 verification and 115 access nodes, with gossip.
 
-# No counts by role were found for 2026; for the real ones, give a protocol snapshot as 'nodes'. Mainnet removed
+# No full count by role was found for 2026; for the real one, give a protocol snapshot as 'nodes'. Mainnet removed
 # collection and verification nodes in March 2026 (onflow/flow agendas, 2026-03-27), and its list of approved nodes
 # shrank from 384 to 235 (onflow/service-account, transactions/set-approved-id-list, 2025-11-25 and 2026-06-30).
 nodes:
   consensus: 94         # [carried] onflow/flow agendas, 2024-06-21
   collection: 25        # [assumption] the 149 removed nodes came from 109 collection and 84 verification nodes,
   verification: 19      #              in proportion
-  execution: 7          # [carried] onflow/flow nodelist.json, 2021-2022
+  execution: 7          # [assumption] as in onflow/flow nodelist.json, 2021-2022. In February 2026 there were five
+                        #              (flow-go pull request 8470)
   access: 115           # [carried] access-node-setup example on developers.flow.com, 2025-04
   weight: 100           # [code] model/flow/identity.go; all nodes of a role have the same weight
-assumed-counts: [collection, verification]
+assumed-counts: [collection, execution, verification]
 
 # Applies only if a scenario says 'outages: ordinary'. [carried] Fitted on 2023 to 2025; see mainnet-2024.
 outages: { of: { role: consensus }, every: 20h, for: 1m }

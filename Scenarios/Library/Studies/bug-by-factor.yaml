@@ -1,3 +1,5 @@
+# Not in flow-go: verification nodes stop at the height of an HCU (a study's default, 'verifiers: like-execution').
+#
 # A check of time compression against a closed form. Under hcu, execution nodes run the release's bug for the 1.5 hours
 # from activation to the end of the window: 6,750 system chunks and about 540 collections. The share of runs in which
 # they diverge is therefore 1 - (1 - 0.0001)^7290 = 52% at every factor.

@@ -1,3 +1,6 @@
+# Not in flow-go: with 'verifiers: like-execution', verification nodes stop at the height of an HCU; with 'also-stop',
+# all roles do; with 'memory-only', joining nodes miss the version beacon.
+#
 # Upgrade strategies compared: how often rejoining nodes diverge, how much downtime results, and which of the working
 # group's goals each strategy meets, with a correct image and with one that has a bug on one chunk in 500. It produces
 # two tables (strategy by kind of rejoin, strategy by rollout) and a scoreboard of the limitations and goals from the

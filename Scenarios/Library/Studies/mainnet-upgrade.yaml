@@ -1,3 +1,6 @@
+# Not in flow-go: verification nodes stop at the height of an HCU (a study's default, 'verifiers: like-execution'); one
+# set adds a 'max-version'.
+#
 # An upgrade of mainnet at real durations: a two-day rollout across an epoch switchover. FlowSim compresses operator
 # time and reports in real time; see docs/divergence-study.md. No operator rates are published: all are assumptions.
 #   flowsim run Scenarios/Library/Studies/mainnet-upgrade.yaml --scenario two-days

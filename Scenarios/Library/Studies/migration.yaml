@@ -1,3 +1,5 @@
+# Not in flow-go: verification nodes stop at the height of an HCU ('verifiers: like-execution').
+#
 # The downtime of a database migration, by strategy. An image with `schema: 1` reads only the new schema. An execution
 # node takes 40 s to migrate (an assumption, scaled to a run of minutes); other roles take no time. The old image has
 # its own behaviours, so that the new one executes as specified from the change onwards.

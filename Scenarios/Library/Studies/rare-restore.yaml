@@ -1,3 +1,5 @@
+# Not in flow-go: verification nodes stop at the height of an HCU (a study's default, 'verifiers: like-execution').
+#
 # The risk per upgrade from a rare event: each node is restored from a backup once in 75 days. See docs/rare-causes.md.
 #
 # Expected: under hcu a restore diverges if the node has the new image and its backup is from before the boundary. That

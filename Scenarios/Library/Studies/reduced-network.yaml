@@ -1,3 +1,5 @@
+# Not in flow-go: verification nodes stop at the height of an HCU (a study's default, 'verifiers: like-execution').
+#
 # The same short study on mainnet and on a network that keeps only its execution and verification nodes. Draws are keyed
 # by node name, so these nodes have the same restarts, restores and joins in both. docs/evidence.md has the result.
 #   flowsim run Scenarios/Library/Studies/reduced-network.yaml

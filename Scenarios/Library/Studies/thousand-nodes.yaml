@@ -1,3 +1,5 @@
+# Not in flow-go: verification nodes stop at the height of an HCU ('verifiers: like-execution').
+#
 # 200 nodes in each of the five roles go through a DKG, an epoch switchover and a staged upgrade.
 #
 # Consensus, collection and access nodes restart with the new image in three waves, after the DKG and across the

@@ -1,3 +1,5 @@
+# Not in flow-go: verification nodes stop at the height of an HCU (a study's default, 'verifiers: like-execution').
+#
 # Does time compression change divergence rates? The same two-hour rollout at factors 1, 5 and 20, with the study's
 # short downtimes and with the defaults of an 'upgrade' section. See docs/evidence.md.
 #   flowsim run Scenarios/Library/Studies/time-compression.yaml --no-oracles

@@ -19,7 +19,8 @@ public sealed class StudyAssumptionTests
         "Rates hold only for 3 execution and 19 verification nodes (3 verifiers per chunk); "
         + "mainnet-2026 has 7 and 19.")]
     [TestCase("mainnet-2026", "",
-        "7 execution and 19 verification nodes (3 verifiers per chunk), as in mainnet-2026; the 19 is an assumption.")]
+        "7 execution and 19 verification nodes (3 verifiers per chunk), as in mainnet-2026; "
+        + "the 7 and the 19 are assumptions.")]
     public void A_study_says_for_which_node_counts_its_rates_hold(string profile, string counts, string sentence) =>
         Assert.That(ScenarioFile.Of("s.yaml", Text("", $"nodes: {{ consensus: 8, collection: 2, access: 2{counts} }}")
             .Replace("mainnet-2025", profile, StringComparison.Ordinal)).Scenarios[0].StudyAssumptions,
