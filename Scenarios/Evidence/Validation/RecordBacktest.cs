@@ -47,7 +47,8 @@ public sealed class RecordBacktest : IPublishedFigures
         + Invariant($"{MainnetRecord.Halts.Count} of these is known to have halted. The record is a small sample too, ")
         + "so halts and the outage have no margin and cannot agree. A share of halts differs if Fisher's exact test "
         + "rejects it (two-sided, 5 %). The outage differs if it lies outside the runs' 95 % prediction interval "
-        + "(lognormal). The tests were fixed after a pilot of 24 runs with other seeds.";
+        + "(lognormal). The tests were fixed after a pilot of 24 runs with other seeds. The outage's share "
+        + "was then lowered from 10% to 1%, because no run at 10% had conflicting seals.";
 
     /// <summary>The runs of hcu-record.yaml.</summary>
     public static IReadOnlyList<PlannedRun> Planned() =>

@@ -28,7 +28,7 @@ scenarios:
     question: How often if they restart in the last 10 s before it?
     seeds: 1..20
     upgrade-study: { <<: *long-pause, verifier-restarts: { before: 10s, after: 0s } }
-    sets: [ *rare, *some, *usual, &many { name: 10%, upgrade-study: { change: { chunks-affected: 10% } } } ]
+    sets: [ *rare, *some, *usual, { name: 10%, upgrade-study: { change: { chunks-affected: 10% } } } ]
 
   # Since 2026-02-24, a ledger service holds the state and the swap is automatic.
   - name: service
@@ -53,9 +53,10 @@ scenarios:
       early: { execution: 1 }
       outdated: { verification: 1 }
     sets: *shares
-  # The large share makes consensus nodes exit in most runs. All response times are the study's defaults.
+  # The share and all response times are the study's defaults. Only some runs have conflicting seals.
   - <<: *february
     name: outage
     question: How long does that outage last if operators follow the runbook?
     upgrade-study: { <<: *early, recovery: runbook }
-    sets: [ *many ]
+    seeds: 1..32
+    sets: [ *usual ]

@@ -37,13 +37,13 @@ public sealed class RecordBacktestTests
             ["halted"] = run.Key is { Scenario: "spread", Set: "1%" } && (int)run.Key.Seed <= halts ? 1 : 0,
             ["execution-pause"] = 10,
             ["execution-forks"] = 1 - run.Key.Seed % 2,
-            ["outage-time"] = run.Key.Seed % 2 == 0 ? 60 * (outageMinutes + 5 * run.Key.Seed) : 1,
+            ["outage-time"] = run.Key.Seed % 2 == 0 ? 60 * (outageMinutes + 2.5 * run.Key.Seed) : 1,
         });
         var rows = RecordBacktest.Compare([.. Planned.GroupBy(run => (run.Key.Scenario, run.Key.Set), Of)
                 .Select(runs => new BacktestArm(runs.Key.Scenario, runs.Key.Set, [.. runs]))])
             .Findings.ToDictionary(finding => finding.Target.Id, StringComparer.Ordinal);
         Assert.That((rows["halts-planned"].Verdict, rows["outage-length"].Verdict), Is.EqualTo((verdict, verdict)));
-        Assert.That(rows["outage-length"].Simulated.Value, Is.EqualTo(outageMinutes + 45).Within(1e-9));
+        Assert.That(rows["outage-length"].Simulated.Value, Is.EqualTo(outageMinutes + 42.5).Within(1e-9));
         Assert.That(rows.Values.Select(row => row.Target.Source), Is.EquivalentTo((string[])[
             "mainnet, 0 of 32", "mainnet, 1 of 37", "agendas of onflow/flow, mean of 22",
             "agendas of onflow/flow, mean of 5", "mainnet, 2026-02-23"]));
@@ -65,7 +65,7 @@ public sealed class RecordBacktestTests
 
     [Test]
     [Long]
-    public void A_long_pause_is_no_halt_and_a_repaired_fork_is_one()
+    public void A_long_pause_is_no_halt_and_a_repaired_outage_is_one()
     {
         Workbench bench = new();
         Func<RunFigures> Ask(string scenario) => RecordBacktest.Ask(
