@@ -1,5 +1,6 @@
 # Which procedure loses the least time in a height-coordinated upgrade?
-# 'spread' and 'together' work with today's flow-go. The other two sets need a change to it.
+# Not in flow-go: the last two sets, with verification nodes that stop (like-execution) and with max-version.
+# The release changes many chunks, so that 24 seeds see outages. Mainnet's usual upgrade loses far less time.
 format: 2
 scenarios:
   - name: procedures
@@ -10,7 +11,7 @@ scenarios:
     decides: [sealing-lost]                            # its mean, weighted by the chances: the expected downtime
     upgrade-study:                                     # 'flowsim schema' describes all keys
       strategies: [hcu]
-      change: { chunks-affected: 3%, release: patch }  # an assumption; at 1%, 24 seeds see too few outages
+      change: { chunks-affected: 3%, release: patch }  # an assumption; ask the release's authors
       verifiers: by-operator                           # as in flow-go, verification nodes do not stop
       verifier-restarts: { before: 5m, after: 5m }     # around the upgrade height
       recovery: { diagnosis: 40m }                     # the runbook; a constant, near the default's mean, cuts noise
