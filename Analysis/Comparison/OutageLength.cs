@@ -9,12 +9,14 @@ namespace FlowSim.Analysis.Comparison;
 /// </remarks>
 internal static class OutageLength
 {
-    /// <summary>The mean outage of some runs and of their weighted conditions, or else of their plans, in seconds.
-    /// </summary>
+    /// <summary>The mean outage that some runs showed, or else that of their plans, in seconds.</summary>
     public static double Unseen(IReadOnlyList<Measurement> runs) =>
-        runs.SelectMany(WeightedRun.Of, (_, term) => term.Run).Where(RecoveryMetrics.HasRecovered)
-            .Average(run => run[RecoveryMetrics.OutageTime.Name])
-        ?? runs.Max(run => run.PlannedOutage) ?? Planned(null, OperatorSpec.Assumed);
+        Seen(runs) ?? runs.Max(run => run.PlannedOutage) ?? Planned(null, OperatorSpec.Assumed);
+
+    /// <summary>The mean outage of some runs and of their weighted conditions; null without any.</summary>
+    public static double? Seen(IReadOnlyList<Measurement> runs) =>
+        runs.SelectMany(WeightedDowntime.TermsOf, (_, term) => term.Run).Where(RecoveryMetrics.HasRecovered)
+            .Average(run => run[RecoveryMetrics.OutageTime.Name]);
 
     /// <summary>The downtime of a run that a sample has missed: such an outage or the longest run, on top of the mean.
     /// </summary>

@@ -78,7 +78,7 @@ public sealed record Measurement(
     internal double? PlannedOutage { get; init; }
 
     /// <summary>The runs whose weighted sum is its expected downtime, itself first; empty without chances.</summary>
-    internal IReadOnlyList<Comparison.WeightedRun> Terms { get; init; } = [];
+    internal IReadOnlyList<WeightedRun> Terms { get; init; } = [];
 
     /// <summary>The shares of transactions for which a run keeps the latency.</summary>
     internal static IReadOnlyList<double> LatencyShares { get; } =

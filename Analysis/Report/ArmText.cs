@@ -31,7 +31,7 @@ internal sealed class ArmText(ScenarioResult result)
         {
             return (rates with
             {
-                Details = [.. rates.Details, .. ExpectationText.Tally(result)],
+                Details = [.. rates.Details, .. downtime.LeftOut(), .. ExpectationText.Tally(result)],
                 Tables = [.. result.Conditions.Count > 1 ? Tables(isShort, isExplained: false) : rates.Tables],
                 Answer = downtime.OfOneArm() ?? rates.Answer,
                 Notes = [.. downtime.Notes(), .. rates.Notes],
@@ -52,7 +52,7 @@ internal sealed class ArmText(ScenarioResult result)
             Details =
             [
                 .. today is null ? Ranking() : downtime.Changes(),
-                .. downtime.Failures(), .. downtime.BreakEvens(),
+                .. downtime.LeftOut(), .. downtime.Failures(), .. downtime.BreakEvens(),
                 .. LimitText.Exclusions(result, decision.Ranking, isShort),
                 .. ExpectationText.Tally(result),
             ],
@@ -78,13 +78,14 @@ internal sealed class ArmText(ScenarioResult result)
 
     private IEnumerable<SummaryTable> Tables(bool isShort, bool isExplained)
     {
-        if (result.Downtime is not null) yield return DowntimeTable.Of(result);
+        if (result.Downtime is not null) yield return DowntimeTable.Of(result, HasRowsByCondition(isShort));
         if (HasRowsByCondition(isShort)) yield return ArmTable.Of(result, isExplained);
     }
 
-    /// <summary>With chances they are details, unless they hold another primary metric.</summary>
+    /// <summary>With chances they are details, unless they hold another primary metric or condition.</summary>
     private bool HasRowsByCondition(bool isShort) =>
-        !isShort || !result.PrimaryMetrics.All(metric => Digits.IsWeighted(result, metric));
+        !isShort || !result.PrimaryMetrics.All(metric => Digits.IsWeighted(result, metric))
+        || downtime.LeftOut().Any();
 
     public static StudyArm ArmOf(ScenarioResult result, string set) => result.Arms.First(arm => Same(arm.Set, set));
 

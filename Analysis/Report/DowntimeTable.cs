@@ -8,7 +8,9 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The table of a study with chances: each arm's expected downtime, and the outages behind it.</summary>
 internal static class DowntimeTable
 {
-    public static SummaryTable Of(ScenarioResult result)
+    /// <param name="result">The study.</param>
+    /// <param name="isExplained">Whether a table follows whose notes explain outages and downtime.</param>
+    public static SummaryTable Of(ScenarioResult result, bool isExplained)
     {
         IReadOnlyList<ConditionChance> chances = result.Downtime!.Chances;
         string metric = WindowMetrics.Downtime.Name;
@@ -22,7 +24,7 @@ internal static class DowntimeTable
 
         foreach (ConditionChance one in chances)
         {
-            columns.Add(($"outages {Where(one)} ({DowntimeText.Percent(one.Chance)})",
+            columns.Add(($"halts {Where(one)} ({DowntimeText.Percent(one.Chance)})",
                 set => Outages(ArmTable.ArmOf(result, set, one.Condition))));
         }
 
@@ -41,7 +43,7 @@ internal static class DowntimeTable
             }
         }
 
-        return new SummaryTable("Expected downtime per upgrade (95% CI); runs with an outage, and its mean length",
+        return new SummaryTable("Expected downtime per upgrade (95% CI); runs that halted, and their mean outage",
             ["", .. columns.Select(column => column.Heading)],
             [.. result.Sets.Select(set => (string[])
             [
@@ -51,7 +53,7 @@ internal static class DowntimeTable
             [
                 .. result.Sets.Any(set => ArmTable.Mark(result.Find(metric, set)).Length > 0)
                     ? [DivergenceTable.Censored] : (string[])[],
-                .. RecoveryText.Legend(result.Divergence?.Arms ?? []),
+                .. isExplained ? [] : RecoveryText.Legend(result.Divergence?.Arms ?? []),
             ]);
     }
 

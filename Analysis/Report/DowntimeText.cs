@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
@@ -67,6 +68,16 @@ internal sealed class DowntimeText(ScenarioResult result)
             : $"No simulated change to flow-go has less downtime; the best, {changed}, has {Value(changed!)}.";
     }
 
+    /// <summary>The conditions without a chance, beside others that have one.</summary>
+    public IEnumerable<string> LeftOut()
+    {
+        if (result.Downtime is not { } terms) yield break;
+        string[] names = [.. result.Conditions
+            .Except(terms.Chances.Select(one => one.Condition), StringComparer.Ordinal).Select(name => $"'{name}'")];
+        if (names.Length > 0)
+            yield return $"The expected downtime leaves out {Joined(names, "and")}; write a 'chance' to include it.";
+    }
+
     /// <summary>The arms that cannot lead, as they fail more often in a way that costs no downtime.</summary>
     public IEnumerable<string> Failures() =>
         from failure in result.Decision!.FailsMore.GroupBy(one => one.Metric, one => one.Set, StringComparer.Ordinal)
@@ -93,7 +104,10 @@ internal sealed class DowntimeText(ScenarioResult result)
         string[] stable = [.. terms.Chances.Skip(1).Select(one => one.Condition)
             .Except(terms.BreakEvens.Select(one => one.Condition), StringComparer.Ordinal).Select(name => $"'{name}'")];
         if (stable.Length > 0)
-            yield return $"In the means, no other chance of {Joined(stable, "or")} changes the leader.";
+        {
+            yield return $"At no other chance of {Joined(stable, "or")} does another set's mean lead by more than "
+                + Invariant($"{BreakEvenSearch.Margin} s.");
+        }
     }
 
     /// <summary>What the expected downtime and its intervals assume.</summary>
@@ -107,10 +121,12 @@ internal sealed class DowntimeText(ScenarioResult result)
         }
         else if (!Same(ArmText.MainMetric(result), Metric) || result.Decision is null) yield break;
 
-        double unseen = OutageLength.Unseen(
-            [.. result.Samples.Where(sample => sample.Scope.Condition is null).SelectMany(sample => sample.Runs)]);
+        Measurement[] runs =
+            [.. result.Samples.Where(sample => sample.Scope.Condition is null).SelectMany(sample => sample.Runs)];
         yield return "The intervals of expected downtime allow for an outage that no run showed. It is assumed to last "
-            + $"{HaltFindings.Length(unseen)}: the mean of those seen, or else the recovery's expected length.";
+            + $"{HaltFindings.Length(OutageLength.Unseen(runs))} ("
+            + (OutageLength.Seen(runs) is null ? "a recovery's expected length" : "the mean of those seen")
+            + "), or as long as the set's worst run. A rare outage that is much longer is not covered.";
     }
 
     private static bool FailsMore(Decision decision, string set) => decision.FailsMore.Any(one => Same(one.Set, set));

@@ -14,7 +14,7 @@ namespace FlowSim.Analysis.Result;
 internal sealed class BreakEvenSearch(DowntimeResult terms, SetOfRuns[] sets, Contest contest, int condition)
 {
     /// <summary>An arm that never leads by more than the equivalence margin changes no decision.</summary>
-    private static readonly double Margin = WindowMetrics.Downtime.Criterion.Margin.InUnit(0) ?? 0;
+    public static readonly double Margin = WindowMetrics.Downtime.Criterion.Margin.InUnit(0) ?? 0;
 
     private readonly double written = terms.Chances[condition].Chance;
     private readonly double most = terms.Chances[condition].Chance + terms.Chances[0].Chance;

@@ -63,6 +63,7 @@ public sealed record DowntimeResult(IReadOnlyList<ConditionChance> Chances, IRea
     }
 }
 
+/// <summary>A condition with its weight in the expected downtime.</summary>
 /// <param name="Condition">The condition; <c>calm</c> is the base case.</param>
 /// <param name="Chance">The share of upgrades that meet it.</param>
 public sealed record ConditionChance(string Condition, double Chance);
@@ -76,9 +77,9 @@ public sealed record ArmDowntime(string Set, IReadOnlyList<double> MeanSeconds, 
 {
     internal static ArmDowntime Of(SetOfRuns set) => new(set.Name,
         [.. set.Runs[0].Terms.Select((_, i) => set.Runs.Average(run => SecondsOf(run, i)))],
-        Bounded.OfSum([.. set.Runs.SelectMany(run => run.Terms).Select(term => term.Downtime!.Value)]));
+        Bounded.OfSum([.. set.Runs.SelectMany(run => run.Terms).Select(term => term.Downtime()!.Value)]));
 
-    internal static double SecondsOf(Measurement run, int condition) => run.Terms[condition].Downtime!.Value.Value;
+    internal static double SecondsOf(Measurement run, int condition) => run.Terms[condition].Downtime()!.Value.Value;
 }
 
 /// <summary>A chance at which two arms have the same expected downtime, if the other chances stay as they are.

@@ -24,8 +24,8 @@ internal sealed class UpgradeFailures
             Measurement[] runs = [.. set.Runs.Where(run => run[WindowMetrics.Downtime.Name] is not null)];
             foreach (MetricDefinition kind in runs.Length == 0 ? [] : Kinds)
             {
-                shares[(set.Name, kind)] = shares.GetValueOrDefault((set.Name, kind))
-                    + runs.Average(run => WeightedRun.Of(run).Sum(term => term.Chance * (term.Run[kind.Name] ?? 0)));
+                shares[(set.Name, kind)] = shares.GetValueOrDefault((set.Name, kind)) + runs.Average(
+                    run => WeightedDowntime.TermsOf(run).Sum(term => term.Chance * (term.Run[kind.Name] ?? 0)));
             }
         }
     }

@@ -104,7 +104,7 @@ public sealed record OnRecord(
         {
             Runs = [.. Runs.Select(run => (run.Run, run.Record with
             {
-                Measurement = WeightedRun.Sum(
+                Measurement = WeightedDowntime.Sum(
                     new WeightedRun(JudgedThere.Calm, Scenario.Chances.Rest / 1e6,
                         WindowValues.WithDowntime(run.Record.Measurement, run.Run.Spec)),
                     Scenario.Chances.All.Zip(names, (chance, name) =>
@@ -218,7 +218,7 @@ public sealed record OnRecord(
 
     /// <summary>The same beside the base case. A downtime that has a chance counts there, and not again here.</summary>
     private Measurement[] AsCondition =>
-        Scenario.HasChance ? [.. Comparable.Select(WeightedRun.WithoutDowntime)] : Comparable;
+        Scenario.HasChance ? [.. Comparable.Select(WeightedDowntime.WithoutDowntime)] : Comparable;
 
     /// <summary>The verdicts on its sets, and whether they stand in the worlds that challenge them.</summary>
     public JudgedStudy Judged => JudgedStudy.Of(Comparable, Scenario.Criteria) with
@@ -245,9 +245,11 @@ public sealed record OnRecord(
 
     /// <summary>What its conditions cost by some metrics.</summary>
     public IReadOnlyList<CostStudy> CostsOf(IReadOnlyList<MetricDefinition> metrics) =>
-        [.. metrics.Select(metric => CostStudy.Of(
-            new RunsThere(Condition, [.. Comparable.Select(run => WeightedRun.Of(run)[0].Run)]),
-            UnderConditions, metric))];
+    [
+        // A weighted downtime has no value by condition, and the median of its terms would hide their halts.
+        .. metrics.Select(one => Scenario.IsWeighted && one == WindowMetrics.Downtime ? WindowMetrics.Halted : one)
+            .Distinct().Select(metric => CostStudy.Of(new RunsThere(Condition, Comparable), UnderConditions, metric)),
+    ];
 
     /// <summary>Its sets in this world and in all others that were run.</summary>
     public RobustnessStudy Robustness => RobustnessStudy.Of(

@@ -32,14 +32,14 @@ public sealed class WeightedDowntimeTests
 
     [Test]
     public void A_seed_that_lacks_a_condition_has_no_expected_downtime() => Assert.That(
-        WeightedRun.Sum(new WeightedRun("calm", 0.9, Run("a", 1, 0)), [null])[Metric], Is.Null);
+        WeightedDowntime.Sum(new WeightedRun("calm", 0.9, Run("a", 1, 0)), [null])[Metric], Is.Null);
 
     [TestCase(0.1, Bound.AtLeast)]
     [TestCase(0, Bound.None)]
     public void An_outage_that_never_ended_makes_the_sum_a_lower_bound(double chance, Bound bound)
     {
         Measurement halted = Run("a", 1, 0) with { Values = [new(Metric, 500, Bound.AtLeast)] };
-        Assert.That(WeightedRun.Sum(new WeightedRun("calm", 1 - chance, Run("a", 1, 0)),
+        Assert.That(WeightedDowntime.Sum(new WeightedRun("calm", 1 - chance, Run("a", 1, 0)),
             [new WeightedRun("bad", chance, halted)]).Find(Metric)!.Value.Bound, Is.EqualTo(bound));
     }
 
@@ -116,7 +116,7 @@ public sealed class WeightedDowntimeTests
         Enumerable.Range(1, 40).Select(seed => Sum(chance, Run(set, seed, calm(seed)), Run(set, seed, bad(seed))));
 
     private static Measurement Sum(double chance, Measurement calm, Measurement bad) =>
-        WeightedRun.Sum(new WeightedRun("calm", 1 - chance, calm), [new WeightedRun("bad", chance, bad)]);
+        WeightedDowntime.Sum(new WeightedRun("calm", 1 - chance, calm), [new WeightedRun("bad", chance, bad)]);
 
     private static Measurement Run(string set, int seed, double outage) => new(new RunKey("s", set, (ulong)seed),
         [new(Metric, Pause + outage), new("recovered-outages", Math.Sign(outage)), new("outage-time", outage)],

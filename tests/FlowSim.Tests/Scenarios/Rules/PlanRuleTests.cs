@@ -14,6 +14,8 @@ public sealed class PlanRuleTests
             "the warm-up of 375 views covers the whole run of 375 views; write fewer 'warmup-views'"),
         ["StudyRules.ViewTime"] = (Studies.SomeStudy.Text("", "epoch: { target-view-time: 2s }"),
             "cannot meet a target of 2s"),
+        ["QuestionRules.Chances"] = (World("conditions: [ { name: a, chance: 5%, processing: { build: 1ms } } ]"),
+            "or remove 'chance'"),
         ["QuestionRules.Cases"] = (Grid("{ name: two, of: { nodes: [nobody] } }"), "no node 'nobody'"),
         ["MemberRules.TooFewNodes"] = (World("nodes: { consensus: 4, collection: 1, execution: 1, verification: 3 }"),
             "the pipeline needs 2 execution nodes"),

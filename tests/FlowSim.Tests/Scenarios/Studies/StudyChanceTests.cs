@@ -53,7 +53,7 @@ public sealed class StudyChanceTests
         using Tiny tiny = new(Study);
         (int code, string output, _) = tiny.Run();
         Assert.That(code, Is.EqualTo(ExitCode.Ok));
-        Assert.That(output, Does.Contain("Break-even").And.Contain("outages if slow (20%)"));
+        Assert.That(output, Does.Contain("Break-even").And.Contain("halts if slow (20%)"));
         Assert.That(Estimate(tiny, "usual"), Is.EqualTo(Recomputed(tiny, "usual", 0.2)).Within(1e-3));
         double even =
             tiny.Result().GetProperty("downtime").All("breakEvens").Single().GetProperty("chance").GetDouble();

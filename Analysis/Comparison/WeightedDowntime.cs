@@ -4,12 +4,12 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>A term of the expected downtime of one arm and seed: its run under a condition, and that one's chance.
-/// </summary>
-public sealed record WeightedRun(string Condition, double Chance, Measurement Run)
+/// <summary>The expected downtime of one arm and seed, over conditions with chances.</summary>
+public static class WeightedDowntime
 {
-    /// <summary>A lower bound if the run ended during an outage; null if it was not measured.</summary>
-    internal Bounded? Downtime => HaltCensoring.ValuesOf(Run).Where(IsDowntime)
+    /// <summary>A term's downtime: a lower bound if its run ended during an outage; null if it was not measured.
+    /// </summary>
+    internal static Bounded? Downtime(this WeightedRun term) => HaltCensoring.ValuesOf(term.Run).Where(IsDowntime)
         .Select(value => (Bounded?)value.Number).FirstOrDefault();
 
     /// <summary>The run of the base case, with the weighted sum as its expected downtime. It has none if a term is
@@ -20,10 +20,11 @@ public sealed record WeightedRun(string Condition, double Chance, Measurement Ru
     {
         WeightedRun?[] all = [own, .. conditions];
         Measurement run = WithoutDowntime(own.Run);
-        if (all.Any(term => term?.Downtime is null)) return run;
+        if (all.Any(term => term?.Downtime() is null)) return run;
         WeightedRun[] terms = [.. all.OfType<WeightedRun>()];
-        MetricValue sum = new(WindowMetrics.Downtime.Name, terms.Sum(term => term.Chance * term.Downtime!.Value.Value),
-            Bounded.OfSum([.. terms.Where(term => term.Chance > 0).Select(term => term.Downtime!.Value)]));
+        MetricValue sum = new(WindowMetrics.Downtime.Name,
+            terms.Sum(term => term.Chance * term.Downtime()!.Value.Value),
+            Bounded.OfSum([.. terms.Where(term => term.Chance > 0).Select(term => term.Downtime()!.Value)]));
         return run with { Values = [.. run.Values, sum], Terms = terms };
     }
 
@@ -31,7 +32,7 @@ public sealed record WeightedRun(string Condition, double Chance, Measurement Ru
         run with { Values = [.. run.Values.Where(value => !IsDowntime(value))] };
 
     /// <summary>The terms of a run; without chances, the run alone.</summary>
-    public static IReadOnlyList<WeightedRun> Of(Measurement run) =>
+    internal static IReadOnlyList<WeightedRun> TermsOf(Measurement run) =>
         run.Terms.Count > 0 ? run.Terms : [new WeightedRun(JudgedThere.Calm, 1, run)];
 
     private static bool IsDowntime(MetricValue value) =>
