@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;
@@ -102,6 +103,10 @@ public sealed record DivergenceArm
 
     /// <summary>Null without a runbook.</summary>
     internal ArmRecovery? Recovery { get; init; }
+
+    /// <summary>The mean seconds of the outages that needed a recovery; null without any.</summary>
+    [JsonIgnore]
+    public Bounded? MeanOutage => Recovery?.MeanOutage;
 
     /// <summary>Whether verification nodes stop at the height of an HCU, which those of flow-go cannot.</summary>
     internal bool HasStoppingVerifiers { get; init; }
@@ -245,7 +250,10 @@ public sealed record Frequency(int Events, int Total, Estimate? Rate)
             Censored = runs.Where((_, i) => halted?[i] is true).Sum(run => run.Cases - run.Events),
         };
 
-    internal static Frequency OfRuns(IEnumerable<bool> runs, bool[]? halted = null) =>
+    /// <summary>The share of runs with an event.</summary>
+    /// <param name="runs">Whether each run has it.</param>
+    /// <param name="halted">Which of the runs a halt cut short; null for none.</param>
+    public static Frequency OfRuns(IEnumerable<bool> runs, bool[]? halted = null) =>
         Of([.. runs.Select(isSo => (isSo ? 1 : 0, 1))], halted);
 }
 

@@ -51,6 +51,10 @@ internal static class BriefVerb
             Description = "With hcu: the upgrade height on the real chain. Only shown in the runbook; the simulation "
                 + "uses its own heights.",
         };
+        Option<string?> affected = new("--chunks-affected")
+        {
+            Description = "With hcu: the share of chunks whose result the release changes, as in 1% (default: 0.01%).",
+        };
         Option<string?> announced = new("--announced")
         {
             Description = "The channel or address of the announcement, for the runbook.",
@@ -76,16 +80,18 @@ internal static class BriefVerb
         };
         Option<string?> seeds = new("--seeds")
         {
-            Description = "Seeds for the upgrade as planned; each variant uses half as many (default: 10).",
+            Description = "Seeds for the upgrade as planned; each variant uses half as many. With hcu, the "
+                + "comparison of procedures uses three times as many, and at least 12 (default: 10).",
         };
         MakingOptions making = new();
         Command verb = new("brief", """
             Write an upgrade runbook for node operators, from your node list.
-            Simulates the upgrade, and reports its impact and what to check beforehand. Cached runs are reused.
+            Simulates the upgrade, and reports its impact and what to check beforehand. With hcu, it compares
+            procedures and prescribes the best. Cached runs are reused.
             """)
         {
             nodes, to, strategy, window, at, height, announced, call, epochEnds, snapshot, profile, rtt, placement,
-            seeds, making.Results, making.Workers,
+            affected, seeds, making.Results, making.Workers,
         };
         verb.SetAction(parsed =>
         {
@@ -101,6 +107,12 @@ internal static class BriefVerb
             {
                 if (order.Playbook is not ByHeight) throw new ScenarioException("--height requires --strategy hcu");
                 order = order with { Height = CommandLine.Number("--height", text, 1, long.MaxValue, 0) };
+            }
+
+            if (parsed.GetValue(affected) is { } share)
+            {
+                order = order.Playbook is ByHeight ? order.Affecting(affected.Name, share)
+                    : throw new ScenarioException($"{affected.Name} requires --strategy hcu");
             }
 
             order = order.Checked();

@@ -51,6 +51,16 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
             ] : [],
             .. Fleet(plan),
             .. order.Playbook.Assumed,
+            .. order.Playbook is ByHeight ? (string[])
+            [
+                $"Assumed: the release changes the result of {ProcedureComparison.Percent(order.ChunksAffected)} of "
+                    + "chunks. Ask its authors, and set --chunks-affected.",
+            ] : [],
+            .. order.Comparison is null ? (string[])[] :
+            [
+                "Procedures are compared with the list's numbers of execution and verification nodes, few other "
+                    + $"nodes, and {order.TransactionRate} transactions per second.",
+            ],
         ])
     {
         Facts =
@@ -85,7 +95,10 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     private Outcome Planned => outcomes[0];
 
     private SheetPart[] Simulated() => outcomes.Count > 0
-        ? order.IsShort ? [Halt(), Pause(), Wrong(), Hangs()] : [Halt(), Packed()]
+        ? [
+            Halt(), .. order.IsShort ? (SheetPart[])[Pause(), Wrong(), Hangs()] : [Packed()],
+            .. order.Comparison is { } compared ? [compared.Part] : (SheetPart[])[],
+        ]
         : checks.Fatal is { } fatal ? [new SheetPart(MayHalt, fatal)]
         : [];
 
@@ -127,17 +140,19 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
     ];
 
     private SheetPart Halt() => new(MayHalt,
-        order.IsShort ? new FirstAnswer(Planned, order.Playbook is BySpork, checks.Fatal).Text + checks.SealingRisk
-            : new LongAnswer(order, Planned, checks).Text)
+        order.Comparison?.HaltRisk(Planned) ?? (order.IsShort
+            ? new FirstAnswer(Planned, order.Playbook is BySpork, checks.Fatal).Text
+            : new LongAnswer(order, Planned, checks).Text))
     {
-        IsSimulated = order.IsShort || order.Playbook is BySpork || Planned.Stuck > 0,
+        IsSimulated = order.IsShort || order.Playbook is BySpork or ByHeight || Planned.Stuck > 0,
     };
 
     private SheetPart Pause()
     {
         Outcome[] choices = [.. outcomes.Where(outcome => outcome == Planned || outcome.Rehearsal.Choice.Length > 0)];
         int n = Planned.Runs.Count;
-        return new SheetPart("How long is the disruption?", string.Join(" ", choices.Select(Back)))
+        return new SheetPart("How long is the disruption?", string.Join(" ", choices.Select(Back))
+            + (choices.Any(choice => choice.Stuck > 0) ? " These are medians; a halt lasts far longer." : ""))
         {
             Table =
             [
@@ -177,7 +192,7 @@ internal sealed class BriefSheet(BriefOrder order, IReadOnlyList<Outcome> outcom
             : Planned.Misjudged == 0 ? "No, if all goes as planned."
             : FormattableString.Invariant($"No execution node, if all goes as planned. In {Planned.Misjudged} of ")
                 + $"{runs} a verification node checked a chunk under the other version's rules and got an incorrect "
-                + "result. That is harmless while another of the chunk's three verifiers approves it.";
+                + "result. Sealing halts if that happens to all three verifiers of a chunk.";
         return new SheetPart("Does a node diverge?", answer)
         {
             Points = where is null ? [] : [(where == Planned ? "As planned" : where.Rehearsal.If, Story(where))],

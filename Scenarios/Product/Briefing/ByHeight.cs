@@ -8,14 +8,19 @@ namespace FlowSim.Scenarios.Briefing;
 
 /// <summary>A height-coordinated upgrade (HCU): execution nodes stop at a height and resume with the new version.
 /// </summary>
-/// <remarks>Verification nodes are changed by hand, as in flow-go: half of them before the height, so that on either
-/// side of it few chunks find no verifier with the right software.</remarks>
+/// <remarks>As in flow-go, operators restart verification nodes; <see cref="ProcedureSearch"/> finds out when.
+/// </remarks>
 public sealed class ByHeight() : Playbook("hcu", "the height")
 {
-    /// <summary>The share of chunks that the new rules change.</summary>
-    /// <remarks>ASSUMPTION: it depends on the release. Were it ten times as much, every fourth of mainnet's updates
-    /// would have left a chunk that nobody seals; two of 30 had to be untangled by hand.</remarks>
+    /// <summary>The share of chunks that the new rules change, unless the user gives one.</summary>
+    /// <remarks>ASSUMPTION: it depends on the release. Mainnet's record is consistent with it (<c>hcu-record</c> in
+    /// VALIDATION.md).</remarks>
     public const double Sensitivity = 0.0001;
+
+    /// <summary>The <c>operators</c> section for restarts by script.</summary>
+    internal static readonly YamlMapping Scripts = Mapping(("swap-delay", "0s"), ("downtime", "10s"));
+
+    private const string FinalizedHeight = "consensus_compliance_finalized_height";
 
     /// <summary>The contract's usual freeze period of 1,000 blocks, with the time to have a transaction executed.
     /// </summary>
@@ -31,7 +36,7 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
     [
         "Assumed: a script restarts a stopped execution node with the new version, and a ledger service keeps its "
             + "state. Mainnet's four HCUs since February 2026 worked this way, and paused execution for 8 s each.",
-        "Assumed: the new rules change the result of 1 chunk in 10,000.",
+        "Assumed: a verification or access node is offline for 10 s when it restarts.",
     ];
 
     public override string WithManyExecutionNodes => "Start none of them with the new version before the height.";
@@ -51,7 +56,7 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
     public override IReadOnlyList<Duty> Duties(BriefOrder order) =>
     [
         new Duty(Role.Execution, SimDuration.Zero, SimDuration.Zero),
-        new Duty(Role.Verification, SimDuration.Zero - Half(order), Half(order)),
+        new Duty(Role.Verification, SimDuration.Zero - order.Timing.Before, order.Timing.After),
         new Duty(Role.Access, SimDuration.Zero, Half(order)),
     ];
 
@@ -78,7 +83,9 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
             .. batches.Select((batch, i) =>
                 new PlanStep(StepKind.Revert, batch, previous, first + Slot.Times(i, 1), first + Slot.Times(i, 1))),
             new PlanStep(StepKind.AtHeight, executors, inventory.To, SimDuration.Zero, SimDuration.Zero),
-            .. base.PlanFor(order).Steps,
+            .. base.PlanFor(order).Steps.Select(step => order.Timing.IsScripted && step.Roles[0] == Role.Verification
+                ? step with { Limits = [], IsScripted = true }
+                : step),
         ])
         {
             Boundary = BoundaryOf(inventory, previous),
@@ -132,9 +139,22 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
                 $"At {height}{(order.At is null ? "" : $", expected {order.Clock.Text(step.From)}")}",
                 $"The node executes blocks beyond {height}"),
             (_, var role) => Chore.Of(step, $"{Sentence(NodesFormat.NameOf(role))} nodes",
-                $"Restart with {step.Version}.", Sentence(order.Clock.Text(step.From, step.Until)),
+                $"Restart with {step.Version}{(step.IsScripted ? ", by script" : "")}.",
+                role == Role.Verification && order.IsTimingOpen ? "To be determined by the simulation"
+                    : step.IsScripted ? $"Within {Words.Time(step.Until - step.From)} after the node finalizes "
+                        + Trigger(order, step) + (order.At is null ? "" : $", expected {order.Clock.Text(step.From)}")
+                    : Sentence(order.Clock.Text(step.From, step.Until)),
                 role == Role.Access ? "The node serves new blocks" : "The node sends result approvals"),
         })];
+    }
+
+    /// <summary>The height at which a scripted step begins.</summary>
+    private static string Trigger(BriefOrder order, PlanStep step)
+    {
+        long lead = ViewAt(order, SimDuration.Zero - step.From);
+        return order.Height is { } known ? FormattableString.Invariant($"height {Math.Max(1, known - lead)}")
+            : lead == 0 ? "the height"
+            : FormattableString.Invariant($"the height minus {lead}");
     }
 
     /// <remarks>A version boundary stops only nodes that are too old, so nothing else prevents these mistakes.
@@ -144,6 +164,10 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
         (SemanticVersion old, SemanticVersion target) = (PlanFor(order).Previous, order.Inventory.To);
         return
         [
+            .. PlanFor(order).Steps.Where(step => step.IsScripted).Select(step => ("To restart a verification node",
+                $"It does not stop by itself. Have a script read the node's metric {FinalizedHeight} every second, and "
+                    + $"restart it when that reaches {Trigger(order, step)}. Do not go by the clock. All "
+                    + "verification nodes restart together.")),
             ("Do not stage", $"Download {target}, but make sure that a crash or reboot does not start it before the "
                 + "time in the table."),
             ("To restore an execution node", $"Never start {target} on a backup from before the height, even days "
@@ -166,12 +190,12 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
     {
         FleetSchedule plan = PlanFor(order);
         SimDuration height = MomentIn(order);
-        PlannedChange change = ChangeOf(order, height, Sensitivity) with { Version = plan.Boundary!.ToString() };
-        UpgradePlan upgrade = StrategySetup.Hcu.PlanFor(change).With("operators", Mapping(("swap-delay", "0s"))) with
+        PlannedChange change = ChangeOf(order, height, order.ChunkShare) with { Version = plan.Boundary!.ToString() };
+        UpgradePlan upgrade = StrategySetup.Hcu.PlanFor(change).With("operators", Scripts) with
         {
             // A brief is for today's flow-go, which lacks the strategy's options.
             Options = Mapping(),
-            Rollouts = plan.Rollouts(height),
+            Rollouts = RolloutsOf(order, height),
             // A node ignores a release that is older than the last rollout that it followed.
             ReleaseAt = plan.Nodes(StepKind.Revert).Any() ? height - Half(order) : SimDuration.Zero,
         };
@@ -185,7 +209,7 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
             // What the pauses booked until 2026-02-13 come to: hcu-backtest in VALIDATION.md.
             (planned with { Choice = "If they are restarted manually and load their state" }).Variant("by-hand",
                 "If execution nodes are restarted manually and load their state, as until February 2026",
-                upgrade.With("operators", Slow("swap-delay", "13m", 0.6)), Rest.Times(3)),
+                upgrade.With("operators", Scripts.With(Slow("swap-delay", "13m", 0.6))), Rest.Times(3)),
             .. WithoutThoseBehind(order, planned, height),
             SlowBlocks(planned),
             planned.Variant("too-early",
@@ -197,8 +221,18 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
             (planned with { Length = height + Rest }).Variant("bug",
                 $"If {order.Inventory.To} has a bug, and executes 1 chunk in 500 non-deterministically",
                 upgrade.WithBug("slip", 0.002, ("effect", "random-result"))),
+            planned.Variant("slow-restarts", "If a verification node takes 2 min to restart",
+                upgrade.With("operators", Scripts.With(Slow("downtime", "2m", 0.5)))),
         ];
     }
+
+    /// <summary>As in a study, restarts around the height wait for their block, in case the chain is late.</summary>
+    private PlannedRollout[] RolloutsOf(BriefOrder order, SimDuration height, params NodeSpec[] without) =>
+    [
+        .. PlanFor(order).Rollouts(height, without).Select(rollout => rollout.From < height - order.Timing.Before
+            ? rollout
+            : rollout with { NotBefore = ViewAt(order, height) - ViewAt(order, height - rollout.From) }),
+    ];
 
     /// <summary>Whoever missed the last change may miss this one. The new rules change many chunks here, so that
     /// minutes show what days do.</summary>
@@ -206,11 +240,12 @@ public sealed class ByHeight() : Playbook("hcu", "the height")
     {
         NodeSpec[] behind = [.. order.Inventory.LeftBehind.Where(node => node.Role == Role.Verification)];
         if (behind.Length == 0) yield break;
-        YamlMapping rules = ChangeOf(order, height, 0.01).Rules();
+        double share = Math.Max(0.01, order.ChunkShare);
+        YamlMapping rules = ChangeOf(order, height, share).Rules();
         yield return planned.Variant("left-behind",
             $"If {Words.Nodes(behind)} {(behind.Length == 1 ? "misses" : "miss")} this upgrade too, and the new "
-                + "rules change 1 chunk in 100",
-            planned.Upgrade with { New = rules, Rollouts = PlanFor(order).Rollouts(height, behind) });
+                + FormattableString.Invariant($"rules change {100 * share:0.####} % of chunks"),
+            planned.Upgrade with { New = rules, Rollouts = RolloutsOf(order, height, behind) });
     }
 
     private static SimDuration Half(BriefOrder order) => new(order.Window.Nanoseconds / 2);

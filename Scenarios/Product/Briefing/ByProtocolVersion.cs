@@ -93,7 +93,7 @@ internal sealed class ByProtocolVersion() : Playbook("protocol-version", "the st
     public override IReadOnlyList<Rehearsal> Rehearsals(BriefOrder order)
     {
         FleetSchedule plan = PlanFor(order);
-        PlannedChange change = ChangeOf(order, Activation(order), ByHeight.Sensitivity);
+        PlannedChange change = ChangeOf(order, Activation(order), order.ChunkShare);
         UpgradePlan upgrade = StrategySetup.ProtocolVersion.PlanFor(change) with { Rollouts = plan.Rollouts(Start) };
         var planned = Rehearsal.AsPlanned(upgrade, Activation(order) + plan.Overrun + Rest);
         Rehearsal today = planned.Variant("today",

@@ -36,6 +36,9 @@ internal sealed record PlanStep(
     /// <summary>Operators who must restart their nodes of a role in batches.</summary>
     public IReadOnlyList<BatchLimit> Limits { get; init; } = [];
 
+    /// <summary>Whether scripts restart all its nodes at once, at a height.</summary>
+    public bool IsScripted { get; init; }
+
     /// <summary>How long one canary per role runs before the window begins; null without canaries. The canaries
     /// restart in a window of their own, from the playbook's moment on.</summary>
     public SimDuration? Soak { get; init; }

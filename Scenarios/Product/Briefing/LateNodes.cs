@@ -103,6 +103,7 @@ public sealed class LateNodes(BriefOrder order, int clusters)
             Role.Consensus => "Finalization halts",
             Role.Collection => clusters == 1 ? "No transactions are collected" : "A cluster may stall",
             Role.Execution => "Sealing halts",
+            Role.Verification when MayBeLate(role) == all => "",
             Role.Verification => "Sealing halts within "
                 + $"{Words.Time(SecondsToHalt(Math.Min(all, MayBeLate(role) + 1), all))} on average",
             Role.Access => "Its clients must use another node",
@@ -119,7 +120,8 @@ public sealed class LateNodes(BriefOrder order, int clusters)
 
     /// <summary>How long it takes on average until a chunk has late verifiers only.</summary>
     private double SecondsToHalt(int late, int all) =>
-        1 / (Preparations.PerSecond(order, clusters) * order.Playbook.ChunksRefused * Preparations.AllAmong(late, all));
+        1 / (Preparations.PerSecond(order, clusters) * Preparations.AllAmong(late, all)
+            * (order.Playbook is ByHeight ? order.ChunkShare : order.Playbook.ChunksRefused));
 
     private NodeSpec[] Late(Role role) =>
         [.. Of(role).Except(inventory.On(inventory.To))];

@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Briefing;
 /// <param name="order">The upgrade.</param>
 /// <param name="planned">What the planned upgrade came to in minutes.</param>
 /// <param name="checks">The closed forms.</param>
-public sealed class LongAnswer(BriefOrder order, Outcome planned, Preparations checks)
+public sealed partial class LongAnswer(BriefOrder order, Outcome planned, Preparations checks)
 {
     private const double Rare = 0.01;
 
@@ -33,16 +33,6 @@ public sealed class LongAnswer(BriefOrder order, Outcome planned, Preparations c
         + $"{window} compressed into {minutes}.";
 
     private string Calculated() => order.Playbook is ByHeight ? Sealed() : Final();
-
-    private string Sealed()
-    {
-        string chance = $"the probability in {window} is {Preparations.Percent(checks.Unsealed)}, if the new rules "
-            + FormattableString.Invariant($"change 1 chunk in {1 / ByHeight.Sensitivity:N0}.");
-        return checks.Unsealed < Rare
-            ? $"{No}Sealing could stall, but {chance}"
-            : $"Sealing {(checks.Unsealed > 0.5 ? "will probably" : "may")} stall until operators intervene: {chance} "
-                + "Shorten the window for verification nodes.";
-    }
 
     private string Final() => checks.Unfinal < Rare
         ? $"{No}The probability that too many consensus nodes restart at the same time is {Preparations.Percent(0)}, "

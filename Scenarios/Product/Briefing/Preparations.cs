@@ -7,7 +7,7 @@ namespace FlowSim.Scenarios.Briefing;
 /// <summary>What to look at before the day, out of the node list and closed forms.</summary>
 /// <param name="order">The upgrade.</param>
 /// <param name="clusters">Into how many clusters collection nodes are drawn.</param>
-public sealed class Preparations(BriefOrder order, int clusters)
+public sealed partial class Preparations(BriefOrder order, int clusters)
 {
     /// <summary>So many verification nodes check each chunk (flow-go, model/flow/constants.go).</summary>
     public const int PerChunk = 3;
@@ -26,8 +26,8 @@ public sealed class Preparations(BriefOrder order, int clusters)
     /// <summary>What applies, the most urgent first.</summary>
     public IReadOnlyList<(string Name, string Text)> All =>
     [
-        .. VersionChecks.Of(order, plan), .. ExecutionByOne(), .. NoneToSpare(), .. StoppedByOne(), .. Verifiers(),
-        .. Hurry(), .. Absent(), .. Keys(), .. Soak(),
+        .. VersionChecks.Of(order, plan), .. ExecutionByOne(), .. NoneToSpare(), .. StoppedByOne(), .. Hurry(),
+        .. Absent(), .. Keys(), .. Soak(),
     ];
 
     /// <summary>What stops the network whatever else goes well; null for nothing.</summary>
@@ -95,7 +95,8 @@ public sealed class Preparations(BriefOrder order, int clusters)
         string caveat = plan.Steps.Any(step => step.Soak is not null)
             ? " The simulation does not apply this limit, so it may overstate the disruption."
             : "";
-        foreach (IGrouping<string, NodeSpec> own in plan.Nodes(StepKind.Restart)
+        foreach (IGrouping<string, NodeSpec> own in plan.Steps
+            .Where(step => step is { Kind: StepKind.Restart, IsScripted: false }).SelectMany(step => step.Nodes)
             .GroupBy(node => node.Operator, StringComparer.Ordinal).OrderByDescending(own => own.Count()))
         {
             string[] most = [.. limits.Where(limit => spares.Of(limit.Role) is > 0
@@ -106,24 +107,6 @@ public sealed class Preparations(BriefOrder order, int clusters)
                     $"{own.Key} may have offline at a time: {string.Join("; ", most)}.{caveat}");
         }
     }
-
-    /// <summary>The share of chunks that find no verifier with the right version while these nodes change for a
-    /// height. Those that are upgraded already have the wrong one until the height.</summary>
-    private double Unverified
-    {
-        get
-        {
-            int all = inventory.Of(Role.Verification).Count(), restarting = plan.Restarting(Role.Verification).Count;
-            int half = restarting / 2, early = all - restarting;
-            double off = restarting * Math.Min(0.5, RestartSeconds / order.Window.TotalSeconds);
-            return Enumerable.Range(0, half + 1)
-                .Average(changed => (AllAmong(early + changed + (int)off, all) + AllAmong(half - changed, all)) / 2);
-        }
-    }
-
-    /// <summary>The chance that sealing stops as the new rules change such a chunk.</summary>
-    public double Unsealed => 1 - Math.Exp(
-        -chunksPerSecond * order.Window.TotalSeconds * Unverified * ByHeight.Sensitivity);
 
     /// <summary>The chance, or a little more, that so many consensus nodes restart at the same time that new blocks
     /// stop. Each restarts at a random time.</summary>
@@ -143,38 +126,13 @@ public sealed class Preparations(BriefOrder order, int clusters)
         }
     }
 
-    /// <summary>What the simulated answer assumes about the release, if sealing depends on it; otherwise empty.
-    /// </summary>
-    internal string SealingRisk => order.Playbook is not ByHeight || Unverified == 0 ? ""
-        : " This assumes that the release changes 1 chunk in "
-            + FormattableString.Invariant($"{1 / ByHeight.Sensitivity:N0}")
-            + $". At 1 in 100, sealing halts with a probability of {Chance(UnverifiedChunks, 0.01)}.";
-
-    private double UnverifiedChunks => chunksPerSecond * order.Window.TotalSeconds * Unverified;
-
-    /// <summary>On either side of the height some verifiers have the other version.</summary>
-    /// <remarks>Before it they are those that have changed, and those that are about to come back. After it they are
-    /// those that have not.</remarks>
-    private IEnumerable<(string, string)> Verifiers()
-    {
-        if (order.Playbook is not ByHeight || Unverified is var nobody && nobody == 0) yield break;
-        int all = inventory.Of(Role.Verification).Count();
-        string rare = Chance(UnverifiedChunks, ByHeight.Sensitivity), common = Chance(UnverifiedChunks, 0.01);
-        yield return ("Verifier coverage", FormattableString.Invariant(
-            $"Each chunk is assigned to {PerChunk} of {all} verification nodes. During the window, 1 chunk in ")
-            + FormattableString.Invariant($"{1 / nobody:0} has no verifier online with the right version. ")
-            + "If the new rules change such a chunk, sealing halts until it is re-verified. "
-            + $"The probability is {rare} if they change 1 chunk in "
-            + FormattableString.Invariant($"{1 / ByHeight.Sensitivity:N0}, and {common} if 1 in 100. ")
-            + "Ask the release's authors which applies.");
-    }
-
     /// <summary>A chunk waits if all of its verifiers are off at the same time.</summary>
+    /// <remarks>In an HCU, a longer window would make halts more likely.</remarks>
     private IEnumerable<(string, string)> Hurry()
     {
         int all = inventory.Of(Role.Verification).Count(), restarting = plan.Restarting(Role.Verification).Count;
         double off = restarting * RestartSeconds / order.Window.TotalSeconds;
-        if (off >= restarting) yield break;
+        if (off >= restarting || order.Playbook is ByHeight) yield break;
         double waits = chunksPerSecond * order.Window.TotalSeconds * AllAmong((int)Math.Round(off), all);
         if (waits < 1) yield break;
         yield return ("Short window", FormattableString.Invariant(
@@ -182,8 +140,6 @@ public sealed class Preparations(BriefOrder order, int clusters)
             + FormattableString.Invariant($"a time. About {waits:0} chunks then have no verifier online, and sealing ")
             + "stalls until one is back. Doubling the window cuts that to 25 %.");
     }
-
-    private static string Chance(double chunks, double sensitivity) => Percent(1 - Math.Exp(-chunks * sensitivity));
 
     /// <summary>A chance in words.</summary>
     public static string Percent(double chance) => chance switch

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Statistics;
@@ -16,6 +17,9 @@ namespace FlowSim.Scenarios.Briefing;
 /// </param>
 public sealed partial record Rehearsal(string Name, string If)
 {
+    /// <summary>What the head of a brief's scenario file tells its reader.</summary>
+    internal const string Advice = "To change a scenario, copy the file and use 'flowsim run'.";
+
     /// <summary>What operators choose here, as a condition that the headline names; empty for nothing.</summary>
     public string Choice { get; init; } = "";
 
@@ -49,8 +53,7 @@ public sealed partial record Rehearsal(string Name, string If)
     /// <param name="nodes">Where the node list lies, from the folder of the file.</param>
     /// <param name="rehearsals">The rehearsals.</param>
     public static string FileOf(BriefOrder order, string command, string nodes, IReadOnlyList<Rehearsal> rehearsals) =>
-        BlockText.OfCommand(command, "To change a scenario, copy the file and use 'flowsim run'.",
-            rehearsals.Select(rehearsal => rehearsal.Scenario(order, nodes)),
+        BlockText.OfCommand(command, Advice, rehearsals.Select(rehearsal => rehearsal.Scenario(order, nodes)),
             "protocol", "upgrade", "images", "initial", "rollouts", "recovery");
 
     private YamlMapping Scenario(BriefOrder order, string nodes) => Mapping(("name", Name),
@@ -109,6 +112,9 @@ public sealed record Outcome(Rehearsal Rehearsal, IReadOnlyList<Measurement> Run
 
     /// <summary>How many did not come back by themselves.</summary>
     public int Stuck => Halted + Unsealed;
+
+    /// <summary>The same as a rate.</summary>
+    internal Frequency Halts => Frequency.OfRuns(Runs.Select(IsStuck));
 
     /// <summary>For how many seconds new blocks stopped, in each run in which they did and came back.</summary>
     /// <remarks>The metric leaves out the first 10 s of each gap.</remarks>

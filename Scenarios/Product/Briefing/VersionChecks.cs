@@ -13,9 +13,8 @@ internal static class VersionChecks
             yield return ("Upgraded too early", $"{Run(early)} {inventory.To} or newer. An execution node on the new "
                 + "version can diverge on any block before the height: the probability is "
                 + Preparations.Percent(1 - Math.Exp(
-                    -3600 * Preparations.PerSecond(order, order.Clusters) * ByHeight.Sensitivity))
-                + " per hour if the new rules change 1 chunk in "
-                + FormattableString.Invariant($"{1 / ByHeight.Sensitivity:N0}")
+                    -3600 * Preparations.PerSecond(order, order.Clusters) * order.ChunkShare))
+                + $" per hour if the new rules change {ProcedureComparison.Percent(order.ChunksAffected)} of chunks"
                 + ". Revert now, and compare its state with the latest seal. If the height has already passed, do not "
                 + "revert: finish with a rolling upgrade.");
         if (plan.Boundary is { } boundary && boundary.CompareTo(inventory.To) != 0)

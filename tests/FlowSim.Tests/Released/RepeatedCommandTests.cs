@@ -17,8 +17,8 @@ public sealed class RepeatedCommandTests(string commit)
         ? [
             // The values that a halt cut short are lower bounds.
             "compressed.csv", "compressed/compressed/arms.csv", "compressed/compressed/result.json",
-            // The remedy for a faulty release was printed, but not simulated.
-            "faulty-version",
+            // The runbook prescribed a procedure that halts far more often, and did not simulate one of its remedies.
+            "nodes-hcu.csv",
         ]
         : commit is not "59b6fc07" ? [] :
     [

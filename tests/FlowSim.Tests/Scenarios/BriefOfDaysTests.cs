@@ -42,8 +42,7 @@ public sealed class BriefOfDaysTests
     }
 
     /// <summary>Nothing that minutes show is said of days.</summary>
-    [TestCase("hcu", "Sealing will probably stall until operators intervene: the probability "
-        + "in 14 days is 98 %")]
+    [TestCase("hcu", "The probability that sealing halts in 14 days is 98 %")]
     [TestCase("rolling", "Unlikely, if all goes as planned. The probability that too many consensus nodes restart at "
         + "the same time is below 1 %")]
     [TestCase("spork", "Yes, as planned: no new blocks for about 14 days.")]

@@ -127,12 +127,11 @@ public sealed class BriefTests
             "from 2027-01-13 16:00 to 18:00, and the epoch ends on 2027-01-14 00:00. No consensus node restarts"));
     }
 
-    /// <summary>Of 84 verification nodes 6 are off at a time. Over 0 to 42 that have changed, and 42 to 84, three draws
-    /// find none that can check in one of 24.4 cases. And ln 20 of 1,000 chunks at 5 a second take 599 s.</summary>
+    /// <summary>At 5 chunks a second, ln 20 times 1,000 chunks take 599 s.</summary>
     [Test]
     public void Checks_rest_on_closed_forms()
     {
-        Assert.That(ChecksOf("hcu", 24).Select(check => check.Text), Has.Some.Contains("1 chunk in 24 has no"));
+        Assert.That(ChecksOf("hcu", 24).Select(check => check.Name), Has.None.EqualTo("Short window"));
         Assert.That(ChecksOf("protocol-version", 24).Select(check => check.Text),
             Has.Some.Contains("10 min for 1 chunk in 1,000, 1 h 40 min for 1 chunk in 10,000"));
     }
@@ -195,6 +194,8 @@ public sealed class BriefTests
     [TestCase("--at", "2020-01-13 14:00", "--at: 2020-01-13 14:00 UTC is in the past; give the planned time")]
     [TestCase("--at", "14:00", "--at: '14:00' is not a UTC date and time such as \"2027-01-13 14:00\"")]
     [TestCase("--epoch-ends", "2027-01-13 14:00", "--epoch-ends requires --at, the time of the upgrade")]
+    [TestCase("--chunks-affected", "1", "--chunks-affected: '1' has no unit; write 1% or 100%")]
+    [TestCase("--chunks-affected", "101%", "--chunks-affected: ")]
     [TestCase("--height", "x", "--height: 'x' is not a whole number")]
     [TestCase("--profile", "mainnet-2024", "--profile: 'mainnet-2024' is not a built-in profile with all five roles; ")]
     public void A_mistake_in_an_option_is_one_line(string option, string value, string message)
@@ -302,6 +303,12 @@ public sealed class BriefTests
             Assert.That(new LateNodes(order, order.Clusters).Verdict, Is.EqualTo(verdict));
         }
     }
+
+    /// <summary>If n chunks have no verifier on the right version, sealing halts with 1 - (1 - share)^n.</summary>
+    [Test]
+    public void The_halt_risk_scales_as_independent_chunks_do([Values(1, 7, 50)] int chunks) => Assert.That(
+        ProcedureComparison.Scaled(1 - Math.Pow(0.96, chunks), simulated: 40_000, asked: 100),
+        Is.EqualTo(1 - Math.Pow(0.9999, chunks)).Within(1e-12));
 
     [Test]
     public void Times_are_those_of_the_day_if_it_is_known()

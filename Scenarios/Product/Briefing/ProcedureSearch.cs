@@ -1,0 +1,51 @@
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Briefing;
+
+/// <summary>Finds the procedure for an HCU that loses the least time.</summary>
+/// <param name="order">The upgrade.</param>
+/// <param name="output">Gets progress.</param>
+/// <param name="evaluate">Simulates some scenarios, and gives their results in order; null if that failed.</param>
+internal sealed class ProcedureSearch(BriefOrder order, TextWriter output,
+    Func<IReadOnlyList<YamlMapping>, IReadOnlyList<ScenarioResult>?> evaluate)
+{
+    /// <summary>Shares of changed chunks, in millionths. Below the lowest, a difference in halts needs hundreds of
+    /// seeds. Above the highest first one, all procedures may halt in every run.</summary>
+    private const long Lowest = 10_000, HighestFirst = 40_000, Highest = 320_000;
+
+    /// <summary>Procedures differ most if the worst one halts in most runs, but not in all.</summary>
+    private const int EnoughHalts = ProcedureStudy.PilotSeeds * 5 / 8;
+
+    /// <summary>The comparison; null if its runs could not be made.</summary>
+    public ProcedureComparison? Run()
+    {
+        IReadOnlyList<VerifierTiming> timings = VerifierTiming.Candidates(order);
+        if (Share(timings[0]) is not { } share) return null;
+        ProcedureStudy study = new(order, share);
+        output.Write($"Comparing procedures at {ProcedureComparison.Percent(share)} of chunks.\n");
+        if (evaluate([study.Timings(timings)]) is not [var timed]) return null;
+        ProcedureComparison first = new(order.ChunksAffected, share, timings, timed);
+        return evaluate([study.Timings(timings), study.Precautions(first.Best)]) is [_, var stressed]
+            ? first with { Precautions = stressed }
+            : null;
+    }
+
+    /// <summary>The user's share, doubled until the baseline halts often enough.</summary>
+    private long? Share(VerifierTiming baseline)
+    {
+        long share = Math.Clamp(order.ChunksAffected, Lowest, HighestFirst);
+        for (; 2 * share <= Highest; share *= 2)
+        {
+            if (evaluate([new ProcedureStudy(order, share).Pilot(baseline)]) is not [var pilot]) return null;
+            int halts = pilot.Divergence!.Arms[0].RunsHalted.Events;
+            output.Write($"Pilot at {ProcedureComparison.Percent(share)} of chunks: "
+                + FormattableString.Invariant($"{halts} of {Words.Count(pilot.Seeds, "run")} halted.\n"));
+            if (halts >= EnoughHalts) break;
+        }
+
+        return share;
+    }
+}

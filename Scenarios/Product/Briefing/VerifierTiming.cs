@@ -1,0 +1,42 @@
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Briefing;
+
+/// <summary>When operators restart their verification nodes in an HCU. In flow-go these do not stop by themselves.
+/// </summary>
+/// <param name="Name">The set's name in the study.</param>
+/// <param name="Before">How long before the upgrade height the restarts begin.</param>
+/// <param name="After">How long after it they end.</param>
+internal sealed record VerifierTiming(string Name, SimDuration Before, SimDuration After)
+{
+    private static readonly SimDuration Burst = SimDuration.FromSeconds(10);
+
+    /// <summary>A longer period leaves more chunks without a verifier on the right version, and costs more to
+    /// simulate.</summary>
+    private static readonly SimDuration LongestSpread = SimDuration.FromSeconds(600);
+
+    /// <summary>Whether the period is so short that a script must watch the height, and that all nodes restart at once.
+    /// </summary>
+    public bool IsScripted => Before + After <= Burst;
+
+    /// <summary>For instance <c>within 10 s after the height</c>.</summary>
+    public string Text => Before == SimDuration.Zero ? $"within {Words.Time(After)} after the height"
+        : After == SimDuration.Zero ? $"in the last {Words.Time(Before)} before the height"
+        : $"from {Words.Time(Before)} before the height to {Words.Time(After)} after it";
+
+    /// <summary>The timing as a study's key.</summary>
+    public YamlMapping Written =>
+        Yaml.Mapping(("verifier-restarts", Yaml.Mapping(("before", Before), ("after", After))));
+
+    /// <summary>Restarts at random times in a window that is centred on the height.</summary>
+    public static VerifierTiming Spread(SimDuration window) => new("spread", window.Times(1, 2), window.Times(1, 2));
+
+    /// <summary>The timings that a brief compares, the baseline first.</summary>
+    public static IReadOnlyList<VerifierTiming> Candidates(BriefOrder order) =>
+    [
+        Spread(SimDuration.Min(order.Window, LongestSpread)),
+        .. order.Plan.Restarting(Role.Verification).Count == 0 ? (VerifierTiming[])[]
+            : [new("together", Burst, SimDuration.Zero), new("at-height", SimDuration.Zero, Burst)],
+    ];
+}
