@@ -158,16 +158,22 @@ internal sealed class Boot
     private ICore Chain(int node, Disk disk, SyncStart? sync, IEngine? engine, KnownEpochs epochs)
     {
         NodeId identity = identities[node];
+        Parameters parameters = spec.ParametersOf(Installations?.Running(node) ?? 0);
+        ConsensusRules rules = parameters.Rules ?? ConsensusRules.FlowGo;
+        string name = spec.Nodes[node].Name;
         return spec.Nodes[identity.Index].IsParticipant
             ? factory.Disguised(node, seams.Participant(new ReplicaStart(identity, disk, epochs,
-                spec.ParametersOf(Installations?.Running(node) ?? 0), SafetyConstants.FlowGo, sync, engine,
+                parameters, SafetyConstants.FlowGo, sync, engine,
                 engine as IPayloads, engine as IStandings, engine as IBeaconKeys,
                 spec.AgreedParameters.Count > 0 ? engine as IAgreedParameters : null)
             {
                 SetsTimestamps = spec.HasTimestamps,
                 DefersValidation = spec.AllProcessing.Any(costs => costs.ValidationTakesTime),
+                Name = name,
+                RunChoosesLeaders = spec.ChoosesLeaders,
             }))
-            : new Follower(disk, epochs, sync, engine);
+            : new Follower(disk, epochs, sync, engine, rules,
+                spec.ChoosesLeaders ? new LeaderChoice(rules, epochs, name) : null);
     }
 
     private SyncStart Sync(SyncConfig config, int node, Ledger ledger, KnownEpochs epochs, bool isFirst) => new(config,

@@ -130,7 +130,7 @@ internal sealed partial class World
             deferred?.Trim();
             return true;
         }
-        catch (Exception broken) when (broken is not (InvariantViolation or OutOfMemoryException))
+        catch (Exception broken) when (broken is not (InvariantViolation or RuleException or OutOfMemoryException))
         {
             throw new InvariantViolation(string.Create(CultureInfo.InvariantCulture,
                 $"{spec.Nodes[last.Node].Name} at {now.TotalSeconds:F9} s: {broken.Message}"), broken);

@@ -102,7 +102,7 @@ public sealed class ConsensusObserver : IMeter
 
     public void On(in TraceEvent entry)
     {
-        directory.On(entry.Notice);
+        directory.On(entry);
         int node = entry.Node.Index;
         // The second process of a twin is not measured, but where it gets the chain has got.
         if (entry.Notice is Notice.EnteredView ahead) halt.Enter(ahead, entry.At);

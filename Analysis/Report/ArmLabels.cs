@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Report;
 /// commands keep the names of the sets, such as <c>hcu+all+0.01</c>.</summary>
 internal sealed class ArmLabels
 {
-    /// <summary>Follows the name of a set whose strategy or safeguard flow-go lacks.</summary>
+    /// <summary>Follows the name of a set whose rule, strategy or safeguard flow-go lacks.</summary>
     public const string NotInFlowGo = " (not in flow-go)";
 
     private readonly ScenarioResult result;
@@ -39,6 +39,7 @@ internal sealed class ArmLabels
     public ScenarioResult Labelled() => labels.Count == 0 ? result : result with
     {
         Sets = Of(result.Sets),
+        SetsWithRules = Of(result.SetsWithRules),
         Arms = [.. result.Arms.Select(arm => arm with { Set = Of(arm.Set), Series = Mark(arm.Set, arm.Series) })],
         Samples = [.. result.Samples.Select(one => one with { Scope = one.Scope with { Set = OfAny(one.Scope.Set) } })],
         Problems = [.. result.Problems.Select(one => one with

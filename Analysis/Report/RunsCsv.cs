@@ -22,7 +22,7 @@ public static class RunsCsv
     private static readonly MetricDefinition[] Appended =
     [
         DivergenceMetrics.DivergedNodes, SkippedActions.Count, PipelineMetrics.SealPoolCrashes,
-        UnplannedRuleChange.Kind.Metric, .. RecoveryMetrics.All,
+        UnplannedRuleChange.Kind.Metric, .. RecoveryMetrics.All, PipelineMetrics.MessagesOf(MessageKind.Certificate),
     ];
 
     public static readonly IReadOnlyList<Column<Measurement>> Columns =

@@ -23,7 +23,7 @@ public enum Qualifier
     /// <summary>Time compression may bias it.</summary>
     CompressionBias,
 
-    /// <summary>Its set uses a strategy or safeguard that flow-go does not have.</summary>
+    /// <summary>Its set uses a consensus rule, strategy or safeguard that flow-go does not have.</summary>
     NotInFlowGo,
 }
 

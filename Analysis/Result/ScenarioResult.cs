@@ -212,11 +212,15 @@ public sealed record ScenarioResult
     [JsonIgnore]
     public IReadOnlyList<ScopedRuns> Samples { get; init; } = [];
 
-    /// <summary>Whether flow-go has the strategy and the safeguards of a set.</summary>
-    internal bool IsInFlowGo(string set) =>
-        Arms.FirstOrDefault(arm => arm.Set.Equals(set, StringComparison.Ordinal))?.IsInFlowGo
-        ?? (Divergence ?? RareCause?.Samples[0].Result)?.Arms
-            .FirstOrDefault(arm => arm.Set.Equals(set, StringComparison.Ordinal))?.Drawback is null;
+    /// <summary>The sets with consensus rules that flow-go does not have.</summary>
+    [JsonIgnore]
+    public IReadOnlyList<string> SetsWithRules { get; init; } = [];
+
+    /// <summary>Whether flow-go has the rules, the strategy and the safeguards of a set.</summary>
+    internal bool IsInFlowGo(string set) => !SetsWithRules.Contains(set, StringComparer.Ordinal)
+        && (Arms.FirstOrDefault(arm => arm.Set.Equals(set, StringComparison.Ordinal))?.IsInFlowGo
+            ?? (Divergence ?? RareCause?.Samples[0].Result)?.Arms
+                .FirstOrDefault(arm => arm.Set.Equals(set, StringComparison.Ordinal))?.Drawback is null);
 
     /// <summary>An estimate; null if the result lacks it.</summary>
     /// <param name="metric">The metric's name.</param>

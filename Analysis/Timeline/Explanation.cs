@@ -151,6 +151,8 @@ public static class ProposalText
     public static IEnumerable<string> Of(ViewFacts facts, SimTime start)
     {
         yield return Leader(facts, start);
+        if (facts.Directory.Epochs.Leader(facts.View) is { Index: var drawn } && drawn != facts.Leader)
+            yield return $"The leader rule (not in flow-go) chose it instead of {facts.Directory.Name(drawn)}.";
         if (facts.HasTwoBlocks) yield return "The leader equivocates: the view has two blocks.";
         if (facts.Published is null) yield break;
         if (facts.Built is { } built && new ActivationText(facts.Directory.Spec).Of(built.Block) is { } rules)
@@ -216,7 +218,7 @@ public static class ProposalText
     };
 }
 
-/// <summary>What is said of a view's votes, which only the next leader can count.</summary>
+/// <summary>What is said of a view's votes, which in flow-go only the next leader can count.</summary>
 public static class VoteText
 {
     /// <summary>The sentences.</summary>
@@ -238,7 +240,7 @@ public static class VoteText
                 + $"the last at {TimeText.Since(start, voted[^1].At)}.");
         yield return $"The votes go to {next}{facts.Directory.Lies(facts.NextLeader)}, the leader of view "
             + $"{facts.View.Next}, which " + (absence.Length > 0 ? $"was {absence} and " : "")
-            + (facts.Qc is { } qc
+            + (facts[facts.NextLeader].BuiltQc is { } qc
                 ? FormattableString.Invariant($"builds the QC from {qc.Votes} votes at ")
                     + $"{TimeText.Since(start, qc.At)}."
                 : FormattableString.Invariant(
@@ -247,6 +249,19 @@ public static class VoteText
         foreach (string line in Missing(facts)) yield return line;
         string slow = ProposalText.Slowest(facts, facts.Members, node => node.Vote);
         if (slow.Length > 0) yield return $"Slowest votes to {next}: from {slow}.";
+        if (facts.Members.Any(node => facts[node].VoteToLeader.Sent is not null)) yield return Broadcast(facts, start);
+    }
+
+    private static string Broadcast(ViewFacts facts, SimTime start)
+    {
+        string said = $"With broadcast-qc (not in flow-go), the votes also go to {facts.Directory.Name(facts.Leader)}";
+        if (facts[facts.Leader].BuiltQc is not { } qc)
+            return FormattableString.Invariant(
+                $"{said}, which builds no QC: it receives {facts.InOrder(node => node.VoteToLeader.Taken).Count}.");
+        IReadOnlyList<(int Node, SimTime At)> took = facts.InOrder(node => node.TookQc);
+        return $"{said}, which builds the QC at {TimeText.Since(start, qc.At)}" + (took.Count == 0 ? "."
+            : FormattableString.Invariant($"; its broadcast brings the QC to {took.Count} nodes, the last at ")
+                + $"{TimeText.Since(start, took[^1].At)}.");
     }
 
     /// <summary>What the votes weigh that came together, and what a QC takes.</summary>
@@ -263,7 +278,9 @@ public static class VoteText
     /// <summary>Whose votes the next leader had not got when it had the QC, or when the first member went on.</summary>
     private static IEnumerable<string> Missing(ViewFacts facts)
     {
-        SimTime by = facts.Qc?.At ?? facts.End ?? facts.RunEnd;
+        SimTime? built = facts[facts.NextLeader].BuiltQc?.At;
+        if (built is null && facts.Qc is not null) yield break;
+        SimTime by = built ?? facts.End ?? facts.RunEnd;
         int[] missing =
         [
             .. facts.Members.Where(node => node != facts.Leader

@@ -288,6 +288,7 @@ public static class MessageText
     {
         MessageKind.Proposal => "the proposal",
         MessageKind.Vote => "a vote",
+        MessageKind.Certificate => "a QC",
         MessageKind.Timeout => "a timeout object",
         MessageKind.SyncRequest => "a sync request",
         MessageKind.SyncResponse => "a sync response",

@@ -19,7 +19,7 @@ public sealed class RunTimeline(TextWriter text, NodeDirectory directory, ViewRa
 
     public void On(in TraceEvent entry)
     {
-        directory.On(entry.Notice);
+        directory.On(entry);
         if (entry.Notice is Notice.EnteredView { View: var entered }) Highest = View.Max(Highest, entered);
         View view = NoticeText.ViewOf(entry.Notice) ?? View.Max(Highest, directory.FirstView);
         if (!IsRoutine(entry.Notice) && IsNews(entry, view) && range.Contains(view) && Line(entry, view) is { } line)
@@ -200,6 +200,7 @@ public sealed class NodeTimeline(TextWriter text, NodeDirectory directory, ViewR
     {
         Message.Proposal proposal => proposal.Block.View,
         Message.Vote vote => vote.View,
+        Message.Certificate certificate => certificate.Qc.View,
         Message.Timeout timeout => timeout.View,
         _ => View.Max(Highest, directory.FirstView),
     };

@@ -50,7 +50,8 @@ public sealed class ViewFacts
     public int Leader => LeaderOf(View);
 
     /// <summary>Who leads the next view and so gets the votes; -1 as long as no epoch with it is committed.</summary>
-    public int NextLeader => LeaderOf(View.Next);
+    public int NextLeader =>
+        Built is { Block: var block } ? Directory.LeaderAfter(block)?.Index ?? -1 : LeaderOf(View.Next);
 
     public NodeFacts this[int node] => nodes[node];
 
@@ -180,6 +181,15 @@ public sealed class NodeFacts
 
     /// <summary>The way of its vote to the next leader.</summary>
     public Way Vote { get; } = new();
+
+    /// <summary>The way of its vote to the view's own leader, under <c>broadcast-qc</c>.</summary>
+    internal Way VoteToLeader { get; } = new();
+
+    /// <summary>When it built the view's QC, and from how many votes.</summary>
+    internal (SimTime At, int Votes)? BuiltQc { get; set; }
+
+    /// <summary>When it had checked the QC that the leader broadcast.</summary>
+    internal SimTime? TookQc { get; set; }
 
     /// <summary>The process is up.</summary>
     public void Started(SimTime at)

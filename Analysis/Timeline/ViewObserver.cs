@@ -13,7 +13,7 @@ public sealed class ViewObserver(NodeDirectory directory, View view) : INetworkP
 
     public void On(in TraceEvent entry)
     {
-        directory.On(entry.Notice);
+        directory.On(entry);
         int node = entry.Node.Index;
         if (!directory.Spec.Nodes[node].IsParticipant) return;
         NodeFacts facts = Facts[node];
@@ -52,8 +52,12 @@ public sealed class ViewObserver(NodeDirectory directory, View view) : INetworkP
             case Message.Proposal proposal when proposal.Block.View == view && passage.From == Facts.Leader:
                 Follow(Facts[passage.To].Proposal, passage);
                 break;
-            case Message.Vote vote when vote.View == view && passage.To == Facts.NextLeader:
-                Follow(Facts[passage.From].Vote, passage);
+            case Message.Vote vote when vote.View == view:
+                if (passage.To == Facts.NextLeader) Follow(Facts[passage.From].Vote, passage);
+                else if (passage.To == Facts.Leader) Follow(Facts[passage.From].VoteToLeader, passage);
+                break;
+            case Message.Certificate { Qc: var qc } when qc.View == view && passage.Stage == PassageStage.Taken:
+                Facts[passage.To].TookQc ??= passage.At;
                 break;
             case Message.Timeout timeout when timeout.View == view && passage.Stage == PassageStage.Taken:
                 Heard(passage.To, timeout.Signer.Index, passage.At);
@@ -118,6 +122,7 @@ public sealed class ViewObserver(NodeDirectory directory, View view) : INetworkP
                 break;
             case Notice.QcAssembled assembled:
                 Facts.Qc ??= (entry.At, node, assembled.Qc.Signers.Count);
+                facts.BuiltQc ??= (entry.At, assembled.Qc.Signers.Count);
                 break;
             case Notice.TcAssembled:
                 facts.Tc ??= entry.At;

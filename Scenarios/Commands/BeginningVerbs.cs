@@ -17,15 +17,17 @@ public static class NewVerb
     public static readonly IReadOnlyList<string> Kinds =
         [.. InputFile.BuiltInNames("Beginnings", ".yaml").OrderBy(kind => kind is not "divergence")];
 
+    private static readonly string[] Templates = [.. Kinds, RuleTemplate.Kind];
+
     /// <summary>The verb with its arguments.</summary>
     public static Command Of(TextWriter output)
     {
         Argument<string?> kind = new("KIND")
         {
-            Description = $"One of {string.Join(", ", Kinds)}.",
+            Description = $"One of {string.Join(", ", Templates)}.",
             Arity = ArgumentArity.ZeroOrOne,
         };
-        kind.CompletionSources.Add([.. Kinds]);
+        kind.CompletionSources.Add(Templates);
         Argument<string?> file = new("FILE")
         {
             Description = "The file to write (default: KIND.yaml).",
@@ -34,7 +36,7 @@ public static class NewVerb
         Command verb = new("new", $"""
             Create a scenario file from a template.
             Each template is commented and answers one kind of question:
-            {string.Join('\n', Kinds.Select(one => $"  {one,-14}{QuestionOf(one)}"))}
+            {string.Join('\n', Templates.Select(one => $"  {one,-14}{QuestionOf(one)}"))}
             """)
         {
             kind, file,
@@ -42,7 +44,7 @@ public static class NewVerb
         verb.SetAction(parsed =>
         {
             string wanted = parsed.GetValue(kind)
-                ?? throw new ScenarioException($"new: name a template: {string.Join(", ", Kinds)}");
+                ?? throw new ScenarioException($"new: name a template: {string.Join(", ", Templates)}");
             Write(wanted, parsed.GetValue(file) ?? $"{wanted}.yaml", output);
             return ExitCode.Ok;
         });
@@ -51,22 +53,18 @@ public static class NewVerb
 
     private static void Write(string kind, string path, TextWriter output)
     {
-        if (!Kinds.Contains(kind, StringComparer.Ordinal))
-            throw new ScenarioException($"new: there is no template '{kind}'; {Nearest.Allowed(kind, [.. Kinds])}");
-        bool isNew;
-        try
+        if (!Templates.Contains(kind, StringComparer.Ordinal))
+            throw new ScenarioException($"new: there is no template '{kind}'; {Nearest.Allowed(kind, Templates)}");
+        if (kind is RuleTemplate.Kind)
         {
-            isNew = NewFile.TryCreate(path, InputFile.BuiltIn("Beginnings", $"{kind}.yaml").Bytes);
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            throw new ScenarioException($"{path}: cannot be written ({InputFile.Reason(e, path, path)}); name another "
-                + $"file, as in 'flowsim new {kind} mine.yaml'");
+            (string Path, byte[] Bytes)[] files = RuleTemplate.Files(path);
+            if (files.FirstOrDefault(one => Path.Exists(one.Path)).Path is { } taken) throw Taken(kind, taken);
+            foreach ((string name, byte[] bytes) in files) Create(kind, name, bytes);
+            output.Write(RuleTemplate.Next(files[0].Path, files[1].Path));
+            return;
         }
 
-        if (!isNew)
-            throw new ScenarioException(
-                $"{path}: already exists; name another file, as in 'flowsim new {kind} mine.yaml'");
+        Create(kind, path, TemplateOf(kind).Bytes);
         string file = Quote.Argument(path);
         // No comment follows a command: cmd and an interactive zsh would pass it on as arguments.
         output.Write($"Wrote {path}. Next:\n  check the file and list its runs:  flowsim plan {file}\n");
@@ -76,8 +74,26 @@ public static class NewVerb
             : $"  simulate and print the answer:     flowsim run {file}\n");
     }
 
-    private static string QuestionOf(string kind) =>
-        InputFile.BuiltIn("Beginnings", $"{kind}.yaml").Text.Split('\n')[0].TrimStart('#', ' ');
+    private static void Create(string kind, string path, byte[] bytes)
+    {
+        try
+        {
+            if (!NewFile.TryCreate(path, bytes)) throw Taken(kind, path);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            throw new ScenarioException($"{path}: cannot be written ({InputFile.Reason(e, path, path)}); name another "
+                + $"file, as in 'flowsim new {kind} mine.yaml'");
+        }
+    }
+
+    private static ScenarioException Taken(string kind, string path) =>
+        new($"{path}: already exists; name another file, as in 'flowsim new {kind} mine.yaml'");
+
+    private static InputFile TemplateOf(string kind) =>
+        kind is RuleTemplate.Kind ? RuleTemplate.Scenario : InputFile.BuiltIn("Beginnings", $"{kind}.yaml");
+
+    private static string QuestionOf(string kind) => TemplateOf(kind).Text.Split('\n')[0].TrimStart('#', ' ');
 }
 
 /// <summary>The verb <c>schema</c>: the format of scenario files for editors, printed or put where they look for it.

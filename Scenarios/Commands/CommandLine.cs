@@ -97,6 +97,7 @@ public sealed class CommandLine
         {
             Failure failure = mistake is WorkFailedException work ? work.Failure : Failure.Of(mistake);
             if (failure.IsLost) return Tell(error, failure.Line, ExitCode.InputOutputFailure);
+            if (failure.IsOfRule) return Tell(error, $"{failure.Line}\n{failure.Trace}".TrimEnd(), ExitCode.BadInput);
             string line = $"{failure.Line}; set {Failure.TraceVariable}=1 for a stack trace";
             return Tell(error, $"{line}\n{failure.Trace}".TrimEnd(), ExitCode.Inconsistent);
         }

@@ -15,7 +15,7 @@ public static class ExitCode
         + "more nodes were Byzantine or lost their disks than the protocol tolerates.")]
     public const int ExpectationMissed = 1;
 
-    [Description("Invalid input file or command line. Nothing was written.")]
+    [Description("Invalid input file or command line; nothing was written. Or a user's own rule failed.")]
     public const int BadInput = 2;
 
     [Description("Internal error: a run violated a protocol invariant or was not reproducible. Do not use the "

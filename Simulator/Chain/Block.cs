@@ -31,6 +31,10 @@ public sealed record Block(
     /// <summary>Set by the proposer. Zero in a root block, and in runs in which no rule reads timestamps.</summary>
     public SimTime Timestamp { get; init; }
 
+    /// <summary>Null in runs without a leader rule. It follows from the chain, and is no part of the identity.
+    /// </summary>
+    internal LeaderHistory? History { get; init; }
+
     /// <summary>The protocol state that it commits to; null in worlds without one.</summary>
     public CommittedState? State => (Payload as Payload.Main)?.State;
 

@@ -64,7 +64,7 @@ public abstract partial record Message
         public override ulong Occasion { get; } = Mix64.Then(5, Block.View.Value);
     }
 
-    /// <summary>A vote for a block, sent to the leader of the next view only.</summary>
+    /// <summary>A vote for a block, sent to the leader of the next view.</summary>
     /// <param name="View">The block's view.</param>
     /// <param name="BlockId">The block.</param>
     /// <param name="Signer">The voter.</param>
@@ -79,6 +79,18 @@ public abstract partial record Message
             Mix64.Then(Mix64.Then(Mix64.Then(6, View.Value), BlockId.Value), (ulong)Signer.Index);
 
         public override ulong Occasion { get; } = Mix64.Then(6, View.Value);
+    }
+
+    /// <summary>A QC, broadcast by the proposer of the certified block. flow-go has no such message.</summary>
+    public sealed record Certificate(QuorumCertificate Qc) : Message
+    {
+        public override MessageKind Kind => MessageKind.Certificate;
+
+        public override int Signatures => 2;
+
+        protected override ulong ContentKey => Mix64.Then(99, Qc.Key);
+
+        public override ulong Occasion { get; } = Mix64.Then(99, Qc.View.Value);
     }
 
     /// <summary>A timeout object: the signer gives up on a view.</summary>
@@ -217,13 +229,15 @@ public enum MessageKind : byte
     ContractAnswer,
     SnapshotRequest,
     SnapshotResponse,
+    Certificate,
 }
 
 /// <summary>Groups of message kinds.</summary>
 internal static class MessageKinds
 {
     /// <summary>Whether a replica or follower of the main chain reads it, and not the engine of a role.</summary>
-    public static bool IsOfMainChain(this MessageKind kind) => kind <= MessageKind.BlockResponse;
+    public static bool IsOfMainChain(this MessageKind kind) =>
+        kind is <= MessageKind.BlockResponse or MessageKind.Certificate;
 
     /// <summary>Whether a copy may be handled late. The digest then has only the copies that had effects.</summary>
     public static bool MayBeDeferred(this MessageKind kind) =>

@@ -74,6 +74,9 @@ public sealed class CruiseControl
         }
     }
 
+    /// <summary>Replaces the PID law; null for flow-go's.</summary>
+    internal GuardedRule<IViewTimeRule>? Rule { get; init; }
+
     public EpochTiming CurrentEpoch { get; private set; }
 
     public EpochTiming? NextEpoch { get; private set; }
@@ -151,8 +154,14 @@ public sealed class CruiseControl
         double i = integral.Value;
         double d = p - before;
         double u = p * config.Kp + i * config.Ki + d * config.Kd;
+        double seconds = tau - u;
+        if (Rule is not null)
+        {
+            seconds = Rule.Seconds(view, new ViewTimeInput(error, tau, config), static (own, at) => own.ViewTime(at));
+            u = tau - seconds;
+        }
 
-        var unconstrained = new SimDuration(GoMath.ToInt64((tau - u) * NanosecondsPerSecond));
+        var unconstrained = new SimDuration(GoMath.ToInt64(seconds * NanosecondsPerSecond));
         SimDuration target = SimDuration.Min(
             SimDuration.Max(unconstrained, config.MinViewDuration), config.MaxViewDuration);
         return new ControllerObservation(view, at, error, p, i, d, u, unconstrained, target);
@@ -224,15 +233,16 @@ internal sealed class CruiseControlInputs
     /// <param name="view">The view at start.</param>
     /// <param name="epochs">What the node knows of epochs; the controller is told of one ahead.</param>
     /// <param name="agreed">Knows the limits that hold for everybody; null where none ever do.</param>
-    public CruiseControlInputs(
-        CruiseControlConfig config, View view, KnownEpochs epochs, IAgreedParameters? agreed = null)
+    /// <param name="rule">Replaces the PID law; null for flow-go's.</param>
+    public CruiseControlInputs(CruiseControlConfig config, View view, KnownEpochs epochs,
+        IAgreedParameters? agreed = null, GuardedRule<IViewTimeRule>? rule = null)
     {
         (this.epochs, this.agreed) = (epochs, agreed);
         observesConstruction = config.OwnBlock == OwnBlockObservation.AtConstruction;
         int current = 0;
         while (current + 1 < epochs.All.Count && view > epochs.All[current].Timing.FinalView) current++;
         EpochTiming timing = epochs.All[current].Timing;
-        cruise = new CruiseControl(config, view, timing, epochs.After(timing)?.Timing);
+        cruise = new CruiseControl(config, view, timing, epochs.After(timing)?.Timing) { Rule = rule };
     }
 
     /// <summary>The node is in a view: from some view on, limits are those that hold for everybody.</summary>

@@ -74,6 +74,15 @@ public sealed class Forks
         FinalizeParentOf(block, qc, into);
     }
 
+    /// <summary>Takes a QC that came without a block, which flow-go does not. One for an unknown block is ignored.
+    /// </summary>
+    internal void AddQc(QuorumCertificate qc, List<ForksEvent> into)
+    {
+        if (Find(qc.BlockId) is not { } block) return;
+        EnsureNoRival(qc);
+        FinalizeParentOf(block, qc, into);
+    }
+
     private bool IsNew(Block block) => block.View >= FinalizedView && IndexOf(block.Id) < 0;
 
     private void Incorporate(Block block, QuorumCertificate? ownQc, List<ForksEvent> into)

@@ -26,20 +26,26 @@ public sealed class Replica : ICore
     private readonly IChainListener? listener;
     private readonly IPayloads? payloads;
     private readonly ReplicaStart start;
+    private readonly ConsensusRules rules;
+    private readonly LeaderChoice? leaders;
+    private UserTimeouts? userTimeouts;
 
     public Replica(ReplicaStart start)
     {
         self = start.Self;
         epochs = start.Epochs;
         this.start = start;
+        rules = start.Parameters.Rules ?? ConsensusRules.FlowGo;
+        if (start.RunChoosesLeaders) leaders = new LeaderChoice(rules, epochs, start.Name, start.Constants);
         forks = new Forks(start.Disk.Finalized, start.Constants);
         PacemakerConfig patience = start.Parameters.Pacemaker;
         pacemaker = new Pacemaker(patience, start.Disk.Recovered(patience), start.Agreed);
         safety = new SafetyRules(start.Disk.Safety, start.Constants);
-        cruise = new CruiseControlInputs(start.Parameters.CruiseControl, pacemaker.CurrentView, epochs, start.Agreed);
+        cruise = new CruiseControlInputs(start.Parameters.CruiseControl, pacemaker.CurrentView, epochs, start.Agreed,
+            rules.Controller is { } law ? new GuardedRule<IViewTimeRule>("controller", law, start.Name) : null);
         votes = new VoteAggregator(epochs);
         votes.PruneUpTo(start.Disk.Finalized.View);
-        validator = new Validator(epochs);
+        validator = new Validator(epochs) { Leaders = leaders };
         timeouts = new TimeoutAggregator(epochs);
         timeouts.PruneBelow(pacemaker.CurrentView);
         (listener, payloads) = (start.Listener, start.Payloads);
@@ -65,6 +71,7 @@ public sealed class Replica : ICore
         switch (input.Kind)
         {
             case InputKind.Started:
+                if (rules.Timeouts is { } rule) userTimeouts = new UserTimeouts(rule, start.Name, now);
                 cruise.Enter(pacemaker.CurrentView, into);
                 into.SetTimer(now + pacemaker.Timeouts.Timeout);
                 sync?.Start(now, into);
@@ -97,6 +104,7 @@ public sealed class Replica : ICore
     {
         Message.Timeout timeout when timeouts.Holds(timeout) => Worth.Nothing,
         Message.Proposal { Block: var block } => compliance.WorthOf(block),
+        Message.Certificate { Qc: var qc } when !rules.ReadsQcs || qc.View <= pacemaker.NewestQc.View => Worth.Nothing,
         _ => Worth.Reading,
     };
 
@@ -105,6 +113,7 @@ public sealed class Replica : ICore
         Message.Timeout timeout => timeout.View < pacemaker.CurrentView,
         Message.Vote vote => vote.View <= forks.FinalizedView,
         Message.Proposal { Block: var block } => compliance.IsPassed(block),
+        Message.Certificate { Qc: var qc } => qc.View <= forks.FinalizedView,
         _ => false,
     };
 
@@ -117,6 +126,9 @@ public sealed class Replica : ICore
                 break;
             case Message.Vote vote:
                 OnQc(now, votes.AddVote(vote, into), into);
+                break;
+            case Message.Certificate { Qc: var qc }:
+                if (rules.ReadsQcs && validator.Check(qc) is null) TakeQc(now, qc, into);
                 break;
             case Message.Timeout timeout:
                 OnTimeoutObject(now, from, timeout, into);
@@ -142,6 +154,7 @@ public sealed class Replica : ICore
         if (unpublished.Count > 0 && unpublished.Remove(proposal)) return;
         Follow(now, proposal, into);
         OnQc(now, votes.AddBlock(proposal.Block, into), into);
+        FinalizeOn(now, pacemaker.NewestQc, into);
     }
 
     /// <summary>Takes the certificates of a proposal, and votes for it or builds on it.</summary>
@@ -192,7 +205,7 @@ public sealed class Replica : ICore
     private void VoteFor(Message.Proposal proposal, Effects into)
     {
         View view = proposal.Block.View;
-        if (epochs.Leader(view.Next) is not { } nextLeader)
+        if (LeaderAfter(proposal.Block, view.Next) is not { } nextLeader)
         {
             if (epochs.IsComplete) throw new InvariantViolation($"no leader is known for view {view.Next}");
             into.Report(new Notice.NoLeaderKnown(view.Next));
@@ -203,13 +216,36 @@ public sealed class Replica : ICore
         var vote = new Message.Vote(view, proposal.Block.Id, self, HasBeaconKey(view));
         into.Report(new Notice.Voted(vote));
         into.Send(nextLeader, vote);
+        if (rules.BroadcastsQc && proposal.Block.Proposer != nextLeader) into.Send(proposal.Block.Proposer, vote);
     }
 
     private void OnQc(SimTime now, QuorumCertificate? qc, Effects into)
     {
         if (qc is null) return;
         into.Report(new Notice.QcAssembled(qc));
+        if (rules.BroadcastsQc && forks.Find(qc.BlockId)?.Proposer == self)
+        {
+            // Other roles have a use for it only if they finalize on it.
+            if (rules.FinalizesOnQc) into.BroadcastToAll(new Message.Certificate(qc));
+            else into.BroadcastToConsensus(new Message.Certificate(qc));
+        }
+
+        TakeQc(now, qc, into);
+    }
+
+    private void TakeQc(SimTime now, QuorumCertificate qc, Effects into)
+    {
+        FinalizeOn(now, qc, into);
         EnterAndPropose(now, pacemaker.ProcessQc(qc), into);
+    }
+
+    /// <remarks>Not for the QCs in timeout objects: one of those alone must have no effect, or it could not be counted
+    /// late (<see cref="ICore.CountsTimeoutsOf"/>).</remarks>
+    private void FinalizeOn(SimTime now, QuorumCertificate qc, Effects into)
+    {
+        if (!rules.FinalizesOnQc) return;
+        forks.AddQc(qc, forksEvents);
+        if (forksEvents.Count > 0) ReportForks(now, into);
     }
 
     private void EnterAndPropose(SimTime now, ViewChange? change, Effects into)
@@ -253,7 +289,7 @@ public sealed class Replica : ICore
     private void BroadcastTimeout(Effects into)
     {
         View view = pacemaker.CurrentView;
-        TimeoutDecision decision = safety.ProduceTimeout(view, pacemaker.NewestQc, EvidenceTc, ContextAt(view));
+        TimeoutDecision decision = safety.ProduceTimeout(view, pacemaker.NewestQc, EvidenceTc, ContextAt(view, null));
         if (decision.Timeout is not { } timeout) return;
         into.Report(new Notice.TimedOut(timeout));
         into.BroadcastToConsensus(timeout);
@@ -263,16 +299,17 @@ public sealed class Replica : ICore
     private void ProposeIfPrimary(SimTime now, Effects into)
     {
         View view = pacemaker.CurrentView;
-        if (epochs.Leader(view) != self) return;
+        if (leaders is null && epochs.Leader(view) != self) return;
         QuorumCertificate qc = pacemaker.NewestQc;
-        if (forks.Find(qc.BlockId) is not { } parent) return;
+        if (forks.Find(qc.BlockId) is not { } parent || LeaderAfter(parent, view) != self) return;
 
         Payload? payload = payloads?.Build(view, parent, into);
         if (payload is null && payloads is not null) return;
         Block block = Block.On(view, parent, qc, self, 0, payload, start.Keys?.Holds(view) != false);
         if (start.SetsTimestamps) block = block.Stamped(now, parent);
+        block = leaders?.WithHistory(block, parent) ?? block;
         var proposal = new Message.Proposal(block, EvidenceTc);
-        if (!safety.SignOwnProposal(proposal, ContextAt(view)).Granted) return;
+        if (!safety.SignOwnProposal(proposal, ContextAt(view, self)).Granted) return;
         SimTime target = cruise.TargetPublicationTime(view, now, parent);
         into.Report(new Notice.Built(proposal.Block, target));
         cruise.ObserveBuilt(proposal.Block, now, into);
@@ -292,6 +329,12 @@ public sealed class Replica : ICore
     private bool EnterBy(SimTime now, ViewChange? change, Effects into)
     {
         if (change is not { } entered) return false;
+        if (userTimeouts is not null)
+        {
+            Parameters inForce = start.Agreed?.ParametersIn(entered.To)?.Values ?? start.Parameters;
+            entered = entered with { Timeout = userTimeouts.Enter(now, entered, inForce.Pacemaker) };
+        }
+
         cruise.Enter(entered.To, into);
         into.Report(into.Common.Entered(entered));
         into.SetTimer(now + entered.Timeout);
@@ -308,16 +351,19 @@ public sealed class Replica : ICore
     private TimeoutCertificate? EvidenceTc =>
         pacemaker.CurrentView.Follows(pacemaker.NewestQc.View) ? null : pacemaker.LastViewTc;
 
-    private SafetyContext ContextAt(View view)
+    private NodeId? LeaderAfter(Block parent, View view) =>
+        leaders is null ? epochs.Leader(view) : leaders.After(parent, view);
+
+    private SafetyContext ContextAt(View view, NodeId? leader)
     {
         bool isMember = epochs.At(view) is { } committee && committee.IndexOf(self) >= 0;
-        return new SafetyContext(self, epochs.Leader(view), false, isMember, isMember);
+        return new SafetyContext(self, leader, false, isMember, isMember);
     }
 
     /// <summary>Membership is the epoch's; ejection is asked for as of the block itself.</summary>
     private SafetyContext ContextAt(Block block)
     {
-        SafetyContext context = ContextAt(block.View);
+        SafetyContext context = ContextAt(block.View, leaders is null ? epochs.Leader(block.View) : leaders.Of(block));
         return start.Standings is not { } standings ? context : context with
         {
             ProposerEjected = standings.IsEjected(block.Proposer, block),

@@ -23,6 +23,12 @@ public sealed record ReplicaStart(
     /// <summary>Whether validation takes time. A block that waits for its parent is then handed back for it once the
     /// parent is there, and is not incorporated in the same step.</summary>
     internal bool DefersValidation { get; init; }
+
+    /// <summary>The node's name, for the errors of a user's rule.</summary>
+    internal string Name { get; init; } = "a node";
+
+    /// <summary>Whether any node of the run has a leader rule, so that blocks need a history.</summary>
+    internal bool RunChoosesLeaders { get; init; }
 }
 
 /// <summary>What a node has after its process died: every write is synchronous, so this is all it ever wrote.</summary>
@@ -43,6 +49,9 @@ public sealed record Disk(
     /// <summary>Own blocks that a leader has built and not yet published. flow-go stores a block when it builds it
     /// (module/builder/consensus/builder.go), and never publishes it after a restart.</summary>
     internal IReadOnlyList<Message.Proposal> Unpublished { get; init; } = [];
+
+    /// <summary>A follower's QCs for blocks above the finalized one that came without a child block.</summary>
+    internal IReadOnlyList<QuorumCertificate> Certificates { get; init; } = [];
 
     /// <summary>The disk of a node that has just been bootstrapped from a trusted root.</summary>
     public static Disk Bootstrapped(Block root) => new(root, [], new SafetyData(root.View, root.View, null),
@@ -81,6 +90,9 @@ public sealed record Parameters(PacemakerConfig Pacemaker, CruiseControlConfig C
 {
     /// <summary>What flow-go ships.</summary>
     public static readonly Parameters Shipped = new(PacemakerConfig.ConsensusDefault, CruiseControlConfig.Default);
+
+    /// <summary>Rules that flow-go does not have; null for none.</summary>
+    public ConsensusRules? Rules { get; init; }
 }
 
 /// <summary>Parameters that the protocol state sets for everybody.</summary>

@@ -145,13 +145,17 @@ public readonly record struct TimeoutDecision(Message.Timeout? Timeout, string? 
 /// </remarks>
 public sealed class Validator(KnownEpochs epochs)
 {
+    /// <summary>Null in runs without a leader rule. With one, nodes may differ, so each checks the leader.</summary>
+    internal LeaderChoice? Leaders { get; init; }
+
     /// <summary>A proposal: by its view's leader, with evidence that the view could be entered.</summary>
     public RejectReason? Check(Message.Proposal proposal)
     {
         Block block = proposal.Block;
         if (epochs.Of(block.View) is not { } epoch) return RejectReason.UnknownEpoch;
+        if (Leaders is not null && Leaders.Of(block) != block.Proposer) return RejectReason.WrongLeader;
         if (ReferenceEquals(proposal.FoundValidBy, epoch)) return null;
-        if (epoch.Leader(block.View) != block.Proposer) return RejectReason.WrongLeader;
+        if (Leaders is null && epoch.Leader(block.View) != block.Proposer) return RejectReason.WrongLeader;
         return CheckEvidence(proposal, epoch, block.View, block.Qc, proposal.LastViewTc);
     }
 
@@ -188,7 +192,7 @@ public sealed class Validator(KnownEpochs epochs)
         };
     }
 
-    private RejectReason? Check(QuorumCertificate qc) =>
+    internal RejectReason? Check(QuorumCertificate qc) =>
         epochs.At(qc.View) is not { } committee ? RejectReason.UnknownEpoch
             : qc.Weight >= committee.WeightToCertify && qc.BeaconShares >= committee.BeaconSharesNeeded ? null
             : RejectReason.InvalidQc;
@@ -236,6 +240,9 @@ public sealed record SafetyConstants(ulong ViewStep, bool FinalityNeedsDirectChi
 {
     /// <summary>The rule as flow-go has it.</summary>
     public static readonly SafetyConstants FlowGo = new(1);
+
+    /// <summary>Whether a leader rule sees only finalized blocks.</summary>
+    internal bool LeadersNeedFinality { get; init; } = true;
 }
 
 /// <summary>The rule by which a QC, or a QC with a TC, allows to enter a view.</summary>

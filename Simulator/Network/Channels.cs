@@ -28,7 +28,8 @@ internal static class Channels
     /// <summary>The channel of a message to a role; null for unicast and gRPC.</summary>
     public static Channel? Of(Message message, Role receiver) => message.Kind switch
     {
-        MessageKind.Proposal => receiver == Role.Consensus ? Channel.ConsensusCommittee : Channel.PushBlocks,
+        MessageKind.Proposal or MessageKind.Certificate =>
+            receiver == Role.Consensus ? Channel.ConsensusCommittee : Channel.PushBlocks,
         MessageKind.Timeout => Channel.ConsensusCommittee,
         MessageKind.SyncRequest or MessageKind.RangeRequest or MessageKind.BatchRequest => Channel.SyncCommittee,
         MessageKind.ClusterProposal or MessageKind.ClusterTimeout => Channel.ClusterConsensus,

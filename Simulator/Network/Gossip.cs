@@ -80,7 +80,9 @@ internal sealed class Gossip
         if (last.Query.Mesh != mesh || last.Query.Occasion != occasion || last.At != at)
         {
             RouteQuery query = new(mesh, mesh.PositionOf(from), sending.OnTheWire.Nanoseconds, sending.FreeFrom(at),
-                occasion, message.Kind is MessageKind.Proposal or MessageKind.Timeout ? firstHops[from] : null);
+                occasion, message.Kind is MessageKind.Proposal or MessageKind.Timeout or MessageKind.Certificate
+                    ? firstHops[from]
+                    : null);
             bool isRefused = Refuses(from, message);
             Routes routes = isRefused ? finder.Nowhere(query)
                 : peers.HasRandomFaults ? finder.Push(query) : Cached(topic, query);

@@ -70,7 +70,7 @@ public sealed class Links
     {
         Message.Proposal => spec.Sizes.Proposal,
         Message.Vote => spec.Sizes.Vote,
-        Message.Timeout => spec.Sizes.Timeout,
+        Message.Timeout or Message.Certificate => spec.Sizes.Timeout,
         Message.SyncRequest or Message.SyncResponse or Message.RangeRequest => spec.Sizes.Request,
         Message.BatchRequest batch => spec.Sizes.Request + batch.Blocks.Count * MessageSizes.BlockId,
         Message.BlockResponse response => response.Proposals.Count * spec.Sizes.Proposal,

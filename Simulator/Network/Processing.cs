@@ -187,7 +187,7 @@ public sealed class Processing
     {
         Message.Timeout => timeouts,
         Message.Proposal => compliance,
-        Message.Vote => votes,
+        Message.Vote or Message.Certificate => votes,
         Message.OfCluster { Inner: Message.Proposal } => clusterCompliance,
         Message.OfCluster { Inner: var inner } => PoolOf(inner),
         Message.SyncRequest or Message.SyncResponse or Message.RangeRequest or Message.BatchRequest
@@ -212,7 +212,7 @@ public sealed class Processing
         Quantiles? cost = inner switch
         {
             Message.Proposal => ReferenceEquals(inner, message) ? spec.ValidateProposal : spec.ValidateCollection,
-            Message.Vote => spec.VerifyVote,
+            Message.Vote or Message.Certificate => spec.VerifyVote,
             Message.Timeout => spec.VerifyTimeout,
             _ => null,
         };

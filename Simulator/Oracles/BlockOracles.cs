@@ -85,12 +85,13 @@ public sealed class ByView<T>
 }
 
 /// <remarks>
-/// The leader sequence is drawn here once more, from the spec or from the committed epochs. The protocol state that
-/// the block commits to is part of its content.
+/// The leader sequence is drawn here once more, from the spec, the committed epochs and the leader rule. The protocol
+/// state that the block commits to is part of its content.
 /// </remarks>
 internal sealed class OneContentPerBlock(Cast cast, KnownBlocks blocks) : Oracle(
     "A block has the same content at every node, and its proposer is the leader of its view.", cast)
 {
+    private readonly bool mayDisputeLeaders = cast.Spec.MayDisputeLeaders;
     private Block? last;
 
     public override IReadOnlyList<Type> Hears { get; } = [typeof(Notice.Built), typeof(Notice.Incorporated)];
@@ -115,7 +116,10 @@ internal sealed class OneContentPerBlock(Cast cast, KnownBlocks blocks) : Oracle
         last = block;
         if (blocks.Find(block.Id) is { } known && !ReferenceEquals(block, known) && !IsSame(block, known))
             throw Broken(entry, block.View, $"{Content(block)} here", $"elsewhere it is {Content(known)}");
-        if (Cast.Epochs.Leader(block.View) is { } leader && leader != block.Proposer)
+        // A follower may have accepted the block under the rule of its previous image.
+        if (mayDisputeLeaders && entry.Notice is not Notice.Built) return;
+        NodeId? due = Cast.Leaders is { } log ? log.ChoiceOf(entry.Node).Of(block) : Cast.Epochs.Leader(block.View);
+        if (due is { } leader && leader != block.Proposer)
             throw Broken(entry, block.View, $"the block is by {Cast.NameOf(block.Proposer)}",
                 $"{Cast.NameOf(leader)} leads the view");
     }

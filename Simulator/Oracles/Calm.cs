@@ -16,7 +16,7 @@ namespace FlowSim.Oracles;
 /// it never is. Liveness is owed by the fit, from when they are a quorum of the committee of the newest view.</para>
 /// <para>A selective sender leaves holes at honest nodes without any fault; then liveness is owed by nobody. Nor is it
 /// where a message may take longer than the longest timeout, where uplinks carry less than the protocol sends,
-/// or where its messages are too large for gossip.</para>
+/// or where its messages are too large for gossip, or under a user's rule, which may be harmful.</para>
 /// <para>Where epochs come from the chain, liveness is owed only while a quorum knows the epoch of the views
 /// ahead, and from a view's longest duration after that; keys of the beacon count that were made in time; who
 /// joins counts once it has a snapshot, as somebody who was away; who is ejected does not count.</para>
@@ -67,7 +67,8 @@ public sealed class Calm
         SimDuration round = patience.MaxTimeout + patience.MaxRebroadcastInterval + LongestDelay + LongestDelay;
         LongestView = round + round;
         isTimely = cast.Spec.HasOneSetting && LongestDelay < patience.MaxTimeout
-            && Broadcast(cast.Spec) < cast.Spec.Parameters.CruiseControl.MinViewDuration;
+            && Broadcast(cast.Spec) < cast.Spec.Parameters.CruiseControl.MinViewDuration
+            && cast.Spec.Parameters.Rules is not { HasUserRule: true };
         committee = cast.Epochs.All[0].Committee;
         Review(SimTime.Zero);
     }
@@ -120,7 +121,7 @@ public sealed class Calm
     public bool WasAway(NodeId node) => Of(node) == Attendance.Away;
 
     /// <summary>Whether a view is led by a node that is fit at an instant.</summary>
-    public bool IsLedByFit(View view, SimTime at) => cast.Epochs.Leader(view) is { } leader
+    public bool IsLedByFit(View view, SimTime at) => cast.LeaderOf(view) is { } leader
         && (WasThere(leader) || (WasAway(leader) && at >= BackFrom));
 
     /// <summary>A node has ended by itself; should somebody start it again, nothing is expected of it.</summary>

@@ -188,6 +188,7 @@ public class NodeDirectory
         identities = NodeSpec.Identities(spec.Nodes);
         committees = new EpochCommittees(spec.Nodes.Count);
         Root = Block.Root(spec.Epochs[0].FirstView);
+        if (spec.ChoosesLeaders) Leaders = new LeaderLog(spec, Epochs, Root);
     }
 
     public RunSpec Spec { get; }
@@ -197,6 +198,9 @@ public class NodeDirectory
 
     /// <summary>The block that all nodes trust from the start.</summary>
     public Block Root { get; }
+
+    /// <summary>Null in runs without a leader rule.</summary>
+    internal LeaderLog? Leaders { get; }
 
     /// <summary>First view of the run; the root block takes the one before it.</summary>
     public View FirstView => Root.View.Next;
@@ -220,10 +224,22 @@ public class NodeDirectory
     public Committee? CommitteeAt(View view) => Epochs.At(view);
 
     /// <summary>Who leads a view; null if no epoch with this view is committed.</summary>
-    public NodeId? LeaderOf(View view) => Epochs.Leader(view);
+    public NodeId? LeaderOf(View view) => Leaders is null ? Epochs.Leader(view) : Leaders.Of(view);
+
+    /// <summary>Who gets the votes for a block; null if no epoch with the next view is committed.</summary>
+    public NodeId? LeaderAfter(Block block) => Leaders is null
+        ? Epochs.Leader(block.View.Next)
+        : Leaders.ChoiceOf(block.Proposer).After(block, block.View.Next);
 
     /// <summary>The name of who leads a view; "nobody" if no epoch with this view is committed.</summary>
     public string LeaderNameOf(View view) => NameOf(LeaderOf(view) ?? new NodeId(-1));
+
+    /// <summary>Learns of epochs, and of the leaders under a leader rule, from what a node states.</summary>
+    public void On(in TraceEvent entry)
+    {
+        On(entry.Notice);
+        Leaders?.On(entry);
+    }
 
     /// <summary>Learns of epochs from what a node states.</summary>
     public void On(Notice notice)

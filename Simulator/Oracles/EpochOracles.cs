@@ -99,7 +99,7 @@ internal sealed class EpochEndsOnTime(Cast cast, Calm calm) : Oracle(
         RunSpec spec = cast.Spec;
         if (spec.LinkFaults.Count + spec.NodeFaults.Count + spec.Liars.Count > 0) return false;
         if (!spec.HasOneSetting || spec.Parameters.CruiseControl != CruiseControlConfig.Default) return false;
-        if (calm.LongestDelay > ShortDelay) return false;
+        if (calm.LongestDelay > ShortDelay || spec.Parameters.Rules is { HasUserRule: true }) return false;
         foreach (NodeSpec node in spec.Nodes)
         {
             if (node.TwinOf is not null || !node.HasBeaconKey || node.Weight != spec.Nodes[0].Weight) return false;

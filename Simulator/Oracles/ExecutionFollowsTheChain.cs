@@ -1,8 +1,8 @@
 namespace FlowSim.Oracles;
 
 /// <remarks>
-/// Certified is a block of which a child is known and which the node itself has taken in. Of blocks that lie further
-/// back than the oracle remembers nothing is said.
+/// Certified is a block of which a child is known, or a QC if nodes finalize on those, and which the node itself has
+/// taken in. Of blocks that lie further back than the oracle remembers nothing is said.
 /// </remarks>
 internal sealed class ExecutionFollowsTheChain : Oracle
 {
@@ -12,12 +12,14 @@ internal sealed class ExecutionFollowsTheChain : Oracle
     private readonly Record?[] records;
     private readonly Dictionary<(NodeId Node, int Backup), Record> backups = [];
     private readonly BlockTable<bool> certified = new();
+    private readonly HashSet<BlockId> withQc = [];
     private Block? last;
 
     public ExecutionFollowsTheChain(Cast cast)
         : base(
     "A node executes only certified blocks, each after its parent and from its own result for the parent.", cast)
     {
+        if (cast.Spec.RulesByImage.Any(rules => rules.FinalizesOnQc)) Hears = [.. Hears, typeof(Notice.QcAssembled)];
         records = new Record?[cast.Nodes];
         for (int node = 0; node < records.Length; node++)
         {
@@ -39,6 +41,9 @@ internal sealed class ExecutionFollowsTheChain : Oracle
         {
             case Notice.Built { Block: var block }:
                 Learn(block);
+                break;
+            case Notice.QcAssembled { Qc: var qc }:
+                withQc.Add(qc.BlockId);
                 break;
             case Notice.Incorporated { Block: var block }:
                 Learn(block);
@@ -97,7 +102,8 @@ internal sealed class ExecutionFollowsTheChain : Oracle
 
         if (record.Find(result.Height, result.BlockId)?.Block is not { } block)
             throw Broken(entry, default, "executed a block", "it never incorporated that block");
-        if (result.Height >= certified.KeptFrom && certified.Find(result.Height, result.BlockId) is null)
+        if (result.Height >= certified.KeptFrom && certified.Find(result.Height, result.BlockId) is null
+            && !withQc.Contains(result.BlockId))
             throw Broken(entry, block.View, "executed the block", "no node has a QC for it");
         if (record.Find(Below(result.Height), block.ParentId)?.Result is not { } previous)
             throw Broken(entry, block.View, "executed the block", "it has not executed the parent");

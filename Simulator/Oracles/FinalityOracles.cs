@@ -60,8 +60,8 @@ internal sealed class Agreement(Cast cast) : Oracle(
 
 /// <remarks>
 /// Judged at the first node that finalizes a height; <c>Agreement</c> says that all others finalize the same block. A
-/// certified child shows in the QC of some block that is known. A descendant becomes final in the same step, right
-/// after its ancestors.
+/// certified child shows in the QC of some block that is known or, if nodes finalize on QCs, in any QC that was built.
+/// A descendant becomes final in the same step, right after its ancestors.
 /// </remarks>
 internal sealed class FinalityHasProof(Cast cast, KnownBlocks blocks) : Oracle(
     "A block is finalized only if it or a descendant has a certified child in the next view (2-chain rule).", cast)
@@ -72,7 +72,10 @@ internal sealed class FinalityHasProof(Cast cast, KnownBlocks blocks) : Oracle(
     private Block? last;
 
     public override IReadOnlyList<Type> Hears { get; } =
-        [typeof(Notice.Built), typeof(Notice.Incorporated), typeof(Notice.Finalized), typeof(Notice.EnteredView)];
+    [
+        typeof(Notice.Built), typeof(Notice.Incorporated), typeof(Notice.Finalized), typeof(Notice.EnteredView),
+        .. cast.Spec.RulesByImage.Any(rules => rules.FinalizesOnQc) ? [typeof(Notice.QcAssembled)] : (Type[])[],
+    ];
 
     public override bool HearsLiars => true;
 
@@ -91,6 +94,9 @@ internal sealed class FinalityHasProof(Cast cast, KnownBlocks blocks) : Oracle(
             case Notice.Built { Block: var block }:
                 Learn(block);
                 break;
+            case Notice.QcAssembled { Qc: var qc }:
+                Learn(qc);
+                break;
         }
 
         if (unproven is { } lacking)
@@ -106,13 +112,18 @@ internal sealed class FinalityHasProof(Cast cast, KnownBlocks blocks) : Oracle(
         proven.Prune(block.View);
     }
 
-    /// <summary>A block's QC certifies its parent; if that is a direct child, the grandparent can be final.</summary>
     private void Learn(Block block)
     {
         if (ReferenceEquals(block, last)) return;
         last = block;
-        if (blocks.Find(block.ParentId) is { } parent && parent.View.Follows(parent.Qc.View))
-            proven.TryAdd(parent.Qc.View, parent.ParentId, out _);
+        Learn(block.Qc);
+    }
+
+    /// <summary>If the certified block is a direct child, its parent can be final.</summary>
+    private void Learn(QuorumCertificate qc)
+    {
+        if (blocks.Find(qc.BlockId) is { } child && child.View.Follows(child.Qc.View))
+            proven.TryAdd(child.Qc.View, child.ParentId, out _);
     }
 }
 

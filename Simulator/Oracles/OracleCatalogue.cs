@@ -33,6 +33,7 @@ public static class OracleCatalogue
         watch => new OneContentPerBlock(watch.Cast, watch.Blocks),
         watch => new BlocksWithinEpochs(watch.Cast),
         watch => new OnlyMembersSpeak(watch.Cast),
+        watch => new LeadersFollowFinality(watch.Cast),
     ];
 
     private static readonly Func<Watch, Oracle>[] OfProtocol =
@@ -90,6 +91,7 @@ public static class OracleCatalogue
         [
             .. spec.HasOneSetting ? (Watcher[])[] : [new ParameterRegister(watch.Cast)],
             .. spec.Protocol is null ? (Watcher[])[] : [new EpochRegister(watch.Cast)],
+            .. watch.Cast.Leaders is null ? (Watcher[])[] : [new LeaderRegister(watch.Cast)],
         ];
         return new OracleDispatcher(watch.Cast, [.. first, watch.Blocks, new Departures(watch.Cast, watch.Calm),
             new Successions(watch.Cast, watch.Calm), .. made]);

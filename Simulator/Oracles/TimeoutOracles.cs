@@ -80,11 +80,13 @@ internal sealed class TimeoutsAreDue : Oracle
 /// <remarks>
 /// Rounds are counted here from the notices: a TC adds one up to saturation, a QC takes one off, a restart forgets all.
 /// The rule from rounds to time is the pacemaker's own, which answers as flow-go does in the recorded answers.
+/// A user's rule is asked through an instance of the oracle's, except at a node whose clock the oracle cannot know.
 /// </remarks>
 internal sealed class TimeoutsFollowFailures : Oracle
 {
     private readonly TimeoutController[] expected;
     private readonly Parameters[] parameters;
+    private readonly UserTimeouts?[] ruled;
 
     public TimeoutsFollowFailures(Cast cast)
         : base(
@@ -92,9 +94,11 @@ internal sealed class TimeoutsFollowFailures : Oracle
     {
         parameters = [.. Enumerable.Range(0, cast.Nodes).Select(node => cast.ParametersOf(new NodeId(node)))];
         expected = Array.ConvertAll(parameters, own => new TimeoutController(own.Pacemaker));
+        ruled = new UserTimeouts?[cast.Nodes];
     }
 
-    public override IReadOnlyList<Type> Hears { get; } = [typeof(Notice.EnteredView), typeof(Notice.Started)];
+    public override IReadOnlyList<Type> Hears { get; } =
+        [typeof(Notice.EnteredView), typeof(Notice.Started), typeof(Notice.Runs), typeof(Notice.Bootstrapped)];
 
     public override void On(in TraceEvent entry)
     {
@@ -103,6 +107,9 @@ internal sealed class TimeoutsFollowFailures : Oracle
         if (entry.Notice is not Notice.EnteredView entered)
         {
             rounds = new TimeoutController(parameters[node].Pacemaker);
+            ruled[node] = Cast.ParametersOf(entry.Node).Rules?.Timeouts is { } rule
+                ? new UserTimeouts(rule, Cast.NameOf(entry.Node), entry.At)
+                : null;
             return;
         }
 
@@ -119,8 +126,12 @@ internal sealed class TimeoutsFollowFailures : Oracle
             || entered.Timeout + SimDuration.FromMilliseconds(1) <= limits.MinTimeout)
             throw Broken(entry, entered.View, $"sets a timeout of {entered.Timeout.Nanoseconds} ns",
                 $"the limits are {limits.MinTimeout.Nanoseconds} and {limits.MaxTimeout.Nanoseconds} ns");
-        if (entered.Timeout != rounds.Timeout)
+        if (ruled[node] is not null && !Cast.IsPunctual(entry.Node)) return;
+        SimDuration due = ruled[node]?.Enter(
+            entry.At, new ViewChange(entered.From, entered.View, entered.ByTc, rounds.Timeout), limits)
+            ?? rounds.Timeout;
+        if (entered.Timeout != due)
             throw Broken(entry, entered.View, $"sets a timeout of {entered.Timeout.Nanoseconds} ns",
-                $"after {rounds.Failures} failed rounds {rounds.Timeout.Nanoseconds} ns is expected");
+                $"after {rounds.Failures} failed rounds {due.Nanoseconds} ns is expected");
     }
 }

@@ -88,10 +88,13 @@ internal sealed class ViewsOnlyRise : Oracle
 /// Evidence for view v is the QC of v − 1 and no TC, or the TC of v − 1 with an older QC that is not older than the
 /// TC's newest. A node rejects what is of an epoch that it has not heard of; software that cannot tell a block's
 /// protocol state rejects the block and ends. A vote carries none itself: it is for a block that the node has taken in.
+/// Under a leader rule two forks may have two honest leaders in one view, and images with different rules reject each
+/// other's leaders.
 /// </remarks>
 internal sealed class ViewsHaveEvidence(Cast cast, KnownBlocks blocks) : Oracle(
     "Every message carries a QC or TC that justifies its view, and honest nodes reject no honest message.", cast)
 {
+    private readonly bool mayDisputeLeaders = cast.Spec.MayDisputeLeaders;
     private readonly bool[] isTooOld = new bool[cast.Nodes];
     private View finalized;
 
@@ -121,6 +124,9 @@ internal sealed class ViewsHaveEvidence(Cast cast, KnownBlocks blocks) : Oracle(
                 break;
             case Notice.Started:
                 isTooOld[entry.Node.Index] = false;
+                break;
+            case Notice.Rejected { Reason: RejectReason.VoteForEquivocatedView } when Cast.Leaders is not null:
+            case Notice.Rejected { Reason: RejectReason.WrongLeader } when mayDisputeLeaders:
                 break;
             case Notice.Rejected rejected:
                 if (!isTooOld[entry.Node.Index] && (uint)rejected.From.Index < (uint)Cast.Nodes

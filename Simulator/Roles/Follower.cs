@@ -23,19 +23,33 @@ public sealed class Follower : ICore
     private readonly List<ForksEvent> forksEvents = new(2);
     private readonly Stack<BlockId> incorporated = new();
     private readonly IChainListener? listener;
+    private readonly bool finalizesOnQc;
+    private readonly List<QuorumCertificate> certificates = [];
     private IdMap<Heard> heard = new();
 
     public Follower(Disk disk, KnownEpochs epochs, SyncStart? sync, IChainListener? listener = null)
+        : this(disk, epochs, sync, listener, ConsensusRules.FlowGo, null)
     {
+    }
+
+    internal Follower(Disk disk, KnownEpochs epochs, SyncStart? sync, IChainListener? listener, ConsensusRules rules,
+        LeaderChoice? leaders)
+    {
+        finalizesOnQc = rules.FinalizesOnQc;
         forks = new Forks(disk.Finalized);
-        validator = new Validator(epochs);
+        validator = new Validator(epochs) { Leaders = leaders };
         var forgotten = new Effects();
+        foreach (QuorumCertificate qc in disk.Certificates) Take(default, qc, forgotten);
         foreach (Message.Proposal proposal in disk.Proposals) Take(default, proposal, forgotten);
         this.listener = listener;
         if (sync is not null) this.sync = new BlockSync(sync, Received);
     }
 
-    public Disk Disk => Disk.Bootstrapped(forks.FinalizedBlock) with { Proposals = unfinalized.ToList() };
+    public Disk Disk => Disk.Bootstrapped(forks.FinalizedBlock) with
+    {
+        Proposals = unfinalized.ToList(),
+        Certificates = [.. certificates],
+    };
 
     public void Step(SimTime now, in Input input, Effects into)
     {
@@ -59,6 +73,8 @@ public sealed class Follower : ICore
         Message.Vote or Message.Timeout => Worth.NothingEver,
         Message.Proposal { Block: var block } when block.View <= forks.FinalizedView => Worth.NothingEver,
         Message.Proposal { Block: var block } when Received(block.Id) is not null => Worth.Nothing,
+        Message.Certificate { Qc: var qc } when qc.View <= forks.FinalizedView => Worth.NothingEver,
+        Message.Certificate { Qc: var qc } when !IsNews(qc) => Worth.Nothing,
         _ => Worth.Reading,
     };
 
@@ -68,6 +84,9 @@ public sealed class Follower : ICore
         {
             case Message.Proposal proposal:
                 OnProposal(now, from, proposal, into);
+                break;
+            case Message.Certificate { Qc: var qc }:
+                if (IsNews(qc) && validator.Check(qc) is null) Take(now, qc, into);
                 break;
             case Message.Vote or Message.Timeout or Message.OfCluster or Message.Pipeline:
                 break;
@@ -103,6 +122,17 @@ public sealed class Follower : ICore
         if (block.Qc.View > forks.FinalizedView) heard.At(block.ParentId.Value).Qc ??= block.Qc;
         Certify(now, block.ParentId, into);
         Certify(now, block.Id, into);
+        Prune();
+    }
+
+    private bool IsNews(QuorumCertificate qc) =>
+        finalizesOnQc && qc.View > forks.FinalizedView && heard.Find(qc.BlockId.Value).Qc is null;
+
+    private void Take(SimTime now, QuorumCertificate qc, Effects into)
+    {
+        heard.At(qc.BlockId.Value).Qc = qc;
+        certificates.Add(qc);
+        Certify(now, qc.BlockId, into);
         Prune();
     }
 
@@ -168,6 +198,12 @@ public sealed class Follower : ICore
             if (entry.View <= finalized) heard.Remove(entry.Id.Value);
         unconnected.PruneUpTo(finalized);
         unfinalized.PruneUpTo(finalized);
+        for (int i = certificates.Count - 1; i >= 0; i--)
+        {
+            if (certificates[i].View > finalized) continue;
+            heard.Remove(certificates[i].BlockId.Value);
+            certificates.RemoveAt(i);
+        }
     }
 
     private Message.Proposal? Received(BlockId id) => heard.Find(id.Value).Proposal;

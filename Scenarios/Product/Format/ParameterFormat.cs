@@ -81,8 +81,7 @@ public static class ParameterFormat
 
     /// <summary>What a consensus node is set to by what it is started with: laid over a set's parameters.</summary>
     public static readonly Section<Func<Parameters, Parameters>> OfImage = new("image parameters",
-        [.. FlagSettings.Fields(), Constants],
-        at => parameters => (at.Has(Constants) ? at.Get(Constants) : same => same)(FlagSettings.Read(at, parameters)));
+        [.. FlagSettings.Fields(), Constants, RulesFormat.Key], at => parameters => Over(parameters, at));
 
     /// <summary>What can change while nodes run.</summary>
     public static readonly IReadOnlyList<Setting<Parameters>> LiveSettings =
@@ -96,26 +95,30 @@ public static class ParameterFormat
 
     /// <summary>The keys a user may write; <see cref="Flags.Expand"/> turns <c>flags</c> into the
     /// others.</summary>
-    public static readonly IReadOnlyList<Field> Written = [.. FlagFields, Constants, FlagText];
+    public static readonly IReadOnlyList<Field> Written = [.. FlagFields, Constants, RulesFormat.Key, FlagText];
 
     /// <summary>The section as users write it.</summary>
     public static readonly UnreadShape Layer = new(
         new Section<YamlMapping>("parameters", Written, at => at.Only(Written)));
 
     /// <summary>The section after expansion.</summary>
-    public static readonly Section<Parameters> Section = new("parameters", [.. FlagFields, Constants],
+    public static readonly Section<Parameters> Section = new("parameters", [.. FlagFields, Constants, RulesFormat.Key],
         Build);
+
+    private static Parameters Over(Parameters parameters, Values at) =>
+        at.Or(RulesFormat.Key, same => same)(at.Or(Constants, same => same)(FlagSettings.Read(at, parameters)));
 
     private static Parameters Build(Values at)
     {
-        Parameters made = Settings.Read(FlagSettings, at);
-        if (at.Has(Constants)) made = at.Get(Constants)(made);
+        Parameters made = Over(Parameters.Shipped, at);
         return Refusal(made) is { } why ? throw Mistake(at, made, why) : made;
     }
 
     /// <summary>Why a node with these parameters would not start; null if it would.</summary>
     public static string? Refusal(Parameters parameters)
     {
+        if (parameters is { Rules.Controller: { } rule, CruiseControl.Enabled: false })
+            return $"the controller rule '{rule.Name}' needs cruise-ctl-enabled";
         try
         {
             _ = new TimeoutController(parameters.Pacemaker);

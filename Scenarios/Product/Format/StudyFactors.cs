@@ -88,6 +88,6 @@ internal static class StudyFactors
         static YamlNode? Under(YamlNode? node, string key) => node is YamlMapping keys ? keys.Find(key) : node;
         return PathOf(factor) is ({ } section, { } key) ? Under(Under(set.Study, section), key)
             : set.Parameters.Find(factor) ?? Under(set.Parameters.Find(ParameterFormat.Constants.Key), factor)
-                ?? Under(set.Protocol, factor);
+                ?? RulesFormat.Find(set.Parameters, factor) ?? Under(set.Protocol, factor);
     }
 }

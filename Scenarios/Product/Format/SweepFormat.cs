@@ -26,7 +26,7 @@ public static class SweepFormat
     private static readonly string[] Factors =
     [
         .. EpochFields.Concat(ProtocolFormat.Single).Concat(ParameterFormat.FlagFields).Concat(Constants)
-            .Select(field => field.Key),
+            .Concat(RulesFormat.All.Fields()).Select(field => field.Key),
         SetFormat.ConsensusNodes.Key, .. StudyFactors.Names,
     ];
 
@@ -80,8 +80,9 @@ public static class SweepFormat
         entries.AddRange(Under(ParameterFormat.Constants, Constants));
         entries.AddRange(chosen.Where(one => IsOf(one.Key, [.. ParameterFormat.FlagFields, SetFormat.ConsensusNodes]))
             .Select(one => new YamlEntry(one.Key, one.Value)));
-        return SetFormat.Section.Read(
-            new YamlMapping(at, entries).With(StudyFormat.InSet.Key, StudyFactors.Override(levels))) with
+        YamlMapping written = chosen.Where(one => RulesFormat.Has(one.Key.Text))
+            .Aggregate(new YamlMapping(at, entries), (set, one) => RulesFormat.Put(set, one.Key.Text, one.Value));
+        return SetFormat.Section.Read(written.With(StudyFormat.InSet.Key, StudyFactors.Override(levels))) with
         {
             Levels = levels,
             Name = name,

@@ -55,7 +55,7 @@ public static class TuneFormat
     private static readonly decimal[] Growing = [1, 1.5m, 2, 3, 5, 7];
 
     private static readonly Setting<Parameters>[] Settings =
-        [.. ParameterFormat.FlagSettings, .. ParameterFormat.ConstantSettings];
+        [.. ParameterFormat.FlagSettings, .. ParameterFormat.ConstantSettings, .. RulesFormat.All];
 
     private static readonly string[] Keys = [.. Settings.Select(setting => setting.Field.Key)];
 
@@ -69,10 +69,11 @@ public static class TuneFormat
     private static readonly Field<IReadOnlyList<TunedRange>> Ranges = new("ranges",
         new MappedShape<IReadOnlyList<(YamlScalar, YamlNode)>, IReadOnlyList<TunedRange>>(
             new TableShape<YamlNode>("parameters with their ranges", new RangeShape(),
-                Scalars.OneOf("a flag or a constant", Keys)),
+                Scalars.OneOf("a flag, a constant or a rule", Keys)),
             (rows, _) => [.. rows.Select(row => Of(row.Item1, row.Item2))]),
-        "The flags and constants to search, each with a range such as 900ms..2s or a list of values. A duration's "
-            + "range may be relative to another, as in cruise-ctl-max-view-duration + 50ms..500ms.", true)
+        "The flags, constants and rules to search, each with a range such as 900ms..2s or a list of values. A "
+            + "duration's range may be relative to another, as in cruise-ctl-max-view-duration + 50ms..500ms.",
+        true)
     {
         Example = "{ hotstuff-min-timeout: 900ms..2s }",
     };

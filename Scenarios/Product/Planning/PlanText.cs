@@ -208,6 +208,8 @@ public static class PlanText
         to.Write(Line($"    {Flags.Format(set.Parameters)}"));
         string constants = ChangedConstants(set.Parameters);
         if (constants.Length > 0) to.Write(Line($"    constants changed: {constants}"));
+        if (set.Parameters.Rules is not null)
+            to.Write(Line($"    rules (not in flow-go): {RulesFormat.TextOf(set.Parameters)}"));
         // The cells of a grid and the arms of a study are too many to write out.
         if (scenario is { Grid: null, Arms.Count: 0 }) WriteOwn(to, scenario.In(set), set);
         foreach (WrittenFault fault in set.Faults) to.Write(Line($"    fault: {fault.Written}"));

@@ -7,6 +7,7 @@ using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using FlowSim.Faults;
+using FlowSim.HotStuff;
 using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Planning;
@@ -151,6 +152,8 @@ public static class CanonicalForm
             foreach (FieldInfo field in level.GetFields(BindingFlags.Instance | BindingFlags.DeclaredOnly
                 | BindingFlags.Public | BindingFlags.NonPublic))
             {
+                // The hash of a user's code stands for it.
+                if (level == typeof(UserRule) && NameOf(field) is nameof(UserRule.Create)) continue;
                 stored.Add(new Stored(NameOf(field), field,
                     level.Assembly == simulator ? $"{ReleasedMembers.NameOf(level)}.{NameOf(field)}" : null));
             }

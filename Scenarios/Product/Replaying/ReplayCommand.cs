@@ -172,8 +172,8 @@ public sealed class OneRun(PlannedRun run, string results)
             return $"digest {digest}; this run is not cached in {results}";
         return string.Equals(record.Digest, digest, StringComparison.Ordinal)
             ? $"digest {digest} matches the cached run"
-            : throw new InvariantViolation($"the same run gave two digests: {digest}, "
-                + $"but {records.PathOf(Run.Id)} has {record.Digest}");
+            : throw (Exception?)UnrepeatableRules.Of(Run) ?? new InvariantViolation(
+                $"the same run gave two digests: {digest}, but {records.PathOf(Run.Id)} has {record.Digest}");
     }
 
     private static void Ask(List<string> add, string option, IEnumerable<string> values)

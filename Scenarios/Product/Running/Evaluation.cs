@@ -3,6 +3,7 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
+using FlowSim.HotStuff;
 using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Running;
@@ -51,6 +52,7 @@ internal static class Evaluation
             PlannedRuns = frame.PlannedRuns,
             Expectations = frame.Expectations,
             Samples = frame.Samples,
+            SetsWithRules = frame.SetsWithRules,
             Divergence = frame.Divergence,
             TimeCompression = frame.TimeCompression,
             Problems = [.. frame.Problems, .. Reversals(on.Scenario.Name, judged), .. on.IsStudy ? [] : sets.Problems],
@@ -60,7 +62,8 @@ internal static class Evaluation
             result = SetEvaluation.WithArms(result, judged, [.. on.Scenario.Arms.Select(arm => arm with
             {
                 IsInFlowGo = on.Divergence?.Arms.FirstOrDefault(rates =>
-                    rates.Set.Equals(arm.Set, StringComparison.Ordinal))?.Drawback is null,
+                    rates.Set.Equals(arm.Set, StringComparison.Ordinal))?.Drawback is null
+                    && !frame.SetsWithRules.Contains(arm.Set, StringComparer.Ordinal),
             })]);
             framed = framed with { Report = ReportKind.Grid, Rates = (result, framed.Runs) };
         }
@@ -151,6 +154,9 @@ internal static class Evaluation
             Conditions = [scenario.Condition, .. worlds.Skip(1).Select(there => there.Scenario.World!)],
             Problems = ProblemSearch.Of(on),
             Samples = [.. on.Samples],
+            SetsWithRules = [.. on.Runs.Select(one => one.Run).DistinctBy(run => run.Set.Name, StringComparer.Ordinal)
+                .Where(run => run.Spec.RulesByImage.Any(rules => rules != ConsensusRules.FlowGo))
+                .Select(run => run.Set.Name)],
             Expectations = [.. scenario.Expectations.Select(one => Checked(scenario, one, on.OfAsked.Measured))],
             Divergence = on.Divergence,
             TimeCompression = scenario.Compression,

@@ -89,6 +89,7 @@ public sealed class Execution(RecordStore store, ScenarioFile file, int workers,
             if (repeated is not null)
                 failure = QueueDifference.Between(run,
                     known ?? RecordText.Read(made!, run.Key), RecordText.Read(repeated, run.Key));
+            if (repeated is not null && failure is not null && UnrepeatableRules.Of(run) is { } rule) throw rule;
         }
 
         return new FinishedRun(run, DeliveriesIn(made) + DeliveriesIn(repeated), failure,
@@ -100,6 +101,7 @@ public sealed class Execution(RecordStore store, ScenarioFile file, int workers,
         PlannedRun run, QueueKind on, WorkSlot slot, CancellationToken cancel)
     {
         Reply reply = slot.Do(RunWork.Piece(run, on), run.Name, cancel);
+        reply.Failure?.ThrowIfOfRule(run.Name);
         return (reply.Result is { } text ? Encoding.ASCII.GetBytes(text + "\n") : null, reply.Failure);
     }
 
@@ -112,7 +114,7 @@ public sealed class Execution(RecordStore store, ScenarioFile file, int workers,
         }
         catch (InvariantViolation twoResults)
         {
-            return Failure.Of(twoResults);
+            return UnrepeatableRules.Of(run) is { } rule ? throw rule : Failure.Of(twoResults);
         }
     }
 

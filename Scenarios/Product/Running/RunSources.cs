@@ -110,6 +110,7 @@ internal sealed class MemoryRuns(int threads = 1, RecordStore? store = null) : I
     private Failure? Simulate(PlannedRun run, CancellationToken cancel)
     {
         var reply = Reply.Of(new RunWork([run], run.IsWatched), RunWork.Piece(run), cancel);
+        reply.Failure?.ThrowIfOfRule(run.Name);
         Interlocked.Increment(ref simulated);
         // A lost run may succeed when it is repeated.
         if (reply.Failure is not { IsLost: true })

@@ -19,9 +19,9 @@ public sealed record ShardScript(string Name, Func<ShardedStudy, string> Text)
         # {study.Title}
         # Submit it from this folder, which all nodes must share.{ArrayLimit(study)}
         #   submit:          sbatch THIS_FILE
-        #   list missing:    flowsim shards missing {study.Words} --parts {study.Parts}
+        #   list missing:    {study.Program} shards missing {study.Words} --parts {study.Parts}
         #   resubmit those:  sbatch --array=LIST THIS_FILE
-        #   report:          flowsim run {study.Words}
+        #   report:          {study.Program} run {study.Words}
         #SBATCH --job-name=flowsim
         #SBATCH --array=1-{study.Parts}
         #SBATCH --cpus-per-task=1
@@ -42,9 +42,9 @@ public sealed record ShardScript(string Name, Func<ShardedStudy, string> Text)
         #!/bin/bash
         # {{study.Title}}
         # GNU parallel runs them on this machine, or on the machines in hosts.txt, which must share this folder.
-        # Run this script again to simulate missing runs. For the report: flowsim run {{study.Words}}
+        # Run this script again to simulate missing runs. For the report: {{study.Program}} run {{study.Words}}
         read -r command <<'END'
-        flowsim run {{study.Words}}
+        {{study.Program}} run {{study.Words}}
         END
         [ -f hosts.txt ] && hosts=(--sshloginfile hosts.txt)
         for shard in $(seq {{study.Parts}}); do
@@ -56,13 +56,13 @@ public sealed record ShardScript(string Name, Func<ShardedStudy, string> Text)
     /// <remarks>Kubernetes expands <c>$(NAME)</c> and <c>$$</c> in arguments. A dollar sign of the user's stands in
     /// single quotes, where two more quotes after it prevent that and change nothing for the shell.</remarks>
     private static string KubernetesCommand(ShardedStudy study) => FormattableString.Invariant(
-        $"flowsim run {study.Words.Replace("$", "$''", StringComparison.Ordinal)} ")
+        $"{study.Program} run {study.Words} ").Replace("$", "$''", StringComparison.Ordinal)
         + FormattableString.Invariant($"--shard \"$((JOB_COMPLETION_INDEX + 1))/{study.Parts}\" --workers 1");
 
     private static string Kubernetes(ShardedStudy study) => $$"""
         # {{study.Title}}
         # Replace the image and the volume claim below; the volume must hold this folder.
-        # Delete and reapply the job to simulate missing runs. For the report: flowsim run {{study.Words}}
+        # Delete and reapply the job to simulate missing runs. For the report: {{study.Program}} run {{study.Words}}
         apiVersion: batch/v1
         kind: Job
         metadata:

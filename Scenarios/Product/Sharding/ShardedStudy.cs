@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Records;
 using FlowSim.Scenarios.Running;
@@ -48,6 +49,9 @@ public sealed class ShardedStudy
 
     internal IndexedPlan Plan { get; }
 
+    /// <summary>What scripts start: <c>flowsim</c>, or the program that has the user's rules.</summary>
+    internal string Program { get; } = RuleRegistry.Host is { } host ? $"dotnet {Quote.Shell(host)}" : Build.Program;
+
     /// <summary>All runs, each once, one at a time.</summary>
     internal IEnumerable<(int Index, PlannedRun Run)> Distinct => Plan.All.DistinctBy(one => RunId.Short(one.Run.Id));
 
@@ -76,7 +80,7 @@ public sealed class ShardedStudy
     /// <summary>The command that makes a part.</summary>
     /// <param name="number">Its number, or what a shell puts there.</param>
     public string Command(string number) => FormattableString.Invariant(
-        $"flowsim run {Words} --shard \"{number}/{Parts}\" --workers 1");
+        $"{Program} run {Words} --shard \"{number}/{Parts}\" --workers 1");
 
     private int? OnRecord()
     {

@@ -79,6 +79,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
     private ProposedSet Describe(ParameterSet set, ParameterSet today) => new(set.Name,
     [
         .. Changes(ParameterFormat.FlagSettings, set, today), .. Changes(ParameterFormat.ConstantSettings, set, today),
+        .. Changes(RulesFormat.All, set, today),
     ])
     {
         HasOtherChanges = tuned.ChangesMoreThanParameters(set.Name),
@@ -93,7 +94,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         IReadOnlyList<Setting<Parameters>> settings, ParameterSet set, ParameterSet today) =>
         from setting in settings
         let change = new ChangedParameter(setting.Field.Key, setting.TextIn(set.Parameters),
-            setting.TextIn(today.Parameters), ParameterFormat.ConstantSettings.Contains(setting))
+            setting.TextIn(today.Parameters), !ParameterFormat.FlagSettings.Contains(setting))
         where !Same(change.Value, change.Today)
         select change;
 

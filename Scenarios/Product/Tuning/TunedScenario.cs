@@ -141,6 +141,7 @@ public sealed partial class TunedScenario
             YamlScalar value = Yaml.Word(ValueOf(set, at));
             Setting<Parameters> setting = parameters[at].Range.Setting;
             made = parameters[at].Range.IsFlag ? made.With(setting.Field.Key, value)
+                : RulesFormat.Has(setting.Field.Key) ? RulesFormat.Put(made, setting.Field.Key, value)
                 : made.With("constants", ((YamlMapping?)made.Find("constants") ?? Yaml.Mapping())
                     .With(setting.Field.Key, value));
         }

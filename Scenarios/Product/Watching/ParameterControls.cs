@@ -58,6 +58,7 @@ internal static class ParameterControls
                 + (IsChanged(setting) ? $" (default {setting.TextIn(Parameters.Shipped)})" : ""));
         return $"{Flags.Format(set.Parameters)}\n"
             + $"# No flag, constants in flow-go (a change needs a release): {string.Join(", ", constants)}\n"
+            + (set.Parameters.Rules is null ? "" : $"# Not in flow-go, rules: {RulesFormat.TextOf(set.Parameters)}\n")
             + "# No flag, follows from the epoch's views and target duration: target view time "
             + $"{GoDuration.FormatFlag(set.Epoch.TargetView)}\n";
 

@@ -1,3 +1,5 @@
+using FlowSim.HotStuff;
+
 namespace FlowSim.Scenarios.Workers;
 
 /// <summary>How FlowSim's own failures are told: in one line, with the stack trace only on demand.</summary>
@@ -17,15 +19,27 @@ public sealed record Failure(
     public static readonly Failure OtherBuild =
         new("worker lost: the FlowSim build was replaced during the simulation", null, "", IsLost: true);
 
+    /// <summary>Whether a user's own rule failed, which is no mistake of FlowSim's.</summary>
+    public bool IsOfRule { get; init; }
+
     /// <summary>The stack trace, or nothing if it was not asked for.</summary>
     public string Trace =>
         Environment.GetEnvironmentVariable(TraceVariable) is "1" ? Details.ReplaceLineEndings("\n") + "\n" : "";
 
-    /// <summary>A violation, a mistake in FlowSim, or a lack of memory, which is neither.</summary>
+    /// <summary>A violation, a mistake in FlowSim or in a user's rule, or a lack of memory.</summary>
     public static Failure Of(Exception failure) => failure.GetBaseException() is OutOfMemoryException
         ? new("out of memory: finished runs are cached; repeat the command with more memory, fewer --workers or a "
             + "smaller study", null, failure.ToString(), IsLost: true)
-        : OfFault(failure);
+        : failure is RuleException
+            ? new(ScenarioException.OneLine(failure.Message), null, $"{failure.InnerException}") { IsOfRule = true }
+            : OfFault(failure);
+
+    /// <summary>Ends the command if a user's rule failed: the other runs would fail alike, and have no use.</summary>
+    /// <param name="run">The name of the run.</param>
+    internal void ThrowIfOfRule(string run)
+    {
+        if (IsOfRule) throw new WorkFailedException(this with { Line = $"{run}: {Line}" });
+    }
 
     private static Failure OfFault(Exception failure) => new(
         ScenarioException.OneLine(failure is InvariantViolation

@@ -11,10 +11,11 @@ internal static class Self
     /// <summary>A process of this very program with the same environment, its streams in our hands.</summary>
     /// <remarks>
     /// The program may have any name and lie anywhere. The <c>dotnet</c> host is asked for it only where it runs the
-    /// program already, or another program uses FlowSim.
+    /// program already, or another program uses FlowSim. A program with its own rules starts itself.
     /// </remarks>
     public static Process Start(params string[] words)
     {
+        if (RuleRegistry.Host is { } host) return Start(host, words);
         string running = Environment.ProcessPath!;
         bool isItself = !IsHosted && Build.IsRunning;
         return Start(isItself

@@ -1,0 +1,48 @@
+using System.Reflection;
+using System.Runtime;
+using System.Text;
+using FlowSim.Scenarios.Running;
+
+namespace FlowSim.Scenarios.Commands;
+
+/// <summary>FlowSim's command line on the console: <c>flowsim</c> itself, or a program that adds its own rules.
+/// </summary>
+public static class FlowSimApp
+{
+    /// <summary>Runs one command with some rules. Return its result from <c>Main</c>, and print nothing before: worker
+    /// processes start the same program.</summary>
+    /// <param name="args">The program's arguments.</param>
+    /// <param name="register">Registers the rules.</param>
+    /// <returns>One of <see cref="ExitCode"/>.</returns>
+    public static int Run(IReadOnlyList<string> args, Action<RuleRegistry> register)
+    {
+        CultureInfo.CurrentCulture = CultureInfo.DefaultThreadCurrentCulture = CultureInfo.InvariantCulture;
+        try
+        {
+            return RuleRegistry.During(register, () => Run(args), Assembly.GetEntryAssembly());
+        }
+        catch (ScenarioException mistake)
+        {
+            Console.Error.Write(mistake.Message + "\n");
+            return ExitCode.BadInput;
+        }
+    }
+
+    internal static int Run(IReadOnlyList<string> args)
+    {
+        ChildSignal.Restore();
+        // No background collections: they would take a core from a worker.
+        GCSettings.LatencyMode = GCLatencyMode.Batch;
+        // Also where the system's own encoding is another, and output goes to a file.
+        Console.OutputEncoding = new UTF8Encoding(false);
+        bool isTerminal = !Console.IsOutputRedirected && Environment.GetEnvironmentVariable("TERM") is not "dumb";
+        bool hasEscapes = isTerminal && EscapeSequences.TryEnable();
+        bool hasColours = hasEscapes && string.IsNullOrEmpty(Environment.GetEnvironmentVariable("NO_COLOR"));
+        TextWriter output = Console.Out;
+        // What a rule prints must not get into a worker's replies, or into JSON.
+        Console.SetOut(Console.Error);
+        return CommandLine.Run(args, hasColours ? new Coloured(output) : output, Console.Error,
+            isTerminal ? Math.Max(1, Console.WindowWidth) : null,
+            new ProgressOutput(Console.Error, hasEscapes && !Console.IsErrorRedirected));
+    }
+}

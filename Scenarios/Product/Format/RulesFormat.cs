@@ -1,0 +1,139 @@
+using System.Text.Json.Nodes;
+using FlowSim.HotStuff;
+using FlowSim.Scenarios.Reading;
+using static FlowSim.Scenarios.RuleRegistry;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>The <c>rules</c> section: consensus rules that flow-go does not have.</summary>
+internal static class RulesFormat
+{
+    private const long UsualPenalty = 500;
+
+    private static readonly Settings<Parameters> Settings = new(Parameters.Shipped);
+
+    private static readonly ScalarShape<LeaderRule> LeaderName = NameOf<ILeaderRule, LeaderRule>(
+        "leader", nameof(RuleRegistry.Leaders), own => new LeaderRule(own, 0), rule => rule.Name,
+        (Reputation, new LeaderRule(null, UsualPenalty)));
+
+    private static readonly Field<LeaderRule> Name = new("name", LeaderName, $"The rule. Default {Reputation}.");
+
+    private static readonly Field<long> PenaltyKey = new("penalty", Scalars.Whole(0, 1_000_000),
+        "For how many views 'reputation' skips a failed leader, unless it signs a QC before; 0 gives flow-go's "
+        + FormattableString.Invariant($"leaders. Default {UsualPenalty}."));
+
+    private static readonly Setting<Parameters> Penalty = new Setting<Parameters, long>(PenaltyKey,
+        parameters => (long)Of(parameters).LeaderPenalty,
+        (parameters, views) => With(parameters, Of(parameters) with { LeaderPenalty = (ulong)views }));
+
+    private static readonly Setting<Parameters> Leaders = Setting("leaders",
+        new EitherShape<LeaderRule>("a leader rule, or a mapping such as { name: reputation, penalty: 500 }",
+            LeaderName, null, new Section<LeaderRule>("a leader rule", [Name, PenaltyKey], LeaderRuleOf)),
+        "How leaders are selected. flow-go: at random, by weight. reputation: leaders whose views are missing from "
+        + "the finalized chain are skipped for a while. Or a rule of your own.",
+        rules => new LeaderRule(rules.Leaders, rules.LeaderPenalty),
+        (rules, chosen) => rules with { Leaders = chosen.Own, LeaderPenalty = chosen.Penalty });
+
+    private static readonly Setting<Parameters>[] Direct =
+    [
+        Setting("broadcast-qc", Scalars.Truth, "Votes also go to the current leader, who broadcasts the QC.",
+            rules => rules.BroadcastsQc, (rules, value) => rules with { BroadcastsQc = value }),
+        Setting("finalize-on-qc", Scalars.Truth,
+            "Nodes of all roles finalize on a QC, without waiting for a block that carries it. Only with "
+            + "'broadcast-qc' do all nodes get the QC early.",
+            rules => rules.FinalizesOnQc, (rules, value) => rules with { FinalizesOnQc = value }),
+        Leaders,
+        Setting("controller", OwnName<IViewTimeRule>("controller", nameof(RuleRegistry.Controller)),
+            "A rule of your own instead of cruise control's PID law.",
+            rules => rules.Controller, (rules, value) => rules with { Controller = value }),
+        Setting("timeouts", OwnName<ITimeoutRule>("timeout", nameof(RuleRegistry.Timeouts)),
+            "A rule of your own instead of the exponential backoff of timeouts.",
+            rules => rules.Timeouts, (rules, value) => rules with { Timeouts = value }),
+    ];
+
+    /// <summary>All that a sweep or a search can vary.</summary>
+    public static readonly IReadOnlyList<Setting<Parameters>> All = [.. Direct, Penalty];
+
+    public static readonly Field<Func<Parameters, Parameters>> Key = new("rules",
+        new Section<Func<Parameters, Parameters>>("consensus rules", Direct.Fields(),
+            at => parameters => Direct.Read(at, parameters)),
+        "Consensus rules that are not in flow-go.");
+
+    /// <summary>Whether a key is one of <see cref="All"/>.</summary>
+    public static bool Has(string key) => All.Any(setting => Is(setting, key));
+
+    /// <summary>The keys of a set, with one of <see cref="All"/> in its place.</summary>
+    public static YamlMapping Put(YamlMapping set, string key, YamlScalar value)
+    {
+        YamlMapping rules = set.Find(Key.Key) as YamlMapping ?? new YamlMapping(value.At, []);
+        YamlNode? before = rules.Find(Leaders.Field.Key);
+        YamlMapping leaders = before as YamlMapping ?? new YamlMapping(value.At, []).With(Name.Key, before);
+        return set.With(Key.Key, Is(Penalty, key) ? rules.With(Leaders.Field.Key, leaders.With(key, value))
+            : Is(Leaders, key) && value.Text is Reputation ? rules.With(key, leaders.With(Name.Key, value))
+            : rules.With(key, value));
+    }
+
+    /// <summary>What the keys of a set say of one of <see cref="All"/>; null for nothing.</summary>
+    public static YamlNode? Find(YamlMapping set, string key)
+    {
+        var rules = set.Find(Key.Key) as YamlMapping;
+        return (Is(Penalty, key) ? rules?.Find(Leaders.Field.Key) as YamlMapping : rules)?.Find(key);
+    }
+
+    /// <summary>The rules that differ from flow-go's, as in <c>leaders reputation, penalty 500</c>.</summary>
+    public static string TextOf(Parameters parameters) => string.Join(", ",
+        from setting in All
+        let text = setting.TextIn(parameters)
+        where !text.Equals(setting.TextIn(Parameters.Shipped), StringComparison.Ordinal)
+        select $"{setting.Field.Key} {text}");
+
+    private static bool Is(Setting<Parameters> setting, string key) =>
+        setting.Field.Key.Equals(key, StringComparison.Ordinal);
+
+    private static ConsensusRules Of(Parameters parameters) => parameters.Rules ?? ConsensusRules.FlowGo;
+
+    /// <remarks>flow-go's rules are null, so that a run has one ID whether or not its file spells them out.</remarks>
+    private static Parameters With(Parameters parameters, ConsensusRules rules) =>
+        parameters with { Rules = rules == ConsensusRules.FlowGo ? null : rules };
+
+    private static Setting<Parameters, T> Setting<T>(string key, Shape<T> shape, string description,
+        Func<ConsensusRules, T> get, Func<ConsensusRules, T, ConsensusRules> set) =>
+        Settings.Of(key, shape, description, parameters => get(Of(parameters)),
+            (parameters, value) => With(parameters, set(Of(parameters), value)));
+
+    private static LeaderRule LeaderRuleOf(Values at)
+    {
+        LeaderRule rule = at.Or(Name, LeaderName.Parse(Reputation));
+        if (!at.Has(PenaltyKey)) return rule;
+        return rule.Name is Reputation
+            ? rule with { Penalty = (ulong)at.Get(PenaltyKey) }
+            : throw at.Error($"'penalty' applies only to '{Reputation}', not to '{rule.Name}'; remove it", PenaltyKey);
+    }
+
+    private static ScalarShape<UserRule?> OwnName<TKind>(string kind, string method) =>
+        NameOf<TKind, UserRule?>(kind, method, own => own, own => own?.Name ?? FlowGo);
+
+    /// <summary>The name of flow-go's rule, of a built-in one, or of one that the host has registered.</summary>
+    private static ScalarShape<T> NameOf<TKind, T>(string kind, string method, Func<UserRule?, T> of,
+        Func<T, string> write, params (string Name, T Rule)[] builtIn)
+    {
+        (string Name, T Rule)[] always = [(FlowGo, of(null)), .. builtIn];
+        return new ScalarShape<T>($"the name of a {kind} rule", Parse, () => new JsonObject { ["type"] = "string" },
+            $"{string.Join(" | ", always.Select(one => one.Name))} | a registered name", write);
+
+        T Parse(string text)
+        {
+            (string Name, T Rule)[] known = [.. always, .. RuleRegistry.Of<TKind>().Select(own => (own.Name, of(own)))];
+            string[] names = [.. known.Select(one => one.Name)];
+            return Nearest.Same(text, names) is { } name ? known[Array.IndexOf(names, name)].Rule
+                : throw new FormatException($"unknown {kind} rule '{text}'; this program has "
+                    + $"{string.Join(", ", names)}. For your own rule, run the program that registers it with "
+                    + $"rules.{method}<YourRule>(\"{text}\"); 'flowsim new rule' writes an example");
+        }
+    }
+
+    private readonly record struct LeaderRule(UserRule? Own, ulong Penalty)
+    {
+        public string Name => Own?.Name ?? (Penalty > 0 ? Reputation : FlowGo);
+    }
+}

@@ -1,0 +1,75 @@
+using System.Reflection;
+using System.Text.RegularExpressions;
+using System.Threading;
+using FlowSim.HotStuff;
+
+namespace FlowSim.Scenarios;
+
+/// <summary>The rules of a program that hosts FlowSim, by the names that scenario files use under <c>rules</c>.
+/// </summary>
+public sealed class RuleRegistry
+{
+    /// <summary>The names of built-in choices.</summary>
+    internal const string FlowGo = "flow-go", Reputation = "reputation";
+
+    private static readonly AsyncLocal<RuleRegistry?> Ambient = new();
+
+    private readonly List<(Type Kind, UserRule Rule)> rules = [];
+    private readonly Assembly? host;
+
+    private RuleRegistry(Assembly? host) => this.host = host;
+
+    /// <summary>The program that workers and shards must start to have the same rules; null for <c>flowsim</c>.
+    /// </summary>
+    internal static string? Host => Ambient.Value?.host is { } program ? CodeHash.FileOf(program) : null;
+
+    /// <summary>Registers a rule for <c>controller</c>.</summary>
+    public RuleRegistry Controller<T>(string name)
+        where T : IViewTimeRule, new() => Add<IViewTimeRule, T>(name);
+
+    /// <summary>Registers a rule for <c>timeouts</c>.</summary>
+    public RuleRegistry Timeouts<T>(string name)
+        where T : ITimeoutRule, new() => Add<ITimeoutRule, T>(name);
+
+    /// <summary>Registers a rule for <c>leaders</c>.</summary>
+    public RuleRegistry Leaders<T>(string name)
+        where T : ILeaderRule, new() => Add<ILeaderRule, T>(name);
+
+    /// <summary>Does some work, such as <c>Simulate.Yaml</c>, in which scenarios can name some rules.</summary>
+    /// <param name="register">Registers the rules.</param>
+    /// <param name="work">The work.</param>
+    /// <param name="host">A program that runs FlowSim's commands with the same rules, for worker processes.</param>
+    /// <exception cref="ScenarioException">A name is invalid or taken.</exception>
+    public static T During<T>(Action<RuleRegistry> register, Func<T> work, Assembly? host = null)
+    {
+        RuleRegistry? before = Ambient.Value;
+        RuleRegistry registry = new(host);
+        register(registry);
+        Ambient.Value = registry;
+        try
+        {
+            return work();
+        }
+        finally
+        {
+            Ambient.Value = before;
+        }
+    }
+
+    /// <summary>The registered rules that implement an interface.</summary>
+    internal static IEnumerable<UserRule> Of<TKind>() => Ambient.Value?.Own<TKind>() ?? [];
+
+    private IEnumerable<UserRule> Own<TKind>() => rules.Where(one => one.Kind == typeof(TKind)).Select(one => one.Rule);
+
+    private RuleRegistry Add<TKind, T>(string name)
+        where T : TKind, new()
+    {
+        if (!Regex.IsMatch(name, @"^[a-z][a-z0-9-]{0,39}\z"))
+            throw new ScenarioException($"cannot register {typeof(T).Name} as '{name}'; a rule's name has up to 40 "
+                + "lower-case letters, digits and hyphens, and begins with a letter");
+        if (name is FlowGo or Reputation || Own<TKind>().Any(rule => rule.Name.Equals(name, StringComparison.Ordinal)))
+            throw new ScenarioException($"cannot register {typeof(T).Name} as '{name}'; that name is taken");
+        rules.Add((typeof(TKind), new UserRule(name, CodeHash.Of(typeof(T)), () => new T())));
+        return this;
+    }
+}

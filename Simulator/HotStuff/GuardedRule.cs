@@ -1,0 +1,52 @@
+namespace FlowSim.HotStuff;
+
+/// <summary>One node's instance of a user's rule. Its failures become a <see cref="RuleException"/>.</summary>
+/// <remarks>A second instance gets the same inputs. So a rule that reads a clock, a random number or a static field
+/// fails at the node and view where that first shows, and not in some later run.</remarks>
+/// <param name="kind">What the rule decides, for errors.</param>
+/// <param name="rule">The rule.</param>
+/// <param name="node">The node's name, for errors.</param>
+/// <param name="isStateless">Whether the result must not depend on earlier calls either.</param>
+internal sealed class GuardedRule<TRule>(string kind, UserRule rule, string node, bool isStateless = false)
+    where TRule : class
+{
+    /// <summary>Above every limit that can be configured, and far below an overflow.</summary>
+    private const double MostSeconds = 1e9;
+
+    private TRule? first;
+    private TRule? second;
+
+    public TResult Ask<TInput, TResult>(View view, TInput input, Func<TRule, TInput, TResult> ask)
+        where TResult : IEquatable<TResult>
+    {
+        TResult result, repeated;
+        try
+        {
+            result = ask(first ??= (TRule)rule.Create(), input);
+            if (isStateless || second is null) second = (TRule)rule.Create();
+            repeated = ask(second, input);
+        }
+        catch (Exception thrown) when (thrown is not OutOfMemoryException)
+        {
+            Exception cause = thrown.GetBaseException();
+            throw Error(view, $"it threw {cause.GetType().Name}: {cause.Message}", thrown);
+        }
+
+        if (result.Equals(repeated)) return result;
+        throw Error(view, FormattableString.Invariant($"it returned {result}, but {repeated} when repeated with the ")
+            + $"same inputs; remove clocks, random numbers and {(isStateless ? "all" : "static")} fields that change");
+    }
+
+    /// <summary>Asks for a time in seconds.</summary>
+    public double Seconds<TInput>(View view, TInput input, Func<TRule, TInput, double> ask)
+    {
+        double seconds = Ask(view, input, ask);
+        return double.IsFinite(seconds) && seconds >= 0
+            ? double.Min(seconds, MostSeconds)
+            : throw Error(view,
+                FormattableString.Invariant($"it returned {seconds}; return a finite number of seconds, 0 or more"));
+    }
+
+    public RuleException Error(View view, string what, Exception? cause = null) =>
+        new($"the {kind} rule '{rule.Name}' failed at {node} in view {view}: {what}", cause);
+}

@@ -1,0 +1,72 @@
+namespace FlowSim.HotStuff;
+
+/// <summary>Who leads a view, for one node of a run in which any node has a leader rule.</summary>
+/// <remarks>
+/// The leader is a function of the view and of the block that its proposal extends. The rule sees only what that block
+/// proves final. So all nodes with one rule agree on whether a proposal is valid, however far each has finalized. After
+/// a failed view, two forks may rarely have different leaders; a node still votes once.
+/// </remarks>
+internal sealed class LeaderChoice
+{
+    private readonly KnownEpochs epochs;
+    private readonly SafetyConstants constants;
+    private readonly LeaderReputation? reputation;
+    private readonly GuardedRule<ILeaderRule>? own;
+
+    /// <param name="rules">The node's rules, which need not have a leader rule.</param>
+    /// <param name="epochs">What it knows of epochs.</param>
+    /// <param name="node">Its name, for errors.</param>
+    /// <param name="constants">The rule of finality; flow-go's when not given.</param>
+    public LeaderChoice(ConsensusRules rules, KnownEpochs epochs, string node, SafetyConstants? constants = null)
+    {
+        (this.epochs, this.constants) = (epochs, constants ?? SafetyConstants.FlowGo);
+        if (rules.Leaders is { } rule) own = new GuardedRule<ILeaderRule>("leader", rule, node, isStateless: true);
+        else if (rules.LeaderPenalty > 0) reputation = new LeaderReputation(rules.LeaderPenalty);
+    }
+
+    /// <summary>Who may extend a block in a view; null if the view's epoch is not known.</summary>
+    public NodeId? After(Block parent, View view) => Leader(view, LeaderHistory.Of(parent).Final);
+
+    /// <summary>Who may propose a block; null if its epoch is not known.</summary>
+    public NodeId? Of(Block block) => Leader(block.View, LeaderHistory.Of(block).Basis);
+
+    /// <summary>A new block with the history of its chain.</summary>
+    public Block WithHistory(Block block, Block parent)
+    {
+        LeaderHistory before = LeaderHistory.Of(parent);
+        FailedLeaders failed = WithVotes(before.Own with { AsOf = block.Height }, block.Qc);
+        var last = new View(block.View.Value - 1);
+        if (last != parent.View && After(parent, last) is { } leader)
+            failed = failed.With(leader, new LeaderFailures(failed.Of(leader).Count + 1, last.Value, false));
+
+        // The block certifies its parent, which finalizes the grandparent if their views are consecutive.
+        FailedLeaders final = !constants.LeadersNeedFinality ? failed
+            : parent.View.Follows(parent.Qc.View) ? before.OfParent
+            : before.Final;
+        return block with { History = new LeaderHistory(before.Final, final, before.Own, failed) };
+    }
+
+    private FailedLeaders WithVotes(FailedLeaders failed, QuorumCertificate qc)
+    {
+        if (qc.Signers.Words.IsEmpty || epochs.At(qc.View) is not { } committee) return failed;
+        foreach ((NodeId node, LeaderFailures failures) in failed.Records)
+        {
+            if (!failures.HasVotedSince && committee.IndexOf(node) is var member and >= 0
+                && qc.Signers.Contains(member)) failed = failed.With(node, failures with { HasVotedSince = true });
+        }
+
+        return failed;
+    }
+
+    private NodeId? Leader(View view, FailedLeaders failed)
+    {
+        if (epochs.Of(view) is not { } epoch) return null;
+        var input = new LeaderInput(view, epoch, failed);
+        if (own is null) return epoch.Committee.Members[reputation?.Leader(input) ?? input.Draw(0)];
+        int member = own.Ask(view, input, static (rule, asked) => rule.Leader(asked));
+        return member >= 0 && member < epoch.Committee.Size
+            ? epoch.Committee.Members[member]
+            : throw own.Error(view, FormattableString.Invariant(
+                $"it returned {member}, which is outside the committee; return 0 to {epoch.Committee.Size - 1}"));
+    }
+}

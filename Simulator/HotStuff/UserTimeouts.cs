@@ -1,0 +1,26 @@
+namespace FlowSim.HotStuff;
+
+/// <summary>The view timeouts of one process by a user's rule, in whole milliseconds within the limits.</summary>
+/// <param name="rule">An <see cref="ITimeoutRule"/>.</param>
+/// <param name="node">The node's name, for errors.</param>
+/// <param name="enteredAt">When the process started.</param>
+internal sealed class UserTimeouts(UserRule rule, string node, SimTime enteredAt)
+{
+    private readonly GuardedRule<ITimeoutRule> guarded = new("timeout", rule, node);
+
+    /// <summary>The timeout of a view that the node enters now.</summary>
+    /// <param name="now">The node's clock.</param>
+    /// <param name="change">The view change, with flow-go's timeout.</param>
+    /// <param name="config">The parameters in force.</param>
+    public SimDuration Enter(SimTime now, ViewChange change, PacemakerConfig config)
+    {
+        var input = new TimeoutInput(change.ByTc, (now - enteredAt).TotalSeconds, change.Timeout.TotalSeconds, config);
+        enteredAt = now;
+        double seconds = guarded.Seconds(change.To, input, static (own, asked) => own.Timeout(asked));
+
+        // Rounded to nanoseconds first, as 1.045 is a little less than 1,045 ms in binary.
+        var asked = new SimDuration(GoMath.ToInt64(seconds * SimDuration.NanosecondsPerSecond + 0.5));
+        SimDuration limited = SimDuration.Min(SimDuration.Max(asked, config.MinTimeout), config.MaxTimeout);
+        return SimDuration.FromMilliseconds(limited.Nanoseconds / SimDuration.NanosecondsPerMillisecond);
+    }
+}

@@ -1,0 +1,86 @@
+using FlowSim.HotStuff;
+using FlowSim.Specs;
+
+namespace FlowSim.Oracles;
+
+/// <summary>The leaders of a run with a leader rule, as observers know them. It has its own instances of the rules.
+/// </summary>
+/// <remarks>A view's leader is the node that first builds a block in it. Without a block, it is the node that may
+/// extend the newest certified block when the view is first entered.</remarks>
+internal sealed class LeaderLog
+{
+    private readonly LeaderChoice[] ofImage;
+    private readonly int[] images;
+    private readonly View first;
+    private readonly List<(NodeId? Leader, bool HasBuilt)> views = [];
+    private readonly List<Block> uncertified = [];
+    private Block certified;
+    private NodeId foremost;
+
+    public LeaderLog(RunSpec spec, KnownEpochs epochs, Block root)
+    {
+        ofImage = [.. spec.RulesByImage.Select(rules => new LeaderChoice(rules, epochs, "an observer"))];
+        images = new int[spec.Nodes.Count];
+        (certified, first) = (root, root.View);
+    }
+
+    /// <summary>Who leads a view, or will as things stand; null if its epoch is not known.</summary>
+    public NodeId? Of(View view) =>
+        (view >= first && view.Value - first.Value < (ulong)views.Count ? views[IndexOf(view)].Leader : null)
+        ?? ChoiceOf(foremost).After(certified, view);
+
+    /// <summary>The rule that a node follows at present.</summary>
+    public LeaderChoice ChoiceOf(NodeId node) => ofImage[ofImage.Length == 1 ? 0 : images[node.Index]];
+
+    public void On(in TraceEvent entry)
+    {
+        switch (entry.Notice)
+        {
+            case Notice.Runs runs:
+                images[entry.Node.Index] = runs.Image;
+                break;
+            case Notice.Built { Block: var block }:
+                uncertified.Add(block);
+                if (!views[Reach(block.View)].HasBuilt) views[IndexOf(block.View)] = (block.Proposer, true);
+                break;
+            case Notice.QcAssembled { Qc: var qc } when qc.View > certified.View:
+                Certify(qc);
+                break;
+            case Notice.Bootstrapped { Head: var head } when head.View > certified.View:
+                certified = head;
+                break;
+            case Notice.EnteredView { View: var view } when views[Reach(view)].Leader is null:
+                foremost = entry.Node;
+                views[IndexOf(view)] = (Of(view), false);
+                break;
+        }
+    }
+
+    private void Certify(QuorumCertificate qc)
+    {
+        certified = uncertified.Find(block => block.Id == qc.BlockId) ?? certified;
+        uncertified.RemoveUpTo(qc.View);
+    }
+
+    private int Reach(View view)
+    {
+        while (views.Count <= IndexOf(view)) views.Add(default);
+        return IndexOf(view);
+    }
+
+    private int IndexOf(View view) => (int)(view.Value - first.Value);
+}
+
+/// <summary>Tells the cast what decides the leaders under a leader rule. It judges nothing.</summary>
+internal sealed class LeaderRegister(Cast cast) : Watcher(cast)
+{
+    public override IReadOnlyList<Type> Hears { get; } =
+    [
+        typeof(Notice.Runs), typeof(Notice.Built), typeof(Notice.QcAssembled), typeof(Notice.Bootstrapped),
+        typeof(Notice.EnteredView),
+    ];
+
+    public override bool HearsLiars => true;
+
+    public override void On(in TraceEvent entry) => Cast.Leaders!.On(entry);
+}

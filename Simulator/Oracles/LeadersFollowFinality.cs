@@ -1,0 +1,40 @@
+namespace FlowSim.Oracles;
+
+/// <remarks>Judged at each node that builds or incorporates a block, in runs with a leader rule. flow-go's leaders
+/// depend on no block.</remarks>
+internal sealed class LeadersFollowFinality(Cast cast) : Oracle(
+    "Under a leader rule, a block's leader depends only on blocks that every node with that block has finalized.", cast)
+{
+    private readonly Height[] finalized = new Height[cast.Nodes];
+
+    public override IReadOnlyList<Type> Hears { get; } = cast.Leaders is null
+        ? []
+        : [typeof(Notice.Finalized), typeof(Notice.Bootstrapped), typeof(Notice.Built), typeof(Notice.Incorporated)];
+
+    public override void On(in TraceEvent entry)
+    {
+        switch (entry.Notice)
+        {
+            case Notice.Finalized { Block: var block }:
+                finalized[entry.Node.Index] = block.Height;
+                break;
+            case Notice.Bootstrapped { Head: var head }:
+                finalized[entry.Node.Index] = head.Height;
+                break;
+            case Notice.Built { Block: var block }:
+                Judge(entry, block);
+                break;
+            case Notice.Incorporated { Block: var block }:
+                Judge(entry, block);
+                break;
+        }
+    }
+
+    private void Judge(in TraceEvent entry, Block block)
+    {
+        Height basis = LeaderHistory.Of(block).Basis.AsOf;
+        if (basis > finalized[entry.Node.Index])
+            throw Broken(entry, block.View, $"the leader depends on the block at height {basis}",
+                $"the node has finalized only height {finalized[entry.Node.Index]}");
+    }
+}
