@@ -34,7 +34,7 @@ public enum StructuralZero : byte
 /// <summary>Derives from a run's plan and its strategy's rules which rates are zero by construction.</summary>
 /// <remarks>The conditions are sufficient, not necessary. They cover execution and verification nodes. An execution
 /// node can also inherit a wrong state from a backup, a peer or a seal, so its restores, copies and joins are safe only
-/// where no node can diverge at all.</remarks>
+/// where no node can diverge at all. Where images differ in their leader rule, any node can.</remarks>
 internal sealed class StructuralZeros
 {
     private readonly RunSpec run;
@@ -49,7 +49,7 @@ internal sealed class StructuralZeros
     /// <param name="kind">The kind of case; null for all cases of the role.</param>
     /// <param name="group">The group; null for all cases of the kind.</param>
     public static StructuralZero? Of(IReadOnlyList<RunSpec> runs, Role role, CaseKind? kind, CaseGroup? group) =>
-        role is Role.Execution or Role.Verification
+        role is Role.Execution or Role.Verification && !runs.Any(run => run.MayDisputeLeaders)
         && runs.Select(run => new StructuralZeros(run, role).Of(kind, group)).Distinct().Take(2).ToArray() is [var one]
             ? one
             : null;

@@ -15,7 +15,8 @@ internal sealed class CaseRecorder
     private readonly Downtime[] down;
     private readonly HashSet<(int Node, SpecifiedChange Change)> onOldVersion = [];
     private readonly Dictionary<BlockId, List<int>> rejectedBy = [];
-    private readonly Dictionary<string, Height> mismatches = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, (Height Height, Detector By)> mismatches = new(StringComparer.Ordinal);
+    private readonly RejectedLeaders? rejectedLeaders;
     private readonly List<SimTime> switchovers = [];
     private readonly List<SpecifiedChange> activated = [];
     private readonly ScheduleRecorder schedule;
@@ -37,6 +38,7 @@ internal sealed class CaseRecorder
         schedule = new ScheduleRecorder(scene.Run.Upgrade!.Rollouts);
         heights = new StateHeights(scene.Run.Nodes);
         idle = new IdleRecorder(scene, nodes);
+        if (scene.Run.MayDisputeLeaders) rejectedLeaders = new RejectedLeaders();
     }
 
     /// <summary>All cases so far.</summary>
@@ -102,6 +104,10 @@ internal sealed class CaseRecorder
                 break;
             case Notice.StateMismatch { Block: var block }:
                 Mismatched(node, block, at);
+                break;
+            case Notice.Rejected { Reason: RejectReason.WrongLeader, View: var view, From: var proposer }
+                when rejectedLeaders?.Reject(node, view, proposer) is { } height:
+                Diverged(node, height, Detector.LeaderMismatch, at);
                 break;
             case Notice.ScriptExecuted { Answer: { } answer, At.Result: var result } script:
                 Process(node, result,
@@ -188,6 +194,8 @@ internal sealed class CaseRecorder
             foreach (int one in rejecting) Mismatched(one, block, at);
         }
 
+        foreach (int one in rejectedLeaders?.Finalize(block) ?? [])
+            Diverged(one, block.Height, Detector.LeaderMismatch, at);
         if (scene.Passed == activated.Count) return;
         foreach (Trigger trigger in scene.Triggers())
         {
@@ -216,8 +224,13 @@ internal sealed class CaseRecorder
             return;
         }
 
-        mismatches.TryAdd(scene.Run.Nodes[node].Name, block.Height);
-        nodes[node].Process(block.Height, isExposed: false, isWrong: true, at);
+        Diverged(node, block.Height, Detector.StateMismatch, at);
+    }
+
+    private void Diverged(int node, Height height, Detector by, SimTime at)
+    {
+        mismatches.TryAdd(scene.Run.Nodes[node].Name, (height, by));
+        nodes[node].Process(height, isExposed: false, isWrong: true, at);
     }
 
     private void EpochChanged(EpochState before, EpochState after, SimTime at)
@@ -230,8 +243,8 @@ internal sealed class CaseRecorder
 
     private NodeDivergence Detected(string node, NodeDivergence divergence, IEnumerable<Detection> detections)
     {
-        if (mismatches.TryGetValue(node, out Height height) && height.Value == divergence.Height)
-            return divergence with { DetectedAt = divergence.At, DetectedBy = Detector.StateMismatch };
+        if (mismatches.TryGetValue(node, out (Height Height, Detector By) own) && own.Height.Value == divergence.Height)
+            return divergence with { DetectedAt = divergence.At, DetectedBy = own.By };
         double until = divergence.RepairedAt?.TotalSeconds ?? double.PositiveInfinity;
         return detections.Where(found => found.AtSeconds >= divergence.At.TotalSeconds && found.AtSeconds <= until)
             .MinBy(found => found.AtSeconds) is { } first

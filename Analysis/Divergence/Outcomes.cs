@@ -89,7 +89,7 @@ public static class OutcomeCatalogue
         ConsensusQuorumLoss.Kind, ClusterQuorumLoss.Kind, ExecutionStall.Kind, SealingHaltToFallback.Kind,
         RefusedStarts.Kind, LateUpgrade.Kind, IgnorantJoiner.Kind, VersionFork.Kind,
         ChunkCrash.Kind, UnreadableMessage.Kind, NoticedIncident.Kind,
-        UnplannedRuleChange.Kind,
+        UnplannedRuleChange.Kind, LeaderDispute.Kind,
     ];
 }
 

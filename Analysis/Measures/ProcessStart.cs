@@ -18,6 +18,9 @@ public enum Detector : byte
 
     /// <summary>The node, which comes to another protocol state than a block commits to.</summary>
     StateMismatch,
+
+    /// <summary>The node, whose leader rule names another leader than the one of a finalized block.</summary>
+    LeaderMismatch,
 }
 
 /// <summary>Somebody finds out that a process came to something wrong.</summary>

@@ -40,6 +40,7 @@ internal sealed class ArmLabels
     {
         Sets = Of(result.Sets),
         SetsWithRules = Of(result.SetsWithRules),
+        RuleRollouts = result.RuleRollouts?.Select(one => one with { Set = Of(one.Set) }).ToArray(),
         Arms = [.. result.Arms.Select(arm => arm with { Set = Of(arm.Set), Series = Mark(arm.Set, arm.Series) })],
         Samples = [.. result.Samples.Select(one => one with { Scope = one.Scope with { Set = OfAny(one.Scope.Set) } })],
         Problems = [.. result.Problems.Select(one => one with

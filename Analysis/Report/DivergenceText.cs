@@ -129,6 +129,7 @@ public static class DivergenceText
             Detector.ChunkFault => "a verifier's chunk fault",
             Detector.Suppressor => "conflicting seals",
             Detector.StateMismatch => "a protocol state mismatch",
+            Detector.LeaderMismatch => "a proposal from an unexpected leader",
             _ => throw new InvalidOperationException($"{by} has no text"),
         }), "or");
 

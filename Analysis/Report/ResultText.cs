@@ -19,7 +19,7 @@ public static class ResultText
         Statement statement = Body(labelled, isShort);
         // The answer is quoted alone, so there every name of a set carries its qualifier.
         if (labels.Marked() is { } marked) statement = statement with { Answer = Body(marked, isShort).Answer };
-        statement = statement.WithOutages(labelled);
+        statement = statement.WithOutages(labelled).WithRules(labelled);
         return statement with
         {
             Answer = Qualified(labelled, statement.Answer, diagnostics),
@@ -84,7 +84,8 @@ public static class ResultText
                 + $"{FindingText.Where(result, longest.Scope)}.";
         }
 
-        if (result is { Sets: [var only], RareCause: null } && !result.IsInFlowGo(only))
+        if (result is { Sets: [var only], RareCause: null } && !result.IsInFlowGo(only)
+            && !answer.Contains(ArmLabels.NotInFlowGo, StringComparison.Ordinal))
             answer = $"{answer.TrimEnd('.')}{ArmLabels.NotInFlowGo}.";
         bool isBiased = result.TimeCompression is { } compression && (compression.ExceedsRule
             || (result.Divergence is { } rates && ImpactText.Leads(rates))

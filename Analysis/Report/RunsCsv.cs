@@ -23,6 +23,7 @@ public static class RunsCsv
     [
         DivergenceMetrics.DivergedNodes, SkippedActions.Count, PipelineMetrics.SealPoolCrashes,
         UnplannedRuleChange.Kind.Metric, .. RecoveryMetrics.All, PipelineMetrics.MessagesOf(MessageKind.Certificate),
+        LeaderDispute.Kind.Metric,
     ];
 
     public static readonly IReadOnlyList<Column<Measurement>> Columns =
@@ -200,6 +201,7 @@ public static class DivergenceCsv
         Detector.ChunkFault => "chunk-fault",
         Detector.Suppressor => "suppressor",
         Detector.StateMismatch => "state-mismatch",
+        Detector.LeaderMismatch => "leader-mismatch",
         Detector.Nobody => "",
         _ => throw new ArgumentOutOfRangeException(nameof(by)),
     };

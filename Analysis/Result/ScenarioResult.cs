@@ -196,6 +196,10 @@ public sealed record ScenarioResult
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public RareCauseResult? RareCause { get; init; }
 
+    /// <summary>The sets that roll out consensus rules; null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<RuleRollout>? RuleRollouts { get; init; }
+
     /// <summary>How its runs were compressed; null if they were not.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public TimeCompression? TimeCompression { get; init; }

@@ -72,7 +72,7 @@ internal sealed class Compliance(
 
         if (validator.Check(proposal) is { } reason)
         {
-            into.Report(new Notice.Rejected(from, block.View, reason));
+            into.Report(validator.Rejection(from, block, reason));
             return false;
         }
 

@@ -1,3 +1,5 @@
+using FlowSim.ProtocolState;
+
 namespace FlowSim.HotStuff;
 
 /// <summary>Consensus rules of the main chain that flow-go does not have. Voting and locking never change.</summary>
@@ -24,13 +26,27 @@ public sealed record ConsensusRules
     /// <summary>An <see cref="ITimeoutRule"/>.</summary>
     public UserRule? Timeouts { get; init; }
 
+    /// <summary>From when they apply; null for as soon as a node runs them.</summary>
+    public RuleActivation? Activation { get; init; }
+
     /// <summary>Whether the software knows the message that carries a QC.</summary>
-    internal bool ReadsQcs => BroadcastsQc || FinalizesOnQc;
+    internal bool ReadsQcs => BroadcastsQc || FinalizesOnQc || Activation?.Before.ReadsQcs == true;
 
     internal bool ChoosesLeaders => Leaders is not null || LeaderPenalty > 0;
 
     internal bool HasUserRule => (Leaders ?? Controller ?? Timeouts) is not null;
+
+    /// <summary>The rules in force in a view, by the protocol state of its block or of an ancestor.</summary>
+    internal ConsensusRules In(View view, Block asOf) =>
+        Activation is null || (asOf.State as KeyValueSnapshot)?.VersionAt(view) >= Activation.Version
+            ? this
+            : Activation.Before;
 }
+
+/// <summary>The protocol version from whose first view some rules apply.</summary>
+/// <param name="Version">The version.</param>
+/// <param name="Before">The rules until then.</param>
+public sealed record RuleActivation(ulong Version, ConsensusRules Before);
 
 /// <summary>A rule from a user's program.</summary>
 /// <param name="Name">Its name in scenario files.</param>

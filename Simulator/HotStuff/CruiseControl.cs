@@ -75,7 +75,7 @@ public sealed class CruiseControl
     }
 
     /// <summary>Replaces the PID law; null for flow-go's.</summary>
-    internal GuardedRule<IViewTimeRule>? Rule { get; init; }
+    internal GuardedRule<IViewTimeRule>? Rule { get; set; }
 
     public EpochTiming CurrentEpoch { get; private set; }
 
@@ -233,17 +233,20 @@ internal sealed class CruiseControlInputs
     /// <param name="view">The view at start.</param>
     /// <param name="epochs">What the node knows of epochs; the controller is told of one ahead.</param>
     /// <param name="agreed">Knows the limits that hold for everybody; null where none ever do.</param>
-    /// <param name="rule">Replaces the PID law; null for flow-go's.</param>
-    public CruiseControlInputs(CruiseControlConfig config, View view, KnownEpochs epochs,
-        IAgreedParameters? agreed = null, GuardedRule<IViewTimeRule>? rule = null)
+    public CruiseControlInputs(
+        CruiseControlConfig config, View view, KnownEpochs epochs, IAgreedParameters? agreed = null)
     {
         (this.epochs, this.agreed) = (epochs, agreed);
         observesConstruction = config.OwnBlock == OwnBlockObservation.AtConstruction;
         int current = 0;
         while (current + 1 < epochs.All.Count && view > epochs.All[current].Timing.FinalView) current++;
         EpochTiming timing = epochs.All[current].Timing;
-        cruise = new CruiseControl(config, view, timing, epochs.After(timing)?.Timing) { Rule = rule };
+        cruise = new CruiseControl(config, view, timing, epochs.After(timing)?.Timing);
     }
+
+    /// <summary>From now on a user's rule replaces the PID law, or none does.</summary>
+    public void Use(UserRule? rule, string node) =>
+        cruise.Rule = rule is null ? null : new GuardedRule<IViewTimeRule>("controller", rule, node);
 
     /// <summary>The node is in a view: from some view on, limits are those that hold for everybody.</summary>
     public void Enter(View view, Effects into)

@@ -8,10 +8,12 @@ namespace FlowSim.HotStuff;
 /// </remarks>
 internal sealed class LeaderChoice
 {
+    private readonly ConsensusRules rules;
     private readonly KnownEpochs epochs;
     private readonly SafetyConstants constants;
     private readonly LeaderReputation? reputation;
     private readonly GuardedRule<ILeaderRule>? own;
+    private readonly LeaderChoice? beforeActivation;
 
     /// <param name="rules">The node's rules, which need not have a leader rule.</param>
     /// <param name="epochs">What it knows of epochs.</param>
@@ -19,16 +21,17 @@ internal sealed class LeaderChoice
     /// <param name="constants">The rule of finality; flow-go's when not given.</param>
     public LeaderChoice(ConsensusRules rules, KnownEpochs epochs, string node, SafetyConstants? constants = null)
     {
-        (this.epochs, this.constants) = (epochs, constants ?? SafetyConstants.FlowGo);
+        (this.rules, this.epochs, this.constants) = (rules, epochs, constants ?? SafetyConstants.FlowGo);
+        if (rules.Activation is { Before: var before }) beforeActivation = new(before, epochs, node, constants);
         if (rules.Leaders is { } rule) own = new GuardedRule<ILeaderRule>("leader", rule, node, isStateless: true);
         else if (rules.LeaderPenalty > 0) reputation = new LeaderReputation(rules.LeaderPenalty);
     }
 
     /// <summary>Who may extend a block in a view; null if the view's epoch is not known.</summary>
-    public NodeId? After(Block parent, View view) => Leader(view, LeaderHistory.Of(parent).Final);
+    public NodeId? After(Block parent, View view) => In(view, parent).Leader(view, LeaderHistory.Of(parent).Final);
 
     /// <summary>Who may propose a block; null if its epoch is not known.</summary>
-    public NodeId? Of(Block block) => Leader(block.View, LeaderHistory.Of(block).Basis);
+    public NodeId? Of(Block block) => In(block.View, block).Leader(block.View, LeaderHistory.Of(block).Basis);
 
     /// <summary>A new block with the history of its chain.</summary>
     public Block WithHistory(Block block, Block parent)
@@ -45,6 +48,9 @@ internal sealed class LeaderChoice
             : before.Final;
         return block with { History = new LeaderHistory(before.Final, final, before.Own, failed) };
     }
+
+    private LeaderChoice In(View view, Block asOf) =>
+        ReferenceEquals(rules.In(view, asOf), rules) ? this : beforeActivation!;
 
     private FailedLeaders WithVotes(FailedLeaders failed, QuorumCertificate qc)
     {

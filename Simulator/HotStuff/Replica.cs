@@ -26,8 +26,9 @@ public sealed class Replica : ICore
     private readonly IChainListener? listener;
     private readonly IPayloads? payloads;
     private readonly ReplicaStart start;
-    private readonly ConsensusRules rules;
+    private readonly ConsensusRules implemented;
     private readonly LeaderChoice? leaders;
+    private ConsensusRules rules = ConsensusRules.FlowGo;
     private UserTimeouts? userTimeouts;
 
     public Replica(ReplicaStart start)
@@ -35,14 +36,13 @@ public sealed class Replica : ICore
         self = start.Self;
         epochs = start.Epochs;
         this.start = start;
-        rules = start.Parameters.Rules ?? ConsensusRules.FlowGo;
-        if (start.RunChoosesLeaders) leaders = new LeaderChoice(rules, epochs, start.Name, start.Constants);
+        implemented = start.Parameters.Rules ?? ConsensusRules.FlowGo;
+        if (start.RunChoosesLeaders) leaders = new LeaderChoice(implemented, epochs, start.Name, start.Constants);
         forks = new Forks(start.Disk.Finalized, start.Constants);
         PacemakerConfig patience = start.Parameters.Pacemaker;
         pacemaker = new Pacemaker(patience, start.Disk.Recovered(patience), start.Agreed);
         safety = new SafetyRules(start.Disk.Safety, start.Constants);
-        cruise = new CruiseControlInputs(start.Parameters.CruiseControl, pacemaker.CurrentView, epochs, start.Agreed,
-            rules.Controller is { } law ? new GuardedRule<IViewTimeRule>("controller", law, start.Name) : null);
+        cruise = new CruiseControlInputs(start.Parameters.CruiseControl, pacemaker.CurrentView, epochs, start.Agreed);
         votes = new VoteAggregator(epochs);
         votes.PruneUpTo(start.Disk.Finalized.View);
         validator = new Validator(epochs) { Leaders = leaders };
@@ -71,7 +71,7 @@ public sealed class Replica : ICore
         switch (input.Kind)
         {
             case InputKind.Started:
-                if (rules.Timeouts is { } rule) userTimeouts = new UserTimeouts(rule, start.Name, now);
+                AdoptRules(now);
                 cruise.Enter(pacemaker.CurrentView, into);
                 into.SetTimer(now + pacemaker.Timeouts.Timeout);
                 sync?.Start(now, into);
@@ -104,7 +104,8 @@ public sealed class Replica : ICore
     {
         Message.Timeout timeout when timeouts.Holds(timeout) => Worth.Nothing,
         Message.Proposal { Block: var block } => compliance.WorthOf(block),
-        Message.Certificate { Qc: var qc } when !rules.ReadsQcs || qc.View <= pacemaker.NewestQc.View => Worth.Nothing,
+        Message.Certificate { Qc: var qc } when !implemented.ReadsQcs || qc.View <= pacemaker.NewestQc.View =>
+            Worth.Nothing,
         _ => Worth.Reading,
     };
 
@@ -128,7 +129,7 @@ public sealed class Replica : ICore
                 OnQc(now, votes.AddVote(vote, into), into);
                 break;
             case Message.Certificate { Qc: var qc }:
-                if (rules.ReadsQcs && validator.Check(qc) is null) TakeQc(now, qc, into);
+                if (implemented.ReadsQcs && validator.Check(qc) is null) TakeQc(now, qc, into);
                 break;
             case Message.Timeout timeout:
                 OnTimeoutObject(now, from, timeout, into);
@@ -335,11 +336,22 @@ public sealed class Replica : ICore
             entered = entered with { Timeout = userTimeouts.Enter(now, entered, inForce.Pacemaker) };
         }
 
+        if (!ReferenceEquals(rules, implemented)) AdoptRules(now);
         cruise.Enter(entered.To, into);
         into.Report(into.Common.Entered(entered));
         into.SetTimer(now + entered.Timeout);
         timeouts.PruneBelow(entered.To);
         return true;
+    }
+
+    /// <summary>Follows the rules of the current view. An activation is accepted so long ahead that it is final.
+    /// </summary>
+    private void AdoptRules(SimTime now)
+    {
+        (ConsensusRules before, rules) = (rules, implemented.In(pacemaker.CurrentView, forks.FinalizedBlock));
+        if (rules.Controller != before.Controller) cruise.Use(rules.Controller, start.Name);
+        if (rules.Timeouts != before.Timeouts)
+            userTimeouts = rules.Timeouts is { } rule ? new UserTimeouts(rule, start.Name, now) : null;
     }
 
     /// <summary>Whether the node can sign a block of a view with a share of the random beacon.</summary>

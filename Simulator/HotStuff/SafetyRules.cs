@@ -159,6 +159,11 @@ public sealed class Validator(KnownEpochs epochs)
         return CheckEvidence(proposal, epoch, block.View, block.Qc, proposal.LastViewTc);
     }
 
+    /// <summary>The notice of a rejected proposal. A dispute over a leader is with the proposer, whoever sent it.
+    /// </summary>
+    internal Notice.Rejected Rejection(NodeId from, Block block, RejectReason reason) =>
+        new(Leaders is not null && reason == RejectReason.WrongLeader ? block.Proposer : from, block.View, reason);
+
     /// <summary>A timeout object: by a member, with evidence that its signer could be in the view.</summary>
     public RejectReason? Check(Message.Timeout timeout)
     {

@@ -19,7 +19,7 @@ internal sealed class ExecutionFollowsTheChain : Oracle
         : base(
     "A node executes only certified blocks, each after its parent and from its own result for the parent.", cast)
     {
-        if (cast.Spec.RulesByImage.Any(rules => rules.FinalizesOnQc)) Hears = [.. Hears, typeof(Notice.QcAssembled)];
+        if (cast.Spec.AllRules.Any(rules => rules.FinalizesOnQc)) Hears = [.. Hears, typeof(Notice.QcAssembled)];
         records = new Record?[cast.Nodes];
         for (int node = 0; node < records.Length; node++)
         {

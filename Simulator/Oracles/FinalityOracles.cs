@@ -74,7 +74,7 @@ internal sealed class FinalityHasProof(Cast cast, KnownBlocks blocks) : Oracle(
     public override IReadOnlyList<Type> Hears { get; } =
     [
         typeof(Notice.Built), typeof(Notice.Incorporated), typeof(Notice.Finalized), typeof(Notice.EnteredView),
-        .. cast.Spec.RulesByImage.Any(rules => rules.FinalizesOnQc) ? [typeof(Notice.QcAssembled)] : (Type[])[],
+        .. cast.Spec.AllRules.Any(rules => rules.FinalizesOnQc) ? [typeof(Notice.QcAssembled)] : (Type[])[],
     ];
 
     public override bool HearsLiars => true;

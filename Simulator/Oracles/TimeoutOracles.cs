@@ -80,13 +80,15 @@ internal sealed class TimeoutsAreDue : Oracle
 /// <remarks>
 /// Rounds are counted here from the notices: a TC adds one up to saturation, a QC takes one off, a restart forgets all.
 /// The rule from rounds to time is the pacemaker's own, which answers as flow-go does in the recorded answers.
-/// A user's rule is asked through an instance of the oracle's, except at a node whose clock the oracle cannot know.
+/// A user's rule is asked through an instance of the oracle's, except at a node whose clock the oracle cannot know, or
+/// whose rule changes with a protocol version: there only the limits are checked.
 /// </remarks>
 internal sealed class TimeoutsFollowFailures : Oracle
 {
     private readonly TimeoutController[] expected;
     private readonly Parameters[] parameters;
     private readonly UserTimeouts?[] ruled;
+    private readonly bool[] isUnknown;
 
     public TimeoutsFollowFailures(Cast cast)
         : base(
@@ -94,7 +96,7 @@ internal sealed class TimeoutsFollowFailures : Oracle
     {
         parameters = [.. Enumerable.Range(0, cast.Nodes).Select(node => cast.ParametersOf(new NodeId(node)))];
         expected = Array.ConvertAll(parameters, own => new TimeoutController(own.Pacemaker));
-        ruled = new UserTimeouts?[cast.Nodes];
+        (ruled, isUnknown) = (new UserTimeouts?[cast.Nodes], new bool[cast.Nodes]);
     }
 
     public override IReadOnlyList<Type> Hears { get; } =
@@ -107,9 +109,10 @@ internal sealed class TimeoutsFollowFailures : Oracle
         if (entry.Notice is not Notice.EnteredView entered)
         {
             rounds = new TimeoutController(parameters[node].Pacemaker);
-            ruled[node] = Cast.ParametersOf(entry.Node).Rules?.Timeouts is { } rule
-                ? new UserTimeouts(rule, Cast.NameOf(entry.Node), entry.At)
-                : null;
+            ConsensusRules rules = Cast.ParametersOf(entry.Node).Rules ?? ConsensusRules.FlowGo;
+            ruled[node] = rules.Timeouts is { } rule ? new UserTimeouts(rule, Cast.NameOf(entry.Node), entry.At) : null;
+            isUnknown[node] = (rules.Timeouts is not null && !Cast.IsPunctual(entry.Node))
+                || (rules.Activation?.Before ?? rules).Timeouts != rules.Timeouts;
             return;
         }
 
@@ -126,7 +129,7 @@ internal sealed class TimeoutsFollowFailures : Oracle
             || entered.Timeout + SimDuration.FromMilliseconds(1) <= limits.MinTimeout)
             throw Broken(entry, entered.View, $"sets a timeout of {entered.Timeout.Nanoseconds} ns",
                 $"the limits are {limits.MinTimeout.Nanoseconds} and {limits.MaxTimeout.Nanoseconds} ns");
-        if (ruled[node] is not null && !Cast.IsPunctual(entry.Node)) return;
+        if (isUnknown[node]) return;
         SimDuration due = ruled[node]?.Enter(
             entry.At, new ViewChange(entered.From, entered.View, entered.ByTc, rounds.Timeout), limits)
             ?? rounds.Timeout;

@@ -23,7 +23,7 @@ public sealed class Follower : ICore
     private readonly List<ForksEvent> forksEvents = new(2);
     private readonly Stack<BlockId> incorporated = new();
     private readonly IChainListener? listener;
-    private readonly bool finalizesOnQc;
+    private readonly ConsensusRules rules;
     private readonly List<QuorumCertificate> certificates = [];
     private IdMap<Heard> heard = new();
 
@@ -35,7 +35,7 @@ public sealed class Follower : ICore
     internal Follower(Disk disk, KnownEpochs epochs, SyncStart? sync, IChainListener? listener, ConsensusRules rules,
         LeaderChoice? leaders)
     {
-        finalizesOnQc = rules.FinalizesOnQc;
+        this.rules = rules;
         forks = new Forks(disk.Finalized);
         validator = new Validator(epochs) { Leaders = leaders };
         var forgotten = new Effects();
@@ -105,7 +105,7 @@ public sealed class Follower : ICore
         if (view <= forks.FinalizedView || view.Value > forks.FinalizedView.Value + MostViewsAhead) return;
         if (validator.Check(proposal) is { } reason)
         {
-            into.Report(new Notice.Rejected(from, view, reason));
+            into.Report(validator.Rejection(from, proposal.Block, reason));
             return;
         }
 
@@ -125,8 +125,8 @@ public sealed class Follower : ICore
         Prune();
     }
 
-    private bool IsNews(QuorumCertificate qc) =>
-        finalizesOnQc && qc.View > forks.FinalizedView && heard.Find(qc.BlockId.Value).Qc is null;
+    private bool IsNews(QuorumCertificate qc) => rules.In(qc.View, forks.FinalizedBlock).FinalizesOnQc
+        && qc.View > forks.FinalizedView && heard.Find(qc.BlockId.Value).Qc is null;
 
     private void Take(SimTime now, QuorumCertificate qc, Effects into)
     {

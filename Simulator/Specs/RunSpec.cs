@@ -47,16 +47,19 @@ public sealed record RunSpec
     /// <summary>Whether all consensus nodes are set alike throughout.</summary>
     public bool HasOneSetting => ImageParameters.Count + AgreedParameters.Count == 0;
 
+    /// <summary>All consensus rules that a node may follow in this run, each once.</summary>
+    public IEnumerable<ConsensusRules> AllRules =>
+        RulesByImage.SelectMany(rules => new[] { rules.Activation?.Before ?? rules, rules }).Distinct();
+
     /// <summary>The consensus rules of each image, by its number; one entry where images have no parameters.</summary>
-    public IEnumerable<ConsensusRules> RulesByImage => (ImageParameters.Count > 0 ? ImageParameters : [Parameters])
+    internal IEnumerable<ConsensusRules> RulesByImage => (ImageParameters.Count > 0 ? ImageParameters : [Parameters])
         .Select(parameters => parameters.Rules ?? ConsensusRules.FlowGo);
 
     /// <summary>Whether any node may have a leader rule.</summary>
-    internal bool ChoosesLeaders => RulesByImage.Any(rules => rules.ChoosesLeaders);
+    internal bool ChoosesLeaders => AllRules.Any(rules => rules.ChoosesLeaders);
 
     /// <summary>Whether images have different leader rules, so that honest nodes may reject honest blocks.</summary>
-    internal bool MayDisputeLeaders =>
-        RulesByImage.DistinctBy(rules => (rules.Leaders, rules.LeaderPenalty)).Skip(1).Any();
+    public bool MayDisputeLeaders => AllRules.DistinctBy(rules => (rules.Leaders, rules.LeaderPenalty)).Skip(1).Any();
 
     /// <summary>Whether a node may be ejected, so that others stop reading its messages.</summary>
     internal bool MayEject =>

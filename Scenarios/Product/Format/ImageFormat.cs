@@ -147,6 +147,10 @@ public static class ImageFormat
         IReadOnlyList<WrittenImageBehaviour> behaviours = at.Or(Behaviours, []);
         VersionSupport execution = at.Or(Execution, default);
         foreach (WrittenImageBehaviour entry in behaviours) RefuseUnused(entry, support, execution);
+        if (at.Or(Flags, same => same)(Parameters.Shipped).Rules?.Activation is { Version: var from }
+            && !support.Reads(from))
+            throw at.Error(FormattableString.Invariant($"the image's rules apply from protocol version {from}, which ")
+                + "it does not support; add that version to 'protocol-versions'", Flags);
         IReadOnlyList<WrittenBug> bugs = at.Or(Bugs, []);
         return new WrittenImage(new Image(at.Get(Name), at.Get(Version), support,
             [.. behaviours.Select(entry => entry.Value)], (int)at.Or(Schema, 0))

@@ -81,7 +81,8 @@ public static class ParameterFormat
 
     /// <summary>What a consensus node is set to by what it is started with: laid over a set's parameters.</summary>
     public static readonly Section<Func<Parameters, Parameters>> OfImage = new("image parameters",
-        [.. FlagSettings.Fields(), Constants, RulesFormat.Key], at => parameters => Over(parameters, at));
+        [.. FlagSettings.Fields(), Constants, RulesFormat.OfImage],
+        at => parameters => Over(parameters, at, RulesFormat.OfImage));
 
     /// <summary>What can change while nodes run.</summary>
     public static readonly IReadOnlyList<Setting<Parameters>> LiveSettings =
@@ -105,12 +106,12 @@ public static class ParameterFormat
     public static readonly Section<Parameters> Section = new("parameters", [.. FlagFields, Constants, RulesFormat.Key],
         Build);
 
-    private static Parameters Over(Parameters parameters, Values at) =>
-        at.Or(RulesFormat.Key, same => same)(at.Or(Constants, same => same)(FlagSettings.Read(at, parameters)));
+    private static Parameters Over(Parameters parameters, Values at, Field<Func<Parameters, Parameters>> rules) =>
+        at.Or(rules, same => same)(at.Or(Constants, same => same)(FlagSettings.Read(at, parameters)));
 
     private static Parameters Build(Values at)
     {
-        Parameters made = Over(Parameters.Shipped, at);
+        Parameters made = Over(Parameters.Shipped, at, RulesFormat.Key);
         return Refusal(made) is { } why ? throw Mistake(at, made, why) : made;
     }
 

@@ -59,6 +59,19 @@ internal static class RulesFormat
             at => parameters => Direct.Read(at, parameters)),
         "Consensus rules that are not in flow-go.");
 
+    public static readonly Field<long> From = new("from-protocol-version", Scalars.Whole(1, 1_000),
+        "The image's rules apply from the first view of this protocol version, and those of the set until then. "
+        + "Without it, they apply as soon as a node runs the image.");
+
+    public static readonly Field<Func<Parameters, Parameters>> OfImage = new(Key.Key,
+        new Section<Func<Parameters, Parameters>>(Key.Shape.Expected, [.. Direct.Fields(), From], at => before =>
+        {
+            Parameters after = Direct.Read(at, before);
+            return !at.Has(From) ? after
+                : With(after, Of(after) with { Activation = new RuleActivation((ulong)at.Get(From), Of(before)) });
+        }),
+        "Consensus rules that are not in flow-go, for the nodes of every role that run this image.");
+
     /// <summary>Whether a key is one of <see cref="All"/>.</summary>
     public static bool Has(string key) => All.Any(setting => Is(setting, key));
 

@@ -8,6 +8,9 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="Complete">Fills an empty plan for a change.</param>
 internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChange, UpgradePlan> Complete)
 {
+    /// <summary>The protocol version that a study's new image brings.</summary>
+    public const int NewProtocolVersion = 3;
+
     private const string Announced = "20s";
 
     public static readonly StrategySetup Hcu = new("hcu", (plan, change) => plan with
@@ -21,9 +24,10 @@ internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChang
 
     public static readonly StrategySetup ProtocolVersion = new("protocol-version", (plan, change) => plan with
     {
-        Governance = Activation("protocol-version", 3, change),
+        Governance = Activation("protocol-version", NewProtocolVersion, change),
         Old = Mapping(("protocol-versions", List(0, 2))),
-        New = Mapping(("protocol-versions", List(0, 3))).With(change.Rules(("protocol-version", 3))),
+        New = Mapping(("protocol-versions", List(0, NewProtocolVersion)))
+            .With(change.Rules(("protocol-version", NewProtocolVersion))),
     });
 
     public static readonly StrategySetup WhenReady = new("when-ready",

@@ -56,6 +56,9 @@ internal sealed record StudyChange(long ChunksAffected, StudyBug? Bug)
     /// <summary>The new image's processing costs and start-up time.</summary>
     public ReleaseCosts Costs { get; init; } = ReleaseCosts.None;
 
+    /// <summary>The new image's consensus rules, as written; null for none.</summary>
+    public YamlMapping? Rules { get; init; }
+
     /// <summary>How an affected chunk differs.</summary>
     public Difference Difference { get; init; }
 
@@ -157,9 +160,10 @@ internal static class StudyFormat
             + "minor.");
 
     private static readonly Field<StudyChange> Change = new("change", new Section<StudyChange>("the change",
-        [Changed, DifferenceFormat.Key, Release, Bug, .. ReleaseCosts.Keys],
-        at => new StudyChange(at.Or(Changed, Percent), at.Or(Bug, null))
+        [Changed, DifferenceFormat.Key, Release, Bug, .. ReleaseCosts.Keys, ReleaseRules.Key],
+        at => new StudyChange(at.Or(Changed, ReleaseRules.Of(at) is null ? Percent : 0), at.Or(Bug, null))
         {
+            Rules = ReleaseRules.Of(at),
             Costs = ReleaseCosts.Of(at),
             Difference = at.Or(DifferenceFormat.Key, default),
             IsPatch = at.Or(Release, false),
@@ -276,8 +280,10 @@ internal static class StudyFormat
         YamlMapping nothing = new(at.At, []);
         YamlMapping operators = Completed(at.Or(Operators, nothing), ("downtime", "10s"), ("swap-delay", "20s"));
         OperatorFormat.Section.Read(operators);
-        return new WrittenStudy(at.At, at.Or(Strategies, UsualStrategies),
-            at.Or(Change, Change.Read(nothing)), at.Or(Rollout, Rollout.Read(nothing)),
+        StudyChange change = at.Or(Change, Change.Read(nothing));
+        return ReleaseRules.Checked(new WrittenStudy(at.At,
+            at.Or(Strategies, change.Rules is null ? UsualStrategies : ReleaseRules.UsualStrategies),
+            change, at.Or(Rollout, Rollout.Read(nothing)),
             at.Or(Restarts, null), at.Or(Restores, null), at.Or(Joiners, null), operators)
         {
             RareCause = at.Or(RareCauseFormat.Key, null!),
@@ -289,7 +295,7 @@ internal static class StudyFormat
             Compression = at.Or(CompressionFormat.InStudy, null) is { } factor
                 ? ((int)factor, at.Node(CompressionFormat.InStudy)!.At)
                 : null,
-        };
+        });
     }
 
     /// <summary>A section, or the word <c>none</c> for null.</summary>

@@ -11,7 +11,7 @@ internal static class UnrepeatableRules
     {
         string[] names =
         [
-            .. run.Spec.RulesByImage.SelectMany(rules => new[] { rules.Controller, rules.Timeouts, rules.Leaders })
+            .. run.Spec.AllRules.SelectMany(rules => new[] { rules.Controller, rules.Timeouts, rules.Leaders })
                 .OfType<UserRule>().Select(rule => $"'{rule.Name}'").Distinct(StringComparer.Ordinal),
         ];
         return names.Length == 0 ? null : new RuleException(

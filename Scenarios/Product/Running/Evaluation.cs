@@ -3,7 +3,6 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
-using FlowSim.HotStuff;
 using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Running;
@@ -53,6 +52,7 @@ internal static class Evaluation
             Expectations = frame.Expectations,
             Samples = frame.Samples,
             SetsWithRules = frame.SetsWithRules,
+            RuleRollouts = frame.RuleRollouts,
             Divergence = frame.Divergence,
             TimeCompression = frame.TimeCompression,
             Problems = [.. frame.Problems, .. Reversals(on.Scenario.Name, judged), .. on.IsStudy ? [] : sets.Problems],
@@ -154,9 +154,8 @@ internal static class Evaluation
             Conditions = [scenario.Condition, .. worlds.Skip(1).Select(there => there.Scenario.World!)],
             Problems = ProblemSearch.Of(on),
             Samples = [.. on.Samples],
-            SetsWithRules = [.. on.Runs.Select(one => one.Run).DistinctBy(run => run.Set.Name, StringComparer.Ordinal)
-                .Where(run => run.Spec.RulesByImage.Any(rules => rules != ConsensusRules.FlowGo))
-                .Select(run => run.Set.Name)],
+            SetsWithRules = RuleEvaluation.Sets(on),
+            RuleRollouts = RuleEvaluation.Rollouts(on),
             Expectations = [.. scenario.Expectations.Select(one => Checked(scenario, one, on.OfAsked.Measured))],
             Divergence = on.Divergence,
             TimeCompression = scenario.Compression,

@@ -43,6 +43,13 @@ scenarios:
         cruise-ctl-max-view-duration: 950ms
         constants: { KI: 0.06, KD: 2, N_ewma: 4, N_itg: 40, max-timeout: 50s, max-rebroadcast-interval: 4s }
       - { name: other, flags: --cruise-ctl-max-view-duration=1200ms, epoch: { target-duration: 36s } }
+      - name: ruled
+        rules:
+          broadcast-qc: true
+          finalize-on-qc: true
+          leaders: { name: reputation, penalty: 20 }
+          controller: flow-go
+          timeouts: flow-go
       - { name: uncontrolled, cruise-ctl-enabled: false, cruise-ctl-fallback-proposal-duration: 300ms }
     expect: [ { metric: mean-view-time, set: base, max: 2, min: 0 } ]
     margins: { view-time-p50: 20ms }
@@ -246,6 +253,17 @@ scenarios:
       joiners: { share: 10%, on-old-image: 50% }
       operators: { downtime: 5s, swap-delay: 5s }
 
+  - name: ruled
+    question: Why?
+    profile: mainnet-2025
+    nodes: { consensus: 4, collection: 1, execution: 3, verification: 3, access: 1 }
+    seeds: 1
+    upgrade-study:
+      strategies: [protocol-version]
+      change: { rules: { broadcast-qc: true, leaders: reputation } }
+      rollout: { waves: 1 }
+      operators: { downtime: 5s, swap-delay: 5s }
+
   - name: operated
     question: Why?
     profile: mainnet-2025
@@ -320,6 +338,7 @@ scenarios:
             hotstuff-happy-path-max-round-failures: 5
             cruise-ctl-min-view-duration: 130ms
             cruise-ctl-max-view-duration: 900ms
+            rules: { finalize-on-qc: true, from-protocol-version: 2 }
       strategy: { name: hcu, verifiers: like-execution }
       releases: [ { image: new, at: 1s } ]
       operators:

@@ -33,6 +33,20 @@ public sealed class ShortcutTests
         Assert.That(shorter, Is.Positive, "timeouts must have been counted late");
     }
 
+    [Test, Long]
+    public void Other_consensus_rules_go_the_same_way([Values] bool gossip)
+    {
+        PCG chance = PCG.Parse("0N0XIzNsQ0O2");
+        int shorter = 0;
+        for (int i = 0; i < TriedWorlds.Or(3); i++)
+        {
+            RunSpec spec = Hasty(StormyPipeline.Any.Generate(chance, null, out _).Spec(), i);
+            shorter += Compare(Rules.SomeRules.Under(spec, "all"), gossip) ? 1 : 0;
+        }
+
+        Assert.That(shorter, Is.Positive, "timeouts must have been counted late");
+    }
+
     /// <summary>Consensus nodes exit on an unsupported version or an execution fork, and restart in waves.</summary>
     [TestCase("upgrades-by-version", "laggards-fifth", true)]
     [TestCase("upgrades-by-version", "laggards-two-fifths", false)]

@@ -20,6 +20,9 @@ internal static class ParameterRules
         Parameters ofSet = met.Set.Parameters;
         foreach (Parameters own in SettingParameters.OfImages(met.World.Upgrade, ofSet).Prepend(ofSet))
             _ = SettingParameters.OfGovernance(met.World.Protocol, own);
+        if (met.World.Protocol is null && met.World.Upgrade?.ImageTexts.Select(image => image.Parameters)
+            .FirstOrDefault(text => text?.Over(ofSet).Rules?.Activation is not null) is { } waiting)
+            throw waiting.At.Error($"'{RulesFormat.From.Key}' needs a protocol state; add a 'protocol' section");
     }
 
     /// <summary>Whether the parameters of a set fit each other.</summary>
@@ -110,7 +113,8 @@ internal static class ParameterRules
             string image = upgrade.Images[i].Name;
             if (!given.Contains(i))
             {
-                if (texts[i].Parameters is not null)
+                // Other roles follow an image's rules too.
+                if (texts[i].Parameters is not null && run.Spec.ImageParameters[i].Rules == run.Spec.Parameters.Rules)
                     yield return new Note($"unused parameters: {image}",
                         $"the 'parameters' of image '{image}' have no effect: they apply only to consensus nodes, and "
                         + "none gets this image; remove them, or write a rollout to consensus nodes");

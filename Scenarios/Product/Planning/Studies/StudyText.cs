@@ -46,6 +46,7 @@ internal static class StudyText
                     + (real.Period.LastBugHeight is null ? "" : " in the window")
                     + $"{DifferenceFormat.Text(bug.Difference)}."
                 : " and has no bug.");
+        if (study.Change.Rules is { } rules) yield return $"Its consensus rules: {FlowText.Inner(rules)}.";
         foreach (string cost in study.Change.Costs.Assumptions) yield return cost;
         List<string> perNode = [];
         if (study.RestartsEvery is { } every) perNode.Add($"restarts every {Interval(every)}");

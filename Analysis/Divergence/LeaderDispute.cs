@@ -1,0 +1,20 @@
+namespace FlowSim.Analysis.Divergence;
+
+/// <summary>A node rejects a proposal because its own leader rule names another leader.</summary>
+public sealed class LeaderDispute : IOutcome
+{
+    public static readonly OutcomeKind Kind = new("leader-disputes", "nodes",
+        "Nodes that rejected a proposal because the leader rule of their image names another leader. Such a node has "
+        + "diverged once that proposal is finalized.",
+        () => new LeaderDispute())
+    { Label = "nodes that disputed a leader", Frequent = [] };
+
+    private readonly HashSet<NodeId> nodes = [];
+
+    public long Count => nodes.Count;
+
+    public void On(Scene scene, in TraceEvent entry)
+    {
+        if (entry.Notice is Notice.Rejected { Reason: RejectReason.WrongLeader }) nodes.Add(entry.Node);
+    }
+}

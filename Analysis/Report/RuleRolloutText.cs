@@ -1,0 +1,46 @@
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+using static FlowSim.Analysis.Report.DivergenceText;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Whether new consensus rules can ship node by node, or need a protocol version.</summary>
+internal static class RuleRolloutText
+{
+    /// <summary>A statement with that first. It is the answer unless the scenario asks for a metric, or for sets that
+    /// may have different rules.</summary>
+    public static Statement WithRules(this Statement statement, ScenarioResult result)
+    {
+        if (result.RuleRollouts is not { } all || result.Runs == 0) return statement;
+        RuleRollout[] rolling = [.. all.Where(one => one.IsNodeByNode)];
+        if (!ResultText.AsksForDivergence(result) || rolling.Length > 1 || all.Count > rolling.Length + 1)
+        {
+            string[] lines = [.. all.Select(one => $"{one.Set}: {Verdict(one)}")];
+            return statement with { Details = [.. statement.Details, .. lines] };
+        }
+
+        RuleRollout first = rolling.FirstOrDefault(all[0]);
+        return statement with
+        {
+            Answer = Verdict(first),
+            Details = [.. all.Where(one => one != first).Select(Verdict), statement.Answer, .. statement.Details],
+        };
+    }
+
+    private static string Verdict(RuleRollout one) => one switch
+    {
+        { IsNodeByNode: false } => $"With a protocol version, the new rules (not in flow-go) had {Evidence(one)}.",
+        { RunsWithDispute: > 0 } =>
+            $"The new rules (not in flow-go) need a protocol version: node by node, they had {Evidence(one)}.",
+        { ChangesLeaders: true } => "The new rules (not in flow-go) need a protocol version, as they change the "
+            + $"leaders, although node by node they had {Evidence(one)}.",
+        { RunsWithHalt: > 0 } =>
+            $"The new rules (not in flow-go) are not shown to be safe node by node: they had {Evidence(one)}.",
+        _ => $"The new rules (not in flow-go) can ship node by node: {Evidence(one)}.",
+    };
+
+    private static string Evidence(RuleRollout one) => one is { RunsWithDispute: 0, RunsWithHalt: 0 }
+        ? $"no disputed leader and no halt in {Count(one.Runs, "run")}"
+        : Invariant($"disputed leaders in {one.RunsWithDispute} of {Count(one.Runs, "run")} ")
+            + (one.RunsWithHalt == 0 ? "and no halt" : Invariant($"and a halt in {one.RunsWithHalt}"));
+}

@@ -1,0 +1,34 @@
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>The <c>rules</c> of an upgrade study's <c>change</c>, which become those of its new image.</summary>
+internal static class ReleaseRules
+{
+    public static readonly Field<YamlNode> Key = new(RulesFormat.Key.Key, new UnreadShape(RulesFormat.Key.Shape),
+        "Consensus rules that the release adds. They apply node by node under rolling, and from the activation view "
+        + "under protocol-version and when-ready. With them, 'chunks-affected' defaults to 0%, and 'strategies' to "
+        + "rolling and protocol-version.");
+
+    public static readonly IReadOnlyList<StrategySetup> UsualStrategies =
+        [StrategySetup.Rolling, StrategySetup.ProtocolVersion];
+
+    /// <summary>The rules as written; null for none.</summary>
+    public static YamlMapping? Of(Values change) =>
+        change.Layer(Key) is YamlMapping { Entries.Count: > 0 } rules ? rules : null;
+
+    /// <exception cref="ScenarioException">The study has rules, and a strategy that cannot roll them out.</exception>
+    public static WrittenStudy Checked(WrittenStudy study) => study.Change.Rules is { } rules
+        && study.Strategies.FirstOrDefault(one => one != StrategySetup.Rolling && !IsVersioned(one)) is { } other
+            ? throw rules.At.Error($"'{other.Name}' switches execution rules, not consensus rules; under 'strategies', "
+                + "choose from rolling, protocol-version and when-ready")
+            : study;
+
+    /// <summary>The keys of the new image.</summary>
+    public static YamlMapping OfImage(YamlMapping? rules, StrategySetup strategy) => Yaml.Mapping(
+        (WorldFormat.Parameters.Key, rules is null ? null : Yaml.Mapping((Key.Key,
+            rules.With(RulesFormat.From.Key, IsVersioned(strategy) ? StrategySetup.NewProtocolVersion : null)))));
+
+    private static bool IsVersioned(StrategySetup strategy) =>
+        strategy == StrategySetup.ProtocolVersion || strategy == StrategySetup.WhenReady;
+}

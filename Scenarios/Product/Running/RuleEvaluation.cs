@@ -1,0 +1,33 @@
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Result;
+using FlowSim.HotStuff;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>What the runs of a scenario say about consensus rules that flow-go does not have.</summary>
+internal static class RuleEvaluation
+{
+    /// <summary>The sets that have any.</summary>
+    public static string[] Sets(OnRecord records) =>
+    [
+        .. records.Runs.Select(one => one.Run).DistinctBy(run => run.Set.Name, StringComparer.Ordinal)
+            .Where(run => run.Spec.AllRules.Any(rules => rules != ConsensusRules.FlowGo)).Select(run => run.Set.Name),
+    ];
+
+    /// <summary>The sets whose images differ in them; null for none.</summary>
+    /// <remarks>Seeds that were screened for a rare cause are no sample, so their runs are not counted.</remarks>
+    public static RuleRollout[]? Rollouts(OnRecord records)
+    {
+        RuleRollout[] all =
+        [
+            .. from set in records.Runs.GroupBy(one => one.Run.Set.Name, StringComparer.Ordinal)
+               let spec = set.First().Run.Spec
+               where records.Scenario.Strata is null && spec.AllRules.Skip(1).Any()
+               let runs = set.Select(one => one.Record.Measurement).ToArray()
+               select new RuleRollout(set.Key, spec.AllRules.All(rules => rules.Activation is null),
+                   spec.MayDisputeLeaders, runs.Length, runs.Count(run => run[LeaderDispute.Kind.Name] > 0),
+                   runs.Count(run => run.Halted is not null || run.UnsealedSince is not null)),
+        ];
+        return all.Length == 0 ? null : all;
+    }
+}

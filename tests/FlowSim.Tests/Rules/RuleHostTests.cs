@@ -1,0 +1,84 @@
+using System.Diagnostics;
+using System.Runtime.InteropServices;
+using FlowSim.Tests.Scenarios;
+
+namespace FlowSim.Tests.Rules;
+
+/// <summary>The program that <c>flowsim new rule</c> writes, compiled and run as a process with workers.</summary>
+public sealed class RuleHostTests
+{
+    private static readonly string Runtime = RuntimeEnvironment.GetRuntimeDirectory();
+    private static readonly string Root = Path.GetFullPath(Path.Combine(Runtime, "..", "..", ".."));
+
+    [Test]
+    public void The_template_is_a_short_program_and_its_scenario_and_replaces_neither()
+    {
+        using Written files = new();
+        Assert.That(New(files), Is.EqualTo(ExitCode.Ok));
+        string[] program = File.ReadAllLines(files.PathOf("s.cs"));
+        Assert.That(program, Has.Length.AtMost(30));
+        Assert.That(program[0]["#:project ".Length..], Does.Exist);
+        Assert.That(files.Mistake(), Does.Contain("unknown timeout rule 'adaptive'"));
+
+        File.Delete(files.PathOf("s.cs"));
+        Assert.That(New(files), Is.EqualTo(ExitCode.BadInput));
+        Assert.That(files.PathOf("s.cs"), Does.Not.Exist);
+    }
+
+    [Test, Long]
+    public void Workers_and_shards_use_the_host_and_an_edit_repeats_only_the_runs_with_the_rule()
+    {
+        using Written files = new();
+        New(files);
+        File.WriteAllText(files.PathOf("s.yaml"),
+            SomeRules.Scenario("sets: [ { name: base }, { name: new, rules: { timeouts: adaptive } } ]"));
+        foreach (string library in Directory.EnumerateFiles(AppContext.BaseDirectory, "*.dll"))
+            File.Copy(library, files.PathOf(Path.GetFileName(library)));
+        File.Copy(Path.Combine(AppContext.BaseDirectory, "flowsim.runtimeconfig.json"),
+            files.PathOf("host.runtimeconfig.json"));
+        string source = File.ReadAllText(files.PathOf("s.cs"));
+        string[] run = ["host.dll", "run", "s.yaml", "--workers", "2"];
+
+        Compile(files, source);
+        Assert.That(Dotnet(files, run), Does.Contain("4 runs simulated, 0 cached"));
+        Compile(files, source.Replace("// Each node", "\n\n// Every node", StringComparison.Ordinal));
+        Assert.That(Dotnet(files, run), Does.Contain("0 runs simulated, 4 cached"));
+        Compile(files, source.Replace("return 1.5", "Console.WriteLine(); return 1.6", StringComparison.Ordinal));
+        Assert.That(Dotnet(files, run), Does.Contain("2 runs simulated, 2 cached"));
+        Assert.That(Dotnet(files, "host.dll", "shards", "script", "s.yaml"),
+            Does.Match(@"exec dotnet \S*host\.dll'? run s\.yaml"));
+    }
+
+    private static int New(Written files) =>
+        CommandLine.Run(["new", "rule", files.PathOf("s.yaml")], TextWriter.Null, TextWriter.Null);
+
+    /// <summary>The SDK's compiler alone is ten times as fast as <c>dotnet run</c>.</summary>
+    private static void Compile(Written files, string source)
+    {
+        files.With("host.cs", "using System;\n" + string.Join('\n', source.Split('\n').SkipWhile(line => line[0] == '#')));
+        string compiler = Directory.GetDirectories(Path.Combine(Root, "sdk"), "10.*")
+            .Select(sdk => Path.Combine(sdk, "Roslyn", "bincore", "csc.dll")).First(File.Exists);
+        Dotnet(files,
+        [
+            compiler, "-nologo", "-noconfig", "-deterministic", "-debug:embedded", "-out:host.dll", "host.cs",
+            "-r:flowsim.dll", "-r:FlowSim.Product.dll", "-r:FlowSim.Simulator.dll",
+            .. ((string[])["Private.CoreLib", "Runtime", "Console"])
+                .Select(part => $"-r:{Path.Combine(Runtime, $"System.{part}.dll")}"),
+        ]);
+    }
+
+    private static string Dotnet(Written files, params string[] words)
+    {
+        using Process process = Process.Start(new ProcessStartInfo(Path.Combine(Root, "dotnet"), words)
+        {
+            WorkingDirectory = files.Root,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        })!;
+        System.Threading.Tasks.Task<string> error = process.StandardError.ReadToEndAsync();
+        string output = process.StandardOutput.ReadToEnd();
+        process.WaitForExit();
+        Assert.That(process.ExitCode, Is.Zero, output + error.Result.Trim());
+        return output;
+    }
+}

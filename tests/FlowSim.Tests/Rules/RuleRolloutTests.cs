@@ -1,0 +1,86 @@
+using FlowSim.Tests.Scenarios;
+
+namespace FlowSim.Tests.Rules;
+
+/// <summary>Images and upgrade studies that change the consensus rules.</summary>
+public sealed class RuleRolloutTests
+{
+    [Test, Long]
+    public void Reputation_needs_a_protocol_version_and_its_disputes_are_divergences()
+    {
+        ScenarioResult result = Simulate.Yaml(Study("leaders: reputation")).Scenarios.Single();
+        Assert.That(result.RuleRollouts!.Select(one => (one.IsNodeByNode, one.Runs, one.RunsWithDispute)),
+            Is.EqualTo(((bool, int, int)[])[(true, 2, 2), (false, 2, 0)]));
+        Assert.That(result.Answer, Does.StartWith("The new rules (not in flow-go) need a protocol version"));
+        Detector[][] found = [.. result.Divergence!.Arms.Select(arm =>
+            arm.Cases.Select(one => one.Case.Divergence?.DetectedBy).OfType<Detector>().Distinct().ToArray())];
+        Assert.That(found, Is.EqualTo((Detector[][])[[Detector.LeaderMismatch], []]));
+        Assert.That(result.Problems.Select(problem => problem.Kind), Has.None.EqualTo(ProblemKind.InternalError));
+    }
+
+    [Test, Long]
+    public void Early_finality_can_ship_node_by_node() => Assert.That(
+        Simulate.Yaml(Study("broadcast-qc: true, finalize-on-qc: true", "strategies: [rolling]")).Scenarios.Single()
+            .Answer, Does.StartWith("The new rules (not in flow-go) can ship node by node: no disputed leader"));
+
+    [Test, Long]
+    public void Under_a_protocol_version_rules_begin_at_the_activation_view()
+    {
+        RunSpec spec = RuleRegistry.During(
+            rules => rules.Leaders<UserRuleTests.InTurn>("turns").Timeouts<UserRuleTests.Twice>("twice"),
+            () => Plan.Of(Written.Load(Study("broadcast-qc: true, leaders: turns, timeouts: twice",
+                "strategies: [protocol-version]")))[0].Spec);
+        List<TraceEvent> trace = spec.Trace();
+        ILookup<bool, Block> isNew = trace.FinalizedBy(0).Select(one => one.Block)
+            .ToLookup(block => ((KeyValueSnapshot)block.State!).Version == 3);
+        View activation = isNew[true].First().View;
+        var drawn = new NodeDirectory(spec).Epochs;
+
+        Assert.That(isNew[false].Select(block => block.Proposer),
+            Is.EqualTo(isNew[false].Select(block => drawn.Leader(block.View))).And.Not.Empty);
+        Assert.That(isNew[true].Select(block => block.Proposer),
+            Is.EqualTo(isNew[true].Select(block => drawn.At(block.View)!.Members[(int)(block.View.Value % 10)])));
+        Assert.That(trace.Select(entry => entry.Notice).OfType<Notice.QcAssembled>().CountBy(built => built.Qc.View)
+            .Where(view => view.Value > 1).Min(view => view.Key), Is.EqualTo(activation));
+        Assert.That(trace.Select(entry => entry.Notice).OfType<Notice.EnteredView>()
+                .Where(entered => entered.View > activation).Select(entered => entered.Timeout.TotalSeconds),
+            Has.Some.GreaterThan(1.5));
+    }
+
+    [TestCase(false, false, 0, "can ship node by node")]
+    [TestCase(false, false, 1, "are not shown to be safe node by node")]
+    [TestCase(true, false, 0, "need a protocol version, as they change the leaders")]
+    [TestCase(true, true, 1, "need a protocol version: node by node, they had disputed leaders in 4 of 4 runs and a halt")]
+    public void The_verdict_follows_the_evidence(bool changesLeaders, bool isDisputed, int halts, string said)
+    {
+        ScenarioResult result = Simulate.Yaml(SomeRules.Scenario("").Replace("1..2", "1", StringComparison.Ordinal))
+            .Scenarios.Single() with
+        { RuleRollouts = [new RuleRollout("base", true, changesLeaders, 4, isDisputed ? 4 : 0, halts)] };
+        Assert.That(ResultText.Of(result).Details, Has.One.StartsWith($"base: The new rules (not in flow-go) {said}"));
+    }
+
+    [Test]
+    public void A_strategy_without_a_switch_for_consensus_rules_is_refused() => Assert.That(
+        () => Written.Load(Study("leaders: reputation", "strategies: [hcu]")),
+        Throws.TypeOf<ScenarioException>().With.Message.Contain("'hcu' switches execution rules"));
+
+    [TestCase(9, "from protocol version 9, which it does not support")]
+    [TestCase(2, "'from-protocol-version' needs a protocol state")]
+    public void Rules_that_could_never_activate_are_refused(int version, string said) => Assert.That(
+        () => Plan.Of(Written.Load(SomeRules.Scenario("upgrade: { images: [ { name: old, parameters: { rules: "
+            + $"{{ broadcast-qc: true, from-protocol-version: {version} }} }} }} ] }}"))),
+        Throws.TypeOf<ScenarioException>().With.Message.Contain(said));
+
+    private static string Study(string rules, string more = "") => $$"""
+        format: 2
+        scenarios:
+          - name: rollout
+            question: Can it ship node by node?
+            profile: mainnet-2026
+            nodes: { consensus: 10, collection: 2, execution: 3, verification: 3, access: 1 }
+            seeds: 1..2
+            upgrade-study:
+              change: { rules: { {{rules}} } }
+              {{more}}
+        """;
+}

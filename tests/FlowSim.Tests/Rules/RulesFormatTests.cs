@@ -1,0 +1,80 @@
+using FlowSim.Tests.Scenarios;
+
+namespace FlowSim.Tests.Rules;
+
+/// <summary>The key <c>rules</c> in scenarios, sweeps and searches, and what reports say of it.</summary>
+public sealed class RulesFormatTests
+{
+    [Test]
+    public void Flow_gos_rules_have_one_run_id_however_they_are_written()
+    {
+        string[] ids = [.. Runs("sets: [ { name: a }, { name: b, rules: {} }, { name: c, rules: { leaders: "
+            + "{ penalty: 0 }, broadcast-qc: false, timeouts: flow-go } }, { name: d, rules: { broadcast-qc: true } } ]")
+            .Select(run => run.Id)];
+        Assert.That(ids.Select(id => id == ids[0]), Is.EqualTo((bool[])[true, true, true, false]));
+    }
+
+    [Test]
+    public void A_set_overrides_the_scenarios_rules_key_by_key() => Assert.That(
+        Runs("parameters: { rules: { broadcast-qc: true, leaders: { name: reputation, penalty: 70 } } }\n    "
+            + "sets: [ { name: a, rules: { finalize-on-qc: true } }, { name: b, rules: { leaders: flow-go } } ]")
+            .Select(run => run.Spec.Parameters.Rules),
+        Is.EqualTo((ConsensusRules[])
+            [new() { BroadcastsQc = true, FinalizesOnQc = true, LeaderPenalty = 70 }, new() { BroadcastsQc = true }]));
+
+    [Test]
+    public void A_sweep_varies_rules_and_their_numbers() => Assert.That(
+        Runs("sweep: { penalty: [0, 40], broadcast-qc: [false, true] }").Select(run => run.Spec.Parameters.Rules),
+        Is.EqualTo((ConsensusRules?[])
+        [
+            null, new() { BroadcastsQc = true }, new() { LeaderPenalty = 40 },
+            new() { BroadcastsQc = true, LeaderPenalty = 40 },
+        ]));
+
+    [TestCase("leaders: reputaton", "unknown leader rule 'reputaton'; this program has flow-go, reputation.")]
+    [TestCase("controller: mine", "rules.Controller<YourRule>(\"mine\"); 'flowsim new rule' writes an example")]
+    [TestCase("leaders: { name: flow-go, penalty: 5 }", "'penalty' applies only to 'reputation'")]
+    [TestCase("from-protocol-version: 3", "unknown key 'from-protocol-version'")]
+    public void A_mistake_says_what_to_write(string rules, string said)
+    {
+        using Written files = new Written()
+            .With("s.yaml", SomeRules.Scenario($"sets: [ {{ name: a, rules: {{ {rules} }} }} ]"));
+        Assert.That(files.Mistake(), Does.StartWith("s.yaml:12:").And.Contain(said));
+    }
+
+    [Test, Long]
+    public void Reports_mark_a_set_with_rules_and_explain_what_they_did()
+    {
+        using Tiny tiny = new(SomeRules.Scenario("decides: [wait-to-finality-p50]\n    sets: [ { name: base }, "
+            + "{ name: new, rules: { broadcast-qc: true, finalize-on-qc: true, leaders: reputation } } ]"));
+        ScenarioResult result = Simulate.Yaml(File.ReadAllText(tiny.Scenario)).Scenarios.Single();
+        Assert.That(result.Estimates.Select(one => one.Qualifiers.Contains(Qualifier.NotInFlowGo)),
+            Is.EqualTo(result.Estimates.Select(one => one.Set is "new")));
+
+        // A view that flow-go gives to the offline node, long after its first failure.
+        RunSpec spec = Plan.Of(ScenarioFile.Load(tiny.Scenario))[0].Spec;
+        int view = Enumerable.Range(100, 50)
+            .First(one => new NodeDirectory(spec).LeaderOf(new View((ulong)one)) == new NodeId(6));
+        string[] which = ["--set", "new", "--seed", "1"];
+        Assert.That(tiny.Call("explain", [$"{view}", .. which]).Output,
+            Does.Contain("The leader rule (not in flow-go) chose it instead of consensus-007")
+                .And.Contain("With broadcast-qc (not in flow-go), the votes also go to").And.Contain("It succeeded"));
+        Assert.That(tiny.Call("replay", ["--views", $"{view}", .. which]).Output,
+            Does.Contain("the leader is").And.Not.Contain("the leader is consensus-007"));
+        Assert.That(tiny.Call("replay", ["--views", $"{view}", "--node", "consensus-001", .. which]).Output,
+            Does.Contain("a QC from"));
+    }
+
+    [Test, Long]
+    public void A_search_finds_that_reputation_helps_and_needs_a_release()
+    {
+        using Tiny tiny = new(SomeRules.Scenario("decides: [lost-views]\n    sets: [ { name: base } ]\n    "
+            + "tune: { runs: 400, ranges: { penalty: [100, 200] } }").Replace("1..2", "1..12", StringComparison.Ordinal));
+        (int code, string output, string error) = tiny.Run();
+        Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
+        Assert.That(output, Does.Match(@"penalty\s[12]00").And.Match(@"needs\sa\sflow-go\srelease"));
+    }
+
+    private static IEnumerable<PlannedRun> Runs(string keys) =>
+        Plan.Of(Written.Load(SomeRules.Scenario(keys))).Where(run => run.Spec.Seed == 1);
+}
