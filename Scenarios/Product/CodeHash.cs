@@ -41,8 +41,8 @@ internal static class CodeHash
         hash.AppendData(tables);
         foreach (MethodDefinitionHandle method in metadata.MethodDefinitions)
         {
-            if (metadata.GetMethodDefinition(method).RelativeVirtualAddress is var address and not 0)
-                hash.AppendData(image.GetSectionData(address).GetContent(0, image.GetMethodBody(address).Size).AsSpan());
+            if (metadata.GetMethodDefinition(method).RelativeVirtualAddress is not (> 0 and var address)) continue;
+            hash.AppendData(image.GetSectionData(address).GetContent(0, image.GetMethodBody(address).Size).AsSpan());
         }
 
         foreach (AssemblyReferenceHandle reference in metadata.AssemblyReferences)

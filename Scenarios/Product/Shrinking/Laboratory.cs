@@ -79,7 +79,8 @@ public sealed class Laboratory(PackedFiles files, Seams seams, CancellationToken
         {
             return null;
         }
-        catch (Exception broken) when (broken is not (OperationCanceledException or OutOfMemoryException))
+        catch (Exception broken) when (broken is not (OperationCanceledException or OutOfMemoryException
+            or HotStuff.RuleException))
         {
             return Came(null, broken);
         }

@@ -43,9 +43,9 @@ public sealed class RuleHostTests
         Assert.That(Dotnet(files, run), Does.Contain("4 runs simulated, 0 cached"));
         Compile(files, source.Replace("// Each node", "\n\n// Every node", StringComparison.Ordinal));
         Assert.That(Dotnet(files, run), Does.Contain("0 runs simulated, 4 cached"));
-        Compile(files, source.Replace("return 1.5", "Console.WriteLine(); return 1.6", StringComparison.Ordinal));
+        Compile(files, source.Replace("return 2", "Console.Write(1); return 3", StringComparison.Ordinal));
         Assert.That(Dotnet(files, run), Does.Contain("2 runs simulated, 2 cached"));
-        Assert.That(Dotnet(files, "host.dll", "shards", "script", "s.yaml"),
+        Assert.That(Dotnet(files, "host.dll", "shards", "slurm", "s.yaml"),
             Does.Match(@"exec dotnet \S*host\.dll'? run s\.yaml"));
     }
 
@@ -55,7 +55,8 @@ public sealed class RuleHostTests
     /// <summary>The SDK's compiler alone is ten times as fast as <c>dotnet run</c>.</summary>
     private static void Compile(Written files, string source)
     {
-        files.With("host.cs", "using System;\n" + string.Join('\n', source.Split('\n').SkipWhile(line => line[0] == '#')));
+        files.With("host.cs",
+            string.Join('\n', source.Split('\n').SkipWhile(line => line[0] == '#').Prepend("using System;")));
         string compiler = Directory.GetDirectories(Path.Combine(Root, "sdk"), "10.*")
             .Select(sdk => Path.Combine(sdk, "Roslyn", "bincore", "csc.dll")).First(File.Exists);
         Dotnet(files,

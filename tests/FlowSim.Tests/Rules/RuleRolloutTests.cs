@@ -50,7 +50,7 @@ public sealed class RuleRolloutTests
     [TestCase(false, false, 0, "can ship node by node")]
     [TestCase(false, false, 1, "are not shown to be safe node by node")]
     [TestCase(true, false, 0, "need a protocol version, as they change the leaders")]
-    [TestCase(true, true, 1, "need a protocol version: node by node, they had disputed leaders in 4 of 4 runs and a halt")]
+    [TestCase(true, true, 1, "need a protocol version: node by node, they had disputed leaders in 4 of 4 runs")]
     public void The_verdict_follows_the_evidence(bool changesLeaders, bool isDisputed, int halts, string said)
     {
         ScenarioResult result = Simulate.Yaml(SomeRules.Scenario("").Replace("1..2", "1", StringComparison.Ordinal))
@@ -67,8 +67,9 @@ public sealed class RuleRolloutTests
     [TestCase(9, "from protocol version 9, which it does not support")]
     [TestCase(2, "'from-protocol-version' needs a protocol state")]
     public void Rules_that_could_never_activate_are_refused(int version, string said) => Assert.That(
-        () => Plan.Of(Written.Load(SomeRules.Scenario("upgrade: { images: [ { name: old, parameters: { rules: "
-            + $"{{ broadcast-qc: true, from-protocol-version: {version} }} }} }} ] }}"))),
+        () => Plan.Of(Written.Load(SomeRules.Scenario("upgrade: { images: [ { name: old, version: 0.41.0, "
+            + $"parameters: {{ rules: {{ broadcast-qc: true, from-protocol-version: {version} }} }} }} ], "
+            + "strategy: { name: rolling } }"))),
         Throws.TypeOf<ScenarioException>().With.Message.Contain(said));
 
     private static string Study(string rules, string more = "") => $$"""

@@ -9,8 +9,8 @@ public sealed class RulesFormatTests
     public void Flow_gos_rules_have_one_run_id_however_they_are_written()
     {
         string[] ids = [.. Runs("sets: [ { name: a }, { name: b, rules: {} }, { name: c, rules: { leaders: "
-            + "{ penalty: 0 }, broadcast-qc: false, timeouts: flow-go } }, { name: d, rules: { broadcast-qc: true } } ]")
-            .Select(run => run.Id)];
+            + "{ penalty: 0 }, broadcast-qc: false, timeouts: flow-go } }, "
+            + "{ name: d, rules: { broadcast-qc: true } } ]").Select(run => run.Id)];
         Assert.That(ids.Select(id => id == ids[0]), Is.EqualTo((bool[])[true, true, true, false]));
     }
 
@@ -69,7 +69,8 @@ public sealed class RulesFormatTests
     public void A_search_finds_that_reputation_helps_and_needs_a_release()
     {
         using Tiny tiny = new(SomeRules.Scenario("decides: [lost-views]\n    sets: [ { name: base } ]\n    "
-            + "tune: { runs: 400, ranges: { penalty: [100, 200] } }").Replace("1..2", "1..12", StringComparison.Ordinal));
+            + "tune: { runs: 900, ranges: { penalty: [100, 200] } }")
+            .Replace("1..2", "1..12", StringComparison.Ordinal));
         (int code, string output, string error) = tiny.Run();
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
         Assert.That(output, Does.Match(@"penalty\s[12]00").And.Match(@"needs\sa\sflow-go\srelease"));

@@ -87,7 +87,8 @@ public sealed class UserRuleTests
     public void A_rule_that_differs_only_between_runs_is_blamed_when_one_is_repeated()
     {
         using Tiny tiny = new(Scenario("timeouts: mine"));
-        (int Code, string Output, string Error)[] calls = RuleRegistry.During(rules => rules.Timeouts<Outer>("mine"), () =>
+        Action<RuleRegistry> register = rules => rules.Timeouts<Outer>("mine");
+        (int Code, string Output, string Error)[] calls = RuleRegistry.During(register, () =>
         {
             var first = tiny.Run("--set", "new", "--seed", "1");
             Outer.Seconds++;

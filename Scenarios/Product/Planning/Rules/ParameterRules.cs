@@ -42,6 +42,8 @@ internal static class ParameterRules
             yield break;
         }
 
+        // For a user's rule, the minimum is only a lower limit.
+        if (set.Parameters.Rules?.Timeouts is not null) timeout = set.Parameters.Pacemaker.MaxTimeout;
         if (!cruise.Enabled)
         {
             if (timeout <= cruise.FallbackProposalDelay)

@@ -189,7 +189,8 @@ internal static class StudyExpansion
         plan = plan with
         {
             Old = study.StopsLate ? Mapping() : plan.Old,
-            New = plan.New.With(study.Change.Costs.OfImage).With(ReleaseRules.OfImage(study.Change.Rules, arm.Strategy)),
+            New = plan.New.With(study.Change.Costs.OfImage)
+                .With(ReleaseRules.OfImage(study.Change.Rules, arm.Strategy)),
             Rollouts =
             [
                 .. arm.Variant.Waves.Rollouts(arm.Strategy, schedule.TimesOf(arm.Variant)),
