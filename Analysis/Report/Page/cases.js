@@ -28,6 +28,7 @@ const secondsText = value => `${value < 60 ? value.toFixed(1) : Math.round(value
 /** @type {Record<string, string>} */
 const detectors = {
   checker: 'state differs from the seal', 'state-mismatch': 'protocol state mismatch',
+  'leader-mismatch': 'unexpected leader',
   'chunk-fault': 'chunk fault', suppressor: 'conflicting seals',
 };
 

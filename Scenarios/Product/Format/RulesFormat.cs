@@ -131,8 +131,15 @@ internal static class RulesFormat
         Func<T, string> write, params (string Name, T Rule)[] builtIn)
     {
         (string Name, T Rule)[] always = [(FlowGo, of(null)), .. builtIn];
-        return new ScalarShape<T>($"the name of a {kind} rule", Parse, () => new JsonObject { ["type"] = "string" },
+        return new ScalarShape<T>($"the name of a {kind} rule", Parse, Schema,
             $"{string.Join(" | ", always.Select(one => one.Name))} | a registered name", write);
+
+        // Editors offer the built-in names, and accept any other.
+        JsonObject Schema() => new()
+        {
+            ["anyOf"] = new JsonArray(Scalars.OneOf(kind, [.. always.Select(one => one.Name)]).Schema(isPartial: false),
+                new JsonObject { ["type"] = "string" }),
+        };
 
         T Parse(string text)
         {

@@ -59,6 +59,7 @@ scenarios:
     profile: mainnet-2024
     nodes: { consensus: 5, collection: 3, execution: 4, verification: 4, access: 2 }
     epoch: { views: 20, target-view-time: 500ms }
+    parameters: { rules: { leaders: { name: reputation } } }
     seeds: 1
     duration: { epochs: 1 }
     liars:

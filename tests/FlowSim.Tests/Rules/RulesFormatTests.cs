@@ -60,7 +60,7 @@ public sealed class RulesFormatTests
             Does.Contain("The leader rule (not in flow-go) chose it instead of consensus-007")
                 .And.Contain("With broadcast-qc (not in flow-go), the votes also go to").And.Contain("It succeeded"));
         Assert.That(tiny.Call("replay", ["--views", $"{view}", .. which]).Output,
-            Does.Contain("the leader is").And.Not.Contain("the leader is consensus-007"));
+            Does.Match("the leader is consensus-00[1-6]"));
         Assert.That(tiny.Call("replay", ["--views", $"{view}", "--node", "consensus-001", .. which]).Output,
             Does.Contain("a QC from"));
     }

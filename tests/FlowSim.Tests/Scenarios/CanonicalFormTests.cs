@@ -23,8 +23,12 @@ public sealed class CanonicalFormTests
     [Test]
     public void Each_parameter_has_a_key_that_shows_its_value()
     {
-        Setting<Parameters>[] settings = [.. ParameterFormat.FlagSettings, .. ParameterFormat.ConstantSettings];
-        Assert.That(Variants.Of(typeof(Parameters)).Select(variant => string.Join(' ',
+        Setting<Parameters>[] settings =
+            [.. ParameterFormat.FlagSettings, .. ParameterFormat.ConstantSettings, .. RulesFormat.All];
+        var ofSets = Variants.Of(typeof(Parameters)).Where(variant =>
+            !variant.Change.StartsWith("Rules.Activation", StringComparison.Ordinal)
+            && !variant.Change.Contains("Code = edited", StringComparison.Ordinal));
+        Assert.That(ofSets.Select(variant => string.Join(' ',
             settings.Select(setting => setting.TextIn((Parameters)variant.Value!)))), Is.Unique);
     }
 

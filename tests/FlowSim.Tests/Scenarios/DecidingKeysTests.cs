@@ -30,6 +30,9 @@ public sealed class DecidingKeysTests
     [
         "scenarios[]/network/rtt", "scenarios[]/upgrade/rollouts[]/by", "scenarios[]/upgrade/rollouts[]/waves[]/rest",
         "scenarios[]/pipeline/switches/emergency-sealing/role",
+        "scenarios[]/parameters/rules/controller", "scenarios[]/parameters/rules/timeouts",
+        "scenarios[]/upgrade/images[]/parameters/rules/controller",
+        "scenarios[]/upgrade/images[]/parameters/rules/timeouts",
     ];
 
     /// <summary>Accepted values after which a key is believed to decide nothing.</summary>

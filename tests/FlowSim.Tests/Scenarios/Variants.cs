@@ -19,6 +19,16 @@ internal static class Variants
         [typeof(Quantiles)] = [Quantiles.Constant(1), Quantiles.Uniform(1, 2)],
         [typeof(NodeSet)] = [new NodeSet(3, [0]), new NodeSet(3, [1]), new NodeSet(3, [0, 1])],
         [typeof(SemanticVersion)] = [SemanticVersion.Parse("1.0.0")!, SemanticVersion.Parse("1.0.0-a")!],
+        [typeof(UserRule)] =
+        [
+            new UserRule("a", "first", () => 0), new UserRule("b", "first", () => 0),
+            new UserRule("a", "edited", () => 0),
+        ],
+        [typeof(RuleActivation)] =
+        [
+            new RuleActivation(1, ConsensusRules.FlowGo), new RuleActivation(2, ConsensusRules.FlowGo),
+            new RuleActivation(1, new ConsensusRules { BroadcastsQc = true }),
+        ],
     };
 
     /// <summary>The values, with the place of the change: the first is the example that the others differ from.

@@ -44,7 +44,7 @@ public sealed class CasesTests
         new Message.SyncResponse(Block.Height, 1), new Message.RangeRequest(Block.Height, Block.Height, 1),
         new Message.BatchRequest([Block.Id], 1), new Message.BlockResponse([new Message.Proposal(Block, null)], 1),
         new Message.OfCluster(new ClusterId(1), Vote),
-        .. Pipeline,
+        .. Pipeline, new Message.Certificate(Block.Qc),
     ];
 
     internal static readonly Notice[] Notices =
@@ -118,7 +118,7 @@ public sealed class CasesTests
         {
             20, 0.2, 1, 0.2, 0.2, 0.2, 0.232, 20, 0.2,
             1.2, 0.232, 1.2, 0.296, 0.232, 1.2, 0.328, 0.232, 0.328, 0.328, 0.232, 0.232, 5.2, 0.232, 0.232,
-            1.2, 0.4, 0.4, 0.4, 0.4, 20.2,
+            1.2, 0.4, 0.4, 0.4, 0.4, 20.2, 1,
         }));
     }
 
@@ -137,7 +137,7 @@ public sealed class CasesTests
         Assert.That(Messages.Select(message => processing.CheckEnd(SimTime.Zero, 1, 0, message).Nanoseconds),
             Is.EqualTo(new[]
             {
-                1, 2, 3, 0, 0, 0, 0, 0, 2, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,
+                1, 2, 3, 0, 0, 0, 0, 0, 2, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 2,
             }));
     }
 
