@@ -6,8 +6,7 @@ namespace FlowSim.Scenarios.Format;
 internal static class ReleaseRules
 {
     public static readonly Field<YamlNode> Key = new(RulesFormat.Key.Key, new UnreadShape(RulesFormat.Key.Shape),
-        "Consensus rules that the release adds. They apply node by node under rolling, and from the activation view "
-        + "under protocol-version and when-ready. With them, 'chunks-affected' defaults to 0%, and 'strategies' to "
+        "Consensus rules that the release adds. With them, 'chunks-affected' defaults to 0%, and 'strategies' to "
         + "rolling and protocol-version.");
 
     public static readonly IReadOnlyList<StrategySetup> UsualStrategies =

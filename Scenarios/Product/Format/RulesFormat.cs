@@ -29,8 +29,7 @@ internal static class RulesFormat
     private static readonly Setting<Parameters> Leaders = Setting("leaders",
         new EitherShape<LeaderRule>("a leader rule, or a mapping such as { name: reputation, penalty: 500 }",
             LeaderName, null, new Section<LeaderRule>("a leader rule", [Name, PenaltyKey], LeaderRuleOf)),
-        "How leaders are selected. flow-go: at random, by weight. reputation: leaders whose views are missing from "
-        + "the finalized chain are skipped for a while. Or a rule of your own.",
+        "Leader selection: at random by weight, by 'reputation', which skips failed leaders, or by your own rule.",
         rules => new LeaderRule(rules.Leaders, rules.LeaderPenalty),
         (rules, chosen) => rules with { Leaders = chosen.Own, LeaderPenalty = chosen.Penalty });
 
@@ -39,15 +38,14 @@ internal static class RulesFormat
         Setting("broadcast-qc", Scalars.Truth, "Votes also go to the current leader, who broadcasts the QC.",
             rules => rules.BroadcastsQc, (rules, value) => rules with { BroadcastsQc = value }),
         Setting("finalize-on-qc", Scalars.Truth,
-            "Nodes of all roles finalize on a QC, without waiting for a block that carries it. Only with "
-            + "'broadcast-qc' do all nodes get the QC early.",
+            "Nodes of all roles finalize on a QC, without waiting for a block that carries it.",
             rules => rules.FinalizesOnQc, (rules, value) => rules with { FinalizesOnQc = value }),
         Leaders,
         Setting("controller", OwnName<IViewTimeRule>("controller", nameof(RuleRegistry.Controller)),
-            "A rule of your own instead of cruise control's PID law.",
+            "Your own rule instead of cruise control's PID law.",
             rules => rules.Controller, (rules, value) => rules with { Controller = value }),
         Setting("timeouts", OwnName<ITimeoutRule>("timeout", nameof(RuleRegistry.Timeouts)),
-            "A rule of your own instead of the exponential backoff of timeouts.",
+            "Your own rule instead of exponential backoff.",
             rules => rules.Timeouts, (rules, value) => rules with { Timeouts = value }),
     ];
 
@@ -60,8 +58,7 @@ internal static class RulesFormat
         "Consensus rules that are not in flow-go.");
 
     public static readonly Field<long> From = new("from-protocol-version", Scalars.Whole(1, 1_000),
-        "The image's rules apply from the first view of this protocol version, and those of the set until then. "
-        + "Without it, they apply as soon as a node runs the image.");
+        "The protocol version from which the image's rules apply. Without it, they apply at once.");
 
     public static readonly Field<Func<Parameters, Parameters>> OfImage = new(Key.Key,
         new Section<Func<Parameters, Parameters>>(Key.Shape.Expected, [.. Direct.Fields(), From], at => before =>
@@ -135,7 +132,7 @@ internal static class RulesFormat
             $"{string.Join(" | ", always.Select(one => one.Name))} | a registered name", write);
 
         // Editors offer the built-in names, and accept any other.
-        JsonObject Schema() => new()
+        JsonObject Schema() => builtIn.Length == 0 ? new() { ["type"] = "string" } : new()
         {
             ["anyOf"] = new JsonArray(Scalars.OneOf(kind, [.. always.Select(one => one.Name)]).Schema(isPartial: false),
                 new JsonObject { ["type"] = "string" }),

@@ -11,7 +11,8 @@ public sealed class RulesFormatTests
         string[] ids = [.. Runs("sets: [ { name: a }, { name: b, rules: {} }, { name: c, rules: { leaders: "
             + "{ penalty: 0 }, broadcast-qc: false, timeouts: flow-go } }, "
             + "{ name: d, rules: { broadcast-qc: true } } ]").Select(run => run.Id)];
-        Assert.That(ids.Select(id => id == ids[0]), Is.EqualTo((bool[])[true, true, true, false]));
+        Assert.That(ids[..3], Is.All.EqualTo(ids[0]));
+        Assert.That(ids[3], Is.Not.EqualTo(ids[0]));
     }
 
     [Test]
