@@ -22,7 +22,8 @@ public static class RunsCsv
     private static readonly MetricDefinition[] Appended =
     [
         DivergenceMetrics.DivergedNodes, SkippedActions.Count, PipelineMetrics.SealPoolCrashes,
-        UnplannedRuleChange.Kind.Metric, .. RecoveryMetrics.All,
+        UnplannedRuleChange.Kind.Metric, .. RecoveryMetrics.All, PipelineMetrics.MessagesOf(MessageKind.Certificate),
+        LeaderDispute.Kind.Metric,
     ];
 
     public static readonly IReadOnlyList<Column<Measurement>> Columns =
@@ -200,6 +201,7 @@ public static class DivergenceCsv
         Detector.ChunkFault => "chunk-fault",
         Detector.Suppressor => "suppressor",
         Detector.StateMismatch => "state-mismatch",
+        Detector.LeaderMismatch => "leader-mismatch",
         Detector.Nobody => "",
         _ => throw new ArgumentOutOfRangeException(nameof(by)),
     };

@@ -74,6 +74,9 @@ public sealed class CruiseControl
         }
     }
 
+    /// <summary>Replaces the PID law; null for flow-go's.</summary>
+    internal GuardedRule<IViewTimeRule>? Rule { get; set; }
+
     public EpochTiming CurrentEpoch { get; private set; }
 
     public EpochTiming? NextEpoch { get; private set; }
@@ -151,8 +154,14 @@ public sealed class CruiseControl
         double i = integral.Value;
         double d = p - before;
         double u = p * config.Kp + i * config.Ki + d * config.Kd;
+        double seconds = tau - u;
+        if (Rule is not null)
+        {
+            seconds = Rule.Seconds(view, new ViewTimeInput(error, tau, config), static (own, at) => own.ViewTime(at));
+            u = tau - seconds;
+        }
 
-        var unconstrained = new SimDuration(GoMath.ToInt64((tau - u) * NanosecondsPerSecond));
+        var unconstrained = new SimDuration(GoMath.ToInt64(seconds * NanosecondsPerSecond));
         SimDuration target = SimDuration.Min(
             SimDuration.Max(unconstrained, config.MinViewDuration), config.MaxViewDuration);
         return new ControllerObservation(view, at, error, p, i, d, u, unconstrained, target);
@@ -234,6 +243,10 @@ internal sealed class CruiseControlInputs
         EpochTiming timing = epochs.All[current].Timing;
         cruise = new CruiseControl(config, view, timing, epochs.After(timing)?.Timing);
     }
+
+    /// <summary>From now on a user's rule replaces the PID law, or none does.</summary>
+    public void Use(UserRule? rule, string node) =>
+        cruise.Rule = rule is null ? null : new GuardedRule<IViewTimeRule>("controller", rule, node);
 
     /// <summary>The node is in a view: from some view on, limits are those that hold for everybody.</summary>
     public void Enter(View view, Effects into)

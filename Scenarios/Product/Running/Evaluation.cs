@@ -51,6 +51,8 @@ internal static class Evaluation
             PlannedRuns = frame.PlannedRuns,
             Expectations = frame.Expectations,
             Samples = frame.Samples,
+            SetsWithRules = frame.SetsWithRules,
+            RuleRollouts = frame.RuleRollouts,
             Divergence = frame.Divergence,
             TimeCompression = frame.TimeCompression,
             Problems = [.. frame.Problems, .. Reversals(on.Scenario.Name, judged), .. on.IsStudy ? [] : sets.Problems],
@@ -60,7 +62,8 @@ internal static class Evaluation
             result = SetEvaluation.WithArms(result, judged, [.. on.Scenario.Arms.Select(arm => arm with
             {
                 IsInFlowGo = on.Divergence?.Arms.FirstOrDefault(rates =>
-                    rates.Set.Equals(arm.Set, StringComparison.Ordinal))?.Drawback is null,
+                    rates.Set.Equals(arm.Set, StringComparison.Ordinal))?.Drawback is null
+                    && !frame.SetsWithRules.Contains(arm.Set, StringComparer.Ordinal),
             })]);
             framed = framed with { Report = ReportKind.Grid, Rates = (result, framed.Runs) };
         }
@@ -151,6 +154,8 @@ internal static class Evaluation
             Conditions = [scenario.Condition, .. worlds.Skip(1).Select(there => there.Scenario.World!)],
             Problems = ProblemSearch.Of(on),
             Samples = [.. on.Samples],
+            SetsWithRules = RuleEvaluation.Sets(on),
+            RuleRollouts = RuleEvaluation.Rollouts(on),
             Expectations = [.. scenario.Expectations.Select(one => Checked(scenario, one, on.OfAsked.Measured))],
             Divergence = on.Divergence,
             TimeCompression = scenario.Compression,
