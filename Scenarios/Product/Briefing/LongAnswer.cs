@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Briefing;
 /// <param name="order">The upgrade.</param>
 /// <param name="planned">What the planned upgrade came to in minutes.</param>
 /// <param name="checks">The closed forms.</param>
-public sealed partial class LongAnswer(BriefOrder order, Outcome planned, Preparations checks)
+public sealed class LongAnswer(BriefOrder order, Outcome planned, Preparations checks)
 {
     private const double Rare = 0.01;
 
@@ -33,6 +33,11 @@ public sealed partial class LongAnswer(BriefOrder order, Outcome planned, Prepar
         + $"{window} compressed into {minutes}.";
 
     private string Calculated() => order.Playbook is ByHeight ? Sealed() : Final();
+
+    /// <summary>The answer for an HCU. Replaced by <see cref="ProcedureComparison.HaltRisk"/>.</summary>
+    private string Sealed() => $"The probability that sealing halts in {window} is "
+        + $"{Preparations.Percent(checks.Unsealed)}, if the new rules "
+        + FormattableString.Invariant($"change 1 chunk in {1 / ByHeight.Sensitivity:N0}.");
 
     private string Final() => checks.Unfinal < Rare
         ? $"{No}The probability that too many consensus nodes restart at the same time is {Preparations.Percent(0)}, "

@@ -7,7 +7,7 @@ namespace FlowSim.Scenarios.Briefing;
 /// <summary>What to look at before the day, out of the node list and closed forms.</summary>
 /// <param name="order">The upgrade.</param>
 /// <param name="clusters">Into how many clusters collection nodes are drawn.</param>
-public sealed partial class Preparations(BriefOrder order, int clusters)
+public sealed class Preparations(BriefOrder order, int clusters)
 {
     /// <summary>So many verification nodes check each chunk (flow-go, model/flow/constants.go).</summary>
     public const int PerChunk = 3;
@@ -105,6 +105,21 @@ public sealed partial class Preparations(BriefOrder order, int clusters)
             if (most.Length > 0)
                 yield return ("Restart in batches",
                     $"{own.Key} may have offline at a time: {string.Join("; ", most)}.{caveat}");
+        }
+    }
+
+    /// <summary>The probability that sealing halts if verification nodes restart throughout the window, with
+    /// <see cref="ByHeight.Sensitivity"/>. Replaced by <see cref="ProcedureComparison.HaltRisk"/>.</summary>
+    public double Unsealed
+    {
+        get
+        {
+            int all = inventory.Of(Role.Verification).Count(), restarting = plan.Restarting(Role.Verification).Count;
+            int half = restarting / 2, early = all - restarting;
+            double off = restarting * Math.Min(0.5, RestartSeconds / order.Window.TotalSeconds);
+            double unverified = Enumerable.Range(0, half + 1)
+                .Average(changed => (AllAmong(early + changed + (int)off, all) + AllAmong(half - changed, all)) / 2);
+            return 1 - Math.Exp(-chunksPerSecond * order.Window.TotalSeconds * unverified * ByHeight.Sensitivity);
         }
     }
 

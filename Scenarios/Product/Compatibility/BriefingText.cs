@@ -131,29 +131,3 @@ public sealed partial record EpochAhead
     public string? StateAt(DateTime begin, SimDuration length, EpochLengths lengths) =>
         Flow(FirstState(begin, length, lengths));
 }
-
-public sealed partial class Preparations
-{
-    /// <summary>The probability that sealing halts if verification nodes restart throughout the window, with
-    /// <see cref="ByHeight.Sensitivity"/>. Replaced by <see cref="ProcedureComparison.HaltRisk"/>.</summary>
-    public double Unsealed
-    {
-        get
-        {
-            int all = inventory.Of(Role.Verification).Count(), restarting = plan.Restarting(Role.Verification).Count;
-            int half = restarting / 2, early = all - restarting;
-            double off = restarting * Math.Min(0.5, RestartSeconds / order.Window.TotalSeconds);
-            double unverified = Enumerable.Range(0, half + 1)
-                .Average(changed => (AllAmong(early + changed + (int)off, all) + AllAmong(half - changed, all)) / 2);
-            return 1 - Math.Exp(-chunksPerSecond * order.Window.TotalSeconds * unverified * ByHeight.Sensitivity);
-        }
-    }
-}
-
-public sealed partial class LongAnswer
-{
-    /// <summary>The answer for an HCU. Replaced by <see cref="ProcedureComparison.HaltRisk"/>.</summary>
-    private string Sealed() => $"The probability that sealing halts in {window} is "
-        + $"{Preparations.Percent(checks.Unsealed)}, if the new rules "
-        + FormattableString.Invariant($"change 1 chunk in {1 / ByHeight.Sensitivity:N0}.");
-}
