@@ -1,7 +1,6 @@
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Scenarios.Format;
-using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using static FlowSim.Scenarios.Reading.Yaml;
 
