@@ -1,6 +1,6 @@
 namespace FlowSim.Chain;
 
-/// <summary>How the outcome of a chunk differs under other rules.</summary>
+/// <summary>How a chunk's outcome differs under different execution rules.</summary>
 public enum Difference : byte
 {
     /// <summary>Another end state. A verifier with other rules reports a chunk fault.</summary>
@@ -10,42 +10,42 @@ public enum Difference : byte
     /// reports a chunk fault.</summary>
     Events,
 
-    /// <summary>Another end state, reached through other registers. A verifier with other rules touches one that the
-    /// chunk data lacks, and approves.</summary>
+    /// <summary>A different end state, through different registers. A verifier with other rules touches a register that
+    /// the chunk data pack lacks, and approves.</summary>
     Register,
 }
 
-/// <summary>What executing a chunk yields.</summary>
-/// <param name="End">The state after it.</param>
-/// <param name="Events">Names its events; 0 for those of the original rules.</param>
-/// <param name="Registers">Names the registers that it touches; 0 for those of the original rules.</param>
+/// <summary>The outcome of executing a chunk.</summary>
+/// <param name="End">The end state.</param>
+/// <param name="Events">Identifies its events; 0 for those of the original rules.</param>
+/// <param name="Registers">Identifies the registers that it touches; 0 for those of the original rules.</param>
 public readonly record struct ChunkOutcome(Commitment End, ulong Events = 0, ulong Registers = 0)
 {
-    /// <summary>Whether a result would record the same for both.</summary>
+    /// <summary>Whether both have the same end state and events.</summary>
     public bool Matches(ChunkOutcome other) => End == other.End && Events == other.Events;
 
-    /// <summary>Whether a verifier that comes to this approves a chunk that claims another outcome.</summary>
+    /// <summary>Whether a verifier that computes this outcome approves a chunk with the claimed outcome.</summary>
     /// <remarks>flow-go looks for missing registers before it compares events and end state
     /// (module/chunks/chunkVerifier.go), and approves in spite of that fault (engine/verification/verifier/engine.go).
     /// </remarks>
     public bool Approves(ChunkOutcome claimed) => Registers != claimed.Registers || Matches(claimed);
 
-    /// <summary>The same under rules that differ.</summary>
-    /// <param name="difference">In what they do.</param>
-    /// <param name="key">Names the rules.</param>
+    /// <summary>This outcome under different execution rules.</summary>
+    /// <param name="difference">What the rules change.</param>
+    /// <param name="key">Identifies the rules.</param>
     internal ChunkOutcome Altered(Difference difference, ulong key) => difference == Difference.Events
         ? this with { Events = Mix64.Then(Events, key) }
         : new ChunkOutcome(new Commitment(Mix64.Then(End.Value, key)), Events,
             difference == Difference.Register ? Mix64.Then(Registers, key) : Registers);
 }
 
-/// <summary>What a program does when it executes: the stand-in for a version of the virtual machine.</summary>
+/// <summary>Execution rules: a model of one version of the virtual machine.</summary>
 /// <remarks>
-/// The specified behaviour has key 0. Another one differs from it on a share of chunks, the same chunks at every node
-/// that runs it; elsewhere the two are equal.
+/// The specified behaviour has key 0. Any other differs from it only on a fraction of chunks, the same chunks at every
+/// node that runs it.
 /// </remarks>
-/// <param name="Key">Names the behaviour; 0 is the specified one.</param>
-/// <param name="SensitivityPerBillion">Chance that a chunk's outcome differs, per thousand million chunks.</param>
+/// <param name="Key">Identifies the behaviour; 0 is the specified one.</param>
+/// <param name="SensitivityPerBillion">Probability that a chunk's outcome differs, in parts per billion.</param>
 public readonly record struct Behaviour(ulong Key, long SensitivityPerBillion) : IBehaviours
 {
     private const long Billion = 1_000_000_000;
@@ -56,19 +56,19 @@ public readonly record struct Behaviour(ulong Key, long SensitivityPerBillion) :
     /// <summary>How the outcome of an affected chunk differs.</summary>
     public Difference Difference { get; init; }
 
-    /// <summary>The behaviours that it adds up, by their keys: itself unless it is a sum, and none if it is the
-    /// specified one.</summary>
+    /// <summary>The component behaviours, ordered by key: just this one unless it is a sum; none for the specified
+    /// behaviour.</summary>
     public IReadOnlyList<Behaviour> Parts => Terms is { } terms ? [.. terms.Rest.Parts, terms.Last]
         : Key == 0 ? []
         : [this];
 
     private Sum? Terms { get; init; }
 
-    /// <summary>The same for every block.</summary>
+    /// <summary>Returns itself for every block.</summary>
     Behaviour IBehaviours.Of(Height height, CommittedState? state) => this;
 
     /// <summary>Whether the outcome of a chunk differs from the specified one's.</summary>
-    /// <param name="chance">The draws of the run that decide on sensitivity.</param>
+    /// <param name="chance">The random draws that select the affected chunks.</param>
     /// <param name="content">What the chunk executes.</param>
     public bool Differs(Luck.Purpose chance, ulong content) => Terms is { } terms
         ? terms.Rest.Differs(chance, content) || terms.Last.Differs(chance, content)
@@ -76,13 +76,13 @@ public readonly record struct Behaviour(ulong Key, long SensitivityPerBillion) :
             && Luck.Below(chance.Draw(Key, content), Billion) < SensitivityPerBillion;
 
     /// <summary>The state after a chunk.</summary>
-    /// <param name="chance">The draws of the run that decide on sensitivity.</param>
+    /// <param name="chance">The random draws that select the affected chunks.</param>
     /// <param name="start">The state before.</param>
     /// <param name="content">What the chunk executes.</param>
     public Commitment Execute(Luck.Purpose chance, Commitment start, ulong content) =>
         Outcome(chance, start, content).End;
 
-    /// <summary>The same with the chunk's events and registers.</summary>
+    /// <summary>The chunk's end state, events and registers.</summary>
     public ChunkOutcome Outcome(Luck.Purpose chance, Commitment start, ulong content)
     {
         ChunkOutcome before = Terms?.Rest.Outcome(chance, start, content)
@@ -91,8 +91,9 @@ public readonly record struct Behaviour(ulong Key, long SensitivityPerBillion) :
         return last.Differs(chance, content) ? before.Altered(last.Difference, last.Key) : before;
     }
 
-    /// <summary>This behaviour and one more, each on its own chunks. Neither order nor repetition matters.</summary>
-    /// <param name="part">A behaviour that is no sum.</param>
+    /// <summary>Combines this behaviour with another; each affects its own chunks. Order and repetition do not matter.
+    /// </summary>
+    /// <param name="part">A behaviour that is not a sum.</param>
     internal Behaviour Plus(Behaviour part)
     {
         if (Key == 0) return part;
@@ -108,15 +109,14 @@ public readonly record struct Behaviour(ulong Key, long SensitivityPerBillion) :
     private sealed record Sum(Behaviour Rest, Behaviour Last);
 }
 
-/// <summary>By which behaviour a node executes which block.</summary>
+/// <summary>Selects the behaviour with which a node executes each block.</summary>
 public interface IBehaviours
 {
     /// <summary>The behaviour for a block.</summary>
-    /// <param name="height">The block's height.</param>
-    /// <param name="state">The protocol state that it commits to; null in worlds without one.</param>
+    /// <param name="state">The block's protocol state; null in runs without one.</param>
     Behaviour Of(Height height, CommittedState? state);
 
-    /// <summary>The same for rules that may also depend on the block's timestamp. Nodes and recorders call this one.
-    /// </summary>
+    /// <summary>The behaviour for a block, which may also depend on its timestamp. Nodes and recorders call this
+    /// overload.</summary>
     Behaviour Of(Height height, CommittedState? state, SimTime timestamp) => Of(height, state);
 }

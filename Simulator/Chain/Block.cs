@@ -2,14 +2,13 @@ using System.Numerics;
 
 namespace FlowSim.Chain;
 
-/// <summary>A block: its place in the chain and the certificate of its parent.</summary>
-/// <param name="Id">Identity, a hash of the content.</param>
-/// <param name="View">The round it was proposed in.</param>
+/// <summary>A block: its position in the chain and its parent's QC.</summary>
+/// <param name="Id">A hash of the content.</param>
+/// <param name="View">The view it was proposed in.</param>
 /// <param name="Height">Distance from the root.</param>
-/// <param name="Qc">The parent's certificate; names the parent.</param>
-/// <param name="Proposer">Who built it.</param>
-/// <param name="Payload">What it carries; null when blocks are empty.</param>
-/// <param name="HasBeaconShare">Whether the proposer's signature, which is its vote, has a share of the random beacon.
+/// <param name="Qc">The QC that certifies and identifies the parent.</param>
+/// <param name="Payload">Null when blocks are empty.</param>
+/// <param name="HasBeaconShare">Whether the proposer's signature, which is its vote, includes a random beacon share.
 /// </param>
 public sealed record Block(
     BlockId Id, View View, Height Height, QuorumCertificate Qc, NodeId Proposer, Payload? Payload = null,
@@ -19,44 +18,42 @@ public sealed record Block(
     /// </summary>
     public static readonly SimDuration MinInterval = SimDuration.FromMilliseconds(1);
 
-    /// <summary>The most (max-interval). After a longer stall, timestamps lag behind the clocks for some blocks.
-    /// </summary>
+    /// <summary>The longest time between those timestamps (max-interval). After a longer stall, timestamps lag behind
+    /// the clocks for some blocks.</summary>
     public static readonly SimDuration MaxInterval = SimDuration.FromSeconds(90);
 
     public BlockId ParentId => Qc.BlockId;
 
-    /// <summary>Whether the main chain restarts from it: it has a parent, but no proposer.</summary>
+    /// <summary>Whether it is a spork's root block: it has a parent, but no proposer.</summary>
     public bool IsSporkRoot() => Proposer.Index < 0 && Height.Value > 0;
 
     /// <summary>Set by the proposer. Zero in a root block, and in runs in which no rule reads timestamps.</summary>
     public SimTime Timestamp { get; init; }
 
-    /// <summary>Null in runs without a leader rule. It follows from the chain, and is no part of the identity.
-    /// </summary>
+    /// <summary>Null in runs without a leader rule. Derived from the chain, and not part of the block ID.</summary>
     internal LeaderHistory? History { get; init; }
 
-    /// <summary>The protocol state that it commits to; null in worlds without one.</summary>
+    /// <summary>The protocol state that it commits to; null in runs without one.</summary>
     public CommittedState? State => (Payload as Payload.Main)?.State;
 
-    /// <summary>A block on top of a parent, with an identity that follows from its content.</summary>
-    /// <param name="view">The round it is proposed in.</param>
+    /// <summary>Creates a child block, whose ID is a hash of its content.</summary>
+    /// <param name="view">The view it is proposed in.</param>
     /// <param name="parent">The block it extends.</param>
     /// <param name="qc">The parent's certificate.</param>
-    /// <param name="proposer">Who builds it.</param>
     /// <param name="salt">Distinguishes two versions by one proposer in one view; 0 for honest nodes.</param>
-    /// <param name="payload">What it carries.</param>
     /// <param name="hasBeaconShare">Whether the proposer can sign with a share of the random beacon.</param>
     public static Block On(View view, Block parent, QuorumCertificate qc, NodeId proposer, ulong salt = 0,
         Payload? payload = null, bool hasBeaconShare = true) =>
         new(IdOf(view, qc, proposer, salt, payload, hasBeaconShare), view, parent.Height.Next, qc, proposer, payload,
             hasBeaconShare);
 
-    /// <summary>Another block of the same view, parent and proposer: what an equivocating leader makes.</summary>
+    /// <summary>A conflicting block with the same view, parent and proposer, as an equivocating leader creates.
+    /// </summary>
     public Block Version(ulong salt) =>
         this with { Id = WithTimestamp(IdOf(View, Qc, Proposer, salt, Payload, HasBeaconShare), Timestamp) };
 
     /// <summary>This block with the proposer's clock as its timestamp, clamped to the interval that the parent allows
-    /// (state/protocol/blocktimer). The timestamp becomes part of its identity.</summary>
+    /// (state/protocol/blocktimer). The timestamp becomes part of its ID.</summary>
     internal Block Stamped(SimTime clock, Block parent)
     {
         var whole = new SimTime(clock.Nanoseconds - clock.Nanoseconds % SimDuration.NanosecondsPerMillisecond);
@@ -79,8 +76,7 @@ public sealed record Block(
         return root with { Payload = new Payload.Main([], [], [], seal, state) };
     }
 
-    /// <summary>A block from which a chain begins anew: nobody proposed it, and its parent's certificate is trusted.
-    /// </summary>
+    /// <summary>A root block that restarts a chain: it has no proposer, and its parent's QC is trusted.</summary>
     public static Block RootOn(Block parent, View view, Payload payload)
     {
         ulong id = Mix64.Then(Mix64.Then(Mix64.Then(43, view.Value), parent.Id.Value), payload.Key);
@@ -111,7 +107,7 @@ public sealed record Block(
 /// <summary>A quorum certificate: more than two thirds of the weight voted for one block.</summary>
 /// <param name="View">The certified block's view.</param>
 /// <param name="BlockId">The certified block.</param>
-/// <param name="Signers">Who voted, by committee index.</param>
+/// <param name="Signers">The voters, by committee index.</param>
 /// <param name="Weight">The signers' weight in the committee of that view.</param>
 /// <param name="BeaconShares">How many signers contributed a random-beacon share.</param>
 public sealed record QuorumCertificate(View View, BlockId BlockId, SignerSet Signers, ulong Weight, int BeaconShares)
@@ -120,10 +116,10 @@ public sealed record QuorumCertificate(View View, BlockId BlockId, SignerSet Sig
     public static QuorumCertificate Trusted(View view, BlockId block) =>
         new(view, block, SignerSet.Empty, ulong.MaxValue, int.MaxValue);
 
-    /// <summary>The key of the content, for digests and draws.</summary>
+    /// <summary>The content hash, for digests and random draws.</summary>
     /// <remarks>
-    /// Kept, because it covers a bit per member. A copy made by <c>with</c> has the key of its original: give a forged
-    /// certificate other fields by its constructor.
+    /// Cached, because it hashes one bit per member. A copy made by <c>with</c> keeps the original's key, so forge
+    /// certificates with the constructor.
     /// </remarks>
     public ulong Key { get; } = Mix64.Then(Mix64.Then(Mix64.Then(1, View.Value), BlockId.Value), KeyOf(Signers));
 
@@ -135,20 +131,20 @@ public sealed record QuorumCertificate(View View, BlockId BlockId, SignerSet Sig
     }
 }
 
-/// <summary>A timeout certificate: more than two thirds of the weight gave up on a view.</summary>
+/// <summary>A timeout certificate (TC): more than two thirds of the weight timed out in a view.</summary>
 /// <remarks>
 /// flow-go lists each signer's newest QC view; only the largest decides anything, so only that is kept
 /// (consensus/hotstuff/README.md, TC.NewestQCViews).
 /// </remarks>
-/// <param name="View">The abandoned view.</param>
+/// <param name="View">The view that timed out.</param>
 /// <param name="NewestQcView">The largest QC view any signer reported.</param>
 /// <param name="NewestQc">The newest certificate among the signers' timeout objects.</param>
-/// <param name="Signers">Who timed out, by committee index.</param>
+/// <param name="Signers">The nodes that timed out, by committee index.</param>
 /// <param name="Weight">The signers' weight in the committee of that view.</param>
 public sealed record TimeoutCertificate(
     View View, View NewestQcView, QuorumCertificate NewestQc, SignerSet Signers, ulong Weight)
 {
-    /// <summary>The key of the content, for digests and draws.</summary>
+    /// <summary>The content hash, for digests and random draws.</summary>
     public ulong Key => Mix64.Then(Mix64.Then(2, View.Value), NewestQc.Key);
 
     /// <summary>A certificate that is trusted as given, for tests and recovery data.</summary>
@@ -157,14 +153,14 @@ public sealed record TimeoutCertificate(
 }
 
 /// <summary>Which members of a committee signed: a bit per member index.</summary>
-/// <remarks>Certificates share it; nobody changes it after the certificate is built.</remarks>
+/// <remarks>Shared between certificates, so never modified once the certificate is built.</remarks>
 public sealed class SignerSet(int members)
 {
     public static readonly SignerSet Empty = new(0);
 
     private readonly ulong[] words = new ulong[(members + 63) / 64];
 
-    /// <summary>Marks a member; false if it was marked before.</summary>
+    /// <summary>Adds a member; false if it was already present.</summary>
     public bool Add(int member)
     {
         ref ulong word = ref words[member >> 6];
@@ -190,34 +186,34 @@ public sealed class SignerSet(int members)
     public ReadOnlySpan<ulong> Words => words;
 }
 
-/// <summary>What a block carries beside its place in the chain. Shared, never changed.</summary>
+/// <summary>A block's payload. Shared and immutable.</summary>
 public abstract record Payload
 {
     private Payload()
     {
     }
 
-    /// <summary>The key of the content: part of the block's identity.</summary>
+    /// <summary>The content hash, which is part of the block ID.</summary>
     public abstract ulong Key { get; }
 
-    /// <summary>A block of a cluster's own chain.</summary>
-    /// <param name="Collection">What it binds together; may be empty.</param>
+    /// <summary>The payload of a cluster block.</summary>
+    /// <param name="Collection">The block's collection; may be empty.</param>
     public sealed record OfCluster(Collection Collection) : Payload
     {
         public override ulong Key { get; } = Mix64.Then(
             Mix64.Then(40, Collection.Id.Value), Collection.ReferenceId.Value);
     }
 
-    /// <summary>A block of the main chain.</summary>
+    /// <summary>The payload of a main-chain block.</summary>
     /// <param name="Guarantees">Collections that the block orders for execution.</param>
-    /// <param name="Receipts">Signatures under results of earlier blocks; the first under a result brings its body.
-    /// </param>
-    /// <param name="Seals">Decisions on earlier blocks, by ascending height.</param>
-    /// <param name="LastSeal">The newest decision as of this block: its own last one, or its parent's.</param>
-    /// <param name="State">The protocol state that the block commits to; null in worlds without one. flow-go's block
-    /// has its identity only; here the one who checks the commitment need not keep the state.</param>
-    /// <param name="Signal">The newest version of the protocol that the proposer's software handles; 0 where nobody
-    /// asks, as in flow-go.</param>
+    /// <param name="Receipts">Execution receipts for earlier blocks; the first receipt for a result carries the
+    /// result's body.</param>
+    /// <param name="Seals">Seals for earlier blocks, by ascending height.</param>
+    /// <param name="LastSeal">The latest seal as of this block: its own last one, or its parent's.</param>
+    /// <param name="State">The protocol state that the block commits to; null in runs without one. flow-go's block has
+    /// only its ID; here a node that checks the commitment need not store the state.</param>
+    /// <param name="Signal">The newest protocol version that the proposer's software supports; 0 without version
+    /// signalling, as in flow-go.</param>
     public sealed record Main(
         IReadOnlyList<Guarantee> Guarantees, IReadOnlyList<ExecutionReceipt> Receipts, IReadOnlyList<Seal> Seals,
         Seal LastSeal, CommittedState? State = null, ulong Signal = 0) : Payload

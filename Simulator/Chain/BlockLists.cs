@@ -12,7 +12,7 @@ internal static class BlockLists
         int kept = 0;
         foreach (Block block in all)
             if (block.View > view) all[kept++] = block;
-        // A list clears a single item without a call, and mostly there is one.
+        // RemoveAt is cheaper than a bulk clear for one item, the usual case.
         for (int count = all.Length; count > kept; count--) blocks.RemoveAt(count - 1);
     }
 }

@@ -1,6 +1,6 @@
 namespace FlowSim.Chain;
 
-/// <content>Messages of key generation, of nodes that call contracts, and of nodes that join.</content>
+/// <content>Messages of the DKG, of nodes that call contracts, and of joining nodes.</content>
 public abstract partial record Message
 {
     public abstract partial record Pipeline
@@ -10,10 +10,8 @@ public abstract partial record Message
         private const long CallBytes = 1_000;
         private const long SnapshotBytesPerBlock = 20_000;
 
-        /// <summary>A node's own transaction on its way to an access node (integration of flow-go's contract clients,
+        /// <summary>A node's own transaction, sent to an access node (combines flow-go's contract clients,
         /// module/epochs, module/dkg).</summary>
-        /// <param name="Id">Identity of the transaction.</param>
-        /// <param name="Call">What it asks.</param>
         public sealed record NodeCall(TransactionId Id, ContractCall Call) : Pipeline
         {
             public override MessageKind Kind => MessageKind.NodeCall;
@@ -27,7 +25,7 @@ public abstract partial record Message
 
         /// <summary>A dealer's secret share for one participant (engine/consensus/dkg, private channel).</summary>
         /// <param name="Epoch">The epoch that the key is for.</param>
-        /// <param name="Attempt">Counts repetitions.</param>
+        /// <param name="Attempt">Counts retransmissions.</param>
         public sealed record DkgShare(ulong Epoch, int Attempt) : Pipeline
         {
             public override MessageKind Kind => MessageKind.DkgShare;
@@ -40,8 +38,7 @@ public abstract partial record Message
         }
 
         /// <summary>Asks an execution node for the system contracts as of a block.</summary>
-        /// <param name="BlockId">The block.</param>
-        /// <param name="Nonce">Distinguishes repetitions.</param>
+        /// <param name="Nonce">Distinguishes retries.</param>
         public sealed record ContractQuery(BlockId BlockId, ulong Nonce) : Pipeline
         {
             public override MessageKind Kind => MessageKind.ContractQuery;
@@ -53,10 +50,9 @@ public abstract partial record Message
             protected override ulong ContentKey => Occasion;
         }
 
-        /// <summary>The answer.</summary>
-        /// <param name="BlockId">The block.</param>
-        /// <param name="Contracts">Their state after it; null when the node has not executed it.</param>
-        /// <param name="Nonce">The question's.</param>
+        /// <summary>The response to a contract query.</summary>
+        /// <param name="Contracts">The contracts' state after the block; null if the node has not executed it.</param>
+        /// <param name="Nonce">The request's nonce.</param>
         public sealed record ContractAnswer(BlockId BlockId, ContractState? Contracts, ulong Nonce) : Pipeline
         {
             public override MessageKind Kind => MessageKind.ContractAnswer;
@@ -69,7 +65,7 @@ public abstract partial record Message
         }
 
         /// <summary>Asks an access node for a snapshot (cmd/dynamic_startup.go).</summary>
-        /// <param name="Nonce">Distinguishes repetitions.</param>
+        /// <param name="Nonce">Distinguishes retries.</param>
         public sealed record SnapshotRequest(ulong Nonce) : Pipeline
         {
             public override MessageKind Kind => MessageKind.SnapshotRequest;
@@ -81,9 +77,8 @@ public abstract partial record Message
             protected override ulong ContentKey => Occasion;
         }
 
-        /// <summary>The answer.</summary>
-        /// <param name="Snapshot">The snapshot.</param>
-        /// <param name="Nonce">The question's.</param>
+        /// <summary>The response to a snapshot request.</summary>
+        /// <param name="Nonce">The request's nonce.</param>
         public sealed record SnapshotResponse(Snapshot Snapshot, ulong Nonce) : Pipeline
         {
             public override MessageKind Kind => MessageKind.SnapshotResponse;

@@ -1,41 +1,41 @@
 namespace FlowSim.Chain;
 
-/// <summary>One step of a block's execution: a collection, or the system's own transactions at the end.</summary>
-/// <param name="Index">Place in the block.</param>
-/// <param name="Content">What is executed, the same for all nodes: decides who is sensitive to it.</param>
+/// <summary>One unit of a block's execution: a collection, or the system transactions at the end.</summary>
+/// <param name="Index">Position in the block.</param>
+/// <param name="Content">Identifies what is executed, the same at all nodes; determines which behaviours differ on it.
+/// </param>
 /// <param name="Start">State before.</param>
 /// <param name="End">State after.</param>
 public readonly record struct Chunk(int Index, ulong Content, Commitment Start, Commitment End)
 {
-    /// <summary>Names its events, as <see cref="ChunkOutcome.Events"/> does.</summary>
+    /// <summary>Identifies its events, as <see cref="ChunkOutcome.Events"/> does.</summary>
     public ulong Events { get; init; }
 
-    /// <summary>Names the registers in its chunk data, as <see cref="ChunkOutcome.Registers"/> does.</summary>
+    /// <summary>Identifies the registers in its chunk data pack, as <see cref="ChunkOutcome.Registers"/> does.
+    /// </summary>
     internal ulong Registers { get; init; }
 
-    /// <summary>What it claims.</summary>
+    /// <summary>The outcome that it claims.</summary>
     public ChunkOutcome Outcome => new(End, Events, Registers);
 
-    /// <summary>What a chunk of a block executes.</summary>
-    /// <param name="block">The block.</param>
-    /// <param name="index">The chunk's place.</param>
+    /// <summary>The content ID of a block's chunk.</summary>
     /// <param name="collection">The collection; none for the system chunk.</param>
     public static ulong ContentOf(BlockId block, int index, CollectionId collection) =>
         Mix64.Then(Mix64.Then(Mix64.Then(31, block.Value), (ulong)index), collection.Value);
 
-    /// <summary>The same where only the chunk's position in the chain counts.</summary>
+    /// <summary>A content ID that depends only on height and chunk index.</summary>
     internal static ulong ContentAt(Height height, int index) => Mix64.Then(Mix64.Then(31, height.Value), (ulong)index);
 }
 
-/// <summary>What executing a block came to: a chunk per collection and the system chunk.</summary>
-/// <param name="Id">Identity, a hash of the rest.</param>
+/// <summary>The result of executing a block: one chunk per collection, and the system chunk.</summary>
+/// <param name="Id">A hash of the content.</param>
 /// <param name="BlockId">The executed block.</param>
 /// <param name="Height">Its height.</param>
 /// <param name="PreviousId">The result of the parent block that this one builds on.</param>
 /// <param name="Chunks">In order; the end of one is the start of the next.</param>
 /// <param name="ServiceEvents">What the system contracts emitted, in order.</param>
-/// <param name="Contracts">The system contracts after the block; null in worlds without any.</param>
-/// <param name="State">The protocol state that the executed block commits to; null in worlds without one.</param>
+/// <param name="Contracts">The system contracts' state after the block; null in runs without contracts.</param>
+/// <param name="State">The protocol state that the executed block commits to; null in runs without one.</param>
 public sealed record ExecutionResult(
     ResultId Id, BlockId BlockId, Height Height, ResultId PreviousId, IReadOnlyList<Chunk> Chunks,
     IReadOnlyList<ServiceEvent> ServiceEvents, ContractState? Contracts, CommittedState? State)
@@ -47,7 +47,7 @@ public sealed record ExecutionResult(
 
     public Commitment End => Chunks.Items()[^1].End;
 
-    /// <summary>A result, its identity by its content.</summary>
+    /// <summary>Creates a result, whose ID is a hash of its content.</summary>
     public static ExecutionResult Of(Block block, ResultId previous, IReadOnlyList<Chunk> chunks,
         IReadOnlyList<ServiceEvent>? events = null, ContractState? contracts = null)
     {
@@ -64,7 +64,7 @@ public sealed record ExecutionResult(
         { Timestamp = block.Timestamp };
     }
 
-    /// <summary>The result that everybody trusts from the start.</summary>
+    /// <summary>The root block's result, which all nodes trust.</summary>
     /// <param name="root">The first block.</param>
     /// <param name="contracts">The system contracts that the chain starts with.</param>
     public static ExecutionResult OfRoot(Block root, ContractState? contracts = null)
@@ -74,32 +74,30 @@ public sealed record ExecutionResult(
     }
 }
 
-/// <summary>An execution node's signature under a result.</summary>
-/// <param name="Executor">Who executed.</param>
-/// <param name="Result">What it came to.</param>
+/// <summary>An execution result signed by an execution node.</summary>
 public sealed record ExecutionReceipt(NodeId Executor, ExecutionResult Result)
 {
-    /// <summary>The key of the content, for digests and sets.</summary>
+    /// <summary>The content hash, for digests and sets.</summary>
     public ulong Key { get; } = Mix64.Then(Mix64.Then(34, Result.Id.Value), (ulong)Executor.Index);
 }
 
-/// <summary>A verification node's signature under one chunk of a result.</summary>
+/// <summary>A verification node's signed approval of one chunk of a result.</summary>
 /// <param name="BlockId">The executed block.</param>
 /// <param name="ResultId">The result.</param>
-/// <param name="Chunk">The chunk's place.</param>
-/// <param name="Approver">Who checked it.</param>
+/// <param name="Chunk">The chunk index.</param>
+/// <param name="Approver">The verification node.</param>
 public sealed record ResultApproval(BlockId BlockId, ResultId ResultId, int Chunk, NodeId Approver)
 {
-    /// <summary>The key of the content, for digests and sets.</summary>
+    /// <summary>The content hash, for digests and sets.</summary>
     public ulong Key { get; } =
         Mix64.Then(Mix64.Then(Mix64.Then(35, ResultId.Value), (ulong)Chunk), (ulong)Approver.Index);
 }
 
-/// <summary>The chain's decision on a block's result.</summary>
+/// <summary>A block seal: the chain's commitment to a block's execution result.</summary>
 /// <param name="BlockId">The sealed block.</param>
 /// <param name="Height">Its height.</param>
 /// <param name="Result">The result that the chain commits to.</param>
-/// <param name="IsEmergency">Whether it was made without the approvals that it needs.</param>
+/// <param name="IsEmergency">Whether it is an emergency seal, made without the required approvals.</param>
 public sealed record Seal(BlockId BlockId, Height Height, ExecutionResult Result, bool IsEmergency = false)
 {
     /// <summary>The root's seal, trusted from the start.</summary>

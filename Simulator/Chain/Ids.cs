@@ -26,7 +26,7 @@ public readonly record struct View(ulong Value) : IComparable<View>
     public override string ToString() => Value.ToString(System.Globalization.CultureInfo.InvariantCulture);
 }
 
-/// <summary>A block's identity: a 64-bit stand-in for flow-go's 32-byte hash of the header.</summary>
+/// <summary>A block ID: a 64-bit stand-in for flow-go's 32-byte hash of the header.</summary>
 public readonly record struct BlockId(ulong Value);
 
 /// <summary>A block's distance from the root along its chain.</summary>
@@ -54,20 +54,20 @@ public enum Role : byte
     Access = 5,
 }
 
-/// <summary>A transaction's identity: a 64-bit stand-in for flow-go's 32-byte hash.</summary>
+/// <summary>A transaction ID: a 64-bit stand-in for flow-go's 32-byte hash.</summary>
 public readonly record struct TransactionId(ulong Value) : IComparable<TransactionId>
 {
     public int CompareTo(TransactionId other) => Value.CompareTo(other.Value);
 }
 
-/// <summary>A collection's identity: a 64-bit stand-in for the hash over its transactions.</summary>
+/// <summary>A collection ID: a 64-bit stand-in for the hash over its transactions.</summary>
 public readonly record struct CollectionId(ulong Value);
 
-/// <summary>An execution result's identity: a 64-bit stand-in for the hash of its content.</summary>
+/// <summary>An execution result ID: a 64-bit stand-in for the hash of its content.</summary>
 public readonly record struct ResultId(ulong Value);
 
 /// <summary>A state commitment: a 64-bit stand-in for the root hash of the execution state.</summary>
 public readonly record struct Commitment(ulong Value);
 
-/// <summary>A collection cluster: clusters of all epochs are numbered through, epoch by epoch.</summary>
+/// <summary>A collection cluster. Clusters are numbered consecutively across all epochs.</summary>
 public readonly record struct ClusterId(int Index);

@@ -1,9 +1,9 @@
 namespace FlowSim.Chain;
 
 /// <summary>The failed leaders of a block's chain. Only runs with a leader rule have it.</summary>
-/// <remarks>It follows from the block's ancestors, as its protocol state does, and is kept with the block for the same
-/// reason: a node has it after a restart, in a backup and in a snapshot. A spork's root has none.</remarks>
-/// <param name="Basis">What decided this block's leader: its parent's <paramref name="Final"/>.</param>
+/// <remarks>Like the protocol state, it is derived from the block's ancestors and stored with the block, so that
+/// restarts, backups and snapshots preserve it. A spork's root has none.</remarks>
+/// <param name="Basis">The failures used to select this block's leader: its parent's <paramref name="Final"/>.</param>
 /// <param name="Final">As of the newest ancestor that every node with this block has finalized.</param>
 /// <param name="OfParent">As of the parent.</param>
 /// <param name="Own">As of this block.</param>

@@ -1,10 +1,10 @@
 namespace FlowSim.Chain;
 
-/// <summary>One node's finalized chain: what it may serve to others. It survives the process.</summary>
+/// <summary>One node's finalized chain, which it can serve to peers. It survives restarts.</summary>
 /// <remarks>
-/// All ledgers share one archive. Should a node finalize a block that contradicts the archive, which takes more than a
-/// third of liars, its ledger goes on with a branch of its own. Blocks off the finalized chain are forgotten at
-/// finality; flow-go keeps them, but nobody asks for them.
+/// All ledgers share one archive. If a node finalizes a block that conflicts with the archive, which requires more than
+/// one third to be Byzantine, its ledger continues on its own branch. Orphaned blocks are dropped at finalization;
+/// flow-go keeps them, but no node requests them.
 /// </remarks>
 public sealed class Ledger(Archive archive)
 {
@@ -26,7 +26,7 @@ public sealed class Ledger(Archive archive)
     /// <summary>The last height on the common chain.</summary>
     private Height Common => branch is null ? Height : new Height(branchStart.Value - 1);
 
-    /// <summary>The same chain for another disk, which goes on by itself.</summary>
+    /// <summary>An independent copy, for another disk.</summary>
     public Ledger Copy()
     {
         if (!isDiscarded) archive.Admit(Common);
@@ -39,7 +39,7 @@ public sealed class Ledger(Archive archive)
         };
     }
 
-    /// <summary>The node has lost it or will never start again: nothing is kept on its account any longer.</summary>
+    /// <summary>Stops retaining blocks for this ledger: the node has lost it or will never restart.</summary>
     public void Discard()
     {
         if (!isDiscarded) archive.Release(Common);
@@ -58,7 +58,7 @@ public sealed class Ledger(Archive archive)
         Height = proposal.Block.Height;
     }
 
-    /// <summary>The finalized block of a height; null above the node's own, or when it is forgotten.</summary>
+    /// <summary>The finalized block at a height; null if not yet finalized here, or pruned.</summary>
     public Message.Proposal? At(Height height)
     {
         if (height > Height) return null;
@@ -77,13 +77,13 @@ public sealed class Ledger(Archive archive)
 
 /// <summary>The finalized blocks of a run, kept once for all nodes.</summary>
 /// <remarks>
-/// Every node of flow-go stores them; here they are content-addressed, immutable and appended by whoever finalizes
-/// first, and a node reads them through its <see cref="Ledger"/> only, which shows it nothing that it has not finalized
-/// itself. What lies far below the slowest node that may run again, and below its sealed height, is forgotten.
+/// In flow-go every node stores them. Here they are content-addressed, immutable and appended by the first node to
+/// finalize them. A node reads them only through its <see cref="Ledger"/>, which hides blocks that it has not
+/// finalized. Blocks are pruned far below the sealed height of the slowest node that may run again.
 /// </remarks>
 public sealed class Archive
 {
-    /// <summary>Heights kept below the slowest node: requests under way still find their blocks.</summary>
+    /// <summary>Heights kept below the slowest node, so that in-flight requests still find their blocks.</summary>
     private const int Margin = 1 << 12;
 
     private readonly List<Message.Proposal> proposals = [];
@@ -104,7 +104,7 @@ public sealed class Archive
 
     internal Height Root { get; }
 
-    /// <summary>A ledger begins at a height that need not be the root's.</summary>
+    /// <summary>Registers a ledger that starts at any height.</summary>
     internal void Admit(Height height)
     {
         int place = (int)(height.Value - lowest);
@@ -116,7 +116,7 @@ public sealed class Archive
     public int Count => proposals.Count;
 
     /// <summary>Moves a ledger up by one block.</summary>
-    /// <returns>False if another block is final at that height: agreement is broken.</returns>
+    /// <returns>False if a different block is finalized at that height: a safety violation.</returns>
     internal bool TryAdvance(Message.Proposal proposal)
     {
         int place = (int)(proposal.Block.Height.Value - lowest);
@@ -128,7 +128,7 @@ public sealed class Archive
         return true;
     }
 
-    /// <summary>A reader less at a height.</summary>
+    /// <summary>Unregisters a ledger at a height.</summary>
     internal void Release(Height height) => readers[(int)(height.Value - lowest)]--;
 
     internal Message.Proposal? At(Height height) =>
@@ -165,35 +165,35 @@ public sealed class Archive
 
 /// <summary>What a new node starts from: the sealing segment of a finalized block (state/protocol/inmem).</summary>
 /// <remarks>
-/// flow-go's reaches 600 blocks further down, so that a node can tell what expired; those blocks are in the archive
-/// here. flow-go's carries the newest version beacon, and no older ones.
+/// flow-go's segment includes 600 more ancestors for expiry checks; here those blocks are in the archive. flow-go's
+/// snapshot carries only the latest version beacon.
 /// </remarks>
-/// <param name="Segment">From the last sealed block up to the head, which is final.</param>
-/// <param name="Beacons">Version beacons that were sealed as of the head, with the sealing heights; the newest one, or
-/// none or all where that is a run's question.</param>
+/// <param name="Segment">From the last sealed block up to the finalized head.</param>
+/// <param name="Beacons">Version beacons sealed as of the head, with their sealing heights: the latest one, or none or
+/// all if the run is so configured.</param>
 public sealed record Snapshot(
     IReadOnlyList<Block> Segment, IReadOnlyList<(ServiceEvent.VersionBeacon Beacon, Height SealedAt)> Beacons)
 {
     /// <summary>The finalized block that the snapshot is of.</summary>
     public Block Head => Segment[^1];
 
-    /// <summary>The blocks of the segment that a spork found unsealed; none if the segment has no spork root.</summary>
+    /// <summary>The segment's blocks that were unsealed at a spork; none if the segment has no spork root.</summary>
     internal IEnumerable<Block> BeforeSpork => Segment.Any(block => block.IsSporkRoot())
         ? Segment.Skip(1).TakeWhile(block => !block.IsSporkRoot())
         : [];
 }
 
-/// <summary>The protocol state that a block commits to, as seen by whoever need not know how it evolves.</summary>
-/// <remarks>Only worlds with a protocol state have one. It is as of a block, its own effects included.</remarks>
+/// <summary>The protocol state that a block commits to, without its transition rules.</summary>
+/// <remarks>It includes the block's own effects. Absent in runs without a protocol state.</remarks>
 public abstract record CommittedState
 {
-    /// <summary>The key of the content: what the block commits to.</summary>
+    /// <summary>The content hash, which the block commits to.</summary>
     public abstract ulong Id { get; }
 
     /// <summary>The number of the epoch that the block is in.</summary>
     public abstract ulong EpochCounter { get; }
 
-    /// <summary>The members of the current epoch with a role and with weight, without the ejected ones, ascending.
+    /// <summary>The current epoch's members of a role that have positive weight and are not ejected, ascending.
     /// </summary>
     public abstract IReadOnlyList<NodeId> Active(Role role);
 
@@ -207,5 +207,5 @@ public abstract record CommittedState
     internal virtual bool IsActive(NodeId node, Role role) => Active(role).Items().Contains(node);
 }
 
-/// <summary>The system contracts' part of the execution state after a block, for whoever only passes it on.</summary>
+/// <summary>The system contracts' part of the execution state after a block, as an opaque value.</summary>
 public abstract record ContractState;

@@ -1,6 +1,6 @@
 namespace FlowSim.Chain;
 
-/// <summary>What nodes say to each other. Shared by all recipients, never changed.</summary>
+/// <summary>A message between nodes. Immutable, and shared by all recipients.</summary>
 public abstract partial record Message
 {
     private ulong key;
@@ -10,39 +10,40 @@ public abstract partial record Message
     {
     }
 
-    /// <summary>A copy with other content has another key, so what was computed is not copied.</summary>
+    /// <summary>Does not copy cached values: a copy's content, and so its key, may differ.</summary>
     protected Message(Message original)
     {
     }
 
-    /// <summary>By what it was found valid last; whoever goes by the same need not look again.</summary>
+    /// <summary>The epoch against which it last passed validation; receivers with the same epoch skip validation.
+    /// </summary>
     internal object? FoundValidBy { get; set; }
 
-    /// <summary>The key of the content, for digests; computed once, as a message is digested at every stop.</summary>
+    /// <summary>The content hash, for digests; cached, as every hop digests the message.</summary>
     public ulong Key => key != 0 ? key : key = ContentKey;
 
-    /// <summary>Computes the key of the content.</summary>
+    /// <summary>Computes the content hash.</summary>
     protected abstract ulong ContentKey { get; }
 
-    /// <summary>Which kind it is, for counts.</summary>
+    /// <summary>The message type, for counts.</summary>
     public abstract MessageKind Kind { get; }
 
-    /// <summary>The same without a virtual call for each receiver.</summary>
+    /// <summary>The kind, cached to avoid a virtual call per receiver.</summary>
     internal MessageKind CachedKind => kind ??= Kind;
 
-    /// <summary>Whether it goes by gRPC, and not by the network that knows its peers.</summary>
+    /// <summary>Whether it uses gRPC rather than the authenticated peer-to-peer network.</summary>
     public bool IsCall => Kind is MessageKind.Submission or MessageKind.Acceptance or MessageKind.ScriptRequest
         or MessageKind.ScriptResponse or MessageKind.NodeCall or MessageKind.ContractQuery
         or MessageKind.ContractAnswer or MessageKind.SnapshotRequest or MessageKind.SnapshotResponse;
 
-    /// <summary>Kind, view and attempt: names the message in draws.</summary>
+    /// <summary>Identifies the message in random draws, by kind, view and attempt.</summary>
     /// <remarks>
-    /// The content stays out of it, so that two parameter sets whose certificates differ still meet the same
-    /// network. A retry is another occasion.
+    /// It excludes the content, so that two parameter sets whose certificates differ still get the same network draws.
+    /// A retry gets a new value.
     /// </remarks>
     public abstract ulong Occasion { get; }
 
-    /// <summary>How many signatures its receiver checks, certificates included: each of those holds two.</summary>
+    /// <summary>How many signatures the receiver verifies, including two per certificate.</summary>
     public virtual int Signatures => 0;
 
     /// <summary>Two messages are equal when kind and content are; whether a key was computed does not matter.</summary>
@@ -50,8 +51,7 @@ public abstract partial record Message
 
     public override int GetHashCode() => unchecked((int)Key);
 
-    /// <summary>A block on offer; the proposer's signature counts as its vote.</summary>
-    /// <param name="Block">The proposed block.</param>
+    /// <summary>A block proposal; the proposer's signature counts as its vote.</summary>
     /// <param name="LastViewTc">The previous view's TC, exactly when the block's QC is not for that view.</param>
     public sealed record Proposal(Block Block, TimeoutCertificate? LastViewTc) : Message
     {
@@ -66,7 +66,6 @@ public abstract partial record Message
 
     /// <summary>A vote for a block, sent to the leader of the next view.</summary>
     /// <param name="View">The block's view.</param>
-    /// <param name="BlockId">The block.</param>
     /// <param name="Signer">The voter.</param>
     /// <param name="HasBeaconShare">Whether a random-beacon share comes with it.</param>
     public sealed record Vote(View View, BlockId BlockId, NodeId Signer, bool HasBeaconShare) : Message
@@ -93,11 +92,11 @@ public abstract partial record Message
         public override ulong Occasion { get; } = Mix64.Then(99, Qc.View.Value);
     }
 
-    /// <summary>A timeout object: the signer gives up on a view.</summary>
-    /// <param name="View">The abandoned view.</param>
+    /// <summary>A timeout object: the signer has timed out in a view.</summary>
+    /// <param name="View">The view that timed out.</param>
     /// <param name="NewestQc">The newest QC the signer knows.</param>
     /// <param name="LastViewTc">The previous view's TC, exactly when the newest QC is not for that view.</param>
-    /// <param name="Signer">Who gives up.</param>
+    /// <param name="Signer">The node that timed out.</param>
     /// <param name="Tick">Counts rebroadcasts; not part of equality between timeout objects in flow-go.</param>
     public sealed record Timeout(
         View View, QuorumCertificate NewestQc, TimeoutCertificate? LastViewTc, NodeId Signer, ulong Tick) : Message
@@ -115,9 +114,9 @@ public abstract partial record Message
         public override ulong Occasion { get; } = Mix64.Then(Mix64.Then(7, View.Value), Tick);
     }
 
-    /// <summary>A node states how far its chain is final and asks who is further.</summary>
+    /// <summary>A node reports its finalized height, to find peers that are ahead.</summary>
     /// <param name="Height">Its finalized height.</param>
-    /// <param name="Nonce">Names this request among all of its sender's.</param>
+    /// <param name="Nonce">Unique among the sender's requests.</param>
     public sealed record SyncRequest(Height Height, ulong Nonce) : Message
     {
         public override MessageKind Kind => MessageKind.SyncRequest;
@@ -127,9 +126,9 @@ public abstract partial record Message
         public override ulong Occasion => Mix64.Then(8, Nonce);
     }
 
-    /// <summary>The answer of a node that is further.</summary>
+    /// <summary>The response of a peer that is ahead.</summary>
     /// <param name="Height">Its finalized height.</param>
-    /// <param name="Nonce">The request's.</param>
+    /// <param name="Nonce">The request's nonce.</param>
     public sealed record SyncResponse(Height Height, ulong Nonce) : Message
     {
         public override MessageKind Kind => MessageKind.SyncResponse;
@@ -141,8 +140,8 @@ public abstract partial record Message
 
     /// <summary>Asks for finalized blocks by height.</summary>
     /// <param name="From">The first height.</param>
-    /// <param name="To">The last.</param>
-    /// <param name="Nonce">Names this request among all of its sender's.</param>
+    /// <param name="To">The last height, inclusive.</param>
+    /// <param name="Nonce">Unique among the sender's requests.</param>
     public sealed record RangeRequest(Height From, Height To, ulong Nonce) : Message
     {
         public override MessageKind Kind => MessageKind.RangeRequest;
@@ -152,9 +151,8 @@ public abstract partial record Message
         public override ulong Occasion => Mix64.Then(10, Nonce);
     }
 
-    /// <summary>Asks for blocks by identity.</summary>
-    /// <param name="Blocks">Which ones.</param>
-    /// <param name="Nonce">Names this request among all of its sender's.</param>
+    /// <summary>Requests blocks by ID.</summary>
+    /// <param name="Nonce">Unique among the sender's requests.</param>
     public sealed record BatchRequest(IReadOnlyList<BlockId> Blocks, ulong Nonce) : Message
     {
         public override MessageKind Kind => MessageKind.BatchRequest;
@@ -172,9 +170,9 @@ public abstract partial record Message
         public override ulong Occasion => Mix64.Then(11, Nonce);
     }
 
-    /// <summary>The blocks that a range or batch request asked for, as far as the sender has them.</summary>
+    /// <summary>The blocks of a range or batch request that the sender has.</summary>
     /// <param name="Proposals">The blocks as they were proposed, in ascending height for a range.</param>
-    /// <param name="Nonce">The request's.</param>
+    /// <param name="Nonce">The request's nonce.</param>
     public sealed record BlockResponse(IReadOnlyList<Proposal> Proposals, ulong Nonce) : Message
     {
         public override MessageKind Kind => MessageKind.BlockResponse;
@@ -239,7 +237,8 @@ internal static class MessageKinds
     public static bool IsOfMainChain(this MessageKind kind) =>
         kind is <= MessageKind.BlockResponse or MessageKind.Certificate;
 
-    /// <summary>Whether a copy may be handled late. The digest then has only the copies that had effects.</summary>
+    /// <summary>Whether its delivery may be deferred. The digest then covers only the deliveries that had effects.
+    /// </summary>
     public static bool MayBeDeferred(this MessageKind kind) =>
         kind is MessageKind.Timeout or MessageKind.Receipt or MessageKind.Pledge;
 }

@@ -5,7 +5,7 @@ namespace FlowSim.Chain;
 /// <summary>A set of nodes as one bit each. A mutable struct; the default is empty.</summary>
 internal struct NodeBits
 {
-    /// <summary>The word of the first member is kept inline: the nodes of a role are neighbours, and often share it.
+    /// <summary>The first member's word is stored inline: nodes of one role have adjacent indices, and often share it.
     /// </summary>
     private ulong near;
     private int nearWord;

@@ -1,28 +1,28 @@
 namespace FlowSim.Chain;
 
-/// <summary>A node.</summary>
-/// <param name="Name">Unique; keys every draw about this node, so that adding a node changes no other's.</param>
+/// <summary>A node's configuration.</summary>
+/// <param name="Name">Unique; keys all random draws about this node, so that adding a node changes no other node's
+/// draws.</param>
 /// <param name="Role">One of the five roles.</param>
 /// <param name="Weight">Voting weight; flow-go's default is 100 (model/flow/identity.go).</param>
 /// <param name="Region">Index into <c>NetworkSpec.Regions</c>.</param>
 /// <param name="Operator">Who runs it; a domain of correlated failure.</param>
 /// <param name="HasBeaconKey">Whether it holds a random-beacon key share for the epoch.</param>
-/// <param name="TwinOf">Another node whose identity it shares: the pair equivocates without knowing.</param>
+/// <param name="TwinOf">Another node with the same identity, so that the pair equivocates unknowingly.</param>
 /// <param name="FirstEpoch">The first epoch that it is planned to be a member of, counted from the run's first.</param>
 /// <param name="LastEpoch">The last one.</param>
 public sealed record NodeSpec(
     string Name, Role Role, ulong Weight, int Region, string Operator, bool HasBeaconKey = true,
     string? TwinOf = null, int FirstEpoch = 0, int LastEpoch = int.MaxValue)
 {
-    /// <summary>Whether it is made to take part in consensus, at least in some epoch, under an identity of its own.
-    /// </summary>
+    /// <summary>Whether it is configured as a consensus participant, in some epoch, under its own identity.</summary>
     public bool IsParticipant => this is { Role: Role.Consensus, Weight: > 0, TwinOf: null };
 
     /// <summary>Whether it is planned to be in the consensus committee of an epoch.</summary>
     public bool IsMemberIn(int epoch) => IsParticipant && FirstEpoch <= epoch && epoch <= LastEpoch;
 
-    /// <summary>The keys of the names, which name the nodes in every draw.</summary>
-    /// <exception cref="ArgumentException">Two nodes of one name would share all their chances.</exception>
+    /// <summary>The hashes of the names, which identify the nodes in random draws.</summary>
+    /// <exception cref="ArgumentException">Two nodes have the same name, and would share all draws.</exception>
     public static ulong[] Keys(IReadOnlyList<NodeSpec> nodes)
     {
         ulong[] keys = new ulong[nodes.Count];
@@ -36,8 +36,8 @@ public sealed record NodeSpec(
         return keys;
     }
 
-    /// <summary>Under which identity each node of a population signs: its own, or its twin's.</summary>
-    /// <exception cref="ArgumentException">A twin of nobody, or of a twin.</exception>
+    /// <summary>The identity under which each node signs: its own, or its twin's.</summary>
+    /// <exception cref="ArgumentException">A twin's original is unknown, or is itself a twin.</exception>
     public static NodeId[] Identities(IReadOnlyList<NodeSpec> nodes)
     {
         var index = new Dictionary<string, int>(StringComparer.Ordinal);
@@ -57,13 +57,13 @@ public sealed record NodeSpec(
     }
 }
 
-/// <summary>A set of nodes that messages are addressed to, by its number.</summary>
-/// <param name="Index">0 for everybody, then one per role, then one per cluster.</param>
+/// <summary>A multicast group, by its number.</summary>
+/// <param name="Index">0 for all nodes, then one per role, then one per cluster.</param>
 public readonly record struct Audience(int Index)
 {
     public static readonly Audience Everyone;
 
-    /// <summary>Audiences before those of clusters.</summary>
+    /// <summary>The number of audiences that precede the clusters'.</summary>
     public const int Fixed = 6;
 
     public static Audience Of(Role role) => new((int)role);

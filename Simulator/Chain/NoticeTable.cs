@@ -1,9 +1,9 @@
 namespace FlowSim.Chain;
 
-/// <summary>Tells which listeners a notice goes to, by its type.</summary>
+/// <summary>A dispatch table: the listeners for each type of notice.</summary>
 /// <remarks>A few types make up nearly all notices of a run, and most listeners ignore them.</remarks>
-/// <param name="listeners">All listeners, in the order in which they are told.</param>
-/// <param name="hears">Whether the listener with an index hears a type.</param>
+/// <param name="listeners">All listeners, in notification order.</param>
+/// <param name="hears">Whether the listener at an index subscribes to a type.</param>
 public sealed class NoticeTable<T>(IReadOnlyList<T> listeners, Func<int, Type, bool> hears)
 {
     private readonly T[]?[] frequent = new T[]?[FrequentNotices.Count];
@@ -40,7 +40,7 @@ public static class FrequentNotices
 
     internal static int Count => Types.Length;
 
-    /// <summary>Whether a listener that names the frequent types it needs hears a type. It hears all rare ones.
+    /// <summary>Whether a listener receives a type: it gets all rare types, and the frequent ones that it needs.
     /// </summary>
     /// <param name="needed">The frequent types that it needs; null for all.</param>
     /// <param name="type">The type of a notice.</param>

@@ -1,6 +1,6 @@
 namespace FlowSim.Chain;
 
-/// <summary>What a node states about itself: the language of all observation. Nobody in the run reads it.</summary>
+/// <summary>A trace event that a node reports. All observation uses these; no node reads them.</summary>
 public abstract partial record Notice
 {
     private Notice()
@@ -10,11 +10,11 @@ public abstract partial record Notice
     /// <summary>Feeds every field to the trace digest.</summary>
     public abstract void Into(TraceDigest digest);
 
-    /// <summary>The node's current view rose (flow-go consensus_hotstuff_cur_view).</summary>
+    /// <summary>The node advanced to a higher view (flow-go consensus_hotstuff_cur_view).</summary>
     /// <param name="View">The view entered.</param>
     /// <param name="From">The view left.</param>
     /// <param name="ByTc">Whether a TC, not a QC, caused it.</param>
-    /// <param name="Timeout">How long the view may last before the node gives up on it.</param>
+    /// <param name="Timeout">The view's local timeout.</param>
     public sealed record EnteredView(View View, View From, bool ByTc, SimDuration Timeout) : Notice
     {
         public override void Into(TraceDigest digest) => digest.Add(1, View.Value, From.Value,
@@ -22,8 +22,7 @@ public abstract partial record Notice
     }
 
     /// <summary>The leader has built its proposal and scheduled its publication.</summary>
-    /// <param name="Block">The block.</param>
-    /// <param name="Target">When the controller wants it published; may be past.</param>
+    /// <param name="Target">The controller's target publication time; may be in the past.</param>
     public sealed record Built(Block Block, SimTime Target) : Notice
     {
         public override void Into(TraceDigest digest) =>
@@ -31,7 +30,7 @@ public abstract partial record Notice
     }
 
     /// <summary>The leader has sent its proposal.</summary>
-    /// <param name="Proposal">The block, with the TC that lets it be proposed if it needs one.</param>
+    /// <param name="Proposal">The block, with the previous view's TC if required.</param>
     /// <param name="Ready">When it could have been sent at the earliest: built, signed and persisted.</param>
     public sealed record Published(Message.Proposal Proposal, SimTime Ready) : Notice
     {
@@ -41,13 +40,13 @@ public abstract partial record Notice
             digest.Add(3, Block.View.Value, Proposal.Key, unchecked((ulong)Ready.Nanoseconds));
     }
 
-    /// <summary>A block joined the node's block tree.</summary>
+    /// <summary>A block was added to the node's block tree.</summary>
     public sealed record Incorporated(Block Block) : Notice
     {
         public override void Into(TraceDigest digest) => digest.Add(4, Block.View.Value, Block.Id.Value, 0);
     }
 
-    /// <summary>A block became final at the node; ancestors come first.</summary>
+    /// <summary>The node finalized a block; ancestors are reported first.</summary>
     public sealed record Finalized(Block Block) : Notice
     {
         public override void Into(TraceDigest digest) => digest.Add(5, Block.View.Value, Block.Id.Value, 0);
@@ -66,7 +65,7 @@ public abstract partial record Notice
         public override void Into(TraceDigest digest) => digest.Add(7, Vote.View.Value, Vote.BlockId.Value, 0);
     }
 
-    /// <summary>The node gave up on its view, or repeated so.</summary>
+    /// <summary>The node timed out in its view, or rebroadcast its timeout object.</summary>
     public sealed record TimedOut(Message.Timeout Timeout) : Notice
     {
         public override void Into(TraceDigest digest) =>
@@ -80,7 +79,7 @@ public abstract partial record Notice
     }
 
     /// <summary>
-    /// The node could vote but nobody is known to collect votes: the next view lies in an epoch that is not committed.
+    /// The node could vote, but the next leader is unknown: the next view is in an uncommitted epoch.
     /// </summary>
     /// <param name="View">The view without a leader.</param>
     public sealed record NoLeaderKnown(View View) : Notice
@@ -88,9 +87,8 @@ public abstract partial record Notice
         public override void Into(TraceDigest digest) => digest.Add(46, View.Value, 0, 0);
     }
 
-    /// <summary>More than a third of the weight gave up on a view, as the node counts: it joins them.</summary>
-    /// <param name="View">The view.</param>
-    /// <param name="NewestQc">The newest certificate among their timeout objects.</param>
+    /// <summary>The node has timeout objects from more than a third of the weight, so it times out too.</summary>
+    /// <param name="NewestQc">The newest QC in those timeout objects.</param>
     public sealed record PartialTcAssembled(View View, QuorumCertificate NewestQc) : Notice
     {
         public override void Into(TraceDigest digest) => digest.Add(20, View.Value, NewestQc.View.Value, NewestQc.Key);
@@ -116,22 +114,21 @@ public abstract partial record Notice
         private static ulong Bits(double value) => unchecked((ulong)System.BitConverter.DoubleToInt64Bits(value));
     }
 
-    /// <summary>The process started, or started again from its disk. The world says so, not the node.</summary>
+    /// <summary>The process started, or restarted from its disk. Reported by the event loop.</summary>
     /// <param name="IsRestart">Whether it had run before.</param>
     public sealed record Started(bool IsRestart) : Notice
     {
         public override void Into(TraceDigest digest) => digest.Add(14, IsRestart ? 1UL : 0UL, 0, 0);
     }
 
-    /// <summary>The process died. The world says so.</summary>
+    /// <summary>The process stopped. Reported by the event loop.</summary>
     public sealed record Stopped : Notice
     {
         public override void Into(TraceDigest digest) => digest.Add(15, 0, 0, 0);
     }
 
     /// <summary>
-    /// A message was thrown away because the queue for its kind was full: another's on its way in, or the node's own on
-    /// its way out. The world says so.
+    /// An inbound or outbound message was dropped because the queue for its kind was full. Reported by the event loop.
     /// </summary>
     public sealed record Dropped(Message Message) : Notice
     {
@@ -144,18 +141,17 @@ public abstract partial record Notice
         public override void Into(TraceDigest digest) => digest.Add(171, (ulong)Kind, (ulong)Bytes, 0);
     }
 
-    /// <summary>The node publishes on a topic whose mesh has no path between some members that could reach each other,
-    /// and no heartbeat will repair it. The world says so, once for each topic.</summary>
+    /// <summary>The node publishes on a topic whose mesh is partitioned between members that could reach each other,
+    /// and no heartbeat will repair it. The event loop reports this once per topic.</summary>
     /// <param name="Topic">flow-go's name of the channel.</param>
     public sealed record MeshSplit(string Topic) : Notice
     {
         public override void Into(TraceDigest digest) => digest.Add(172, Mix64.OfText(Topic), 0, 0);
     }
 
-    /// <summary>A peer broke a rule; the node ignored it.</summary>
-    /// <param name="From">The peer.</param>
+    /// <summary>The node ignored a peer's message that violates the protocol.</summary>
     /// <param name="View">The view concerned.</param>
-    /// <param name="Reason">Which rule.</param>
+    /// <param name="Reason">The violated rule.</param>
     public sealed record Rejected(NodeId From, View View, RejectReason Reason) : Notice
     {
         public override void Into(TraceDigest digest) =>
@@ -177,7 +173,7 @@ public enum RejectReason : byte
     VoteForEquivocatedView,
     InvalidPayload,
 
-    /// <summary>A view of an epoch that is not committed yet, as far as the node knows, or long past.</summary>
+    /// <summary>The view's epoch is not yet committed at this node, or is long past.</summary>
     UnknownEpoch,
 }
 
@@ -190,21 +186,21 @@ public enum RejectReason : byte
 /// <param name="DerivativeSeconds">Change of the average since the last observation.</param>
 /// <param name="OutputSeconds">Controller output u.</param>
 /// <param name="Unconstrained">Target view duration τ0 − u.</param>
-/// <param name="Target">The same within the configured limits.</param>
+/// <param name="Target">The target duration, clamped to the configured limits.</param>
 public readonly record struct ControllerObservation(
     View View, SimTime At, double ErrorSeconds, double ProportionalSeconds, double IntegralSeconds,
     double DerivativeSeconds, double OutputSeconds, SimDuration Unconstrained, SimDuration Target);
 
-/// <summary>Something that happened at a node.</summary>
+/// <summary>A notice with its time and node.</summary>
 public readonly record struct TraceEvent(SimTime At, NodeId Node, Notice Notice);
 
-/// <summary>Watches a run and cannot answer: metrics, oracles, recorders.</summary>
+/// <summary>An observer, which cannot affect the run: metrics, invariant checks, recorders.</summary>
 public interface IProbe
 {
-    /// <summary>Hears of everything, in the order in which it happens.</summary>
+    /// <summary>Receives every event, in order.</summary>
     void On(in TraceEvent entry);
 
-    /// <summary>Hears that the run is over, so that an endless stall is seen as one.</summary>
+    /// <summary>Called when the run ends, so that an ongoing stall is detected.</summary>
     void End(SimTime at)
     {
     }

@@ -3,7 +3,7 @@ namespace FlowSim.Chain;
 /// <summary>Which part of an upgrade plan an operator action comes from.</summary>
 public enum ActionKind : byte
 {
-    /// <summary>An entry of the acts.</summary>
+    /// <summary>An entry in the plan's list of acts.</summary>
     Act,
 
     /// <summary>A node's step in a rollout.</summary>
@@ -12,7 +12,7 @@ public enum ActionKind : byte
     /// <summary>The installation of a release at a node that stopped as outdated.</summary>
     Release,
 
-    /// <summary>A whole recovery, before its diagnosis has said what to do at each node.</summary>
+    /// <summary>A whole recovery, before its diagnosis has determined each node's steps.</summary>
     Recovery,
 
     /// <summary>A step of a recovery at one node.</summary>
@@ -58,13 +58,13 @@ public enum SkipReason : byte
     /// <summary>The rollout's gate has closed.</summary>
     GateClosed,
 
-    /// <summary>Nodes that the rollout took down stay down, and its limit allows no more.</summary>
+    /// <summary>Nodes that the rollout stopped remain offline, and its offline limit is reached.</summary>
     OfflineLimit,
 
     /// <summary>The node has neither failed nor been given another image, so it is not rolled back.</summary>
     NothingToRollBack,
 
-    /// <summary>No migration came up that could be forgotten.</summary>
+    /// <summary>No migration arose that the operator could forget.</summary>
     NoMigration,
 
     /// <summary>The chain resumed before the diagnosis was complete.</summary>
@@ -77,11 +77,11 @@ public enum SkipReason : byte
     /// </summary>
     NoSuitableImage,
 
-    /// <summary>Operators have called the upgrade off.</summary>
+    /// <summary>Operators have cancelled the upgrade.</summary>
     CalledOff,
 }
 
-/// <content>What operators leave undone.</content>
+/// <content>Trace events for skipped operator actions.</content>
 public abstract partial record Notice
 {
     /// <summary>An operator action is not carried out. Not part of the digest.</summary>

@@ -2,12 +2,10 @@ using System.Diagnostics;
 
 namespace FlowSim.Chain;
 
-/// <content>What the transaction pipeline adds to the consensus of the main chain.</content>
+/// <content>The messages of the transaction pipeline.</content>
 public abstract partial record Message
 {
     /// <summary>A message of a cluster's own consensus.</summary>
-    /// <param name="Cluster">Whose.</param>
-    /// <param name="Inner">What is said.</param>
     public sealed record OfCluster(ClusterId Cluster, Message Inner) : Message
     {
         public override MessageKind Kind => Inner.Kind switch
@@ -20,7 +18,8 @@ public abstract partial record Message
             _ => throw new UnreachableException(),
         };
 
-        /// <remarks>Clusters have no random beacon: what holds two signatures elsewhere holds one here.</remarks>
+        /// <remarks>Clusters have no random beacon, so votes and certificates have one signature instead of two.
+        /// </remarks>
         public override int Signatures => (Inner.Signatures + 1) / 2;
 
         protected override ulong ContentKey => Mix64.Then(Mix64.Then(50, (ulong)Cluster.Index), Inner.Key);
@@ -29,10 +28,10 @@ public abstract partial record Message
             Mix64.Then(Mix64.Then(50, (ulong)Cluster.Index), Inner.Occasion);
     }
 
-    /// <summary>What the roles say to each other about transactions, execution, verification and sealing.</summary>
+    /// <summary>Messages about transactions, execution, verification and sealing.</summary>
     /// <remarks>
-    /// Sizes are assumptions where flow-go's types do not give them. Nobody publishes what reading these costs; it is
-    /// below a millisecond and done by several workers, so it is free here.
+    /// Sizes are assumptions where flow-go's types do not give them. Their processing time is unpublished; it is below
+    /// a millisecond and spread over several workers, so it is modelled as zero.
     /// </remarks>
     public abstract partial record Pipeline : Message
     {
@@ -50,7 +49,6 @@ public abstract partial record Message
         public abstract long Bytes { get; }
 
         /// <summary>A client's transaction on its way from an access node to a cluster.</summary>
-        /// <param name="Transaction">The transaction.</param>
         /// <param name="Attempt">Counts the collection nodes tried.</param>
         public sealed record Submission(Transaction Transaction, int Attempt) : Pipeline
         {
@@ -63,9 +61,8 @@ public abstract partial record Message
             public override ulong Occasion => Mix64.Then(Mix64.Then(51, Transaction.Id.Value), (ulong)Attempt);
         }
 
-        /// <summary>A collection node has taken a submitted transaction.</summary>
-        /// <param name="TransactionId">Which one.</param>
-        /// <param name="Attempt">The submission's.</param>
+        /// <summary>A collection node has accepted a submitted transaction.</summary>
+        /// <param name="Attempt">The submission's attempt number.</param>
         public sealed record Acceptance(TransactionId TransactionId, int Attempt) : Pipeline
         {
             public override MessageKind Kind => MessageKind.Acceptance;
@@ -77,7 +74,7 @@ public abstract partial record Message
             public override ulong Occasion => Mix64.Then(Mix64.Then(52, TransactionId.Value), (ulong)Attempt);
         }
 
-        /// <summary>A transaction passed on to other members of its cluster.</summary>
+        /// <summary>A transaction forwarded to other members of its cluster.</summary>
         public sealed record Offer(Transaction Transaction) : Pipeline
         {
             public override MessageKind Kind => MessageKind.Offer;
@@ -89,7 +86,8 @@ public abstract partial record Message
             public override ulong Occasion => Mix64.Then(53, Transaction.Id.Value);
         }
 
-        /// <summary>A guarantee pushed to a consensus node; nobody repeats it (engine/collection/pusher).</summary>
+        /// <summary>A collection guarantee, pushed to a consensus node and never resent (engine/collection/pusher).
+        /// </summary>
         public sealed record Pledge(Guarantee Guarantee) : Pipeline
         {
             public override MessageKind Kind => MessageKind.Pledge;
@@ -102,8 +100,8 @@ public abstract partial record Message
         }
 
         /// <summary>Asks a guarantor for collections.</summary>
-        /// <param name="Guarantees">Theirs; flow-go's request has the collections' identities.</param>
-        /// <param name="Nonce">Names this request among all of its sender's.</param>
+        /// <param name="Guarantees">The collections' guarantees; flow-go's request has their IDs.</param>
+        /// <param name="Nonce">Unique among the sender's requests.</param>
         public sealed record CollectionRequest(IReadOnlyList<Guarantee> Guarantees, ulong Nonce) : Pipeline
         {
             public override MessageKind Kind => MessageKind.CollectionRequest;
@@ -124,9 +122,8 @@ public abstract partial record Message
             public override ulong Occasion => Mix64.Then(55, Nonce);
         }
 
-        /// <summary>The collections asked for, as far as the sender has them.</summary>
-        /// <param name="Collections">What it has.</param>
-        /// <param name="Nonce">The request's.</param>
+        /// <summary>The requested collections that the sender has.</summary>
+        /// <param name="Nonce">The request's nonce.</param>
         public sealed record CollectionResponse(IReadOnlyList<Collection> Collections, ulong Nonce) : Pipeline
         {
             public override MessageKind Kind => MessageKind.CollectionResponse;

@@ -1,11 +1,9 @@
 namespace FlowSim.Chain;
 
-/// <content>What the roles of the transaction pipeline state about themselves.</content>
+/// <content>Trace events of the transaction pipeline.</content>
 public abstract partial record Notice
 {
-    /// <summary>A collection node states something about its cluster's own chain.</summary>
-    /// <param name="Cluster">Whose chain.</param>
-    /// <param name="Inner">What a participant of that chain states.</param>
+    /// <summary>A collection node's trace event about its cluster's chain.</summary>
     public sealed record OfCluster(ClusterId Cluster, Notice Inner) : Notice
     {
         public override void Into(TraceDigest digest)
@@ -15,17 +13,17 @@ public abstract partial record Notice
         }
     }
 
-    /// <summary>An access node has taken a client's transaction.</summary>
+    /// <summary>An access node has accepted a client's transaction.</summary>
     public sealed record Submitted(Transaction Transaction) : Notice
     {
         public override void Into(TraceDigest digest) =>
             digest.Add(22, Transaction.Id.Value, Transaction.ReferenceId.Value, 0);
     }
 
-    /// <summary>What a client is told of its transaction has changed.</summary>
-    /// <param name="TransactionId">The transaction.</param>
+    /// <summary>The transaction status that a client sees has changed.</summary>
     /// <param name="Status">The new status.</param>
-    /// <param name="Since">When the node knew what makes it so; a result may be known before finality.</param>
+    /// <param name="Since">When the node learned the fact behind this status; a result may be known before
+    /// finalization.</param>
     public sealed record StatusChanged(TransactionId TransactionId, TransactionStatus Status, SimTime Since) : Notice
     {
         public override void Into(TraceDigest digest) =>
@@ -46,14 +44,14 @@ public abstract partial record Notice
             digest.Add(25, Result.BlockId.Value, Result.Id.Value, Result.End.Value);
     }
 
-    /// <summary>The process dies over a chunk of a block that it executes or verifies: a bug of its image.</summary>
+    /// <summary>A bug in the image crashes the process on a chunk that it executes or verifies.</summary>
     public sealed record ChunkCrashed(BlockId BlockId, Height Height) : Notice
     {
         public override void Into(TraceDigest digest) => digest.Add(80, BlockId.Value, Height.Value, 0);
     }
 
-    /// <summary>An execution node's state is not the one that the chain sealed: it stops (checker/core.go).</summary>
-    /// <param name="Sealed">The seal it is held against.</param>
+    /// <summary>An execution node's state differs from the sealed state, so it stops (checker/core.go).</summary>
+    /// <param name="Sealed">The seal that it was compared with.</param>
     /// <param name="Own">Its own state at the end of the sealed block.</param>
     public sealed record Diverged(Seal Sealed, Commitment Own) : Notice
     {
@@ -68,11 +66,10 @@ public abstract partial record Notice
             digest.Add(27, Approval.BlockId.Value, Approval.ResultId.Value, (ulong)Approval.Chunk);
     }
 
-    /// <summary>A verification node comes to another end than a chunk claims, and says nothing to anybody.</summary>
+    /// <summary>A verification node's outcome differs from the one that a chunk claims. It notifies no other node.
+    /// </summary>
     /// <param name="BlockId">The executed block.</param>
-    /// <param name="ResultId">The result.</param>
-    /// <param name="Chunk">The chunk.</param>
-    /// <param name="Own">What the verifier came to.</param>
+    /// <param name="Own">The end state that the verifier computed.</param>
     public sealed record ChunkFault(BlockId BlockId, ResultId ResultId, Chunk Chunk, Commitment Own) : Notice
     {
         public override void Into(TraceDigest digest) =>
@@ -80,7 +77,6 @@ public abstract partial record Notice
     }
 
     /// <summary>A consensus node could seal a result: it is incorporated and has the approvals it needs.</summary>
-    /// <param name="Seal">The seal.</param>
     /// <param name="IncorporatedIn">The block that incorporates the result.</param>
     public sealed record SealReady(Seal Seal, BlockId IncorporatedIn) : Notice
     {
@@ -89,35 +85,32 @@ public abstract partial record Notice
     }
 
     /// <summary>
-    /// A consensus node holds two seals for one block that contradict each other: it stops, and will not seal again
+    /// A consensus node holds two conflicting seals for one block: it exits, and will not seal again
     /// (exec_fork_suppressor.go).
     /// </summary>
-    /// <param name="Seal">One of the two.</param>
-    /// <param name="Other">The other.</param>
     public sealed record ExecutionFork(Seal Seal, Seal Other) : Notice
     {
         public override void Into(TraceDigest digest) =>
             digest.Add(30, Seal.BlockId.Value, Seal.Result.Id.Value, Other.Result.Id.Value);
     }
 
-    /// <summary>A consensus node has more candidate seals than its pool holds; its process ends.</summary>
-    /// <param name="Limit">How many the pool holds.</param>
+    /// <summary>A consensus node's pool of candidate seals overflows, and the process exits.</summary>
+    /// <param name="Limit">The pool's capacity.</param>
     public sealed record SealPoolOverflow(int Limit) : Notice
     {
         public override void Into(TraceDigest digest) => digest.Add(39, (ulong)Limit, 0, 0);
     }
 
     /// <summary>A client has called an access node that is down.</summary>
-    /// <param name="Call">What it asked for.</param>
     public sealed record Unanswered(ClientCall Call) : Notice
     {
         public override void Into(TraceDigest digest) => digest.Add(38, Call.Id, 0, 0);
     }
 
     /// <summary>An access node has answered a client's script.</summary>
-    /// <param name="BlockId">At the end of which block.</param>
+    /// <param name="BlockId">The script ran on this block's end state.</param>
     /// <param name="Height">That block's height.</param>
-    /// <param name="State">The state that the answer rests on; null when nobody could answer.</param>
+    /// <param name="State">The state that the script read; null if no node could answer.</param>
     public sealed record ScriptAnswered(BlockId BlockId, Height Height, Commitment? State) : Notice
     {
         public override void Into(TraceDigest digest) =>
@@ -125,9 +118,9 @@ public abstract partial record Notice
     }
 
     /// <summary>An access node has executed a client's script itself.</summary>
-    /// <param name="At">At the end of which block: its seal.</param>
+    /// <param name="At">The seal of the block whose end state it read.</param>
     /// <param name="Content">What the script executes.</param>
-    /// <param name="Answer">What it came to; null when its image is not made for that block.</param>
+    /// <param name="Answer">The result; null if the node's image is incompatible with that block.</param>
     public sealed record ScriptExecuted(Seal At, ulong Content, Commitment? Answer) : Notice
     {
         public override void Into(TraceDigest digest) =>
@@ -138,7 +131,7 @@ public abstract partial record Notice
 /// <summary>A transaction as its client sees it (model/flow/transaction.go, access/rpc/backend).</summary>
 public enum TransactionStatus : byte
 {
-    /// <summary>A collection node has taken it; not in a finalized block as far as the access node knows.</summary>
+    /// <summary>Accepted by a collection node; the access node knows of no finalized block that includes it.</summary>
     Pending = 1,
 
     /// <summary>In a finalized block, its collection known.</summary>
@@ -150,9 +143,9 @@ public enum TransactionStatus : byte
     /// <summary>The seal of its block is finalized.</summary>
     Sealed,
 
-    /// <summary>Its reference block is too old for any block to come.</summary>
+    /// <summary>Its reference block is too old for inclusion in any future block.</summary>
     Expired,
 
-    /// <summary>No collection node that was tried took it.</summary>
+    /// <summary>None of the collection nodes tried has accepted it.</summary>
     Refused,
 }

@@ -1,12 +1,12 @@
 namespace FlowSim.Chain;
 
-/// <summary>What a diagnosis finds.</summary>
+/// <summary>The diagnosed cause of an incident.</summary>
 public enum IncidentCause : byte
 {
-    /// <summary>An execution node has diverged from the seals, while the network goes on.</summary>
+    /// <summary>An execution node has diverged from the sealed state, while the network stays live.</summary>
     DivergedNode,
 
-    /// <summary>Execution nodes ran a version on blocks that it is not for, and the network is down.</summary>
+    /// <summary>Execution nodes executed blocks with the wrong version, and the network is down.</summary>
     WrongVersion,
 
     /// <summary>The release crashes, or its results differ where they must not.</summary>
@@ -42,7 +42,7 @@ public abstract partial record Notice
         public override void Into(TraceDigest digest) => digest.Add(175, 0, 0, 0);
     }
 
-    /// <summary>Operators give the upgrade up.</summary>
+    /// <summary>Operators cancel the upgrade.</summary>
     public sealed record CalledOff : Notice
     {
         public override void Into(TraceDigest digest) => digest.Add(174, 0, 0, 0);

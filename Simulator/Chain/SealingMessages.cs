@@ -1,12 +1,11 @@
 namespace FlowSim.Chain;
 
-/// <content>Messages about results: of those who execute, verify and seal, and of those who read a state.</content>
+/// <content>Messages about execution results, verification, sealing and state queries.</content>
 public abstract partial record Message
 {
     public abstract partial record Pipeline
     {
         /// <summary>An execution node's receipt.</summary>
-        /// <param name="Signed">The receipt.</param>
         public sealed record Receipt(ExecutionReceipt Signed) : Pipeline
         {
             public override MessageKind Kind => MessageKind.Receipt;
@@ -21,8 +20,7 @@ public abstract partial record Message
         }
 
         /// <summary>Asks an execution node for its receipts for blocks.</summary>
-        /// <param name="Blocks">Which blocks.</param>
-        /// <param name="Nonce">Names this request among all of its sender's.</param>
+        /// <param name="Nonce">Unique among the sender's requests.</param>
         public sealed record ReceiptRequest(IReadOnlyList<BlockId> Blocks, ulong Nonce) : Pipeline
         {
             public override MessageKind Kind => MessageKind.ReceiptRequest;
@@ -42,9 +40,8 @@ public abstract partial record Message
             public override ulong Occasion => Mix64.Then(58, Nonce);
         }
 
-        /// <summary>The receipts asked for, as far as the sender has any.</summary>
-        /// <param name="Receipts">What it has.</param>
-        /// <param name="Nonce">The request's.</param>
+        /// <summary>The requested receipts that the sender has.</summary>
+        /// <param name="Nonce">The request's nonce.</param>
         public sealed record ReceiptResponse(IReadOnlyList<ExecutionReceipt> Receipts, ulong Nonce) : Pipeline
         {
             public override MessageKind Kind => MessageKind.ReceiptResponse;
@@ -73,8 +70,7 @@ public abstract partial record Message
         }
 
         /// <summary>A verification node's approval of a chunk.</summary>
-        /// <param name="Signed">The approval.</param>
-        /// <param name="Nonce">The request's that it answers; 0 when it is broadcast.</param>
+        /// <param name="Nonce">The nonce of the request that it answers; 0 when it is broadcast.</param>
         public sealed record Approval(ResultApproval Signed, ulong Nonce = 0) : Pipeline
         {
             public override MessageKind Kind => MessageKind.Approval;
@@ -88,9 +84,8 @@ public abstract partial record Message
         }
 
         /// <summary>Asks an assigned verification node for its approval of a chunk.</summary>
-        /// <param name="ResultId">The result.</param>
-        /// <param name="Chunk">The chunk's place.</param>
-        /// <param name="Nonce">Names this request among all of its sender's.</param>
+        /// <param name="Chunk">The chunk index.</param>
+        /// <param name="Nonce">Unique among the sender's requests.</param>
         public sealed record ApprovalRequest(ResultId ResultId, int Chunk, ulong Nonce) : Pipeline
         {
             public override MessageKind Kind => MessageKind.ApprovalRequest;
@@ -103,10 +98,9 @@ public abstract partial record Message
             public override ulong Occasion => Mix64.Then(60, Nonce);
         }
 
-        /// <summary>Asks an execution node for what a verifier needs to check a chunk.</summary>
-        /// <param name="ResultId">The result.</param>
-        /// <param name="Chunk">The chunk's place.</param>
-        /// <param name="Nonce">Names this request among all of its sender's.</param>
+        /// <summary>Requests a chunk data pack from an execution node.</summary>
+        /// <param name="Chunk">The chunk index.</param>
+        /// <param name="Nonce">Unique among the sender's requests.</param>
         public sealed record ChunkDataRequest(ResultId ResultId, int Chunk, ulong Nonce) : Pipeline
         {
             public override MessageKind Kind => MessageKind.ChunkDataRequest;
@@ -120,10 +114,9 @@ public abstract partial record Message
         }
 
         /// <summary>A chunk's data pack: the collection and the registers that it touches.</summary>
-        /// <param name="ResultId">The result.</param>
-        /// <param name="Chunk">The chunk's place.</param>
+        /// <param name="Chunk">The chunk index.</param>
         /// <param name="Size">Bytes of the pack.</param>
-        /// <param name="Nonce">The request's.</param>
+        /// <param name="Nonce">The request's nonce.</param>
         public sealed record ChunkDataResponse(ResultId ResultId, int Chunk, long Size, ulong Nonce) : Pipeline
         {
             public override MessageKind Kind => MessageKind.ChunkDataResponse;
@@ -137,8 +130,7 @@ public abstract partial record Message
         }
 
         /// <summary>Asks an execution node to run a script at the end of a block.</summary>
-        /// <param name="BlockId">The block.</param>
-        /// <param name="Nonce">Names this request among all of its sender's.</param>
+        /// <param name="Nonce">Unique among the sender's requests.</param>
         public sealed record ScriptRequest(BlockId BlockId, ulong Nonce) : Pipeline
         {
             public override MessageKind Kind => MessageKind.ScriptRequest;
@@ -150,10 +142,9 @@ public abstract partial record Message
             public override ulong Occasion => Mix64.Then(63, Nonce);
         }
 
-        /// <summary>What a script says: stands for the state that it read.</summary>
-        /// <param name="BlockId">The block.</param>
-        /// <param name="State">The state at its end; null when the node has not executed it.</param>
-        /// <param name="Nonce">The request's.</param>
+        /// <summary>A script's result, represented by the state that it read.</summary>
+        /// <param name="State">The block's end state; null if the node has not executed it.</param>
+        /// <param name="Nonce">The request's nonce.</param>
         public sealed record ScriptResponse(BlockId BlockId, Commitment? State, ulong Nonce) : Pipeline
         {
             public override MessageKind Kind => MessageKind.ScriptResponse;

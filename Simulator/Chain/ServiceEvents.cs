@@ -2,23 +2,24 @@ using System.Buffers.Binary;
 
 namespace FlowSim.Chain;
 
-/// <summary>A word of the chain's system contracts to the protocol (flow-go model/flow/service_event.go).</summary>
-/// <remarks>Executing a block emits it; nodes hear of it when that block is sealed. Shared, never changed.</remarks>
+/// <summary>An event from the system contracts to the protocol (flow-go model/flow/service_event.go).</summary>
+/// <remarks>Emitted when a block is executed; nodes process it when that block is sealed. Shared and immutable.
+/// </remarks>
 public abstract record ServiceEvent
 {
     private ServiceEvent()
     {
     }
 
-    /// <summary>The key of the content: stands for flow-go's hash of the event. Computed at every call.</summary>
+    /// <summary>The content hash, which represents flow-go's hash of the event. Not cached.</summary>
     public abstract ulong Key { get; }
 
-    /// <summary>Who takes part in the next epoch, and when it is (model/flow/epoch.go).</summary>
+    /// <summary>Announces the next epoch's participants, views and timing (model/flow/epoch.go).</summary>
     /// <param name="Counter">The epoch's number.</param>
-    /// <param name="Views">Its views, and where the phases of its key generation end.</param>
+    /// <param name="Views">Its view range and the ends of its DKG phases.</param>
     /// <param name="Participants">Its members, in canonical order: ascending.</param>
     /// <param name="Clusters">The collection nodes of each cluster, ascending.</param>
-    /// <param name="RandomSource">16 bytes from which leaders are drawn.</param>
+    /// <param name="RandomSource">The 16-byte seed for leader selection.</param>
     /// <param name="TargetDurationSeconds">Planned length, whole seconds.</param>
     /// <param name="TargetEndTimeSeconds">Planned end, whole seconds.</param>
     public sealed record EpochSetup(
@@ -43,10 +44,10 @@ public abstract record ServiceEvent
         }
     }
 
-    /// <summary>What the next epoch's members made ready for it (model/flow/epoch.go).</summary>
+    /// <summary>Commits the next epoch, with its cluster QCs and DKG result (model/flow/epoch.go).</summary>
     /// <param name="Counter">The epoch's number.</param>
-    /// <param name="ClusterVotes">Who signed the root certificate of each cluster.</param>
-    /// <param name="GroupKey">The key generation's public key; none when 0.</param>
+    /// <param name="ClusterVotes">The signers of each cluster's root QC.</param>
+    /// <param name="GroupKey">The DKG's group public key; 0 for none.</param>
     /// <param name="ParticipantKeys">The public key of each share.</param>
     /// <param name="ShareHolders">Which node holds which share, by its index.</param>
     public sealed record EpochCommit(
@@ -67,7 +68,8 @@ public abstract record ServiceEvent
         }
     }
 
-    /// <summary>A next epoch made up by governance after the contracts failed to (model/flow/epoch.go).</summary>
+    /// <summary>A recovery epoch, which governance defines after the contracts failed to prepare one
+    /// (model/flow/epoch.go).</summary>
     /// <param name="Setup">Its members and views.</param>
     /// <param name="Commit">Its certificates and keys.</param>
     public sealed record EpochRecover(EpochSetup Setup, EpochCommit Commit) : ServiceEvent
@@ -75,48 +77,49 @@ public abstract record ServiceEvent
         public override ulong Key => Mix64.Then(Mix64.Then(52, Setup.Key), Commit.Key);
     }
 
-    /// <summary>A node may take part no longer (model/flow/service_event.go).</summary>
+    /// <summary>Ejects a node from the network (model/flow/service_event.go).</summary>
     public sealed record EjectNode(NodeId Id) : ServiceEvent
     {
         public override ulong Key => Mix64.Then(53, (ulong)Id.Index);
     }
 
-    /// <summary>From which view on something has another version.</summary>
-    /// <param name="NewVersion">The version.</param>
-    /// <param name="ActiveView">The first view under it.</param>
+    /// <summary>A version change that takes effect at a given view.</summary>
+    /// <param name="ActiveView">The first view of the new version.</param>
     public abstract record Activation(ulong NewVersion, View ActiveView) : ServiceEvent;
 
-    /// <summary>From which view on the protocol has another version (model/flow/version_beacon.go).</summary>
+    /// <summary>Schedules a protocol state version upgrade at a view (model/flow/version_beacon.go).</summary>
     public sealed record ProtocolStateVersionUpgrade(ulong NewVersion, View ActiveView)
         : Activation(NewVersion, ActiveView)
     {
         public override ulong Key => Mix64.Then(Mix64.Then(54, NewVersion), ActiveView.Value);
     }
 
-    /// <summary>From which view on execution has another version. flow-go has no such event yet.</summary>
+    /// <summary>Schedules an execution version upgrade at a view. flow-go has no such event yet.</summary>
     public sealed record ExecutionVersionUpgrade(ulong NewVersion, View ActiveView)
         : Activation(NewVersion, ActiveView)
     {
         public override ulong Key => Mix64.Then(Mix64.Then(58, NewVersion), ActiveView.Value);
     }
 
-    /// <summary>By how many views epochs are extended in fallback mode (model/flow/service_event.go).</summary>
+    /// <summary>Sets the length of an epoch extension in epoch fallback mode, in views (model/flow/service_event.go).
+    /// </summary>
     public sealed record SetEpochExtensionViewCount(ulong Value) : ServiceEvent
     {
         public override ulong Key => Mix64.Then(55, Value);
     }
 
-    /// <summary>From which view on all consensus nodes go by other parameters. flow-go has no such event.</summary>
-    /// <param name="Number">Their number in the run.</param>
-    /// <param name="ActiveView">The first view under them.</param>
+    /// <summary>Schedules new parameters for all consensus nodes at a view. flow-go has no such event.</summary>
+    /// <param name="Number">The parameter set's number in the run.</param>
+    /// <param name="ActiveView">The first view that uses them.</param>
     public sealed record SetParameters(int Number, View ActiveView) : ServiceEvent
     {
         public override ulong Key => Mix64.Then(Mix64.Then(57, (ulong)Number), ActiveView.Value);
     }
 
-    /// <summary>Which software may execute from which height on (model/flow/version_beacon.go).</summary>
-    /// <param name="Boundaries">By height, as the contract has them.</param>
-    /// <param name="Sequence">The contract's count of beacons.</param>
+    /// <summary>Announces the software version required for execution from each height (model/flow/version_beacon.go).
+    /// </summary>
+    /// <param name="Boundaries">Ordered by height, as in the contract.</param>
+    /// <param name="Sequence">The contract's sequence number for this beacon.</param>
     public sealed record VersionBeacon(IReadOnlyList<VersionBoundary> Boundaries, ulong Sequence) : ServiceEvent
     {
         public override ulong Key
@@ -138,7 +141,7 @@ public abstract record ServiceEvent
     }
 }
 
-/// <summary>An epoch's range of views, and where the three phases of its key generation end.</summary>
+/// <summary>An epoch's view range, and the ends of its three DKG phases.</summary>
 /// <param name="FirstView">First view.</param>
 /// <param name="Phase1Final">Last view of the first phase.</param>
 /// <param name="Phase2Final">Last view of the second phase.</param>
@@ -148,19 +151,15 @@ public readonly record struct EpochViews(
     View FirstView, View Phase1Final, View Phase2Final, View Phase3Final, View FinalView);
 
 /// <summary>A member of an epoch.</summary>
-/// <param name="Id">The node.</param>
-/// <param name="Role">What it does.</param>
-/// <param name="InitialWeight">Its weight; without one it may listen, but not act.</param>
+/// <param name="InitialWeight">With weight 0, it may receive messages but not participate.</param>
 public readonly record struct Participant(NodeId Id, Role Role, ulong InitialWeight);
 
-/// <summary>Who holds a share of the random beacon's key.</summary>
-/// <param name="Id">The node.</param>
-/// <param name="Index">The share's place.</param>
+/// <summary>A node that holds a share of the random beacon key.</summary>
+/// <param name="Index">The share's index.</param>
 public readonly record struct ShareHolder(NodeId Id, int Index);
 
-/// <summary>The height from which on a version of the software is required.</summary>
-/// <param name="Height">First height.</param>
-/// <param name="Version">Semantic version, as the contract spells it.</param>
+/// <summary>A software version and the first height that requires it.</summary>
+/// <param name="Version">Semantic version, in the contract's format.</param>
 public readonly record struct VersionBoundary(Height Height, string Version)
 {
     /// <summary>The highest version that may execute or verify from there on: a major and minor number such as
@@ -174,7 +173,7 @@ public readonly record struct VersionBoundary(Height Height, string Version)
     /// <summary>The maximum as the end of a range: <c>0.42.x</c> or <c>0.42.1</c>; null without one.</summary>
     public string? MaxText() => MaxVersion is null || HasExactMax() ? MaxVersion : $"{MaxVersion}.x";
 
-    /// <summary>A key that also covers this boundary.</summary>
+    /// <summary>Mixes this boundary into a hash.</summary>
     internal ulong After(ulong key)
     {
         key = Mix64.Then(Mix64.Then(key, Height.Value), Mix64.OfText(Version));
@@ -204,15 +203,14 @@ public readonly record struct EpochTiming(
     /// <summary>Views left when a block of the given view appears; that view itself is among them.</summary>
     public ulong ViewsRemaining(View view) => unchecked(FinalView.Value + 1 - view.Value);
 
-    /// <summary>Time left until the planned end, negative after it; it stops at the ends of the range, as
-    /// Go's does.</summary>
+    /// <summary>Time until the planned end, negative after it. It saturates on overflow, as in Go.</summary>
     public SimDuration DurationRemaining(SimTime at)
     {
         Int128 end = (Int128)TargetEnd * SimDuration.NanosecondsPerSecond;
         return new SimDuration((long)Int128.Clamp(end - at.Nanoseconds, long.MinValue, long.MaxValue));
     }
 
-    /// <summary>The same epoch after fallback mode appended views (state/protocol/inmem/epoch.go).</summary>
+    /// <summary>This epoch, extended by epoch fallback mode (state/protocol/inmem/epoch.go).</summary>
     /// <remarks>
     /// Duration and end grow by the added views at the old view time, in Go's float64 cut to whole seconds.
     /// A final view before the old one wraps around as Go's uint64 does.
@@ -226,13 +224,14 @@ public readonly record struct EpochTiming(
     }
 }
 
-/// <summary>The 16 bytes that the chain's randomness gives an epoch: stands for what the contracts draw.</summary>
+/// <summary>An epoch's 16-byte random sources, which model those that the contracts draw from the chain's randomness.
+/// </summary>
 public static class EpochRandomness
 {
-    /// <summary>The source from which an epoch's leaders are drawn.</summary>
+    /// <summary>The seed for an epoch's leader selection.</summary>
     public static byte[] Leaders(Luck luck, int epoch) => Bytes(luck.For("epoch random source"), epoch);
 
-    /// <summary>The source with which collection nodes are dealt out to clusters.</summary>
+    /// <summary>The seed for assigning collection nodes to clusters.</summary>
     public static byte[] Clusters(Luck luck, int epoch) => Bytes(luck.For("cluster assignment random source"), epoch);
 
     private static byte[] Bytes(Luck.Purpose purpose, int epoch)
