@@ -2,7 +2,7 @@ using FlowSim.HotStuff;
 
 namespace FlowSim.Clusters;
 
-/// <summary>What a member makes of its cluster's chain: blocks out of what waits, guarantees out of what is final.
+/// <summary>A member's cluster chain: builds collections from pending transactions, and guarantees the finalized ones.
 /// </summary>
 /// <remarks>module/finalizer/collection/finalizer.go, engine/collection/pusher.</remarks>
 public sealed class ClusterChain : IChainListener
@@ -13,11 +13,8 @@ public sealed class ClusterChain : IChainListener
     private readonly Mempool mempool;
     private readonly ClusterTree tree = new();
 
-    /// <param name="cluster">Which one.</param>
-    /// <param name="commons">What all collection nodes share.</param>
-    /// <param name="main">The main chain as the node knows it.</param>
-    /// <param name="store">Which collections the node has.</param>
-    /// <param name="disk">What the node has of this chain.</param>
+    /// <param name="main">The node's stored collections.</param>
+    /// <param name="disk">The node's persisted state of this chain.</param>
     public ClusterChain(
         ClusterId cluster, ClusterCommons commons, MainChain main, CollectionStore store, SeatDisk disk)
     {
@@ -31,15 +28,15 @@ public sealed class ClusterChain : IChainListener
         foreach (Message.Proposal proposal in disk.Chain.Proposals) tree.Add(proposal.Block);
     }
 
-    /// <summary>What is in finalized blocks.</summary>
+    /// <summary>The transactions in finalized blocks.</summary>
     public ClusterHistory History { get; }
 
     public IPayloads Payloads { get; }
 
-    /// <summary>Whether a transaction waits or is in a finalized block.</summary>
+    /// <summary>Whether a transaction is in the mempool or in a finalized block.</summary>
     public bool Knows(TransactionId id) => mempool.Contains(id) || History.Contains(id);
 
-    /// <summary>Lets a transaction wait for a collection.</summary>
+    /// <summary>Adds a transaction to the mempool, unless it is finalized.</summary>
     public void Take(Transaction transaction)
     {
         if (!History.Contains(transaction.Id)) mempool.Add(transaction);
@@ -81,17 +78,17 @@ public sealed class ClusterChain : IChainListener
     }
 }
 
-/// <summary>The blocks of a cluster above its last final one. There are few, so they are looked through.</summary>
+/// <summary>A cluster's unfinalized blocks. There are few, so lookups are linear scans.</summary>
 public sealed class ClusterTree
 {
     private readonly List<Block> blocks = new(4);
 
     public void Add(Block block) => blocks.Add(block);
 
-    /// <summary>Finality has passed a view.</summary>
+    /// <summary>Removes the blocks up to a finalized view.</summary>
     public void PruneUpTo(View view) => blocks.RemoveUpTo(view);
 
-    /// <summary>The certificate of a block, out of its first child; null when it has none here.</summary>
+    /// <summary>A block's QC, taken from its first child; null if no child is known.</summary>
     public QuorumCertificate? CertificateOf(BlockId id)
     {
         foreach (Block block in blocks.Items())
@@ -102,7 +99,7 @@ public sealed class ClusterTree
         return null;
     }
 
-    /// <summary>The transactions of a block and its ancestors that are not final.</summary>
+    /// <summary>Collects the transactions of a block and its unfinalized ancestors.</summary>
     public void CollectAncestry(BlockId newest, HashSet<TransactionId> into)
     {
         into.Clear();
@@ -124,8 +121,8 @@ public sealed class ClusterTree
     }
 }
 
-/// <summary>The transactions of a cluster's finalized blocks, as long as one might be included again.</summary>
-/// <remarks>state/cluster/badger/mutator.go looks them up on disk, so they survive the process.</remarks>
+/// <summary>The transactions of a cluster's finalized blocks, kept until they expire to detect duplicates.</summary>
+/// <remarks>state/cluster/badger/mutator.go looks them up on disk, so they survive restarts.</remarks>
 public sealed class ClusterHistory
 {
     private readonly PriorityQueue<Transaction, ulong> byReference = new();
@@ -135,7 +132,7 @@ public sealed class ClusterHistory
 
     public bool Contains(TransactionId id) => included.Contains(id.Value);
 
-    /// <summary>A block became final.</summary>
+    /// <summary>Adds a finalized collection's transactions.</summary>
     public void Add(Collection collection)
     {
         foreach (Transaction transaction in collection.Transactions.Items())
@@ -145,7 +142,7 @@ public sealed class ClusterHistory
         }
     }
 
-    /// <summary>Forgets what refers to a block below a height: it has expired.</summary>
+    /// <summary>Removes the expired transactions, whose reference block is below a height.</summary>
     public void PruneBelow(Height height)
     {
         while (byReference.TryPeek(out Transaction? oldest, out ulong reference) && reference < height.Value)
@@ -156,18 +153,18 @@ public sealed class ClusterHistory
     }
 }
 
-/// <summary>Fills a cluster's blocks with waiting transactions, and judges those of others.</summary>
+/// <summary>Builds cluster payloads from pending transactions, and validates those of other members.</summary>
 /// <remarks>
-/// module/builder/collection/builder.go and state/cluster/badger/mutator.go. The limits of a collection bind honest
-/// builders only. Others' blocks are held against what is final here, so that a node whose main chain lags drops blocks
-/// of its cluster that refer beyond it, and asks for them again later.
+/// module/builder/collection/builder.go and state/cluster/badger/mutator.go. Only honest builders observe the
+/// collection limits; validation does not check them. It uses the locally finalized main chain, so a lagging node drops
+/// cluster blocks that reference later blocks, and requests them again later.
 /// </remarks>
 /// <param name="spec">The limits.</param>
-/// <param name="epoch">The epoch that the cluster works for.</param>
+/// <param name="epoch">The cluster's epoch.</param>
 /// <param name="main">The main chain as the node knows it.</param>
-/// <param name="mempool">What waits.</param>
-/// <param name="tree">The cluster's blocks that are not final.</param>
-/// <param name="history">What its final blocks contain.</param>
+/// <param name="mempool">The pending transactions.</param>
+/// <param name="tree">The cluster's unfinalized blocks.</param>
+/// <param name="history">The transactions in its finalized blocks.</param>
 public sealed class CollectionPayloads(
     ClusterSpec spec, int epoch, MainChain main, Mempool mempool, ClusterTree tree, ClusterHistory history) : IPayloads
 {
@@ -216,7 +213,8 @@ public sealed class CollectionPayloads(
     private bool IsInReach(BlockId id, Height height) =>
         height >= First && height <= Newest && main.IsFinal(id, height);
 
-    /// <summary>Takes from the oldest on until one does not fit, and throws out what never will be taken.</summary>
+    /// <summary>Selects transactions, oldest first, until one does not fit. Evicts those that can never be included.
+    /// </summary>
     private void Choose(int most, List<Transaction> chosen)
     {
         Height oldest = Oldest();
@@ -241,7 +239,7 @@ public sealed class CollectionPayloads(
         }
     }
 
-    /// <summary>Whether a transaction has expired, is final already, or refers to a block that lost.</summary>
+    /// <summary>Whether a transaction has expired, is already finalized, or references an orphaned block.</summary>
     private bool IsLost(Transaction transaction, Height oldest) =>
         transaction.ReferenceHeight < oldest || history.Contains(transaction.Id)
         || (transaction.ReferenceHeight <= main.Finalized.Height
@@ -257,9 +255,9 @@ public sealed class CollectionPayloads(
     }
 }
 
-/// <summary>Transactions that wait for a collection, in order of arrival; a full one drops the oldest.</summary>
-/// <remarks>module/mempool/herocache/transactions.go. It does not survive the process.</remarks>
-/// <param name="limit">How many may wait.</param>
+/// <summary>A FIFO pool of pending transactions; when full, it evicts the oldest.</summary>
+/// <remarks>module/mempool/herocache/transactions.go. It is lost on restart.</remarks>
+/// <param name="limit">The capacity, in transactions.</param>
 public sealed class Mempool(int limit)
 {
     private readonly LinkedList<Transaction> order = [];
@@ -267,12 +265,12 @@ public sealed class Mempool(int limit)
 
     public int Count => order.Count;
 
-    /// <summary>The transaction that has waited longest; the others follow it.</summary>
+    /// <summary>The oldest transaction, at the head of the list.</summary>
     public LinkedListNode<Transaction>? First => order.First;
 
     public bool Contains(TransactionId id) => places.Contains(id.Value);
 
-    /// <summary>Lets a transaction wait that does not yet.</summary>
+    /// <summary>Adds a transaction, unless it is already present.</summary>
     public void Add(Transaction transaction)
     {
         if (Contains(transaction.Id)) return;

@@ -17,13 +17,13 @@ public sealed class ClusterCommons
     private readonly Luck.Purpose peerDraws;
     private readonly Luck.Purpose elapsed;
 
-    /// <param name="nodes">Everybody in the run.</param>
+    /// <param name="nodes">All nodes in the run.</param>
     /// <param name="seed">The run's seed.</param>
-    /// <param name="sync">How members look for blocks they lack; null when they do not.</param>
+    /// <param name="sync">The members' block synchronization settings; null if disabled.</param>
     /// <param name="spec">The clusters' parameters.</param>
-    /// <param name="plan">Who is in which cluster.</param>
+    /// <param name="plan">The cluster assignment.</param>
     /// <param name="roster">Names and addresses.</param>
-    /// <param name="heedsEjections">Whether members vote for no block of an ejected one.</param>
+    /// <param name="heedsEjections">Whether members refuse to vote for an ejected member's blocks.</param>
     public ClusterCommons(
         IReadOnlyList<NodeSpec> nodes, ulong seed, SyncConfig? sync, ClusterSpec spec, ClusterPlan plan, Roster roster,
         bool heedsEjections)
@@ -49,25 +49,24 @@ public sealed class ClusterCommons
 
     public ClusterPlan Plan { get; }
 
-    /// <summary>Whether members vote for no block of an ejected one.</summary>
+    /// <summary>Whether members refuse to vote for an ejected member's blocks.</summary>
     public bool HeedsEjections { get; }
 
-    /// <summary>What clusters are set to. Their static proposal timer is the controller's fallback, for good.</summary>
+    /// <summary>The clusters' consensus parameters. Their static proposal timer is modelled as a disabled controller's
+    /// fallback delay.</summary>
     public Parameters Parameters { get; }
 
-    /// <summary>A node's chain of a cluster, empty so far; to be asked for once by each node.</summary>
+    /// <summary>Creates a node's empty ledger for a cluster. Call it once per node.</summary>
     public Ledger NewLedger(ClusterId cluster) =>
         new(archives[cluster.Index] ??= new Archive(Block.RootOf(cluster), AddressesOf(cluster)));
 
-    /// <summary>What the members of a cluster say alike.</summary>
+    /// <summary>The notice cache and effect buffer that a cluster's members share.</summary>
     internal ClusterWords WordsOf(ClusterId cluster) => words[cluster.Index] ??= new ClusterWords(cluster);
 
-    /// <summary>What a member synchronises with; null when nobody does.</summary>
-    /// <param name="cluster">The cluster.</param>
+    /// <summary>A member's block synchronization setup; null if disabled.</summary>
     /// <param name="self">The member.</param>
     /// <param name="ledger">Its chain.</param>
-    /// <param name="isFirst">Whether the cluster and the run begin together: its nodes have been up for some time.
-    /// </param>
+    /// <param name="isFirst">Whether the cluster starts with the run; its nodes then count as already running.</param>
     public SyncStart? Sync(ClusterId cluster, NodeId self, Ledger ledger, bool isFirst)
     {
         if (sync is not { } config) return null;
@@ -89,7 +88,7 @@ public sealed class ClusterCommons
         return peers[cluster.Index] = new PeerTable(entries);
     }
 
-    /// <summary>How many nodes go by the identities of a cluster's members: twins count each.</summary>
+    /// <summary>The number of nodes with the identity of a cluster member, including twins.</summary>
     private int AddressesOf(ClusterId cluster)
     {
         int count = 0;
@@ -102,19 +101,17 @@ public sealed class ClusterCommons
     }
 }
 
-/// <summary>What the members of a cluster say one after the other in the same words, each made once while they do.
-/// </summary>
-/// <remarks>A notice never changes, so nobody can tell whether it was made anew. No two members act at once.</remarks>
-/// <param name="cluster">Whose members.</param>
+/// <summary>Caches wrapped notices, which a cluster's members report in succession, to save allocations.</summary>
+/// <remarks>Sharing is safe: notices are immutable, and members never run concurrently.</remarks>
 internal sealed class ClusterWords(ClusterId cluster)
 {
     private readonly Notice.OfCluster?[] recent = new Notice.OfCluster?[3];
     private int next;
 
-    /// <summary>Holds what a member's replica means to do while it is translated; empty between two steps.</summary>
+    /// <summary>Buffers a replica's effects while they are translated; empty between steps.</summary>
     public Effects Meant { get; } = new();
 
-    /// <summary>A notice in the cluster's envelope.</summary>
+    /// <summary>Wraps a notice as a cluster notice.</summary>
     public Notice.OfCluster Of(Notice notice)
     {
         if (notice is not (Notice.Incorporated or Notice.Finalized or Notice.EnteredView))

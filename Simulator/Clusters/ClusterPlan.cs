@@ -5,10 +5,10 @@ using FlowSim.HotStuff;
 
 namespace FlowSim.Clusters;
 
-/// <summary>Which collection nodes form which cluster in every epoch of a run, and which cluster takes what.</summary>
+/// <summary>The cluster assignment of every epoch, and the routing of transactions to clusters.</summary>
 /// <remarks>
-/// Anew for each epoch (model/flow/epoch.go, EpochSetup.Assignments); clusters are numbered through all epochs. A run
-/// without collection nodes has no clusters.
+/// Each epoch has its own assignment (model/flow/epoch.go, EpochSetup.Assignments); clusters are numbered consecutively
+/// across epochs. A run without collection nodes has no clusters.
 /// </remarks>
 public sealed class ClusterPlan
 {
@@ -21,7 +21,7 @@ public sealed class ClusterPlan
     private readonly List<int> epochOf = [];
     private readonly int[][] clusterOf;
 
-    /// <param name="nodes">Everybody in the run.</param>
+    /// <param name="nodes">All nodes in the run.</param>
     /// <param name="epochs">The run's epochs.</param>
     /// <param name="seed">The run's seed.</param>
     /// <param name="clusters">Clusters in each epoch.</param>
@@ -40,7 +40,7 @@ public sealed class ClusterPlan
         }
     }
 
-    /// <summary>Who is in which epoch.</summary>
+    /// <summary>Each epoch's members.</summary>
     public EpochTable Table { get; }
 
     /// <summary>How many epochs the run has.</summary>
@@ -52,16 +52,16 @@ public sealed class ClusterPlan
     /// <summary>A cluster's members, ascending.</summary>
     public IReadOnlyList<NodeId> MembersOf(ClusterId cluster) => members[cluster.Index];
 
-    /// <summary>Who votes in a cluster.</summary>
+    /// <summary>A cluster's consensus committee.</summary>
     public Committee CommitteeOf(ClusterId cluster) => EpochsOf(cluster).Newest.Committee;
 
-    /// <summary>The one epoch of a cluster's chain: who votes and leads.</summary>
+    /// <summary>The single epoch of a cluster's chain, with its committee and leaders.</summary>
     public KnownEpochs EpochsOf(ClusterId cluster) => chains[cluster.Index];
 
     /// <summary>The clusters of an epoch; none in a run without collection nodes.</summary>
     public IReadOnlyList<ClusterId> ClustersOf(int epoch) => ofEpoch[epoch];
 
-    /// <summary>The epoch that a cluster works for.</summary>
+    /// <summary>The epoch that a cluster belongs to.</summary>
     public int EpochOf(ClusterId cluster) => epochOf[cluster.Index];
 
     /// <summary>The epoch of a view of the main chain; the last one for views beyond.</summary>
@@ -81,7 +81,7 @@ public sealed class ClusterPlan
     public ClusterId? ClusterOf(NodeId node, int epoch) =>
         clusterOf[epoch][node.Index] is >= 0 and var index ? new ClusterId(index) : null;
 
-    /// <summary>The cluster of an epoch that takes a transaction; null when the epoch has none.</summary>
+    /// <summary>The cluster responsible for a transaction in an epoch; null if the epoch has none.</summary>
     public ClusterId? Route(TransactionId transaction, int epoch)
     {
         if (ofEpoch[epoch].Length == 0) return null;
@@ -90,10 +90,9 @@ public sealed class ClusterPlan
         return ofEpoch[epoch][ClusterAssignment.Route(id, ofEpoch[epoch].Length)];
     }
 
-    /// <summary>An epoch has begun: its clusters are those of the protocol state. They differ from the plan after an
-    /// ejection, and in a recovered epoch.</summary>
-    /// <param name="epoch">Which one.</param>
-    /// <param name="state">The protocol state of its first block; null in worlds without one.</param>
+    /// <summary>Adopts the protocol state's clusters when an epoch begins. They differ from the plan after an ejection,
+    /// and in a recovery epoch.</summary>
+    /// <param name="state">The protocol state of the epoch's first block; null in runs without one.</param>
     public void Begin(int epoch, CommittedState? state)
     {
         if (state is null) return;

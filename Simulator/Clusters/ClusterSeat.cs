@@ -3,10 +3,9 @@ using FlowSim.HotStuff;
 
 namespace FlowSim.Clusters;
 
-/// <summary>A node's seat in one cluster: a replica of the cluster's own chain, in the cluster's envelope.</summary>
+/// <summary>A node's consensus replica in one cluster, with its messages wrapped as cluster messages.</summary>
 /// <remarks>
-/// What the replica says to its committee goes to the members of the cluster, and at once to itself: a message to
-/// oneself needs no network.
+/// The replica's broadcasts go to the cluster's members, and to the replica itself at once, bypassing the network.
 /// </remarks>
 public sealed class ClusterSeat
 {
@@ -19,12 +18,10 @@ public sealed class ClusterSeat
     private readonly ClusterWords words;
     private readonly Effects meant;
 
-    /// <param name="self">Under which identity the node signs.</param>
-    /// <param name="commons">What all collection nodes share.</param>
-    /// <param name="main">The main chain as the node knows it.</param>
-    /// <param name="store">Which collections the node has.</param>
-    /// <param name="disk">What the node has of this chain.</param>
-    /// <param name="isFirst">Whether the cluster and the run begin together.</param>
+    /// <param name="self">The node's signing identity.</param>
+    /// <param name="store">The node's stored collections.</param>
+    /// <param name="disk">The node's persisted state of this chain.</param>
+    /// <param name="isFirst">Whether the cluster starts with the run.</param>
     public ClusterSeat(NodeId self, ClusterCommons commons, MainChain main, CollectionStore store, SeatDisk disk,
         bool isFirst)
     {
@@ -46,33 +43,33 @@ public sealed class ClusterSeat
 
     public ClusterId Cluster { get; }
 
-    /// <summary>The epoch that the cluster works for.</summary>
+    /// <summary>The cluster's epoch.</summary>
     public int Epoch { get; }
 
-    /// <summary>What the node makes of the chain.</summary>
+    /// <summary>Builds and guarantees the node's collections.</summary>
     public ClusterChain Chain { get; }
 
-    /// <summary>What would be left of it if the process died now.</summary>
+    /// <summary>The state that would survive a crash now.</summary>
     public SeatDisk Disk => start with { Chain = replica.Disk };
 
     /// <inheritdoc cref="ICore.WorthOf"/>
     public Worth WorthOf(Message inner) => replica.WorthOf(inner);
 
-    /// <summary>The process is up, or the cluster begins.</summary>
+    /// <summary>Called when the process or the cluster starts.</summary>
     public void Start(SimTime now, Effects into) => Step(now, new Input(InputKind.Started, default, null), into);
 
-    /// <summary>A member said something, in the cluster's envelope.</summary>
+    /// <summary>Handles a member's unwrapped cluster message.</summary>
     public void Receive(SimTime now, NodeId from, Message inner, Effects into) =>
         Step(now, new Input(InputKind.Received, from, inner), into);
 
-    /// <summary>One of the cluster's timers has expired; another seat's is none of its business.</summary>
+    /// <summary>Handles an expired timer; ignores those of other clusters.</summary>
     public void OnTimer(SimTime now, TimerKind timer, Effects into)
     {
         if (timer == viewTimer) Step(now, new Input(InputKind.TimerFired, default, null), into);
         else if (timer == syncTimer) Step(now, new Input(InputKind.SyncTimerFired, default, null), into);
     }
 
-    /// <summary>The proposal is built and its time has come.</summary>
+    /// <summary>Publishes a built proposal that is due.</summary>
     public void Publish(SimTime now, Job.PublishInCluster job, Effects into)
     {
         var publication = new Publication((Message.Proposal)job.Proposal.Inner, job.Target, now);
@@ -123,11 +120,11 @@ public sealed class ClusterSeat
     private Message.OfCluster Enveloped(in Effect effect) => new(Cluster, (Message)effect.Payload!);
 }
 
-/// <summary>The clusters that a node works in: its epoch's, and for a while that of the epoch before.</summary>
+/// <summary>A node's cluster replicas: the current epoch's and, for a while, the previous epoch's.</summary>
 /// <remarks>
-/// engine/collection/epochmgr/engine.go: an epoch's clusters start when its first block is final and stop so many
-/// heights after its last one that no transaction of theirs can be included any more. A node has timers for two of
-/// them: when epochs are shorter than that life, a cluster stops already when the second epoch after its own begins.
+/// engine/collection/epochmgr/engine.go: an epoch's clusters start when its first block is finalized, and stop once all
+/// their transactions have expired after its last block. A node has timers for only two clusters: if epochs are shorter
+/// than the transaction expiry, a cluster stops early, when the second epoch after its own begins.
 /// </remarks>
 public sealed class Seats
 {
@@ -137,11 +134,9 @@ public sealed class Seats
     private readonly CollectionStore store;
     private readonly List<ClusterSeat> open = new(2);
 
-    /// <param name="self">Under which identity the node signs.</param>
-    /// <param name="commons">What all collection nodes share.</param>
-    /// <param name="main">The main chain as the node knows it.</param>
-    /// <param name="store">Which collections the node has.</param>
-    /// <param name="written">The seats that the node had when its process died; null when it never ran.</param>
+    /// <param name="self">The node's signing identity.</param>
+    /// <param name="store">The node's stored collections.</param>
+    /// <param name="written">The replica states persisted before a restart; null if the node never ran.</param>
     public Seats(NodeId self, ClusterCommons commons, MainChain main, CollectionStore store,
         IReadOnlyList<SeatDisk>? written)
     {
@@ -155,13 +150,13 @@ public sealed class Seats
         foreach (SeatDisk disk in written) open.Add(new ClusterSeat(self, commons, main, store, disk, false));
     }
 
-    /// <summary>The clusters it works in now, oldest first.</summary>
+    /// <summary>The running replicas, oldest first.</summary>
     public IReadOnlyList<ClusterSeat> All => open;
 
     /// <inheritdoc cref="All"/>
     internal ReadOnlySpan<ClusterSeat> Current => open.Items();
 
-    /// <summary>The seat in a cluster; null when the node does not work in it.</summary>
+    /// <summary>The replica for a cluster; null if the node runs none.</summary>
     public ClusterSeat? Find(ClusterId cluster)
     {
         foreach (ClusterSeat seat in Current)
@@ -172,7 +167,7 @@ public sealed class Seats
         return null;
     }
 
-    /// <summary>Whether the clusters of an epoch are over for this node, whatever happens.</summary>
+    /// <summary>Whether this node will never run a cluster of an epoch again.</summary>
     public bool AreOver(int epoch)
     {
         foreach (ClusterSeat seat in Current)
@@ -183,10 +178,10 @@ public sealed class Seats
         return epoch <= main.Epoch;
     }
 
-    /// <summary>A block of the main chain became final, and the record of that chain is up to date.</summary>
+    /// <summary>Stops and starts replicas after a finalized main-chain block has been recorded.</summary>
     /// <param name="now">The node's clock.</param>
-    /// <param name="before">The epoch of the block before.</param>
-    /// <param name="into">Gets what a new cluster begins with.</param>
+    /// <param name="before">The epoch of the previous block.</param>
+    /// <param name="into">Receives a new replica's initial effects.</param>
     public void Follow(SimTime now, int before, Effects into)
     {
         for (int i = open.Count - 1; i >= 0; i--)
@@ -217,8 +212,7 @@ public sealed class Seats
     }
 }
 
-/// <summary>What a member of a cluster has written about its cluster's chain.</summary>
-/// <param name="Cluster">Which one.</param>
+/// <summary>A member's persisted state of its cluster's chain.</summary>
 /// <param name="Chain">Blocks, safety and liveness data.</param>
 /// <param name="Ledger">The finalized chain.</param>
 /// <param name="History">The transactions in it.</param>
@@ -229,14 +223,15 @@ public sealed record SeatDisk(ClusterId Cluster, Disk Chain, Ledger Ledger, Clus
         new(cluster, Disk.Bootstrapped(Block.RootOf(cluster)), ledger, new ClusterHistory());
 }
 
-/// <summary>What a collection node has written beside its main chain.</summary>
+/// <summary>A collection node's persisted state, apart from the main chain's blocks.</summary>
 /// <param name="Main">Its index of the finalized main chain.</param>
-/// <param name="Store">The collections that it has.</param>
-/// <param name="Seats">The chains of the clusters that it works in, oldest first.</param>
+/// <param name="Store">Its stored collections.</param>
+/// <param name="Seats">The states of its cluster replicas, oldest first.</param>
 public sealed partial record CollectionDisk(MainChain Main, CollectionStore Store, IReadOnlyList<SeatDisk> Seats);
 
-/// <summary>Who is ejected as of a cluster's block: as of the block of the main chain that it refers to.</summary>
-/// <remarks>consensus/hotstuff/committees/cluster_committee.go. Members count by their epoch all the same.</remarks>
+/// <summary>Looks up ejections for a cluster block, as of its reference block on the main chain.</summary>
+/// <remarks>consensus/hotstuff/committees/cluster_committee.go. Ejected members still count in the epoch's committee.
+/// </remarks>
 internal sealed class ClusterStandings(MainChain main) : IStandings
 {
     public bool IsEjected(NodeId node, Block asOf) =>

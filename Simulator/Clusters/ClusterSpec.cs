@@ -11,7 +11,7 @@ public sealed record ClusterSpec
     /// <summary>Clusters per epoch (bootstrap flag collection-clusters).</summary>
     public int Count { get; init; } = 2;
 
-    /// <summary>Pacing of a cluster (cmd/collection/main.go: hotstuff-min-timeout).</summary>
+    /// <summary>The cluster's pacemaker settings (cmd/collection/main.go: hotstuff-min-timeout).</summary>
     public PacemakerConfig Pacemaker { get; init; } =
         PacemakerConfig.ConsensusDefault with { MinTimeout = SimDuration.FromMilliseconds(1000) };
 
@@ -23,12 +23,12 @@ public sealed record ClusterSpec
     /// DefaultTransactionExpiry).</summary>
     public ulong TransactionExpiry { get; init; } = 600;
 
-    /// <summary>Heights before its expiry from which a transaction is not taken any more (cmd/collection/main.go:
+    /// <summary>Ingestion rejects a transaction within this many heights of its expiry (cmd/collection/main.go:
     /// ingest-expiry-buffer).</summary>
     public ulong IngestExpiryBuffer { get; init; } = 30;
 
-    /// <summary>Heights before its expiry from which a transaction is not put into a collection any more
-    /// (cmd/collection/main.go: builder-expiry-buffer).</summary>
+    /// <summary>The builder excludes a transaction within this many heights of its expiry (cmd/collection/main.go:
+    /// builder-expiry-buffer).</summary>
     public ulong BuilderExpiryBuffer { get; init; } = 15;
 
     /// <summary>A transaction's largest size, bytes (model/flow/constants.go, DefaultMaxTransactionByteSize).</summary>
@@ -37,19 +37,20 @@ public sealed record ClusterSpec
     /// <summary>A transaction's largest computation limit (DefaultMaxTransactionGasLimit).</summary>
     public long MaxTransactionGas { get; init; } = 9_999;
 
-    /// <summary>Transactions in a collection (DefaultMaxCollectionSize).</summary>
+    /// <summary>Maximum transactions in a collection (DefaultMaxCollectionSize).</summary>
     public int MaxCollectionSize { get; init; } = 100;
 
-    /// <summary>A collection's bytes (DefaultMaxCollectionByteSize).</summary>
+    /// <summary>A collection's maximum size, bytes (DefaultMaxCollectionByteSize).</summary>
     public long MaxCollectionBytes { get; init; } = 3_000_000;
 
     /// <summary>A collection's computation limit (DefaultMaxCollectionTotalGas).</summary>
     public long MaxCollectionGas { get; init; } = 10_000_000;
 
-    /// <summary>Transactions that wait at a node (cmd/collection/main.go: tx-limit).</summary>
+    /// <summary>Mempool capacity, in transactions (cmd/collection/main.go: tx-limit).</summary>
     public int MempoolLimit { get; init; } = 50_000;
 
-    /// <summary>Members that get a submitted transaction beyond the first (ingest-tx-propagation-redundancy).</summary>
+    /// <summary>A submitted transaction is forwarded to this many members, plus one (ingest-tx-propagation-redundancy).
+    /// </summary>
     public int PropagationRedundancy { get; init; } = 10;
 
     /// <summary>How collections shrink when sealing falls behind.</summary>
@@ -58,12 +59,12 @@ public sealed record ClusterSpec
 
 /// <summary>How collections shrink when sealing falls behind finalization.</summary>
 /// <remarks>
-/// flow-go module/builder/collection/rate_limiter.go: the size halves step by step between two lags. As shipped the
-/// second lag comes with the first step, so that collections are full until then and empty after it.
+/// flow-go module/builder/collection/rate_limiter.go: the size halves stepwise between two lags. By default the first
+/// step coincides with the maximum lag, so collections have full size below that lag and are empty from it on.
 /// </remarks>
 public sealed record SealingThrottle
 {
-    /// <summary>As shipped (module/updatable_configs/collection_configs.go).</summary>
+    /// <summary>flow-go's defaults (module/updatable_configs/collection_configs.go).</summary>
     public static readonly SealingThrottle FlowGo = new();
 
     /// <summary>Up to this lag, in heights, collections are full.</summary>
@@ -72,7 +73,7 @@ public sealed record SealingThrottle
     /// <summary>From this lag on they have the smallest size.</summary>
     public ulong MaxLag { get; init; } = 600;
 
-    /// <summary>Heights per step.</summary>
+    /// <summary>Heights of lag per halving.</summary>
     public ulong HalvingInterval { get; init; } = 300;
 
     /// <summary>The smallest size, transactions.</summary>

@@ -3,8 +3,8 @@ using FlowSim.Pipeline;
 
 namespace FlowSim.Clusters;
 
-/// <summary>A collection node: takes transactions, binds them together with its cluster, and serves collections.
-/// </summary>
+/// <summary>A collection node: ingests transactions, batches them into collections with its cluster, and serves
+/// collections.</summary>
 /// <remarks>engine/collection.</remarks>
 public sealed class CollectionEngine : IEngine
 {
@@ -101,7 +101,7 @@ public sealed class CollectionEngine : IEngine
     };
 
     /// <summary>
-    /// Takes a transaction for the own cluster; whichever cluster it is for, its members get it from this node.
+    /// Forwards a valid transaction to the responsible cluster, and adds it to the mempool if this node is a member.
     /// </summary>
     private void OnSubmission(NodeId from, Message.Pipeline.Submission submission, Effects into)
     {
@@ -112,7 +112,7 @@ public sealed class CollectionEngine : IEngine
         into.Send(from, new Message.Pipeline.Acceptance(transaction.Id, submission.Attempt));
     }
 
-    /// <summary>The cluster of a transaction that may be taken, by the epoch of its reference block.</summary>
+    /// <summary>The responsible cluster, by the reference block's epoch; null if the transaction is rejected.</summary>
     private ClusterId? ClusterOf(Transaction transaction) =>
         rules.Admit(transaction) is { } reference
             ? plan.Route(transaction.Id, plan.EpochOf(reference))
@@ -137,13 +137,13 @@ public sealed class CollectionEngine : IEngine
     }
 }
 
-/// <summary>Which transactions a collection node takes (engine/collection/ingest, access/validator).</summary>
+/// <summary>A collection node's transaction validation (engine/collection/ingest, access/validator).</summary>
 /// <param name="spec">The limits.</param>
 /// <param name="main">The main chain as the node knows it.</param>
 public sealed class IngestRules(ClusterSpec spec, MainChain main)
 {
-    /// <summary>The reference block of a transaction that may be taken, whose epoch decides on the cluster; null if it
-    /// may not.</summary>
+    /// <summary>The transaction's reference block, whose epoch determines the cluster; null if the transaction is
+    /// rejected.</summary>
     public Block? Admit(Transaction transaction)
     {
         if (transaction.Bytes > spec.MaxTransactionBytes || transaction.Gas > spec.MaxTransactionGas) return null;
@@ -154,21 +154,18 @@ public sealed class IngestRules(ClusterSpec spec, MainChain main)
     }
 }
 
-/// <summary>Passes submitted transactions on to members of the cluster that takes them.</summary>
-/// <remarks>engine/collection/ingest: to one more than the redundancy, at random; to all when there are no more.
-/// </remarks>
+/// <summary>Forwards submitted transactions to members of the responsible cluster.</summary>
+/// <remarks>engine/collection/ingest: to redundancy + 1 random members, or to all in a smaller cluster.</remarks>
 /// <param name="self">The node.</param>
-/// <param name="redundancy">Members beyond the first.</param>
-/// <param name="draws">The node's own draws.</param>
+/// <param name="redundancy">Recipients beyond the first.</param>
+/// <param name="draws">The node's random draws.</param>
 public sealed class Propagation(NodeId self, int redundancy, Luck.Purpose draws)
 {
     private readonly List<NodeId> chosen = [];
 
-    /// <summary>Passes a transaction on.</summary>
-    /// <param name="transaction">The transaction.</param>
-    /// <param name="cluster">Who takes it.</param>
+    /// <summary>Forwards a transaction.</summary>
+    /// <param name="cluster">The responsible cluster.</param>
     /// <param name="members">The members of that cluster.</param>
-    /// <param name="into">Gets the messages.</param>
     public void Offer(Transaction transaction, ClusterId cluster, IReadOnlyList<NodeId> members, Effects into)
     {
         var offer = new Message.Pipeline.Offer(transaction);
@@ -202,16 +199,16 @@ public sealed class Propagation(NodeId self, int redundancy, Luck.Purpose draws)
     }
 }
 
-/// <summary>Which collections a node has: all up to the last block that it finalized of each cluster's chain.</summary>
-/// <remarks>As in flow-go it keeps them for good, also through a crash.</remarks>
+/// <summary>A node's stored collections: all up to its finalized height on each cluster's chain.</summary>
+/// <remarks>As in flow-go, they are never pruned and survive crashes.</remarks>
 public sealed class CollectionStore
 {
     private IdMap<Height> finalized = new();
 
-    /// <summary>The next block of a cluster's chain is final.</summary>
+    /// <summary>Records the next finalized block of a cluster's chain.</summary>
     public void Add(ClusterId cluster, Height height) => finalized.At((ulong)cluster.Index) = height;
 
-    /// <summary>What it has of what is wanted.</summary>
+    /// <summary>The requested collections that the node has.</summary>
     public List<Collection> Find(IReadOnlyList<Guarantee> wanted)
     {
         ReadOnlySpan<Guarantee> guarantees = wanted.Items();

@@ -2,9 +2,8 @@ using FlowSim.HotStuff;
 
 namespace FlowSim.Clusters;
 
-/// <summary>The main chain as one collection node knows it: what transactions may refer to, and where epochs end.
-/// </summary>
-/// <remarks>Its finalized part is on the node's disk and survives the process.</remarks>
+/// <summary>A collection node's index of the main chain: reference blocks and epoch boundaries.</summary>
+/// <remarks>Its finalized part is persisted and survives restarts.</remarks>
 public sealed class MainChain
 {
     private readonly ClusterPlan plan;
@@ -14,9 +13,9 @@ public sealed class MainChain
     private readonly Seal sealOfRoot;
     private readonly Height root;
 
-    /// <param name="root">The block that everybody trusts from the start.</param>
+    /// <param name="root">The trusted root block.</param>
     /// <param name="plan">The epochs.</param>
-    /// <param name="heights">How many finalized heights are looked up.</param>
+    /// <param name="heights">How many finalized heights are kept for lookup.</param>
     public MainChain(Block root, ClusterPlan plan, ulong heights)
     {
         this.plan = plan;
@@ -28,10 +27,10 @@ public sealed class MainChain
         Finalize(root);
     }
 
-    /// <summary>A chain of which a part is known from the start.</summary>
-    /// <param name="segment">That part, from the root or the last sealed block up.</param>
+    /// <summary>Creates the index from a known segment.</summary>
+    /// <param name="segment">The blocks from the root or the last sealed block up.</param>
     /// <param name="plan">The epochs.</param>
-    /// <param name="heights">How many finalized heights are looked up.</param>
+    /// <param name="heights">How many finalized heights are kept for lookup.</param>
     public static MainChain Of(IReadOnlyList<Block> segment, ClusterPlan plan, ulong heights)
     {
         var chain = new MainChain(segment[0], plan, heights);
@@ -51,10 +50,10 @@ public sealed class MainChain
     /// <summary>Finalized minus sealed height.</summary>
     public ulong SealingLag => Finalized.Height.Value - Sealed.Value;
 
-    /// <summary>A block joined the tree.</summary>
+    /// <summary>Records an unfinalized block.</summary>
     public void Incorporate(Block block) => unfinalized.Add(block);
 
-    /// <summary>The next block is final.</summary>
+    /// <summary>Records the next finalized block.</summary>
     public void Finalize(Block block)
     {
         Finalized = block;
@@ -64,7 +63,7 @@ public sealed class MainChain
         unfinalized.RemoveUpTo(block.View);
     }
 
-    /// <summary>The process starts anew: of what was not final it knows what its disk holds.</summary>
+    /// <summary>Reloads the unfinalized blocks from disk after a restart.</summary>
     public void Reload(Disk disk)
     {
         unfinalized.Clear();
@@ -85,13 +84,13 @@ public sealed class MainChain
         return null;
     }
 
-    /// <summary>The finalized block of a height; null above finality, and for what is too old to matter.</summary>
+    /// <summary>The finalized block at a height; null if not yet finalized, or too old.</summary>
     public Block? At(Height height) =>
         height < root || height > Finalized.Height || height.Value + (ulong)recent.Length <= Finalized.Height.Value
             ? null
             : recent[height.Value % (ulong)recent.Length];
 
-    /// <summary>A block by its name and height; null when the node does not know it, or when it is too old.</summary>
+    /// <summary>A block by ID and height; null if unknown or too old.</summary>
     public Block? Find(BlockId id, Height height)
     {
         if (height <= Finalized.Height) return At(height) is { } final && final.Id == id ? final : null;
@@ -103,7 +102,8 @@ public sealed class MainChain
         return null;
     }
 
-    /// <summary>Whether a block is final here. One too old to look up is: others built on it.</summary>
+    /// <summary>Whether a block is finalized here. One too old to look up counts as finalized: others built on it.
+    /// </summary>
     public bool IsFinal(BlockId id, Height height) => height == Finalized.Height ? Finalized.Id == id
         : height < Finalized.Height && (At(height) is not { } final || final.Id == id);
 }
