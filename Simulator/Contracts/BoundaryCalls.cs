@@ -3,12 +3,11 @@ using System.Diagnostics;
 namespace FlowSim.Contracts;
 
 /// <summary>A call of the version beacon contract that was reverted.</summary>
-/// <param name="Call">The call.</param>
 /// <param name="At">The height of the block that executed it.</param>
-/// <param name="Table">The contract's table then.</param>
+/// <param name="Table">The contract's table before the call.</param>
 public sealed record RevertedCall(ContractCall Call, Height At, VersionTable Table)
 {
-    /// <summary>What was asked, for instance <c>the deletion of the boundary at height 120</c>.</summary>
+    /// <summary>Describes the call, for instance <c>the deletion of the boundary at height 120</c>.</summary>
     public string Subject => Call switch
     {
         ContractCall.SetBoundary { Boundary: var set } =>
@@ -58,7 +57,7 @@ public sealed class BoundaryCalls(VersionTable table)
         return calls ?? [];
     }
 
-    /// <summary>Executes a call in a block; null if the contract grants it. Heights must not fall.</summary>
+    /// <summary>Executes a call in a block; null unless it is reverted. Heights must not decrease.</summary>
     public RevertedCall? Execute(ContractCall call, Height at)
     {
         VersionTable before = Table.Heartbeat(new Height(ulong.Max(at.Value, 1) - 1)).Next;

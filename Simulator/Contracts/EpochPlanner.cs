@@ -2,9 +2,9 @@ using FlowSim.Assignment;
 
 namespace FlowSim.Contracts;
 
-/// <summary>Makes the events that prepare epochs, of the planned members and the configured lengths.</summary>
-/// <param name="Table">Who is in which epoch.</param>
-/// <param name="Spec">How long its phases are.</param>
+/// <summary>Builds the epoch service events from the planned members and configured lengths.</summary>
+/// <param name="Table">Each epoch's members.</param>
+/// <param name="Spec">The lengths of epochs and their phases.</param>
 public sealed record EpochPlanner(EpochTable Table, ContractsSpec Spec)
 {
     /// <summary>The last view of an epoch's staking auction (FlowEpoch.cdc, stakingEndView).</summary>
@@ -24,13 +24,13 @@ public sealed record EpochPlanner(EpochTable Table, ContractsSpec Spec)
     /// <param name="counter">Its number.</param>
     /// <param name="first">Its first view: the root block's.</param>
     /// <param name="begins">When it is scheduled to begin.</param>
-    /// <param name="without">Who was ejected.</param>
+    /// <param name="without">The ejected nodes.</param>
     internal ServiceEvent.EpochSetup AtSpork(
         ulong counter, View first, SimTime begins, IReadOnlyList<NodeId> without) =>
         Setup(counter, first, Final(first, Spec.Views), Spec.StakingViews, Spec.TargetDurationSeconds,
             (ulong)(begins.Nanoseconds / SimDuration.NanosecondsPerSecond) + Spec.TargetDurationSeconds, without);
 
-    /// <summary>What makes a root's epoch complete: everybody voted, everybody has a key.</summary>
+    /// <summary>A root epoch's commit: all collection nodes have voted, and all consensus nodes have keys.</summary>
     public static ServiceEvent.EpochCommit RootCommit(ServiceEvent.EpochSetup root)
     {
         NodeId[] committee = Participants.WithWeight(root.Participants, Role.Consensus);
@@ -39,8 +39,8 @@ public sealed record EpochPlanner(EpochTable Table, ContractsSpec Spec)
         return Commit(root.Counter, root.Clusters, key, committee);
     }
 
-    /// <summary>What completes an epoch, with one share of the key for each participant in order.</summary>
-    /// <remarks>flow-go's index map; a share's public key stands for a hash.</remarks>
+    /// <summary>An EpochCommit event, with one key share per participant, in order.</summary>
+    /// <remarks>The share holders are flow-go's index map; a hash represents each share's public key.</remarks>
     public static ServiceEvent.EpochCommit Commit(
         ulong counter, IReadOnlyList<IReadOnlyList<NodeId>> votes, ulong groupKey, IReadOnlyList<NodeId> participants)
     {
@@ -55,12 +55,12 @@ public sealed record EpochPlanner(EpochTable Table, ContractsSpec Spec)
         return new ServiceEvent.EpochCommit(counter, votes, groupKey, shares, holders);
     }
 
-    /// <summary>The epoch after another.</summary>
-    /// <remarks>The fixed schedule of FlowEpoch.cdc: as long after the end of the one before as an epoch should last.
-    /// A recovered epoch moves the schedule with it.</remarks>
-    /// <param name="before">The epoch before.</param>
-    /// <param name="without">Who was ejected meanwhile.</param>
-    /// <param name="scheduledEnd">When the schedule has the epoch before end; null for at its planned end.</param>
+    /// <summary>The next epoch's setup.</summary>
+    /// <remarks>FlowEpoch.cdc has a fixed schedule: each epoch ends one target duration after the previous one. A
+    /// recovery epoch shifts the schedule.</remarks>
+    /// <param name="before">The previous epoch.</param>
+    /// <param name="without">The nodes ejected so far.</param>
+    /// <param name="scheduledEnd">The previous epoch's scheduled end; null for its target end time.</param>
     /// <returns>The setup; null when no such epoch is planned.</returns>
     public ServiceEvent.EpochSetup? After(
         ServiceEvent.EpochSetup before, IReadOnlyList<NodeId> without, ulong? scheduledEnd = null) =>
@@ -70,30 +70,31 @@ public sealed record EpochPlanner(EpochTable Table, ContractsSpec Spec)
                 unchecked((scheduledEnd ?? before.TargetEndTimeSeconds) + Spec.TargetDurationSeconds), without)
             : null;
 
-    /// <summary>What governance makes up when the contracts failed to prepare an epoch.</summary>
+    /// <summary>The recovery epoch that governance submits when the contracts failed to prepare one.</summary>
     /// <remarks>
-    /// FlowEpoch.cdc, recoverEpoch, with what flow-go's tool prepares for it (cmd/bootstrap/run/epochs.go): the current
-    /// epoch's members that are not ejected, in new clusters that have all signed, and the current keys. Who was to
-    /// join or leave does so with the next regular epoch.
+    /// FlowEpoch.cdc, recoverEpoch, with the arguments that flow-go's tool prepares (cmd/bootstrap/run/epochs.go): the
+    /// current epoch's non-ejected members, new clusters signed by all their members, and the current keys. Planned
+    /// joins and departures take effect in the next regular epoch.
     /// </remarks>
     /// <param name="current">The epoch that is extended.</param>
-    /// <param name="counter">Number of the recovered epoch.</param>
+    /// <param name="counter">The recovery epoch's counter.</param>
     /// <param name="first">Its first view: the one after the current epoch, extensions included.</param>
     /// <param name="keys">The current epoch's commit: its keys are used again.</param>
     /// <param name="endSeconds">Planned end of the current epoch, extensions included, whole seconds.</param>
-    /// <param name="without">Who is ejected and may not come back.</param>
-    /// <param name="own">Its own lengths; null for those that every epoch has.</param>
+    /// <param name="without">The ejected nodes, which may not return.</param>
+    /// <param name="own">Its lengths; null for those of a regular epoch.</param>
     public ServiceEvent.EpochRecover Recovery(ServiceEvent.EpochSetup current, ulong counter, View first,
         ServiceEvent.EpochCommit keys, ulong endSeconds, IReadOnlyList<NodeId> without, EpochShape? own = null) =>
         Recovery(Table.With(current.Participants, IndexOf(counter)), counter, first, keys, endSeconds, without, own);
 
-    /// <summary>The same where the current epoch, that of the keys, has its planned members.</summary>
-    /// <param name="counter">Number of the epoch.</param>
+    /// <summary>The recovery epoch, assuming that the current epoch (that of the keys) has its planned members.
+    /// </summary>
+    /// <param name="counter">The recovery epoch's counter.</param>
     /// <param name="first">Its first view: the one after the current epoch, extensions included.</param>
     /// <param name="keys">The current epoch's commit: its keys are used again.</param>
     /// <param name="endSeconds">Planned end of the current epoch, extensions included, whole seconds.</param>
-    /// <param name="without">Who is ejected and may not come back.</param>
-    /// <param name="own">Its own lengths; null for those that every epoch has.</param>
+    /// <param name="without">The ejected nodes, which may not return.</param>
+    /// <param name="own">Its lengths; null for those of a regular epoch.</param>
     public ServiceEvent.EpochRecover Recovery(ulong counter, View first, ServiceEvent.EpochCommit keys,
         ulong endSeconds, IReadOnlyList<NodeId> without, EpochShape? own = null) =>
         Recovery(Table.With(Table[IndexOf(keys.Counter)].Members, IndexOf(counter)), counter, first, keys, endSeconds,
@@ -108,7 +109,7 @@ public sealed record EpochPlanner(EpochTable Table, ContractsSpec Spec)
         return new ServiceEvent.EpochRecover(setup, keys with { Counter = counter, ClusterVotes = setup.Clusters });
     }
 
-    /// <summary>An epoch's place in the table; beyond the plan the last.</summary>
+    /// <summary>An epoch's index in the table, clamped to the last one.</summary>
     private int IndexOf(ulong counter) => (int)ulong.Min(counter, (ulong)Table.Count - 1);
 
     private static View Final(View first, ulong views) => new(first.Value + views - 1);
@@ -131,7 +132,7 @@ public sealed record EpochPlanner(EpochTable Table, ContractsSpec Spec)
     }
 }
 
-/// <summary>What the system contracts of a chain are configured with.</summary>
+/// <summary>The configuration of the system contracts.</summary>
 public sealed record ContractsSpec
 {
     /// <summary>Views of every epoch but the first (FlowEpoch.cdc, numViewsInEpoch).</summary>
@@ -141,31 +142,31 @@ public sealed record ContractsSpec
     /// (numViewsInStakingAuction).</summary>
     public required ulong StakingViews { get; init; }
 
-    /// <summary>Views of each of the three phases of its key generation (numViewsInDKGPhase).</summary>
+    /// <summary>Views in each of the three DKG phases (numViewsInDKGPhase).</summary>
     public required ulong DkgPhaseViews { get; init; }
 
     /// <summary>Planned length of every epoch but the first, whole seconds (FlowEpoch.cdc, EpochTimingConfig).
     /// </summary>
     public required ulong TargetDurationSeconds { get; init; }
 
-    /// <summary>More than this share of the participants must come to one key, in millionths, if that is more than the
-    /// native threshold; 0 is the native one only (FlowDKG.cdc, getSafeSuccessThreshold).</summary>
+    /// <summary>More than this fraction of the participants, in millionths, must submit the same key. The native
+    /// threshold applies if it is higher, as with 0 (FlowDKG.cdc, getSafeSuccessThreshold).</summary>
     public long DkgAgreementPerMillion { get; init; }
 
     /// <summary>Blocks before a version boundary in which it cannot change (NodeVersionBeacon.cdc).</summary>
     public ulong FreezePeriod { get; init; } = 1_000;
 }
 
-/// <summary>Who is in which epoch of a run: its members, their clusters, its randomness.</summary>
-/// <remarks>Stands for staking: who is member when is planned by the run's spec. Epochs count from 0.</remarks>
+/// <summary>Each epoch's members, clusters and random source.</summary>
+/// <remarks>Replaces staking: the run's spec fixes each epoch's membership. Epochs count from 0.</remarks>
 public sealed class EpochTable
 {
     private readonly PlannedEpoch[] epochs;
     private readonly Luck luck;
     private readonly int clusters;
 
-    /// <param name="nodes">The population; a node is a member in the epochs that it names.</param>
-    /// <param name="luck">The draws of the run.</param>
+    /// <param name="nodes">All nodes; each specifies the epochs in which it is a member.</param>
+    /// <param name="luck">The run's random number generator.</param>
     /// <param name="epochs">How many epochs to plan.</param>
     /// <param name="clusters">Clusters of collection nodes in each epoch that has collection nodes.</param>
     /// <exception cref="ArgumentException">An epoch has fewer collection nodes than clusters.</exception>
@@ -180,7 +181,7 @@ public sealed class EpochTable
 
     public PlannedEpoch this[int epoch] => epochs[epoch];
 
-    /// <summary>An epoch with some members, in clusters by its own randomness.</summary>
+    /// <summary>An epoch with the given members, assigned to clusters by its random source.</summary>
     internal PlannedEpoch With(IReadOnlyList<Participant> members, int epoch) =>
         new(members, Form(members, luck, epoch, clusters), EpochRandomness.Leaders(luck, epoch));
 
@@ -215,15 +216,15 @@ public sealed class EpochTable
 /// <summary>An epoch as it is planned.</summary>
 /// <param name="Members">Its members, ascending.</param>
 /// <param name="Clusters">The collection nodes of each cluster, ascending.</param>
-/// <param name="RandomSource">16 bytes from which leaders are drawn.</param>
+/// <param name="RandomSource">The 16-byte seed for leader selection.</param>
 public sealed record PlannedEpoch(
     IReadOnlyList<Participant> Members, IReadOnlyList<IReadOnlyList<NodeId>> Clusters,
     IReadOnlyList<byte> RandomSource);
 
-/// <summary>Picks from the members of an epoch.</summary>
+/// <summary>Filters an epoch's members.</summary>
 internal static class Participants
 {
-    /// <summary>The members of a role that have weight, in their order.</summary>
+    /// <summary>The members of a role with positive weight, in order.</summary>
     public static NodeId[] WithWeight(IReadOnlyList<Participant> members, Role role)
     {
         List<NodeId> found = [];
@@ -232,7 +233,6 @@ internal static class Participants
         return [.. found];
     }
 
-    /// <summary>Whether a node is in a list.</summary>
     public static bool Contains(IReadOnlyList<NodeId> nodes, NodeId node)
     {
         foreach (NodeId one in nodes.Items())

@@ -1,23 +1,21 @@
 namespace FlowSim.Contracts;
 
-/// <summary>The system contracts after a block: a value, and a pure step from block to block.</summary>
-/// <remarks>
-/// flow-core-contracts. A call that does not hold changes nothing: its transaction is reverted.
-/// </remarks>
-/// <param name="Planner">What epochs are made of.</param>
+/// <summary>The system contracts' state after a block: immutable, with a pure transition function.</summary>
+/// <remarks>flow-core-contracts. An invalid call changes nothing: its transaction is reverted.</remarks>
+/// <param name="Planner">Builds the epoch service events.</param>
 /// <param name="Clock">The epoch contract.</param>
-/// <param name="Clusters">The votes for the clusters of the epoch that was set up last; null before the first. What is
-/// in stays until the next setup, but votes are taken only until the epoch is committed.</param>
-/// <param name="Dkg">That epoch's key generation; as the votes.</param>
+/// <param name="Clusters">The cluster QC votes for the epoch set up last; null before the first setup. Votes are
+/// accepted until that epoch is committed, and kept until the next setup.</param>
+/// <param name="Dkg">That epoch's DKG, with the same lifetime as the votes.</param>
 /// <param name="Versions">Versions of the execution software.</param>
-/// <param name="Ejected">Who was ejected: whoever emits that takes the node off the table of those staked. An
-/// assumption.</param>
+/// <param name="Ejected">The ejected nodes. Assumption: an ejection also removes the node from the staking table.
+/// </param>
 public sealed record SystemContracts(
     EpochPlanner Planner, EpochClock Clock, ClusterVoting? Clusters, KeyGeneration? Dkg, VersionTable Versions,
     IReadOnlyList<NodeId> Ejected) : ContractState
 {
     /// <summary>The contracts that a chain starts with.</summary>
-    /// <param name="planner">What epochs are made of.</param>
+    /// <param name="planner">Builds the epoch service events.</param>
     /// <param name="root">The first epoch.</param>
     public static SystemContracts Root(EpochPlanner planner, ServiceEvent.EpochSetup root) =>
         new(planner, EpochClock.In(root), null, null, VersionTable.Empty(planner.Spec.FreezePeriod), []);
@@ -31,10 +29,10 @@ public sealed record SystemContracts(
     internal SystemContracts Reset(ServiceEvent.EpochSetup epoch, Height root) =>
         this with { Clock = EpochClock.In(epoch), Clusters = null, Dkg = null, SporkedAt = root };
 
-    /// <summary>Executes a block: its transactions, then the system's own.</summary>
+    /// <summary>Executes a block: its transactions, then the system transaction.</summary>
     /// <param name="view">The block's view.</param>
     /// <param name="height">Its height.</param>
-    /// <param name="calls">What its transactions ask, in order.</param>
+    /// <param name="calls">Its transactions' contract calls, in order.</param>
     /// <returns>The contracts after the block, and the events in order.</returns>
     public (SystemContracts Next, IReadOnlyList<ServiceEvent> Events) Execute(
         View view, Height height, IReadOnlyList<ContractCall> calls)
@@ -87,7 +85,8 @@ public sealed record SystemContracts(
         }
     }
 
-    /// <summary>The clock's turn at the end of every block: at most one step (FlowEpoch.cdc, advanceBlock).</summary>
+    /// <summary>Advances the epoch phase by at most one step, at the end of every block (FlowEpoch.cdc, advanceBlock).
+    /// </summary>
     private SystemContracts AdvanceBlock(View view, List<ServiceEvent> events)
     {
         switch (Clock.Phase)
@@ -118,60 +117,61 @@ public enum ContractPhase : byte
     /// <summary>The staking auction runs.</summary>
     Staking,
 
-    /// <summary>The next epoch is set up; votes and keys are awaited, for as long as it takes.</summary>
+    /// <summary>The next epoch is set up; the contract waits indefinitely for cluster votes and the DKG.</summary>
     Setup,
 
     /// <summary>The next epoch is committed.</summary>
     Committed,
 }
 
-/// <summary>The contracts' own idea of the epoch: it changes when blocks are executed (FlowEpoch.cdc).</summary>
-/// <remarks>It knows nothing of fallback mode: what it says then nodes do not listen to.</remarks>
-/// <param name="Phase">How far the next epoch is.</param>
+/// <summary>The epoch contract's state, which advances as blocks are executed (FlowEpoch.cdc).</summary>
+/// <remarks>It is unaware of epoch fallback mode, in which nodes ignore its events.</remarks>
+/// <param name="Phase">The epoch phase.</param>
 /// <param name="Current">The current epoch.</param>
 /// <param name="Next">The next one; null before it is set up.</param>
 public sealed record EpochClock(ContractPhase Phase, ServiceEvent.EpochSetup Current, ServiceEvent.EpochSetup? Next)
 {
-    /// <summary>When the schedule has the current epoch end, if not at its planned end: after a recovery.</summary>
-    /// <remarks>It counts epochs, and knows of no extension (FlowEpoch.cdc, getTargetEndTimeForEpoch).</remarks>
+    /// <summary>The current epoch's scheduled end if it differs from its target end time, after a recovery.</summary>
+    /// <remarks>The schedule counts epochs and ignores extensions (FlowEpoch.cdc, getTargetEndTimeForEpoch).</remarks>
     public ulong? ScheduledEnd { get; init; }
 
-    /// <summary>The staking auction of an epoch begins.</summary>
+    /// <summary>The state when an epoch's staking auction begins.</summary>
     public static EpochClock In(ServiceEvent.EpochSetup epoch) => new(ContractPhase.Staking, epoch, null);
 
     /// <summary>The next epoch is set up.</summary>
     public EpochClock SetUp(ServiceEvent.EpochSetup next) => new(ContractPhase.Setup, Current, next);
 }
 
-/// <summary>From which height on which version of the software may execute (NodeVersionBeacon.cdc).</summary>
+/// <summary>The version beacon contract's table: the software version required from each height
+/// (NodeVersionBeacon.cdc).</summary>
 /// <remarks>
-/// Never changed: each call makes another object. The contract compares with the height that is executed, and never
-/// looks at whether nodes are ready, or what they have heard.
+/// Immutable. The contract compares boundaries with the height being executed, and never checks whether nodes are ready
+/// or have received a beacon.
 /// </remarks>
 public sealed record VersionTable
 {
     private VersionTable(IReadOnlyList<VersionBoundary> boundaries, ulong freezePeriod) =>
         (Boundaries, FreezePeriod) = (boundaries, freezePeriod);
 
-    /// <summary>By height; the first stands for no version at all.</summary>
+    /// <summary>Ordered by height; the first is a placeholder for no version.</summary>
     public IReadOnlyList<VersionBoundary> Boundaries { get; private init; }
 
-    /// <summary>Place of the first boundary that no heartbeat has passed; the count when there is none.</summary>
+    /// <summary>Index of the first boundary that no heartbeat has passed; the count if there is none.</summary>
     public int Upcoming { get; private init; } = 1;
 
     /// <summary>Blocks before a boundary in which it cannot change.</summary>
     public ulong FreezePeriod { get; private init; }
 
-    /// <summary>Number of the next beacon.</summary>
+    /// <summary>The next beacon's sequence number.</summary>
     public ulong Sequence { get; private init; }
 
-    /// <summary>Whether the next heartbeat has something to say.</summary>
+    /// <summary>Whether the boundaries changed since the last beacon.</summary>
     public bool IsDirty { get; private init; }
 
     /// <summary>A table without versions.</summary>
     public static VersionTable Empty(ulong freezePeriod) => new([new VersionBoundary(default, "0.0.0")], freezePeriod);
 
-    /// <summary>After a call; the same object if it is refused, or for another contract.</summary>
+    /// <summary>The table after a call; the same object if the call is reverted, or is for another contract.</summary>
     internal VersionTable After(ContractCall call, Height at) => call switch
     {
         ContractCall.SetBoundary set => Set(set.Boundary, at),
@@ -180,7 +180,7 @@ public sealed record VersionTable
         _ => this,
     };
 
-    /// <summary>Adds a boundary, or gives one another version; the same object if it is too near.</summary>
+    /// <summary>Adds or replaces a boundary; the same object if it is past or within the freeze period.</summary>
     public VersionTable Set(VersionBoundary boundary, Height at)
     {
         if (!IsBeyond(boundary.Height, at, FreezePeriod)) return this;
@@ -189,7 +189,7 @@ public sealed record VersionTable
         return this with { Boundaries = next, IsDirty = true };
     }
 
-    /// <summary>Takes a boundary back; the same object if it is too near, or there is none.</summary>
+    /// <summary>Deletes a boundary; the same object if it is missing, past or within the freeze period.</summary>
     public VersionTable Delete(Height height, Height at)
     {
         if (!IsBeyond(height, at, FreezePeriod)) return this;
@@ -203,9 +203,10 @@ public sealed record VersionTable
             ? this with { FreezePeriod = blocks }
             : this;
 
-    /// <summary>The system's own call in every block: says what changed in it, a boundary passed included.</summary>
-    /// <param name="at">The height that is executed.</param>
-    /// <returns>The table and its beacon; null when there is nothing to say.</returns>
+    /// <summary>Runs in every block's system transaction; emits a beacon if the boundaries changed or one was passed.
+    /// </summary>
+    /// <param name="at">The height being executed.</param>
+    /// <returns>The new table, and the beacon or null.</returns>
     public (VersionTable Next, ServiceEvent.VersionBeacon? Beacon) Heartbeat(Height at)
     {
         int upcoming = Upcoming;
@@ -220,7 +221,7 @@ public sealed record VersionTable
 }
 
 /// <summary>The votes for the root blocks of an epoch's clusters (FlowClusterQC.cdc).</summary>
-/// <remarks>Never changed: each vote makes another object.</remarks>
+/// <remarks>Immutable.</remarks>
 public sealed class ClusterVoting
 {
     private readonly ServiceEvent.EpochSetup setup;
@@ -236,7 +237,7 @@ public sealed class ClusterVoting
     /// <summary>Whether more than two thirds of the weight of every cluster has voted.</summary>
     public bool IsComplete => isComplete ??= setup.Clusters.All(HasQuorum);
 
-    /// <summary>Who voted in each cluster, ascending.</summary>
+    /// <summary>The voters of each cluster, ascending.</summary>
     public IReadOnlyList<IReadOnlyList<NodeId>> Votes
     {
         get
@@ -257,10 +258,10 @@ public sealed class ClusterVoting
     /// <summary>Begins the vote for the clusters of an epoch.</summary>
     public static ClusterVoting For(ServiceEvent.EpochSetup setup) => new(setup, []);
 
-    /// <summary>Whether a node's vote is in.</summary>
+    /// <summary>Whether a node has voted.</summary>
     public bool HasVoted(NodeId node) => Participants.Contains(voters, node);
 
-    /// <summary>After a vote; the same object if it is nobody's who may vote now, or not that node's first.</summary>
+    /// <summary>Adds a vote; the same object if it is a duplicate, for another epoch, or from a non-member.</summary>
     public ClusterVoting With(ContractCall.ClusterVote vote) =>
         vote.Epoch == Epoch && IsMember(vote.From) && !HasVoted(vote.From)
             ? new ClusterVoting(setup, (NodeId[])[.. voters, vote.From])
@@ -294,8 +295,9 @@ public sealed class ClusterVoting
     }
 }
 
-/// <summary>The whiteboard of an epoch's key generation and what its participants came to (FlowDKG.cdc).</summary>
-/// <remarks>Never changed: each message makes another object.</remarks>
+/// <summary>The DKG contract's state for one epoch: its whiteboard (broadcast log) and submitted results (FlowDKG.cdc).
+/// </summary>
+/// <remarks>Immutable.</remarks>
 public sealed class KeyGeneration
 {
     private KeyGeneration(ulong epoch, IReadOnlyList<NodeId> participants, int threshold,
@@ -305,23 +307,22 @@ public sealed class KeyGeneration
     /// <summary>The epoch that the key is for.</summary>
     public ulong Epoch { get; }
 
-    /// <summary>Its consensus nodes with weight, ascending.</summary>
+    /// <summary>The epoch's consensus nodes with positive weight, ascending.</summary>
     public IReadOnlyList<NodeId> Members { get; }
 
-    /// <summary>More than so many must come to the same.</summary>
+    /// <summary>More than this many participants must submit the same key.</summary>
     public int Threshold { get; }
 
-    /// <summary>What was written, in order.</summary>
+    /// <summary>The broadcast messages, in order.</summary>
     public IReadOnlyList<ContractCall.DkgPost> Whiteboard { get; }
 
-    /// <summary>Each participant's first statement of its result, in order.</summary>
+    /// <summary>Each participant's first submitted result, in order.</summary>
     public IReadOnlyList<ContractCall.DkgResult> Results { get; }
 
-    /// <summary>The key that enough participants came to; 0 before.</summary>
+    /// <summary>The key that enough participants submitted; 0 until then.</summary>
     public ulong GroupKey { get; private init; }
 
-    /// <summary>Begins the key generation of an epoch.</summary>
-    /// <param name="setup">The epoch.</param>
+    /// <summary>Begins an epoch's DKG.</summary>
     /// <param name="agreement">As in <see cref="ContractsSpec.DkgAgreementPerMillion"/>.</param>
     public static KeyGeneration For(ServiceEvent.EpochSetup setup, long agreement)
     {
@@ -330,12 +331,12 @@ public sealed class KeyGeneration
     }
 
     /// <summary>The native threshold ⌊(n-1)/2⌋, 1 for two members, or the given share of n if that is more.</summary>
-    /// <param name="members">How many take part.</param>
+    /// <param name="members">The number of participants, n.</param>
     /// <param name="agreement">As in <see cref="ContractsSpec.DkgAgreementPerMillion"/>.</param>
     public static int ThresholdOf(int members, long agreement = 0) =>
         int.Max(members == 2 ? 1 : (members - 1) / 2, (int)(members * agreement / 1_000_000));
 
-    /// <summary>Whether a participant has stated its result.</summary>
+    /// <summary>Whether a participant has submitted its result.</summary>
     public bool HasResultOf(NodeId node)
     {
         foreach (ContractCall.DkgResult result in Results.Items())
@@ -343,12 +344,13 @@ public sealed class KeyGeneration
         return false;
     }
 
-    /// <summary>After a message; the same object if its author may not write now.</summary>
+    /// <summary>Adds a message; the same object if it is for another epoch or from a non-participant.</summary>
     public KeyGeneration With(ContractCall.DkgPost post) => post.Epoch == Epoch && IsMember(post.From)
         ? new KeyGeneration(Epoch, Members, Threshold, [.. Whiteboard, post], Results) { GroupKey = GroupKey }
         : this;
 
-    /// <summary>After a result; the same object if its author may not state one, or has.</summary>
+    /// <summary>Adds a result; the same object if it is a duplicate, for another epoch, or from a non-participant.
+    /// </summary>
     public KeyGeneration With(ContractCall.DkgResult result)
     {
         if (result.Epoch != Epoch || !IsMember(result.From) || HasResultOf(result.From)) return this;
