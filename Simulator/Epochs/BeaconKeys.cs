@@ -2,30 +2,29 @@ using FlowSim.ProtocolState;
 
 namespace FlowSim.Epochs;
 
-/// <summary>How far a node got with the key of an epoch (model/flow, DKGState).</summary>
+/// <summary>A node's DKG state for an epoch (model/flow, DKGState).</summary>
 public enum DkgProgress : byte
 {
-    /// <summary>It takes part; its process must not die now.</summary>
+    /// <summary>The DKG is running; a restart makes it fail.</summary>
     Started,
 
-    /// <summary>It has none.</summary>
+    /// <summary>The node has no usable key.</summary>
     Failed,
 
-    /// <summary>It came to one, of which the protocol state knows nothing yet.</summary>
+    /// <summary>The node has computed a key, not yet confirmed against the protocol state.</summary>
     Completed,
 
-    /// <summary>The protocol state has the same: it is safe to sign with.</summary>
+    /// <summary>The key matches the protocol state's, and is safe for signing.</summary>
     Committed,
 }
 
-/// <summary>What a node has on disk of one epoch's key.</summary>
-/// <param name="Epoch">The epoch.</param>
-/// <param name="Progress">How far it got.</param>
-/// <param name="GroupKey">The group's public key that it came to; 0 for none.</param>
+/// <summary>A node's persisted beacon key for one epoch.</summary>
+/// <param name="Progress">The DKG state.</param>
+/// <param name="GroupKey">The group public key that the node computed; 0 for none.</param>
 /// <param name="HasShare">Whether it holds a private share of it.</param>
 public readonly record struct BeaconKey(ulong Epoch, DkgProgress Progress, ulong GroupKey, bool HasShare);
 
-/// <summary>A node's beacon keys on disk: the newest epochs', ascending. Never changed.</summary>
+/// <summary>A node's persisted beacon keys for the latest epochs, ascending. Immutable.</summary>
 /// <remarks>flow-go storage/badger/dkg_state.go, which keeps them all.</remarks>
 public sealed record BeaconKeys
 {
@@ -38,8 +37,7 @@ public sealed record BeaconKeys
 
     private BeaconKeys(IReadOnlyList<BeaconKey> keys) => this.keys = keys;
 
-    /// <summary>The keys of a node that was there when the chain began: the first epoch's if it has a share of it.
-    /// </summary>
+    /// <summary>The keys of a node that starts from the root: the first epoch's, if it holds a share.</summary>
     public static BeaconKeys AtRoot(NodeId self, KeyValueSnapshot root) => IsHolder(root.Epochs.Current.Commit, self)
         ? None.With(new BeaconKey(root.EpochCounter, DkgProgress.Committed, root.Epochs.Current.Commit!.GroupKey, true))
         : None;
@@ -56,7 +54,7 @@ public sealed record BeaconKeys
         return false;
     }
 
-    /// <summary>What there is of an epoch; null for nothing.</summary>
+    /// <summary>An epoch's entry; null if there is none.</summary>
     public BeaconKey? Of(ulong epoch)
     {
         foreach (BeaconKey key in keys)
@@ -70,7 +68,7 @@ public sealed record BeaconKeys
     /// <summary>Whether the node can sign with the key of an epoch.</summary>
     public bool Holds(ulong epoch) => Of(epoch) is { Progress: DkgProgress.Committed, HasShare: true };
 
-    /// <summary>With another entry, in place of the epoch's old one.</summary>
+    /// <summary>Adds or replaces an epoch's entry.</summary>
     public BeaconKeys With(BeaconKey entry)
     {
         List<BeaconKey> all = [entry];
@@ -84,8 +82,8 @@ public sealed record BeaconKeys
         return new BeaconKeys(all);
     }
 
-    /// <summary>After the node's process died: what was in progress has failed (reactor_engine.go).</summary>
-    /// <param name="failed">Takes the epochs that this costs the node.</param>
+    /// <summary>Marks every running DKG as failed after a restart (reactor_engine.go).</summary>
+    /// <param name="failed">Receives the epochs of those DKGs.</param>
     internal BeaconKeys AfterRestart(ICollection<ulong> failed)
     {
         BeaconKeys left = this;
@@ -99,16 +97,14 @@ public sealed record BeaconKeys
         return left;
     }
 
-    /// <summary>An epoch is sure to come: what the node came to is checked against it (reactor_engine.go,
+    /// <summary>Checks the node's DKG result against an epoch's commit (reactor_engine.go,
     /// handleEpochCommittedPhaseStarted).</summary>
-    /// <remarks>A key that the node comes to only afterwards stays unsafe, unless it starts again before the epoch.
-    /// </remarks>
+    /// <remarks>A key computed only afterwards stays unsafe, unless the node restarts before that epoch.</remarks>
     internal BeaconKeys Confirmed(ServiceEvent.EpochCommit commit, NodeId self) =>
         Of(commit.Counter) is not { Progress: DkgProgress.Completed } key ? this
         : With(key with { Progress = Fits(key, commit, self) ? DkgProgress.Committed : DkgProgress.Failed });
 
-    /// <summary>An epoch that governance made up may go on with the current epoch's key (module/dkg/recovery.go).
-    /// </summary>
+    /// <summary>Reuses the current key for a recovery epoch, if it matches (module/dkg/recovery.go).</summary>
     internal BeaconKeys Recovered(ulong current, ServiceEvent.EpochCommit next, NodeId self) =>
         !Holds(next.Counter) && Holds(current) && Of(current) is { } key && Fits(key, next, self)
             ? With(key with { Epoch = next.Counter })

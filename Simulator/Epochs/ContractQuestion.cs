@@ -7,8 +7,8 @@ namespace FlowSim.Epochs;
 /// In flow-go an access node picks the execution nodes (engine/access/rpc/backend/node_communicator); here the node
 /// queries them itself. An attempt fails over among up to three random ones without a pause, and only then backs off.
 /// </remarks>
-/// <param name="backoff">How often an attempt is repeated.</param>
-/// <param name="patience">The longest wait for one execution node.</param>
+/// <param name="backoff">The retry policy.</param>
+/// <param name="patience">The timeout for one execution node.</param>
 /// <param name="chance">Picks the execution nodes.</param>
 internal sealed class ContractQuestion(Backoff backoff, SimDuration patience, Luck.Purpose chance)
 {
@@ -30,7 +30,7 @@ internal sealed class ContractQuestion(Backoff backoff, SimDuration patience, Lu
     /// <summary>Whether a query is open.</summary>
     public bool IsOpen { get; private set; }
 
-    /// <summary>When something is due.</summary>
+    /// <summary>When the next step is due.</summary>
     public SimTime Deadline { get; private set; } = SimTime.Never;
 
     /// <summary>The last query's answer; null while it is open, and when nobody answered.</summary>
@@ -42,10 +42,10 @@ internal sealed class ContractQuestion(Backoff backoff, SimDuration patience, Lu
     /// <summary>Abandons the query.</summary>
     public void Close() => (IsOpen, Deadline) = (false, SimTime.Never);
 
-    /// <summary>Does what is due.</summary>
+    /// <summary>Sends the next query or backs off, if due.</summary>
     /// <param name="now">The node's clock.</param>
     /// <param name="head">Which execution nodes may be queried.</param>
-    /// <param name="into">Takes the query.</param>
+    /// <param name="into">Receives the query.</param>
     public void Advance(SimTime now, Head head, Effects into)
     {
         if (!IsOpen || now < Deadline) return;
@@ -59,7 +59,7 @@ internal sealed class ContractQuestion(Backoff backoff, SimDuration patience, Lu
         else BackOff(now);
     }
 
-    /// <summary>An execution node answers; a failover is due at once.</summary>
+    /// <summary>Handles an execution node's answer; any failover is due at once.</summary>
     public void Take(SimTime now, Message.Pipeline.ContractAnswer answer)
     {
         if (!IsOpen || !isAsked || answer.Nonce != nonce || answer.BlockId != block) return;

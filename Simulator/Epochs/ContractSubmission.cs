@@ -3,17 +3,15 @@ using FlowSim.HotStuff;
 
 namespace FlowSim.Epochs;
 
-/// <summary>A node's own call of a system contract, repeated until the contract shows it as of a sealed block.
-/// </summary>
+/// <summary>A node's system contract call, retried until the contract's state shows it as of a sealed block.</summary>
 /// <remarks>
-/// flow-go waits for the transaction's seal and so learns that it was executed (base_client.go). Here the node looks at
-/// the contract, which is the same unless an earlier try comes through late. Each try is another transaction.
+/// flow-go waits for the transaction's seal to learn that it was executed (base_client.go). Here the node polls the
+/// contract, which is equivalent unless an earlier attempt is executed late. Each attempt is a new transaction.
 /// </remarks>
-/// <param name="call">What is asked of the contract.</param>
-/// <param name="spec">How.</param>
-/// <param name="looksFirst">Whether every try begins with a look at the contract.</param>
-/// <param name="isSeen">Whether the contract shows it.</param>
-/// <param name="draws">The node's.</param>
+/// <param name="spec">The retry policy and timeouts.</param>
+/// <param name="looksFirst">Whether every attempt queries the contract before submitting.</param>
+/// <param name="isSeen">Whether a contract state shows the call.</param>
+/// <param name="draws">The node's random draws.</param>
 internal sealed class ContractSubmission(ContractCall call, SubmissionSpec spec, bool looksFirst,
     Func<ContractState, bool> isSeen, Luck.Purpose draws)
 {
@@ -33,18 +31,18 @@ internal sealed class ContractSubmission(ContractCall call, SubmissionSpec spec,
         Watching,
     }
 
-    /// <summary>Whether nothing more is to be done: it is seen, or given up.</summary>
+    /// <summary>Whether the call is confirmed or abandoned.</summary>
     public bool IsOver { get; private set; }
 
-    /// <summary>When something is due.</summary>
+    /// <summary>When the next step is due.</summary>
     public SimTime Deadline => IsOver ? SimTime.Never
         : SimTime.Min(tryEnds, reading.IsOpen ? reading.Deadline : next);
 
-    /// <summary>Does what is due.</summary>
+    /// <summary>Performs the steps that are due.</summary>
     /// <param name="now">The node's clock.</param>
-    /// <param name="head">Who may be asked and sent to.</param>
-    /// <param name="isWanted">Whether another try still makes sense.</param>
-    /// <param name="into">Takes transactions and questions.</param>
+    /// <param name="head">Provides the execution and access nodes.</param>
+    /// <param name="isWanted">Whether another attempt is still useful.</param>
+    /// <param name="into">Receives transactions and queries.</param>
     public void Advance(SimTime now, Head head, bool isWanted, Effects into)
     {
         if (!IsOver && stage == Stage.Waiting && now >= next) Try(now, head, isWanted, into);
@@ -56,7 +54,7 @@ internal sealed class ContractSubmission(ContractCall call, SubmissionSpec spec,
         else if (!reading.IsOpen && now >= next) Look(now, head, into);
     }
 
-    /// <summary>An execution node answers; what follows is due at once.</summary>
+    /// <summary>Handles an execution node's answer; the next step is due at once.</summary>
     public void Take(SimTime now, Message.Pipeline.ContractAnswer answer) => reading.Take(now, answer);
 
     private void Try(SimTime now, Head head, bool isWanted, Effects into)
@@ -103,23 +101,23 @@ internal sealed class ContractSubmission(ContractCall call, SubmissionSpec spec,
     }
 }
 
-/// <summary>How a node gets its own transaction to a system contract (module/dkg/broker.go, module/epochs).</summary>
+/// <summary>How a node submits its own transaction to a system contract (module/dkg/broker.go, module/epochs).
+/// </summary>
 public sealed record SubmissionSpec
 {
-    /// <summary>How often a failed submission is repeated.</summary>
+    /// <summary>The retry policy for failed submissions.</summary>
     public Backoff Retry { get; init; } = new();
 
     /// <summary>Failures in a row after which another access node is tried (retryMaxConsecutiveFailures).</summary>
     public int FailuresPerAccessNode { get; init; } = 2;
 
-    /// <summary>How often the node looks whether its transaction is sealed (base_client.go,
+    /// <summary>The interval at which the node polls for its transaction's seal (base_client.go,
     /// waitForSealedRetryInterval).</summary>
     public SimDuration CheckInterval { get; init; } = SimDuration.FromSeconds(3);
 
-    /// <summary>How long it looks before the submission counts as failed. An assumption.</summary>
-    /// <remarks>In flow-go an access node that cannot be reached is an error at once, and a transaction that an access
-    /// node took is waited for up to 5 minutes (waitForSealedMaxDuration). Here nobody tells the node which it is.
-    /// </remarks>
+    /// <summary>How long it polls before the attempt counts as failed. An assumption.</summary>
+    /// <remarks>flow-go fails at once if the access node is unreachable, and waits up to 5 minutes for an accepted
+    /// transaction (waitForSealedMaxDuration). Here the node cannot distinguish these cases.</remarks>
     public SimDuration Patience { get; init; } = SimDuration.FromSeconds(30);
 
     /// <summary>The longest wait for one execution node's answer. The access node's timeout of 3 s applies too.
@@ -127,20 +125,20 @@ public sealed record SubmissionSpec
     public SimDuration AnswerPatience { get; init; } = SimDuration.FromSeconds(5);
 }
 
-/// <summary>Reads what the system contracts hold for an epoch to come, out of an execution node's answer.</summary>
+/// <summary>Reads the contract state for an upcoming epoch from an execution node's answer.</summary>
 public interface IContractReader
 {
-    /// <summary>What stands on the whiteboard of an epoch's key generation, in the order of execution.</summary>
+    /// <summary>The broadcast messages of an epoch's DKG, in execution order.</summary>
     IReadOnlyList<ContractCall.DkgPost> Whiteboard(ContractState contracts, ulong epoch);
 
-    /// <summary>Whether a participant's result of an epoch's key generation is in.</summary>
+    /// <summary>Whether a participant has submitted its DKG result for an epoch.</summary>
     bool HasResult(ContractState contracts, ulong epoch, NodeId participant);
 
-    /// <summary>Whether a collection node's vote for its cluster's root block of an epoch is in.</summary>
+    /// <summary>Whether a collection node has voted for its cluster's root block of an epoch.</summary>
     bool HasVoted(ContractState contracts, ulong epoch, NodeId voter);
 }
 
-/// <summary>Reads the system contracts; of another epoch than the one set up last they hold nothing.</summary>
+/// <summary>Reads the system contracts, which hold data only for the epoch set up last.</summary>
 public sealed class ContractReader : IContractReader
 {
     public IReadOnlyList<ContractCall.DkgPost> Whiteboard(ContractState contracts, ulong epoch) =>
@@ -156,31 +154,31 @@ public sealed class ContractReader : IContractReader
         contracts is SystemContracts { Dkg: { } dkg } && dkg.Epoch == epoch ? dkg : null;
 }
 
-/// <summary>A participant's looks at the whiteboard: each brings what is new since the last (broker.go, Poll).
-/// </summary>
-/// <remarks>What a look that failed would have brought comes with the next one.</remarks>
+/// <summary>Polls the DKG whiteboard (broadcast log); each poll returns the messages since the last one (broker.go,
+/// Poll).</summary>
+/// <remarks>After a failed poll, the next one returns the missed messages.</remarks>
 /// <param name="epoch">The epoch that the key is for.</param>
-/// <param name="spec">How keys are made.</param>
+/// <param name="spec">The DKG settings.</param>
 /// <param name="contracts">Reads the whiteboard.</param>
-/// <param name="chance">The node's draws about this key generation.</param>
+/// <param name="chance">The node's random draws for this DKG.</param>
 internal sealed class Whiteboard(ulong epoch, DkgSpec spec, IContractReader contracts, Luck.Purpose chance)
 {
     private readonly ContractQuestion reading = new(spec.Reading, spec.Posting.AnswerPatience, chance.About(1));
     private bool isLooking;
     private int read;
 
-    /// <summary>When something is due.</summary>
+    /// <summary>When the next step is due.</summary>
     public SimTime Deadline => reading.Deadline;
 
-    /// <summary>An execution node answers; what follows is due at once.</summary>
+    /// <summary>Handles an execution node's answer; the next step is due at once.</summary>
     public void Take(SimTime now, Message.Pipeline.ContractAnswer answer) => reading.Take(now, answer);
 
-    /// <summary>Begins a look, or goes on with it.</summary>
+    /// <summary>Starts or continues a poll.</summary>
     /// <param name="now">The node's clock.</param>
-    /// <param name="block">As of which block.</param>
-    /// <param name="head">Who may be asked.</param>
-    /// <param name="into">Takes questions.</param>
-    /// <returns>What is new; null while the look goes on.</returns>
+    /// <param name="block">The block whose state is read.</param>
+    /// <param name="head">Provides the execution nodes to query.</param>
+    /// <param name="into">Receives the queries.</param>
+    /// <returns>The new messages; null while the poll is in progress.</returns>
     public IReadOnlyList<ContractCall.DkgPost>? Look(SimTime now, BlockId block, Head head, Effects into)
     {
         if (!isLooking) reading.Begin(now, block);
@@ -196,11 +194,10 @@ internal sealed class Whiteboard(ulong epoch, DkgSpec spec, IContractReader cont
     }
 }
 
-/// <summary>How often something is tried again and when: waits that double, with jitter (go-retry, as flow-go uses it).
-/// </summary>
+/// <summary>A retry policy: exponential backoff with jitter (go-retry, as flow-go uses it).</summary>
 public sealed record Backoff
 {
-    /// <summary>Tries after the first one; null for no end.</summary>
+    /// <summary>Attempts after the first one; null for unlimited.</summary>
     public int? Retries { get; init; }
 
     /// <summary>Wait after the first failure; each further one is twice as long.</summary>
@@ -209,10 +206,10 @@ public sealed record Backoff
     /// <summary>The longest wait, without jitter.</summary>
     public SimDuration LongestWait { get; init; } = SimDuration.FromSeconds(600);
 
-    /// <summary>By how much a wait may be longer or shorter, per cent of it.</summary>
+    /// <summary>The maximum jitter in either direction, in percent of the delay.</summary>
     public int JitterPercent { get; init; } = 25;
 
-    /// <summary>Whether there is another try after so many failures.</summary>
+    /// <summary>Whether another attempt is allowed after this many failures.</summary>
     public bool Allows(int failures) => Retries is not { } retries || failures <= retries;
 
     /// <summary>How long to wait after a failure.</summary>

@@ -4,10 +4,10 @@ using FlowSim.ProtocolState;
 
 namespace FlowSim.Epochs;
 
-/// <summary>What a consensus node does to hold a key of the random beacon (engine/consensus/dkg).</summary>
+/// <summary>A consensus node's participation in the DKG for the random beacon (engine/consensus/dkg).</summary>
 /// <remarks>
-/// It reacts to finalized blocks only. A key generation does not survive its process; a node whose process was down
-/// when the setup phase began takes part from when it hears of it, late or not.
+/// It reacts only to finalized blocks. A running DKG does not survive a restart. A node that was offline when the setup
+/// phase began joins when it learns of it, however late.
 /// </remarks>
 public sealed class DkgPart : IEpochPart
 {
@@ -17,7 +17,7 @@ public sealed class DkgPart : IEpochPart
     private readonly Luck.Purpose draws;
     private readonly EngineAlarm alarm = new(TimerKind.Epoch);
 
-    /// <summary>Shares for key generations that the node has not heard of yet (tunnel.go: they wait).</summary>
+    /// <summary>Buffered shares for DKGs that the node has not started yet (tunnel.go).</summary>
     private readonly List<(ulong Epoch, NodeId From)> early = [];
 
     private Head head;
@@ -26,11 +26,11 @@ public sealed class DkgPart : IEpochPart
     private ContractSubmission? result;
     private ulong secret;
 
-    /// <param name="start">What the node finds; its last finalized block has a protocol state.</param>
-    /// <param name="spec">How keys are made.</param>
+    /// <param name="start">The node's startup state; its last finalized block has a protocol state.</param>
+    /// <param name="spec">The DKG settings.</param>
     /// <param name="contracts">Reads the contracts.</param>
-    /// <param name="keys">What <see cref="Saved"/> was; at the first start <see cref="BeaconKeys.AtRoot"/>, and for a
-    /// node that joins a running chain <see cref="BeaconKeys.None"/>.</param>
+    /// <param name="keys">The last value of <see cref="Saved"/>; at the first start <see cref="BeaconKeys.AtRoot"/>,
+    /// and for a node that joins a running chain <see cref="BeaconKeys.None"/>.</param>
     public DkgPart(EngineStart start, DkgSpec spec, IContractReader contracts, BeaconKeys keys)
     {
         (this.start, this.spec, this.contracts, this.keys) = (start, spec, contracts, keys);
@@ -48,7 +48,7 @@ public sealed class DkgPart : IEpochPart
 
     public void Start(SimTime now, Effects into)
     {
-        // Who begins from the root when the chain is under way has lost its disk, and may have dealt before.
+        // A node that starts from the root of a running chain has lost its disk, and may have dealt before.
         if (!start.IsRestart && start.Snapshot is null) secret = unchecked((ulong)now.Nanoseconds);
         EpochState epochs = head.State.Epochs;
         if (start.IsRestart && spec.RequireBeaconKey && BeaconKeys.IsHolder(epochs.Current.Commit, start.Self)
@@ -112,7 +112,7 @@ public sealed class DkgPart : IEpochPart
         if (committed) Confirm(exited);
     }
 
-    /// <summary>Begins a key generation, unless the node is no participant or has begun it before.</summary>
+    /// <summary>Starts the DKG, unless the node is not a participant or has already started it.</summary>
     private void Begin(SimTime now)
     {
         ulong epoch = head.State.Epochs.Next!.Counter;
@@ -151,7 +151,8 @@ public sealed class DkgPart : IEpochPart
         alarm.Within(SimTime.Min(run?.Deadline ?? SimTime.Never, result?.Deadline ?? SimTime.Never), into);
     }
 
-    /// <summary>Keeps the key, and tells the contract of it; of a failure too (reactor_engine.go, end).</summary>
+    /// <summary>Stores the key and submits the result to the contract, even after a failure (reactor_engine.go, end).
+    /// </summary>
     private void End(ulong epoch, DkgOutcome outcome, Effects into)
     {
         run = null;
@@ -163,42 +164,43 @@ public sealed class DkgPart : IEpochPart
     }
 }
 
-/// <summary>How consensus nodes make the random beacon's key.</summary>
-/// <remarks>What a node computes for each dealer's vector takes no time here: nothing is published about it.</remarks>
+/// <summary>The settings of the DKG, which generates the random beacon key.</summary>
+/// <remarks>Processing a dealer's verification vector takes no time here: no measurements are published.</remarks>
 public sealed record DkgSpec
 {
     /// <summary>flow-go's defaults (engine/consensus/dkg, module/dkg).</summary>
     public static readonly DkgSpec FlowGo = new();
 
-    /// <summary>Views between two looks at the whiteboard, counted back from the end of a phase (reactor_engine.go,
+    /// <summary>Views between whiteboard polls, counted back from the end of a phase (reactor_engine.go,
     /// DefaultPollStep).</summary>
     public ulong PollStep { get; init; } = 10;
 
-    /// <summary>Whether the whiteboard is read as of the latest sealed block, instead of the finalized one that the
-    /// look is due at.</summary>
-    /// <remarks>The code passes the finalized block (reactor_engine.go, registerPoll), the comment at the reader asks
-    /// for one whose seal is finalized (broker.go, Poll).</remarks>
+    /// <summary>Whether the whiteboard is read as of the latest sealed block, instead of the finalized block that
+    /// triggers the poll.</summary>
+    /// <remarks>flow-go's code passes the finalized block (reactor_engine.go, registerPoll), but the reader's comment
+    /// asks for one whose seal is finalized (broker.go, Poll).</remarks>
     public bool ReadsSealed { get; init; }
 
-    /// <summary>How often a look at the whiteboard is repeated (broker.go, ReadMaxRetries).</summary>
+    /// <summary>The retry policy for whiteboard polls (broker.go, ReadMaxRetries).</summary>
     public Backoff Reading { get; init; } = new() { Retries = 3 };
 
-    /// <summary>How a node gets its posts and its result to the contract (broker.go, PublishMaxRetries).</summary>
+    /// <summary>How a node submits its broadcasts and its result to the contract (broker.go, PublishMaxRetries).
+    /// </summary>
     public SubmissionSpec Posting { get; init; } = new() { Retry = new Backoff { Retries = 10 } };
 
-    /// <summary>How often a share is sent again (messaging_engine.go, retryMax).</summary>
-    /// <remarks>In flow-go the sender learns from the connection whether the share went out and stops then. Nobody
-    /// tells it here, so it sends them all; a participant takes the first.</remarks>
+    /// <summary>The retry policy for private shares (messaging_engine.go, retryMax).</summary>
+    /// <remarks>In flow-go the sender stops retrying once the connection reports success. Here it gets no feedback, so
+    /// it sends every retry; the recipient uses the first.</remarks>
     public Backoff Shares { get; init; } = new() { Retries = 9 };
 
-    /// <summary>Whether a node that should hold a key of the current epoch and does not refuses to start again
-    /// (flag require-beacon-key, module/dkg/verification.go).</summary>
+    /// <summary>Whether a node refuses to restart if it lacks its key for the current epoch (flag require-beacon-key,
+    /// module/dkg/verification.go).</summary>
     public bool RequireBeaconKey { get; init; } = true;
 }
 
-/// <summary>One key generation in progress at a node; it lives in memory only (module/dkg/controller.go).</summary>
-/// <remarks>Looks at the whiteboard and ends of phases wait for each other, in the order in which they became due; so
-/// do the node's posts (broker.go, broadcastLock).</remarks>
+/// <summary>A running DKG at one node, held only in memory (module/dkg/controller.go).</summary>
+/// <remarks>Polls and phase transitions run sequentially, in the order in which they became due; so do the node's
+/// broadcasts (broker.go, broadcastLock).</remarks>
 internal sealed class DkgRun
 {
     private readonly DkgSpec spec;
@@ -215,11 +217,11 @@ internal sealed class DkgRun
 
     /// <param name="now">The node's clock.</param>
     /// <param name="self">The node, a participant.</param>
-    /// <param name="spec">How keys are made.</param>
+    /// <param name="spec">The DKG settings.</param>
     /// <param name="contracts">Reads the whiteboard.</param>
     /// <param name="head">The finalized block at which it begins, in the setup phase.</param>
-    /// <param name="draws">The node's.</param>
-    /// <param name="secret">Stands for what the node will draw.</param>
+    /// <param name="draws">The node's random draws.</param>
+    /// <param name="secret">Represents the node's secret.</param>
     public DkgRun(SimTime now, NodeId self, DkgSpec spec, IContractReader contracts, Head head, Luck.Purpose draws,
         ulong secret)
     {
@@ -238,22 +240,22 @@ internal sealed class DkgRun
     /// <summary>The epoch that the key is for.</summary>
     public ulong Epoch { get; }
 
-    /// <summary>What it came to; null before its end.</summary>
+    /// <summary>The result; null until the DKG ends.</summary>
     public DkgOutcome? Outcome { get; private set; }
 
-    /// <summary>When something is due.</summary>
+    /// <summary>When the next step is due.</summary>
     public SimTime Deadline => SimTime.Min(shareAt, SimTime.Min(
         whiteboard.Deadline, posts.TryPeek(out ContractSubmission? post) ? post.Deadline : SimTime.Never));
 
-    /// <summary>Who generates the key of an epoch, ascending (reactor_engine.go: the initial identities with weight).
+    /// <summary>An epoch's DKG participants, ascending (reactor_engine.go: the initial identities with weight).
     /// </summary>
     public static NodeId[] ParticipantsOf(ServiceEvent.EpochSetup setup) => [.. setup.Participants
         .Where(member => member is { Role: Role.Consensus, InitialWeight: > 0 }).Select(member => member.Id)];
 
-    /// <summary>A dealer's private share comes in.</summary>
+    /// <summary>Receives a dealer's private share.</summary>
     public void TakeShare(NodeId from) => feldman.TakeShare(from);
 
-    /// <summary>A block became final; what follows is due at once.</summary>
+    /// <summary>Queues the steps that a finalized block triggers; they are due at once.</summary>
     public void Finalized(Head head)
     {
         List<DkgStep> reached = [];
@@ -261,14 +263,14 @@ internal sealed class DkgRun
         foreach (DkgStep step in reached) steps.Enqueue((step, spec.ReadsSealed ? head.LastSealed : head.Block.Id));
     }
 
-    /// <summary>An execution node answers; what follows is due at once.</summary>
+    /// <summary>Handles an execution node's answer; the next step is due at once.</summary>
     public void Take(SimTime now, Message.Pipeline.ContractAnswer answer)
     {
         whiteboard.Take(now, answer);
         if (posts.TryPeek(out ContractSubmission? post)) post.Take(now, answer);
     }
 
-    /// <summary>Does what is due.</summary>
+    /// <summary>Performs the steps that are due.</summary>
     public void Advance(SimTime now, Head head, Effects into)
     {
         if (now >= shareAt) SendShares(now, into);
@@ -291,7 +293,7 @@ internal sealed class DkgRun
             : SimTime.Never;
     }
 
-    /// <summary>Takes a step as far as it goes now.</summary>
+    /// <summary>Advances a step as far as possible; true if it is complete.</summary>
     private bool IsDone(DkgStep step, SimTime now, BlockId block, Head head, Effects into)
     {
         switch (step)
@@ -326,7 +328,7 @@ internal sealed class DkgRun
         looksFirst: false, seen => contracts.Whiteboard(seen, Epoch).Contains(post), chance));
 }
 
-/// <summary>What a key generation does at a finalized block.</summary>
+/// <summary>A DKG step that a finalized block triggers.</summary>
 internal enum DkgStep : byte
 {
     /// <summary>Read the whiteboard.</summary>
@@ -336,21 +338,20 @@ internal enum DkgStep : byte
     End,
 }
 
-/// <summary>When the whiteboard is read and phases end, by views (reactor_engine.go, startDKGForEpoch).</summary>
+/// <summary>The views of whiteboard polls and DKG phase transitions (reactor_engine.go, startDKGForEpoch).</summary>
 /// <remarks>A step is due at the first finalized block whose view has reached the step's.</remarks>
-/// <param name="first">View of the block at which the key generation began; no look in the first phase is due at it or
-/// before.</param>
-/// <param name="views">Those of the current epoch, not of the one that the key is for.</param>
-/// <param name="pollStep">Views between two looks, counted back from the end of a phase.</param>
+/// <param name="first">The view of the block at which the DKG began; first-phase polls are due only after it.</param>
+/// <param name="views">The views of the current epoch, not of the one that the key is for.</param>
+/// <param name="pollStep">Views between polls, counted back from the end of a phase.</param>
 internal sealed class DkgSchedule(View first, EpochViews views, ulong pollStep)
 {
     private readonly View[] ends = [views.Phase1Final, views.Phase2Final, views.Phase3Final];
     private int phase;
     private View looked;
 
-    /// <summary>A block became final.</summary>
-    /// <param name="view">Its view; it rises.</param>
-    /// <param name="into">Takes the steps that are due, in order.</param>
+    /// <summary>Collects the steps that a finalized block triggers.</summary>
+    /// <param name="view">The block's view; increases with each call.</param>
+    /// <param name="into">Receives the steps, in order.</param>
     public void Reached(View view, ICollection<DkgStep> into)
     {
         for (; phase < ends.Length; phase++)
@@ -364,7 +365,7 @@ internal sealed class DkgSchedule(View first, EpochViews views, ulong pollStep)
         looked = view;
     }
 
-    /// <summary>Whether a look lies after one view and not after another.</summary>
+    /// <summary>Whether a poll is scheduled in the view interval (after, upTo].</summary>
     private bool IsPollWithin(View after, View upTo, View end)
     {
         ulong back = (end.Value - upTo.Value + pollStep - 1) / pollStep * pollStep;

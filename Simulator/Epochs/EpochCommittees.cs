@@ -3,14 +3,14 @@ using FlowSim.ProtocolState;
 
 namespace FlowSim.Epochs;
 
-/// <summary>The committees and leaders of committed epochs, made once for all nodes of a run.</summary>
+/// <summary>The committees and leaders of committed epochs, computed once for all nodes of a run.</summary>
 /// <param name="nodes">How many nodes the run has.</param>
 public sealed class EpochCommittees(int nodes)
 {
     private readonly Dictionary<ulong, (Committee Committee, ILeaders Leaders)> made = [];
 
-    /// <summary>A committed epoch as the chain's core knows it.</summary>
-    /// <remarks>A member without a place in the key generation has no share that others could verify.</remarks>
+    /// <summary>A committed epoch, in the form that consensus uses.</summary>
+    /// <remarks>A member that is not in the DKG index map has no verifiable beacon share.</remarks>
     public CommittedEpoch Of(EpochEntry epoch)
     {
         ulong key = Mix64.Then(epoch.Setup.Key, epoch.Commit!.Key);
@@ -28,7 +28,7 @@ public sealed class EpochCommittees(int nodes)
         return committed;
     }
 
-    /// <summary>The epochs that a node knows whose last finalized block has a state.</summary>
+    /// <summary>The epochs that a node knows, given its last finalized block's protocol state.</summary>
     public KnownEpochs Known(CommittedState state)
     {
         EpochState epochs = ((KeyValueSnapshot)state).Epochs;
@@ -41,14 +41,14 @@ public sealed class EpochCommittees(int nodes)
 }
 
 /// <summary>What the nodes of a run share about protocol state: pure functions of the chain, computed once.</summary>
-/// <param name="Evolutions">What blocks make of their parents' states.</param>
+/// <param name="Evolutions">Each block's protocol state transition.</param>
 /// <param name="Committees">Committees and leaders.</param>
 public sealed record EpochCommons(Evolutions Evolutions, EpochCommittees Committees);
 
-/// <summary>What each block makes of its parent's protocol state, computed once for all who ask.</summary>
+/// <summary>Caches each block's protocol state transition for all nodes.</summary>
 /// <remarks>
-/// A pure function of block and software. It is kept for the newest blocks and computed anew when somebody far behind
-/// asks for an old one, because a block carries its parent's state by its own ancestors.
+/// The transition is a pure function of block and software, as a block's ancestors determine its parent's state. Only
+/// the newest blocks are cached; older ones are recomputed for lagging nodes.
 /// </remarks>
 public sealed class Evolutions
 {
@@ -57,14 +57,14 @@ public sealed class Evolutions
     private readonly Dictionary<(BlockId, VersionSupport), Evolved> known = [];
     private readonly Queue<(BlockId, VersionSupport)> order = new();
 
-    /// <summary>The last answers, by height: hundreds of nodes ask the same one after the other.</summary>
+    /// <summary>The latest results, by height: hundreds of nodes request the same one in succession.</summary>
     private readonly (Block? Block, VersionSupport Support, Evolved Evolved)[] recent =
         new (Block?, VersionSupport, Evolved)[4];
 
     /// <summary>The state that a block should commit to.</summary>
     /// <param name="block">The block; it has a payload of the main chain.</param>
     /// <param name="parent">The state of its parent.</param>
-    /// <param name="support">What the asking node's software can handle.</param>
+    /// <param name="support">The versions that the node's software supports.</param>
     /// <exception cref="ProtocolStateException">The software cannot compute it.</exception>
     public Evolved Of(Block block, CommittedState parent, VersionSupport support)
     {
@@ -98,18 +98,19 @@ public sealed class Evolutions
     }
 }
 
-/// <summary>When an ejected node stops being heard.</summary>
-/// <remarks>Its receipts, and approvals of blocks above the one that seals the event, count for nobody whatever the
-/// rule is.</remarks>
+/// <summary>When nodes start to ignore an ejected node.</summary>
+/// <remarks>Under every rule, all nodes ignore its receipts, and its approvals for blocks above the one that seals the
+/// ejection.</remarks>
 public enum EjectionRule : byte
 {
-    /// <summary>Nobody votes for its blocks from the one on that seals the event. All else that it says is dropped once
-    /// the next phase of an epoch begins: flow-go, whose nodes renew their lists of peers only then.</summary>
+    /// <summary>Its proposals get no votes from the block that seals the ejection on. Its other messages are dropped
+    /// once the next epoch phase begins. This is flow-go, whose nodes refresh their peer lists only then.</summary>
     AtNextPhase,
 
-    /// <summary>All is dropped once the block is final that seals the event, as flow-go's maintainers intend.</summary>
+    /// <summary>All its messages are dropped once the block that seals the ejection is finalized, as flow-go's
+    /// maintainers intend.</summary>
     AtSeal,
 
-    /// <summary>It takes part until the next epoch, as before there was a dynamic protocol state.</summary>
+    /// <summary>It participates until the next epoch, as before the dynamic protocol state existed.</summary>
     AtSwitchover,
 }

@@ -4,11 +4,11 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Epochs;
 
-/// <summary>Ends a node that neither executes nor verifies as soon as the height is final from which on its software is
-/// too old.</summary>
-/// <remarks>flow-go has nothing of the kind. An old image that is started again ends again at once.</remarks>
-/// <param name="first">What the process knows of its stop when it starts.</param>
-/// <param name="start">What the node finds.</param>
+/// <summary>Stops a node that neither executes nor verifies when it finalizes the first height for which its software
+/// is too old.</summary>
+/// <remarks>flow-go has no such mechanism. An old image exits again immediately after a restart.</remarks>
+/// <param name="first">The stop control's initial state.</param>
+/// <param name="start">The node's startup state.</param>
 internal sealed class FinalityStop(StopControl first, EngineStart start) : IEpochPart, IExecutionKnowledge
 {
     private readonly SealedBeacons beacons = start.Beacons!;
@@ -30,8 +30,7 @@ internal sealed class FinalityStop(StopControl first, EngineStart start) : IEpoc
 
     public SealedBeacon? Highest(Height height) => beacons.Highest(height);
 
-    /// <remarks>Nothing is executed here, so that it matters neither which block would be the last nor whether it is
-    /// done.</remarks>
+    /// <remarks>This node executes nothing, so the last block's ID and execution status are irrelevant.</remarks>
     public BlockId? FinalizedAt(Height height) => start.Root.Id;
 
     public bool IsExecuted(BlockId block) => true;

@@ -2,8 +2,7 @@ using FlowSim.ProtocolState;
 
 namespace FlowSim.Epochs;
 
-/// <summary>The last finalized block as an epoch part sees it.</summary>
-/// <param name="Block">The block.</param>
+/// <summary>The last finalized block, with the context that an epoch component needs.</summary>
 /// <param name="State">Its protocol state.</param>
 /// <param name="Seal">The newest seal as of it.</param>
 /// <param name="Chain">The node's finalized chain.</param>

@@ -4,17 +4,16 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Epochs;
 
-/// <summary>What a new node knows before it has a snapshot.</summary>
-/// <param name="Self">Under which identity it will sign.</param>
+/// <summary>A joining node's configuration, before it has a snapshot.</summary>
+/// <param name="Self">The node's signing identity.</param>
 /// <param name="FirstEpoch">The first epoch that it is a member of.</param>
-/// <param name="Spec">How it joins.</param>
-/// <param name="Server">The access node to ask at an attempt.</param>
-/// <param name="Born">Makes the node from a snapshot.</param>
+/// <param name="Spec">The dynamic startup settings.</param>
+/// <param name="Server">The access node to query in each attempt.</param>
+/// <param name="Born">Creates the node from a snapshot.</param>
 public sealed record JoinStart(
     NodeId Self, int FirstEpoch, JoinSpec Spec, Func<ulong, NodeId> Server, Func<Snapshot, ICore> Born);
 
-/// <summary>A node before it is one: asks for snapshots until one will do, then is the node that starts from it.
-/// </summary>
+/// <summary>Dynamic startup: polls for a suitable snapshot, then runs the node bootstrapped from it.</summary>
 /// <remarks>cmd/dynamic_startup.go.</remarks>
 public sealed class Joiner(JoinStart start) : ICore
 {
@@ -23,7 +22,7 @@ public sealed class Joiner(JoinStart start) : ICore
 
     public Disk? Disk => node?.Disk;
 
-    /// <summary>The core to which it passes everything on; null until it has a snapshot.</summary>
+    /// <summary>The core that it delegates to; null until it has a snapshot.</summary>
     internal ICore? Node => node;
 
     public bool Admits(NodeId sender, Message message) => node?.Admits(sender, message) ?? true;
@@ -60,7 +59,7 @@ public sealed class Joiner(JoinStart start) : ICore
         node.Step(now, new Input(InputKind.Started, start.Self, null), into);
     }
 
-    /// <summary>Whether the epoch that the node joins is far enough under way as of a snapshot.</summary>
+    /// <summary>Whether a snapshot has reached the epoch and phase required for joining.</summary>
     private bool WillDo(Snapshot snapshot)
     {
         EpochState epochs = ((KeyValueSnapshot)StateKeeper.StateOf(snapshot.Head)).Epochs;
@@ -74,27 +73,28 @@ public sealed class Joiner(JoinStart start) : ICore
     private static ulong Nonce(SimTime now) => unchecked((ulong)now.Nanoseconds);
 }
 
-/// <summary>From when on a new node takes a snapshot (cmd/dynamic_startup.go, --dynamic-startup-epoch-phase).</summary>
+/// <summary>The earliest epoch phase whose snapshot a joining node accepts (cmd/dynamic_startup.go,
+/// --dynamic-startup-epoch-phase).</summary>
 public enum JoinPhase : byte
 {
-    /// <summary>As soon as there is one.</summary>
+    /// <summary>Any snapshot is accepted.</summary>
     AtOnce,
 
     /// <summary>Once the epoch that it joins is set up. flow-go's default.</summary>
     Setup,
 
-    /// <summary>Once that epoch is committed: too late for the key generation.</summary>
+    /// <summary>Once that epoch is committed: too late for the DKG.</summary>
     Committed,
 }
 
-/// <summary>How nodes join that are no members from the start.</summary>
+/// <summary>The dynamic startup settings of nodes that join later.</summary>
 public sealed record JoinSpec
 {
     public static readonly JoinSpec FlowGo = new();
 
     public JoinPhase Phase { get; init; } = JoinPhase.Setup;
 
-    /// <summary>Between two requests for a snapshot (cmd/dynamic_startup.go).</summary>
+    /// <summary>The interval between snapshot requests (cmd/dynamic_startup.go).</summary>
     public SimDuration PollInterval { get; init; } = SimDuration.FromSeconds(60);
 }
 
@@ -102,7 +102,7 @@ public sealed record JoinSpec
 /// </summary>
 internal sealed class SnapshotDesk(Ledger ledger, SealedBeacons beacons, BeaconKnowledge knowledge)
 {
-    /// <summary>Answers; says nothing while the sealing segment reaches below what the node still has.</summary>
+    /// <summary>Sends the latest snapshot; sends nothing if the node lacks part of the sealing segment.</summary>
     public void Answer(NodeId to, Message.Pipeline.SnapshotRequest request, Effects into)
     {
         if (Latest() is { } snapshot) into.Send(to, new Message.Pipeline.SnapshotResponse(snapshot, request.Nonce));
@@ -121,8 +121,8 @@ internal sealed class SnapshotDesk(Ledger ledger, SealedBeacons beacons, BeaconK
         return new Snapshot(segment, Told(beacons, knowledge));
     }
 
-    /// <summary>The beacons that go into a snapshot, of those that a node has indexed.</summary>
-    /// <remarks>A protocol state that kept beacons would yield, block by block, all that were ever sealed.</remarks>
+    /// <summary>The node's indexed version beacons that go into a snapshot.</summary>
+    /// <remarks>If the protocol state stored beacons, a node could recover all sealed ones block by block.</remarks>
     public static List<(ServiceEvent.VersionBeacon Beacon, Height SealedAt)> Told(
         SealedBeacons beacons, BeaconKnowledge knowledge)
     {

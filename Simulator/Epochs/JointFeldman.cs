@@ -2,18 +2,19 @@ using FlowSim.Contracts;
 
 namespace FlowSim.Epochs;
 
-/// <summary>What a key generation came to at one participant.</summary>
+/// <summary>One participant's DKG result.</summary>
 /// <param name="GroupKey">The group's public key; 0 when it failed.</param>
 /// <param name="HasShare">Whether the participant holds a private share of it.</param>
 public readonly record struct DkgOutcome(ulong GroupKey, bool HasShare);
 
-/// <summary>One participant's side of the Joint-Feldman key generation: every participant deals a secret, the key is
-/// the sum over the dealers that are qualified in the end (crypto, dkg_jointfeldman.go, dkg_feldmanvssq.go).</summary>
+/// <summary>One participant's state in the Joint-Feldman DKG: every participant deals a secret, and the key is the sum
+/// over the qualified dealers (crypto, dkg_jointfeldman.go, dkg_feldmanvssq.go).</summary>
 /// <remarks>
-/// Nobody lies here: what a dealer sends is right, or is lost. As in flow-go a participant knows its own words without
-/// reading them, so one whose posts never reach the whiteboard comes to another key than all others. So does one that
-/// lost its disk and deals anew: of a dealer's vectors the first counts. A share of its second dealing that somebody
-/// takes for want of the first is not told apart, nor are two dealings of a node that joined from a snapshot twice.
+/// No participant is Byzantine: a dealer's messages are correct or lost. As in flow-go, a participant applies its own
+/// broadcasts locally, so one whose broadcasts never reach the whiteboard computes a different key from all others. So
+/// does one that lost its disk and deals again, as only a dealer's first vector counts. The model does not distinguish
+/// a share of the second dealing, received instead of the first, nor the two dealings of a node that joined from a
+/// snapshot twice.
 /// </remarks>
 public sealed class JointFeldman
 {
@@ -27,7 +28,7 @@ public sealed class JointFeldman
 
     /// <param name="epoch">The epoch that the key is for.</param>
     /// <param name="participants">Ascending; the node is among them.</param>
-    /// <param name="node">Whose side it is.</param>
+    /// <param name="node">The local participant.</param>
     public JointFeldman(ulong epoch, IReadOnlyList<NodeId> participants, NodeId node)
     {
         (this.epoch, this.participants) = (epoch, participants);
@@ -48,8 +49,8 @@ public sealed class JointFeldman
     private NodeId Self => participants[self];
 
     /// <summary>The node deals its own secret.</summary>
-    /// <param name="secret">Stands for it.</param>
-    /// <returns>What it writes on the whiteboard.</returns>
+    /// <param name="secret">Represents the secret.</param>
+    /// <returns>The verification vector to broadcast.</returns>
     public ContractCall.DkgPost Deal(ulong secret = 0)
     {
         dealers[self].TakeVector(secret);
@@ -57,14 +58,14 @@ public sealed class JointFeldman
         return Says(DkgPostKind.Vector, Self) with { Secret = secret };
     }
 
-    /// <summary>A private share comes in.</summary>
+    /// <summary>Receives a private share.</summary>
     public void TakeShare(NodeId from)
     {
         if (!sharesEnded && places.TryGetValue(from, out int dealer)) dealers[dealer].HasShare = true;
     }
 
-    /// <summary>A post is read from the whiteboard; the node's own are passed over.</summary>
-    /// <returns>What the node says to it; null when nothing.</returns>
+    /// <summary>Processes a whiteboard message; ignores the node's own.</summary>
+    /// <returns>The reply to broadcast, or null.</returns>
     public ContractCall.DkgPost? Read(ContractCall.DkgPost post)
     {
         if (post.Epoch != epoch || post.From == Self || !places.TryGetValue(post.From, out int from)
@@ -90,9 +91,9 @@ public sealed class JointFeldman
         return null;
     }
 
-    /// <summary>The first phase is over: dealers without a vector are out, missing shares are complained about.
+    /// <summary>Ends phase 1: disqualifies dealers without a verification vector, and complains about missing shares.
     /// </summary>
-    /// <returns>What the node writes on the whiteboard.</returns>
+    /// <returns>The complaints to broadcast.</returns>
     public IReadOnlyList<ContractCall.DkgPost> EndShares()
     {
         List<ContractCall.DkgPost> says = [];
@@ -110,7 +111,7 @@ public sealed class JointFeldman
         return says;
     }
 
-    /// <summary>The second phase is over: dealers with too many complaints are out, answered or not.</summary>
+    /// <summary>Ends phase 2: disqualifies dealers with too many complaints, answered or not.</summary>
     public void EndComplaints()
     {
         complaintsEnded = true;
@@ -120,7 +121,7 @@ public sealed class JointFeldman
         }
     }
 
-    /// <summary>The third phase is over: dealers that owe an answer are out.</summary>
+    /// <summary>Ends phase 3: disqualifies dealers with unanswered complaints.</summary>
     public DkgOutcome End()
     {
         ulong key = Mix64.Then(86, epoch);
@@ -148,7 +149,7 @@ public sealed class JointFeldman
 
         public bool HasVector { get; private set; }
 
-        /// <summary>Of its first vector.</summary>
+        /// <summary>The secret of its first verification vector.</summary>
         public ulong Secret { get; private set; }
 
         public bool HasShare { get; set; }
@@ -157,7 +158,7 @@ public sealed class JointFeldman
 
         public bool[] Answered { get; } = new bool[participants];
 
-        /// <summary>Participants whose shares are public or contested.</summary>
+        /// <summary>The number of participants whose shares are revealed or disputed.</summary>
         public int Contested => Count(answersToo: true);
 
         public bool OwesAnswer => Count(answersToo: false) > 0;
@@ -167,7 +168,7 @@ public sealed class JointFeldman
             if (!HasVector) (HasVector, Secret) = (true, secret);
         }
 
-        /// <returns>False if the dealer is out, or the complaint known.</returns>
+        /// <returns>False if the dealer is disqualified, or the complaint is a duplicate.</returns>
         public bool Complain(int from)
         {
             if (IsOut || complained[from]) return false;

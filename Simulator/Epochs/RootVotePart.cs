@@ -7,8 +7,8 @@ namespace FlowSim.Epochs;
 /// <summary>A collection node's vote for the root block of its next cluster (collection/epochmgr, qc_voter.go).
 /// </summary>
 /// <remarks>
-/// Nothing is written: a node that starts in the setup phase looks whether it has voted. Fallback mode cancels nothing,
-/// as flow-go's handler of it is never called; the next try finds the setup phase over.
+/// Nothing is persisted: a node that starts in the setup phase checks whether it has voted. Epoch fallback mode cancels
+/// nothing, as flow-go's handler for it is never called; the next attempt finds that the setup phase has ended.
 /// </remarks>
 public sealed class RootVotePart : IEpochPart
 {
@@ -20,7 +20,7 @@ public sealed class RootVotePart : IEpochPart
     private Head head;
     private ContractSubmission? vote;
 
-    /// <param name="start">What the node finds; its last finalized block has a protocol state.</param>
+    /// <param name="start">The node's startup state; its last finalized block has a protocol state.</param>
     /// <param name="spec">How it votes.</param>
     /// <param name="contracts">Reads the contracts.</param>
     public RootVotePart(EngineStart start, RootVoteSpec spec, IContractReader contracts)
@@ -98,9 +98,9 @@ public sealed class RootVotePart : IEpochPart
 /// <summary>How collection nodes vote for the root blocks of the next epoch's clusters.</summary>
 public sealed record RootVoteSpec
 {
-    /// <summary>flow-go's defaults (module/epochs/qc_voter.go): it tries until the setup phase is over.</summary>
+    /// <summary>flow-go's defaults (module/epochs/qc_voter.go): retry until the setup phase ends.</summary>
     public static readonly RootVoteSpec FlowGo = new();
 
-    /// <summary>How a vote gets to the contract; waits of at most 10 minutes (qc_voter.go, retryDurationMax).</summary>
+    /// <summary>How a vote is submitted; the backoff is capped at 10 minutes (qc_voter.go, retryDurationMax).</summary>
     public SubmissionSpec Voting { get; init; } = new();
 }

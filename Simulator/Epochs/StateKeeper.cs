@@ -5,10 +5,10 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Epochs;
 
-/// <summary>Keeps a node's protocol state beside the engine of its role, which it wraps.</summary>
+/// <summary>Maintains a node's protocol state, and wraps the engine of its role.</summary>
 /// <remarks>
-/// Blocks commit to a state. A replica takes a block for invalid that commits to another than its own; a follower,
-/// which hears of certified blocks only, ends (state/protocol/badger/mutator.go). Epochs are taken note of at finality.
+/// If a block commits to a different state than the node computes, a replica rejects the block; a follower, which sees
+/// only certified blocks, exits (state/protocol/badger/mutator.go). Epoch changes are applied at finalization.
 /// </remarks>
 public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, IAgreedParameters
 {
@@ -31,11 +31,11 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
     private readonly SealedBeacons beacons;
     private readonly Ledger ledger;
 
-    /// <param name="start">What the node finds; its last finalized block has a protocol state.</param>
+    /// <param name="start">The node's startup state; its last finalized block has a protocol state.</param>
     /// <param name="role">The engine of the node's role.</param>
-    /// <param name="parts">What it does for the epoch to come.</param>
-    /// <param name="spec">The rules, and what its software can handle.</param>
-    /// <param name="epochs">What the chain's core knows of epochs; this node's own.</param>
+    /// <param name="parts">The components that prepare the next epoch.</param>
+    /// <param name="spec">The rules, and the versions that its software supports.</param>
+    /// <param name="epochs">The epochs known to this node's consensus core.</param>
     /// <param name="shared">What all nodes share.</param>
     public StateKeeper(EngineStart start, IEngine role, IReadOnlyList<IEpochPart> parts, KeeperSpec spec,
         KnownEpochs epochs, EpochCommons shared)
@@ -115,7 +115,7 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
     {
         if (payloads is null && !Commits(block, into))
         {
-            // Software that cannot tell has ended already, for that reason.
+            // If the software does not support the version, the exit for that reason came first.
             into.Exit();
             return;
         }
@@ -156,7 +156,7 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
 
     public bool IsAccepted(Block block, Effects into) => IsValid(block) && Commits(block, into);
 
-    /// <summary>Whether a node was ejected as of a block that is final here or above.</summary>
+    /// <summary>Whether a node is ejected as of the last finalized block or a later one.</summary>
     public bool IsEjected(NodeId node, Block asOf) =>
         ejection != EjectionRule.AtSwitchover && StateOf(asOf).IsEjected(node);
 
@@ -169,7 +169,7 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
             : view < now.Current.FirstView ? counter - 1 : counter);
     }
 
-    /// <remarks>A change is accepted so long ahead that it is final by then.</remarks>
+    /// <remarks>A change is accepted only so far ahead that it is finalized before it takes effect.</remarks>
     public AgreedParameters? ParametersIn(View view) =>
         ((KeyValueSnapshot)states.Final).Parameters?.In(view) is { } number
             ? new AgreedParameters(number, parameters[number])
@@ -178,7 +178,7 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
     /// <summary>The state that a block commits to.</summary>
     public static CommittedState StateOf(Block block) => ((Payload.Main)block.Payload!).State!;
 
-    /// <summary>Whether a block commits to what the node comes to itself. Software that cannot tell ends.</summary>
+    /// <summary>Whether a block commits to the state that the node computes. Exits on an unsupported version.</summary>
     private bool Commits(Block block, Effects into)
     {
         if (states.Find(block.ParentId) is not { } parent || EvolvedBy(block, parent, into) is not { } evolved)
@@ -194,8 +194,8 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
         return false;
     }
 
-    /// <summary>What a block makes of its parent's state; null when the software cannot tell, which ends the process.
-    /// </summary>
+    /// <summary>A block's state transition; null if the software does not support the version, in which case the
+    /// process exits.</summary>
     private Evolved? EvolvedBy(Block block, CommittedState parent, Effects into)
     {
         try
@@ -210,7 +210,7 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
         }
     }
 
-    /// <summary>Whether the software handles the version by which a block is executed, or need not. Else it ends.
+    /// <summary>Whether the node supports the block's execution version, or does not execute. Otherwise it exits.
     /// </summary>
     private bool CanExecute(KeyValueSnapshot state, View view, Effects into)
     {
@@ -220,8 +220,8 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
         return false;
     }
 
-    /// <summary>Whether the software can tell the states of what it finds on disk, and could finalize it.</summary>
-    /// <remarks>A block that ended the process has not been written in flow-go, but comes again at once.</remarks>
+    /// <summary>Whether the software can compute the states of the blocks on disk, and finalize them.</summary>
+    /// <remarks>flow-go does not persist the block that caused an exit, but receives it again at once.</remarks>
     private bool CanGoOn(Effects into)
     {
         var last = (KeyValueSnapshot)states.Final;
@@ -269,7 +269,7 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
         }
     }
 
-    /// <summary>Takes note of the service events that a final block seals.</summary>
+    /// <summary>Processes the service events that a finalized block seals.</summary>
     private void Hear(Block block, CommittedState before, Effects into)
     {
         IReadOnlyList<Seal> seals = ((Payload.Main)block.Payload!).Seals;
@@ -286,32 +286,32 @@ public sealed class StateKeeper : IEngine, IPayloads, IStandings, IBeaconKeys, I
 }
 
 /// <summary>The rules of a state keeper.</summary>
-/// <param name="Support">What the node's software can handle.</param>
-/// <param name="Ejection">When an ejected node stops being heard.</param>
-/// <param name="Knowledge">What snapshots tell of version beacons.</param>
-/// <param name="Parameters">Those that governance sets, by number.</param>
+/// <param name="Support">The versions that the node's software supports.</param>
+/// <param name="Ejection">When nodes start to ignore an ejected node.</param>
+/// <param name="Knowledge">Which version beacons snapshots include.</param>
+/// <param name="Parameters">The parameter sets that governance can select, by number.</param>
 public sealed record KeeperSpec(VersionSupport Support, EjectionRule Ejection, BeaconKnowledge Knowledge,
     IReadOnlyList<Parameters> Parameters)
 {
-    /// <summary>The versions by which the software can execute; null if the node does not execute.</summary>
+    /// <summary>The execution versions that the software supports; null if the node does not execute.</summary>
     public VersionSupport? Execution { get; init; }
 }
 
-/// <summary>What a node in a world with a protocol state has written beside the chain's core.</summary>
-/// <param name="Role">The engine of its role's.</param>
-/// <param name="Parts">What each part wrote, in the order of the parts.</param>
+/// <summary>A node's persisted state apart from its consensus core, in runs with a protocol state.</summary>
+/// <param name="Role">The role engine's state.</param>
+/// <param name="Parts">Each epoch component's state, in order.</param>
 /// <param name="Beacons">The version beacons that it indexed.</param>
 public sealed record KeeperDisk(
     object? Role, IReadOnlyList<object?> Parts, IReadOnlyList<SealedBeacon> Beacons)
 {
-    /// <summary>The same without the private keys of the random beacon.</summary>
+    /// <summary>A copy without the private random beacon keys.</summary>
     public KeeperDisk WithoutKeys() =>
         this with { Parts = [.. Parts.Select(part => part is BeaconKeys ? BeaconKeys.None : part)] };
 }
 
 /// <summary>The protocol states of a node's last finalized block and of those above it, by block.</summary>
 /// <remarks>
-/// What stands on a follower's disk it may not have judged yet; it judges it when it hears that it is certified.
+/// A follower's disk may hold blocks that it has not validated yet; it validates them once they are certified.
 /// </remarks>
 internal sealed class BlockStates
 {
@@ -331,13 +331,13 @@ internal sealed class BlockStates
 
     public CommittedState? Find(BlockId block) => states.Find(block.Value);
 
-    /// <summary>Keeps the state that a block commits to; the node has found it right.</summary>
+    /// <summary>Stores the validated state that a block commits to.</summary>
     public void Add(Block block)
     {
         if (states.TryAdd(block.Id.Value, StateKeeper.StateOf(block))) unfinalized.Add(block);
     }
 
-    /// <summary>Forgets what finality has passed, on its chain and by it.</summary>
+    /// <summary>Prunes the states of a finalized block's ancestors and of orphaned blocks in earlier views.</summary>
     public void Finalize(Block block)
     {
         Add(block);
@@ -349,19 +349,19 @@ internal sealed class BlockStates
     }
 }
 
-/// <summary>Whom a node takes messages from: everybody but those whom its list of identities has as ejected.</summary>
+/// <summary>Filters senders: drops messages from nodes that the local identity list marks as ejected.</summary>
 /// <remarks>
-/// flow-go network/validator/authorized_sender_validator.go. The list is made when the process starts and renewed when
-/// a phase of an epoch begins (network/p2p/cache/protocol_state_provider.go). What is asked by gRPC is answered to
-/// anybody. flow-go also closes its connections to an ejected node. Here it still hears the others, and is still asked
-/// for blocks and collections: the answer is dropped, and the next try may go to somebody else.
+/// flow-go network/validator/authorized_sender_validator.go. The list is built at startup and refreshed when an epoch
+/// phase begins (network/p2p/cache/protocol_state_provider.go). gRPC requests are served to any node. flow-go also
+/// disconnects from an ejected node. Here that node still receives messages, including requests for blocks and
+/// collections: its response is dropped, and the retry may go to another peer.
 /// </remarks>
 internal sealed class KnownPeers
 {
     private readonly EjectionRule rule;
     private readonly HashSet<NodeId> ejected = [];
 
-    /// <param name="rule">When the list takes note of an ejection.</param>
+    /// <param name="rule">When an ejection enters the list.</param>
     /// <param name="atStart">The epochs as of the last final block.</param>
     public KnownPeers(EjectionRule rule, EpochState atStart)
     {
@@ -369,11 +369,11 @@ internal sealed class KnownPeers
         Note(atStart);
     }
 
-    /// <summary>Whether a message is read.</summary>
+    /// <summary>Whether a message is accepted.</summary>
     public bool Admits(NodeId sender, Message message) =>
         ejected.Count == 0 || !ejected.Contains(sender) || message.IsCall;
 
-    /// <summary>A final block changed the epochs.</summary>
+    /// <summary>Refreshes the list after a finalized state change, if the rule requires it.</summary>
     public void Renew(EpochState epochs, IReadOnlyList<EpochChange> changes)
     {
         if (rule == EjectionRule.AtSeal || changes.Contains(EpochChange.Transition)
