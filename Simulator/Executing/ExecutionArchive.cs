@@ -4,9 +4,9 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Executing;
 
-/// <summary>What an execution node keeps of its work, and its answers to those who ask for it.</summary>
-/// <remarks>flow-go engine/execution/provider, engine/execution/rpc. A request for a chunk's data that is not there has
-/// no answer; all others have one that says so.</remarks>
+/// <summary>Stores an execution node's results and serves requests for them.</summary>
+/// <remarks>flow-go engine/execution/provider, engine/execution/rpc. A request for a missing chunk data pack gets no
+/// response; all other misses get an empty one.</remarks>
 internal sealed class ExecutionArchive(
     NodeId self, ExecutionPlan plan, CollectionShelf shelf, ExecutionSpec spec, ExecutionDisk disk)
 {
@@ -14,10 +14,10 @@ internal sealed class ExecutionArchive(
     private IdMap<PlannedBlock> byResult = new();
     private ulong sealedHeight = disk.LastSeal.Height.Value;
 
-    /// <summary>Keeps an executed block.</summary>
+    /// <summary>Indexes an executed block by its result.</summary>
     public void Add(PlannedBlock planned) => byResult.TryAdd(planned.Result!.Id.Value, planned);
 
-    /// <summary>Puts back what a dead process has written; its blocks are in the plan.</summary>
+    /// <summary>Restores the persisted state after a restart; its blocks are already in the plan.</summary>
     public void Restore(ExecutionDisk disk)
     {
         foreach (Collection collection in disk.Collections) shelf.Restore(collection);
@@ -30,7 +30,7 @@ internal sealed class ExecutionArchive(
         }
     }
 
-    /// <summary>What the node would leave behind.</summary>
+    /// <summary>The state to persist.</summary>
     public ExecutionDisk Written(Seal lastSeal)
     {
         var entries = new List<ExecutionDisk.Entry>();
@@ -49,7 +49,6 @@ internal sealed class ExecutionArchive(
         return new ExecutionDisk(entries, collections, lastSeal, history.Written());
     }
 
-    /// <summary>Answers a request.</summary>
     public void Answer(NodeId from, Message message, Effects into)
     {
         switch (message)
@@ -76,7 +75,8 @@ internal sealed class ExecutionArchive(
         }
     }
 
-    /// <summary>The sealed height rises, as of the last executed block; what lies too far below is let go of.</summary>
+    /// <summary>Updates the sealed height, as of the last executed block, and prunes the data too far below it.
+    /// </summary>
     public void Sealed(ulong height, CollectionFetcher fetcher)
     {
         sealedHeight = height;
@@ -85,7 +85,7 @@ internal sealed class ExecutionArchive(
         history.Prune(height);
     }
 
-    /// <summary>Lets go of a block that is out of the plan.</summary>
+    /// <summary>Releases a block that was pruned from the plan.</summary>
     private void Forget(PlannedBlock past, CollectionFetcher fetcher)
     {
         if (past.Result is { } result) byResult.Remove(result.Id.Value);
@@ -108,28 +108,28 @@ internal sealed class ExecutionArchive(
         : 0);
 }
 
-/// <summary>What an execution node has written when its process dies.</summary>
-/// <param name="Blocks">Certified blocks that it is not done with, parents first.</param>
-/// <param name="Collections">Collections of theirs that have come.</param>
+/// <summary>An execution node's persisted state.</summary>
+/// <param name="Blocks">The certified blocks that it has not pruned, parents first.</param>
+/// <param name="Collections">The received collections of these blocks.</param>
 /// <param name="LastSeal">The newest finalized seal.</param>
-/// <param name="History">The system contracts as of blocks below, ascending.</param>
+/// <param name="History">The system contracts' states for pruned blocks, ascending.</param>
 internal sealed record ExecutionDisk(
     IReadOnlyList<ExecutionDisk.Entry> Blocks, IReadOnlyList<Collection> Collections, Seal LastSeal,
     IReadOnlyList<ContractHistory.Entry> History) : IMendable, IExecutionDatabase
 {
     public object Mended(Remedy what) => what == Remedy.RollBack ? RolledBack() : this;
 
-    /// <summary>What is there before a node first starts.</summary>
+    /// <summary>The state before a node's first start.</summary>
     public static ExecutionDisk Bootstrapped(Block root)
     {
         Seal seal = Seal.OfRoot(root);
         return new ExecutionDisk([new Entry(root, seal.Result, true)], [], seal, []);
     }
 
-    /// <summary>What is there before a new node first starts: the state at the end of the last sealed block, which it
-    /// has from another execution node.</summary>
-    /// <remarks>Blocks that a real spork discards come with their collections, so that lost ones stall nothing.
-    /// </remarks>
+    /// <summary>A joining node's initial state: the end state of the last sealed block, copied from another execution
+    /// node.</summary>
+    /// <remarks>Blocks that a real spork discards come with their collections, so that lost collections cannot stall
+    /// execution.</remarks>
     public static ExecutionDisk Of(Snapshot snapshot)
     {
         Seal seal = ((Payload.Main)snapshot.Head.Payload!).LastSeal;
@@ -140,9 +140,9 @@ internal sealed record ExecutionDisk(
             .SelectMany(block => ((Payload.Main)block.Payload!).Guarantees).Select(one => one.Collection)], seal, []);
     }
 
-    /// <summary>The same without results beyond the last seal that agrees with them.</summary>
-    /// <remarks>Where even the lowest block's state is wrong, the sealed one takes its place, as if another execution
-    /// node had given it.</remarks>
+    /// <summary>A copy without the results above the last matching seal.</summary>
+    /// <remarks>If even the lowest block's state has diverged, the sealed state replaces it, as if copied from another
+    /// execution node.</remarks>
     private ExecutionDisk RolledBack()
     {
         Dictionary<BlockId, ExecutionResult> seals = Seals();
@@ -180,31 +180,30 @@ internal sealed record ExecutionDisk(
         return seals;
     }
 
-    /// <summary>A block and what is known of it.</summary>
-    /// <param name="Block">The block.</param>
+    /// <summary>A block and its execution status.</summary>
     /// <param name="Result">Its result; null when it is not executed.</param>
     /// <param name="IsFinalized">Whether it is final.</param>
     internal sealed record Entry(Block Block, ExecutionResult? Result, bool IsFinalized);
 }
 
-/// <summary>The system contracts as of finalized blocks that an execution node no longer serves otherwise.</summary>
+/// <summary>The system contracts' states for finalized blocks that an execution node has otherwise pruned.</summary>
 /// <remarks>
-/// In flow-go a script as of an old block fails at an execution node, which holds its newest states only, and succeeds
-/// at an access node that indexes execution data. Here the execution node stands for both.
+/// In flow-go a script on an old block fails at an execution node, which keeps only recent states, and succeeds at an
+/// access node that indexes execution data. Here the execution node models both.
 /// </remarks>
 /// <param name="heights">Heights that stay readable below the sealed one.</param>
-/// <param name="written">What a dead process has written, ascending.</param>
+/// <param name="written">The entries persisted before a restart, ascending.</param>
 internal sealed class ContractHistory(ulong heights, IReadOnlyList<ContractHistory.Entry> written)
 {
     private readonly Queue<Entry> entries = new(written);
 
-    /// <summary>Made for the first question, as most processes get none.</summary>
+    /// <summary>Built on the first query, as most processes get none.</summary>
     private Dictionary<BlockId, ContractState>? byBlock;
 
     /// <summary>The contracts after a block; null when they are not kept.</summary>
     public ContractState? Find(BlockId id) => (byBlock ??= Index(entries)).GetValueOrDefault(id);
 
-    /// <summary>Keeps the contracts after a finalized block that goes out of the plan; heights rise.</summary>
+    /// <summary>Keeps the contracts' state of a pruned finalized block. Heights must increase.</summary>
     public void Add(PlannedBlock past)
     {
         if (!past.IsFinalized || past.Result?.Contracts is not { } contracts) return;
@@ -212,7 +211,7 @@ internal sealed class ContractHistory(ulong heights, IReadOnlyList<ContractHisto
         byBlock?.Add(past.Block.Id, contracts);
     }
 
-    /// <summary>Lets go of what lies too far below a sealed height.</summary>
+    /// <summary>Removes the entries too far below a sealed height.</summary>
     public void Prune(ulong sealedHeight)
     {
         while (entries.TryPeek(out Entry oldest) && oldest.Height.Value + heights < sealedHeight)
@@ -222,7 +221,7 @@ internal sealed class ContractHistory(ulong heights, IReadOnlyList<ContractHisto
         }
     }
 
-    /// <summary>All of it, ascending.</summary>
+    /// <summary>The entries to persist, ascending.</summary>
     public IReadOnlyList<Entry> Written() => entries.ToArray();
 
     private static Dictionary<BlockId, ContractState> Index(Queue<Entry> written)
@@ -236,12 +235,12 @@ internal sealed class ContractHistory(ulong heights, IReadOnlyList<ContractHisto
     internal readonly record struct Entry(BlockId Block, Height Height, ContractState Contracts);
 }
 
-/// <summary>The collections that a node's blocks contain, and the blocks that wait for them.</summary>
+/// <summary>A reference-counted store of collections, with the blocks that wait for each.</summary>
 internal sealed class CollectionShelf
 {
     private IdMap<Shelved> places = new();
 
-    /// <summary>A collection that has come.</summary>
+    /// <summary>A received collection, or null.</summary>
     public Collection? Find(CollectionId id) => places.Find(id.Value)?.Collection;
 
     /// <summary>Transactions in a block's collections.</summary>
@@ -253,7 +252,7 @@ internal sealed class CollectionShelf
         return transactions;
     }
 
-    /// <summary>What a block's transactions ask of the system contracts, in order.</summary>
+    /// <summary>A block's system contract calls, in order.</summary>
     public IReadOnlyList<ContractCall> CallsOf(PlannedBlock planned)
     {
         List<ContractCall>? calls = null;
@@ -267,9 +266,9 @@ internal sealed class CollectionShelf
         return calls ?? [];
     }
 
-    /// <summary>Keeps room for a block's collections until it lets go of them.</summary>
-    /// <param name="planned">The block; learns how many are missing.</param>
-    /// <param name="missing">Gets the guarantees of those.</param>
+    /// <summary>Retains a block's collections until they are released.</summary>
+    /// <param name="planned">The block; its count of missing collections is updated.</param>
+    /// <param name="missing">Receives the guarantees of the missing collections.</param>
     public void Reserve(PlannedBlock planned, List<Guarantee> missing)
     {
         foreach (Guarantee guarantee in planned.Guarantees.Items())
@@ -283,8 +282,8 @@ internal sealed class CollectionShelf
         }
     }
 
-    /// <summary>Puts a collection where blocks wait for it.</summary>
-    /// <returns>Those blocks; each waits for one collection less.</returns>
+    /// <summary>Stores a collection that blocks are waiting for.</summary>
+    /// <returns>Those blocks, each now missing one collection fewer.</returns>
     public IReadOnlyList<PlannedBlock> Put(Collection collection)
     {
         if (places.Find(collection.Id.Value) is not { Collection: null } place) return [];
@@ -295,11 +294,11 @@ internal sealed class CollectionShelf
         return waited;
     }
 
-    /// <summary>Puts a collection back that was there before the process died.</summary>
+    /// <summary>Restores a persisted collection after a restart.</summary>
     public void Restore(Collection collection) => PlaceOf(collection.Id).Collection = collection;
 
-    /// <summary>A block needs a collection no longer.</summary>
-    /// <returns>Whether nobody else does.</returns>
+    /// <summary>Releases one block's reference to a collection.</summary>
+    /// <returns>Whether it was the last reference.</returns>
     public bool Release(CollectionId id)
     {
         if (places.Find(id.Value) is not { } place || --place.Users > 0) return false;

@@ -5,10 +5,10 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Executing;
 
-/// <summary>An execution node: executes certified blocks, on forks too, and signs what it came to.</summary>
+/// <summary>An execution node: executes certified blocks, including forks, and publishes receipts.</summary>
 /// <remarks>
-/// flow-go engine/execution/ingestion. A node that starts again executes nothing, and hears no request, before it has
-/// its state.
+/// flow-go engine/execution/ingestion. After a restart, a node executes nothing and ignores requests until its state is
+/// loaded.
 /// </remarks>
 public sealed class ExecutionEngine : IEngine
 {
@@ -33,10 +33,9 @@ public sealed class ExecutionEngine : IEngine
     private int running;
     private bool isUp;
 
-    /// <param name="start">What the node finds.</param>
-    /// <param name="spec">How execution nodes work.</param>
-    /// <param name="machine">What this one executes with.</param>
-    /// <param name="control">Where this one stops; null when it never does.</param>
+    /// <param name="start">The node's startup state.</param>
+    /// <param name="machine">This node's virtual machine.</param>
+    /// <param name="control">Its stop control; null if it never stops.</param>
     public ExecutionEngine(
         EngineStart start, ExecutionSpec spec, VirtualMachine machine, StopControl? control = null)
     {
@@ -168,7 +167,7 @@ public sealed class ExecutionEngine : IEngine
         GoOn(now, into);
     }
 
-    /// <summary>Begins what can be begun.</summary>
+    /// <summary>Requests missing collections and starts executing the ready blocks.</summary>
     private void GoOn(SimTime now, Effects into)
     {
         if (!isUp) return;
@@ -189,10 +188,10 @@ public sealed class ExecutionEngine : IEngine
         alarm.Within(nextCheck, into);
     }
 
-    /// <summary>Keeps what a block came to and tells of it, unless the process dies over it.</summary>
+    /// <summary>Stores and publishes a block's result; false if the block crashes the process.</summary>
     /// <remarks>
-    /// What is sealed already nobody needs to hear: catching up is silent. Neither need they hear of a node that was no
-    /// executor as of the block (provider/engine.go).
+    /// No receipt is sent for a sealed block, as when catching up, or if the node was not an execution node as of the
+    /// block (provider/engine.go).
     /// </remarks>
     private bool TryComplete(PlannedBlock planned, ExecutionResult previous, Effects into)
     {
@@ -220,18 +219,18 @@ public sealed class ExecutionEngine : IEngine
     }
 }
 
-/// <summary>What executing a block comes to: a chunk per collection, then the system chunk.</summary>
+/// <summary>Computes a block's result: one chunk per collection, then the system chunk.</summary>
 /// <remarks>
-/// flow-go engine/execution/computation/computer. A behaviour alters chunks, never what the system contracts say.
+/// flow-go engine/execution/computation/computer. A behaviour alters chunks, never the system contracts' state or
+/// events.
 /// </remarks>
 internal static class BlockExecution
 {
     /// <summary>Executes a block.</summary>
-    /// <param name="planned">The block.</param>
     /// <param name="previous">The node's own result of the parent block.</param>
-    /// <param name="calls">What its transactions ask of the system contracts, in order.</param>
-    /// <param name="machine">What the node executes with.</param>
-    /// <returns>The result; null if the process dies over it.</returns>
+    /// <param name="calls">The block's system contract calls, in order.</param>
+    /// <param name="machine">The node's virtual machine.</param>
+    /// <returns>The result; null if the block crashes the process.</returns>
     public static ExecutionResult? Of(
         PlannedBlock planned, ExecutionResult previous, IReadOnlyList<ContractCall> calls, VirtualMachine machine)
     {
@@ -258,11 +257,11 @@ internal static class BlockExecution
     }
 }
 
-/// <summary>An execution node's stop control, with what it asks the node; without one the node never stops.</summary>
+/// <summary>Connects an execution node to its stop control; without one, the node never stops.</summary>
 /// <remarks>
-/// The process ends when what it executes just then is done. flow-go waits ten minutes for that at most, which no block
-/// takes. In flow-go a node looks at the newest finalized block only when it has loaded its state; here it does at
-/// once, so that one which has to end again does so at the same height each time.
+/// The process exits once the blocks in progress are executed. flow-go waits at most ten minutes for that, longer than
+/// any block takes. flow-go checks the latest finalized block only after loading its state; here the node checks at
+/// startup, so a node that must exit again always does so at the same height.
 /// </remarks>
 internal sealed class BoundaryStop(StopControl? first, EngineStart start, ExecutionPlan plan) : IExecutionKnowledge
 {
@@ -271,7 +270,7 @@ internal sealed class BoundaryStop(StopControl? first, EngineStart start, Execut
     private bool isLeaving;
     private bool hasLeft;
 
-    /// <summary>Whether a block of a height may be executed; asking may fix the stop.</summary>
+    /// <summary>Whether a block at a height may be executed; the call may lock in the stop height.</summary>
     public bool MayExecute(Height height)
     {
         if (control is null) return true;
@@ -280,7 +279,7 @@ internal sealed class BoundaryStop(StopControl? first, EngineStart start, Execut
         return may;
     }
 
-    /// <summary>A block is final, or was when the process started.</summary>
+    /// <summary>Handles a newly finalized block, or the last one at startup.</summary>
     public void Finalized(Block block, Effects into)
     {
         if (control?.Finalized(block.Height, block.ParentId, this) is { } step) Take(step, into);
@@ -291,7 +290,7 @@ internal sealed class BoundaryStop(StopControl? first, EngineStart start, Execut
         if (control?.Executed(block.Id, block.Height) is { } step) Take(step, into);
     }
 
-    /// <summary>Ends the process if it should and nothing is going on any longer.</summary>
+    /// <summary>Exits if a stop is pending and no block is being executed.</summary>
     public void LeaveWhenIdle(int running, Effects into)
     {
         if (!isLeaving || hasLeft || running > 0) return;
@@ -314,18 +313,19 @@ internal sealed class BoundaryStop(StopControl? first, EngineStart start, Execut
     }
 }
 
-/// <summary>Holds a node's state against the one that the chain sealed.</summary>
+/// <summary>Compares a node's state with the sealed state.</summary>
 /// <remarks>
-/// flow-go engine/execution/checker/core.go. Blind while the node has executed no block whose seal it can compare with.
+/// flow-go engine/execution/checker/core.go. It detects nothing until the node has executed a block whose seal it can
+/// compare.
 /// </remarks>
 internal static class SelfCheck
 {
-    /// <summary>Compares at the last sealed block, or, when that is not executed, at the latest that the last executed
-    /// block knows to be sealed.</summary>
+    /// <summary>Compares at the last sealed block or, if that is not executed, at the latest seal as of the last
+    /// executed block.</summary>
     /// <param name="plan">The node's blocks.</param>
     /// <param name="latest">The newest finalized seal.</param>
-    /// <param name="ofRoot">The root's.</param>
-    /// <returns>The contradiction; null when there is none.</returns>
+    /// <param name="ofRoot">The root's seal.</param>
+    /// <returns>The divergence; null if there is none.</returns>
     public static Notice.Diverged? Of(ExecutionPlan plan, Seal latest, Seal ofRoot)
     {
         Seal seal = plan.Find(latest.BlockId)?.Result is null

@@ -1,8 +1,8 @@
 namespace FlowSim.Executing;
 
-/// <summary>The certified blocks of a node: which of them to load, and which can be executed next.</summary>
-/// <remarks>flow-go engine/execution/ingestion/throttle.go and block_queue. A node that starts far behind leaves
-/// unfinalized blocks alone until it has caught up, and never again in that process.</remarks>
+/// <summary>The execution queue: which certified blocks to load, and which can be executed next.</summary>
+/// <remarks>flow-go engine/execution/ingestion/throttle.go and block_queue. A node that starts far behind skips
+/// unfinalized blocks until it has caught up; this throttle applies only once per process.</remarks>
 internal sealed class ExecutionPlan
 {
     private readonly ulong threshold;
@@ -16,9 +16,9 @@ internal sealed class ExecutionPlan
     private bool isCatchingUp;
     private long added;
 
-    /// <param name="threshold">Heights behind finality from which on a node that starts loads finalized blocks only.
-    /// </param>
-    /// <param name="written">What the node has executed and heard of, parents first; one is executed and final.</param>
+    /// <param name="threshold">A node that starts more than this many heights behind finalization loads only finalized
+    /// blocks.</param>
+    /// <param name="written">The persisted blocks, parents first; the first is executed and finalized.</param>
     public ExecutionPlan(int threshold, IReadOnlyList<ExecutionDisk.Entry> written)
     {
         this.threshold = (ulong)threshold;
@@ -36,10 +36,10 @@ internal sealed class ExecutionPlan
 
     private bool IsFarBehind => finalizedHeight > LastExecuted.Block.Height.Value + threshold;
 
-    /// <summary>A block that is not forgotten.</summary>
+    /// <summary>A block; null if unknown or pruned.</summary>
     public PlannedBlock? Find(BlockId id) => blocks.Find(id.Value);
 
-    /// <summary>Takes a certified block; one that is known, or whose parent is forgotten, changes nothing.</summary>
+    /// <summary>Adds a certified block, unless it is known or its parent is pruned.</summary>
     public void Add(Block block)
     {
         if (blocks.Contains(block.Id.Value) || Find(block.ParentId) is not { } parent) return;
@@ -48,7 +48,7 @@ internal sealed class ExecutionPlan
         unloaded.Add(planned);
     }
 
-    /// <summary>A block became final; its parent did before.</summary>
+    /// <summary>Marks a block as finalized; its parent must already be.</summary>
     public void Finalize(Block block)
     {
         Add(block);
@@ -57,7 +57,7 @@ internal sealed class ExecutionPlan
         Advance();
     }
 
-    /// <summary>Hands out the blocks whose collections are to be got now.</summary>
+    /// <summary>Collects the blocks whose collections should be fetched now.</summary>
     public void Load(List<PlannedBlock> into)
     {
         isCatchingUp &= IsFarBehind;
@@ -74,7 +74,7 @@ internal sealed class ExecutionPlan
             Load(unloadedFinalized.Dequeue(), into);
     }
 
-    /// <summary>Queues a block if nothing is missing for its execution.</summary>
+    /// <summary>Queues a block once its collections and its parent's result are available.</summary>
     public void Consider(PlannedBlock planned)
     {
         if (planned is not { IsLoaded: true, Missing: 0, IsQueued: false, IsDropped: false }
@@ -86,7 +86,7 @@ internal sealed class ExecutionPlan
     /// <summary>The next block to execute.</summary>
     public PlannedBlock? Next() => ready.TryDequeue(out PlannedBlock? next) ? next : null;
 
-    /// <summary>A block is executed, so its children may be.</summary>
+    /// <summary>Records a block's result and queues its ready children.</summary>
     public void Complete(PlannedBlock planned, ExecutionResult result)
     {
         planned.Result = result;
@@ -94,8 +94,8 @@ internal sealed class ExecutionPlan
         Advance();
     }
 
-    /// <summary>Forgets the blocks below a height.</summary>
-    /// <returns>The forgotten one; null when there is none left.</returns>
+    /// <summary>Removes the lowest block, if it is below a height.</summary>
+    /// <returns>The removed block; null if none is left.</returns>
     public PlannedBlock? Prune(ulong below)
     {
         if (!byHeight.TryTakeBelow(new Height(below), out PlannedBlock? lowest)) return null;
@@ -104,7 +104,7 @@ internal sealed class ExecutionPlan
         return lowest;
     }
 
-    /// <summary>All blocks in the order in which they came, parents before children.</summary>
+    /// <summary>All blocks in arrival order, parents before children.</summary>
     public List<PlannedBlock> ToList()
     {
         List<PlannedBlock> all = blocks.Values();
@@ -153,9 +153,8 @@ internal sealed class ExecutionPlan
     }
 }
 
-/// <summary>A block on its way to being executed, and its result then.</summary>
-/// <param name="block">The block.</param>
-/// <param name="order">Counts the blocks in the order in which the node heard of them.</param>
+/// <summary>A block in the execution queue, and its result once executed.</summary>
+/// <param name="order">The block's position in arrival order.</param>
 internal sealed class PlannedBlock(Block block, long order)
 {
     private Few<PlannedBlock> children;
@@ -166,21 +165,21 @@ internal sealed class PlannedBlock(Block block, long order)
 
     public IReadOnlyList<Guarantee> Guarantees { get; } = block.Payload is Payload.Main main ? main.Guarantees : [];
 
-    /// <summary>Whether its collections are asked for.</summary>
+    /// <summary>Whether its collections have been requested.</summary>
     public bool IsLoaded { get; set; }
 
-    /// <summary>Collections that have not come.</summary>
+    /// <summary>The number of missing collections.</summary>
     public int Missing { get; set; }
 
-    /// <summary>Whether it waits for a free executor, is in work, or done.</summary>
+    /// <summary>Whether it is waiting for a worker, executing, or executed.</summary>
     public bool IsQueued { get; set; }
 
     public bool IsFinalized { get; set; }
 
-    /// <summary>Whether nobody will ask for it any more.</summary>
+    /// <summary>Whether it has been pruned.</summary>
     public bool IsDropped { get; set; }
 
-    /// <summary>What executing it came to; null until then.</summary>
+    /// <summary>Its result; null until it is executed.</summary>
     public ExecutionResult? Result { get; set; }
 
     public ReadOnlySpan<PlannedBlock> Children => children.Items;

@@ -32,7 +32,7 @@ internal sealed class RangeStop(VersionRanges ranges, ExecutionPlan plan)
         held.Clear();
     }
 
-    /// <summary>Ends the process if it has to, once no block is being executed.</summary>
+    /// <summary>Exits if the next finalized block is out of range and no block is being executed.</summary>
     public void LeaveWhenIdle(int running, Effects into)
     {
         if (hasLeft || running > 0 || plan.NextFinalized is not { } next
