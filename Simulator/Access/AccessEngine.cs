@@ -6,12 +6,12 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Access;
 
-/// <summary>An access node: takes transactions and scripts, and knows how far transactions have come.</summary>
-/// <remarks>Nothing of it survives the process: flow-go persists collections and receipts, but a client whose call was
-/// lost calls another node.</remarks>
+/// <summary>An access node: accepts transactions and scripts, and tracks transaction status.</summary>
+/// <remarks>None of its state survives a restart: flow-go persists collections and receipts, but a client whose request
+/// was lost calls another node.</remarks>
 public sealed class AccessEngine : IEngine
 {
-    /// <summary>Size and computation limit of a node's own transaction: a client's by default.</summary>
+    /// <summary>Size and computation limit of a node's own transaction: the defaults of a client's.</summary>
     private const long NodeCallBytes = 1_000;
     private const long NodeCallGas = 1_000;
 
@@ -30,18 +30,17 @@ public sealed class AccessEngine : IEngine
     private readonly List<Collection> arrived = [];
     private readonly List<TransactionId> refused = [];
 
-    /// <summary>Finalized blocks above the sealed one: they have its receipts.</summary>
+    /// <summary>Finalized blocks above the sealed one, which contain its receipts.</summary>
     private readonly Queue<Block> unsealed = new();
     private readonly List<NodeId> executors = [];
     private ResultId? executorsOf;
     private Block finalized;
     private Seal lastSeal;
 
-    /// <param name="start">What the node finds.</param>
-    /// <param name="spec">How access nodes work.</param>
-    /// <param name="clusters">Which cluster takes what.</param>
-    /// <param name="planner">What epochs are made of; null in worlds without contracts.</param>
-    /// <param name="machine">Executes scripts, if the node does so itself.</param>
+    /// <param name="start">The node's startup state.</param>
+    /// <param name="clusters">Routes transactions to clusters.</param>
+    /// <param name="planner">Builds the epoch service events; null in runs without contracts.</param>
+    /// <param name="machine">Executes scripts, if the node does so locally.</param>
     public AccessEngine(EngineStart start, AccessSpec spec, ClusterPlan clusters, EpochPlanner? planner = null,
         VirtualMachine? machine = null)
     {
@@ -171,7 +170,7 @@ public sealed class AccessEngine : IEngine
         Wake(now, into);
     }
 
-    /// <summary>Executes a script at the latest sealed block, or has it executed.</summary>
+    /// <summary>Executes a script at the latest sealed block, locally or on an execution node.</summary>
     private void Execute(SimTime now, ulong script, Effects into)
     {
         if (spec.Scripts == ScriptExecution.ExecutionNodesOnly || machine is null)
@@ -190,7 +189,7 @@ public sealed class AccessEngine : IEngine
         else into.Report(new Notice.ScriptExecuted(lastSeal, content, answer));
     }
 
-    /// <summary>A node's own transaction goes the way of a client's, but nobody is told how far it has come.</summary>
+    /// <summary>Submits a node's own transaction like a client's, but does not report its status.</summary>
     private void OnNodeCall(NodeId from, Message.Pipeline.NodeCall asked, Effects into)
     {
         if (asked.Call.Author != from) return;
@@ -207,7 +206,7 @@ public sealed class AccessEngine : IEngine
             Recoveries.Prepare(call.Contract, finalized.State, planner));
     }
 
-    /// <summary>Asks for collections if it is time, and sees to it that the timer expires in time.</summary>
+    /// <summary>Sends the collection requests that are due, and sets the timer for the next deadline.</summary>
     private void Wake(SimTime now, Effects into)
     {
         needs.Ask(now, into);
@@ -232,18 +231,18 @@ public sealed class AccessEngine : IEngine
     }
 }
 
-/// <summary>When an access node asks for the collections of final blocks.</summary>
+/// <summary>Schedules an access node's requests for the collections of finalized blocks.</summary>
 /// <remarks>
-/// Until autumn 2025 flow-go's access nodes left this to the requester's clock: at each interval one request, to one
-/// guarantor of one missing collection, for all that this guarantor has. The rest waited for the next interval. Since
-/// then they ask for everything at once, as execution nodes always did.
+/// Until autumn 2025, flow-go's access nodes relied on the requester's timer: one request per interval, to one
+/// guarantor of one missing collection, for all the collections that this guarantor has. The rest waited for the next
+/// interval. Since then they request everything at once, as execution nodes always did.
 /// </remarks>
-/// <param name="interval">Distance of two requests; zero asks for everything at once.</param>
-/// <param name="chance">Draws about the node.</param>
-/// <param name="fetcher">Who asks, and asks again.</param>
+/// <param name="interval">The interval between requests; zero requests everything at once.</param>
+/// <param name="chance">The node's random draws.</param>
+/// <param name="fetcher">Sends and retries the requests.</param>
 internal sealed class CollectionNeeds(SimDuration interval, Luck.Purpose chance, CollectionFetcher fetcher)
 {
-    /// <summary>Collections in a request at most (requester/engine.go: batch threshold).</summary>
+    /// <summary>Maximum collections per request (requester/engine.go: batch threshold).</summary>
     private const int MostPerRequest = 32;
 
     private readonly SimDuration phase = interval == SimDuration.Zero
@@ -253,17 +252,17 @@ internal sealed class CollectionNeeds(SimDuration interval, Luck.Purpose chance,
     private readonly List<Guarantee> needed = [];
     private readonly List<Guarantee> asked = [];
 
-    /// <summary>When <see cref="Ask"/> has something to do.</summary>
+    /// <summary>When <see cref="Ask"/> is next due.</summary>
     public SimTime Deadline { get; private set; } = SimTime.Never;
 
-    /// <summary>Collections of a block that became final.</summary>
+    /// <summary>Queues the collections of a finalized block.</summary>
     public void Add(SimTime now, IReadOnlyList<Guarantee> guarantees)
     {
         needed.AddRange(guarantees.Items());
         if (needed.Count > 0 && Deadline == SimTime.Never) Deadline = Next(now);
     }
 
-    /// <summary>Asks if it is time.</summary>
+    /// <summary>Sends the requests that are due.</summary>
     public void Ask(SimTime now, Effects into)
     {
         if (Deadline > now) return;
@@ -303,7 +302,7 @@ internal sealed class CollectionNeeds(SimDuration interval, Luck.Purpose chance,
         asked.Clear();
     }
 
-    /// <remarks>The clock runs since the node started.</remarks>
+    /// <remarks>The requester's timer is periodic, with a random phase per node.</remarks>
     private SimTime Next(SimTime now)
     {
         if (interval == SimDuration.Zero) return now;

@@ -16,42 +16,42 @@ public enum ScriptExecution : byte
     /// <summary>Execution nodes.</summary>
     ExecutionNodesOnly,
 
-    /// <summary>The access node itself, from what it has indexed, or nobody if its version control refuses.</summary>
+    /// <summary>The access node, from its index. The script fails if the node's version control refuses it.</summary>
     LocalOnly,
 
-    /// <summary>The access node itself; what its version control refuses execution nodes execute.</summary>
+    /// <summary>The access node; execution nodes run the scripts that its version control refuses.</summary>
     Failover,
 }
 
-/// <summary>How access nodes work.</summary>
+/// <summary>The settings of access nodes.</summary>
 public sealed record AccessSpec
 {
     /// <summary>flow-go's defaults (engine/access, access/rpc/backend).</summary>
     public static readonly AccessSpec FlowGo = new();
 
-    /// <summary>Collection nodes that a transaction is offered to, one after the other
+    /// <summary>How many collection nodes are tried in turn for a transaction
     /// (engine/common/rpc/execution_node_identities_provider.go: MaxNodesCnt).</summary>
     public int MostNodes { get; init; } = 3;
 
-    /// <summary>How long one of them has to answer (access/rpc/backend/transactions).</summary>
+    /// <summary>The timeout for each collection node (access/rpc/backend/transactions).</summary>
     public SimDuration Patience { get; init; } = SimDuration.FromSeconds(2);
 
-    /// <summary>Which block a client refers to. An assumption.</summary>
+    /// <summary>The reference block that clients choose. An assumption.</summary>
     public ReferenceChoice Reference { get; init; }
 
-    /// <summary>Distance of two requests for collections of final blocks, each to one guarantor: a second until autumn
-    /// 2025. Zero asks for everything at once, as since then (flow-go pull request 7926).</summary>
+    /// <summary>The interval between requests for finalized blocks' collections, each to one guarantor: one second
+    /// until autumn 2025. Zero requests everything at once, as since then (flow-go pull request 7926).</summary>
     public SimDuration FetchInterval { get; init; }
 
-    /// <summary>How long what a collection node lacked waits for the next request at most (engine/common/requester:
+    /// <summary>The longest delay before retrying a collection that a guarantor lacked (engine/common/requester:
     /// BatchInterval).</summary>
     public SimDuration RequestInterval { get; init; } = SimDuration.FromSeconds(1);
 
-    /// <summary>Half of the first wait for a collection, which doubles as the request leaves (engine/common/requester:
-    /// RetryInitial).</summary>
+    /// <summary>Half of the first collection request's timeout, which doubles as each request is sent
+    /// (engine/common/requester: RetryInitial).</summary>
     public SimDuration FetchRetry { get; init; } = SimDuration.FromSeconds(4);
 
-    /// <summary>Longest wait for a collection (module/requester: retry maximum).</summary>
+    /// <summary>The longest timeout of a collection request (module/requester: retry maximum).</summary>
     public SimDuration FetchLongest { get; init; } = SimDuration.FromSeconds(120);
 
     /// <summary>Heights after which a transaction's reference block is too old (model/flow/constants.go).</summary>
@@ -60,38 +60,38 @@ public sealed record AccessSpec
     /// <summary>Who executes scripts.</summary>
     public ScriptExecution Scripts { get; init; }
 
-    /// <summary>Whether a version beacon ends the process once it has indexed the last block for which its software is
-    /// made (flag stop-control-enabled, engine/common/stop/stop_control.go).</summary>
-    /// <remarks>Here a block is indexed as soon as its seal is final; in flow-go its execution data has to come first.
-    /// As in flow-go a process that starts beyond the boundary goes on.</remarks>
+    /// <summary>Whether the node exits at a version beacon's boundary, after indexing the last block that its software
+    /// supports (flag stop-control-enabled, engine/common/stop/stop_control.go).</summary>
+    /// <remarks>Here a block is indexed as soon as its seal is finalized; flow-go needs its execution data first. As in
+    /// flow-go, a process that starts beyond the boundary keeps running.</remarks>
     public bool StopControl { get; init; }
 
     /// <summary>How long an execution node has to answer a script. An assumption.</summary>
     public SimDuration ScriptPatience { get; init; } = SimDuration.FromSeconds(5);
 }
 
-/// <summary>How clients' calls are spread over time.</summary>
+/// <summary>The arrival process of client requests.</summary>
 public enum ArrivalShape : byte
 {
-    /// <summary>At equal distances.</summary>
+    /// <summary>At equal intervals.</summary>
     Constant,
 
-    /// <summary>Independent of each other.</summary>
+    /// <summary>Independent arrivals.</summary>
     Poisson,
 
-    /// <summary>Some at once, then none for a while.</summary>
+    /// <summary>Batches of simultaneous requests, with gaps between them.</summary>
     Bursts,
 }
 
-/// <summary>What clients ask of the access nodes.</summary>
+/// <summary>The client load on the access nodes.</summary>
 public sealed record Workload
 {
-    /// <summary>Calls, thousandths per second; 0 is nobody.</summary>
+    /// <summary>Requests per 1,000 seconds; 0 for no load.</summary>
     public required long CallsPerThousandSeconds { get; init; }
 
     public ArrivalShape Shape { get; init; } = ArrivalShape.Poisson;
 
-    /// <summary>For bursts: calls that come at once.</summary>
+    /// <summary>Requests per burst.</summary>
     public int BurstSize { get; init; } = 1;
 
     /// <summary>Share of the calls that are scripts, per million.</summary>
@@ -103,9 +103,9 @@ public sealed record Workload
     /// <summary>A transaction's computation limit.</summary>
     public Quantiles Gas { get; init; } = Quantiles.Constant(1_000);
 
-    /// <summary>When the first call may come.</summary>
+    /// <summary>When the load starts.</summary>
     public SimTime From { get; init; } = SimTime.Zero;
 
-    /// <summary>When no more come.</summary>
+    /// <summary>When the load ends.</summary>
     public SimTime Until { get; init; } = SimTime.Never;
 }

@@ -4,7 +4,7 @@ using FlowSim.ProtocolState;
 
 namespace FlowSim.Access;
 
-/// <summary>Lets execution nodes answer clients' scripts at the latest sealed block.</summary>
+/// <summary>Forwards clients' scripts to execution nodes, to run at the latest sealed block.</summary>
 /// <remarks>
 /// flow-go access/rpc/backend/script_executor: execution nodes whose receipts for the block are on the chain, tried in
 /// turn.
@@ -14,7 +14,7 @@ internal sealed class Scripts(AccessSpec spec, Luck.Purpose chance)
     private readonly Dictionary<ulong, Open> open = [];
     private readonly Queue<Open> waiting = new();
 
-    /// <summary>When somebody's time to answer is over.</summary>
+    /// <summary>The earliest timeout of an open request.</summary>
     public SimTime Deadline
     {
         get
@@ -24,19 +24,17 @@ internal sealed class Scripts(AccessSpec spec, Luck.Purpose chance)
         }
     }
 
-    /// <summary>Begins to answer a script.</summary>
-    /// <param name="now">The present.</param>
-    /// <param name="call">Names the call.</param>
+    /// <summary>Starts forwarding a script.</summary>
+    /// <param name="call">The client request's ID.</param>
     /// <param name="at">The sealed block.</param>
-    /// <param name="executors">Who has executed it, as the chain says.</param>
-    /// <param name="into">Collects what should happen.</param>
+    /// <param name="executors">The execution nodes with on-chain receipts for it.</param>
     public void Ask(SimTime now, ulong call, Seal at, IReadOnlyList<NodeId> executors, Effects into)
     {
         if (executors.Count == 0) Answer(at, null, into);
         else Try(now, new Open(call, at, executors, 0, default), into);
     }
 
-    /// <summary>An execution node has answered.</summary>
+    /// <summary>Handles an execution node's response.</summary>
     public void Answered(SimTime now, Message.Pipeline.ScriptResponse response, Effects into)
     {
         if (!open.Remove(response.Nonce, out Open? asked)) return;
@@ -45,7 +43,7 @@ internal sealed class Scripts(AccessSpec spec, Luck.Purpose chance)
         else Answer(asked.At, response.State, into);
     }
 
-    /// <summary>Tries the next execution node for those whose time is over.</summary>
+    /// <summary>Retries timed-out scripts on the next execution node.</summary>
     public void OnTimer(SimTime now, Effects into)
     {
         while (Deadline <= now)
@@ -80,15 +78,14 @@ internal sealed class Scripts(AccessSpec spec, Luck.Purpose chance)
     }
 }
 
-/// <summary>Prepares what governance asks for, from the protocol state that a node knows to be final.</summary>
-/// <remarks>Stands for flow-go's tool that makes the arguments of the recovery transaction (cmd/util, epochs).
+/// <summary>Prepares governance's epoch recovery transaction from a node's finalized protocol state.</summary>
+/// <remarks>Models flow-go's tool that generates the arguments of the recovery transaction (cmd/util, epochs).
 /// </remarks>
 internal static class Recoveries
 {
-    /// <summary>The call with its event, if it is a recovery; any other as it is.</summary>
-    /// <param name="call">What a client asks.</param>
+    /// <summary>Builds the event for a recovery call; returns other calls unchanged.</summary>
     /// <param name="state">The finalized protocol state.</param>
-    /// <param name="planner">What epochs are made of; null in worlds without contracts.</param>
+    /// <param name="planner">Builds the epoch service events; null in runs without contracts.</param>
     public static ContractCall? Prepare(ContractCall? call, CommittedState? state, EpochPlanner? planner)
     {
         if (call is not ContractCall.Recover asked || planner is null

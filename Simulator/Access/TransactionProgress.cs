@@ -2,10 +2,10 @@ using FlowSim.HotStuff;
 
 namespace FlowSim.Access;
 
-/// <summary>How far the node's own transactions have come, as it would tell their clients.</summary>
+/// <summary>Tracks the status of the transactions that this node's clients submitted.</summary>
 /// <remarks>
-/// flow-go derives the status when a client asks (access/rpc/backend/transactions/status); here it is stated when it
-/// changes. A transaction counts as finalized once its block is and its collection is known.
+/// flow-go derives the status when a client asks (access/rpc/backend/transactions/status); here it is reported when it
+/// changes. A transaction counts as finalized once its block is finalized and its collection is known.
 /// </remarks>
 internal sealed class TransactionProgress(ulong expiry, Height alreadySealed)
 {
@@ -27,22 +27,22 @@ internal sealed class TransactionProgress(ulong expiry, Height alreadySealed)
     /// <summary>A receipt below this height changes the status of no transaction.</summary>
     public Height SilentBelow { get; private set; } = new(ulong.MaxValue);
 
-    /// <summary>A transaction of the node's own clients.</summary>
+    /// <summary>Starts tracking a client's transaction.</summary>
     public void Track(Transaction transaction)
     {
         if (pending.TryAdd(transaction.Id.Value, true)) byAge.Enqueue(transaction);
     }
 
-    /// <summary>Nobody took the transaction.</summary>
+    /// <summary>Reports that no collection node accepted the transaction.</summary>
     public void Drop(SimTime now, TransactionId transaction, Effects into)
     {
         if (pending.Remove(transaction.Value)) State(transaction, TransactionStatus.Refused, now, into);
     }
 
-    /// <summary>Whether a receipt for a block would be news.</summary>
+    /// <summary>Whether a block is unsealed and has no receipt yet.</summary>
     public bool Awaits(BlockId block, Height height) => height > Sealed && !executed.Contains(block.Value);
 
-    /// <summary>A main-chain block is final.</summary>
+    /// <summary>Handles a finalized main-chain block.</summary>
     public void Finalized(SimTime now, Block block, Seal lastSeal, Effects into)
     {
         if (block.Payload is not Payload.Main payload) return;
@@ -56,7 +56,7 @@ internal sealed class TransactionProgress(ulong expiry, Height alreadySealed)
         Expire(now, block.Height, into);
     }
 
-    /// <summary>A collection of a finalized block has come.</summary>
+    /// <summary>Handles a received collection of a finalized block.</summary>
     public void Found(SimTime now, Collection collection, Effects into)
     {
         if (awaited.Remove(collection.Id.Value) is not { } landed || pending.Count == 0) return;
@@ -77,7 +77,7 @@ internal sealed class TransactionProgress(ulong expiry, Height alreadySealed)
         }
     }
 
-    /// <summary>Some execution node has executed a block.</summary>
+    /// <summary>Handles a receipt for a block.</summary>
     public void Executed(SimTime now, BlockId block, Height height, Effects into)
     {
         if (!Awaits(block, height)) return;
@@ -97,7 +97,7 @@ internal sealed class TransactionProgress(ulong expiry, Height alreadySealed)
             if (other.Block.Height < SilentBelow) SilentBelow = other.Block.Height;
     }
 
-    /// <summary>States what is sealed; who was never seen executed was so before.</summary>
+    /// <summary>Reports the sealed transactions, first as executed if no receipt was seen.</summary>
     private void Seal(SimTime now, Height height, Effects into)
     {
         if (height > Sealed) Sealed = height;
@@ -115,7 +115,7 @@ internal sealed class TransactionProgress(ulong expiry, Height alreadySealed)
         }
     }
 
-    /// <remarks>flow-go calls nothing expired while a collection below is missing.</remarks>
+    /// <remarks>flow-go reports no transaction as expired while an earlier collection is missing.</remarks>
     private void Expire(SimTime now, Height finalized, Effects into)
     {
         while (byAge.TryPeek(out Transaction? oldest))
@@ -127,12 +127,12 @@ internal sealed class TransactionProgress(ulong expiry, Height alreadySealed)
         }
     }
 
-    /// <summary>Tells the client.</summary>
+    /// <summary>Reports a status change to the client.</summary>
     public static void State(
         TransactionId transaction, TransactionStatus status, SimTime since, Effects into) =>
         into.Report(new Notice.StatusChanged(transaction, status, since));
 
-    /// <summary>A finalized block and the node's own transactions in it, as far as collections have come.</summary>
+    /// <summary>A finalized block and the tracked transactions in its collections received so far.</summary>
     private sealed class Landed(Block block)
     {
         public Block Block { get; } = block;
@@ -144,17 +144,14 @@ internal sealed class TransactionProgress(ulong expiry, Height alreadySealed)
     }
 }
 
-/// <summary>Hands transactions to collection nodes: to one, and to the next one when it does not answer in time.
-/// </summary>
-/// <remarks>flow-go access/rpc/backend: a few members of the cluster at random, tried in turn; nobody tries later.
-/// </remarks>
+/// <summary>Submits each transaction to a collection node, and fails over to the next on a timeout.</summary>
+/// <remarks>flow-go access/rpc/backend: a few random cluster members, tried in turn, with no later retry.</remarks>
 internal sealed class Submissions(AccessSpec spec, Luck.Purpose chance)
 {
     private readonly Dictionary<TransactionId, Open> open = [];
     private readonly Queue<Open> waiting = new();
 
-    /// <summary>When somebody's time to answer is over; transactions wait equally long, so the first is the oldest.
-    /// </summary>
+    /// <summary>The earliest timeout. All timeouts are equal, so the oldest submission expires first.</summary>
     public SimTime Deadline
     {
         get
@@ -164,15 +161,15 @@ internal sealed class Submissions(AccessSpec spec, Luck.Purpose chance)
         }
     }
 
-    /// <summary>Begins to hand over a transaction, unless it is about to.</summary>
+    /// <summary>Starts submitting a transaction, unless that is already in progress.</summary>
     public void Submit(SimTime now, Transaction transaction, IReadOnlyList<NodeId> cluster, Effects into)
     {
         if (!open.ContainsKey(transaction.Id))
             Try(now, new Open(transaction, 0, default, Chosen(transaction, cluster)), into);
     }
 
-    /// <summary>A collection node has taken a transaction.</summary>
-    /// <returns>The transaction; null if that was known, or nobody waits for it any more.</returns>
+    /// <summary>Handles a collection node's acceptance of a transaction.</summary>
+    /// <returns>The transaction; null if it was already accepted or abandoned.</returns>
     public Transaction? Accepted(TransactionId transaction)
     {
         if (!open.Remove(transaction, out Open? done)) return null;
@@ -180,10 +177,8 @@ internal sealed class Submissions(AccessSpec spec, Luck.Purpose chance)
         return done.Transaction;
     }
 
-    /// <summary>Tries the next node for those whose time is over.</summary>
-    /// <param name="now">The present.</param>
-    /// <param name="refused">Gets the transactions that nobody took.</param>
-    /// <param name="into">Collects what should happen.</param>
+    /// <summary>Retries timed-out submissions on the next node.</summary>
+    /// <param name="refused">Receives the transactions that no node accepted.</param>
     public void OnTimer(SimTime now, List<TransactionId> refused, Effects into)
     {
         while (Deadline <= now)
@@ -202,7 +197,7 @@ internal sealed class Submissions(AccessSpec spec, Luck.Purpose chance)
         into.Send(next.Nodes[last.Attempt], new Message.Pipeline.Submission(next.Transaction, next.Attempt));
     }
 
-    /// <summary>Different members in random order.</summary>
+    /// <summary>Distinct cluster members, in random order.</summary>
     private List<NodeId> Chosen(Transaction transaction, IReadOnlyList<NodeId> cluster)
     {
         Luck.Purpose draws = chance.About(transaction.Id.Value);
