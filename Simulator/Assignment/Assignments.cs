@@ -2,11 +2,10 @@ using System.Numerics;
 
 namespace FlowSim.Assignment;
 
-/// <summary>Which verification nodes check which chunk of a result.</summary>
+/// <summary>Assigns the chunks of a result to verification nodes.</summary>
 /// <remarks>
-/// flow-go module/chunks/chunk_assigner.go. Verifiers are put in random order and dealt out in groups; when too few are
-/// left, the group is filled from another round by verifiers not in it, so that all check equally many, give or take
-/// one.
+/// flow-go module/chunks/chunk_assigner.go. Verifiers are shuffled and split into groups. When too few are left, the
+/// group is filled from the next round with verifiers not yet in it, so that their loads differ by at most one chunk.
 /// </remarks>
 public static class ChunkAssignment
 {
@@ -37,7 +36,7 @@ public static class ChunkAssignment
             left = left[taken..];
             if (taken == perChunk) continue;
 
-            // Those in the group stand at the end of the order, so that the rest of it can be sampled.
+            // The group's members are at the end of the array, so sample from the rest.
             int missing = perChunk - taken;
             prg.Samples(order.AsSpan(0, verifiers - taken), missing);
             order.AsSpan(0, missing).CopyTo(group.AsSpan(taken));
@@ -49,19 +48,19 @@ public static class ChunkAssignment
     }
 }
 
-/// <summary>Which collection nodes form which cluster, and which cluster takes which transaction.</summary>
+/// <summary>Assigns collection nodes and transactions to clusters.</summary>
 /// <remarks>
-/// flow-go's bootstrapping (cmd/bootstrap, cluster assignment): partners and the operator's own nodes are put in random
-/// order each and dealt out one by one.
+/// flow-go's bootstrapping (cmd/bootstrap, cluster assignment): partner nodes and internal nodes are shuffled
+/// separately and assigned round-robin.
 /// </remarks>
 public static class ClusterAssignment
 {
     private static readonly byte[] Customizer = [4, 0, 0, 0];
 
-    /// <summary>The clusters, each ascending, of nodes numbered with the partners first.</summary>
+    /// <summary>Each cluster's node indexes, ascending; partner nodes have the lowest indexes.</summary>
     /// <param name="randomSource">Randomness of the bootstrapping.</param>
-    /// <param name="partners">Collection nodes run by others.</param>
-    /// <param name="own">Collection nodes run by whoever bootstraps.</param>
+    /// <param name="partners">The number of partner collection nodes.</param>
+    /// <param name="own">The number of internal nodes, run by the bootstrapping operator.</param>
     /// <param name="clusters">How many clusters to form.</param>
     /// <exception cref="ArgumentException">There are fewer nodes than clusters.</exception>
     public static IReadOnlyList<int[]> Of(ReadOnlySpan<byte> randomSource, int partners, int own, int clusters)
@@ -82,8 +81,8 @@ public static class ClusterAssignment
         return Array.ConvertAll(members, cluster => cluster.ToArray());
     }
 
-    /// <summary>Whether whoever bootstraps can certify every cluster's root without the partners' votes.</summary>
-    /// <param name="clusters">Equal members by number.</param>
+    /// <summary>Whether the internal nodes can build every cluster's root QC without the partners' votes.</summary>
+    /// <param name="clusters">Each cluster's node indexes; weights are equal.</param>
     /// <param name="partners">Members below this number are partners.</param>
     public static bool CanCertifyRoots(IReadOnlyList<int[]> clusters, int partners)
     {
@@ -96,7 +95,7 @@ public static class ClusterAssignment
         return true;
     }
 
-    /// <summary>The cluster that takes a transaction: its identity as a number, modulo the clusters.</summary>
+    /// <summary>The cluster responsible for a transaction: its ID modulo the cluster count.</summary>
     /// <param name="transactionId">The transaction's hash, most significant byte first.</param>
     /// <param name="clusters">Clusters of the epoch.</param>
     public static int Route(ReadOnlySpan<byte> transactionId, int clusters)
