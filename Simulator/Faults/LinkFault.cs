@@ -1,9 +1,9 @@
 namespace FlowSim.Faults;
 
-/// <summary>Trouble between nodes for a while, as data.</summary>
-/// <param name="During">A message is hit if it leaves its sender in this period.</param>
-/// <param name="Senders">Whose messages are hit.</param>
-/// <param name="Receivers">To whom.</param>
+/// <summary>A network fault between nodes during a period.</summary>
+/// <param name="During">The fault affects messages sent in this period.</param>
+/// <param name="Senders">The affected senders.</param>
+/// <param name="Receivers">The affected receivers.</param>
 public abstract record LinkFault(Window During, NodeSet Senders, NodeSet Receivers)
 {
     /// <summary>Whether a message may never arrive, so that its receiver may lack blocks afterwards.</summary>
@@ -12,7 +12,7 @@ public abstract record LinkFault(Window During, NodeSet Senders, NodeSet Receive
     /// <summary>Whether no message arrives.</summary>
     public virtual bool LosesAll => false;
 
-    /// <summary>Names the draws of all faults of this kind.</summary>
+    /// <summary>The name of the random stream for this kind of fault.</summary>
     public virtual string Draws => GetType().Name;
 
     /// <summary>Whether the arrival of a message's first copy depends on a draw.</summary>
@@ -22,18 +22,17 @@ public abstract record LinkFault(Window During, NodeSet Senders, NodeSet Receive
     public bool Exposes(SimTime departure, int from, int to) =>
         During.Contains(departure) && Senders.Contains(from) && Receivers.Contains(to);
 
-    /// <summary>What becomes of a message that is exposed.</summary>
-    /// <param name="message">The message.</param>
-    /// <param name="copies">When it arrives by the faults before this one.</param>
+    /// <summary>Applies the fault to an exposed message.</summary>
+    /// <param name="copies">Its arrival times after the preceding faults.</param>
     public abstract Copies Strike(in Exposed message, Copies copies);
 
     /// <summary>Packets are lost, so that a message is sent again after the retransmission timeout.</summary>
-    /// <remarks>Flow runs over TCP: loss is delay. Each attempt is lost with the same chance.</remarks>
+    /// <remarks>Flow runs over TCP, so loss appears as delay. Each attempt has the same loss probability.</remarks>
     /// <param name="ChancePerMillion">Chance that one attempt is lost.</param>
     public sealed record Loss(Window During, NodeSet Senders, NodeSet Receivers, long ChancePerMillion)
         : LinkFault(During, Senders, Receivers)
     {
-        /// <summary>Linux gives up on a connection after about this many retransmissions (tcp_retries2).</summary>
+        /// <summary>Linux aborts a connection after about this many retransmissions (tcp_retries2).</summary>
         private const int MostAttempts = 15;
 
         /// <summary>Smallest retransmission timeout of Linux's TCP.</summary>
@@ -45,7 +44,8 @@ public abstract record LinkFault(Window During, NodeSet Senders, NodeSet Receive
 
         public override string Draws => "loss of a packet";
 
-        /// <remarks>Each lost attempt costs a timeout of 1.5 round trips, at least 200 ms, and it doubles.</remarks>
+        /// <remarks>Each lost attempt adds a timeout: initially 1.5 round trips, at least 200 ms, then doubling.
+        /// </remarks>
         public override Copies Strike(in Exposed message, Copies copies)
         {
             SimTime arrival = copies.First;
@@ -61,8 +61,10 @@ public abstract record LinkFault(Window During, NodeSet Senders, NodeSet Receive
         }
     }
 
-    /// <summary>Nothing gets through: a partition is two of these. What is sent meanwhile is lost for good.</summary>
-    /// <remarks>flow-go sends votes, proposals and timeout objects once and never repeats them by itself.</remarks>
+    /// <summary>A one-way partition: messages sent during it are lost permanently. A full partition is two cuts.
+    /// </summary>
+    /// <remarks>flow-go's network layer does not resend votes, proposals or timeout objects; only the protocol
+    /// rebroadcasts timeouts.</remarks>
     public sealed record Cut(Window During, NodeSet Senders, NodeSet Receivers)
         : LinkFault(During, Senders, Receivers)
     {
@@ -74,8 +76,8 @@ public abstract record LinkFault(Window During, NodeSet Senders, NodeSet Receive
     }
 
     /// <summary>Messages take longer.</summary>
-    /// <param name="FactorPerMillion">What the latency is multiplied with, in millionths; 1,000,000 leaves it.</param>
-    /// <param name="Extra">What is added to it.</param>
+    /// <param name="FactorPerMillion">The latency multiplier, in millionths; 1,000,000 leaves it unchanged.</param>
+    /// <param name="Extra">The added delay.</param>
     public sealed record Slow(
         Window During, NodeSet Senders, NodeSet Receivers, long FactorPerMillion, SimDuration Extra)
         : LinkFault(During, Senders, Receivers)
@@ -106,20 +108,20 @@ public abstract record LinkFault(Window During, NodeSet Senders, NodeSet Receive
     }
 }
 
-/// <summary>When a message arrives.</summary>
-/// <param name="First">The message; <see cref="SimTime.Never"/> if it is lost.</param>
+/// <summary>The arrival times of a message's copies.</summary>
+/// <param name="First">The first copy; <see cref="SimTime.Never"/> if it is lost.</param>
 /// <param name="Second">A second copy; never if there is none.</param>
 public readonly record struct Copies(SimTime First, SimTime Second);
 
-/// <summary>What a link fault knows of a message.</summary>
+/// <summary>The inputs of a link fault for one message.</summary>
 /// <param name="Departure">When it leaves its sender.</param>
 /// <param name="Latency">How long it takes without any fault.</param>
-/// <param name="Chance">The draws of this kind of fault for this message.</param>
+/// <param name="Chance">The random draws for this message and kind of fault.</param>
 public readonly record struct Exposed(SimTime Departure, SimDuration Latency, Luck.Purpose Chance)
 {
-    /// <summary>Draws whether something happens.</summary>
-    /// <param name="attempt">Which draw it is for this message.</param>
-    /// <param name="chancePerMillion">How likely it is.</param>
+    /// <summary>A Bernoulli trial.</summary>
+    /// <param name="attempt">The trial's index for this message.</param>
+    /// <param name="chancePerMillion">Its probability, in millionths.</param>
     public bool Happens(ulong attempt, long chancePerMillion) =>
         Luck.Below(Chance.Draw(attempt), 1_000_000) < chancePerMillion;
 }

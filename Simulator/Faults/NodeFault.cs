@@ -1,37 +1,37 @@
 namespace FlowSim.Faults;
 
-/// <summary>Trouble at nodes themselves, as data.</summary>
-/// <param name="During">When it lasts.</param>
-/// <param name="Nodes">Which nodes it hits.</param>
+/// <summary>A fault at nodes during a period.</summary>
 public abstract record NodeFault(Window During, NodeSet Nodes)
 {
-    /// <summary>What it does to each of them while it lasts.</summary>
-    /// <remarks>World and oracles ask this and never which fault it is.</remarks>
+    /// <summary>Its effect on each node while it lasts.</summary>
+    /// <remarks>The event loop and the invariant checks use this, never the fault's type.</remarks>
     public abstract Impairment Effect { get; }
 
-    /// <summary>The process is down and what comes in is lost; it starts from its disk when the window ends.</summary>
-    /// <param name="Loses">What is missing from its disk then.</param>
+    /// <summary>The process is down and incoming messages are lost; it restarts from disk when the window ends.
+    /// </summary>
+    /// <param name="Loses">The data lost from its disk.</param>
     public sealed record Crash(Window During, NodeSet Nodes, DiskLoss Loses = DiskLoss.Nothing)
         : NodeFault(During, Nodes)
     {
         public override Impairment Effect => new() { IsDown = true, Loses = Loses };
     }
 
-    /// <summary>The process stands still; what comes in waits, and due timers fire at the end of the window.</summary>
+    /// <summary>The process is suspended: incoming messages queue, and expired timers fire when the window ends.
+    /// </summary>
     public sealed record Pause(Window During, NodeSet Nodes) : NodeFault(During, Nodes)
     {
         public override Impairment Effect => new() { IsFrozen = true };
     }
 
-    /// <summary>Checks, building and persisting take longer.</summary>
-    /// <param name="FactorPerMillion">What their cost is multiplied with, in millionths.</param>
+    /// <summary>Validation, building and persisting take longer.</summary>
+    /// <param name="FactorPerMillion">The processing time multiplier, in millionths.</param>
     public sealed record Slow(Window During, NodeSet Nodes, long FactorPerMillion) : NodeFault(During, Nodes)
     {
         public override Impairment Effect => new() { CostPerMillion = FactorPerMillion };
     }
 
-    /// <summary>The clock is off by a constant: cruise control aims at another end of the epoch.</summary>
-    /// <param name="Offset">What the node's clock shows beyond true time; negative when it is behind.</param>
+    /// <summary>A constant clock offset, which shifts the epoch end that cruise control targets.</summary>
+    /// <param name="Offset">The node's clock minus true time; negative when it is behind.</param>
     public sealed record Skew(Window During, NodeSet Nodes, SimDuration Offset) : NodeFault(During, Nodes)
     {
         public override Impairment Effect => new() { ClockOffset = Offset };
@@ -41,7 +41,7 @@ public abstract record NodeFault(Window During, NodeSet Nodes)
 /// <summary>What a fault does to a node.</summary>
 public sealed record Impairment
 {
-    /// <summary>What work costs a healthy node, in millionths of its cost.</summary>
+    /// <summary>A healthy node's processing time multiplier, in millionths.</summary>
     public const long UsualCost = 1_000_000;
 
     /// <summary>The process is down.</summary>
@@ -50,16 +50,16 @@ public sealed record Impairment
     /// <summary>What is missing from the disk of a process that was down.</summary>
     public DiskLoss Loses { get; init; }
 
-    /// <summary>The process stands still.</summary>
+    /// <summary>The process is suspended.</summary>
     public bool IsFrozen { get; init; }
 
-    /// <summary>Whether the node takes no part in anything.</summary>
+    /// <summary>Whether the node is offline: down or suspended.</summary>
     public bool KeepsAway => IsDown || IsFrozen;
 
-    /// <summary>What checks, building and persisting cost, in millionths of their usual cost.</summary>
+    /// <summary>The time multiplier for validation, building and persisting, in millionths.</summary>
     public long CostPerMillion { get; init; } = UsualCost;
 
-    /// <summary>What the clock shows beyond true time.</summary>
+    /// <summary>The node's clock minus true time.</summary>
     public SimDuration ClockOffset { get; init; }
 }
 
@@ -71,16 +71,15 @@ public enum DiskLoss : byte
     /// <summary>The random beacon's private keys, as in the testnet incident of 2026-02-11.</summary>
     BeaconKeys,
 
-    /// <summary>All of it: the node starts from the root that the chain began with, as in October 2023.</summary>
+    /// <summary>The whole disk: the node restarts from the chain's first root, as in October 2023.</summary>
     Everything,
 }
 
-/// <summary>Nodes that go down now and then, each by itself, as in every real network. A run plans with none of them.
-/// </summary>
-/// <remarks>They are no <see cref="NodeFault"/>: nothing waits for their end, and calm does not depend on them.
-/// </remarks>
-/// <param name="Nodes">Which.</param>
-/// <param name="Every">How long a node is up on average before it goes down.</param>
+/// <summary>Random, independent node outages, as in every real network. A run's plan ignores them.</summary>
+/// <remarks>They are not a <see cref="NodeFault"/>: nothing waits for them to end, and they do not postpone the
+/// liveness checks.</remarks>
+/// <param name="Nodes">The affected nodes.</param>
+/// <param name="Every">A node's mean uptime between outages.</param>
 /// <param name="Lasting">How long it is down.</param>
 public sealed record Outages(NodeSet Nodes, SimDuration Every, SimDuration Lasting);
 
@@ -120,13 +119,13 @@ public readonly record struct Window(SimTime From, SimTime Until)
     public bool Contains(SimTime at) => From <= at && at < Until;
 }
 
-/// <summary>Whose votes can come together while faults last.</summary>
+/// <summary>The voting weight that remains connected during faults.</summary>
 public static class Reach
 {
-    /// <summary>The greatest weight whose messages get to one member that is there itself.</summary>
+    /// <summary>The greatest weight whose messages can reach a single online member.</summary>
     /// <param name="members">A committee.</param>
-    /// <param name="nodeFaults">Faults at nodes that last.</param>
-    /// <param name="linkFaults">Faults on the way that last; what only slows or loses some messages is no bar.</param>
+    /// <param name="nodeFaults">The active node faults.</param>
+    /// <param name="linkFaults">The active link faults; delays and partial loss do not block votes.</param>
     public static ulong Most(IReadOnlyList<(int Node, ulong Weight)> members,
         IReadOnlyList<NodeFault> nodeFaults, IReadOnlyList<LinkFault> linkFaults)
     {
