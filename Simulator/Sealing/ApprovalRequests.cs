@@ -3,11 +3,11 @@ using FlowSim.Pipeline;
 
 namespace FlowSim.Sealing;
 
-/// <summary>Asks assigned verifiers for approvals that have not come, while sealing lags.</summary>
+/// <summary>Requests missing approvals from the assigned verifiers while sealing lags.</summary>
 /// <remarks>
-/// <para>flow-go engine/consensus/sealing/core.go (requestPendingApprovals), approvals/request_tracker.go. It looks at
-/// each finalized block. A chunk's first blackout begins when it is first found lacking, so nothing is asked for at
-/// once.</para>
+/// <para>flow-go engine/consensus/sealing/core.go (requestPendingApprovals), approvals/request_tracker.go. It runs on
+/// each finalized block. A chunk's first blackout period begins when its approvals are first found missing, so no
+/// request is sent immediately.</para>
 /// <para>flow-go repeats every request for as long as a stall lasts, so their number grows with the square of its
 /// length. Here a request is suspended after some attempts, unless it is for one of the lowest unsealed heights, which
 /// sealing needs first. Any answer shows that asking works again, and resumes all suspended requests.</para>
@@ -29,13 +29,13 @@ internal sealed class ApprovalRequests(EngineStart start, SealingSpec spec, SimT
     private long order;
     private bool isAnswered;
 
-    /// <summary>A requested approval has come.</summary>
+    /// <summary>Records that a requested approval has arrived.</summary>
     public void Answered() => isAnswered = true;
 
-    /// <summary>A block became final while sealing lags by more than the threshold.</summary>
+    /// <summary>Handles a finalized block while sealing lags by more than the threshold.</summary>
     /// <param name="now">The node's own clock.</param>
     /// <param name="tree">The chain.</param>
-    /// <param name="into">Takes the requests.</param>
+    /// <param name="into">Receives the requests.</param>
     public void OnFinalized(SimTime now, BlockTree tree, Effects into)
     {
         var upTo = new Height(tree.Finalized.Height.Value - spec.ApprovalRequestThreshold);

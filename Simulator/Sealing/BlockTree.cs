@@ -3,7 +3,7 @@ namespace FlowSim.Sealing;
 /// <summary>A block of the tree and what it incorporates.</summary>
 internal sealed class TreeBlock(Block block, TreeBlock? parent, Seal lastSeal)
 {
-    /// <summary>Up to so many receipts, a scan is faster than a set.</summary>
+    /// <summary>Up to this many receipts, a scan is faster than a set.</summary>
     private const int ScannedReceipts = 32;
 
     private HashSet<ulong>? receipts;
@@ -13,25 +13,25 @@ internal sealed class TreeBlock(Block block, TreeBlock? parent, Seal lastSeal)
 
     public Height Height { get; } = block.Height;
 
-    /// <summary>The block below; null for the lowest that is kept.</summary>
+    /// <summary>The parent; null for the lowest block that is kept.</summary>
     public TreeBlock? Parent { get; set; } = parent;
 
     /// <summary>The newest seal as of this block.</summary>
     public Seal LastSeal => lastSeal;
 
-    /// <summary>Results whose first receipt on this fork the block carries.</summary>
+    /// <summary>The results whose first receipt on this fork is in this block.</summary>
     public ReadOnlySpan<IncorporatedResult> Incorporated => incorporated.Items;
 
     public Payload.Main? Payload => block.Payload as Payload.Main;
 
     public bool IsFinal { get; set; }
 
-    /// <summary>Whether finality has passed it by.</summary>
+    /// <summary>Whether a conflicting block was finalized.</summary>
     public bool IsOrphaned { get; set; }
 
     public void Add(IncorporatedResult result) => incorporated.Add(result);
 
-    /// <summary>Whether the block has a receipt.</summary>
+    /// <summary>Whether the block includes a given receipt.</summary>
     public bool Includes(ExecutionReceipt receipt)
     {
         if (receipts is not null) return receipts.Contains(receipt.Key);
@@ -49,7 +49,7 @@ internal sealed class TreeBlock(Block block, TreeBlock? parent, Seal lastSeal)
     }
 }
 
-/// <summary>The blocks of the main chain from the last final seal upwards.</summary>
+/// <summary>The main chain's blocks from the last sealed block upwards.</summary>
 internal sealed class BlockTree
 {
     private readonly List<TreeBlock> finalized = [];
@@ -73,7 +73,7 @@ internal sealed class BlockTree
     /// <summary>The newest seal in a finalized block.</summary>
     public Seal LastFinalSeal => Finalized.LastSeal;
 
-    /// <summary>Its height.</summary>
+    /// <summary>The last sealed block's height.</summary>
     public Height SealedHeight { get; private set; }
 
     /// <summary>The finalized blocks that are kept, the lowest first.</summary>
@@ -81,25 +81,24 @@ internal sealed class BlockTree
 
     public TreeBlock? Find(BlockId id) => blocks.Find(id.Value);
 
-    /// <summary>The finalized block of a height; null outside of what is kept.</summary>
+    /// <summary>The finalized block at a height; null if not yet finalized, or pruned.</summary>
     public TreeBlock? FinalAt(Height height)
     {
         Height lowest = finalized[0].Height;
         return height < lowest || height > Finalized.Height ? null : finalized[(int)(height.Value - lowest.Value)];
     }
 
-    /// <summary>Whether a block may join: its parent is the last finalized block or above it.</summary>
+    /// <summary>Whether a block's parent is the last finalized block or a descendant of it.</summary>
     public bool IsExtension(Block block) => Find(block.ParentId) is { IsOrphaned: false } parent
         && (!parent.IsFinal || parent == Finalized);
 
-    /// <summary>Adds a block; null if it is known already or may not join.</summary>
+    /// <summary>Adds a block; null if it is known or does not extend the finalized chain.</summary>
     public TreeBlock? Add(Block block) => blocks.Contains(block.Id.Value) || !IsExtension(block)
         ? null
         : Put(block, Find(block.ParentId), unfinalized);
 
-    /// <summary>Moves finality up by one block.</summary>
-    /// <param name="block">The next block.</param>
-    /// <returns>The block; null if it never joined.</returns>
+    /// <summary>Finalizes the next block and removes orphaned forks.</summary>
+    /// <returns>The block; null if it was never added.</returns>
     public TreeBlock? Finalize(Block block)
     {
         if (Find(block.Id) is not { IsFinal: false } final) return null;
@@ -117,7 +116,7 @@ internal sealed class BlockTree
         return final;
     }
 
-    /// <summary>Forgets finalized blocks below the last final seal's.</summary>
+    /// <summary>Removes the finalized blocks below the last sealed block.</summary>
     public void Prune()
     {
         int count = 0;
@@ -126,8 +125,7 @@ internal sealed class BlockTree
         if (count > 0) finalized[0].Parent = null;
     }
 
-    /// <summary>Whether a block is a tip or below it.</summary>
-    /// <param name="block">A block.</param>
+    /// <summary>Whether a block is the tip or one of its ancestors.</summary>
     /// <param name="tip">The last finalized block, or one above it.</param>
     public static bool IsOnFork(TreeBlock block, TreeBlock tip)
     {

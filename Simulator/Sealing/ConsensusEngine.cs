@@ -3,8 +3,8 @@ using FlowSim.Pipeline;
 
 namespace FlowSim.Sealing;
 
-/// <summary>What a consensus node leaves on its disk beside the chain's core.</summary>
-/// <param name="Unsealed">Finalized blocks from the last final seal's up to the last one.</param>
+/// <summary>A consensus node's persisted state, apart from its consensus core.</summary>
+/// <param name="Unsealed">The finalized blocks, from the last sealed one up.</param>
 /// <param name="Evidence">The execution fork that it found; null if none.</param>
 /// <param name="IsEmergency">Whether its operator has switched on emergency sealing.</param>
 public sealed record SealingDisk(
@@ -22,8 +22,8 @@ public sealed record SealingDisk(
 /// <summary>The engine of a consensus node: orders collections, takes in receipts and approvals, seals results.
 /// </summary>
 /// <remarks>
-/// Guarantees, receipts outside of blocks and approvals are in memory only. They are lost with the process and come
-/// again by blocks or on request (engine/consensus/{ingestion,matching,sealing}).
+/// Guarantees, approvals and receipts outside blocks are held only in memory. After a restart they arrive again in
+/// blocks or on request (engine/consensus/{ingestion,matching,sealing}).
 /// </remarks>
 public sealed class ConsensusEngine : IEngine, IPayloads
 {
@@ -43,10 +43,10 @@ public sealed class ConsensusEngine : IEngine, IPayloads
     private Height withReceipts;
     private readonly bool isEmergency;
 
-    /// <param name="start">What it starts from.</param>
+    /// <param name="start">The node's startup state.</param>
     /// <param name="spec">The rules.</param>
     /// <param name="assignments">Shared by all nodes of a run.</param>
-    /// <param name="ledger">The node's own view of the finalized collections; it survives the process.</param>
+    /// <param name="ledger">The node's view of the finalized collections; it survives restarts.</param>
     public ConsensusEngine(
         EngineStart start, SealingSpec spec, ChunkAssignments assignments, CollectionLedger ledger)
     {
@@ -128,17 +128,17 @@ public sealed class ConsensusEngine : IEngine, IPayloads
         receipts.Forget(receipt.Result.BlockId);
     }
 
-    /// <summary>A consensus node has no work that takes time beside its chain's.</summary>
+    /// <summary>A consensus node has no jobs outside its consensus core.</summary>
     public void Done(SimTime now, Job job, Effects into)
     {
     }
 
-    /// <summary>Nobody calls a consensus node.</summary>
+    /// <summary>Clients do not call consensus nodes.</summary>
     public void OnCall(SimTime now, ClientCall call, Effects into)
     {
     }
 
-    /// <remarks>One look or two at what is known; nothing is kept of what it saw.</remarks>
+    /// <remarks>Takes one or two lookups, and has no side effects.</remarks>
     public Worth WorthOf(Message message) => message switch
     {
         Message.Pipeline.Pledge { Guarantee: var guarantee } =>
@@ -172,8 +172,8 @@ public sealed class ConsensusEngine : IEngine, IPayloads
         Track(lag, into);
     }
 
-    /// <remarks>A leader that finds an execution fork ends before it has a block (exec_fork_actor.go). It looks up all
-    /// results that the fork's unsealed blocks incorporate, also those of sealed blocks (builder.go).</remarks>
+    /// <remarks>A leader that detects an execution fork exits without proposing (exec_fork_actor.go). It looks up all
+    /// results incorporated in the fork's unsealed blocks, including results for sealed blocks (builder.go).</remarks>
     public Payload? Build(View view, Block parent, Effects into)
     {
         TreeBlock below = tree.Find(parent.Id)!;
@@ -186,7 +186,7 @@ public sealed class ConsensusEngine : IEngine, IPayloads
     public bool IsValid(Block block) =>
         tree.IsExtension(block) && validator.IsValid(block, tree.Find(block.ParentId)!);
 
-    /// <summary>Whether a guarantee refers to a block that the node knows; others are thrown away
+    /// <summary>Whether the node knows a guarantee's reference block; otherwise the guarantee is dropped
     /// (engine/consensus/ingestion/core.go).</summary>
     private bool IsKnown(Guarantee guarantee) =>
         ledger.IsFinal(guarantee.ReferenceId, guarantee.ReferenceHeight)
@@ -194,7 +194,7 @@ public sealed class ConsensusEngine : IEngine, IPayloads
 
     private bool IsSealed(BlockId block) => ledger.HeightOf(block) is { } height && height <= tree.SealedHeight;
 
-    /// <summary>Asks for receipts of the lowest unsealed blocks that two executors do not agree on
+    /// <summary>Requests receipts for the lowest unsealed blocks that lack enough matching receipts
     /// (engine/consensus/matching/core.go).</summary>
     private void WantReceipts(SimTime now, Effects into)
     {

@@ -1,9 +1,9 @@
 namespace FlowSim.Sealing;
 
-/// <summary>At which height each collection of a run became final, kept once for all nodes.</summary>
+/// <summary>The height at which each collection was finalized, stored once for all nodes.</summary>
 /// <remarks>
-/// A node reads it through its own <see cref="CollectionLedger"/>. What lies far below the highest node is forgotten:
-/// whoever still judges blocks down there catches up, and gets blocks that others have judged.
+/// A node reads it through its own <see cref="CollectionLedger"/>. Entries far below the highest node are pruned: a
+/// node that far behind is catching up on blocks that others have validated.
 /// </remarks>
 /// <param name="root">Final at every node.</param>
 public sealed class FinalizedCollections(Block root)
@@ -18,8 +18,8 @@ public sealed class FinalizedCollections(Block root)
 
     internal Height Root => root.Height;
 
-    /// <summary>A node has finalized its next block.</summary>
-    /// <returns>False if another block is final at that height: agreement is broken.</returns>
+    /// <summary>Records a node's next finalized block.</summary>
+    /// <returns>False if a different block is finalized at that height: a safety violation.</returns>
     internal bool TryAdvance(Block block)
     {
         if (block.Height <= top) return IsForgotten(block.Height) || heights.Contains(block.Id.Value);
@@ -32,9 +32,9 @@ public sealed class FinalizedCollections(Block root)
         return true;
     }
 
-    /// <summary>The main chain begins anew: what is final up to its root is so for all.</summary>
+    /// <summary>At a spork, records the blocks up to the new root as finalized for all nodes.</summary>
     /// <param name="chain">The chain up to the root.</param>
-    /// <param name="from">A height up to which all is known here.</param>
+    /// <param name="from">A height up to which all blocks are already recorded.</param>
     internal void Follow(Ledger chain, Height from)
     {
         for (Height height = from; height <= chain.Height; height = height.Next) TryAdvance(chain.At(height)!.Block);
@@ -50,11 +50,11 @@ public sealed class FinalizedCollections(Block root)
     internal static IReadOnlyList<Guarantee> GuaranteesOf(Block block) =>
         block.Payload is Payload.Main main ? main.Guarantees : [];
 
-    /// <summary>Whether a node has lately found a block's payload valid.</summary>
-    /// <remarks>That depends on the block's ancestors only, so others need not judge it again.</remarks>
+    /// <summary>Whether any node has recently validated a block's payload.</summary>
+    /// <remarks>Validity depends only on the block's ancestors, so other nodes can skip validation.</remarks>
     internal bool IsFoundValid(Block block) => ReferenceEquals(valid[block.View.Value % (ulong)valid.Length], block);
 
-    /// <remarks>A node far behind cannot check everything, so its judgement is not kept.</remarks>
+    /// <remarks>A lagging node cannot check everything, so its verdict is not cached.</remarks>
     internal void FoundValid(Block block)
     {
         if (block.Height > top) valid[block.View.Value % (ulong)valid.Length] = block;
@@ -75,9 +75,9 @@ public sealed class FinalizedCollections(Block root)
 }
 
 /// <summary>One node's view of the finalized collections: none above its own finalized height.</summary>
-/// <remarks>It survives the process. Should agreement break, it goes on with a branch of its own.</remarks>
+/// <remarks>It survives restarts. After a safety violation it continues on its own branch.</remarks>
 /// <param name="shared">What all nodes share.</param>
-/// <param name="from">The height that the node starts from; the root's if it does not say.</param>
+/// <param name="from">The height that the node starts from; by default the root's.</param>
 public sealed class CollectionLedger(FinalizedCollections shared, Height? from = null)
 {
     private IdMap<bool> ownCollections = new();
@@ -106,15 +106,14 @@ public sealed class CollectionLedger(FinalizedCollections shared, Height? from =
         (shared.HeightOf(collection) is { } height && height <= lastShared)
         || ownCollections.Contains(collection.Value);
 
-    /// <summary>The height of a block that the node has finalized; null for any other, and for one that is forgotten.
-    /// </summary>
+    /// <summary>The height of a block that the node has finalized; null for other or pruned blocks.</summary>
     public Height? HeightOf(BlockId block)
     {
         if (shared.HeightOf(block) is { } height && height <= lastShared) return height;
         return ownBlocks.Count > 0 && ownBlocks.TryGet(block.Value, out height) ? height : null;
     }
 
-    /// <summary>Whether the node has finalized a block. One that is forgotten is taken for final.</summary>
+    /// <summary>Whether the node has finalized a block. A pruned block counts as finalized.</summary>
     public bool IsFinal(BlockId block, Height height) =>
         HeightOf(block) == height || (height <= lastShared && shared.IsForgotten(height));
 }

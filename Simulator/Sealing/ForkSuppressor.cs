@@ -1,12 +1,12 @@
 namespace FlowSim.Sealing;
 
-/// <summary>Two seals for one block that contradict each other, both with what an honest seal needs.</summary>
+/// <summary>Two conflicting seals for one block, both of which an honest node could build.</summary>
 public sealed record ExecutionForkEvidence(Seal Seal, Seal Other);
 
-/// <summary>Looks for execution forks among the seals that could be made.</summary>
+/// <summary>Detects execution forks among the candidate seals.</summary>
 /// <remarks>
-/// flow-go module/mempool/consensus/exec_fork_suppressor.go. Seals contradict each other when their results start or
-/// end in different states. It looks only when somebody asks for a seal.
+/// flow-go module/mempool/consensus/exec_fork_suppressor.go. Seals conflict when their results start or end in
+/// different states. The check runs only when a seal is looked up.
 /// </remarks>
 internal sealed class ForkSuppressor(SealingSpec spec, ResultTree results)
 {
@@ -14,16 +14,15 @@ internal sealed class ForkSuppressor(SealingSpec spec, ResultTree results)
     private readonly Dictionary<Height, List<Conflict>> byHeight = [];
     private readonly HeightQueue<Height> heights = new();
 
-    /// <summary>Those whose results have enough receipts to be an execution fork, in the order of their discovery.
-    /// </summary>
+    /// <summary>The conflicts whose results have enough receipts to be an execution fork, in discovery order.</summary>
     private readonly List<Conflict> contested = [];
 
     private long discovered;
 
-    /// <summary>Whether there is anything to look at.</summary>
+    /// <summary>Whether no conflict qualifies as an execution fork.</summary>
     public bool IsIdle => contested.Count == 0;
 
-    /// <summary>A seal for a result has become possible.</summary>
+    /// <summary>Registers a result that has become sealable.</summary>
     public void Add(KnownResult candidate)
     {
         foreach (KnownResult other in results.At(candidate.Height))
@@ -36,7 +35,7 @@ internal sealed class ForkSuppressor(SealingSpec spec, ResultTree results)
         Review(candidate.Height);
     }
 
-    /// <summary>A result of a height has a new rival or a new receipt.</summary>
+    /// <summary>Rechecks a height's conflicts after a new candidate or receipt.</summary>
     public void Review(Height height)
     {
         if (byHeight.Count == 0) return;
@@ -50,10 +49,10 @@ internal sealed class ForkSuppressor(SealingSpec spec, ResultTree results)
         }
     }
 
-    /// <summary>The first contradiction among the seals that somebody asks for; null if there is none.</summary>
+    /// <summary>The first conflict among the seals being looked up; null if there is none.</summary>
     /// <param name="isAskedFor">Which incorporated results are looked up.</param>
     /// <param name="lastFinal">The last final seal.</param>
-    /// <param name="height">The only height of those results; null if they may have any.</param>
+    /// <param name="height">The height of those results; null for any height.</param>
     public ExecutionForkEvidence? Find(Predicate<IncorporatedResult> isAskedFor, Seal lastFinal, Height? height)
     {
         foreach ((KnownResult one, KnownResult other, _) in
@@ -67,7 +66,7 @@ internal sealed class ForkSuppressor(SealingSpec spec, ResultTree results)
         return null;
     }
 
-    /// <summary>Forgets blocks below a sealed height: a conflict at that height can still be found.</summary>
+    /// <summary>Removes the conflicts below a sealed height; those at that height remain detectable.</summary>
     public void Prune(Height lastSealed)
     {
         int before = byHeight.Count;
@@ -91,7 +90,7 @@ internal sealed class ForkSuppressor(SealingSpec spec, ResultTree results)
     private bool Counts(KnownResult result) =>
         spec.ForkRule == ForkRule.PreFix || result.Receipts.Count >= spec.RequiredExecutors;
 
-    /// <summary>Whether a result counts as approved although one that it builds on may not be.</summary>
+    /// <summary>Whether a result counts as approved, given that its ancestors may not be.</summary>
     private bool IsGrounded(KnownResult result, Seal lastFinal)
     {
         if (spec.DescendantApproval) return true;
@@ -108,7 +107,7 @@ internal sealed class ForkSuppressor(SealingSpec spec, ResultTree results)
     private static bool Contradict(ExecutionResult one, ExecutionResult other) =>
         one.BlockId == other.BlockId && (one.Start != other.Start || one.End != other.End);
 
-    /// <summary>Two candidates for a seal that contradict each other.</summary>
+    /// <summary>Two conflicting candidates for a seal.</summary>
     private sealed record Conflict(KnownResult One, KnownResult Other, long Order)
     {
         public bool IsContested { get; set; }

@@ -3,10 +3,10 @@ using FlowSim.Pipeline;
 
 namespace FlowSim.Sealing;
 
-/// <summary>Asks execution nodes for receipts that have not come.</summary>
+/// <summary>Requests missing receipts from execution nodes.</summary>
 /// <remarks>
-/// flow-go engine/common/requester as engine/consensus/matching uses it: at fixed intervals one request leaves, to one
-/// execution node, about the blocks that are due. What the node turns out to lack is due again at once.
+/// flow-go engine/common/requester, as engine/consensus/matching uses it: at fixed intervals, one request for the due
+/// blocks goes to one execution node. Blocks that this node lacks are due again at once.
 /// </remarks>
 internal sealed class ReceiptRequests(EngineStart start, SealingSpec spec, SimTime startedAt)
 {
@@ -18,10 +18,10 @@ internal sealed class ReceiptRequests(EngineStart start, SealingSpec spec, SimTi
     private readonly OpenRequests<BlockId> requests = new(spec.ReceiptRetry);
     private SimTime? last;
 
-    /// <summary>How many blocks are asked about.</summary>
+    /// <summary>The number of blocks with wanted receipts.</summary>
     public int Count => wanted.Count;
 
-    /// <summary>When <see cref="OnTimer"/> wants to be called next: at a multiple of the interval.</summary>
+    /// <summary>When <see cref="OnTimer"/> is next due: at a multiple of the interval.</summary>
     public SimTime Deadline
     {
         get
@@ -44,7 +44,7 @@ internal sealed class ReceiptRequests(EngineStart start, SealingSpec spec, SimTi
         wanted.Add(new Wanted(block) { DueAt = now, Wait = spec.ReceiptRetry });
     }
 
-    /// <summary>A receipt for a block has come.</summary>
+    /// <summary>Stops requesting a block whose receipt has arrived.</summary>
     public void Forget(BlockId block)
     {
         if (Count == 0 || !blocks.Remove(block)) return;
@@ -52,7 +52,7 @@ internal sealed class ReceiptRequests(EngineStart start, SealingSpec spec, SimTi
             if (wanted[i].Block.Id == block) wanted.RemoveAt(i);
     }
 
-    /// <summary>Forgets blocks up to a sealed height.</summary>
+    /// <summary>Stops requesting blocks up to a sealed height.</summary>
     public void Prune(Height lastSealed)
     {
         int kept = 0;
@@ -65,10 +65,10 @@ internal sealed class ReceiptRequests(EngineStart start, SealingSpec spec, SimTi
         wanted.RemoveRange(kept, wanted.Count - kept);
     }
 
-    /// <summary>The time of a request has come.</summary>
+    /// <summary>Sends a request, if one is due.</summary>
     /// <param name="now">The node's clock.</param>
-    /// <param name="finalized">The last finalized block: says who executes.</param>
-    /// <param name="into">Gets the request.</param>
+    /// <param name="finalized">The last finalized block, which determines the execution nodes.</param>
+    /// <param name="into">Receives the request.</param>
     public void OnTimer(SimTime now, Block finalized, Effects into)
     {
         if (now < Deadline) return;
@@ -91,7 +91,7 @@ internal sealed class ReceiptRequests(EngineStart start, SealingSpec spec, SimTi
         into.Send(executor, new Message.Pipeline.ReceiptRequest(due, nonce));
     }
 
-    /// <summary>An execution node has answered with what it has.</summary>
+    /// <summary>Handles a response: the blocks still missing are due again.</summary>
     public void Answered(SimTime now, Message.Pipeline.ReceiptResponse response)
     {
         IReadOnlyList<BlockId> asked = requests.Close(now, response.Nonce);
@@ -105,7 +105,7 @@ internal sealed class ReceiptRequests(EngineStart start, SealingSpec spec, SimTi
 
         public SimTime DueAt { get; set; }
 
-        /// <summary>How long the last request waits for an answer; half of the first one's wait before that.</summary>
+        /// <summary>The last request's timeout; initially half of the first timeout.</summary>
         public SimDuration Wait { get; set; }
     }
 }

@@ -2,11 +2,10 @@ using FlowSim.Pipeline;
 
 namespace FlowSim.Sealing;
 
-/// <summary>What a block may carry, for those who build one and for those who judge it.</summary>
+/// <summary>The payload rules shared by building and validation.</summary>
 internal sealed class PayloadRules(SealingSpec spec, BlockTree tree, CollectionLedger ledger)
 {
-    /// <summary>Whether a collection's reference block is on the fork of a block's parent and young enough for it.
-    /// </summary>
+    /// <summary>Whether a guarantee's reference block is on the parent's fork and has not expired.</summary>
     public bool IsReferenceFit(Guarantee guarantee, TreeBlock parent)
     {
         if (IsExpired(guarantee, parent.Height.Next)) return false;
@@ -18,7 +17,7 @@ internal sealed class PayloadRules(SealingSpec spec, BlockTree tree, CollectionL
     /// <summary>Whether a collection is too old for a block of a height.</summary>
     public bool IsExpired(Guarantee guarantee, Height at) => guarantee.ReferenceHeight.Value + spec.Expiry < at.Value;
 
-    /// <summary>Collects what the unfinalized blocks up to a tip contain.</summary>
+    /// <summary>Collects the collection IDs in the unfinalized blocks up to a tip.</summary>
     public static void UnfinalizedCollections(TreeBlock tip, HashSet<CollectionId> found)
     {
         found.Clear();
@@ -41,8 +40,8 @@ internal sealed class PayloadRules(SealingSpec spec, BlockTree tree, CollectionL
         tree.Find(result.BlockId) is { } executed && Follows(result, previous, executed.Block);
 
     /// <summary>
-    /// Whether a result is well-formed on top of another: a chunk per collection and one more, states in a chain
-    /// (module/validation/receipt_validator.go).
+    /// Whether a result is well-formed on top of another: one chunk per collection plus the system chunk, each starting
+    /// from the previous end state (module/validation/receipt_validator.go).
     /// </summary>
     public static bool Follows(ExecutionResult result, ExecutionResult previous, Block block)
     {
@@ -60,14 +59,14 @@ internal sealed class PayloadRules(SealingSpec spec, BlockTree tree, CollectionL
     }
 
     /// <summary>
-    /// Whether the block that incorporates a result is far enough below a sealing block: neither it nor its parent, so
-    /// that the randomness that assigns the verifiers is in the chain (module/validation/seal_validator.go).
+    /// Whether the incorporating block is an ancestor of the sealing block's parent, so that the randomness that
+    /// assigns the verifiers is in the chain (module/validation/seal_validator.go).
     /// </summary>
     public static bool MaySeal(IncorporatedResult incorporated, TreeBlock parent) =>
         incorporated.Block != parent && BlockTree.IsOnFork(incorporated.Block, parent);
 }
 
-/// <summary>Fills a leader's block (module/builder/consensus/builder.go).</summary>
+/// <summary>Builds a leader's payload (module/builder/consensus/builder.go).</summary>
 internal sealed class PayloadBuilder(
     SealingSpec spec, BlockTree tree, PayloadRules rules, GuaranteePool pool, CollectionLedger ledger,
     ResultTree results)
@@ -76,8 +75,7 @@ internal sealed class PayloadBuilder(
     private readonly ReceiptSearch receipts = new(spec, tree, rules, results);
 
     /// <summary>The payload of a block.</summary>
-    /// <param name="parent">The block below.</param>
-    /// <param name="seals">Whether it may seal.</param>
+    /// <param name="seals">Whether it may include seals.</param>
     public Payload.Main Build(TreeBlock parent, bool seals)
     {
         IReadOnlyList<Seal> chosen = seals ? Seals(parent) : [];
@@ -132,10 +130,10 @@ internal sealed class PayloadBuilder(
     }
 }
 
-/// <summary>Judges what a block of others carries.</summary>
+/// <summary>Validates the payloads of received blocks.</summary>
 /// <remarks>
-/// flow-go state/protocol/badger/mutator.go, module/validation/{receipt,seal}_validator.go. Neither approvals nor a
-/// second execution node is asked for: those bind whoever builds (required-verification-seal-approvals is 0).
+/// flow-go state/protocol/badger/mutator.go, module/validation/{receipt,seal}_validator.go. Validation requires neither
+/// approvals nor a second execution node; only the builder does (required-verification-seal-approvals is 0).
 /// </remarks>
 internal sealed class PayloadValidator(
     SealingSpec spec, PayloadRules rules, CollectionLedger ledger, ResultTree results)
@@ -144,7 +142,7 @@ internal sealed class PayloadValidator(
     private readonly HashSet<ulong> receipts = [];
     private readonly Dictionary<ResultId, ExecutionResult> brought = [];
 
-    /// <summary>Whether a block's payload is what its chain allows.</summary>
+    /// <summary>Whether a block's payload is valid on its fork.</summary>
     public bool IsValid(Block block, TreeBlock parent)
     {
         if (ledger.Shared.IsFoundValid(block)) return true;
@@ -190,7 +188,7 @@ internal sealed class PayloadValidator(
         return true;
     }
 
-    /// <summary>Whether the chain, or the block itself further up, has the result that one builds on.</summary>
+    /// <summary>Whether a result correctly extends one on the fork or earlier in this payload.</summary>
     private bool IsFounded(ExecutionResult result, TreeBlock parent)
     {
         Seal last = parent.LastSeal;
@@ -218,14 +216,14 @@ internal sealed class PayloadValidator(
     }
 }
 
-/// <summary>Guarantees that wait for a block, in the order in which they came.</summary>
-/// <remarks>Full, it drops the oldest. Which one flow-go drops is not on record.</remarks>
+/// <summary>A FIFO pool of pending guarantees.</summary>
+/// <remarks>When full, it evicts the oldest. flow-go's eviction order is not known.</remarks>
 internal sealed class GuaranteePool(int capacity)
 {
     private readonly LinkedList<Guarantee> byArrival = new();
     private IdMap<LinkedListNode<Guarantee>> places = new();
 
-    /// <summary>The oldest; the others follow it.</summary>
+    /// <summary>The oldest guarantee, at the list's head.</summary>
     public LinkedListNode<Guarantee>? First => byArrival.First;
 
     public bool Contains(CollectionId collection) => places.Contains(collection.Value);

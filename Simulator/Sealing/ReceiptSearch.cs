@@ -10,7 +10,7 @@ internal sealed class ReceiptSearch(SealingSpec spec, BlockTree tree, PayloadRul
     /// <summary>The results in the order of the search. Between searches, only those of finalized blocks.</summary>
     private readonly List<KnownResult> visited = [];
 
-    /// <summary>Those of them that are not <see cref="KnownResult.IsSettled"/>.</summary>
+    /// <summary>The visited results that are not <see cref="KnownResult.IsSettled"/>.</summary>
     private readonly List<KnownResult> open = [];
 
     private long visits;
@@ -33,7 +33,7 @@ internal sealed class ReceiptSearch(SealingSpec spec, BlockTree tree, PayloadRul
         return chosen;
     }
 
-    /// <summary>Takes in what has changed since the last search, and drops what was sealed.</summary>
+    /// <summary>Applies the changes since the last search, and drops the sealed results.</summary>
     private void Resume(KnownResult lastSealed)
     {
         Drop(FirstFrom(results.LowestAdded), visited.Count);
@@ -41,7 +41,7 @@ internal sealed class ReceiptSearch(SealingSpec spec, BlockTree tree, PayloadRul
         while (below < visited.Count && visited[below].Height < lastSealed.Height) below++;
         Drop(0, below);
 
-        // The higher results are known to descend from the sealed one only if it had no rival.
+        // The higher results are known to descend from the sealed one only if no other result has its height.
         if (visited.Count == 0 || visited[0] != lastSealed
             || (visited.Count > 1 && visited[1].Height == lastSealed.Height))
         {

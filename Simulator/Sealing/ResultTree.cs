@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace FlowSim.Sealing;
 
-/// <summary>The results of blocks from the last final seal upwards (module/mempool/consensus/execution_tree.go).
+/// <summary>The execution results from the last sealed block upwards (module/mempool/consensus/execution_tree.go).
 /// </summary>
 internal sealed class ResultTree
 {
@@ -17,10 +17,10 @@ internal sealed class ResultTree
         Add(lastSealed.Result);
     }
 
-    /// <summary>The lowest height that has got a result since <see cref="ForgetChanges"/>.</summary>
+    /// <summary>The lowest height with a new result since <see cref="ForgetChanges"/>.</summary>
     public Height LowestAdded { get; private set; }
 
-    /// <summary>The results that were settled and have got a receipt since then.</summary>
+    /// <summary>The settled results that have gained a receipt since then.</summary>
     public List<KnownResult> Reopened { get; } = [];
 
     public void ForgetChanges()
@@ -59,8 +59,8 @@ internal sealed class ResultTree
         return true;
     }
 
-    /// <summary>Forgets results below a sealed height.</summary>
-    /// <returns>How many seals were waiting for the results forgotten.</returns>
+    /// <summary>Prunes results below a sealed height.</summary>
+    /// <returns>The number of candidate seals for the removed results.</returns>
     public int Prune(Height lastSealed)
     {
         int seals = 0;
@@ -81,7 +81,7 @@ internal sealed class ResultTree
     }
 }
 
-/// <summary>A result that a node knows: who signed it, who approved it, which blocks incorporate it.</summary>
+/// <summary>A known result, with its receipts, approvals and incorporating blocks.</summary>
 internal sealed class KnownResult(ExecutionResult result)
 {
     private readonly int chunks = result.Chunks.Items().Length;
@@ -112,13 +112,13 @@ internal sealed class KnownResult(ExecutionResult result)
     /// <summary>Where it is incorporated, once per fork at most.</summary>
     public ReadOnlySpan<IncorporatedResult> Incorporations => incorporations.Items;
 
-    /// <summary>Whether a seal for it was ever possible.</summary>
+    /// <summary>Whether it was ever sealable.</summary>
     public bool IsCandidate { get; set; }
 
     /// <summary>Whether the <see cref="ReceiptSearch"/> has found its block and all its receipts finalized.</summary>
     public bool IsSettled { get; set; }
 
-    /// <summary>Its place in that search; 0 if it has none.</summary>
+    /// <summary>Its position in that search; 0 if it has none.</summary>
     public long SearchOrder { get; set; }
 
     public bool IsSignedBy(NodeId executor) => signers.Contains(executor);
@@ -134,7 +134,7 @@ internal sealed class KnownResult(ExecutionResult result)
 
     public void AddIncorporation(IncorporatedResult incorporation) => incorporations.Add(incorporation);
 
-    /// <summary>A block has receipts for it; false if that is known.</summary>
+    /// <summary>Records a block with receipts for it; false if already recorded.</summary>
     public bool Include(TreeBlock block)
     {
         if (includedIn.Count > 0 && includedIn.Items[^1] == block) return false;
@@ -142,20 +142,20 @@ internal sealed class KnownResult(ExecutionResult result)
         return true;
     }
 
-    /// <summary>Whether an approval says nothing new.</summary>
+    /// <summary>Whether an approval is a duplicate or has an invalid chunk index.</summary>
     public bool IsApprovedBy(int chunk, NodeId approver) =>
         (uint)chunk >= (uint)chunks || approvals.Items().Contains(KeyOf(chunk, approver));
 
     public void AddApproval(int chunk, NodeId approver) => (approvals ??= new(3 * chunks)).Add(KeyOf(chunk, approver));
 
-    /// <summary>Tells an incorporation of all approvals so far.</summary>
+    /// <summary>Counts all approvals so far towards an incorporation.</summary>
     public void CountApprovals(IncorporatedResult incorporation)
     {
         foreach (long key in approvals.Items())
             incorporation.Count((int)(key >> 32), new NodeId((int)(key & int.MaxValue)));
     }
 
-    /// <summary>Whether a receipt for it is in a block up to a tip.</summary>
+    /// <summary>Whether a receipt is included in the tip or its ancestors.</summary>
     public bool IsIncludedOn(TreeBlock tip, ExecutionReceipt receipt)
     {
         foreach (TreeBlock block in includedIn.Items)
@@ -166,7 +166,7 @@ internal sealed class KnownResult(ExecutionResult result)
         return false;
     }
 
-    /// <summary>Its incorporation in a block up to a tip; null if there is none.</summary>
+    /// <summary>Its incorporation in the tip or its ancestors; null if there is none.</summary>
     public IncorporatedResult? On(TreeBlock tip)
     {
         foreach (IncorporatedResult incorporation in Incorporations)
@@ -180,7 +180,8 @@ internal sealed class KnownResult(ExecutionResult result)
     private static long KeyOf(int chunk, NodeId approver) => ((long)chunk << 32) + approver.Index;
 }
 
-/// <summary>A result in the block that incorporates it, and the approvals of those whom that block assigns.</summary>
+/// <summary>A result with its incorporating block, and the approvals of the verifiers that this block assigns.
+/// </summary>
 /// <remarks>flow-go engine/consensus/approvals: approval_collector.go, chunk_collector.go.</remarks>
 /// <param name="of">The result.</param>
 /// <param name="block">The first block of a fork with a receipt for it.</param>
@@ -195,18 +196,18 @@ internal sealed class IncorporatedResult(KnownResult of, TreeBlock block, int re
 
     public TreeBlock Block => block;
 
-    /// <summary>Whether its verifiers are known: a certificate for the block gives the randomness.</summary>
+    /// <summary>Whether its verifiers are known: the block's QC provides the randomness.</summary>
     public bool IsAssigned => assigned is not null;
 
     /// <summary>Whether every chunk has the approvals it needs.</summary>
     public bool IsApproved => IsAssigned && lacking == 0;
 
-    /// <summary>Whether it is so old that it may be sealed without.</summary>
+    /// <summary>Whether it is old enough for emergency sealing, without approvals.</summary>
     public bool IsEmergency { get; set; }
 
     public bool IsSealable => IsApproved || IsEmergency;
 
-    /// <summary>Takes the assignment and counts what has come before.</summary>
+    /// <summary>Sets the verifier assignment and counts earlier approvals.</summary>
     public void Assign(NodeId[][] verifiers)
     {
         assigned = verifiers;
@@ -225,7 +226,7 @@ internal sealed class IncorporatedResult(KnownResult of, TreeBlock block, int re
     /// <summary>Whether a chunk has too few approvals.</summary>
     public bool Lacks(int chunk) => counts[chunk] < required;
 
-    /// <summary>Who checks a chunk.</summary>
+    /// <summary>A chunk's assigned verifiers.</summary>
     public IReadOnlyList<NodeId> VerifiersOf(int chunk) => assigned![chunk];
 
     private bool IsAssignedTo(int chunk, NodeId approver)

@@ -3,7 +3,7 @@ using FlowSim.Pipeline;
 
 namespace FlowSim.Sealing;
 
-/// <summary>Which results could be sealed, as far as a node knows: receipts, approvals and old age.</summary>
+/// <summary>Tracks a node's sealable results, by receipts, approvals and emergency sealing.</summary>
 /// <remarks>flow-go engine/consensus/{matching,sealing,approvals}.</remarks>
 internal sealed class SealCandidates
 {
@@ -29,13 +29,13 @@ internal sealed class SealCandidates
 
     public ForkSuppressor Suppressor { get; }
 
-    /// <summary>Whether a result came up for which there are too few verification nodes: the process cannot go on, nor
-    /// start again with that result on its disk (sealing/core.go).</summary>
+    /// <summary>Whether a result had too few verification nodes: the process exits, and cannot restart with that result
+    /// on its disk (sealing/core.go).</summary>
     public bool LacksVerifiers { get; private set; }
 
     private Height Sealed => tree.SealedHeight;
 
-    /// <summary>What an unread receipt is worth.</summary>
+    /// <summary>Whether a receipt needs processing.</summary>
     public Worth WorthOf(ExecutionReceipt receipt)
     {
         if (receipt.Result.Height <= Sealed) return Worth.NothingEver;
@@ -45,7 +45,7 @@ internal sealed class SealCandidates
         return isKnown ? Worth.Nothing : Worth.Reading;
     }
 
-    /// <summary>What an unread approval is worth; one of a block that is sealed is the caller's to know.</summary>
+    /// <summary>Whether an approval needs processing. The caller must check for sealed blocks.</summary>
     public Worth WorthOf(ResultApproval approval)
     {
         bool isKnown = Results.Find(approval.ResultId) is { } known
@@ -54,8 +54,8 @@ internal sealed class SealCandidates
         return isKnown ? Worth.Nothing : Worth.Reading;
     }
 
-    /// <summary>A receipt has come by itself.</summary>
-    /// <remarks>One for an unknown block is thrown away: it will be asked for (matching/core.go).</remarks>
+    /// <summary>Handles a receipt received outside a block.</summary>
+    /// <remarks>A receipt for an unknown block is dropped, and requested later (matching/core.go).</remarks>
     public void Receive(ExecutionReceipt receipt)
     {
         Take(receipt);
@@ -93,7 +93,7 @@ internal sealed class SealCandidates
         if (Results.TryAddReceipt(known, receipt) && known.IsCandidate) Suppressor.Review(known.Height);
     }
 
-    /// <summary>An approval has come.</summary>
+    /// <summary>Handles a received approval.</summary>
     public void Receive(ResultApproval approval, Effects into)
     {
         if (roster.RoleOf(approval.Approver) != Role.Verification) return;
@@ -101,7 +101,8 @@ internal sealed class SealCandidates
         else cache.Add(approval);
     }
 
-    /// <summary>A block has joined the tree: its receipts are known, and its parent has a certificate.</summary>
+    /// <summary>Processes a new block's receipts, and assigns verifiers for the results in its now certified parent.
+    /// </summary>
     public void Incorporate(TreeBlock block, Effects into)
     {
         foreach (ExecutionReceipt receipt in (block.Payload?.Receipts).Items())
@@ -130,7 +131,7 @@ internal sealed class SealCandidates
         }
     }
 
-    /// <summary>Finality has moved up, and perhaps the last final seal.</summary>
+    /// <summary>Prunes sealed data and checks for emergency sealing after a finalization.</summary>
     public void Finalize(Effects into)
     {
         candidates -= Results.Prune(Sealed);
@@ -165,7 +166,7 @@ internal sealed class SealCandidates
         KnownResult known = incorporated.Of;
         into.Report(new Notice.SealReady(isEmergency ? known.Seal with { IsEmergency = true } : known.Seal,
             incorporated.Block.Block.Id));
-        // The pool has one seal per incorporation, and approvals add none to an emergency seal.
+        // The pool has one seal per incorporation, so approving an emergency seal adds no second one.
         if (incorporated is { IsApproved: true, IsEmergency: true }) return;
         if (!known.IsCandidate)
         {
@@ -179,7 +180,7 @@ internal sealed class SealCandidates
     }
 
     /// <summary>Offers seals without approvals for the lowest unsealed heights (sealing/core.go).</summary>
-    /// <remarks>flow-go's range of heights leaves its upper end out, and has the last sealed one in.</remarks>
+    /// <remarks>flow-go's height range includes the last sealed height and excludes its upper end.</remarks>
     private void OfferOld(Effects into)
     {
         ulong finalized = tree.Finalized.Height.Value;
@@ -201,7 +202,7 @@ internal sealed class SealCandidates
 }
 
 /// <summary>Approvals of results that no block incorporates yet (engine/consensus/approvals: LruCache).</summary>
-/// <remarks>Nothing is used before it is taken out, so that the least recently used is the oldest.</remarks>
+/// <remarks>Entries are read only on removal, so LRU order equals FIFO order.</remarks>
 internal sealed class ApprovalsCache(int capacity)
 {
     private readonly Queue<ResultApproval> byArrival = new();
@@ -236,8 +237,8 @@ internal sealed class ApprovalsCache(int capacity)
     }
 }
 
-/// <summary>Receipts that wait for the result before theirs (module/mempool/stdmap/pending_receipts.go).</summary>
-/// <remarks>Full, it drops the oldest. Which one flow-go drops is not on record.</remarks>
+/// <summary>Receipts whose previous result is unknown (module/mempool/stdmap/pending_receipts.go).</summary>
+/// <remarks>When full, it evicts the oldest. flow-go's eviction order is not known.</remarks>
 internal sealed class PendingReceipts(int capacity)
 {
     private readonly Dictionary<ResultId, List<ExecutionReceipt>> byPrevious = [];
@@ -260,7 +261,7 @@ internal sealed class PendingReceipts(int capacity)
         while (waiting.Count > capacity) Forget(byArrival.Dequeue());
     }
 
-    /// <summary>Takes out what waited for a result, in the order of arrival.</summary>
+    /// <summary>Removes the receipts waiting for a result, in arrival order.</summary>
     public IReadOnlyList<ExecutionReceipt> Take(ResultId previous)
     {
         if (waiting.Count == 0 || !byPrevious.Remove(previous, out List<ExecutionReceipt>? found)) return [];
@@ -268,7 +269,7 @@ internal sealed class PendingReceipts(int capacity)
         return found;
     }
 
-    /// <summary>Forgets receipts for blocks up to a sealed height.</summary>
+    /// <summary>Prunes receipts for blocks up to a sealed height.</summary>
     public void Prune(Height lastSealed)
     {
         // While sealing stalls, a scan at every block would take quadratic time.

@@ -1,6 +1,6 @@
 namespace FlowSim.Sealing;
 
-/// <summary>Which seals count as the other side of an execution fork (exec_fork_suppressor.go).</summary>
+/// <summary>Which seals count as conflicting in execution fork detection (exec_fork_suppressor.go).</summary>
 public enum ForkRule : byte
 {
     /// <summary>Only one that could be put into a block: approved, and with enough receipts.</summary>
@@ -10,13 +10,13 @@ public enum ForkRule : byte
     PreFix,
 }
 
-/// <summary>What a process does that finds evidence of an execution fork when it starts.</summary>
+/// <summary>What a process does if it finds evidence of an execution fork at startup.</summary>
 public enum AfterFork : byte
 {
-    /// <summary>It ends again (exec_fork_suppressor.go, constructor).</summary>
+    /// <summary>It exits again (exec_fork_suppressor.go, constructor).</summary>
     ExitsAgain,
 
-    /// <summary>It makes blocks, but none with seals.</summary>
+    /// <summary>It proposes blocks, but without seals.</summary>
     RefusesSeals,
 }
 
@@ -26,20 +26,20 @@ public sealed record SealingSpec
     /// <summary>flow-go's defaults (cmd/consensus/main.go, model/flow/constants.go).</summary>
     public static readonly SealingSpec FlowGo = new();
 
-    /// <summary>Guarantees in a block at most (cmd/consensus/main.go: max-guarantee-per-block).</summary>
+    /// <summary>Maximum guarantees per block (cmd/consensus/main.go: max-guarantee-per-block).</summary>
     public int MaxGuarantees { get; init; } = 100;
 
-    /// <summary>Receipts in a block at most (module/builder/consensus: maxReceiptCount).</summary>
+    /// <summary>Maximum receipts per block (module/builder/consensus: maxReceiptCount).</summary>
     public int MaxReceipts { get; init; } = 200;
 
-    /// <summary>Seals in a block at most (cmd/consensus/main.go: max-seal-per-block).</summary>
+    /// <summary>Maximum seals per block (cmd/consensus/main.go: max-seal-per-block).</summary>
     public int MaxSeals { get; init; } = 100;
 
-    /// <summary>Heights from a collection's reference block to the block with it at most
+    /// <summary>Maximum heights from a collection's reference block to the block that includes it
     /// (model/flow/constants.go: DefaultTransactionExpiry).</summary>
     public ulong Expiry { get; init; } = 600;
 
-    /// <summary>Guarantees that wait for a block (cmd/consensus/main.go: guarantee-limit).</summary>
+    /// <summary>Capacity of the guarantee pool (cmd/consensus/main.go: guarantee-limit).</summary>
     public int GuaranteePool { get; init; } = 1_000;
 
     /// <summary>Has no effect: flow-go defines the flag result-limit (cmd/consensus/main.go) but never reads it.
@@ -52,7 +52,7 @@ public sealed record SealingSpec
     /// <summary>Approvals of results that no block incorporates yet (cmd/consensus/main.go: approval-limit).</summary>
     public int ApprovalsCache { get; init; } = 1_000;
 
-    /// <summary>Seals that wait for a block; one more ends the process (cmd/consensus/main.go: seal-limit).</summary>
+    /// <summary>Capacity of the seal pool; the process exits on overflow (cmd/consensus/main.go: seal-limit).</summary>
     public int SealPool { get; init; } = 44_200;
 
     /// <summary>Approvals that each chunk needs before its result is sealed
@@ -62,7 +62,7 @@ public sealed record SealingSpec
     /// <summary>Execution nodes that must agree on a result (incorporated_result_seals.go).</summary>
     public int RequiredExecutors { get; init; } = 2;
 
-    /// <summary>Approvals are asked for again while more finalized heights than this are unsealed
+    /// <summary>Missing approvals are requested while the sealing lag exceeds this many heights
     /// (model/flow/constants.go: DefaultApprovalRequestsThreshold).</summary>
     public ulong ApprovalRequestThreshold { get; init; } = 10;
 
@@ -76,37 +76,39 @@ public sealed record SealingSpec
     /// </summary>
     public bool RepeatsAllRequests { get; init; }
 
-    /// <summary>Receipts are asked for when as many finalized heights as this are unsealed, or more
+    /// <summary>Missing receipts are requested while the sealing lag is at least this many heights
     /// (engine/consensus/matching/core.go: SealingThreshold).</summary>
     public ulong ReceiptRequestThreshold { get; init; } = 10;
 
-    /// <summary>Of how many blocks at once (engine/consensus/matching/core.go: MaxResultsToRequest).</summary>
+    /// <summary>Maximum blocks selected for receipt requests at once (engine/consensus/matching/core.go:
+    /// MaxResultsToRequest).</summary>
     public int ReceiptRequestBlocks { get; init; } = 20;
 
-    /// <summary>How often requests leave (engine/common/requester: BatchInterval).</summary>
+    /// <summary>The interval between receipt requests (engine/common/requester: BatchInterval).</summary>
     public SimDuration ReceiptRequestInterval { get; init; } = SimDuration.FromSeconds(1);
 
-    /// <summary>Blocks in a request at most (engine/common/requester: BatchThreshold).</summary>
+    /// <summary>Maximum blocks per request (engine/common/requester: BatchThreshold).</summary>
     public int ReceiptRequestBatch { get; init; } = 32;
 
-    /// <summary>Half of the wait for the first answer; each further one is twice as long as the one before
-    /// (cmd/consensus/main.go).</summary>
+    /// <summary>Half of the first receipt request's timeout, which doubles with each request (cmd/consensus/main.go).
+    /// </summary>
     public SimDuration ReceiptRetry { get; init; } = SimDuration.FromSeconds(2);
 
-    /// <summary>The longest wait for an answer (cmd/consensus/main.go).</summary>
+    /// <summary>The longest timeout of a receipt request (cmd/consensus/main.go).</summary>
     public SimDuration LongestReceiptRetry { get; init; } = SimDuration.FromSeconds(30);
 
     /// <summary>Whether old results are sealed without approvals (model/flow/constants.go).</summary>
     public bool EmergencySealing { get; init; }
 
-    /// <summary>One more unsealed finalized height than this is no reason yet, two more are
+    /// <summary>Emergency sealing starts when the sealing lag reaches this value plus two
     /// (approvals/verifying_assignment_collector.go).</summary>
     public ulong EmergencyAfterFinalized { get; init; } = 100;
 
-    /// <summary>Heights that must be final above the block that incorporates the result (same place).</summary>
+    /// <summary>Emergency sealing also requires this many finalized heights above the incorporating block (same file).
+    /// </summary>
     public ulong EmergencyAfterIncorporated { get; init; } = 25;
 
-    /// <summary>How many heights are looked at each time (engine/consensus/sealing/core.go).</summary>
+    /// <summary>Maximum heights per emergency sealing check (engine/consensus/sealing/core.go).</summary>
     public ulong EmergencyHeights { get; init; } = 100;
 
     public ForkRule ForkRule { get; init; } = ForkRule.PostFix;
