@@ -2,15 +2,15 @@ using System.Numerics;
 
 namespace FlowSim.Sync;
 
-/// <summary>What a scan decided to ask for.</summary>
+/// <summary>The requests that a scan selected.</summary>
 /// <param name="Ranges">Finalized blocks by height.</param>
-/// <param name="Batches">Blocks by identity.</param>
+/// <param name="Batches">Blocks by ID.</param>
 public sealed record ScanResult(IReadOnlyList<HeightRange> Ranges, IReadOnlyList<BlockId[]> Batches);
 
-/// <summary>Which blocks a node lacks, which it has asked for, and when it asks again.</summary>
+/// <summary>Tracks a node's missing blocks, their requests and retries.</summary>
 /// <remarks>
-/// flow-go module/chainsync/core.go, down to its peculiarities: a block that came is asked for again if it is not final
-/// by the time a peer's height is heard. Where Go iterates a map in random order, identities go in order of request.
+/// flow-go module/chainsync/core.go, including its quirks: a received block is requested again if it is not finalized
+/// when a peer next reports its height. Where Go iterates a map in random order, IDs are in request order.
 /// </remarks>
 public sealed class ChainSync(SyncConfig config)
 {
@@ -21,17 +21,17 @@ public sealed class ChainSync(SyncConfig config)
     private readonly List<BlockId> ids = [];
     private Height finalized;
 
-    /// <summary>Heights and identities on record.</summary>
+    /// <summary>The number of tracked heights and IDs.</summary>
     public int Count => byHeight.Count + ids.Count;
 
-    /// <summary>Whether two finalized heights are too close to act upon.</summary>
+    /// <summary>Whether two finalized heights are too close to trigger synchronization.</summary>
     public bool IsWithinTolerance(Height own, Height other)
     {
         ulong distance = own > other ? own.Value - other.Value : other.Value - own.Value;
         return distance <= (ulong)config.Tolerance;
     }
 
-    /// <summary>A peer's finalized height: queues what is missing up to it, within the ceiling.</summary>
+    /// <summary>Queues the missing heights up to a peer's finalized height, within the queue limit.</summary>
     public void HearOf(Height own, Height peer)
     {
         if (peer <= own || IsWithinTolerance(own, peer)) return;
@@ -43,14 +43,14 @@ public sealed class ChainSync(SyncConfig config)
         }
     }
 
-    /// <summary>Queues a block by identity.</summary>
+    /// <summary>Queues a block by ID.</summary>
     public void Request(BlockId id, Height height)
     {
         if (byId.TryGetValue(id, out RequestStatus? status)) Reset(status);
         if (height > finalized) Track(id, new RequestStatus(height));
     }
 
-    /// <summary>Takes note of a block that came; false if it was not wanted or came before.</summary>
+    /// <summary>Records a received block; false if it is unrequested or a duplicate.</summary>
     public bool Receive(Block block)
     {
         if (!byId.TryGetValue(block.Id, out RequestStatus? status)
@@ -63,7 +63,7 @@ public sealed class ChainSync(SyncConfig config)
         return true;
     }
 
-    /// <summary>Decides what to ask for now and counts the attempts; ranges go before batches.</summary>
+    /// <summary>Selects the due requests and counts the attempts; ranges take priority over batches.</summary>
     public ScanResult Scan(SimTime now, Height own)
     {
         if (Count > 0) Prune(own);
@@ -96,7 +96,7 @@ public sealed class ChainSync(SyncConfig config)
         if (byId.TryAdd(id, status) && !ids.Contains(id)) ids.Add(id);
     }
 
-    /// <summary>Forgets a block that came, so that it can be asked for again.</summary>
+    /// <summary>Clears a received block's status, so that it can be requested again.</summary>
     private void Reset(RequestStatus status)
     {
         if (status.Received is not { } block) return;
@@ -138,7 +138,7 @@ public sealed class ChainSync(SyncConfig config)
         status.Received is null && status.IsDue(now, config.RetryInterval);
 }
 
-/// <summary>How a node looks for blocks it lacks.</summary>
+/// <summary>The settings of block synchronization.</summary>
 public sealed record SyncConfig
 {
     public static readonly SyncConfig FlowGo = new();
@@ -149,19 +149,20 @@ public sealed record SyncConfig
     /// <summary>How often peers are asked for their height, in whole scans (same file, PollInterval).</summary>
     public SimDuration PollInterval { get; init; } = SimDuration.FromSeconds(8);
 
-    /// <summary>How many are asked at a time (module/chainsync/core.go, DefaultPollNodes).</summary>
+    /// <summary>Peers per height poll (module/chainsync/core.go, DefaultPollNodes).</summary>
     public int PollNodes { get; init; } = 3;
 
-    /// <summary>How many get each request for blocks (DefaultBlockRequestNodes).</summary>
+    /// <summary>Peers per block request (DefaultBlockRequestNodes).</summary>
     public int RequestNodes { get; init; } = 3;
 
-    /// <summary>The pause before a request is repeated; it doubles with every attempt (Config.RetryInterval).</summary>
+    /// <summary>The base retry delay; it doubles with every attempt, including the first (Config.RetryInterval).
+    /// </summary>
     public SimDuration RetryInterval { get; init; } = SimDuration.FromSeconds(4);
 
-    /// <summary>Attempts after which a request is forgotten (Config.MaxAttempts).</summary>
+    /// <summary>Attempts after which a request is dropped (Config.MaxAttempts).</summary>
     public int MaxAttempts { get; init; } = 5;
 
-    /// <summary>Difference of heights that nobody acts upon (Config.Tolerance).</summary>
+    /// <summary>The largest height difference that triggers no synchronization (Config.Tolerance).</summary>
     public int Tolerance { get; init; } = 10;
 
     /// <summary>Blocks per request (Config.MaxSize).</summary>
@@ -179,7 +180,7 @@ public sealed record SyncConfig
     public int ScansPerPoll => int.Max(1, (int)(PollInterval.Nanoseconds / ScanInterval.Nanoseconds));
 }
 
-/// <summary>How far the search for one block has come.</summary>
+/// <summary>The status of the request for one block.</summary>
 /// <remarks>flow-go model/chainsync/status.go.</remarks>
 internal sealed class RequestStatus(Height height)
 {
@@ -189,7 +190,7 @@ internal sealed class RequestStatus(Height height)
 
     public int Attempts { get; private set; }
 
-    /// <summary>The block that came; null as long as none did.</summary>
+    /// <summary>The received block; null until it arrives.</summary>
     public Block? Received { get; set; }
 
     public void Requested(SimTime now)
@@ -198,7 +199,7 @@ internal sealed class RequestStatus(Height height)
         Attempts++;
     }
 
-    /// <summary>Whether it was never requested, or long enough ago: the n-th attempt is given 2^n intervals.</summary>
+    /// <summary>Whether it was never requested, or has timed out: attempt n waits 2^n intervals.</summary>
     public bool IsDue(SimTime now, SimDuration retryInterval) => Attempts == 0
         || now >= requestedAt + new SimDuration(retryInterval.Nanoseconds << Attempts);
 }
@@ -206,7 +207,7 @@ internal sealed class RequestStatus(Height height)
 /// <summary>Consecutive heights, both ends included.</summary>
 public readonly record struct HeightRange(Height From, Height To)
 {
-    /// <summary>Cuts ascending heights into ranges of limited size.</summary>
+    /// <summary>Splits ascending heights into ranges of limited size.</summary>
     public static List<HeightRange> Of(IReadOnlyList<Height> heights, int maxSize)
     {
         List<HeightRange> ranges = [];
@@ -222,7 +223,7 @@ public readonly record struct HeightRange(Height From, Height To)
         return ranges;
     }
 
-    /// <summary>Cuts identities into batches of limited size.</summary>
+    /// <summary>Splits IDs into batches of limited size.</summary>
     public static List<BlockId[]> Batches(List<BlockId> blocks, int maxSize)
     {
         List<BlockId[]> batches = [];
@@ -232,20 +233,20 @@ public readonly record struct HeightRange(Height From, Height To)
     }
 }
 
-/// <summary>All nodes that can be asked for blocks: one is drawn with few draws however many there are.</summary>
+/// <summary>A hash table of the nodes that serve blocks, for sampling a peer in expected constant time.</summary>
 /// <remarks>
-/// Each stands at a place that follows from its name, and places are drawn until one is taken: all are equally likely,
-/// and one more node changes a choice only where it is chosen itself, as long as the table need not grow.
+/// Each node's slot is a hash of its name. Slots are drawn until one is occupied, so sampling is uniform. Adding a node
+/// changes only the choices that select it, unless the table grows or slots collide.
 /// </remarks>
 public sealed class PeerTable
 {
-    /// <summary>The table has at least so many places for each node.</summary>
+    /// <summary>The minimum number of slots per node.</summary>
     private const int PlacesPerNode = 4;
 
     private readonly NodeId?[] places;
     private NodeBits known;
 
-    /// <param name="nodes">The nodes and the keys of their names.</param>
+    /// <param name="nodes">The nodes and the hashes of their names.</param>
     public PeerTable((NodeId Node, ulong Key)[] nodes)
     {
         Count = nodes.Length;
@@ -263,19 +264,20 @@ public sealed class PeerTable
 
     public bool Contains(NodeId node) => known.Contains(node);
 
-    /// <summary>Who stands where a draw points; null if nobody does.</summary>
+    /// <summary>The node in the drawn slot; null if it is empty.</summary>
     public NodeId? At(ulong draw) => places[PlaceOf(draw)];
 
     private int PlaceOf(ulong draw) => (int)(draw & (ulong)(places.Length - 1));
 }
 
-/// <summary>Whom a node may ask for blocks: all consensus nodes but itself, in flow-go for any role.</summary>
-/// <param name="purpose">The asking node's own draws.</param>
-/// <param name="current">All that may be asked now, perhaps with the asking node among them.</param>
-/// <param name="self">The asking node.</param>
+/// <summary>The peers that a node may request blocks from: in flow-go, for every role, all other consensus nodes.
+/// </summary>
+/// <param name="purpose">The node's random draws.</param>
+/// <param name="current">The current candidates, which may include the node itself.</param>
+/// <param name="self">The requesting node.</param>
 public sealed class Peers(Luck.Purpose purpose, Func<PeerTable> current, NodeId self)
 {
-    /// <summary>Some peers at random, as a function of the request's occasion.</summary>
+    /// <summary>Samples distinct peers, deterministically for each occasion.</summary>
     public void Choose(ulong occasion, int wanted, List<NodeId> into)
     {
         into.Clear();
