@@ -3,15 +3,15 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Verifying;
 
-/// <summary>From which height on a verification node leaves chunks to others.</summary>
+/// <summary>A verification node's stop control: the height from which it no longer verifies chunks.</summary>
 /// <remarks>
-/// A flag ends the process when a chunk of just that height is assigned (verification/assigner/engine.go); all others
-/// from there on are passed over in silence (verification/fetcher/engine.go). Beacons, which flow-go's verifiers do not
-/// read, make it leave chunks at and above their boundary alone, and end it once those below are done. The last of
-/// these wait for the return of the execution nodes that have their data. Were they left to the next image, it would
-/// find fault with them and nothing would be sealed any more.
-/// Under a maximum version, each chunk is checked against its block's range instead. A node that is too new for a chunk
-/// exits at once: passing over the chunk could stall sealing for good, and newer chunks could keep it busy for ever.
+/// With a flag, the process exits when a chunk of exactly that height is assigned (verification/assigner/engine.go),
+/// and silently skips higher chunks (verification/fetcher/engine.go). With version beacons, which flow-go's verifiers
+/// do not read, it defers chunks at or above the boundary, and exits once the lower ones are done. For the last of
+/// these it waits until the execution nodes with their data are back: the next image would report chunk faults on them
+/// and halt sealing. Under a maximum version, each chunk is checked against its block's range instead. A node that is
+/// too new for a chunk exits at once: skipping the chunk could stall sealing permanently, and newer chunks could keep
+/// the node busy indefinitely.
 /// </remarks>
 internal sealed class ChunkStop(Height? flag, StopControl? first, EngineStart start) : IExecutionKnowledge
 {
@@ -21,10 +21,10 @@ internal sealed class ChunkStop(Height? flag, StopControl? first, EngineStart st
     /// <summary>The refusal of the lowest chunk outside the version range.</summary>
     private Notice.OutsideVersionRange? lowest;
 
-    /// <summary>What the process states when it ends.</summary>
+    /// <summary>The notice that the process reports when it exits.</summary>
     public Notice Reason => (Notice?)lowest ?? new Notice.StoppedAtBoundary(Boundary!.Value);
 
-    /// <summary>The first height that is left to others.</summary>
+    /// <summary>The first height that it does not verify.</summary>
     private Height? Boundary => flag ?? control?.Boundary.BeforeHeight;
 
     public void Finalized(Block block)
@@ -32,8 +32,8 @@ internal sealed class ChunkStop(Height? flag, StopControl? first, EngineStart st
         if (control is not null) control = control.Finalized(block.Height, block.ParentId, this).Control;
     }
 
-    /// <summary>Whether a chunk of a height ends the process: at once by a flag, when others are done by beacons.
-    /// </summary>
+    /// <summary>Whether a chunk at a height triggers an exit: immediately with a flag, after the other chunks with
+    /// beacons.</summary>
     public bool Ends(Height height)
     {
         if (start.Ranges is not { } ranges) return flag is { } only ? height == only : height >= Boundary;
@@ -44,7 +44,7 @@ internal sealed class ChunkStop(Height? flag, StopControl? first, EngineStart st
 
     public bool IsAtOnce => flag is not null || lowest is { IsTooNew: true };
 
-    /// <summary>Whether a chunk of a height is passed over. A sealed one needs no other image.</summary>
+    /// <summary>Whether a chunk at a height is skipped. A sealed chunk needs no other image.</summary>
     public bool PassesOver(Height height, bool isSealed) =>
         start.Ranges is null ? flag is not null && height > flag : isSealed;
 
@@ -52,6 +52,6 @@ internal sealed class ChunkStop(Height? flag, StopControl? first, EngineStart st
 
     public BlockId? FinalizedAt(Height height) => start.Ledger.At(height)?.Block.Id;
 
-    /// <remarks>Nothing is executed here, so the control never ends the process itself.</remarks>
+    /// <remarks>This node executes no blocks, so the control itself never triggers an exit.</remarks>
     public bool IsExecuted(BlockId block) => false;
 }

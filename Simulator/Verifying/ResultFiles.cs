@@ -9,10 +9,10 @@ internal sealed class ResultFiles
     private readonly HeightQueue<ResultFile> byHeight = new();
     private IdMap<ResultFile> files = new();
 
-    /// <summary>The newest file of each block; it leads to the others.</summary>
+    /// <summary>The newest record for each block, which links to the others.</summary>
     private IdMap<ResultFile> byBlock = new();
 
-    /// <param name="written">Files of a process that died.</param>
+    /// <param name="written">The records persisted before a restart.</param>
     /// <param name="lastSeal">The newest finalized seal.</param>
     public ResultFiles(IReadOnlyList<ResultFile> written, Seal lastSeal)
     {
@@ -25,13 +25,12 @@ internal sealed class ResultFiles
 
     public ResultFile? Find(ResultId id) => files.Find(id.Value);
 
-    /// <summary>Whether a result's block is sealed, so that nobody needs to verify it.</summary>
+    /// <summary>Whether a result's block is sealed, so that verification is unnecessary.</summary>
     public bool IsPast(ExecutionResult result) => result.Height <= LastSeal.Height;
 
-    /// <summary>Notes a receipt of a finalized block.</summary>
-    /// <param name="receipt">The receipt.</param>
-    /// <param name="within">The block.</param>
-    /// <returns>The file of its result when the block is the first to bring it.</returns>
+    /// <summary>Records a receipt in a finalized block.</summary>
+    /// <param name="within">The block that includes it.</param>
+    /// <returns>The result's new record; null if the result is known or its block is sealed.</returns>
     public ResultFile? Take(ExecutionReceipt receipt, BlockId within)
     {
         if (Find(receipt.Result.Id) is { } known)
@@ -58,7 +57,7 @@ internal sealed class ResultFiles
         return false;
     }
 
-    /// <summary>A seal is final: forgets what lies below it. At its own height faults are remembered.</summary>
+    /// <summary>Prunes the results below a finalized seal; chunk faults at its own height are kept.</summary>
     public void Seal(Seal seal)
     {
         LastSeal = seal;
@@ -69,9 +68,8 @@ internal sealed class ResultFiles
         }
     }
 
-    /// <summary>Whether the result before is known to be good.</summary>
-    /// <param name="result">A result.</param>
-    /// <param name="byApproval">Whether the node's own approval of one of its chunks makes it so.</param>
+    /// <summary>Whether the previous result is known to be correct.</summary>
+    /// <param name="byApproval">Whether this node's approval of one of its chunks suffices.</param>
     public bool IsPreviousGood(ExecutionResult result, bool byApproval)
     {
         ResultFile? previous = Find(result.PreviousId);
@@ -79,7 +77,7 @@ internal sealed class ResultFiles
         return result.PreviousId == LastSeal.Result.Id || (byApproval && previous?.Approvals.Count > 0);
     }
 
-    /// <summary>Copies by ascending height and identity.</summary>
+    /// <summary>Copies of all records, by height and ID.</summary>
     public List<ResultFile> ToList()
     {
         var list = new List<ResultFile>();
@@ -99,9 +97,8 @@ internal sealed class ResultFiles
     }
 }
 
-/// <summary>What a verification node knows of one result on its finalized chain.</summary>
-/// <param name="result">The result.</param>
-/// <param name="within">The block that incorporates it, which says who verifies which chunk.</param>
+/// <summary>A verification node's record of one result on its finalized chain.</summary>
+/// <param name="within">The incorporating block, which determines the chunk assignment.</param>
 internal sealed class ResultFile(ExecutionResult result, BlockId within)
 {
     private NodeBits executors;
@@ -110,16 +107,16 @@ internal sealed class ResultFile(ExecutionResult result, BlockId within)
 
     public BlockId Within { get; } = within;
 
-    /// <summary>The file of another result of the same block, which came before.</summary>
+    /// <summary>The record of an earlier result for the same block.</summary>
     public ResultFile? Rival { get; set; }
 
     /// <summary>The node's own approvals of its chunks.</summary>
     public List<ResultApproval> Approvals => field ??= [];
 
-    /// <summary>Approvals that wait until the result before is known to be good.</summary>
+    /// <summary>Approvals withheld until the previous result is known to be correct.</summary>
     public List<ResultApproval> Withheld => field ??= [];
 
-    /// <summary>Whether the node came to another end of one of its chunks.</summary>
+    /// <summary>Whether the node found a chunk fault in it.</summary>
     public bool HasFault { get; set; }
 
     public void AddExecutor(NodeId executor) => executors.Add(executor);
@@ -136,7 +133,7 @@ internal sealed class ResultFile(ExecutionResult result, BlockId within)
         return null;
     }
 
-    /// <summary>The same as if the node had verified nothing of it.</summary>
+    /// <summary>A copy without approvals or chunk faults.</summary>
     public ResultFile WithoutVerdicts() => new(Result, Within) { executors = executors.Copy() };
 
     public ResultFile Copy()
@@ -149,11 +146,11 @@ internal sealed class ResultFile(ExecutionResult result, BlockId within)
     }
 }
 
-/// <summary>Asks execution nodes for the data of chunks, on a regular tick, and again until it comes.</summary>
+/// <summary>Requests chunk data packs from execution nodes on a periodic tick, and retries until they arrive.</summary>
 /// <remarks>
-/// flow-go engine/verification/requester. Asked are nodes whose receipts for it are on the chain; when these are
-/// too few, others are asked as well, but none that signed another result. Its ticks lie anywhere in the interval.
-/// A request is stamped a moment after its tick, so the tick at which its wait is over comes too early for another.
+/// flow-go engine/verification/requester. It asks nodes with on-chain receipts for the result and, if these are too
+/// few, others that have not signed a different result. The tick has a random phase. A request is timestamped just
+/// after its tick, so the tick at which its backoff would end is too early for a retry.
 /// </remarks>
 internal sealed class ChunkRequester
 {
@@ -164,8 +161,7 @@ internal sealed class ChunkRequester
     private readonly List<NodeId> targets = [];
     private readonly List<NodeId> others = [];
 
-    /// <param name="start">What the node finds.</param>
-    /// <param name="spec">How verification nodes work.</param>
+    /// <param name="start">The node's startup state.</param>
     public ChunkRequester(EngineStart start, VerificationSpec spec)
     {
         this.spec = spec;
@@ -175,7 +171,7 @@ internal sealed class ChunkRequester
         phase = Luck.Below(chance.Draw(0), spec.RequestInterval.Nanoseconds);
     }
 
-    /// <summary>The last finalized block: says who executes.</summary>
+    /// <summary>The last finalized block, which determines the execution nodes.</summary>
     public Block Finalized { get; set; }
 
     /// <summary>The first tick after an instant.</summary>
@@ -187,7 +183,7 @@ internal sealed class ChunkRequester
         return new SimTime((ticks + 1) * interval + phase);
     }
 
-    /// <summary>Asks for a chunk's data if its time has come.</summary>
+    /// <summary>Requests a chunk data pack, if due.</summary>
     public void Ask(SimTime now, ChunkJob job, ResultFiles files, Effects into)
     {
         if (job.HasData || (job.Attempts > 0 && job.RetryAt >= now)) return;
@@ -219,7 +215,7 @@ internal sealed class ChunkRequester
         targets.AddRange(others);
     }
 
-    /// <summary>Leaves some nodes of a list, in random order.</summary>
+    /// <summary>Reduces a list to a random sample.</summary>
     private void Sample(List<NodeId> nodes, int count, ulong key, ulong attempt, ulong list)
     {
         int kept = int.Min(count, nodes.Count);

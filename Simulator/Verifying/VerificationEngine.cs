@@ -4,12 +4,12 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Verifying;
 
-/// <summary>A verification node: executes its chunks of finalized results again, approves what comes out equal.
+/// <summary>A verification node: re-executes its assigned chunks of finalized results, and approves those that match.
 /// </summary>
 /// <remarks>
-/// flow-go engine/verification. A chunk is checked by itself, from the state that it claims to start at; of one that
-/// comes out otherwise the node says nothing, and never looks at it again. Pushed receipts it does not read: results
-/// come with finalized blocks.
+/// flow-go engine/verification. Each chunk is verified independently, from its claimed start state. On a chunk fault
+/// the node sends nothing, and never rechecks the chunk. It ignores pushed receipts and takes results from finalized
+/// blocks.
 /// </remarks>
 public sealed class VerificationEngine : IEngine
 {
@@ -33,12 +33,11 @@ public sealed class VerificationEngine : IEngine
     private bool hasStarted;
     private bool hasEnded;
 
-    /// <param name="start">What the node finds.</param>
-    /// <param name="spec">How verification nodes work.</param>
-    /// <param name="assignments">Who checks what, shared by all.</param>
-    /// <param name="machine">What this node executes with.</param>
-    /// <param name="flag">The height at which it stops by its flag; null without one.</param>
-    /// <param name="control">What makes it stop by beacons; null when nothing does.</param>
+    /// <param name="start">The node's startup state.</param>
+    /// <param name="assignments">The chunk assignments, shared by all nodes.</param>
+    /// <param name="machine">This node's virtual machine.</param>
+    /// <param name="flag">The stop height set by its flag; null without one.</param>
+    /// <param name="control">Its stop control for version beacons; null without one.</param>
     public VerificationEngine(EngineStart start, VerificationSpec spec, ChunkAssignments assignments,
         VirtualMachine machine, Height? flag = null, StopControl? control = null)
     {
@@ -64,7 +63,7 @@ public sealed class VerificationEngine : IEngine
         newest = start.Disk.Finalized;
     }
 
-    /// <remarks>A process that is stopped in the instant of its start leaves its work as it found it.</remarks>
+    /// <remarks>A process that is stopped at the instant of its start leaves its persisted work unchanged.</remarks>
     public object? Saved => (hasStarted
         ? new VerificationDisk(files.ToList(), [.. queue.ToList(), .. left], files.LastSeal, faults)
         : new VerificationDisk(files.ToList(), unfinished, files.LastSeal, faults, isToRepeat)) with
@@ -140,7 +139,7 @@ public sealed class VerificationEngine : IEngine
         Chunk chunk = result.Chunks[verify.Chunk];
         if (machine.Outcome(result.Height, result.State, result.Timestamp, chunk.Start, chunk.Content) is not { } own)
         {
-            // The chunk stays in the queue on disk, so the next process takes it up again.
+            // The chunk stays in the persisted queue, so it is retried after the restart.
             into.Report(new Notice.ChunkCrashed(result.BlockId, result.Height));
             into.Exit();
             return;
@@ -183,7 +182,7 @@ public sealed class VerificationEngine : IEngine
         }
     }
 
-    /// <remarks>A chunk that ends the process stays on disk, for whatever image comes up next.</remarks>
+    /// <remarks>A chunk that triggers an exit stays on disk for the next image.</remarks>
     private void Enqueue(ExecutionResult result, int chunk, Effects into)
     {
         if (stop.PassesOver(result.Height, files.IsPast(result))) return;
@@ -200,7 +199,7 @@ public sealed class VerificationEngine : IEngine
         into.Exit(StopCause.Outdated);
     }
 
-    /// <summary>Gives work to free workers; what is sealed already needs none.</summary>
+    /// <summary>Assigns chunks to free workers, and drops those of sealed blocks.</summary>
     private void TakeUp(SimTime now, Effects into)
     {
         while (queue.Next() is { } next)
@@ -222,10 +221,8 @@ public sealed class VerificationEngine : IEngine
         return false;
     }
 
-    /// <param name="result">The result.</param>
-    /// <param name="chunk">Its chunk.</param>
-    /// <param name="own">What the node itself came to.</param>
-    /// <param name="into">Takes the verdict.</param>
+    /// <param name="own">The outcome that the node computed.</param>
+    /// <param name="into">Receives the verdict.</param>
     private void Judge(ExecutionResult result, Chunk chunk, ChunkOutcome own, Effects into)
     {
         ResultFile? file = files.Find(result.Id);
@@ -256,7 +253,7 @@ public sealed class VerificationEngine : IEngine
         into.Multicast(Audience.Of(Role.Consensus), new Message.Pipeline.Approval(approval));
     }
 
-    /// <summary>Gives what was withheld and may be given now, until nothing more follows from it.</summary>
+    /// <summary>Publishes the withheld approvals that are now allowed, including those that they unblock.</summary>
     private void Release(Effects into)
     {
         for (int i = 0; i < withholding.Count; i++)
@@ -276,16 +273,15 @@ public sealed class VerificationEngine : IEngine
     }
 }
 
-/// <summary>An assigned chunk that the node has no verdict on.</summary>
-/// <param name="result">The result.</param>
-/// <param name="chunk">The chunk's place.</param>
+/// <summary>An assigned chunk that is not yet verified.</summary>
+/// <param name="chunk">The chunk index.</param>
 internal sealed class ChunkJob(ExecutionResult result, int chunk)
 {
     public ExecutionResult Result { get; } = result;
 
     public int Chunk { get; } = chunk;
 
-    /// <summary>Whether its data has come.</summary>
+    /// <summary>Whether its chunk data pack has arrived.</summary>
     public bool HasData { get; set; }
 
     /// <summary>Requests sent so far.</summary>
@@ -294,26 +290,26 @@ internal sealed class ChunkJob(ExecutionResult result, int chunk)
     /// <summary>When the next request may be sent.</summary>
     public SimTime RetryAt { get; set; }
 
-    /// <summary>The wait after the last request.</summary>
+    /// <summary>The backoff after the last request.</summary>
     public SimDuration Wait { get; set; }
 }
 
-/// <summary>A node's assigned chunks in order; so many are in work at once.</summary>
+/// <summary>A FIFO queue of a node's assigned chunks, with a fixed number of workers.</summary>
 /// <remarks>flow-go engine/verification/assigner, fetcher/chunkconsumer. The queue is on disk.</remarks>
-/// <param name="workers">Chunks in work at once.</param>
+/// <param name="workers">Chunks processed concurrently.</param>
 internal sealed class ChunkQueue(int workers)
 {
     private readonly Queue<ChunkJob> waiting = new();
     private readonly List<ChunkJob> active = [];
 
-    /// <summary>Chunks in work, oldest first.</summary>
+    /// <summary>The chunks in progress, oldest first.</summary>
     public ReadOnlySpan<ChunkJob> Active => active.Items();
 
     public bool IsEmpty => active.Count == 0 && waiting.Count == 0;
 
     public void Add(ExecutionResult result, int chunk) => waiting.Enqueue(new ChunkJob(result, chunk));
 
-    /// <summary>Takes the next chunk into work; null when there is none, or no free worker.</summary>
+    /// <summary>Starts the next chunk; null if there is none, or no free worker.</summary>
     public ChunkJob? Next()
     {
         if (active.Count >= workers || !waiting.TryDequeue(out ChunkJob? next)) return null;
@@ -321,7 +317,7 @@ internal sealed class ChunkQueue(int workers)
         return next;
     }
 
-    /// <summary>A chunk in work; null when it is not.</summary>
+    /// <summary>A chunk's job; null unless it is in progress.</summary>
     public ChunkJob? Find(ResultId result, int chunk)
     {
         foreach (ChunkJob job in Active)
@@ -332,10 +328,10 @@ internal sealed class ChunkQueue(int workers)
         return null;
     }
 
-    /// <summary>Done with a chunk for good.</summary>
+    /// <summary>Removes a chunk permanently.</summary>
     public void Remove(ChunkJob job) => active.Remove(job);
 
-    /// <summary>The unfinished chunks, those in work first.</summary>
+    /// <summary>The unfinished chunks, those in progress first.</summary>
     public List<(ExecutionResult Result, int Chunk)> ToList()
     {
         var list = new List<(ExecutionResult, int)>();

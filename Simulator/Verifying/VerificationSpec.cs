@@ -2,7 +2,7 @@ using FlowSim.Pipeline;
 
 namespace FlowSim.Verifying;
 
-/// <summary>How verification nodes work.</summary>
+/// <summary>The settings of verification nodes.</summary>
 public sealed record VerificationSpec
 {
     /// <summary>flow-go's defaults (module/chunks, engine/verification).</summary>
@@ -11,44 +11,43 @@ public sealed record VerificationSpec
     /// <summary>Verifiers per chunk: alpha (model/flow/constants.go).</summary>
     public int PerChunk { get; init; } = 3;
 
-    /// <summary>Chunks in work at once, from asking for data to the verdict (chunkconsumer/consumer.go).</summary>
+    /// <summary>Chunks processed concurrently, from data request to verdict (chunkconsumer/consumer.go).</summary>
     public int ChunkWorkers { get; init; } = 15;
 
     /// <summary>How often the node looks for requests that are due (verification/requester/requester.go).</summary>
     public SimDuration RequestInterval { get; init; } = SimDuration.FromSeconds(1);
 
-    /// <summary>First wait before a chunk's data is asked for again; each further one is twice as long
-    /// (requester.go).</summary>
+    /// <summary>The first retry delay for a chunk data pack; it doubles with each retry (requester.go).</summary>
     public SimDuration RequestRetry { get; init; } = SimDuration.FromSeconds(1);
 
-    /// <summary>The longest such wait (requester.go).</summary>
+    /// <summary>The longest retry delay (requester.go).</summary>
     public SimDuration LongestRequestRetry { get; init; } = SimDuration.FromSeconds(60);
 
     /// <summary>Execution nodes asked at a time (requester.go).</summary>
     public int RequestTargets { get; init; } = 2;
 
-    /// <summary>Whether a chunk is approved whatever the node knows of the result before.</summary>
+    /// <summary>Whether a chunk is approved regardless of the previous result.</summary>
     /// <remarks>
-    /// flow-go's verification is local to the chunk: it begins at the state that the chunk claims
-    /// (module/chunks/chunkVerifier.go). Without it an approval waits until the result before is known to be good. It
-    /// never comes when the node found a fault there.
+    /// flow-go verifies each chunk independently, from its claimed start state (module/chunks/chunkVerifier.go). If
+    /// false, an approval waits until the previous result is known to be correct, and is never sent if the node found a
+    /// chunk fault there.
     /// </remarks>
     public bool DescendantApproval { get; init; } = true;
 
     /// <summary>
-    /// Without <see cref="DescendantApproval"/>: whether a node's own approval of a chunk of the result before is
-    /// enough, or the result has to be sealed.
+    /// Without <see cref="DescendantApproval"/>: whether the node's own approval of a chunk of the previous result
+    /// suffices; otherwise that result must be sealed.
     /// </summary>
-    /// <remarks>The approval says nothing of the other chunks. Waiting for seals lets one height be sealed at a time.
-    /// </remarks>
+    /// <remarks>That approval says nothing about the other chunks. Waiting for seals limits sealing to one height at a
+    /// time.</remarks>
     public bool OwnApprovalSuffices { get; init; } = true;
 }
 
-/// <summary>What a verification node has written when its process dies: its chunk queue survives.</summary>
+/// <summary>A verification node's persisted state, including its chunk queue.</summary>
 /// <param name="Files">The results that it knows.</param>
 /// <param name="Unfinished">Assigned chunks without a verdict.</param>
 /// <param name="LastSeal">The newest finalized seal.</param>
-/// <param name="Faults">How many chunks the node has ever found fault with: its log says so.</param>
+/// <param name="Faults">The total number of chunk faults that the node has logged.</param>
 /// <param name="IsToRepeat">Whether all assigned chunks of the results are to be verified again.</param>
 internal sealed record VerificationDisk(
     IReadOnlyList<ResultFile> Files, IReadOnlyList<(ExecutionResult Result, int Chunk)> Unfinished, Seal LastSeal,
@@ -61,6 +60,6 @@ internal sealed record VerificationDisk(
         ? this with { Files = [.. Files.Select(file => file.WithoutVerdicts())], Unfinished = [], IsToRepeat = true }
         : this with { HasMoreWorkers = HasMoreWorkers || what == Remedy.MoreChunkWorkers };
 
-    /// <summary>What is there before a node first starts.</summary>
+    /// <summary>The state before a node's first start.</summary>
     public static VerificationDisk Bootstrapped(Seal ofRoot) => new([], [], ofRoot);
 }
