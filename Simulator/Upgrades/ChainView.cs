@@ -1,25 +1,24 @@
 namespace FlowSim.Upgrades;
 
-/// <summary>What operators read of the chain, at the node that has most of it.</summary>
-/// <param name="chainOf">A node's finalized chain; null as long as it has none.</param>
-/// <param name="nodes">How many nodes there are.</param>
+/// <summary>The chain as operators see it: that of the node with the highest finalized block.</summary>
+/// <param name="chainOf">A node's finalized chain; null until it is bootstrapped.</param>
 internal sealed class ChainView(Func<int, Ledger?> chainOf, int nodes)
 {
-    /// <summary>Final heights without a seal from which on sealing lags: where flow-go's emergency sealing would begin
+    /// <summary>Sealing lags beyond this many unsealed finalized blocks, where flow-go's emergency sealing would begin
     /// (approvals/verifying_assignment_collector.go).</summary>
     private const ulong LongestLag = 100;
 
     public bool IsSealingLate => Final.Value > Sealed.Value + LongestLag;
 
-    /// <summary>The last final height.</summary>
+    /// <summary>The highest finalized height.</summary>
     public Height Final => Longest?.Height ?? default;
 
-    /// <summary>The last height whose seal is final; the last final one in worlds that seal nothing.</summary>
+    /// <summary>The highest height whose seal is finalized; the finalized height if sealing is not simulated.</summary>
     public Height Sealed => Longest is { } chain && chain.At(chain.Height)?.Block.Payload is Payload.Main last
         ? last.LastSeal.Height
         : Final;
 
-    /// <summary>Whether a node has a chain: one that joins has none until it is bootstrapped.</summary>
+    /// <summary>Whether a node has a root block; a joining node has none until it is bootstrapped.</summary>
     public bool HasRoot(int node) => chainOf(node) is not null;
 
     private Ledger? Longest
@@ -36,9 +35,10 @@ internal sealed class ChainView(Func<int, Ledger?> chainOf, int nodes)
         }
     }
 
-    /// <summary>Whether the chain has a receipt by some nodes that contradicts another one.</summary>
-    /// <param name="some">Whether a node is one of them.</param>
-    /// <param name="from">The first height to look at.</param>
+    /// <summary>Whether a finalized receipt from one of the selected nodes conflicts with another receipt for the same
+    /// block.</summary>
+    /// <param name="some">Selects the nodes.</param>
+    /// <param name="from">The first height to search.</param>
     public bool Contradicts(Predicate<int> some, Height from)
     {
         Ledger? chain = Longest;

@@ -1,7 +1,8 @@
 namespace FlowSim.Upgrades;
 
 /// <summary>When random crashes, outages or restores are due: a Poisson process per node.</summary>
-/// <remarks>Each gap is drawn by seed, node and count, so nothing that happens in a run moves an event.</remarks>
+/// <remarks>Each interval is keyed by seed, node and event count, so it is independent of what happens in the
+/// run.</remarks>
 internal sealed class EventTimes
 {
     private readonly ulong purpose;
@@ -17,10 +18,9 @@ internal sealed class EventTimes
     public static EventTimes OfRestores(SimDuration mean) => new("time between restores", mean);
 
     /// <summary>When a node's next event is due.</summary>
-    /// <param name="luck">The draws of the run.</param>
     /// <param name="node">The node's key.</param>
-    /// <param name="last">When its last event was over, or the start of the run.</param>
-    /// <param name="count">How many it had before.</param>
+    /// <param name="last">When its previous event ended, or the start of the run.</param>
+    /// <param name="count">The number of its earlier events.</param>
     public SimTime Next(Luck luck, ulong node, SimTime last, ulong count) =>
         last + new SimDuration(long.Max(1, gap.Value(luck.For(purpose).Draw(node, count))));
 }

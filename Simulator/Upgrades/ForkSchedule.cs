@@ -1,11 +1,11 @@
 namespace FlowSim.Upgrades;
 
-/// <summary>When each compiled-in fork is meant to activate, as the releases of a run decide it between them.</summary>
+/// <summary>The intended activation point of each compiled-in fork, derived from all releases of a run.</summary>
 /// <remarks>
-/// Releases count in the order of their versions; of images with one version the first does. A release adds the forks
-/// that are new in it. It moves or withdraws an earlier release's fork only if it reaches a node before both the old
-/// and the new activation, because it cannot change the rules of blocks that are executed already. A position is a
-/// height, or a timestamp in nanoseconds. Only recorders and plans read this; nodes go by their own image.
+/// Releases apply in version order; among images with equal versions, only the first counts. A release adds its new
+/// forks. It moves or withdraws an earlier release's fork only if it reaches a node before both the old and the new
+/// activation, because it cannot change the rules of blocks already executed. A position is a height, or a timestamp in
+/// nanoseconds. Only observers and plans read this; nodes follow their own image.
 /// </remarks>
 public sealed class ForkSchedule
 {
@@ -14,9 +14,8 @@ public sealed class ForkSchedule
     private readonly SortedList<ulong, (Behaviour Fork, long At, int Image)> forks = [];
     private readonly List<ForkRevision> revisions = [];
 
-    /// <param name="images">The images of the run.</param>
     /// <param name="isByTime">Whether forks activate at timestamps, or else at heights.</param>
-    /// <param name="outAt">The position at which the first node gets an image; the largest for never.</param>
+    /// <param name="outAt">The position at which an image first reaches a node; the maximum value for never.</param>
     internal ForkSchedule(IReadOnlyList<Image> images, bool isByTime, Func<int, long> outAt)
     {
         (this.images, this.isByTime) = (images, isByTime);
@@ -37,7 +36,7 @@ public sealed class ForkSchedule
         Changes = [.. changes.Values];
     }
 
-    /// <summary>The numbers of the images that count, the oldest first.</summary>
+    /// <summary>The index of each version's first image, oldest version first.</summary>
     public IReadOnlyList<int> Releases { get; }
 
     /// <summary>Where forks activate, in order.</summary>
@@ -52,9 +51,9 @@ public sealed class ForkSchedule
 
     /// <summary>The schedule of an upgrade; null if its strategy has no compiled-in forks.</summary>
     /// <param name="upgrade">The upgrade.</param>
-    /// <param name="heightAt">The highest height that is executed before a time.</param>
-    /// <param name="firstRun">When a node first runs an image, given when the plan first hands it out; null to go by
-    /// the plan.</param>
+    /// <param name="heightAt">The highest height executed before a given time.</param>
+    /// <param name="firstRun">When an image first runs on a node, given its first planned installation; null to use the
+    /// planned time.</param>
     public static ForkSchedule? Of(
         UpgradeSpec upgrade, Func<SimTime, long> heightAt, Func<int, SimTime, SimTime>? firstRun = null)
     {
@@ -68,7 +67,7 @@ public sealed class ForkSchedule
         });
     }
 
-    /// <summary>The position of a change at a height or a time.</summary>
+    /// <summary>A change's height, or its timestamp in nanoseconds.</summary>
     public static long PositionOf(SpecifiedChange change) => change is SpecifiedChange.FromTime from
         ? from.Time.Nanoseconds
         : (long)((SpecifiedChange.FromHeight)change).Height.Value;
@@ -80,10 +79,8 @@ public sealed class ForkSchedule
     /// <summary>Where a fork activates; null if it is withdrawn.</summary>
     public long? ActivationOf(Behaviour fork) => forks.TryGetValue(fork.Key, out var known) ? known.At : null;
 
-    /// <summary>The rules that a block is meant to be executed by.</summary>
-    /// <param name="image">The specified image, whose entries without a condition apply too.</param>
-    /// <param name="height">The block's height.</param>
-    /// <param name="timestamp">Its timestamp.</param>
+    /// <summary>The intended execution rules of a block.</summary>
+    /// <param name="image">The reference image, whose unconditional entries also apply.</param>
     public Behaviour BehaviourAt(int image, Height height, SimTime timestamp)
     {
         long at = isByTime ? timestamp.Nanoseconds : (long)height.Value;
@@ -96,7 +93,7 @@ public sealed class ForkSchedule
         return sum;
     }
 
-    /// <summary>Whether an image has the forks that are active at a change, and no others there.</summary>
+    /// <summary>Whether an image activates exactly the forks that should be active at a change.</summary>
     public bool IsReadyFor(SpecifiedChange change, int image) => IsRightAt(PositionOf(change), image);
 
     private static SimTime? FirstGiven(UpgradeSpec upgrade, int image)
@@ -120,10 +117,10 @@ public sealed class ForkSchedule
         foreach ((Behaviour fork, long from, _) in forks.Values.ToArray())
         {
             long? to = PositionIn(release, fork);
-            // A later release may drop the condition of a fork that it takes for granted.
+            // A later release may apply the fork unconditionally.
             if (to == from || to == 0) continue;
             long announced = Enumerable.Range(0, images.Count).Where(one => PositionIn(one, fork) == from).Min(outAt);
-            // A position that no node had in time has not come into force.
+            // An activation point that reached no node in time never took effect.
             bool isInTime = outAt(release) < long.Min(from, to ?? from)
                 || (announced >= from && outAt(release) <= announced);
             revisions.Add(new ForkRevision(release, fork, from, to, isInTime));
@@ -139,11 +136,11 @@ public sealed class ForkSchedule
         }
     }
 
-    /// <summary>From where an image applies a fork: 0 if always, null if never.</summary>
+    /// <summary>The position from which an image applies a fork: 0 if always, null if never.</summary>
     private long? PositionIn(int image, Behaviour fork) => images[image].Behaviours
         .Where(entry => entry.Behaviour.Key == fork.Key).Min(entry => (long?)(PositionOf(entry) ?? 0));
 
-    /// <summary>Whether an image executes all blocks up to a position as meant.</summary>
+    /// <summary>Whether an image applies the intended rules to all blocks up to a position.</summary>
     private Func<int, bool> Agrees(long upTo) => image =>
         images[image].Behaviours.Select(PositionOf).OfType<long>().Concat(forks.Values.Select(fork => fork.At))
             .All(at => at > upTo || IsRightAt(at, image));
@@ -157,10 +154,9 @@ public sealed class ForkSchedule
         : new SpecifiedChange.FromHeight(new Height((ulong)at), image);
 }
 
-/// <summary>A release has an earlier release's fork at another position, or lacks it.</summary>
-/// <param name="Image">The number of the release.</param>
-/// <param name="Fork">The fork.</param>
-/// <param name="From">The position until then.</param>
+/// <summary>A release's attempt to move or withdraw an earlier release's fork.</summary>
+/// <param name="Image">The release's image index.</param>
+/// <param name="From">The fork's previous position.</param>
 /// <param name="To">The release's position; null if it withdraws the fork.</param>
-/// <param name="IsInTime">Whether it reaches a node early enough to count.</param>
+/// <param name="IsInTime">Whether the release reaches a node early enough to take effect.</param>
 public sealed record ForkRevision(int Image, Behaviour Fork, long From, long? To, bool IsInTime);

@@ -14,15 +14,12 @@ internal interface IExecutionDatabase
 }
 
 /// <summary>Finds the cause of an incident from the chain, the logs and the nodes' databases.</summary>
-/// <param name="context">The operators.</param>
-/// <param name="plan">Which version is for which block.</param>
-/// <param name="logs">What the nodes have logged.</param>
-/// <param name="databaseOf">An execution node's database; null as long as it has none.</param>
+/// <param name="databaseOf">An execution node's database; null until it has one.</param>
 internal sealed class IncidentDiagnosis(
     OperatorContext context, VersionPlan plan, NodeLogs logs, Func<int, IExecutionDatabase?> databaseOf)
 {
-    /// <summary>Repairs without a new seal, and repairs of any outage, after which operators give up repairing.
-    /// </summary>
+    /// <summary>Limits on repairs without a new seal, and on outage repairs in total, before operators resort to a
+    /// spork.</summary>
     private const int FruitlessRepairs = 2, MostRepairs = 6;
 
     private Height stalledAt;
@@ -45,7 +42,7 @@ internal sealed class IncidentDiagnosis(
     {
         if (!isDown && !HasFailedNodes) return null;
         IncidentCause cause = Examine(isDown);
-        // A bug is repaired by its fix, and a spork brings no node back that cannot be started.
+        // A bug needs its fix, and a spork cannot recover nodes that are unable to start.
         if (!isDown || cause is IncidentCause.FaultyRelease
             || (cause is IncidentCause.OfflineNodes && Offline().Any(node => !context.Restarts.CanStart(node, now))))
             return cause;
@@ -55,8 +52,8 @@ internal sealed class IncidentDiagnosis(
         return IncidentCause.RepairFailed;
     }
 
-    /// <summary>Whether an execution node contradicts a seal, or has unsealed results from a version that is no longer
-    /// or not yet for their blocks.</summary>
+    /// <summary>Whether an execution node has failed, contradicts a seal, or has unsealed results from the wrong
+    /// version for their blocks.</summary>
     public bool IsSuspect(int node)
     {
         (NodeLogs.Log log, Height lastSealed) = (logs[node], context.Chain.Sealed);
@@ -69,18 +66,18 @@ internal sealed class IncidentDiagnosis(
     /// <summary>The first block that an execution node executes after a rollback.</summary>
     public Height AfterRollBack(int node) => databaseOf(node)!.LastMatching.Next;
 
-    /// <summary>The next block of an execution or verification node.</summary>
+    /// <summary>The height that an execution or verification node processes next.</summary>
     public Height NextOf(int node) => (databaseOf(node)?.LastExecuted ?? context.Chain.Sealed).Next;
 
     /// <summary>The execution node whose state matches the most seals; null if all contradict one.</summary>
     public int? BestMatch(int except) => Of(Role.Execution).Where(node => node != except && Matches(node))
         .OrderByDescending(AfterRollBack).Select(node => (int?)node).FirstOrDefault();
 
-    /// <summary>The nodes that are down, or that idle with the version with which they stopped as outdated.</summary>
+    /// <summary>The nodes that are down, or that stopped as outdated and now idle on the same version.</summary>
     public IEnumerable<int> Offline() =>
         All.Where(node => context.Chain.HasRoot(node) && !context.Restarts.IsUp(node)).Union(Outdated());
 
-    /// <summary>The nodes that have stopped as outdated, and still have no release.</summary>
+    /// <summary>The nodes that stopped as outdated and do not run the release yet.</summary>
     public IEnumerable<int> Outdated() => All.Where(node =>
         logs[node].IsOutdated && plan.KindOf(context.Installations.Running(node)) < ImageKind.Release);
 
@@ -97,8 +94,8 @@ internal sealed class IncidentDiagnosis(
             : IncidentCause.Unknown;
     }
 
-    /// <remarks>A rolling upgrade that changes results is completed if it is too late to go back: when no node with
-    /// the previous version matches the seals.</remarks>
+    /// <remarks>A rolling upgrade that changes results is completed once reverting is impossible: when no node on the
+    /// previous version matches the seals.</remarks>
     private bool IsReleaseFaulty(bool isRefused)
     {
         if (!plan.IsRolling && context.Spec.Runbook!.Fix is null) return false;

@@ -1,14 +1,14 @@
 namespace FlowSim.Upgrades;
 
-/// <summary>Notices incidents, and has done to nodes what ends them.</summary>
+/// <summary>Detects incidents and starts their recovery.</summary>
 /// <remarks>
-/// While something is done about an incident nobody is alarmed over the same; only those who sleep are not waited for.
-/// If the chain goes on before the diagnosis is there, nothing is done. A spork is no incident, and ends those before
-/// it.
+/// An incident under repair raises no second alert, but that grace period does not allow for unavailable operators. If
+/// the chain resumes before the diagnosis is complete, nothing is done. A spork is not an incident, and ends earlier
+/// ones.
 /// </remarks>
 internal sealed class Incidents
 {
-    /// <summary>How often somebody looks at the chain.</summary>
+    /// <summary>How often operators poll the chain.</summary>
     private static readonly SimDuration Interval = SimDuration.FromSeconds(10);
 
     private readonly OperatorContext context;
@@ -17,12 +17,12 @@ internal sealed class Incidents
     private readonly ChainView chain;
     private readonly Reactions reactions;
 
-    /// <summary>Who has failed, or got another image by a recovery, and has not been rolled back since.</summary>
+    /// <summary>Nodes that failed, or got another image in a recovery, and have not been rolled back since.</summary>
     private readonly bool[] isSuspect;
 
     private readonly bool[] isSeenTo;
 
-    /// <summary>When a spork stops everybody, and when it usually has them back; never where none is planned.</summary>
+    /// <summary>When the planned spork stops all nodes, and when they are usually back; never without one.</summary>
     private readonly (SimTime Stop, SimTime Back) spork = (SimTime.Never, SimTime.Never);
 
     /// <summary>Null if the recoveries are scripted.</summary>
@@ -40,14 +40,13 @@ internal sealed class Incidents
         if (context.Spec.Strategy.Spork is { } plan) spork = (plan.At, plan.At + plan.Preparation + reactions.Usual);
     }
 
-    /// <summary>The run begins.</summary>
     public void Begin()
     {
         if (Array.Exists(watches, watch => watch.Plan.When != Alarm.NodeFailure))
             context.Attend(SimTime.Zero + Interval, 0, Look);
     }
 
-    /// <summary>A node ended itself over something.</summary>
+    /// <summary>Handles a node's exit on a failure.</summary>
     public void Failed(SimTime now, int node)
     {
         isSuspect[node] = true;
@@ -77,7 +76,7 @@ internal sealed class Incidents
         context.Attend(now + Interval, 0, Look);
     }
 
-    /// <remarks>After the steps of one incident, a stall that goes on takes as long to alert as a new one.</remarks>
+    /// <remarks>After an incident's steps, a continuing stall takes as long to alert as a new one.</remarks>
     private void Follow(SimTime now, Watch watch, RunbookRun operators, bool isStalled)
     {
         bool wasOpen = operators.IsOpen;
@@ -116,7 +115,7 @@ internal sealed class Incidents
         });
     }
 
-    /// <summary>A node's operator hears what to do. What is due at one time is done in one restart.</summary>
+    /// <summary>Schedules a node's recovery steps. Steps due at the same time share one restart.</summary>
     private void Assign(SimTime noticed, SimTime now, Watch watch, int node, int incident)
     {
         List<Duty> left = [.. watch.Plan.Steps.Index().Where(step => step.Item.Nodes.Contains(node))
@@ -142,8 +141,8 @@ internal sealed class Incidents
     }
 
     /// <summary>Carries out the steps that are due at a node.</summary>
-    /// <remarks>A roll-back is for a node that has failed, or that gets another image: before, with or after it. From
-    /// an install or a restart on, the operator follows nothing that was announced before.</remarks>
+    /// <remarks>A node is rolled back only if it failed or gets another image in an earlier, the same or a later step.
+    /// After an install or restart, its operator ignores earlier announcements.</remarks>
     private void Act(SimTime now, int node, List<Duty> duties, List<Duty> later)
     {
         List<Order> orders = [];
@@ -179,26 +178,26 @@ internal sealed class Incidents
     private bool IsOther(int node, int image) =>
         installations.OnDisk(node) != image || installations.Running(node) != image;
 
-    /// <summary>A step that a node's operator has yet to take.</summary>
+    /// <summary>A node's pending recovery step.</summary>
     private sealed record Duty(RecoveryStep Step, OpenActions.Entry Action);
 
-    /// <summary>What somebody has an eye on, for one plan.</summary>
+    /// <summary>The alert state of one recovery plan.</summary>
     private sealed class Watch(RecoveryPlan plan, int index)
     {
         public int Index => index;
 
         public RecoveryPlan Plan => plan;
 
-        /// <summary>How far the chain has come.</summary>
+        /// <summary>The last observed finalized or sealed height.</summary>
         public Height Reached { get; set; }
 
-        /// <summary>Since when it has not come further.</summary>
+        /// <summary>When that height last advanced.</summary>
         public SimTime Since { get; set; }
 
-        /// <summary>Until when something is done about the last incident.</summary>
+        /// <summary>Until when the last incident suppresses new alerts.</summary>
         public SimTime OpenUntil { get; set; }
 
-        /// <summary>Whether the chain has stood still for long enough to alert.</summary>
+        /// <summary>Whether the chain has stalled for long enough to alert.</summary>
         public bool IsAlerted(SimTime now) => now >= Since + plan.For;
     }
 }

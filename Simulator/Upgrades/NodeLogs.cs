@@ -19,13 +19,12 @@ internal sealed class NodeLogs(VersionPlan plan, Installations installations, in
     /// <summary>Whether the release and the previous version have disagreed on a block that both may process.</summary>
     public bool DoesReleaseDiffer { get; private set; }
 
-    /// <summary>The highest block in which a verification node has found a chunk fault since they last re-verified.
-    /// </summary>
+    /// <summary>The highest block with a chunk fault reported since the last re-verification.</summary>
     public Height LastFault { get; set; }
 
     public Log this[int node] => logs[node];
 
-    /// <summary>A node is repaired: what it has logged is dealt with.</summary>
+    /// <summary>Resets a node's log after a repair.</summary>
     public void Clear(int node) => logs[node] = new Log();
 
     public void On(int node, Notice notice)

@@ -1,25 +1,25 @@
 namespace FlowSim.Upgrades;
 
-/// <summary>Operator actions that are planned and not carried out yet, so that none is dropped silently.</summary>
-/// <param name="report">Takes what observers may know.</param>
+/// <summary>Tracks pending operator actions, so that none is dropped silently.</summary>
+/// <param name="report">Emits a trace event.</param>
 internal sealed class OpenActions(Action<SimTime, int, Notice> report)
 {
     private readonly LinkedList<Entry> open = [];
 
-    /// <summary>An action is planned; unless it is closed, the end of the run reports it.</summary>
+    /// <summary>Registers a planned action; if it stays open, the end of the run reports it.</summary>
     public Entry Open(int node, OperatorAction action) => new(this, node, action);
 
     /// <summary>Reports an action that is not carried out.</summary>
     public void Skip(SimTime now, int node, OperatorAction action, SkipReason reason) =>
         report(now, node, new Notice.Skipped(action, reason));
 
-    /// <summary>The run ends.</summary>
+    /// <summary>Reports all open actions as skipped when the run ends.</summary>
     public void End(SimTime now)
     {
         while (open.First is { Value: var entry }) entry.Skip(now, entry.Obstacle);
     }
 
-    /// <summary>A planned action. It is closed once: whatever is said of it afterwards is ignored.</summary>
+    /// <summary>A planned action. Only the first call that closes it counts.</summary>
     internal sealed class Entry
     {
         private readonly OpenActions all;
@@ -33,13 +33,13 @@ internal sealed class OpenActions(Action<SimTime, int, Notice> report)
             place = all.open.AddLast(this);
         }
 
-        /// <summary>What is reported if the run ends now.</summary>
+        /// <summary>The skip reason reported if the run ends now.</summary>
         public SkipReason Obstacle { get; set; } = SkipReason.RunEnded;
 
-        /// <summary>It is carried out.</summary>
+        /// <summary>Closes it as carried out.</summary>
         public void Done() => place.List?.Remove(place);
 
-        /// <summary>It will not be carried out.</summary>
+        /// <summary>Closes it and reports it as skipped.</summary>
         public void Skip(SimTime now, SkipReason reason)
         {
             if (place.List is null) return;

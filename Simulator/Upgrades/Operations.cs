@@ -1,10 +1,11 @@
 namespace FlowSim.Upgrades;
 
-/// <summary>All operators of a run: from their plans, and from how processes come and go, they give orders.</summary>
+/// <summary>Models all node operators: issues orders according to their plans and to process starts and
+/// exits.</summary>
 /// <remarks>
-/// Of the protocol they see what is final on the chain. An order replaces the start that was meant for the node before.
-/// A node skips a step of a rollout if it already follows a newer rollout or release; only a later one, or an act,
-/// takes it back to an older image. Every action is carried out, or reported as <see cref="Notice.Skipped"/>.
+/// Of the protocol, operators see only the finalized chain. An order replaces the node's pending start. A node skips a
+/// rollout step if it already follows a newer rollout or release; only a later one, or a scripted action, downgrades
+/// it. Every action is carried out, or reported as <see cref="Notice.Skipped"/>.
 /// </remarks>
 internal sealed class Operations
 {
@@ -20,18 +21,15 @@ internal sealed class Operations
     /// <summary>Forgotten migrations: each takes effect when its node starts with that image.</summary>
     private readonly List<(int Node, int Image, OpenActions.Entry Action)> forgotten = [];
 
-    /// <param name="spec">What operators mean to do.</param>
-    /// <param name="nodes">The population.</param>
-    /// <param name="installations">Which image is where; only read.</param>
-    /// <param name="chainOf">A node's finalized chain; null as long as it has none.</param>
-    /// <param name="faultsOf">How many chunks a verification node has found fault with.</param>
-    /// <param name="canStart">Whether a node that is started at a time would come up then.</param>
-    /// <param name="luck">The draws of the run.</param>
-    /// <param name="give">Takes an order for a node, and when it is due.</param>
-    /// <param name="report">Takes what observers may know.</param>
-    /// <param name="isStartingUp">Whether a node that is started at a time has its image's start-up ahead of it.
-    /// </param>
-    /// <param name="runbook">Makes the operators who follow the runbook; null without one.</param>
+    /// <param name="installations">Each node's image; read-only here.</param>
+    /// <param name="chainOf">A node's finalized chain; null until it is bootstrapped.</param>
+    /// <param name="faultsOf">How many chunk faults a verification node has reported.</param>
+    /// <param name="canStart">Whether a node can start at a given time.</param>
+    /// <param name="give">Schedules an order for a node.</param>
+    /// <param name="report">Emits a trace event.</param>
+    /// <param name="isStartingUp">Whether a node started at a given time must still wait for its image's
+    /// start-up.</param>
+    /// <param name="runbook">Creates the runbook's executor; null without a runbook.</param>
     public Operations(UpgradeSpec spec, IReadOnlyList<NodeSpec> nodes, Installations installations,
         Func<int, Ledger?> chainOf, Func<int, int> faultsOf, Func<int, SimTime, bool> canStart, Luck luck,
         Action<SimTime, int, Order> give, Action<SimTime, int, Notice> report,
@@ -62,10 +60,10 @@ internal sealed class Operations
         incidents = new Incidents(context, Runbook);
     }
 
-    /// <summary>The operators who follow the runbook; null without one.</summary>
+    /// <summary>The runbook's executor; null without a runbook.</summary>
     public RunbookRun? Runbook { get; }
 
-    /// <summary>The run begins.</summary>
+    /// <summary>Schedules the operators' plans at the start of the run.</summary>
     public void Begin()
     {
         foreach (RolloutRun rollout in rollouts) rollout.Begin();
@@ -84,10 +82,9 @@ internal sealed class Operations
         });
     }
 
-    /// <summary>The run ends: what is still to be done is reported.</summary>
+    /// <summary>Reports the actions still pending when the run ends.</summary>
     public void End(SimTime now) => context.Actions.End(now);
 
-    /// <summary>A process is up.</summary>
     public void Started(SimTime now, int node)
     {
         restarts.Started(now, node);
@@ -100,23 +97,19 @@ internal sealed class Operations
         foreach (RolloutRun rollout in rollouts) rollout.Started(now);
     }
 
-    /// <summary>A node's image does not start on its database.</summary>
+    /// <summary>Handles an image that refuses to start on the node's database.</summary>
     public void RefusedToStart(SimTime now, int node)
     {
         if (restarts.DueAt(node) <= now) restarts.Abandon(node);
     }
 
-    /// <summary>An image is on a node's disk.</summary>
     public void Installed(SimTime now, int node)
     {
         context.Announcements.Installed(node);
         releases.Installed(now, node);
     }
 
-    /// <summary>A process is down.</summary>
-    /// <param name="now">The time.</param>
-    /// <param name="node">Whose.</param>
-    /// <param name="cause">Why.</param>
+    /// <summary>Handles a process exit.</summary>
     /// <param name="suffices">For an outdated node: whether an image meets the requirement that stopped it.</param>
     /// <param name="range">The version range that stopped it, if one did.</param>
     public void Stopped(
@@ -132,10 +125,8 @@ internal sealed class Operations
         else restarts.Abandon(node);
     }
 
-    /// <summary>A process dies, if it is up, and is started again.</summary>
-    /// <param name="now">The time.</param>
-    /// <param name="node">Whose.</param>
-    /// <param name="lasting">How long it is down; null for as long as a restart takes.</param>
+    /// <summary>Crashes a running process and schedules its restart.</summary>
+    /// <param name="lasting">The downtime; null to draw an ordinary restart time.</param>
     public void Crash(SimTime now, int node, SimDuration? lasting = null)
     {
         if (!restarts.IsUp(node)) return;
@@ -143,7 +134,7 @@ internal sealed class Operations
         restarts.StartAfter(lasting ?? reactions.Downtime(node), now, node);
     }
 
-    /// <summary>A random restore: it takes place if the node is up and has joined.</summary>
+    /// <summary>Performs a random restore if the node is up and bootstrapped and the runbook allows it.</summary>
     public void Restore(SimTime now, int node, int backup, SimDuration downtime)
     {
         if (restarts.IsUp(node) && context.Chain.HasRoot(node) && Runbook?.SuspendsRestores(now) != true)
@@ -151,7 +142,7 @@ internal sealed class Operations
         else give(now, node, new Order.DropBackup(backup));
     }
 
-    /// <remarks>How long a swap takes is drawn ahead. A backup has the number of its act.</remarks>
+    /// <remarks>A swap's downtime is drawn in advance. A backup is numbered by its action's index.</remarks>
     private void Plan(OperatorAct act, int number, int node)
     {
         if (act is OperatorAct.Restore { Backup: var backup })
@@ -178,8 +169,8 @@ internal sealed class Operations
         });
     }
 
-    /// <summary>What keeps an act from taking effect; null for nothing. A restart that is part of it still takes place.
-    /// </summary>
+    /// <summary>Why a scripted action cannot take effect; null if it can. Any restart that it includes still
+    /// happens.</summary>
     private SkipReason? Obstacle(OperatorAct act, int node) => act switch
     {
         OperatorAct.Crash when !restarts.IsUp(node) => SkipReason.NodeDown,

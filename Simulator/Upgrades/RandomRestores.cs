@@ -12,16 +12,15 @@ namespace FlowSim.Upgrades;
 public sealed record RestoreRate(
     NodeSet Nodes, SimDuration MeanBetween, SimDuration YoungestBackup, SimDuration OldestBackup)
 {
-    /// <summary>Restores outside this period are left out; it moves none of the others.</summary>
+    /// <summary>Restores outside this period are skipped; the others keep their times.</summary>
     public Window During { get; init; } = new(SimTime.Zero, SimTime.Never);
 
     private static readonly ulong Ages = Mix64.OfText("age of a backup");
 
     /// <summary>When the backup for a restore is taken.</summary>
-    /// <param name="luck">The draws of the run.</param>
     /// <param name="node">The node's key.</param>
     /// <param name="at">When the restore is due.</param>
-    /// <param name="count">How many the node had before.</param>
+    /// <param name="count">The number of the node's earlier restores.</param>
     internal SimTime BackupTime(Luck luck, ulong node, SimTime at, ulong count)
     {
         long span = (OldestBackup - YoungestBackup).Nanoseconds;
@@ -62,7 +61,6 @@ internal sealed class RandomRestores
         downtimes = luck.For("downtime of a restore");
     }
 
-    /// <summary>The run begins.</summary>
     public void Begin()
     {
         foreach (int node in rate.Nodes.Members) Await(node, SimTime.Zero, 0);

@@ -1,6 +1,6 @@
 namespace FlowSim.Upgrades;
 
-/// <summary>How long those who run nodes take: draws named by node and occasion.</summary>
+/// <summary>Operator response times and restart downtimes, drawn per node and occasion.</summary>
 internal sealed class Reactions
 {
     private const long Million = 1_000_000;
@@ -33,20 +33,20 @@ internal sealed class Reactions
     public SimDuration Downtime(int node) => new(spec.DowntimeOf(nodes[node].Role)
         .Value(downtime.About(keys[node]).Draw(restarts[node]++)));
 
-    /// <summary>What nine in ten operators need to act and to restart a node.</summary>
+    /// <summary>The 90th percentile of the swap delay plus that of the downtime, plus the start-up allowance.</summary>
     public SimDuration Usual =>
         new SimDuration(spec.SwapDelay.Value(NineInTen) + spec.Downtime.Value(NineInTen)) + StartUp;
 
     /// <summary>What operators allow for the start-up of an image.</summary>
     public SimDuration StartUp { get; init; }
 
-    /// <summary>From an incident's alarm until those who must act know what to do.</summary>
+    /// <summary>Time from an incident's alert until operators know what to do.</summary>
     public SimDuration Diagnosis(Quantiles time, int incident) => new(time.Value(diagnoses.Draw((ulong)incident)));
 
-    /// <summary>From the end of a node that is too old to its start with an image.</summary>
+    /// <summary>Time from an outdated node's exit to its start with an image.</summary>
     public SimDuration SwapDelay(int node, int image) => ByOperator(node, (ulong)image);
 
-    /// <summary>Until a node's operator does what an incident asks for: as long as a swap takes.</summary>
+    /// <summary>An operator's response time in an incident, distributed like the swap delay.</summary>
     public SimDuration Response(int node, int incident) => ByOperator(node, (1UL << 32) + (ulong)incident);
 
     private SimDuration ByOperator(int node, ulong occasion)

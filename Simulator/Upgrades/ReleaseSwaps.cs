@@ -5,8 +5,7 @@ namespace FlowSim.Upgrades;
 /// arrives while the node waits. Otherwise its operator installs the newest release after the swap delay. A release
 /// replaces a newer version only if it is sufficient and that one is not. For a version range the operator chooses
 /// among the <see cref="AvailableImages"/> instead.</remarks>
-/// <param name="context">The operators.</param>
-/// <param name="runbook">What the runbook has decided; null without one.</param>
+/// <param name="runbook">The runbook's decisions; null without a runbook.</param>
 internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook)
 {
     private readonly Swap?[] waiting = new Swap?[context.Nodes.Count];
@@ -15,15 +14,13 @@ internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook
     /// <summary>The range of each node that stays stopped for lack of an image.</summary>
     private readonly VersionBoundary?[] stranded = new VersionBoundary?[context.Nodes.Count];
 
-    /// <summary>The image that is being installed from here, which is therefore not new to its operator.</summary>
+    /// <summary>The image that this class is installing, which is therefore not new to the node's operator.</summary>
     private readonly int?[] installing = new int?[context.Nodes.Count];
 
-    /// <summary>A node that stops again and again skips a release once.</summary>
+    /// <summary>Reports a skipped release only once, even if the node stops repeatedly.</summary>
     private readonly HashSet<(int Node, OperatorAction Action)> skipped = [];
 
-    /// <summary>A node has stopped as outdated.</summary>
-    /// <param name="now">The time.</param>
-    /// <param name="node">The node.</param>
+    /// <summary>Handles a node that stopped as outdated.</summary>
     /// <param name="suffices">Whether an image meets the requirement that stopped it; null if that is unknown.</param>
     public void Stopped(SimTime now, int node, Predicate<Image>? suffices)
     {
@@ -34,7 +31,7 @@ internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook
         else Await(now, swap, now);
     }
 
-    /// <summary>A node has stopped outside the version range of a block.</summary>
+    /// <summary>Handles a node that stopped outside a block's version range.</summary>
     public void Stopped(SimTime now, int node, VersionBoundary range)
     {
         AvailableImages.Choice? choice = available.For(node, range, now);
@@ -54,11 +51,9 @@ internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook
         }
     }
 
-    /// <summary>A process is up.</summary>
     public void Started(int node) => stranded[node] = null;
 
-    /// <summary>An image was put onto a node's disk: if the node waits for a swap, it may not have to any more.
-    /// </summary>
+    /// <summary>Handles a newly installed image, which may make the node's pending swap unnecessary.</summary>
     public void Installed(SimTime now, int node)
     {
         int image = context.Installations.OnDisk(node);
@@ -147,7 +142,7 @@ internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook
         return newest;
     }
 
-    /// <summary>A node's wait for an image, which is a release's unless a version range asks for another.</summary>
+    /// <summary>A node's pending swap to a release, or to another image that a version range requires.</summary>
     private sealed class Swap(int node, int image, int? release)
     {
         public int Node => node;

@@ -41,10 +41,6 @@ internal sealed class Repairs(
         return now < busyUntil || Array.Exists(actsAt, at => at is not null);
     }
 
-    /// <summary>Begins a step.</summary>
-    /// <param name="now">The time.</param>
-    /// <param name="step">The step.</param>
-    /// <param name="cause">What it is for.</param>
     public void Begin(SimTime now, RunbookStep step, IncidentCause cause)
     {
         occasion++;
@@ -89,8 +85,8 @@ internal sealed class Repairs(
         }
     }
 
-    /// <summary>Does what needs no diagnosis: a copy after a rollback that failed, and the start of further nodes that
-    /// stop as outdated.</summary>
+    /// <summary>Takes the steps that need no diagnosis: copies state after a failed rollback, and starts further nodes
+    /// that stop as outdated.</summary>
     public void Watch(SimTime now)
     {
         foreach (int node in diagnosis.Outdated().Where(node => startsOutdated && actsAt[node] is null).ToList())
@@ -120,7 +116,7 @@ internal sealed class Repairs(
         }
     }
 
-    /// <summary>An incident is closed: every execution node has to catch up with the seals.</summary>
+    /// <summary>After an incident, marks every execution node as having to catch up with the seals.</summary>
     public void AwaitCatchUp() => behind.UnionWith(diagnosis.Of(Role.Execution).Where(context.Chain.HasRoot));
 
     public void CallOff(SimTime now)
@@ -186,12 +182,12 @@ internal sealed class Repairs(
             : logs[node].IsOutdated ? context.Spec.Runbook!.Release
             : context.Installations.OnDisk(node));
 
-    /// <summary>What rolls back a node's database, or a copy of it.</summary>
+    /// <summary>The orders that roll back a node's database, or a copy of it.</summary>
     private Order[] RollBack(SimTime now, int node) =>
         [new Order.Mend(Remedy.RollBack), new Order.Install(plan.ImageFor(diagnosis.AfterRollBack(node), now))];
 
-    /// <summary>A node's operator stops it, does what seems right by then, and starts it unless it is held.
-    /// Without orders the node is left alone.</summary>
+    /// <summary>After the operator's response time, stops a node, applies the orders chosen then, and restarts it
+    /// unless it is held. Null orders leave the node untouched.</summary>
     private void Act(SimTime now, int node, Func<SimTime, Order[]?> orders, bool isHeld = false)
     {
         SimTime at = now + context.Reactions.Response(node, occasion);

@@ -2,75 +2,72 @@ using FlowSim.Faults;
 
 namespace FlowSim.Upgrades;
 
-/// <summary>A plan by which nodes change to an image.</summary>
-/// <param name="Image">The number of the image.</param>
-/// <param name="Nodes">Whose.</param>
+/// <summary>A plan for deploying an image to nodes.</summary>
+/// <param name="Image">The image's index.</param>
 /// <param name="From">When the first wave begins.</param>
 public sealed record Rollout(int Image, NodeSet Nodes, SimTime From)
 {
-    /// <summary>A height that must be finalized too before the first wave begins; null for none.</summary>
+    /// <summary>A height that must also be finalized before the first wave begins; null for none.</summary>
     public Height? NotBefore { get; init; }
 
-    /// <summary>How soon those of a wave act.</summary>
+    /// <summary>When the nodes of a wave upgrade.</summary>
     public Pace Pace { get; init; } = Pace.AtOnce;
 
-    /// <summary>Whether an operator decides and acts for all own nodes at once, or each node has fates of its own.
-    /// </summary>
+    /// <summary>Whether random decisions are drawn once per operator, for all its nodes, instead of per node.</summary>
     public bool IsByOperator { get; init; }
 
-    /// <summary>The waves, one after the other; without any everybody is in one. Who is in none never changes.
-    /// </summary>
+    /// <summary>The waves in order; if empty, all nodes form one wave. A node in no wave never upgrades.</summary>
     public IReadOnlyList<Wave> Waves { get; init; } = [];
 
-    /// <summary>The least time that a wave takes, however early its last node is back. Its soak comes on top.</summary>
+    /// <summary>A wave's minimum duration, excluding its soak time, however early its last node is back.</summary>
     public SimDuration WaveTime { get; init; }
 
-    /// <summary>Whether the rollout ends when, at the end of a wave's soak, a node that it has changed has not come
-    /// back or has ended by itself.</summary>
+    /// <summary>Whether the rollout aborts after a wave's soak time if an upgraded node is not back or has exited, or
+    /// another health check fails.</summary>
     public bool IsGated { get; init; }
 
-    /// <summary>Whether its gate closes together with those of the image's other rollouts that share theirs.</summary>
+    /// <summary>Whether it aborts together with the image's other rollouts that set this flag.</summary>
     public bool SharesGate { get; init; }
 
     /// <summary>Share of a role's weight that the rollout may take down at a time; null for no limit.</summary>
-    /// <remarks>Accidents, and an execution node's loading of its state, do not count.</remarks>
+    /// <remarks>Random crashes, and the time an execution node takes to load its state, do not count.</remarks>
     public long? MaxOfflinePerMillion { get; init; }
 
-    /// <summary>Chance that a node, or operator, never changes.</summary>
+    /// <summary>Probability that a node, or operator, never upgrades.</summary>
     public long NeverPerMillion { get; init; }
 
-    /// <summary>Chance that it changes to <see cref="WrongImage"/>.</summary>
+    /// <summary>Probability that it installs <see cref="WrongImage"/> instead.</summary>
     public long WrongPerMillion { get; init; }
 
-    /// <summary>The number of the image that some take by mistake.</summary>
+    /// <summary>The index of the image installed by mistake.</summary>
     public int WrongImage { get; init; }
 
-    /// <summary>How long before its restart a node has the image on disk, so that an accident brings it up early.
-    /// </summary>
+    /// <summary>How long before its restart a node has the image installed; a crash in between upgrades it
+    /// early.</summary>
     public SimDuration Lead { get; init; }
 
-    /// <summary>Whether nodes are restarted, or only get the image onto their disks.</summary>
+    /// <summary>Whether nodes are restarted, or only have the image installed.</summary>
     public bool Restarts { get; init; } = true;
 }
 
-/// <summary>A part of a rollout's nodes: of each role the next ones in the order of lots.</summary>
-/// <remarks>A new one is a record of its own and a line in the format.</remarks>
+/// <summary>A batch of a rollout's nodes: the next ones of each role, in a random order.</summary>
+/// <remarks>A new kind needs its own record and a line in the scenario format.</remarks>
 /// <param name="Soak">How long to wait after its last restart before the next wave.</param>
 public abstract record Wave(SimDuration Soak)
 {
-    /// <summary>By how much it raises the share of each role that is due, per million.</summary>
+    /// <summary>How much it adds to the cumulative target share of each role, per million.</summary>
     public virtual long RaisePerMillion => 0;
 
-    /// <summary>The place after its last one among a role's deciders.</summary>
+    /// <summary>Its end index (exclusive) among a role's deciders, which are nodes or operators.</summary>
     public abstract int Until(Standing at);
 
-    /// <summary>So many nodes of each role.</summary>
+    /// <summary>A fixed number of nodes per role.</summary>
     public sealed record Canaries(int PerRole, SimDuration Soak) : Wave(Soak)
     {
         public override int Until(Standing at) => int.Min(at.Next + PerRole, at.Count);
     }
 
-    /// <summary>Such a share of each role's nodes, on top of the waves before.</summary>
+    /// <summary>A share of each role's nodes, in addition to earlier waves.</summary>
     public sealed record Share(long PerMillion, SimDuration Soak) : Wave(Soak)
     {
         private const long Million = 1_000_000;
@@ -80,44 +77,42 @@ public abstract record Wave(SimDuration Soak)
         public override int Until(Standing at) => (int)((at.Count * at.DuePerMillion + Million / 2) / Million);
     }
 
-    /// <summary>All of a role who were in no wave before.</summary>
+    /// <summary>All remaining nodes of one role.</summary>
     public sealed record OfRole(Role Role, SimDuration Soak) : Wave(Soak)
     {
         public override int Until(Standing at) => at.Role == Role ? at.Count : at.Next;
     }
 
-    /// <summary>All who were in no wave before.</summary>
+    /// <summary>All remaining nodes.</summary>
     public sealed record Rest(SimDuration Soak) : Wave(Soak)
     {
         public override int Until(Standing at) => at.Count;
     }
 }
 
-/// <summary>How far the waves before one got with a role.</summary>
-/// <param name="Role">The role.</param>
-/// <param name="Next">The place of the first decider who was in none.</param>
-/// <param name="Count">How many deciders there are.</param>
-/// <param name="DuePerMillion">The share that is due, with the wave's own.</param>
+/// <summary>A rollout's progress through one role at the start of a wave.</summary>
+/// <param name="Next">The index of the first decider (node or operator) in no earlier wave.</param>
+/// <param name="Count">The number of deciders.</param>
+/// <param name="DuePerMillion">The cumulative target share, including this wave's.</param>
 public readonly record struct Standing(Role Role, int Next, int Count, long DuePerMillion);
 
-/// <summary>How soon those of a wave act: a pure function of draws.</summary>
-/// <remarks>A new one is a record of its own and a line in the format.</remarks>
+/// <summary>The distribution of upgrade times within a wave: a pure function of random draws.</summary>
+/// <remarks>A new kind needs its own record and a line in the scenario format.</remarks>
 public abstract record Pace
 {
-    /// <summary>All at once.</summary>
     public static readonly Pace AtOnce = new Window(SimDuration.Zero);
 
-    /// <summary>By when everybody has acted, since the wave began; null when some may never.</summary>
+    /// <summary>The time from the wave's start by which all have upgraded; null if some may never.</summary>
     public abstract SimDuration? Everybody { get; }
 
-    /// <summary>When somebody acts, since the wave began; null for never.</summary>
-    /// <param name="decider">Names a node, or an operator who decides for several.</param>
-    /// <param name="lots">Draws which kind of person that is.</param>
-    /// <param name="delays">Draws how long it takes.</param>
+    /// <summary>The time from the wave's start until a decider upgrades; null for never.</summary>
+    /// <param name="decider">The key of a node, or of an operator who decides for several.</param>
+    /// <param name="lots">Draws the adoption class.</param>
+    /// <param name="delays">Draws the delay.</param>
     public abstract SimDuration? After(ulong decider, Luck.Purpose lots, Luck.Purpose delays);
 
-    /// <summary>Each at any time of a period, equally likely.</summary>
-    /// <param name="Length">Of the period; zero is all at once.</param>
+    /// <summary>Uniformly distributed over a period.</summary>
+    /// <param name="Length">Zero means all at once.</param>
     public sealed record Window(SimDuration Length) : Pace
     {
         public override SimDuration? Everybody => Length;
@@ -126,8 +121,8 @@ public abstract record Pace
             new SimDuration(Luck.Below(delays.Draw(decider), Length.Nanoseconds + 1));
     }
 
-    /// <summary>Some are faster than others; who has none of the habits never acts.</summary>
-    /// <param name="Shares">How many are how fast.</param>
+    /// <summary>A mixture of adoption classes; a decider in none of them never upgrades.</summary>
+    /// <param name="Shares">Each class's share and delay.</param>
     public sealed record Habits(IReadOnlyList<Habit> Shares) : Pace
     {
         private const long Million = 1_000_000;
@@ -148,11 +143,11 @@ public abstract record Pace
     }
 }
 
-/// <summary>A node's change to an image, as planned.</summary>
+/// <summary>One node's planned upgrade in a rollout.</summary>
 /// <param name="Node">Index into the population.</param>
-/// <param name="Image">The number of the image.</param>
-/// <param name="After">When the node goes down, since the wave began.</param>
-/// <param name="Downtime">How long it is down; zero when it only gets the image onto its disk.</param>
+/// <param name="Image">The image's index.</param>
+/// <param name="After">When the node stops, relative to the wave's start.</param>
+/// <param name="Downtime">How long it is down; zero if the image is only installed.</param>
 /// <param name="Migration">How long it then takes to migrate its database.</param>
 public readonly record struct RolloutStep(
     int Node, int Image, SimDuration After, SimDuration Downtime, SimDuration Migration)
@@ -160,15 +155,15 @@ public readonly record struct RolloutStep(
     /// <summary>How long the image takes to start up.</summary>
     public SimDuration StartUp { get; init; }
 
-    /// <summary>When the node is back, since the wave began.</summary>
+    /// <summary>When the node is back, relative to the wave's start.</summary>
     public SimDuration Back => After + Downtime + StartUp + Migration;
 }
 
-/// <summary>Who changes when in a rollout: a pure function of the population and the seed.</summary>
+/// <summary>A rollout's schedule: a pure function of the population and the seed.</summary>
 /// <remarks>
-/// Draws are named by image and by node or operator, so that another node changes nobody's habit, time, downtime or
-/// mistake, and at most one member per wave and role. A limit on who is down moves nodes to later times. A database is
-/// taken to have the layout with which the node began.
+/// Draws are keyed by image and by node or operator. Adding a node therefore changes no other node's adoption class,
+/// delay, downtime or mistake, and at most one member per wave and role. An offline limit postpones restarts. Each
+/// database is assumed to have the node's initial schema.
 /// </remarks>
 public sealed class RolloutPlan
 {
@@ -185,11 +180,7 @@ public sealed class RolloutPlan
     private readonly Luck.Purpose luck;
     private readonly RolloutStep[][] waves;
 
-    /// <param name="rollout">The rollout.</param>
-    /// <param name="upgrade">Of which it is a part.</param>
-    /// <param name="nodes">The population.</param>
-    /// <param name="seed">The draws of the run.</param>
-    /// <exception cref="ArgumentException">The limit is less than a node's weight.</exception>
+    /// <exception cref="ArgumentException">The offline limit is less than a node's weight.</exception>
     public RolloutPlan(Rollout rollout, UpgradeSpec upgrade, IReadOnlyList<NodeSpec> nodes, Luck seed)
     {
         (this.rollout, this.nodes, this.upgrade) = (rollout, nodes, upgrade);
@@ -204,10 +195,10 @@ public sealed class RolloutPlan
 
     public int Waves => waves.Length;
 
-    /// <summary>The changes of a wave, in the order of their times.</summary>
+    /// <summary>A wave's steps, in time order.</summary>
     public IReadOnlyList<RolloutStep> Wave(int wave) => waves[wave];
 
-    /// <summary>When a wave's last node is back, since the wave began; at least the wave time.</summary>
+    /// <summary>The time until a wave's last node is back, but at least the minimum wave time.</summary>
     public SimDuration LengthOf(int wave)
     {
         SimDuration last = rollout.WaveTime;
@@ -215,10 +206,10 @@ public sealed class RolloutPlan
         return last;
     }
 
-    /// <summary>How long to wait after that.</summary>
+    /// <summary>The wait between a wave's end and the next wave.</summary>
     public SimDuration SoakOf(int wave) => rollout.Waves.Count == 0 ? SimDuration.Zero : rollout.Waves[wave].Soak;
 
-    /// <summary>Tells for a seed whether a node never follows a rollout, without planning its waves.</summary>
+    /// <summary>A test of whether a seed makes a node skip a rollout, without planning its waves.</summary>
     public static Predicate<Luck> Omits(Rollout rollout, UpgradeSpec upgrade, NodeSpec node)
     {
         ulong image = Mix64.OfText(upgrade.Images[rollout.Image].Name);
@@ -271,13 +262,11 @@ public sealed class RolloutPlan
             : SimDuration.Zero;
 }
 
-/// <summary>Who is in which wave of a rollout: per role, in the order of drawn lots.</summary>
+/// <summary>Assigns a rollout's nodes to waves, per role and in random order.</summary>
 internal static class RolloutWaves
 {
     /// <summary>The members of each wave.</summary>
-    /// <param name="rollout">The rollout.</param>
-    /// <param name="nodes">The population.</param>
-    /// <param name="deciders">Who decides for each node: nodes of one decider and role share a wave.</param>
+    /// <param name="deciders">Each node's decider key; nodes with the same decider and role share a wave.</param>
     /// <param name="lots">Draws the order.</param>
     public static int[][] Of(
         Rollout rollout, IReadOnlyList<NodeSpec> nodes, ulong[] deciders, Luck.Purpose lots)
@@ -299,7 +288,7 @@ internal static class RolloutWaves
         return Array.ConvertAll(waves, wave => wave.ToArray());
     }
 
-    /// <summary>A role's nodes by decider, the deciders in the order of their lots.</summary>
+    /// <summary>A role's nodes grouped by decider, with the groups in random order.</summary>
     private static List<List<int>> InOrder(
         Role role, Rollout rollout, IReadOnlyList<NodeSpec> nodes, ulong[] deciders, Luck.Purpose lots)
     {
@@ -316,16 +305,16 @@ internal static class RolloutWaves
     }
 }
 
-/// <summary>Moves planned restarts to later times, so that no more of a role's weight is down than allowed.</summary>
+/// <summary>Postpones planned restarts to keep each role's offline weight within a limit.</summary>
 internal static class OfflineLimit
 {
     private const long Million = 1_000_000;
 
-    /// <summary>Each restart at the first time, not before its own, at which it fits beside those before it.</summary>
-    /// <param name="steps">In the order of their times.</param>
-    /// <param name="nodes">The population.</param>
+    /// <summary>Schedules each restart, in order, at the earliest time from its planned one that respects the
+    /// limit.</summary>
+    /// <param name="steps">In time order.</param>
     /// <param name="perMillion">Share of a role's weight that may be down.</param>
-    /// <exception cref="ArgumentException">A node alone is more.</exception>
+    /// <exception cref="ArgumentException">A single node exceeds the limit.</exception>
     public static RolloutStep[] Keep(List<RolloutStep> steps, IReadOnlyList<NodeSpec> nodes, long perMillion)
     {
         var kept = new List<RolloutStep>();
@@ -353,9 +342,9 @@ internal static class OfflineLimit
         return total * (UInt128)perMillion / Million;
     }
 
-    /// <summary>When the first of those is back who are too many beside a restart; null when it fits.</summary>
-    /// <remarks>The weight that is down is greatest when the restart begins or when another one begins during it.
-    /// </remarks>
+    /// <summary>If a restart would exceed the limit, when the first node that blocks it is back; otherwise
+    /// null.</summary>
+    /// <remarks>The offline weight peaks when this restart begins or when another begins during it.</remarks>
     private static SimDuration? Blocker(
         RolloutStep step, List<RolloutStep> beside, IReadOnlyList<NodeSpec> nodes, UInt128 room)
     {

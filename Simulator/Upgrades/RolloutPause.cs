@@ -1,7 +1,7 @@
 namespace FlowSim.Upgrades;
 
-/// <summary>Pauses all rollouts during an incident. Their remaining steps take place that much later.</summary>
-/// <param name="attend">Has something decided at a time, about a node.</param>
+/// <summary>Pauses all rollouts during an incident, delaying their remaining steps by its length.</summary>
+/// <param name="attend">Schedules an operator's callback for a node.</param>
 internal sealed class RolloutPause(Action<SimTime, int, Action<SimTime>> attend)
 {
     private readonly List<Action<SimTime>> held = [];

@@ -2,11 +2,11 @@ namespace FlowSim.Upgrades;
 
 /// <summary>Carries out one rollout, wave by wave.</summary>
 /// <remarks>Steps keep the times of the <see cref="RolloutPlan"/> as long as nodes come back as planned. A node that
-/// the rollout took down counts against its offline limit until it is back, and again if it fails and nobody restarts
-/// it. Steps that do not fit wait in order, and the wave ends that much later.</remarks>
+/// the rollout stopped counts against its offline limit until it is back, and again if it fails and is not restarted.
+/// Steps that would exceed the limit are queued, which delays the wave's end.</remarks>
 internal sealed class RolloutRun
 {
-    /// <summary>How often operators who wait for a height look at the chain.</summary>
+    /// <summary>How often operators poll the chain while waiting for a height.</summary>
     private static readonly SimDuration LookInterval = SimDuration.FromMilliseconds(500);
 
     private readonly OperatorContext context;
@@ -22,18 +22,15 @@ internal sealed class RolloutRun
 
     private int wave;
 
-    /// <summary>When the wave's last node is back, as far as is known.</summary>
+    /// <summary>When the wave's last node is expected back.</summary>
     private SimTime waveEnd;
 
-    /// <summary>Whether the wave's review waits for steps that wait.</summary>
+    /// <summary>Whether the wave's review is waiting for queued steps.</summary>
     private bool isReviewDue;
 
     private bool isClosed;
 
-    /// <param name="context">The operators.</param>
-    /// <param name="index">Which rollout.</param>
     /// <param name="faultsOf">How many chunk faults a verification node has reported.</param>
-    /// <param name="luck">The draws of the run.</param>
     public RolloutRun(OperatorContext context, int index, Func<int, int> faultsOf, Luck luck)
     {
         (this.context, this.index, rollout) = (context, index, context.Spec.Rollouts[index]);
@@ -42,12 +39,11 @@ internal sealed class RolloutRun
         open = new OpenActions.Entry?[context.Nodes.Count];
     }
 
-    /// <summary>The other rollouts that end when its gate closes.</summary>
+    /// <summary>The other rollouts that abort when this one's gate fails.</summary>
     public IReadOnlyList<RolloutRun> Peers { get; set; } = [];
 
     private int Speaker => plan.Wave(wave).Count > 0 ? plan.Wave(wave)[0].Node : rollout.Nodes.Members[0];
 
-    /// <summary>The run begins.</summary>
     public void Begin()
     {
         for (int each = 0; each < plan.Waves; each++)
@@ -60,10 +56,10 @@ internal sealed class RolloutRun
         else context.Pause.Attend(rollout.From, Speaker, AwaitHeight);
     }
 
-    /// <summary>A process has ended by itself.</summary>
+    /// <summary>Records that a process exited by itself.</summary>
     public void Ended(int node) => gate.Ended(node);
 
-    /// <summary>A process is up: steps that wait may fit now.</summary>
+    /// <summary>Retries the queued steps after a process has started.</summary>
     public void Started(SimTime now)
     {
         if (waiting.Count == 0 || context.Pause.IsOn) return;
@@ -82,7 +78,7 @@ internal sealed class RolloutRun
     }
 
     /// <param name="from">When the wave begins.</param>
-    /// <param name="now">When it is planned.</param>
+    /// <param name="now">The current time.</param>
     private void BeginWave(SimTime from, SimTime now)
     {
         foreach (RolloutStep step in plan.Wave(wave))
@@ -183,13 +179,10 @@ internal sealed class RolloutRun
         !context.Restarts.HasReturned(one.Node, one.At, now) || context.Restarts.IsStuck(one.Node, now));
 }
 
-/// <summary>What tells whether a rollout goes well.</summary>
-/// <remarks>
-/// It does not if a node whom it has changed ended by itself, signed another result than others did or, as a
-/// verification node, found fault with a result; or if sealing lags. Operators see that at the node and on the chain.
-/// </remarks>
-/// <param name="nodes">How many nodes there are.</param>
-/// <param name="faultsOf">How many chunks a verification node has found fault with.</param>
+/// <summary>The health check of a gated rollout.</summary>
+/// <remarks>It fails if sealing lags, or if an upgraded node exited by itself, signed a conflicting result or reported
+/// a chunk fault. Operators can see all of these on the node or the chain.</remarks>
+/// <param name="faultsOf">How many chunk faults a verification node has reported.</param>
 internal sealed class HealthGate(int nodes, Func<int, int> faultsOf)
 {
     private readonly bool[] isChanged = new bool[nodes];
@@ -197,7 +190,7 @@ internal sealed class HealthGate(int nodes, Func<int, int> faultsOf)
     private Height? from;
     private bool hasEnded;
 
-    /// <summary>A node is changed while the chain is final up to a height.</summary>
+    /// <summary>Records a node's upgrade at the given finalized height.</summary>
     public void Changed(int node, Height final)
     {
         isChanged[node] = true;

@@ -2,13 +2,13 @@ namespace FlowSim.Upgrades;
 
 /// <summary>A recovery in which operators diagnose each incident, repair its cause and finish the upgrade.</summary>
 /// <remarks>The upgrade leads from the first image to one release. All times are assumptions.</remarks>
-/// <param name="Release">The number of the release's image.</param>
+/// <param name="Release">The release's image index.</param>
 public sealed record Runbook(int Release)
 {
-    /// <summary>How long a run goes on after its planned end, at most.</summary>
+    /// <summary>The maximum time that a run continues after its planned end.</summary>
     public static readonly SimDuration LongestExtension = SimDuration.FromSeconds(86_400);
 
-    /// <summary>The number of the image that is the release without its bugs; null if none is needed.</summary>
+    /// <summary>The index of the image that fixes the release's bugs; null if none is needed.</summary>
     public int? Fix { get; init; }
 
     /// <summary>How long sealing stalls before the alert, and how long a diagnosis takes.</summary>
@@ -40,8 +40,8 @@ public sealed record Runbook(int Release)
 /// <summary>A step of the runbook. It ends on all nodes before the next begins.</summary>
 public enum RunbookStep : byte
 {
-    /// <summary>A rolling upgrade is called off. Any other goes on with a fixed release. Operators wait for it at once,
-    /// unless the previous version can still execute new blocks and stops before the activation.</summary>
+    /// <summary>A rolling upgrade is called off. Any other continues with a fixed release. Operators wait for the fix
+    /// immediately, unless the previous version can still execute new blocks and stops before the activation.</summary>
     WithdrawRelease,
 
     /// <summary>Execution nodes that diverged or ran a wrong version stop, roll back to the last height at which their
@@ -59,8 +59,8 @@ public enum RunbookStep : byte
 
     /// <summary>The nodes that were rolled back start. One that diverges again gets a copy of the state of a node that
     /// matches the seal.</summary>
-    /// <remarks>Their receipts would not survive the restart of the consensus nodes, which ask for none as long as
-    /// another result of the block has two (engine/consensus/matching/core.go).</remarks>
+    /// <remarks>They start only now because their receipts would not survive the restart of the consensus nodes, which
+    /// request none while another result of the block has two (engine/consensus/matching/core.go).</remarks>
     Reexecute,
 
     /// <summary>Offline nodes start with the version for their next block, and so do nodes that stop as outdated later.

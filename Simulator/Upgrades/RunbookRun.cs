@@ -1,11 +1,11 @@
 namespace FlowSim.Upgrades;
 
-/// <summary>Follows the runbook through one incident at a time, and keeps the run going until the network is back.
-/// </summary>
+/// <summary>Executes the runbook, one incident at a time, and extends the run until the network has
+/// recovered.</summary>
 internal sealed class RunbookRun
 {
-    /// <summary>How long a run goes on after the last trouble: one self-check of the execution nodes, and a look at it.
-    /// </summary>
+    /// <summary>How long a run continues after the last problem: one self-check of the execution nodes, plus one
+    /// poll.</summary>
     private static readonly SimDuration FollowUp = SimDuration.FromSeconds(80);
 
     /// <summary>How long after an incident operators wait for nodes to catch up and for the upgrade to activate.
@@ -35,11 +35,9 @@ internal sealed class RunbookRun
     private SimDuration lost;
     private SimTime settlesBy;
 
-    /// <param name="context">The operators.</param>
-    /// <param name="plan">Which version is for which block.</param>
     /// <param name="end">When the run is planned to end.</param>
     /// <param name="awaited">The last block that the run waits for; null for none.</param>
-    /// <param name="databaseOf">An execution node's database; null as long as it has none.</param>
+    /// <param name="databaseOf">An execution node's database; null until it has one.</param>
     public RunbookRun(OperatorContext context, VersionPlan plan, SimTime end, Height? awaited,
         Func<int, IExecutionDatabase?> databaseOf)
     {
@@ -51,10 +49,10 @@ internal sealed class RunbookRun
 
     public VersionPlan Plan { get; }
 
-    /// <summary>Has governance repeat the announcement, whose transactions an outage may have lost.</summary>
+    /// <summary>Makes governance repeat the announcement, whose transactions an outage may have lost.</summary>
     public required Action<SimTime> AnnounceAgain { get; init; }
 
-    /// <summary>Until when the run has to go on.</summary>
+    /// <summary>The time until which the run must continue.</summary>
     public SimTime Until { get; private set; }
 
     /// <summary>Whether an incident is being diagnosed or repaired.</summary>
@@ -66,18 +64,16 @@ internal sealed class RunbookRun
     /// <summary>Whether operators put off restores: while the network is down, and after the planned end.</summary>
     public bool SuspendsRestores(SimTime now) => (IsOpen && wasDown) || now > end;
 
-    /// <summary>Takes what a node logs.</summary>
     public void On(in TraceEvent entry)
     {
         Plan.On(entry.Notice);
         logs.On(entry.Node.Index, entry.Notice);
     }
 
-    /// <summary>An alert fires.</summary>
+    /// <summary>Opens an incident when an alert fires.</summary>
     public void Open(SimTime now) => (openSince, wasDown) = (now, false);
 
-    /// <summary>The diagnosis is complete.</summary>
-    /// <param name="now">The time.</param>
+    /// <summary>Completes the diagnosis and starts the repair.</summary>
     /// <param name="isAlerted">Whether sealing has stalled for long enough to alert.</param>
     public void Diagnose(SimTime now, bool isAlerted)
     {
@@ -96,9 +92,8 @@ internal sealed class RunbookRun
         GoOn(now);
     }
 
-    /// <summary>Operators look at the network.</summary>
-    /// <param name="now">The time.</param>
-    /// <param name="isStalled">Whether nothing was sealed since the last look.</param>
+    /// <summary>The operators' periodic check of the network.</summary>
+    /// <param name="isStalled">Whether nothing was sealed since the last check.</param>
     /// <param name="isAlerted">Whether sealing has stalled for long enough to alert.</param>
     public void Look(SimTime now, bool isStalled, bool isAlerted)
     {

@@ -1,20 +1,19 @@
 namespace FlowSim.Upgrades;
 
-/// <summary>A beacon, and the finalized block whose seals brought it.</summary>
-/// <param name="Beacon">The beacon, a valid one.</param>
-/// <param name="SealHeight">Height of the block that sealed it.</param>
+/// <summary>A version beacon, and the height of the finalized block that sealed it.</summary>
+/// <param name="Beacon">A valid beacon.</param>
 public sealed record SealedBeacon(ServiceEvent.VersionBeacon Beacon, Height SealHeight);
 
 /// <summary>The beacons that a node has indexed (flow-go storage, VersionBeacons).</summary>
-/// <remarks>It knows what the node has finalized, and nothing of forks. A block keeps its last valid beacon.</remarks>
+/// <remarks>Covers finalized blocks only, not forks. Each block keeps its last valid beacon.</remarks>
 public sealed class SealedBeacons
 {
     private readonly List<SealedBeacon> byHeight = [];
 
-    /// <summary>What there is to write to disk, by height.</summary>
+    /// <summary>The beacons to persist, in height order.</summary>
     public IReadOnlyList<SealedBeacon> ToList() => [.. byHeight];
 
-    /// <summary>Indexes a beacon; the last one at a height counts.</summary>
+    /// <summary>Indexes a beacon, replacing any at the same height.</summary>
     public void Add(SealedBeacon beacon)
     {
         int at = After(beacon.SealHeight);
@@ -22,7 +21,7 @@ public sealed class SealedBeacons
         else byHeight.Insert(at, beacon);
     }
 
-    /// <summary>The newest beacon sealed at or below a height; none if there is none.</summary>
+    /// <summary>The newest beacon sealed at or below a height, or null.</summary>
     public SealedBeacon? Highest(Height height)
     {
         int at = After(height);
@@ -30,12 +29,11 @@ public sealed class SealedBeacons
     }
 
     /// <summary>The boundary in force for a height, or the initial range if it is below the first one.</summary>
-    /// <remarks>The contract's entry for height 0 stands for no boundary.</remarks>
+    /// <remarks>The contract's entry for height 0 is a placeholder, not a boundary.</remarks>
     public VersionBoundary RangeOf(Height height, VersionBoundary initial) =>
         InForce(byHeight, height) is { Height.Value: > 0 } announced ? announced : initial;
 
-    /// <summary>The boundary in force for a height, by beacons in the order of their seals; null if none covers it.
-    /// </summary>
+    /// <summary>The boundary in force at a height, given beacons in seal order; null if none covers it.</summary>
     /// <remarks>A beacon covers the heights from its first boundary on; for earlier ones an older beacon is needed.
     /// </remarks>
     public static VersionBoundary? InForce(IReadOnlyList<SealedBeacon> known, Height height)
@@ -73,11 +71,11 @@ public sealed class SealedBeacons
     }
 }
 
-/// <summary>Which version beacons nodes take notice of (flow-go model/flow/version_beacon.go).</summary>
+/// <summary>Validation of version beacons (flow-go model/flow/version_beacon.go).</summary>
 public static class BeaconValidity
 {
-    /// <summary>Whether there are boundaries, each a version at a greater height and not of a lower version than the
-    /// one before.</summary>
+    /// <summary>Whether there is a boundary, all versions parse, heights increase and versions never
+    /// decrease.</summary>
     public static bool IsValid(ServiceEvent.VersionBeacon beacon)
     {
         if (beacon.Boundaries.Count == 0) return false;
@@ -93,11 +91,11 @@ public static class BeaconValidity
     }
 }
 
-/// <summary>A version of software, as flow-go reads and orders it (the Go package coreos/go-semver).</summary>
+/// <summary>A semantic version, parsed and ordered as in flow-go (the Go package coreos/go-semver).</summary>
 /// <remarks>
-/// Its oddities are kept: an empty pre-release counts as none, numbers may begin with zeros, and a part of a
-/// pre-release that reads as a number, negative ones included, is one if it fits 64 bits. Equal numbers spelled in two
-/// ways are ordered as texts. What follows the plus sign does not count.
+/// Its quirks are kept: an empty pre-release counts as none, numbers may have leading zeros, and a pre-release
+/// identifier is numeric if it parses as a signed 64-bit integer. Equal numbers with different spellings are ordered as
+/// strings. Build metadata is ignored.
 /// </remarks>
 public sealed class SemanticVersion : IComparable<SemanticVersion>
 {
@@ -115,7 +113,7 @@ public sealed class SemanticVersion : IComparable<SemanticVersion>
     private SemanticVersion(long major, long minor, long patch, string[] preRelease, string text) =>
         (this.major, this.minor, this.patch, this.preRelease, this.text) = (major, minor, patch, preRelease, text);
 
-    /// <summary>Reads a version; none if it is not three numbers with well-formed additions.</summary>
+    /// <summary>Parses a version; null unless it is three numbers with well-formed optional suffixes.</summary>
     public static SemanticVersion? Parse(string text)
     {
         (string before, string metadata) = Cut(text, '+');
@@ -135,7 +133,7 @@ public sealed class SemanticVersion : IComparable<SemanticVersion>
         return byNumbers != 0 ? byNumbers : ComparePreReleases(preRelease, other.preRelease);
     }
 
-    /// <summary>Whether major, minor and patch number are those of another version, whatever follows them.</summary>
+    /// <summary>Whether the major, minor and patch numbers equal another version's, ignoring suffixes.</summary>
     public bool HasNumbersOf(SemanticVersion other) =>
         (major, minor, patch) == (other.major, other.minor, other.patch);
 
@@ -151,8 +149,7 @@ public sealed class SemanticVersion : IComparable<SemanticVersion>
     }
 
     /// <summary>Whether it is above a maximum version; false without one.</summary>
-    /// <param name="maximum">A major and minor number, which allow every patch, or the whole version of a release.
-    /// </param>
+    /// <param name="maximum">Either major.minor, which allows every patch, or a release's full version.</param>
     public bool Exceeds(string? maximum) => maximum is not null && (Parse(maximum) is { } exact
         ? WithoutBuild().CompareTo(exact) > 0
         : Parse($"{maximum}.0") is { } highest && (major, minor).CompareTo((highest.major, highest.minor)) > 0);
@@ -185,13 +182,13 @@ public sealed class SemanticVersion : IComparable<SemanticVersion>
         return at < 0 ? (text, "") : (text[..at], text[(at + 1)..]);
     }
 
-    /// <summary>A decimal number as Go reads one: a sign and zeros in front are allowed, nothing else is.</summary>
+    /// <summary>Parses a decimal integer as Go does: digits, with an optional sign and leading zeros.</summary>
     private static long? Number(string text) =>
         long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out long number)
             ? number
             : null;
 
-    /// <summary>Nothing, or parts of letters, digits and hyphens between dots.</summary>
+    /// <summary>Whether the text is empty, or dot-separated identifiers of letters, digits and hyphens.</summary>
     private static bool AreIdentifiers(string text)
     {
         if (text.Length == 0) return true;

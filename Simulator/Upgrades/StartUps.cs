@@ -1,8 +1,8 @@
 namespace FlowSim.Upgrades;
 
-/// <summary>Processes that have been launched, and take their image's start-up time to come up.</summary>
-/// <remarks>The time is drawn once for each node and image, so that a rollout can plan with it. The processes with
-/// which a run begins are up already.</remarks>
+/// <summary>Tracks processes that are launched but still starting up.</summary>
+/// <remarks>The time is drawn once per node and image, so that a rollout can plan with it. A run's initial processes
+/// are already up.</remarks>
 internal sealed class StartUps(IReadOnlyList<NodeSpec> nodes, Luck luck)
 {
     private readonly ulong[] keys = NodeSpec.Keys(nodes);
@@ -13,7 +13,7 @@ internal sealed class StartUps(IReadOnlyList<NodeSpec> nodes, Luck luck)
     public SimDuration TimeOf(int node, Image image) =>
         new(image.StartUp?.Value(draws.Draw(keys[node], Mix64.OfText(image.Name))) ?? 0);
 
-    /// <summary>Whether a node that is started at a time with an image has no start-up ahead of it.</summary>
+    /// <summary>Whether a node started with an image at a given time has no start-up time left.</summary>
     public bool IsOver(int node, Image image, SimTime at) => at == SimTime.Zero
         || (Of(node, image) is { } launch ? launch.Ready <= at : TimeOf(node, image) == SimDuration.Zero);
 
@@ -21,10 +21,10 @@ internal sealed class StartUps(IReadOnlyList<NodeSpec> nodes, Luck luck)
     public Launch? Begin(int node, Image image, SimTime now) =>
         Of(node, image) is null ? launches[node] = new Launch(image, now + TimeOf(node, image)) : null;
 
-    /// <summary>Whether nothing has ended a launch.</summary>
+    /// <summary>Whether a launch is still in progress.</summary>
     public bool IsCurrent(int node, Launch launch) => launches[node] == launch;
 
-    /// <summary>A node's process has come up, has refused to, or was killed.</summary>
+    /// <summary>Ends a launch: the process came up, refused to start, or was killed.</summary>
     public void End(int node) => launches[node] = null;
 
     private Launch? Of(int node, Image image) => ReferenceEquals(launches[node]?.Image, image) ? launches[node] : null;

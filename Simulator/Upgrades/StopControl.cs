@@ -1,12 +1,12 @@
 namespace FlowSim.Upgrades;
 
-/// <summary>What an execution node knows beside its stop: finality, execution and beacons.</summary>
+/// <summary>The node state that stop control reads: finalized blocks, executed blocks and version beacons.</summary>
 public interface IExecutionKnowledge
 {
     /// <summary>The newest beacon sealed at or below a height.</summary>
     SealedBeacon? Highest(Height height);
 
-    /// <summary>The finalized block at a height; none if it is unknown.</summary>
+    /// <summary>The finalized block at a height; null if unknown.</summary>
     BlockId? FinalizedAt(Height height);
 
     bool IsExecuted(BlockId block);
@@ -17,46 +17,45 @@ public enum StopEffect : byte
 {
     None,
 
-    /// <summary>The process ends, as it should.</summary>
+    /// <summary>The process exits as planned.</summary>
     Exit,
 
-    /// <summary>The process fails: a block that it must know is unknown.</summary>
+    /// <summary>The process crashes because a required block is unknown.</summary>
     Fail,
 }
 
-/// <summary>The next stop control, and what the node does.</summary>
+/// <summary>A stop control transition: the next state and its effect.</summary>
 public readonly record struct StopStep(StopControl Control, StopEffect Effect);
 
 /// <summary>Decides at which height an execution node stops executing (engine/execution/ingestion/stop).</summary>
 /// <remarks>
-/// <para>A value: each step gives another one. It does not survive a restart; the beacons do.</para>
-/// <para>Only a minimum is enforced: the first boundary of a greater version than the node's stops it. No node is kept
+/// <para>Immutable: each step returns a new value. It does not survive a restart; the beacons do.</para>
+/// <para>Only a minimum version is enforced: the node stops at the first boundary above its version. Nothing keeps it
 /// from executing heights for which it is too new.</para>
-/// <para>Kept from flow-go: when finality is beyond the stop already, the parent of the finalized block is asked for
-/// instead of the last block to execute, so that a node may neither stop nor execute.</para>
+/// <para>As in flow-go, if finalization is already past the stop height, it checks whether the finalized block's parent
+/// is executed, not the last block to execute. The node may then neither stop nor execute.</para>
 /// </remarks>
-/// <param name="NodeVersion">The software's; without one beacons are passed over.</param>
-/// <param name="ExitsAtBoundary">Whether a beacon's stop ends the process; always so in flow-go's nodes.</param>
-/// <param name="IsStopped">Whether the node executes nothing any longer.</param>
+/// <param name="NodeVersion">The software version; if null, beacons are ignored.</param>
+/// <param name="ExitsAtBoundary">Whether the process exits at a beacon's stop height; always true in flow-go.</param>
+/// <param name="IsStopped">Whether the node has stopped executing.</param>
 public sealed record StopControl(SemanticVersion? NodeVersion, bool ExitsAtBoundary = true, bool IsStopped = false)
 {
     /// <summary>How many blocks beyond the boundary this node stops; 0 in flow-go.</summary>
     public ulong Beyond { get; init; }
 
-    /// <summary>Where the node stops as of now.</summary>
+    /// <summary>The current stop boundary.</summary>
     public StopBoundary Boundary { get; init; }
 
-    /// <summary>Height of the seal of the last beacon that was looked at.</summary>
+    /// <summary>The seal height of the last beacon processed.</summary>
     private Height? BeaconSeen { get; init; }
 
-    /// <summary>A stop asked for by the operator.</summary>
-    /// <returns>The control with the new stop; none if it cannot be changed.</returns>
+    /// <summary>Sets a stop height at the operator's request.</summary>
+    /// <returns>The updated control; null if the stop cannot be changed.</returns>
     public StopControl? Set(Height beforeHeight, bool exits) =>
         Changed(new StopBoundary(beforeHeight, exits, StopSource.Manual));
 
-    /// <summary>Whether a block may be executed; a refusal fixes the stop.</summary>
-    /// <param name="height">The block's height.</param>
-    /// <param name="next">The control afterwards.</param>
+    /// <summary>Whether a block may be executed; a refusal makes the stop height immutable.</summary>
+    /// <param name="next">The updated control.</param>
     public bool MayExecute(Height height, out StopControl next)
     {
         next = this;
@@ -66,10 +65,8 @@ public sealed record StopControl(SemanticVersion? NodeVersion, bool ExitsAtBound
         return false;
     }
 
-    /// <summary>A block is finalized. At start the newest finalized block counts as if it just were.</summary>
-    /// <param name="height">The block's height.</param>
-    /// <param name="parent">Its parent.</param>
-    /// <param name="knowledge">What the node knows, this block included.</param>
+    /// <summary>Handles a finalized block. At start-up it is called with the latest finalized block.</summary>
+    /// <param name="knowledge">The node's state, including this block.</param>
     public StopStep Finalized(Height height, BlockId parent, IExecutionKnowledge knowledge)
     {
         if (IsStopped || Boundary.LastBlock is not null) return new StopStep(this, StopEffect.None);
@@ -84,7 +81,6 @@ public sealed record StopControl(SemanticVersion? NodeVersion, bool ExitsAtBound
         return knowledge.IsExecuted(parent) ? next.Stopped() : new StopStep(next, StopEffect.None);
     }
 
-    /// <summary>A block has been executed.</summary>
     public StopStep Executed(BlockId block, Height height) =>
         !IsStopped && Boundary.LastBlock == block && Boundary.BeforeHeight == height.Next
             ? Stopped()
@@ -102,7 +98,7 @@ public sealed record StopControl(SemanticVersion? NodeVersion, bool ExitsAtBound
             Stop(NodeVersion, newest.Beacon), ExitsAtBoundary, StopSource.VersionBeacon)) ?? seen;
     }
 
-    /// <remarks>A stop by one source is moved by the other only to an earlier height.</remarks>
+    /// <remarks>One source can move another source's stop only to an earlier height.</remarks>
     private StopControl? Changed(StopBoundary boundary)
     {
         if (IsStopped || Boundary.IsFixed) return null;
@@ -112,7 +108,7 @@ public sealed record StopControl(SemanticVersion? NodeVersion, bool ExitsAtBound
             : null;
     }
 
-    /// <summary>Where a version is no longer enough.</summary>
+    /// <summary>The stop height for the first boundary that requires a newer version.</summary>
     private Height? Stop(SemanticVersion version, ServiceEvent.VersionBeacon beacon)
     {
         foreach (VersionBoundary boundary in beacon.Boundaries)
@@ -125,7 +121,7 @@ public sealed record StopControl(SemanticVersion? NodeVersion, bool ExitsAtBound
     }
 }
 
-/// <summary>Who asked an execution node to stop.</summary>
+/// <summary>The origin of an execution node's stop request.</summary>
 public enum StopSource : byte
 {
     Nobody,
@@ -134,15 +130,14 @@ public enum StopSource : byte
 }
 
 /// <summary>Where an execution node stops (flow-go stop_control.go).</summary>
-/// <param name="BeforeHeight">First height that it does not execute; none when it goes on for ever.</param>
-/// <param name="Exits">Whether the process ends then, or only executes nothing any longer.</param>
-/// <param name="Source">Who asked.</param>
-/// <param name="IsFixed">Whether a block was refused already, so that it cannot be changed.</param>
-/// <param name="LastBlock">The last block to execute; none before finality has reached the height.</param>
+/// <param name="BeforeHeight">The first height that it does not execute; null for no stop.</param>
+/// <param name="Exits">Whether the process exits there, or only stops executing.</param>
+/// <param name="IsFixed">Whether it is immutable because a block was already refused.</param>
+/// <param name="LastBlock">The last block to execute; null until finalization reaches the stop height.</param>
 public readonly record struct StopBoundary(
     Height? BeforeHeight, bool Exits, StopSource Source, bool IsFixed = false, BlockId? LastBlock = null);
 
-/// <summary>Who stops at a boundary beside execution nodes, and how many blocks beyond it.</summary>
+/// <summary>Which roles besides execution stop at a version boundary, and how many blocks past it.</summary>
 /// <param name="Collection">Collection nodes; null when beacons do not stop them.</param>
 /// <param name="Consensus">Consensus nodes, likewise.</param>
 /// <param name="Verification">Verification nodes, likewise.</param>
@@ -150,11 +145,11 @@ public readonly record struct StopBoundary(
 public sealed record RoleStops(
     Stretch? Collection = null, Stretch? Consensus = null, Stretch? Verification = null, Stretch? Access = null)
 {
-    /// <summary>The highest number of blocks beyond a boundary at which somebody stops.</summary>
+    /// <summary>The largest stop offset of any role, in blocks.</summary>
     public ulong Farthest =>
         new[] { Collection, Consensus, Verification, Access }.Max(stretch => stretch?.Last ?? 0);
 
-    /// <summary>Where the nodes of a role stop; null when beacons do not stop them by this.</summary>
+    /// <summary>A role's stop offsets; null if it has none here.</summary>
     public Stretch? Of(Role role) => role switch
     {
         Role.Collection => Collection,
@@ -165,22 +160,21 @@ public sealed record RoleStops(
     };
 }
 
-/// <summary>Blocks beyond a boundary over which the nodes of a role stop one after the other.</summary>
+/// <summary>A range of block offsets past a boundary, over which a role's nodes stop in turn.</summary>
 /// <param name="First">Where the first node stops.</param>
 /// <param name="Last">Where the last one does; the same when all stop at once.</param>
 public readonly record struct Stretch(ulong First, ulong Last)
 {
-    /// <summary>Where a node stops.</summary>
+    /// <summary>A node's stop offset.</summary>
     public ulong At(Rank rank) =>
         rank.Of < 2 ? First : First + (Last - First) * (ulong)rank.Place / (ulong)(rank.Of - 1);
 }
 
-/// <summary>A node's place among those of its role, in the order of the population.</summary>
-/// <param name="Place">From 0 on.</param>
-/// <param name="Of">How many there are.</param>
+/// <summary>A node's index within its role, in population order.</summary>
+/// <param name="Place">Zero-based.</param>
+/// <param name="Of">The role's node count.</param>
 public readonly record struct Rank(int Place, int Of)
 {
-    /// <summary>The rank of each node.</summary>
     public static Rank[] Among(IReadOnlyList<NodeSpec> nodes)
     {
         int[] counts = new int[(int)Role.Access + 1];

@@ -2,52 +2,46 @@ using FlowSim.ProtocolState;
 
 namespace FlowSim.Upgrades;
 
-/// <summary>How the software of a network is changed: what nodes that run an image do at a coming change.</summary>
-/// <remarks>
-/// Which versions of the protocol state an image handles is a fact about the image, and holds under every strategy.
-/// </remarks>
+/// <summary>An upgrade strategy: how nodes behave at an upcoming software change.</summary>
+/// <remarks>An image's supported protocol state versions are a property of the image, and apply under every
+/// strategy.</remarks>
 public abstract record Strategy
 {
-    /// <summary>How an image executes which block. Nodes and recorders both ask this.</summary>
-    /// <param name="image">The image.</param>
-    /// <param name="known">The version beacons that the node has indexed, also those to come.</param>
+    /// <summary>Selects an image's execution rules for each block. Both nodes and observers use this.</summary>
+    /// <param name="known">The node's version beacon index, which keeps growing.</param>
     public abstract IBehaviours BehavioursOf(Image image, SealedBeacons known);
 
-    /// <summary>The blocks from which on another image executes as everybody should, in order; the first image does so
-    /// before. A scenario can write other changes.</summary>
-    /// <param name="images">The images of the run.</param>
-    /// <param name="asked">What governance asks of the contracts, in order.</param>
+    /// <summary>The points, in order, at which another image becomes the reference for correct execution; initially it
+    /// is the first image. A scenario can override them.</summary>
+    /// <param name="asked">Governance's contract calls, in order.</param>
     public abstract IReadOnlyList<SpecifiedChange> Changes(
         IReadOnlyList<Image> images, IReadOnlyList<ContractCall> asked);
 
-    /// <summary>What governance must ask for, so that anything changes by it.</summary>
+    /// <summary>The event that governance must trigger for the upgrade to activate.</summary>
     public virtual AwaitedEvent Awaits => AwaitedEvent.Nothing;
 
-    /// <summary>How many consensus nodes must be ready, so that the next version is activated; null when governance
-    /// alone decides.</summary>
+    /// <summary>The consensus readiness threshold that activates the next version; null if governance alone
+    /// decides.</summary>
     public virtual Readiness? Readiness => null;
 
-    /// <summary>What new nodes learn of version beacons.</summary>
+    /// <summary>Which earlier version beacons a joining node learns.</summary>
     public virtual BeaconKnowledge Knowledge => BeaconKnowledge.Snapshot;
 
-    /// <summary>What tells afterwards which version holds for an old block.</summary>
+    /// <summary>Where the version of a historical block is recorded.</summary>
     public virtual VersionRecord Record => VersionRecord.Nothing;
 
-    /// <summary>When everybody begins anew from one root; null when nobody does.</summary>
+    /// <summary>The planned spork; null for none.</summary>
     public virtual SporkPlan? Spork => null;
 
     /// <summary>The version range of the blocks below the first boundary; null if nodes enforce no maximum version.
     /// </summary>
     public virtual VersionBoundary? InitialRange => null;
 
-    /// <summary>What makes a node stop at a boundary that beacons announce; null when nothing does.</summary>
-    /// <param name="role">Its role.</param>
-    /// <param name="image">What it runs.</param>
-    /// <param name="rank">Its place in the role.</param>
+    /// <summary>A node's stop control for version boundaries; null if it does not stop at them.</summary>
     public virtual StopControl? StopOf(Role role, Image image, Rank rank) => null;
 
-    /// <summary>The height at which verification nodes stop whatever beacons say; null when there is none.</summary>
-    /// <param name="isFirst">Whether the process runs the image with which its node began.</param>
+    /// <summary>The height at which verification nodes stop regardless of beacons; null for none.</summary>
+    /// <param name="isFirst">Whether the process runs its node's initial image.</param>
     public virtual Height? VerifierStop(bool isFirst) => null;
 }
 
@@ -60,23 +54,23 @@ public enum AwaitedEvent : byte
     ExecutionVersion,
 }
 
-/// <summary>What a node that joins learns of the version beacons before.</summary>
+/// <summary>Which earlier version beacons a joining node learns.</summary>
 public enum BeaconKnowledge : byte
 {
-    /// <summary>Nothing: a node knows the beacons that it indexed itself. This is hypothetical.</summary>
+    /// <summary>None: a node knows only the beacons that it indexed itself. This is hypothetical.</summary>
     MemoryOnly,
 
     /// <summary>The newest one, which its snapshot carries (state/protocol/inmem/convert.go).</summary>
     Snapshot,
 
-    /// <summary>All of them, as if every block's protocol state told the newest one sealed as of it.</summary>
+    /// <summary>All, as if each block's protocol state held the newest beacon sealed by then.</summary>
     ProtocolState,
 }
 
-/// <summary>What tells afterwards which version of the software holds for a block.</summary>
+/// <summary>Where the software version of a historical block is recorded.</summary>
 public enum VersionRecord : byte
 {
-    /// <summary>Nothing that nodes keep.</summary>
+    /// <summary>Nowhere on the nodes.</summary>
     Nothing,
 
     /// <summary>The version beacons that a node has indexed.</summary>
@@ -86,8 +80,8 @@ public enum VersionRecord : byte
     BlockState,
 }
 
-/// <summary>Everybody changes when it suits: nothing is announced and nobody stops.</summary>
-/// <remarks>Right only if the images do the same. Nothing checks that.</remarks>
+/// <summary>Rolling upgrade: nodes upgrade independently, with no announcement or coordinated stop.</summary>
+/// <remarks>Correct only if the images behave identically, which nothing checks.</remarks>
 public sealed record RollingUpgrade : Strategy
 {
     public override IBehaviours BehavioursOf(Image image, SealedBeacons known) => new ImageBehaviours(image);
@@ -96,17 +90,18 @@ public sealed record RollingUpgrade : Strategy
         IReadOnlyList<Image> images, IReadOnlyList<ContractCall> asked) => SpecifiedChange.AskedFor(images, asked);
 }
 
-/// <summary>Version beacons announce a height from which on execution nodes must have a version (HCU).</summary>
+/// <summary>Height-coordinated upgrade (HCU): version beacons announce the height from which execution nodes need a
+/// version.</summary>
 /// <remarks>
-/// An image executes every block in the same way, whatever the beacons say; that is flow-go's way, and what makes a
-/// node that is too new for a block diverge. In flow-go execution nodes stop, and access nodes with a flag, which the
-/// specification of access nodes has; that other roles do was proposed (verification nodes, after the incident of
-/// 2026-02-23), not built.
+/// As in flow-go, an image executes every block by the same rules regardless of beacons, so a node that is too new for
+/// a block diverges. In flow-go, execution nodes stop, and so do access nodes if a flag is set (part of the access node
+/// spec here). Stopping other roles was proposed (verification nodes, after the incident of 2026-02-23) but not
+/// implemented.
 /// </remarks>
-/// <param name="Learning">What new nodes learn of beacons.</param>
-/// <param name="Others">Who else stops.</param>
-/// <param name="VerifierFlag">The height of a flag that makes verification nodes stop (cmd/verification_builder.go);
-/// null without one.</param>
+/// <param name="Learning">Which earlier beacons a joining node learns.</param>
+/// <param name="Others">The other roles that stop.</param>
+/// <param name="VerifierFlag">The stop height that a flag gives verification nodes (cmd/verification_builder.go); null
+/// without one.</param>
 public sealed record HeightCoordinatedUpgrade(
     BeaconKnowledge Learning = BeaconKnowledge.Snapshot, RoleStops? Others = null, Height? VerifierFlag = null)
     : Strategy
@@ -136,16 +131,15 @@ public sealed record HeightCoordinatedUpgrade(
             : Others?.Of(role) is { } beyond ? new StopControl(image.Version) { Beyond = beyond.At(rank) }
             : null;
 
-    /// <remarks>Operators give the flag to the image with which the run begins, and take it away with it.</remarks>
+    /// <remarks>Operators set the flag for the initial image only, and remove it when they upgrade.</remarks>
     public override Height? VerifierStop(bool isFirst) => isFirst ? VerifierFlag : null;
 }
 
-/// <summary>Images have old and new rules, and version beacons say which ones apply: a flag on the chain.</summary>
-/// <remarks>
-/// flow-go has the lookup (fvm/environment/minimum_required_version.go), but no rule goes by it yet. Execution nodes
-/// that are too old stop at the boundary as in a <see cref="HeightCoordinatedUpgrade"/>.
-/// </remarks>
-/// <param name="Flip">From which block on the new rules apply.</param>
+/// <summary>On-chain feature flag: images contain the old and new rules, and version beacons select between
+/// them.</summary>
+/// <remarks>flow-go has the lookup (fvm/environment/minimum_required_version.go), but no rule uses it yet. Outdated
+/// execution nodes stop at the boundary, as in a <see cref="HeightCoordinatedUpgrade"/>.</remarks>
+/// <param name="Flip">When the new rules take effect.</param>
 public sealed record BeaconFlagUpgrade(FlagFlip Flip = FlagFlip.WhenKnown) : Strategy
 {
     public override AwaitedEvent Awaits => AwaitedEvent.VersionBoundary;
@@ -168,9 +162,9 @@ public sealed record BeaconFlagUpgrade(FlagFlip Flip = FlagFlip.WhenKnown) : Str
             return image.FirstOf(entry => entry.FromVersion is not { } from || required?.CompareTo(from) >= 0);
         }
 
-        /// <remarks>The first entry of a beacon is the boundary that the chain was beyond when the beacon was emitted.
-        /// So a flag that looks at this entry alone flips when the beacon of the boundary itself is sealed, and for
-        /// each node when it knows that.</remarks>
+        /// <remarks>A beacon's first entry is the last boundary passed when it was emitted. A flag that reads only this
+        /// entry therefore flips once the beacon emitted at the boundary is sealed, on each node when it learns of
+        /// that.</remarks>
         private SemanticVersion? VersionAt(Height height)
         {
             if (known.Highest(height)?.Beacon.Boundaries is not { } boundaries) return null;
@@ -182,27 +176,27 @@ public sealed record BeaconFlagUpgrade(FlagFlip Flip = FlagFlip.WhenKnown) : Str
     }
 }
 
-/// <summary>From which block on a flag in the beacons holds.</summary>
+/// <summary>When a feature flag in the version beacons takes effect.</summary>
 public enum FlagFlip : byte
 {
-    /// <summary>From where the node knows a beacon that the boundary has passed, as flow-go's code has it.</summary>
+    /// <summary>Once the node knows a beacon that shows the boundary as passed, as flow-go's code does.</summary>
     WhenKnown,
 
-    /// <summary>From the boundary's height on, as flow-go's comments have it.</summary>
+    /// <summary>At the boundary's height, as flow-go's comments describe.</summary>
     AtHeight,
 }
 
-/// <summary>Images carry the height from which on they execute by new rules; nothing on the chain says so.</summary>
+/// <summary>Hard fork at a compiled-in height, which is not announced on chain.</summary>
 /// <remarks>
-/// Who has the image in time needs no other one at the height, and does right on older blocks too. Nobody stops who has
-/// it not, and to move the height takes another image. flow-go's access nodes know system transactions by such a table
-/// (model/access/systemcollection/system_collection.go); its execution does not.
+/// A node that gets the image in time needs no swap at the height, and also executes older blocks correctly. A node
+/// without it does not stop, and moving the height needs another image. flow-go's access nodes look up system
+/// transactions in such a height table (model/access/systemcollection/system_collection.go); its execution does not.
 /// </remarks>
 public sealed record CompiledHeightUpgrade : Strategy
 {
     public override IBehaviours BehavioursOf(Image image, SealedBeacons known) => new ByHeight(image);
 
-    /// <remarks>As if every release came in time; a run goes by its <see cref="ForkSchedule"/>.</remarks>
+    /// <remarks>Assumes that every release arrives in time; a run uses its <see cref="ForkSchedule"/>.</remarks>
     public override IReadOnlyList<SpecifiedChange> Changes(
         IReadOnlyList<Image> images, IReadOnlyList<ContractCall> asked) =>
         new ForkSchedule(images, isByTime: false, _ => 0).Activations;
@@ -214,11 +208,11 @@ public sealed record CompiledHeightUpgrade : Strategy
     }
 }
 
-/// <summary>Execution has a version of its own in the protocol state, beside that of the protocol itself: only nodes
-/// that execute or verify must handle it.</summary>
+/// <summary>Component versioning: the protocol state has a separate execution version, which only execution and
+/// verification nodes must support.</summary>
 /// <remarks>
-/// flow-go has fields for it (state/protocol/kvstore.go), but nothing writes or reads them. The protocol's own version
-/// stands for consensus: all nodes compute the state, so everybody stops over it.
+/// flow-go has fields for it (state/protocol/kvstore.go), but nothing writes or reads them. The protocol version itself
+/// serves as the consensus version: all nodes compute the protocol state, so any node that lacks support for it stops.
 /// </remarks>
 public sealed record ComponentVersionUpgrade : Strategy
 {
@@ -241,12 +235,10 @@ public sealed record ComponentVersionUpgrade : Strategy
     }
 }
 
-/// <summary>The version of the protocol state decides: governance asks for a version from a view on, every image says
-/// which versions it handles, and how it executes follows from the block's version.</summary>
-/// <remarks>
-/// flow-go's version governs the state machine alone; that execution follows it is an agreement (flow-go
-/// state/protocol/kvstore.go has fields for it that nothing reads).
-/// </remarks>
+/// <summary>Protocol state version upgrade: governance schedules a version for an activation view, each image declares
+/// the versions it supports, and a block's version selects its execution rules.</summary>
+/// <remarks>In flow-go the version governs only the state machine; tying execution to it is a convention (flow-go
+/// state/protocol/kvstore.go has fields for it that nothing reads).</remarks>
 public sealed record ProtocolVersionUpgrade : Strategy
 {
     public override VersionRecord Record => VersionRecord.BlockState;
@@ -259,14 +251,14 @@ public sealed record ProtocolVersionUpgrade : Strategy
         IReadOnlyList<Image> images, IReadOnlyList<ContractCall> asked) => SpecifiedChange.AskedFor(images, asked);
 }
 
-/// <summary>The protocol state activates the next version when enough consensus nodes have said in their blocks that
-/// their software handles it.</summary>
+/// <summary>Readiness signalling: the protocol state activates the next version once enough consensus nodes signal
+/// support in their blocks.</summary>
 /// <remarks>
-/// It may never do so. Execution, verification, collection and access nodes build no blocks of the main chain, so
-/// nobody asks whether they are ready: those that are not stop at the activation. flow-go has nothing of the kind.
+/// Activation may never happen. Execution, verification, collection and access nodes propose no main-chain blocks, so
+/// they cannot signal; those that are not ready stop at the activation. flow-go has no such mechanism.
 /// </remarks>
 /// <param name="SharePerMillion">The share of the weight that must be ready.</param>
-/// <param name="Within">The views for which a block's word counts.</param>
+/// <param name="Within">For how many views a block's signal counts.</param>
 public sealed record WhenReadyUpgrade(long SharePerMillion, ulong Within) : Strategy
 {
     public override VersionRecord Record => VersionRecord.BlockState;
@@ -275,8 +267,8 @@ public sealed record WhenReadyUpgrade(long SharePerMillion, ulong Within) : Stra
 
     public override IBehaviours BehavioursOf(Image image, SealedBeacons known) => new ImageBehaviours(image);
 
-    /// <remarks>Versions are activated one by one, as far as images handle them. Counted are those that take another
-    /// image, and those that a behaviour is for.</remarks>
+    /// <remarks>Versions activate one at a time, as far as images support them. Only those that need another image or
+    /// have their own behaviour are listed.</remarks>
     public override IReadOnlyList<SpecifiedChange> Changes(
         IReadOnlyList<Image> images, IReadOnlyList<ContractCall> asked)
     {
@@ -289,17 +281,14 @@ public sealed record WhenReadyUpgrade(long SharePerMillion, ulong Within) : Stra
     }
 }
 
-/// <summary>Everybody is stopped at once, and the network begins anew from one root with one image (spork).</summary>
-/// <remarks>
-/// As with <see cref="HeightCoordinatedUpgrade"/> an image executes every block alike. What the root is, and where it
-/// departs from a real spork's, is said at <c>SporkRoot</c>.
-/// </remarks>
-/// <param name="Plan">When, and with what.</param>
+/// <summary>Spork: all nodes stop at once, and the network restarts from a new root with one image.</summary>
+/// <remarks>As with <see cref="HeightCoordinatedUpgrade"/>, an image executes every block by the same rules.
+/// <c>SporkRoot</c> describes the root and how it differs from a real spork's.</remarks>
 public sealed record SporkUpgrade(SporkPlan Plan) : Strategy
 {
     public override SporkPlan? Spork => Plan;
 
-    /// <remarks>Every block that a node has is of its spork, and its root says of which.</remarks>
+    /// <remarks>All of a node's blocks belong to one spork, which its root identifies.</remarks>
     public override VersionRecord Record => VersionRecord.BlockState;
 
     public override IBehaviours BehavioursOf(Image image, SealedBeacons known) => image.ForEveryBlock;
@@ -310,8 +299,8 @@ public sealed record SporkUpgrade(SporkPlan Plan) : Strategy
 }
 
 /// <summary>A spork as it is announced.</summary>
-/// <param name="Image">The number of the image that everybody gets.</param>
+/// <param name="Image">The index of the image that all nodes get.</param>
 /// <param name="At">When all processes are stopped.</param>
-/// <param name="Preparation">From then until operators can have the root. Each then takes the time that a swap takes.
-/// </param>
+/// <param name="Preparation">Time from the stop until the root is available. Each operator then adds a swap
+/// delay.</param>
 public sealed record SporkPlan(int Image, SimTime At, SimDuration Preparation);

@@ -2,40 +2,40 @@ using FlowSim.ProtocolState;
 
 namespace FlowSim.Upgrades;
 
-/// <summary>Everything that decides how a run's software changes.</summary>
-/// <remarks>It takes the place of <c>PipelineSpec.Deviations</c>: nodes execute by their images.</remarks>
+/// <summary>All inputs that determine a run's software upgrades.</summary>
+/// <remarks>It replaces <c>PipelineSpec.Deviations</c>: each node's image determines how it executes.</remarks>
 public sealed record UpgradeSpec
 {
-    /// <summary>The builds of the software; others refer to them by number.</summary>
+    /// <summary>The software builds, referenced elsewhere by index.</summary>
     public required IReadOnlyList<Image> Images { get; init; }
 
-    /// <summary>How the network changes; by default everybody as it suits.</summary>
+    /// <summary>The upgrade strategy; rolling by default.</summary>
     public Strategy Strategy { get; init; } = new RollingUpgrade();
 
-    /// <summary>The number of each node's first image; nodes beyond the list have the first.</summary>
+    /// <summary>Each node's initial image index; nodes beyond the list get image 0.</summary>
     public IReadOnlyList<int> Initial { get; init; } = [];
 
-    /// <summary>The image with which a node begins.</summary>
+    /// <summary>A node's initial image.</summary>
     public Image FirstOf(int node) => Images[node < Initial.Count ? Initial[node] : 0];
 
     /// <summary>The longest start-up time of any image at a quantile, which is given as a draw.</summary>
     public SimDuration StartUpAt(ulong draw) => new(Images.Max(image => image.StartUp?.Value(draw) ?? 0));
 
-    /// <summary>When images come out, in time order: an operator whose node says that it is too old takes the newest.
-    /// </summary>
-    /// <remarks>The newest as of the node's end, whatever boundary ended it: stop control asks for a minimum
-    /// (engine/execution/ingestion/stop/stop_control.go), so nothing holds a node that skips an image.</remarks>
+    /// <summary>The releases in time order. The operator of a node that exits as outdated installs the
+    /// newest.</summary>
+    /// <remarks>That is the newest when the node exits, whichever boundary stopped it: stop control enforces only a
+    /// minimum (engine/execution/ingestion/stop/stop_control.go), so a node can skip an image.</remarks>
     public IReadOnlyList<Release> Releases { get; init; } = [];
 
     public IReadOnlyList<Rollout> Rollouts { get; init; } = [];
 
-    /// <summary>What operators do beside, mistakes above all.</summary>
+    /// <summary>Scripted operator actions, mostly mistakes.</summary>
     public IReadOnlyList<OperatorAct> Acts { get; init; } = [];
 
-    /// <summary>What they do about incidents.</summary>
+    /// <summary>Scripted incident responses.</summary>
     public IReadOnlyList<RecoveryPlan> Recoveries { get; init; } = [];
 
-    /// <summary>The runbook that they follow instead; null for none.</summary>
+    /// <summary>The runbook that operators follow instead; null for none.</summary>
     public Runbook? Runbook { get; init; }
 
     /// <summary>Whether the run can have a spork: as planned, or as the runbook's last resort.</summary>
@@ -43,12 +43,13 @@ public sealed record UpgradeSpec
 
     public OperatorSpec Operators { get; init; } = OperatorSpec.Assumed;
 
-    /// <summary>Which image executes as specified from where on, in order; the first image does so before.</summary>
-    /// <remarks>Recorders alone read it. Where it is empty they take it from what governance does.</remarks>
+    /// <summary>The points, in order, at which another image becomes the reference for correct execution; initially it
+    /// is the first image.</summary>
+    /// <remarks>Only observers read it. If it is empty, they derive it from governance's calls.</remarks>
     public IReadOnlyList<SpecifiedChange> Specified { get; init; } = [];
 
-    /// <summary>Whether the network's own results say which rules are correct at each height, instead of
-    /// <see cref="Specified"/>. Recorders alone read it.</summary>
+    /// <summary>Whether the network's own results define the correct rules at each height, instead of
+    /// <see cref="Specified"/>. Only observers read it.</summary>
     public bool HasNetworkReference { get; init; }
 
     /// <summary>Whether a chunk's height and index alone decide which rules and bugs affect it, so that runs with other
@@ -60,39 +61,37 @@ public sealed record UpgradeSpec
         Images.All(reader => Images.All(sender => reader.Reads(kind, sender)));
 }
 
-/// <summary>An image comes out.</summary>
-/// <param name="At">When.</param>
-/// <param name="Image">Its number.</param>
+/// <summary>The publication of an image.</summary>
+/// <param name="Image">The image's index.</param>
 public sealed record Release(SimTime At, int Image);
 
-/// <summary>A awaited: the blocks from which on another image executes as everybody should.</summary>
-/// <remarks>Only recorders read it. No node knows it, and nothing that a node does may depend on it.</remarks>
-/// <param name="Image">The number of the image whose behaviour is the specified one from there on.</param>
+/// <summary>A change of the reference behaviour: from some block on, another image defines correct execution.</summary>
+/// <remarks>Only observers and the runbook's operators read it. Nodes do not know it, and their logic must not depend
+/// on it.</remarks>
+/// <param name="Image">The index of the new reference image.</param>
 public abstract record SpecifiedChange(int Image)
 {
-    /// <summary>Whether a block is beyond the change.</summary>
-    /// <param name="height">The block's height.</param>
-    /// <param name="state">The protocol state that it commits to; null in worlds without one.</param>
+    /// <summary>Whether the change applies to a block.</summary>
+    /// <param name="state">The protocol state that it commits to; null if not simulated.</param>
     /// <param name="sporked">The lowest height that was executed after a spork; null before any.</param>
     public abstract bool Applies(Height height, CommittedState? state, Height? sporked);
 
-    /// <summary>The same for a block with a timestamp. Recorders call this one.</summary>
+    /// <summary>Whether the change applies to a block with a timestamp. Observers call this overload.</summary>
     public virtual bool Applies(Height height, CommittedState? state, Height? sporked, SimTime timestamp) =>
         Applies(height, state, sporked);
 
-    /// <summary>The first height beyond the change; null when only blocks can tell.</summary>
+    /// <summary>The first height to which it applies; null if that depends on the blocks.</summary>
     /// <param name="sporked">The lowest height that was executed after a spork; null before any.</param>
     public virtual Height? First(Height? sporked) => null;
 
-    /// <summary>Whether a service event tells nodes of the change.</summary>
+    /// <summary>Whether a service event announces the change.</summary>
     public virtual bool IsAnnouncedBy(ServiceEvent emitted) => false;
 
-    /// <summary>The changes that governance asks for: versions of the protocol, versions of execution, then boundaries.
-    /// </summary>
-    /// <remarks>Every call counts as granted: recorders pass only the boundaries that the contract holds, and a version
-    /// applies only to blocks that have it.</remarks>
-    /// <param name="images">The images of the run.</param>
-    /// <param name="asked">The calls of governance, in order.</param>
+    /// <summary>The changes that governance requests: protocol versions, execution versions, then version
+    /// boundaries.</summary>
+    /// <remarks>Every call is treated as successful: observers pass only the boundaries that the contract holds, and a
+    /// version applies only to blocks that have it.</remarks>
+    /// <param name="asked">Governance's contract calls, in order.</param>
     public static IReadOnlyList<SpecifiedChange> AskedFor(
         IReadOnlyList<Image> images, IReadOnlyList<ContractCall> asked)
     {
@@ -129,10 +128,9 @@ public abstract record SpecifiedChange(int Image)
         ];
     }
 
-    /// <summary>The number of the image that a version boundary specifies; null if none is new enough.</summary>
-    /// <remarks>A boundary is a minimum. It specifies the oldest image that meets it, or leaves the first image
-    /// specified if that does. Of images with one version the first counts.</remarks>
-    /// <param name="images">The images of the run.</param>
+    /// <summary>The index of the reference image for a version boundary; null if none is new enough.</summary>
+    /// <remarks>A boundary is a minimum version. The first image stays the reference if it meets it; otherwise the
+    /// oldest image that does is chosen. Ties go to the lower index.</remarks>
     /// <param name="minimum">The boundary's version.</param>
     public static int? ImageMeeting(IReadOnlyList<Image> images, string minimum)
     {
@@ -146,14 +144,14 @@ public abstract record SpecifiedChange(int Image)
         return oldest;
     }
 
-    /// <summary>The changes that some versions of the protocol state bring, in ascending order.</summary>
+    /// <summary>The changes for the given protocol state versions, in ascending order.</summary>
     internal static IEnumerable<SpecifiedChange> OfProtocol(IReadOnlyList<Image> images, IEnumerable<ulong> versions) =>
         ImagesFor(images, versions, image => image.Protocol, entry => entry.ProtocolVersion)
             .Select(one => new FromVersion(one.Version, one.Image));
 
-    /// <summary>For each version the first image that handles it.</summary>
-    /// <remarks>An image that is specified before may handle the next version without knowing its rules. The first
-    /// image with a behaviour for that version, if there is one, then has them.</remarks>
+    /// <summary>For each version, the first image that supports it.</summary>
+    /// <remarks>The previous reference image may support the next version without having its rules. The first image
+    /// with a behaviour for that version, if any, is then chosen.</remarks>
     private static IEnumerable<(ulong Version, int Image)> ImagesFor(IReadOnlyList<Image> images,
         IEnumerable<ulong> versions, Func<Image, VersionSupport> support, Func<ImageBehaviour, ulong?> condition)
     {
@@ -169,8 +167,7 @@ public abstract record SpecifiedChange(int Image)
         }
     }
 
-    /// <summary>From a height on: what a version boundary means.</summary>
-    /// <param name="Height">The first height.</param>
+    /// <summary>Applies from a height, like a version boundary.</summary>
     public sealed record FromHeight(Height Height, int Image) : SpecifiedChange(Image)
     {
         public override bool Applies(Height height, CommittedState? state, Height? sporked) => height >= Height;
@@ -189,8 +186,7 @@ public abstract record SpecifiedChange(int Image)
         }
     }
 
-    /// <summary>For blocks with a timestamp or a later one: a height that only the blocks tell.</summary>
-    /// <param name="Time">The first timestamp.</param>
+    /// <summary>Applies from a block timestamp, so its height depends on the blocks.</summary>
     public sealed record FromTime(SimTime Time, int Image) : SpecifiedChange(Image)
     {
         public override bool Applies(Height height, CommittedState? state, Height? sporked) =>
@@ -200,7 +196,7 @@ public abstract record SpecifiedChange(int Image)
             timestamp >= Time;
     }
 
-    /// <summary>For what is executed after a spork: a height that only the spork tells.</summary>
+    /// <summary>Applies to blocks executed after a spork, so its height depends on the spork.</summary>
     public sealed record FromRoot(int Image) : SpecifiedChange(Image)
     {
         public override bool Applies(Height height, CommittedState? state, Height? sporked) => height >= sporked;
@@ -208,8 +204,7 @@ public abstract record SpecifiedChange(int Image)
         public override Height? First(Height? sporked) => sporked;
     }
 
-    /// <summary>For blocks of a version of the protocol state and newer ones.</summary>
-    /// <param name="Version">The first version.</param>
+    /// <summary>Applies to blocks with at least the given protocol state version.</summary>
     public sealed record FromVersion(ulong Version, int Image) : SpecifiedChange(Image)
     {
         public override bool Applies(Height height, CommittedState? state, Height? sporked) =>
@@ -219,8 +214,7 @@ public abstract record SpecifiedChange(int Image)
             emitted is ServiceEvent.ProtocolStateVersionUpgrade upgrade && upgrade.NewVersion == Version;
     }
 
-    /// <summary>For blocks that are executed by a version and newer ones.</summary>
-    /// <param name="Version">The first version.</param>
+    /// <summary>Applies to blocks with at least the given execution version.</summary>
     public sealed record FromExecutionVersion(ulong Version, int Image) : SpecifiedChange(Image)
     {
         public override bool Applies(Height height, CommittedState? state, Height? sporked) =>

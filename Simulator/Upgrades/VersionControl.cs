@@ -1,11 +1,11 @@
 namespace FlowSim.Upgrades;
 
-/// <summary>For which heights an access node executes scripts itself (engine/common/version/version_control.go).
-/// </summary>
+/// <summary>The range of heights at which an access node executes scripts locally
+/// (engine/common/version/version_control.go).</summary>
 /// <remarks>
-/// Kept from flow-go: the first height is told once, when the process starts, and never raised. So a node that gets a
-/// new image before it hears of the boundary answers for blocks below it by the new rules. Beyond its last height it
-/// looks at no beacon any more, and a process that starts there is told of no end.
+/// As in flow-go, the start height is set once, at process start, and never raised. A node upgraded before it learns of
+/// the boundary therefore answers for earlier blocks by the new rules. Past its end height it ignores further beacons,
+/// and a process that starts there is not notified of an end height.
 /// </remarks>
 public sealed class VersionControl
 {
@@ -17,7 +17,7 @@ public sealed class VersionControl
     private SealedBeacon? examined;
 
     /// <param name="image">The software; without a version it executes at every height.</param>
-    /// <param name="beacons">What the node has indexed.</param>
+    /// <param name="beacons">The node's version beacon index.</param>
     /// <param name="finalized">The newest finalized height.</param>
     public VersionControl(Image? image, SealedBeacons beacons, Height finalized)
     {
@@ -41,13 +41,14 @@ public sealed class VersionControl
         }
     }
 
-    /// <summary>The first height for which a beacon that came since the process started wants newer software.</summary>
+    /// <summary>The first height that needs newer software, according to a beacon processed since the process
+    /// started.</summary>
     public Height? Announced { get; private set; }
 
     /// <summary>Whether the node may execute scripts at a height.</summary>
     public bool Covers(Height height) => height >= first && !(height >= beyond);
 
-    /// <summary>A block is finalized: the first boundary for which the software is too old is the end.</summary>
+    /// <summary>Handles a finalized block: the range ends at the first boundary that needs newer software.</summary>
     public void Finalized(Height height)
     {
         if (version is null || height >= beyond || beacons.Highest(height) is not { } newest) return;

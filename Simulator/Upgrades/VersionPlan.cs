@@ -1,6 +1,6 @@
 namespace FlowSim.Upgrades;
 
-/// <summary>An image as the announcement of an upgrade sees it.</summary>
+/// <summary>An image's role in the announced upgrade.</summary>
 internal enum ImageKind : byte
 {
     Outdated,
@@ -20,7 +20,7 @@ internal sealed class VersionPlan
     private Height? activation;
 
     /// <param name="upgrade">The upgrade, which has a runbook.</param>
-    /// <param name="asked">The calls of governance.</param>
+    /// <param name="asked">Governance's contract calls.</param>
     public VersionPlan(UpgradeSpec upgrade, IReadOnlyList<ContractCall> asked)
     {
         (this.upgrade, runbook) = (upgrade, upgrade.Runbook!);
@@ -38,7 +38,7 @@ internal sealed class VersionPlan
     public bool HasOldRules => upgrade.Strategy is not (HeightCoordinatedUpgrade or SporkUpgrade);
 
     /// <summary>Whether the activation is compiled in: nothing stops a node that lacks the release by then, so the
-    /// rollout has to go on whatever happens.</summary>
+    /// rollout must always continue.</summary>
     public bool HasDeadline => upgrade.Strategy is CompiledHeightUpgrade or CompiledTimeUpgrade;
 
     /// <summary>When the fix of a withdrawn release comes out; null while the release is not withdrawn.</summary>
@@ -55,7 +55,7 @@ internal sealed class VersionPlan
 
     public void CallOff() => IsCalledOff = true;
 
-    /// <summary>Takes what the chain says of the activation.</summary>
+    /// <summary>Tracks the announcement and activation from trace events.</summary>
     public void On(Notice notice)
     {
         switch (notice)
@@ -99,11 +99,11 @@ internal sealed class VersionPlan
         };
     }
 
-    /// <summary>The image for a node whose next block has a height.</summary>
+    /// <summary>The image for a node whose next block has the given height.</summary>
     public int ImageFor(Height next, SimTime now) =>
         IsCalledOff || (!IsActive(next) && (!HasOldRules || now < FixAt)) ? 0 : Current(runbook.Release, now);
 
-    /// <summary>What operators install in the place of an image: the fix, once it has replaced the release.</summary>
+    /// <summary>The image that operators actually install: the fix, once it has replaced the release.</summary>
     public int Current(int image, SimTime now) =>
         image == runbook.Release && now >= FixAt ? runbook.Fix ?? image : image;
 }

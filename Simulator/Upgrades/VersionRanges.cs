@@ -6,12 +6,12 @@ namespace FlowSim.Upgrades;
 /// no longer lists.</remarks>
 /// <param name="image">What the process runs.</param>
 /// <param name="initial">The range of the blocks below the first boundary.</param>
-/// <param name="known">The beacons that the node has indexed, also those to come.</param>
+/// <param name="known">The node's version beacon index, which keeps growing.</param>
 internal sealed class VersionRanges(Image image, VersionBoundary initial, SealedBeacons known)
 {
     private VersionBoundary? fitting;
 
-    /// <summary>Why the image must leave a block alone; null if it may process it.</summary>
+    /// <summary>Why the image must not process a block; null if it may.</summary>
     public Notice.OutsideVersionRange? Refusal(Height height)
     {
         VersionBoundary inForce = known.RangeOf(height, initial);
@@ -29,7 +29,7 @@ internal sealed class AvailableImages(UpgradeSpec spec)
 {
     private readonly List<(int Node, Choice Had)> installed = [];
 
-    /// <summary>A rollout, an act or a recovery has put an image onto a node's disk.</summary>
+    /// <summary>Records an image installed by a rollout, a scripted action or a recovery.</summary>
     public void Installed(SimTime now, int node, int image) => installed.Add((node, new Choice(image, now)));
 
     /// <summary>The image for a range, or else the first suitable release to come; null if there is neither.</summary>
@@ -46,8 +46,8 @@ internal sealed class AvailableImages(UpgradeSpec spec)
     }
 
     /// <summary>An image that an operator can install.</summary>
-    /// <param name="Image">Its number.</param>
-    /// <param name="Since">From when on.</param>
+    /// <param name="Image">Its index.</param>
+    /// <param name="Since">When it becomes available.</param>
     /// <param name="Release">The index of its release; null if the operator has it from elsewhere.</param>
     internal sealed record Choice(int Image, SimTime Since, int? Release = null);
 }
