@@ -1,12 +1,11 @@
 namespace FlowSim.ProtocolState;
 
-/// <summary>Views appended to an epoch in fallback mode (model/flow/protocol_state.go, EpochExtension).</summary>
-/// <param name="FirstView">First appended view.</param>
-/// <param name="FinalView">Last appended view.</param>
+/// <summary>Views appended to an epoch in epoch fallback mode, EFM (model/flow/protocol_state.go,
+/// EpochExtension).</summary>
 public readonly record struct EpochExtension(View FirstView, View FinalView);
 
-/// <summary>One epoch as the protocol state knows it: as set up, and what happened to it since.</summary>
-/// <remarks>Never changed: each change is another object. flow-go model/flow/protocol_state.go.</remarks>
+/// <summary>One epoch in the protocol state: its setup, commit, extensions and ejections.</summary>
+/// <remarks>Immutable. flow-go model/flow/protocol_state.go.</remarks>
 public sealed class EpochEntry
 {
     private static readonly NodeId[] Nobody = [];
@@ -25,18 +24,18 @@ public sealed class EpochEntry
         foreach (NodeId node in ejected) Id = Mix64.Then(Id, (ulong)node.Index);
     }
 
-    /// <summary>The key of the content.</summary>
+    /// <summary>A hash of the content.</summary>
     public ulong Id { get; }
 
     public ServiceEvent.EpochSetup Setup { get; }
 
-    /// <summary>What makes the epoch sure to come; none before.</summary>
+    /// <summary>Null until the epoch is committed.</summary>
     public ServiceEvent.EpochCommit? Commit { get; }
 
-    /// <summary>Contiguous, from the setup's final view on.</summary>
+    /// <summary>Contiguous, starting after the setup's final view.</summary>
     public IReadOnlyList<EpochExtension> Extensions { get; }
 
-    /// <summary>Members that may not take part any longer, ascending.</summary>
+    /// <summary>Ejected members, in ascending order.</summary>
     public IReadOnlyList<NodeId> Ejected { get; }
 
     public ulong Counter => Setup.Counter;
@@ -46,8 +45,8 @@ public sealed class EpochEntry
     /// <summary>Last view, extensions included.</summary>
     public View FinalView => Extensions.Count == 0 ? Setup.Views.FinalView : Extensions[^1].FinalView;
 
-    /// <summary>Range and planned end, extensions included (state/protocol/inmem/epoch.go).</summary>
-    /// <remarks>All extensions count together, at the view time of the setup.</remarks>
+    /// <summary>The view range and target end time, including extensions (state/protocol/inmem/epoch.go).</summary>
+    /// <remarks>Extensions are counted together, at the setup's target view time.</remarks>
     public EpochTiming Timing
     {
         get
@@ -62,14 +61,14 @@ public sealed class EpochEntry
 
     private ulong CommitKey { get; }
 
-    /// <summary>An epoch to come.</summary>
+    /// <summary>An epoch that is set up but not committed.</summary>
     public static EpochEntry Of(ServiceEvent.EpochSetup setup) => new(setup, setup.Key, null, 0, [], Nobody);
 
-    /// <summary>An epoch that is sure to come, or that a chain starts with.</summary>
+    /// <summary>A committed epoch, or a chain's root epoch.</summary>
     public static EpochEntry Of(ServiceEvent.EpochSetup setup, ServiceEvent.EpochCommit commit) =>
         Of(setup).With(commit);
 
-    /// <summary>Whether a node was set up as a member, ejected since or not.</summary>
+    /// <summary>Whether the setup lists a node, even if it was ejected later.</summary>
     public bool HasMember(NodeId node)
     {
         foreach (Participant participant in Setup.Participants.Items())
@@ -84,7 +83,7 @@ public sealed class EpochEntry
         return false;
     }
 
-    /// <summary>The members of a role with weight that are not ejected, ascending; made once.</summary>
+    /// <summary>A role's members that have weight and are not ejected, in ascending order; cached.</summary>
     public IReadOnlyList<NodeId> Active(Role role) => active[(int)role] ??= [.. Setup.Participants
         .Where(member => member.Role == role && member.InitialWeight > 0 && !HasEjected(member.Id))
         .Select(member => member.Id)];
@@ -98,7 +97,7 @@ public sealed class EpochEntry
     internal EpochEntry With(EpochExtension extension) =>
         new(Setup, SetupKey, Commit, CommitKey, [.. Extensions, extension], Ejected);
 
-    /// <summary>The epoch without a member; the same object if the node is none or is ejected already.</summary>
+    /// <summary>The epoch with a node ejected; the same object if it is not a member or already ejected.</summary>
     internal EpochEntry Without(NodeId node)
     {
         if (!HasMember(node) || HasEjected(node)) return this;
@@ -108,28 +107,27 @@ public sealed class EpochEntry
     }
 }
 
-/// <summary>How far the next epoch is prepared (model/flow/epoch.go).</summary>
+/// <summary>The phase of the next epoch's preparation (model/flow/epoch.go).</summary>
 public enum EpochPhase : byte
 {
-    /// <summary>It is not set up.</summary>
+    /// <summary>The next epoch is not set up.</summary>
     Staking,
 
-    /// <summary>It is set up, its members make keys and certificates.</summary>
+    /// <summary>The next epoch is set up; its members run the DKG and vote on cluster root QCs.</summary>
     Setup,
 
-    /// <summary>It is sure to come.</summary>
+    /// <summary>The next epoch is committed.</summary>
     Committed,
 
-    /// <summary>It failed to be prepared; the current epoch goes on until governance makes one up.</summary>
+    /// <summary>EFM: the preparation failed, and the current epoch continues until governance supplies a recovery
+    /// epoch.</summary>
     Fallback,
 }
 
 /// <summary>The epochs as of a block, on its fork (model/flow/protocol_state.go).</summary>
-/// <param name="Previous">The epoch before; none in a chain's first.</param>
-/// <param name="Current">The epoch of the block.</param>
-/// <param name="Next">The epoch to come; none before it is set up.</param>
-/// <param name="IsFallback">Whether epoch fallback mode is on; it survives the change to a committed next epoch.
-/// </param>
+/// <param name="Previous">Null in a chain's first epoch.</param>
+/// <param name="Next">Null until it is set up.</param>
+/// <param name="IsFallback">Whether EFM is on; it persists across the transition to a committed next epoch.</param>
 public sealed record EpochState(EpochEntry? Previous, EpochEntry Current, EpochEntry? Next, bool IsFallback)
 {
     public EpochPhase Phase =>
@@ -138,12 +136,12 @@ public sealed record EpochState(EpochEntry? Previous, EpochEntry Current, EpochE
         : Next is null ? EpochPhase.Staking
         : EpochPhase.Setup;
 
-    /// <summary>The key of the content.</summary>
+    /// <summary>A hash of the content.</summary>
     public ulong Id => Mix64.Then(
         Mix64.Then(Mix64.Then(Mix64.Then(62, Previous?.Id ?? 0), Current.Id), Next?.Id ?? 0), IsFallback ? 1UL : 0);
 }
 
-/// <summary>What a node tells its own parts about epochs (state/protocol/events.go).</summary>
+/// <summary>Epoch events that a node emits to its own components (state/protocol/events.go).</summary>
 public enum EpochChange : byte
 {
     FallbackTriggered,
@@ -153,12 +151,12 @@ public enum EpochChange : byte
     SetupPhaseStarted,
     CommittedPhaseStarted,
 
-    /// <summary>The next epoch is committed by a block whose parent had not even set it up. flow-go takes that for
-    /// impossible: each node ends when it finalizes the block.</summary>
+    /// <summary>A block commits the next epoch although its parent had not set it up. flow-go treats this as
+    /// impossible: each node crashes when it finalizes the block.</summary>
     CommittedWithoutSetup,
 }
 
-/// <summary>What a block changed in the epochs; told when it is finalized (badger/mutator.go).</summary>
+/// <summary>Derives the epoch events that a block's finalization emits (badger/mutator.go).</summary>
 public static class EpochChanges
 {
     /// <summary>The changes between a parent's epochs and its child's.</summary>
@@ -192,30 +190,31 @@ public static class EpochChanges
     }
 }
 
-/// <summary>What a node may do (model/flow/identity.go, EpochParticipationStatus).</summary>
+/// <summary>A node's participation status (model/flow/identity.go, EpochParticipationStatus).</summary>
 public enum ParticipationStatus : byte
 {
-    /// <summary>It is of the current epoch and takes part.</summary>
+    /// <summary>Participates in the current epoch.</summary>
     Active,
 
-    /// <summary>It is of the next epoch only: it listens, and is told everything.</summary>
+    /// <summary>In the next epoch only: it receives everything, but does not participate.</summary>
     Joining,
 
-    /// <summary>It was of the previous epoch only and still listens.</summary>
+    /// <summary>In the previous epoch only: it still receives messages.</summary>
     Leaving,
 
-    /// <summary>It is nobody's partner any longer.</summary>
+    /// <summary>Excluded from all communication.</summary>
     Ejected,
 }
 
-/// <summary>A node's standing as of a block.</summary>
+/// <summary>A node's identity and participation status as of a block.</summary>
 public readonly record struct Identity(Participant Participant, ParticipationStatus Status);
 
-/// <summary>Who is who as of a block (model/flow/protocol_state.go, BuildIdentityTable).</summary>
+/// <summary>The identity table as of a block (model/flow/protocol_state.go, BuildIdentityTable).</summary>
 public static class IdentityTable
 {
-    /// <summary>The members of the current epoch, and of the one next to it, ascending.</summary>
-    /// <remarks>Once the next epoch is set up its members join, and those of the previous one are gone.</remarks>
+    /// <summary>The members of the current and the adjacent epoch, in ascending order.</summary>
+    /// <remarks>Once the next epoch is set up, its members are added and those of the previous epoch are
+    /// dropped.</remarks>
     public static IReadOnlyList<Identity> Of(EpochState epochs)
     {
         List<Identity> identities = [];

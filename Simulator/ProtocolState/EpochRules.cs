@@ -1,26 +1,27 @@
 namespace FlowSim.ProtocolState;
 
-/// <summary>The epochs during one block: changed event by event, under the rules of one mode.</summary>
+/// <summary>The epoch state machine for one block: applies service events under one mode's rules.</summary>
 /// <remarks>flow-go epochs/base_statemachine.go and identity_ejector.go.</remarks>
 internal abstract class EpochRules(EpochState state, View view)
 {
     private readonly List<NodeId> ejectedInBlock = [];
 
-    /// <summary>The epochs so far.</summary>
+    /// <summary>The state after the events processed so far.</summary>
     public EpochState State { get; protected set; } = state;
 
     protected View View => view;
 
-    /// <summary>Takes up an event, or says what is wrong with it.</summary>
-    /// <remarks>On the happy path a fault means that the block is to be done again in fallback mode.</remarks>
+    /// <summary>Applies an event, or returns why it is invalid.</summary>
+    /// <remarks>On the happy path, an invalid event means that the block is processed again in epoch fallback mode
+    /// (EFM).</remarks>
     public abstract EpochEventFault Process(ServiceEvent.EpochSetup setup);
 
     public abstract EpochEventFault Process(ServiceEvent.EpochCommit commit);
 
     public abstract EpochEventFault Process(ServiceEvent.EpochRecover recover);
 
-    /// <summary>Makes the next epoch the current one, if the block is past the current one's end.</summary>
-    /// <remarks>Fallback mode stays on if it is.</remarks>
+    /// <summary>Transitions to the committed next epoch if the block is past the current epoch's end.</summary>
+    /// <remarks>EFM persists across the transition.</remarks>
     public void EnterNextEpoch()
     {
         if (State.Phase == EpochPhase.Committed && View > State.Current.FinalView)
@@ -43,7 +44,7 @@ internal abstract class EpochRules(EpochState state, View view)
         bool IsIn(EpochEntry? epoch) => epoch?.HasMember(node) == true;
     }
 
-    /// <summary>Whether a setup brings back a node that was ejected in the current epoch or in this block.</summary>
+    /// <summary>Whether a setup readmits a node that was ejected in the current epoch or in this block.</summary>
     protected bool Readmits(ServiceEvent.EpochSetup setup)
     {
         foreach (Participant participant in setup.Participants)
@@ -52,11 +53,9 @@ internal abstract class EpochRules(EpochState state, View view)
     }
 }
 
-/// <summary>Carries the epochs on over one block (flow-go epochs/statemachine.go).</summary>
-/// <remarks>
-/// On the happy path one invalid event of an epoch undoes what the block did so far: it is done again in fallback mode,
-/// which may accept a recovery in that very block.
-/// </remarks>
+/// <summary>Evolves the epoch state over one block (flow-go epochs/statemachine.go).</summary>
+/// <remarks>On the happy path, one invalid epoch event discards the block's changes so far. The block is then processed
+/// again in EFM, which may accept a recovery event in the same block.</remarks>
 internal static class HappyPathOrFallback
 {
     /// <summary>The epochs after a block.</summary>
@@ -79,9 +78,10 @@ internal static class HappyPathOrFallback
         return fallback.State;
     }
 
-    /// <summary>Whether a block comes too near to the epoch's end with the next one not committed.</summary>
-    /// <remarks>By the setup's final view: on the happy path an epoch without a committed next one has no extension.
-    /// </remarks>
+    /// <summary>Whether a block is within the safety threshold of the epoch's end, with the next epoch
+    /// uncommitted.</summary>
+    /// <remarks>Uses the setup's final view: on the happy path, an epoch without a committed successor has no
+    /// extension.</remarks>
     private static bool MissesCommitDeadline(KeyValueSnapshot parent, View view) =>
         parent.Epochs.Phase != EpochPhase.Committed
         && view.Value + parent.FinalizationSafetyThreshold >= parent.Epochs.Current.Setup.Views.FinalView.Value;
@@ -113,7 +113,7 @@ internal static class HappyPathOrFallback
     }
 }
 
-/// <summary>Epochs that are prepared as planned (epochs/happy_path_statemachine.go).</summary>
+/// <summary>The happy-path epoch state machine (epochs/happy_path_statemachine.go).</summary>
 internal sealed class HappyPathRules(EpochState parent, View view) : EpochRules(parent, view)
 {
     public override EpochEventFault Process(ServiceEvent.EpochSetup setup)
@@ -138,17 +138,15 @@ internal sealed class HappyPathRules(EpochState parent, View view) : EpochRules(
     public override EpochEventFault Process(ServiceEvent.EpochRecover recover) => EpochEventFault.NotInFallback;
 }
 
-/// <summary>Epoch fallback mode: the contracts are not listened to, the current epoch goes on until governance makes
-/// up the next one (epochs/fallback_statemachine.go).</summary>
+/// <summary>The EFM state machine: ignores setup and commit events, and extends the current epoch until governance
+/// supplies a recovery epoch (epochs/fallback_statemachine.go).</summary>
 internal sealed class FallbackRules : EpochRules
 {
     private readonly ulong safetyThreshold;
 
-    /// <summary>Enters or continues fallback mode for one block.</summary>
-    /// <remarks>
-    /// On entry a next epoch that is not committed is dropped; a committed one will come. In whatever block the end of
-    /// the current epoch is near without a committed next one, one extension is appended.
-    /// </remarks>
+    /// <summary>Enters or continues EFM for one block.</summary>
+    /// <remarks>On entry, an uncommitted next epoch is dropped; a committed one is kept. Any block near the current
+    /// epoch's end without a committed next epoch appends one extension.</remarks>
     public FallbackRules(KeyValueSnapshot parent, View view)
         : base(Entered(parent.Epochs), view)
     {
@@ -168,7 +166,7 @@ internal sealed class FallbackRules : EpochRules
 
     public override EpochEventFault Process(ServiceEvent.EpochCommit commit) => EpochEventFault.NotInFallback;
 
-    /// <remarks>The first valid one wins. A next epoch stands against any, the same again included.</remarks>
+    /// <remarks>The first valid one wins. Once a next epoch exists, all are rejected, even an identical one.</remarks>
     public override EpochEventFault Process(ServiceEvent.EpochRecover recover)
     {
         if (IsNearEnd) return EpochEventFault.TooLate;
@@ -186,7 +184,7 @@ internal sealed class FallbackRules : EpochRules
             : parent with { Next = null, IsFallback = true };
 }
 
-/// <summary>The machines that share a block's service events; no field has two writers.</summary>
+/// <summary>The state machines that process a block's service events; no field has two writers.</summary>
 public enum StateMachineKind : byte
 {
     VersionUpgrade,
@@ -195,29 +193,27 @@ public enum StateMachineKind : byte
     Parameters,
 }
 
-/// <summary>What a machine made of an event.</summary>
+/// <summary>A state machine's verdict on a service event.</summary>
 public enum EventVerdict : byte
 {
-    /// <summary>It was taken up.</summary>
+    /// <summary>The event was applied.</summary>
     Processed,
 
-    /// <summary>The upgrade is not to the next version, or another one is due.</summary>
+    /// <summary>The upgrade is not to the next version, or another one is pending.</summary>
     InvalidUpgradeVersion,
 
-    /// <summary>The upgrade comes too soon.</summary>
+    /// <summary>The activation view is too close.</summary>
     InvalidActivationView,
 
     /// <summary>The value is out of bounds.</summary>
     InvalidValue,
 
-    /// <summary>It does not fit the epochs as they are.</summary>
+    /// <summary>The event is invalid in the current epoch state.</summary>
     InvalidEpochEvent,
 }
 
-/// <summary>What became of an event that a machine looked at.</summary>
-/// <param name="Machine">The machine.</param>
-/// <param name="Event">The event's place in the block, by ascending height of the seals.</param>
-/// <param name="Verdict">What it came to.</param>
-/// <param name="Fault">What does not fit the epochs.</param>
+/// <summary>The outcome of one service event in one state machine.</summary>
+/// <param name="Event">The event's index in the block, with seals ordered by height.</param>
+/// <param name="Fault">Why an epoch event is invalid.</param>
 public readonly record struct EventOutcome(
     StateMachineKind Machine, int Event, EventVerdict Verdict, EpochEventFault Fault = EpochEventFault.None);

@@ -1,6 +1,6 @@
 namespace FlowSim.ProtocolState;
 
-/// <summary>What is wrong with an event that would prepare the next epoch; none when it is valid.</summary>
+/// <summary>Why an epoch setup, commit or recover event is invalid, if it is.</summary>
 public enum EpochEventFault : byte
 {
     None,
@@ -24,25 +24,25 @@ public enum EpochEventFault : byte
     NotInFallback,
 }
 
-/// <summary>When events that prepare an epoch are valid (flow-go state/protocol/validity.go).</summary>
+/// <summary>Validation of epoch service events (flow-go state/protocol/validity.go).</summary>
 public static class EpochValidity
 {
     private const int RandomSourceBytes = 16;
 
     private static readonly Role[] NeededRoles = [Role.Consensus, Role.Collection, Role.Execution, Role.Verification];
 
-    /// <summary>Members of the committee who must hold a share of the key, of so many shares:
-    /// ⌊0.62 n⌋ (state/protocol/defaults.go).</summary>
+    /// <summary>How many committee members must hold a random beacon key share, given n shares: ⌊0.62 n⌋
+    /// (state/protocol/defaults.go).</summary>
     public static int RandomBeaconSafetyThreshold(int shares) => shares * 62 / 100;
 
-    /// <summary>Whether a setup may follow the current epoch.</summary>
+    /// <summary>Validates a setup as the current epoch's successor.</summary>
     public static EpochEventFault OfExtending(ServiceEvent.EpochSetup setup, EpochState epochs) =>
         epochs.Next is not null ? EpochEventFault.NextEpochPresent
         : setup.Counter != epochs.Current.Counter + 1 ? EpochEventFault.WrongCounter
         : setup.Views.FirstView != epochs.Current.FinalView.Next ? EpochEventFault.WrongFirstView
         : Of(setup);
 
-    /// <summary>Whether a setup is sound in itself.</summary>
+    /// <summary>Validates a setup on its own.</summary>
     public static EpochEventFault Of(ServiceEvent.EpochSetup setup)
     {
         if (setup.RandomSource.Count != RandomSourceBytes) return EpochEventFault.WrongRandomSource;
@@ -55,7 +55,7 @@ public static class EpochValidity
             : FormPartition(setup) ? EpochEventFault.None : EpochEventFault.BadClusters;
     }
 
-    /// <summary>Whether a commit completes a setup.</summary>
+    /// <summary>Validates a commit against its setup.</summary>
     public static EpochEventFault Of(ServiceEvent.EpochCommit commit, ServiceEvent.EpochSetup setup)
     {
         if (commit.ClusterVotes.Count != setup.Clusters.Count) return EpochEventFault.WrongClusterVotes;
@@ -92,8 +92,8 @@ public static class EpochValidity
         return false;
     }
 
-    /// <summary>Each collection node with weight is in one cluster, and nobody else; none is empty or out of order.
-    /// </summary>
+    /// <summary>Whether the clusters are non-empty, sorted, and partition the collection nodes that have
+    /// weight.</summary>
     private static bool FormPartition(ServiceEvent.EpochSetup setup)
     {
         var unassigned = new HashSet<NodeId>();

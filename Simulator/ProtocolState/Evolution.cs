@@ -1,19 +1,18 @@
 namespace FlowSim.ProtocolState;
 
-/// <summary>A block's protocol state, and what became of its service events.</summary>
+/// <summary>A block's protocol state, and the outcomes of its service events.</summary>
 /// <param name="Snapshot">The state; the parent's own object when nothing changed.</param>
-/// <param name="Outcomes">In order of machines, then of events.</param>
+/// <param name="Outcomes">Ordered by state machine, then by event.</param>
 public readonly record struct Evolved(KeyValueSnapshot Snapshot, IReadOnlyList<EventOutcome> Outcomes);
 
-/// <summary>A block's protocol state from its parent's (flow-go protocol_state/state/protocol_state.go).</summary>
+/// <summary>Derives a block's protocol state from its parent's (flow-go
+/// protocol_state/state/protocol_state.go).</summary>
 public static class Evolution
 {
-    /// <summary>Carries the state on over one block.</summary>
-    /// <param name="parent">The parent's state.</param>
-    /// <param name="view">The block's view.</param>
+    /// <summary>Evolves the state over one block.</summary>
     /// <param name="events">The service events of its seals, in order.</param>
-    /// <param name="support">What the software can handle.</param>
-    /// <param name="signal">What the block says of the software that built it.</param>
+    /// <param name="support">The versions that the software supports.</param>
+    /// <param name="signal">The proposer's readiness signal.</param>
     /// <exception cref="ProtocolStateException">The state cannot be computed.</exception>
     public static Evolved Next(
         KeyValueSnapshot parent, View view, IReadOnlyList<ServiceEvent> events, VersionSupport support,
@@ -58,10 +57,10 @@ public sealed class Snapshots
         this.support = support;
     }
 
-    /// <summary>The state as of a block, its own effects included; none when the block is unknown.</summary>
+    /// <summary>The state after a block; null if the block is unknown.</summary>
     public KeyValueSnapshot? Of(BlockId block) => byBlock.GetValueOrDefault(block);
 
-    /// <summary>Computes and keeps a block's state.</summary>
+    /// <summary>Computes and stores a block's state.</summary>
     /// <remarks>flow-go orders the seals before it looks for the parent.</remarks>
     /// <exception cref="ProtocolStateException">The parent is unknown, or the state cannot be computed.</exception>
     public Evolved Add(BlockId block, BlockId parent, View view, IReadOnlyList<SealedEvents> seals)
@@ -75,18 +74,18 @@ public sealed class Snapshots
         return evolved;
     }
 
-    /// <summary>Forgets a block's state.</summary>
     public void Forget(BlockId block) => byBlock.Remove(block);
 }
 
-/// <summary>What one seal of a block lets the protocol know.</summary>
+/// <summary>The service events that one seal delivers.</summary>
 /// <param name="Height">Height of the sealed block.</param>
 /// <param name="Events">Service events of its result, in order of emission.</param>
 public readonly record struct SealedEvents(Height Height, IReadOnlyList<ServiceEvent> Events)
 {
     /// <summary>The events of a block's seals, by ascending height.</summary>
-    /// <remarks>Of two faults the first in the payload counts (flow-go state/protocol/util.go, OrderedSeals).</remarks>
-    /// <exception cref="ProtocolStateException">Two seals are for one height, or a height is left out.</exception>
+    /// <remarks>Of several errors, the first in the payload is reported (flow-go state/protocol/util.go,
+    /// OrderedSeals).</remarks>
+    /// <exception cref="ProtocolStateException">Two seals have the same height, or the heights have a gap.</exception>
     public static IReadOnlyList<ServiceEvent> InOrder(IReadOnlyList<SealedEvents> seals)
     {
         if (seals.Count == 0) return [];
@@ -115,24 +114,24 @@ public readonly record struct SealedEvents(Height Height, IReadOnlyList<ServiceE
 /// <summary>Why a block has no protocol state.</summary>
 public enum ProtocolStateFault : byte
 {
-    /// <summary>The parent's is unknown.</summary>
+    /// <summary>The parent's state is unknown.</summary>
     ParentNotFound,
 
-    /// <summary>The block needs a version to which this software cannot take the parent's.</summary>
+    /// <summary>This software cannot upgrade the parent's state to the version that the block needs.</summary>
     IncompatibleVersionChange,
 
-    /// <summary>The parent's is of a version that this software cannot read.</summary>
+    /// <summary>This software cannot decode the parent's state version.</summary>
     UndecodableVersion,
 
-    /// <summary>Two seals of the block are for one height.</summary>
+    /// <summary>Two of the block's seals have the same height.</summary>
     DuplicateSealHeight,
 
-    /// <summary>The block's seals leave out a height.</summary>
+    /// <summary>The block's seals skip a height.</summary>
     DiscontinuousSeals,
 }
 
 /// <summary>A block's protocol state cannot be computed; flow-go's node stops.</summary>
-/// <remarks>Two seals at a height, or a height left out, only make the block invalid.</remarks>
+/// <remarks>Duplicate or skipped seal heights only make the block invalid.</remarks>
 public sealed class ProtocolStateException(ProtocolStateFault fault, string message) : Exception(message)
 {
     public ProtocolStateFault Fault { get; } = fault;

@@ -1,35 +1,34 @@
 namespace FlowSim.ProtocolState;
 
-/// <summary>A version and the first view under it (protocol_state ViewBasedActivator).</summary>
+/// <summary>A version and its activation view (protocol_state ViewBasedActivator).</summary>
 public readonly record struct VersionUpgrade(ulong Version, View ActivationView);
 
-/// <summary>The protocol's parameters as of a block: what every block commits to.</summary>
-/// <remarks>
-/// flow-go kvstore/models.go. Versions 0 to 2 have the same fields; version 3 adds parameters of execution that nothing
-/// writes or reads, and which are left out here.
-/// </remarks>
-/// <param name="Version">Version of the protocol.</param>
-/// <param name="Upgrade">The last accepted upgrade, to come or done; none before the first.</param>
+/// <summary>The protocol state's key-value store (KV store) as of a block, which the block commits to.</summary>
+/// <remarks>flow-go kvstore/models.go. Versions 0 to 2 have the same fields. Version 3 adds execution parameters that
+/// nothing writes or reads; they are omitted here.</remarks>
+/// <param name="Version">The protocol version.</param>
+/// <param name="Upgrade">The last accepted upgrade, pending or activated; null before the first.</param>
 /// <param name="Epochs">The previous, current and next epoch.</param>
-/// <param name="EpochExtensionViewCount">Views by which fallback mode extends an epoch.</param>
-/// <param name="FinalizationSafetyThreshold">Views within which a block is taken to be finalized.</param>
+/// <param name="EpochExtensionViewCount">Views by which epoch fallback mode extends an epoch.</param>
+/// <param name="FinalizationSafetyThreshold">The number of views within which a block is assumed to be
+/// finalized.</param>
 public sealed record KeyValueSnapshot(
     ulong Version, VersionUpgrade? Upgrade, EpochState Epochs, ulong EpochExtensionViewCount,
     ulong FinalizationSafetyThreshold) : CommittedState
 {
-    /// <summary>The version of a new chain unless it says otherwise (kvstore/models.go, NewDefaultKVStore).</summary>
+    /// <summary>A new chain's default version (kvstore/models.go, NewDefaultKVStore).</summary>
     public const ulong DefaultVersion = 2;
 
-    /// <summary>The version by which blocks are executed. flow-go has a field for it that nothing writes.</summary>
+    /// <summary>The execution version. flow-go has a field for it that nothing writes.</summary>
     public ComponentVersion Execution { get; init; }
 
-    /// <summary>Who is ready for the next version; null where nobody asks, as in flow-go.</summary>
+    /// <summary>Readiness signals for the next version; null without signalling, as in flow-go.</summary>
     public Readiness? Readiness { get; init; }
 
-    /// <summary>What consensus nodes are set to from a view on; null as long as nobody asked.</summary>
+    /// <summary>Scheduled changes of the consensus parameters; null until one is accepted.</summary>
     public ParameterChange? Parameters { get; init; }
 
-    /// <summary>The key of the content: stands for flow-go's hash over version and fields.</summary>
+    /// <summary>A hash of the content, modelling flow-go's hash over version and fields.</summary>
     public override ulong Id
     {
         get
@@ -53,7 +52,7 @@ public sealed record KeyValueSnapshot(
 
     internal override bool IsActive(NodeId node, Role role) => Epochs.Current.IsActive(node, role);
 
-    /// <summary>The state that a chain starts with.</summary>
+    /// <summary>A chain's root state.</summary>
     /// <exception cref="ArgumentOutOfRangeException">The software cannot read that version, or extensions are too
     /// short.</exception>
     public static KeyValueSnapshot Bootstrap(
@@ -69,11 +68,12 @@ public sealed record KeyValueSnapshot(
     /// <summary>The fewest views by which an epoch may be extended.</summary>
     public static ulong ShortestExtension(ulong safetyThreshold) => 2 * safetyThreshold;
 
-    /// <summary>The version that a child has.</summary>
+    /// <summary>The version of a child block in the given view.</summary>
     public ulong VersionAt(View view) => new ComponentVersion(Version, Upgrade).At(view);
 
-    /// <summary>The same fields under a version: this one or the next (kvstore/models.go, Replicate).</summary>
-    /// <exception cref="ProtocolStateException">Another version, or one that the software does not know.</exception>
+    /// <summary>The same state at the current or the next version (kvstore/models.go, Replicate).</summary>
+    /// <exception cref="ProtocolStateException">Any other version, or one that the software does not
+    /// support.</exception>
     public KeyValueSnapshot Replicate(ulong version, VersionSupport support)
     {
         if (version == Version) return this;
@@ -84,10 +84,10 @@ public sealed record KeyValueSnapshot(
     }
 }
 
-/// <summary>Sets what may be set at once (kvstore/set_value_statemachine.go).</summary>
+/// <summary>Applies value changes that take effect immediately (kvstore/set_value_statemachine.go).</summary>
 internal static class SetValueMachine
 {
-    /// <summary>The views by which epochs are extended, after a block.</summary>
+    /// <summary>The epoch extension length after a block, in views.</summary>
     public static ulong Evolve(
         KeyValueSnapshot parent, IReadOnlyList<ServiceEvent> events, ICollection<EventOutcome> outcomes)
     {
@@ -105,22 +105,21 @@ internal static class SetValueMachine
     }
 }
 
-/// <summary>Decides which upgrade of a version is due (kvstore/upgrade_statemachine.go).</summary>
+/// <summary>Validates and schedules version upgrades (kvstore/upgrade_statemachine.go).</summary>
 /// <remarks>
-/// <para>Whether this software can go along is not asked: it fails at the activation view, on each fork for
-/// itself.</para>
-/// <para>Only the new activation view must be far enough. An upgrade that is moved away shortly before its old
-/// activation view still activates there on forks that have not heard of it.</para>
+/// <para>It does not check that this software supports the version: a node fails at the activation view, separately on
+/// each fork.</para>
+/// <para>Only the new activation view must be beyond the safety threshold. An upgrade rescheduled shortly before its
+/// old activation view still activates there on forks without the new event.</para>
 /// </remarks>
 internal static class VersionUpgradeMachine
 {
-    /// <summary>The upgrade on record after a block.</summary>
-    /// <typeparam name="T">The event that asks for one.</typeparam>
+    /// <summary>The last accepted upgrade after a block.</summary>
+    /// <typeparam name="T">The event type that requests an upgrade.</typeparam>
     /// <param name="before">The version as of the parent.</param>
-    /// <param name="threshold">Views within which a block is taken to be finalized.</param>
-    /// <param name="view">The block's view.</param>
+    /// <param name="threshold">The finalization safety threshold, in views.</param>
     /// <param name="events">The service events of its seals.</param>
-    /// <param name="outcomes">Takes what became of them.</param>
+    /// <param name="outcomes">Collects the events' outcomes.</param>
     public static VersionUpgrade? Evolve<T>(ComponentVersion before, ulong threshold, View view,
         IReadOnlyList<ServiceEvent> events, ICollection<EventOutcome> outcomes)
         where T : ServiceEvent.Activation
@@ -137,7 +136,7 @@ internal static class VersionUpgradeMachine
         return upgrade;
     }
 
-    /// <remarks>What the block itself accepted so far is of the same version and contradicts nothing.</remarks>
+    /// <remarks>Upgrades accepted earlier in this block have the same version, so cannot conflict.</remarks>
     private static EventVerdict Judge(
         ServiceEvent.Activation asked, ComponentVersion before, ulong threshold, View view)
     {
@@ -150,23 +149,21 @@ internal static class VersionUpgradeMachine
     }
 }
 
-/// <summary>Which parameters hold for all consensus nodes in which views.</summary>
-/// <param name="Number">Their number in the run.</param>
-/// <param name="ActivationView">The first view under them.</param>
-/// <param name="Before">Those until then; null where each node goes by its own flags.</param>
+/// <summary>A schedule of parameter sets for all consensus nodes, by view.</summary>
+/// <param name="Number">The parameter set's index in the run.</param>
+/// <param name="Before">The earlier changes; null if each node uses its own flags until then.</param>
 public sealed record ParameterChange(int Number, View ActivationView, ParameterChange? Before = null)
 {
-    /// <summary>The number of those that hold in a view.</summary>
+    /// <summary>The index of the parameter set in force in a view.</summary>
     public int? In(View view) => view >= ActivationView ? Number : Before?.In(view);
 
-    /// <summary>These changes and one more, each from its own view on; of two from one view on the last one holds.
-    /// </summary>
+    /// <summary>Adds a change; of two with the same activation view, the one added last wins.</summary>
     internal ParameterChange With(int number, View from) =>
         from > ActivationView ? new ParameterChange(number, from, this)
         : from == ActivationView ? this with { Number = number }
         : this with { Before = Before?.With(number, from) ?? new ParameterChange(number, from) };
 
-    /// <summary>Adds them to a key.</summary>
+    /// <summary>Mixes the schedule into a hash.</summary>
     internal ulong Into(ulong key)
     {
         key = Mix64.Then(Mix64.Then(key, (ulong)Number), ActivationView.Value);
@@ -174,11 +171,11 @@ public sealed record ParameterChange(int Number, View ActivationView, ParameterC
     }
 }
 
-/// <summary>Takes up changes of parameters that come in time. flow-go has no such machine: the rule is that of its
-/// version upgrades.</summary>
+/// <summary>Accepts parameter changes that are scheduled far enough ahead. flow-go has no such state machine; the rule
+/// is that of its version upgrades.</summary>
 internal static class ParameterMachine
 {
-    /// <summary>The changes on record after a block.</summary>
+    /// <summary>The schedule after a block.</summary>
     public static ParameterChange? Evolve(
         KeyValueSnapshot parent, View view, IReadOnlyList<ServiceEvent> events, ICollection<EventOutcome> outcomes)
     {
@@ -198,31 +195,30 @@ internal static class ParameterMachine
     }
 }
 
-/// <summary>Which versions of the protocol state a node's software can handle.</summary>
-/// <remarks>Reading a version does not mean behaving as it demands.</remarks>
+/// <summary>The protocol state versions that a node's software supports.</summary>
+/// <remarks>Decoding a version does not imply following its rules.</remarks>
 /// <param name="Oldest">Oldest version that it reads.</param>
 /// <param name="NewestRead">Newest version that it reads, and that a chain can start with.</param>
-/// <param name="NewestMade">Newest version to which it takes a state one version below.</param>
+/// <param name="NewestMade">Newest version to which it can upgrade the preceding one.</param>
 public readonly record struct VersionSupport(ulong Oldest, ulong NewestRead, ulong NewestMade)
 {
-    /// <summary>flow-go's: it takes version 2 to 3, but cannot read 3 (kvstore/encoding.go, kvstore/models.go).
-    /// </summary>
+    /// <summary>flow-go's: it upgrades version 2 to 3, but cannot read 3 (kvstore/encoding.go,
+    /// kvstore/models.go).</summary>
     public static readonly VersionSupport FlowGo = new(0, 2, 3);
 
     public bool Reads(ulong version) => version >= Oldest && version <= NewestRead;
 }
 
-/// <summary>The version of a part of the software that a block requires.</summary>
-/// <param name="Version">The version.</param>
-/// <param name="Upgrade">The last accepted upgrade, to come or done; none before the first.</param>
+/// <summary>The version of a software component that a block requires.</summary>
+/// <param name="Upgrade">The last accepted upgrade, pending or activated; null before the first.</param>
 public readonly record struct ComponentVersion(ulong Version, VersionUpgrade? Upgrade)
 {
-    /// <summary>The version that a child has: the upgrade's from its activation view on.</summary>
-    /// <remarks>protocol_state.go. The first block at or after that view counts.</remarks>
+    /// <summary>The version of a child block in the given view.</summary>
+    /// <remarks>The upgrade activates in the first block at or after its activation view (protocol_state.go).</remarks>
     public ulong At(View view) =>
         Upgrade is { } upgrade && view >= upgrade.ActivationView ? upgrade.Version : Version;
 
-    /// <summary>Adds it to a key.</summary>
+    /// <summary>Mixes it into a hash.</summary>
     public ulong Into(ulong key)
     {
         key = Mix64.Then(key, Version);

@@ -1,20 +1,19 @@
 namespace FlowSim.ProtocolState;
 
-/// <summary>Which consensus nodes are ready for the next version of the protocol, as their blocks say.</summary>
-/// <remarks>
-/// flow-go has nothing of the kind; the working group talked about it (meeting of 2024-05-04). As part of the state
-/// that blocks commit to, it is the same for everybody on a fork.
-/// </remarks>
-/// <param name="SharePerMillion">The share of the weight that must be ready, so that the version is activated.</param>
-/// <param name="Within">The views for which a block's word counts.</param>
+/// <summary>Readiness signalling: the consensus nodes whose blocks signal support for the next protocol
+/// version.</summary>
+/// <remarks>flow-go has no such mechanism; the working group discussed it (meeting of 2024-05-04). Blocks commit to
+/// this state, so all nodes on a fork agree on it.</remarks>
+/// <param name="SharePerMillion">The share of the weight that must be ready to activate the version.</param>
+/// <param name="Within">For how many views a block's signal counts.</param>
 public sealed record Readiness(long SharePerMillion, ulong Within)
 {
     private const uint Million = 1_000_000;
 
-    /// <summary>The nodes whose newest block says so, and its view; the oldest first.</summary>
+    /// <summary>The nodes whose latest block signals readiness, with that block's view, oldest first.</summary>
     public IReadOnlyList<(NodeId Node, View At)> Ready { get; private init; } = [];
 
-    /// <summary>The key of the content.</summary>
+    /// <summary>A hash of the content.</summary>
     public ulong Id
     {
         get
@@ -25,12 +24,9 @@ public sealed record Readiness(long SharePerMillion, ulong Within)
         }
     }
 
-    /// <summary>What is known after a block, and the upgrade that is due then.</summary>
-    /// <remarks>While an upgrade is to come nobody is counted: it may be of governance.</remarks>
-    /// <param name="parent">The parent's state.</param>
-    /// <param name="view">The block's view.</param>
-    /// <param name="signal">What the block says.</param>
-    /// <param name="due">The upgrade on record.</param>
+    /// <summary>The readiness and the scheduled upgrade after a block.</summary>
+    /// <remarks>No signals count while an upgrade is pending, since governance may have scheduled it.</remarks>
+    /// <param name="due">The last accepted upgrade.</param>
     internal static (Readiness? After, VersionUpgrade? Due) Evolve(
         KeyValueSnapshot parent, View view, Signal signal, VersionUpgrade? due)
     {
@@ -67,7 +63,7 @@ public sealed record Readiness(long SharePerMillion, ulong Within)
     }
 }
 
-/// <summary>What a block says of the software that built it.</summary>
-/// <param name="By">Who built it.</param>
-/// <param name="Version">The newest version of the protocol that the software can handle; 0 when nobody asks.</param>
+/// <summary>A block's readiness signal.</summary>
+/// <param name="By">The proposer.</param>
+/// <param name="Version">The newest protocol version that its software supports; 0 without signalling.</param>
 public readonly record struct Signal(NodeId By, ulong Version);
