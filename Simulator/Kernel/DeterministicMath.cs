@@ -1,10 +1,10 @@
 namespace FlowSim.Kernel;
 
-/// <summary>Logarithm, exponential and the normal quantile from + − × ÷ and bit moves only.</summary>
+/// <summary>Logarithm, exponential and normal quantile, using only basic arithmetic and bit operations.</summary>
 /// <remarks>
-/// The platform's own differ in the last bit between processors. Log follows fdlibm's e_log.c, exp its e_exp.c
-/// (coefficients and scheme as published by Sun Microsystems, see NOTICE), both within one unit in the last place;
-/// Go's math.Log uses the same scheme, which is why the pacemaker's largest exponent agrees bit for bit.
+/// The platform's functions differ in the last bit between processors. Log follows fdlibm's e_log.c, exp its e_exp.c
+/// (coefficients and scheme as published by Sun Microsystems, see NOTICE), both within one unit in the last place. Go's
+/// math.Log uses the same scheme, so the pacemaker's largest exponent agrees bit for bit.
 /// </remarks>
 public static class DeterministicMath
 {
@@ -112,8 +112,7 @@ public static class GoMath
 {
     private const double TwoTo63 = 9223372036854775808.0;
 
-    /// <summary>x to a whole, non-negative power as Go's math.Pow computes it, for a positive normal
-    /// x.</summary>
+    /// <summary>x to a non-negative integer power, as Go's math.Pow computes it, for a positive normal x.</summary>
     public static double Pow(double x, long exponent)
     {
         if (!(x >= 2.2250738585072014e-308) || double.IsInfinity(x))
@@ -151,7 +150,7 @@ public static class GoMath
         return Scale(product, productExponent);
     }
 
-    /// <summary>Truncation to a signed integer; what does not fit becomes the smallest one.</summary>
+    /// <summary>Truncation to a signed integer; out-of-range values become the minimum.</summary>
     public static long ToInt64(double x) => x >= -TwoTo63 && x < TwoTo63 ? (long)x : long.MinValue;
 
     /// <summary>Truncation to an unsigned integer; a negative number wraps around.</summary>
@@ -163,7 +162,7 @@ public static class GoMath
         if (exponent > 2000) return double.PositiveInfinity;
         if (exponent < -2000) return 0;
 
-        // Results near the ends of the range take their one rounding in the last step.
+        // Results near the ends of the range are rounded only once, in the last step.
         if (exponent > 900)
             return DeterministicMath.ScaleByPowerOfTwo(product, 900) * Power((int)exponent - 900);
         if (exponent < -900)

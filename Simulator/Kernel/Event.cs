@@ -2,11 +2,11 @@ using System.Runtime.CompilerServices;
 
 namespace FlowSim.Kernel;
 
-/// <summary>What is due at an instant; ties are broken by this order, then by insertion.</summary>
+/// <summary>The kind of an event. Simultaneous events are ordered by kind, then by insertion.</summary>
 /// <remarks>A local timeout goes before arrivals, as in flow-go's event loop (eventloop/event_loop.go).</remarks>
 public enum EventClass : byte
 {
-    /// <summary>Nature or an operator acts on a node.</summary>
+    /// <summary>A fault or an operator acts on a node.</summary>
     Order,
 
     /// <summary>A node starts.</summary>
@@ -18,13 +18,13 @@ public enum EventClass : byte
     /// <summary>A proposal's publication time.</summary>
     Publication,
 
-    /// <summary>A message has been checked by its receiver and reaches the protocol.</summary>
+    /// <summary>A message has been validated by its receiver and reaches the protocol logic.</summary>
     Processed,
 
     /// <summary>A message reaches its receiver.</summary>
     Arrival,
 
-    /// <summary>Work that a node began is done.</summary>
+    /// <summary>A node's background job finishes.</summary>
     JobDone,
 
     /// <summary>A client calls a node.</summary>
@@ -37,14 +37,12 @@ public readonly struct Event
     private const int ClassShift = 60;
     private const int NodeShift = 40;
 
-    /// <param name="at">When it is due.</param>
-    /// <param name="kind">What it is.</param>
     /// <param name="sequence">Insertion order, unique in a run: makes the order total.</param>
-    /// <param name="node">Whom it concerns, an index into the population.</param>
+    /// <param name="node">The target node's index in the population.</param>
     /// <param name="from">The sender of a message; a generation for timers.</param>
     /// <param name="payload">The message or publication, shared and immutable.</param>
-    /// <param name="isByNode">Whether nodes take turns at one instant, after what is due to all in order of insertion.
-    /// What a node tells itself comes first of its own.</param>
+    /// <param name="isByNode">Whether simultaneous events of its class are ordered by node, after those without this
+    /// flag. For each node, its messages to itself come first.</param>
     public Event(SimTime at, EventClass kind, long sequence, int node, int from, object? payload, bool isByNode = false)
         : this(at, OrderOf(kind, sequence, node, from, isByNode), node, from, payload)
     {
@@ -60,7 +58,7 @@ public readonly struct Event
         Payload = payload;
     }
 
-    /// <summary>Its place among the events of one instant: class, then perhaps node, then insertion.</summary>
+    /// <summary>Its sort key among simultaneous events: class, then optionally node, then insertion.</summary>
     internal ulong Order { get; }
 
     public SimTime At { get; }
@@ -68,7 +66,7 @@ public readonly struct Event
     /// <summary>Insertion order.</summary>
     public long Sequence => (long)(Order & ((1UL << NodeShift) - 1));
 
-    /// <summary>Its place among the events of one instant but for insertion.</summary>
+    /// <summary>Its sort key without the insertion order.</summary>
     internal int Rank => (int)(Order >> NodeShift);
 
     public EventClass Class => unchecked((EventClass)(Order >> ClassShift));
@@ -79,7 +77,7 @@ public readonly struct Event
 
     public object? Payload { get; }
 
-    /// <summary>The total order of events: time, class, insertion; of some classes nodes before insertion.</summary>
+    /// <summary>The total order of events: time, class, optionally node, then insertion.</summary>
     public static bool IsBefore(in Event a, in Event b) =>
         a.At.Nanoseconds != b.At.Nanoseconds ? a.At < b.At : a.Order < b.Order;
 
@@ -94,7 +92,7 @@ public readonly struct Event
         | (ulong)sequence;
 }
 
-/// <summary>The engine seam: what is due next. Every implementation yields the same total order.</summary>
+/// <summary>The event queue of a simulation engine. Every implementation yields the same total order.</summary>
 public interface IEventQueue
 {
     /// <summary>Adds an event that is not earlier than the last one taken.</summary>
@@ -103,19 +101,18 @@ public interface IEventQueue
     /// <summary>Takes the next event if it is due at or before the given instant.</summary>
     bool TryPop(SimTime until, out Event entry);
 
-    /// <summary>Whether events find their places however late they are added, and not only in order of insertion.
-    /// </summary>
+    /// <summary>Whether ties are broken by sequence number even if events are pushed out of sequence.</summary>
     bool SortsInsertions => false;
 }
 
-/// <summary>Keeps events that need no turn of their own.</summary>
+/// <summary>Holds events that can bypass the event queue.</summary>
 internal interface IAside
 {
-    /// <summary>Takes an event; false if it has to wait for its turn among all.</summary>
+    /// <summary>Takes an event; false if it must go through the queue.</summary>
     bool TryTake(in Event entry);
 }
 
-/// <summary>The queue with the clock that its events move and the counter that makes their order total.</summary>
+/// <summary>The event scheduler: the queue, the simulation clock and the sequence counter that breaks ties.</summary>
 public sealed class Agenda(IEventQueue queue)
 {
     /// <summary>The default queue is called directly, once per event.</summary>
@@ -127,15 +124,13 @@ public sealed class Agenda(IEventQueue queue)
     /// <summary>Events pushed so far: the sequence number of the next one.</summary>
     public long Pushed { get; private set; }
 
-    /// <summary>Gets offered events first; null where each has a turn.</summary>
+    /// <summary>Gets offered events before the queue does; null if all are queued.</summary>
     internal IAside? Aside { get; set; }
 
-    /// <param name="at">When it is due.</param>
-    /// <param name="kind">What it is.</param>
-    /// <param name="node">Whom it concerns.</param>
+    /// <param name="node">The target node.</param>
     /// <param name="from">The sender of a message; a generation for timers.</param>
     /// <param name="payload">The message or publication.</param>
-    /// <param name="isByNode">Whether nodes take turns at one instant.</param>
+    /// <param name="isByNode">Whether simultaneous events are ordered by node.</param>
     /// <exception cref="InvalidOperationException">The event precedes its cause.</exception>
     public void Push(SimTime at, EventClass kind, int node, int from, object? payload, bool isByNode = false)
     {
@@ -143,7 +138,7 @@ public sealed class Agenda(IEventQueue queue)
         Enqueue(at, Event.OrderOf(kind, Pushed++, node, from, isByNode), node, from, payload);
     }
 
-    /// <summary>Adds an event that need not get a turn of its own, if there is an <see cref="Aside"/>.</summary>
+    /// <summary>Adds an event, which bypasses the queue if the <see cref="Aside"/> takes it.</summary>
     internal void Offer(SimTime at, EventClass kind, int node, int from, object payload, bool isByNode)
     {
         ulong order = Event.OrderOf(kind, Pushed++, node, from, isByNode);
@@ -152,14 +147,14 @@ public sealed class Agenda(IEventQueue queue)
         Enqueue(at, order, node, from, payload);
     }
 
-    /// <summary>Sets numbers aside for events that may be added later.</summary>
+    /// <summary>Reserves sequence numbers for events that may be added later.</summary>
     /// <returns>The first of them.</returns>
     internal long Reserve(int count) => (Pushed += count) - count;
 
     /// <inheritdoc cref="IEventQueue.SortsInsertions"/>
     internal bool SortsInsertions => queue.SortsInsertions;
 
-    /// <summary>Gives an event that was kept aside its turn after all.</summary>
+    /// <summary>Queues an event that had bypassed the queue, in its original order.</summary>
     internal void PutBack(in Event entry) => Enqueue(entry.At, entry.Order, entry.Node, entry.From, entry.Payload);
 
     /// <summary>Takes the next event that is due at or before the given instant.</summary>

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 
 namespace FlowSim.Kernel;
 
-/// <summary>A list that usually has one item, which it keeps inside its owner.</summary>
+/// <summary>A small list that stores a single item inline.</summary>
 /// <remarks>A <c>List</c> takes two allocations and two cache misses. This is a mutable struct: keep it in a field that
 /// is not <c>readonly</c>, and never copy it.</remarks>
 internal struct Few<T>

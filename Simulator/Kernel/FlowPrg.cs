@@ -4,11 +4,9 @@ using System.Runtime.CompilerServices;
 
 namespace FlowSim.Kernel;
 
-/// <summary>The generator behind every random choice of the protocol that all nodes must agree on.</summary>
-/// <remarks>
-/// A ChaCha20 keystream whose key is derived from the chain's randomness and whose nonce says what the choice
-/// is for (flow-go state/protocol/prg). Nothing else in a run may use it: chance is drawn by Luck.
-/// </remarks>
+/// <summary>flow-go's pseudo-random generator (PRG), for the random choices that all nodes must agree on.</summary>
+/// <remarks>A ChaCha20 keystream whose key is derived from the chain's randomness and whose nonce identifies the
+/// purpose (flow-go state/protocol/prg). All other randomness in a run must come from Luck.</remarks>
 public sealed class FlowPrg
 {
     private readonly ChaCha20 stream;
@@ -30,7 +28,7 @@ public sealed class FlowPrg
         stream = new ChaCha20(Key(randomSource, diversifier), nonce);
     }
 
-    /// <summary>The ChaCha20 key that follows from a source of randomness.</summary>
+    /// <summary>Derives the ChaCha20 key from a source of randomness.</summary>
     public static byte[] Key(ReadOnlySpan<byte> randomSource, ReadOnlySpan<byte> diversifier)
     {
         byte[] key = new byte[ChaCha20.KeyBytes];
@@ -41,7 +39,7 @@ public sealed class FlowPrg
     /// <summary>Fills the output with the next bytes of the stream.</summary>
     public void Read(Span<byte> output) => stream.Read(output);
 
-    /// <summary>A whole number in [0, n), without bias: draws that are too large are thrown away.</summary>
+    /// <summary>An unbiased integer in [0, n), by rejection sampling.</summary>
     public ulong UintN(ulong n)
     {
         ArgumentOutOfRangeException.ThrowIfZero(n);
@@ -59,7 +57,7 @@ public sealed class FlowPrg
         }
     }
 
-    /// <summary>The numbers below n in random order, built inside out.</summary>
+    /// <summary>A random permutation of 0 to n - 1 (inside-out Fisher-Yates).</summary>
     public int[] Permutation(int n)
     {
         int[] items = new int[n];
@@ -76,7 +74,6 @@ public sealed class FlowPrg
     /// <summary>The first m of a permutation of n; it costs as many draws as the whole.</summary>
     public int[] SubPermutation(int n, int m) => Permutation(n)[..m];
 
-    /// <summary>Puts items in random order.</summary>
     public void Shuffle<T>(Span<T> items) => Samples(items, items.Length);
 
     /// <summary>Brings m random items to the front, in random order, by swapping.</summary>
@@ -90,7 +87,7 @@ public sealed class FlowPrg
     }
 }
 
-/// <summary>The keystream of IETF ChaCha20, read in sequence from a block counter on (RFC 8439).</summary>
+/// <summary>The IETF ChaCha20 keystream, read sequentially from an initial block counter (RFC 8439).</summary>
 public sealed class ChaCha20
 {
     public const int KeyBytes = 32;
@@ -165,8 +162,7 @@ public sealed class ChaCha20
 }
 
 /// <summary>The extendable-output functions SHAKE128 and cSHAKE128, one-shot.</summary>
-/// <remarks>FIPS 202 and NIST SP 800-185. The platform's own are missing on some systems and know no
-/// cSHAKE.</remarks>
+/// <remarks>FIPS 202 and NIST SP 800-185. The platform lacks SHAKE on some systems, and has no cSHAKE.</remarks>
 public static class Keccak
 {
     private const int Rate = 168;

@@ -3,29 +3,30 @@ using System.Text;
 
 namespace FlowSim.Kernel;
 
-/// <summary>Chance as a pure function of (seed, named purpose, stable ids, attempt).</summary>
+/// <summary>Keyed random number generator: each draw is a pure function of (seed, named purpose, stable ids,
+/// attempt).</summary>
 /// <remarks>
-/// The same question has the same answer whoever asks and whenever, so two parameter sets under one seed meet the
-/// same network, adding a node leaves the others' draws alone, and parallel runs share nothing. One key is one
-/// fate: whoever retries must put the attempt into the key.
+/// A draw does not depend on the caller or on call order. So two parameter sets with one seed see the same network,
+/// adding a node does not change the others' draws, and parallel runs share no state. The same key always gives the
+/// same value, so a retry must include its attempt number.
 /// </remarks>
 public readonly record struct Luck(ulong Seed)
 {
-    /// <summary>All draws for one purpose. Resolve it once; the name is hashed.</summary>
+    /// <summary>The random stream for one purpose. Keep the result, since this hashes the name.</summary>
     public Purpose For(string purpose) => For(Mix64.OfText(purpose));
 
-    /// <summary>The same for a name that is hashed already.</summary>
+    /// <summary>The random stream for an already hashed name.</summary>
     internal Purpose For(ulong purpose) => new(Mix64.Then(Mix64.Of(unchecked(Seed + 1)), purpose));
 
-    /// <summary>A family of 64-bit draws, each named by up to three words.</summary>
+    /// <summary>A random stream of 64-bit draws, each keyed by up to three words.</summary>
     public readonly record struct Purpose(ulong Key)
     {
-        /// <summary>The family narrowed to one id, for instance to one link.</summary>
+        /// <summary>The substream for one id, such as a link.</summary>
         public Purpose About(ulong id) => new(Mix64.Then(Key, id));
 
         public ulong Draw(ulong a) => Mix64.Then(Key, a);
 
-        /// <summary>The same draw for an id that <see cref="Mix64.Prepared"/> has seen before.</summary>
+        /// <summary>A draw for an id already passed through <see cref="Mix64.Prepared"/>.</summary>
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
         public ulong DrawPrepared(ulong prepared) => Mix64.ThenPrepared(Key, prepared);
 
@@ -63,7 +64,8 @@ public static class Mix64
     /// <summary>Extends a key by one word; the order of the words matters.</summary>
     public static ulong Then(ulong key, ulong word) => ThenPrepared(key, Prepared(word));
 
-    /// <summary>The half of <see cref="Then"/> that depends on the word only, for words that come often.</summary>
+    /// <summary>The half of <see cref="Then"/> that depends only on the word, to precompute for frequent
+    /// words.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static ulong Prepared(ulong word) => unchecked(Of(word + Golden));
 
@@ -71,7 +73,7 @@ public static class Mix64
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static ulong ThenPrepared(ulong key, ulong prepared) => unchecked(Of((key + Golden) ^ prepared));
 
-    /// <summary>The key of a name, over its UTF-8 bytes.</summary>
+    /// <summary>The hash of a string's UTF-8 bytes.</summary>
     public static ulong OfText(string text)
     {
         ulong key = (ulong)text.Length;
@@ -80,14 +82,14 @@ public static class Mix64
     }
 }
 
-/// <summary>A distribution of whole numbers as a table of quantiles with linear interpolation in integers.</summary>
+/// <summary>An integer distribution, stored as a quantile table with linear interpolation in integers.</summary>
 /// <remarks>
 /// The table has <see cref="Bins"/> equal steps of probability; the last one is split again, so that the top
 /// quantile reached is 1 − 1/<see cref="Bins"/>². No floating point takes part in a draw.
 /// </remarks>
 public sealed class Quantiles : IEquatable<Quantiles>
 {
-    /// <summary>Steps of probability in the body and again in the tail.</summary>
+    /// <summary>The number of probability steps in the body, and also in the tail.</summary>
     public const int Bins = 1 << BinBits;
 
     private const int BinBits = 10;
@@ -103,20 +105,20 @@ public sealed class Quantiles : IEquatable<Quantiles>
         IsConstant = body[0] == tail[^1];
     }
 
-    /// <summary>Always the same value; zero makes the step it describes free.</summary>
+    /// <summary>A constant distribution; zero makes the modelled step take no time.</summary>
     public static Quantiles Constant(long value) => Of(_ => value);
 
-    /// <summary>Equally likely over a closed range.</summary>
+    /// <summary>Uniform over a closed range.</summary>
     public static Quantiles Uniform(long low, long high) => Of(p => low + p * (high - low));
 
-    /// <summary>Exponential with the given mean, cut at the top quantile.</summary>
+    /// <summary>Exponential with the given mean, capped at the top quantile.</summary>
     public static Quantiles Exponential(long mean) => Of(p => -mean * DeterministicMath.Log(1 - p));
 
     /// <summary>Lognormal with the given median and the standard deviation of its logarithm.</summary>
     public static Quantiles Lognormal(long median, double sigma) => Of(p =>
         p <= 0 ? 0 : median * DeterministicMath.Exp(sigma * DeterministicMath.NormalQuantile(p)));
 
-    /// <summary>The same distribution times a factor in millionths, cut at a largest value.</summary>
+    /// <summary>The distribution scaled by a factor in millionths, capped at a maximum.</summary>
     public Quantiles Times(long perMillion, long most)
     {
         long Scaled(long value) => (long)Int128.Min((Int128)value * perMillion / 1_000_000, most);
@@ -147,7 +149,7 @@ public sealed class Quantiles : IEquatable<Quantiles>
     /// <summary>The smallest value, and the only one of a constant.</summary>
     public long Least => body[0];
 
-    /// <summary>The value of a 64-bit draw from <see cref="Luck"/>.</summary>
+    /// <summary>Maps a 64-bit draw from <see cref="Luck"/> to a sample.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public long Value(ulong draw)
     {

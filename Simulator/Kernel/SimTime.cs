@@ -12,7 +12,7 @@ public readonly record struct SimTime(long Nanoseconds) : IComparable<SimTime>
     /// <summary>The start of every run.</summary>
     public static readonly SimTime Zero;
 
-    /// <summary>Later than every event, and as late as any instant can be.</summary>
+    /// <summary>The largest instant, later than every event.</summary>
     public static readonly SimTime Never = new(long.MaxValue);
 
     public static SimTime FromSeconds(long seconds) => new(checked(seconds * SimDuration.NanosecondsPerSecond));
@@ -38,10 +38,8 @@ public readonly record struct SimTime(long Nanoseconds) : IComparable<SimTime>
 }
 
 /// <summary>A length of simulated time: whole nanoseconds, as Go's <c>time.Duration</c>.</summary>
-/// <remarks>
-/// What would be longer than the longest, 292 years, is the longest: scenarios may draw costs and delays from heavy
-/// tails and multiply them, and no run lasts long enough to tell the difference.
-/// </remarks>
+/// <remarks>Durations saturate at the maximum of 292 years: scenarios may draw times from heavy-tailed distributions
+/// and multiply them, and no run lasts long enough to tell the difference.</remarks>
 public readonly record struct SimDuration(long Nanoseconds) : IComparable<SimDuration>
 {
     public const long NanosecondsPerSecond = 1_000_000_000;
@@ -55,7 +53,7 @@ public readonly record struct SimDuration(long Nanoseconds) : IComparable<SimDur
     /// <summary>Length in seconds, for reports only.</summary>
     public double TotalSeconds => Nanoseconds / 1e9;
 
-    /// <summary>So many times this length, divided.</summary>
+    /// <summary>This duration times a factor, over a divisor.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public SimDuration Times(long factor, long divisor = 1) =>
         (Nanoseconds | factor) >> 31 == 0 ? new(unchecked(Nanoseconds * factor) / divisor) : WideTimes(factor, divisor);
@@ -73,7 +71,7 @@ public readonly record struct SimDuration(long Nanoseconds) : IComparable<SimDur
     public static SimDuration Min(SimDuration a, SimDuration b) => a < b ? a : b;
     public static SimDuration Max(SimDuration a, SimDuration b) => a > b ? a : b;
 
-    /// <summary>A sum that stays at the largest number instead of passing it.</summary>
+    /// <summary>Saturating addition.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal static long Sum(long a, long b) => a > 0 && b > long.MaxValue - a ? long.MaxValue : checked(a + b);
 

@@ -5,9 +5,9 @@ namespace FlowSim.Kernel;
 
 /// <summary>The default event queue: a timing wheel, with a heap for the far future.</summary>
 /// <remarks>
-/// A bucket covers a quarter of a millisecond and is sorted by the total order when its time comes, so the width
-/// decides speed and never the result. Its entries lie together in chunks, which are reused while the cache has them.
-/// Entries hold no references: the copies of a broadcast share one slot for their payload.
+/// A bucket covers a quarter of a millisecond and is sorted by the total order when it becomes active, so its width
+/// affects speed but never the result. Its entries are stored in contiguous chunks, which are reused while still
+/// cached. Entries hold no references: the copies of a broadcast share one payload slot.
 /// </remarks>
 public sealed class TimingWheel : IEventQueue
 {
@@ -17,10 +17,10 @@ public sealed class TimingWheel : IEventQueue
     private const int ChunkSize = 1 << ChunkShift;
     private const int None = -1;
 
-    /// <summary>Up to so many entries, insertion sort alone is fastest.</summary>
+    /// <summary>Up to this many entries, insertion sort alone is fastest.</summary>
     private const int Few = 6;
 
-    /// <summary>Beyond so many entries in a bin, insertion sort could take quadratic time.</summary>
+    /// <summary>Beyond this many entries in a bin, insertion sort could take quadratic time.</summary>
     private const int Crowd = 32;
 
     private const int MostBinsShift = 10;
@@ -68,7 +68,7 @@ public sealed class TimingWheel : IEventQueue
         ref Shared shared = ref payloads[first.Payload];
         entry = new Event(new SimTime(first.At), first.Order, first.Node, first.From, shared.Payload);
         if (--shared.Users > 0) return true;
-        // What stays behind would keep a message, and the blocks in it, alive.
+        // Clear the slot, or it would keep a message and its blocks alive.
         (shared.Payload, shared.NextFree, freePayload) = (null, freePayload, first.Payload);
         return true;
     }
@@ -207,7 +207,7 @@ public sealed class TimingWheel : IEventQueue
         }
     }
 
-    /// <summary>Sorts the active entries roughly, by counting them into bins of time; false if they crowd.</summary>
+    /// <summary>Presorts the active entries by a counting sort on time; false if a bin is too full.</summary>
     private bool TrySpread()
     {
         unchecked
@@ -266,7 +266,7 @@ public sealed class TimingWheel : IEventQueue
         end++;
     }
 
-    /// <summary>Where an entry belongs among the active ones still to come; most often last.</summary>
+    /// <summary>An entry's insertion index among the pending active entries; usually the end.</summary>
     private int PlaceOf(in Entry entry)
     {
         int low = next;
@@ -291,7 +291,7 @@ public sealed class TimingWheel : IEventQueue
         public int CompareTo(Entry other) => At != other.At ? At.CompareTo(other.At) : Order.CompareTo(other.Order);
     }
 
-    /// <summary>The payload of events that were added one after the other.</summary>
+    /// <summary>A payload shared by consecutively added events.</summary>
     private struct Shared
     {
         public object? Payload;

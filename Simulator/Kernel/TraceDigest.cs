@@ -5,8 +5,8 @@ using System.Runtime.InteropServices;
 
 namespace FlowSim.Kernel;
 
-/// <summary>A 128-bit fingerprint of a run over the fields of all that happened, equal in every process.</summary>
-/// <remarks>Fields, not texts: renaming a type changes no digest. The hash is XXH128.</remarks>
+/// <summary>A 128-bit fingerprint of a run's trace, identical in every process.</summary>
+/// <remarks>XXH128 over field values, not text, so renaming a type changes no digest.</remarks>
 public sealed class TraceDigest
 {
     private readonly XxHash128 hash = new(0);
@@ -46,15 +46,15 @@ public sealed class TraceDigest
     }
 }
 
-/// <summary>FlowSim contradicts itself or a protocol invariant broke: the run's numbers mean nothing.</summary>
+/// <summary>An internal or protocol invariant was violated, so the run's metrics are invalid.</summary>
 public sealed class InvariantViolation(string message, Exception? cause = null) : Exception(message, cause)
 {
     /// <summary>The digest of the run up to the violation; null if no run was under way.</summary>
     public string? Digest { get; internal set; }
 
-    /// <summary>The oracle whose statement is false; null if it was none of them.</summary>
+    /// <summary>The invariant check that failed; null if the violation was found elsewhere.</summary>
     public string? Oracle { get; init; }
 
-    /// <summary>Whether it is a result: more nodes were at fault than the protocol tolerates.</summary>
+    /// <summary>Whether it is a legitimate result: more nodes were faulty than the protocol tolerates.</summary>
     public bool IsResult { get; set; }
 }
