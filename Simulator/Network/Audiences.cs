@@ -1,7 +1,7 @@
 namespace FlowSim.Network;
 
-/// <summary>Which nodes hear a broadcast, and where an identity's messages go.</summary>
-/// <remarks>Twins share an identity: both get what is addressed to it.</remarks>
+/// <summary>Resolves broadcast audiences and node identities to the receiving nodes.</summary>
+/// <remarks>Twins (two processes with one identity) both receive the messages addressed to it.</remarks>
 internal sealed class Audiences
 {
     private readonly NodeId[] identities;
@@ -9,10 +9,9 @@ internal sealed class Audiences
     private readonly int[][] all;
     private readonly IReadOnlyList<IReadOnlyList<NodeId>> clusters;
 
-    /// <summary>The members of each cluster as they were when its audience was last brought up to date.</summary>
+    /// <summary>Each cluster's members when its audience was last updated.</summary>
     private readonly IReadOnlyList<NodeId>[] known;
 
-    /// <param name="nodes">The population.</param>
     /// <param name="clusters">The members of each cluster, epoch by epoch; a recovered epoch replaces the planned ones.
     /// </param>
     public Audiences(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<IReadOnlyList<NodeId>> clusters)
@@ -45,8 +44,9 @@ internal sealed class Audiences
     /// <summary>The nodes of all other roles.</summary>
     public int[] Followers { get; }
 
-    /// <summary>The nodes that an audience stands for.</summary>
-    /// <remarks>A planned member that is left out of its cluster still gets its messages, and ignores them.</remarks>
+    /// <summary>The nodes in an audience.</summary>
+    /// <remarks>A planned member that is left out of its cluster still receives the cluster's messages, and ignores
+    /// them.</remarks>
     public int[] Of(Audience audience)
     {
         int cluster = audience.Index - Audience.Fixed;
@@ -54,10 +54,10 @@ internal sealed class Audiences
         return all[audience.Index];
     }
 
-    /// <summary>Under which identity a node signs.</summary>
+    /// <summary>The identity under which a node signs.</summary>
     public NodeId IdentityOf(int node) => identities[node];
 
-    /// <summary>The nodes that go by an identity: one, or several twins.</summary>
+    /// <summary>The nodes with an identity: one, or several twins.</summary>
     public int[] AddressesOf(NodeId identity) => addresses[identity.Index];
 
     private void Admit(int cluster)

@@ -20,9 +20,9 @@ internal enum Channel
     ClusterSync,
 }
 
-/// <summary>Which messages flow-go publishes on which channel, and who subscribes.</summary>
-/// <remarks>Its multicast is pubsub too: the whole topic relays, and only the named targets read. Votes, responses,
-/// requests for collections and receipts, and private DKG messages are unicast.</remarks>
+/// <summary>Which messages flow-go publishes on which channel, and which roles subscribe.</summary>
+/// <remarks>flow-go's multicast is pubsub too: the whole topic relays, and only the named targets read. Votes,
+/// responses, requests for collections and receipts, and private DKG messages are unicast.</remarks>
 internal static class Channels
 {
     /// <summary>The channel of a message to a role; null for unicast and gRPC.</summary>

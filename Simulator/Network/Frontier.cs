@@ -11,7 +11,7 @@ internal sealed class Frontier
     private const int BucketBits = 19;
     private const int Buckets = 1024;
 
-    /// <summary>Later times, over nine hours, count as equal.</summary>
+    /// <summary>Times beyond this, almost five hours, count as equal.</summary>
     private const long LatestTime = 1L << (63 - MemberBits - 1);
 
     /// <summary>The first entry of each bucket, counted from one; the last bucket holds all later times.</summary>

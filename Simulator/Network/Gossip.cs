@@ -8,7 +8,8 @@ namespace FlowSim.Network;
 /// Only the publisher's copies delay other messages on an uplink.</remarks>
 internal sealed class Gossip
 {
-    /// <summary>Messages share routes if their times on an uplink have the same power of two above 65 µs.</summary>
+    /// <summary>Messages share routes if their transmission times round down to the same power of two, or are below 65
+    /// µs.</summary>
     private const int LeastWireBits = 16;
 
     /// <summary>Limits the cache of a topic and size to 100 MB; it holds all publishers up to 2,000 members.</summary>
@@ -24,7 +25,7 @@ internal sealed class Gossip
     private readonly RouteFinder finder;
     private readonly Luck.Purpose meshes;
 
-    /// <summary>Made on first use: the fixed channels, then two for each cluster.</summary>
+    /// <summary>Created on first use: the fixed channels, then two for each cluster.</summary>
     private readonly List<Topic?> topics = [];
 
     /// <summary>The last publication. A message to several targets is published once.</summary>
@@ -33,7 +34,7 @@ internal sealed class Gossip
     /// <summary>The last message that was too large. A proposal is refused once, although it has two topics.</summary>
     private Message? refused;
 
-    /// <param name="report">Takes what the network states of a node.</param>
+    /// <param name="report">Emits a trace event for a node.</param>
     /// <param name="firstHops">For each selective sender, the nodes to which it sends on the main chain.</param>
     public Gossip(GossipSpec spec, IReadOnlyList<NodeSpec> nodes, IReadOnlyList<NodeFault> faults,
         NodeSet?[] firstHops, Audiences audiences, Links links, Weather weather, ulong[] keys, Luck luck,
@@ -49,7 +50,7 @@ internal sealed class Gossip
 
     public bool IsOnline(int node) => peers.IsOnline(node);
 
-    /// <summary>Says whether a node's networking layer runs.</summary>
+    /// <summary>Records that a node's networking layer started or stopped.</summary>
     public void SetOnline(SimTime now, int node, bool isOnline)
     {
         if (peers.IsOnline(node) == isOnline) return;
@@ -60,10 +61,9 @@ internal sealed class Gossip
         last = default;
     }
 
-    /// <summary>Publishes a message if flow-go does, and occupies the publisher's uplink.</summary>
-    /// <param name="now">The current time.</param>
+    /// <summary>Publishes a message by gossip if flow-go would, and occupies the publisher's uplink.</summary>
     /// <param name="at">When the publisher hands it to the network.</param>
-    /// <param name="targets">The nodes that read it; they have one role.</param>
+    /// <param name="targets">The nodes that read it, all of one role.</param>
     /// <returns>False if the message is sent directly.</returns>
     public bool TryPublish(SimTime now, SimTime at, int from, int[] targets, Message message,
         in Links.Sending sending, out Published published)
@@ -101,8 +101,8 @@ internal sealed class Gossip
         return true;
     }
 
-    /// <remarks>flow-go's sender logs the error and goes on. It has handled its own proposal or timeout object by then
-    /// (engine/consensus/message_hub/message_hub.go).</remarks>
+    /// <remarks>flow-go's sender logs the error and continues. It has already handled its own proposal or timeout
+    /// object (engine/consensus/message_hub/message_hub.go).</remarks>
     private bool Refuses(int from, Message message)
     {
         long bytes = links.BytesOf(message);
@@ -168,7 +168,7 @@ internal sealed class Gossip
         /// <summary>Cached routes by size class and publisher.</summary>
         public Routes?[]?[] BySize { get; } = new Routes?[]?[64];
 
-        /// <summary>Whether the mesh is split, and was not found so before.</summary>
+        /// <summary>Whether the mesh is split; true only the first time this is detected.</summary>
         public bool HasNewlySplit()
         {
             if (wasSplit || examined == mesh.Version || !mesh.IsSettled) return false;

@@ -34,11 +34,11 @@ public sealed record GossipSpec
     /// </summary>
     public SimDuration HopCost { get; init; } = SimDuration.FromMilliseconds(1);
 
-    /// <summary>This long after a fault, meshes are repaired and no message of that time is announced.</summary>
+    /// <summary>This long after a fault, meshes are repaired and messages from the fault period are no longer
+    /// announced.</summary>
     internal SimDuration Settling => Heartbeat.Times(AnnouncedHeartbeats + 1);
 
-    /// <summary>The hops in which a repaired mesh reaches all its members: one more than a tree of least degree needs.
-    /// </summary>
+    /// <summary>The hop bound of a repaired mesh: one more than the depth of a tree of minimum degree.</summary>
     internal int MostHops(int members)
     {
         int hops = 1;

@@ -4,11 +4,10 @@ using FlowSim.Faults;
 
 namespace FlowSim.Network;
 
-/// <summary>When each message arrives: base latency of the regions, jitter, and the sender's uplink.</summary>
-/// <remarks>
-/// A draw is named by sender, receiver and occasion, never by order, so that adding a node or changing a parameter
-/// set leaves every other message's jitter alone.
-/// </remarks>
+/// <summary>Computes message arrival times from inter-region latency, jitter and the sender's uplink
+/// bandwidth.</summary>
+/// <remarks>Draws are keyed by sender, receiver and message, never by order, so adding a node or changing a parameter
+/// set does not change the jitter of other messages.</remarks>
 public sealed class Links
 {
     private const long Million = 1_000_000;
@@ -36,19 +35,19 @@ public sealed class Links
         for (int i = 0; i < oneWay.Length; i++) oneWay[i] = [.. spec.OneWay[i]];
     }
 
-    /// <summary>No copy takes longer once it has left.</summary>
+    /// <summary>An upper bound on a copy's latency after it leaves the uplink.</summary>
     public SimDuration LongestLatency => AtWorst(new SimDuration(oneWay.Max(row => row.Max())));
 
-    /// <summary>When the first copy of a message can begin to leave.</summary>
+    /// <summary>The earliest time at which the sender's uplink is free.</summary>
     public SimTime FreeFrom(int from, SimTime at) => SimTime.Max(at, uplinkFree[from]);
 
-    /// <summary>Begins to send a message; the copies go out one after the other.</summary>
+    /// <summary>Starts sending a message; its copies are transmitted sequentially.</summary>
     public Sending Begin(int from, Message message) => new(this, from, message);
 
     /// <summary>The one-way latency between two nodes without jitter, nanoseconds.</summary>
     internal long BaseLatency(int from, int to) => oneWay[regions[from]][regions[to]];
 
-    /// <summary>The same from one node to every node.</summary>
+    /// <summary>The base latencies from one node to every node.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal ReadOnlySpan<long> BaseLatenciesFrom(int from) => toNodes[regions[from]] ??= LatenciesOf(regions[from]);
 
@@ -57,7 +56,7 @@ public sealed class Links
     private SimDuration AtWorst(SimDuration path) =>
         path + path.Times(Math.Max(0, jitterPerMillion.Tail[^1]) + spec.SpikeExtraPerMillion, Million);
 
-    /// <summary>How long one copy of a message takes the sender's uplink.</summary>
+    /// <summary>The transmission time of one copy on the sender's uplink.</summary>
     private SimDuration OnTheWire(Message message)
     {
         if (spec.UplinkBitsPerSecond == 0) return SimDuration.Zero;
@@ -81,7 +80,7 @@ public sealed class Links
         _ => throw new UnreachableException(),
     };
 
-    /// <summary>A message on its way out of one node, to one receiver or to many.</summary>
+    /// <summary>The transmission of one message from a node to one or more receivers.</summary>
     public readonly struct Sending
     {
         private readonly Links links;
@@ -104,15 +103,15 @@ public sealed class Links
 
         internal SimDuration OnTheWire => onTheWire;
 
-        /// <summary>When the next copy has left: it takes the uplink after the copies before it.</summary>
+        /// <summary>Queues one copy on the uplink, and returns when its transmission ends.</summary>
         public SimTime Depart(SimTime now)
         {
             ref SimTime free = ref links.uplinkFree[from];
             return free = SimTime.Max(now, free) + onTheWire;
         }
 
-        /// <summary>Lets several copies leave, one after the other.</summary>
-        /// <returns>When the copy before the first has left, or would have.</returns>
+        /// <summary>Queues several copies on the uplink.</summary>
+        /// <returns>When the transmission of the first copy starts.</returns>
         public SimTime Depart(SimTime now, int copies)
         {
             ref SimTime free = ref links.uplinkFree[from];
@@ -121,23 +120,22 @@ public sealed class Links
             return begin;
         }
 
-        /// <summary>When a copy arrives that leaves among several.</summary>
-        /// <param name="begin">When the copy before the first has left.</param>
-        /// <param name="number">Which one it is, from one.</param>
-        /// <param name="to">Its receiver.</param>
+        /// <summary>The arrival time of one of several copies.</summary>
+        /// <param name="begin">When the transmission of the first copy starts.</param>
+        /// <param name="number">The copy's position, from one.</param>
         public SimTime Arrival(SimTime begin, int number, int to) => Left(begin, number) + Latency(to);
 
-        /// <summary>When so many copies have left.</summary>
+        /// <summary>When the given number of copies has been transmitted.</summary>
         public SimTime Left(SimTime begin, int copies) => begin + onTheWire.Times(copies);
 
-        /// <summary>When the copy for one receiver arrives.</summary>
+        /// <summary>Queues one copy on the uplink, and returns its arrival time.</summary>
         public SimTime Arrival(SimTime now, int to, out SimTime departure)
         {
             departure = Depart(now);
             return departure + Latency(to);
         }
 
-        /// <summary>When the first copy can begin to leave.</summary>
+        /// <summary>The earliest time at which the uplink is free.</summary>
         internal SimTime FreeFrom(SimTime at) => links.FreeFrom(from, at);
 
         /// <summary>A base latency with the largest jitter and a spike.</summary>
@@ -145,7 +143,7 @@ public sealed class Links
 
         private SimDuration Latency(int to) => Jittered(new SimDuration(paths[links.regions[to]]), to);
 
-        /// <summary>A base latency with the jitter that one receiver's copy draws.</summary>
+        /// <summary>A base latency plus the jitter drawn for one receiver's copy.</summary>
         internal SimDuration Jittered(SimDuration path, int to)
         {
             long extra = links.jitterPerMillion.Value(jitter.DrawPrepared(links.receivers[to]));
@@ -157,47 +155,43 @@ public sealed class Links
     }
 }
 
-/// <summary>One copy of a message on its way.</summary>
+/// <summary>One copy of a message in flight.</summary>
 /// <param name="Departure">When it leaves the sender.</param>
 /// <param name="From">The sender, an index into the population.</param>
-/// <param name="To">The receiver.</param>
-/// <param name="Message">What is sent.</param>
 /// <param name="Arrival">When it will arrive; <see cref="SimTime.Never"/> if it is lost.</param>
 public readonly record struct Delivery(SimTime Departure, int From, int To, Message Message, SimTime Arrival);
 
-/// <summary>How far one copy of a message has come.</summary>
+/// <summary>The delivery stage of one copy of a message.</summary>
 public enum PassageStage : byte
 {
     /// <summary>Handed to the network; it leaves and arrives later.</summary>
     Sent,
 
-    /// <summary>Lost on the way for good.</summary>
+    /// <summary>Lost in transit, permanently.</summary>
     Lost,
 
-    /// <summary>At its receiver, not yet checked.</summary>
+    /// <summary>Received, but not yet validated.</summary>
     Arrived,
 
-    /// <summary>Checked by its receiver, or its own: it reaches the protocol.</summary>
+    /// <summary>Validated, or the node's own: it reaches the protocol logic.</summary>
     Taken,
 
-    /// <summary>Dropped because the receiving process is down, or died while it checked.</summary>
+    /// <summary>Dropped because the receiving process is down, or crashed during validation.</summary>
     Dropped,
 
-    /// <summary>Sent when it was past at its receiver already: it goes no further.</summary>
+    /// <summary>Not delivered, because it was already stale for its receiver when sent.</summary>
     Spared,
 
-    /// <summary>At its receiver and thrown away unread: what it says is past or known there.</summary>
+    /// <summary>Received and discarded without validation, as stale or a duplicate.</summary>
     Ignored,
 }
 
-/// <summary>One copy of a message on one stage of its way.</summary>
-/// <remarks>Only observers hear it; neither the run nor its digest depend on it.</remarks>
-/// <param name="Stage">How far it has come.</param>
-/// <param name="At">When: for a message sent or lost, when it leaves its sender, which may be later than now.</param>
+/// <summary>A network trace event: one copy of a message reaches a delivery stage.</summary>
+/// <remarks>For observers only; neither the run nor its digest depends on it.</remarks>
+/// <param name="At">The stage's time. For a sent or lost message it is the departure, which may be in the
+/// future.</param>
 /// <param name="From">The sender, an index into the population.</param>
-/// <param name="To">The receiver.</param>
-/// <param name="Message">What is sent.</param>
-/// <param name="Arrival">For a message sent, when it will arrive; else as <paramref name="At"/>.</param>
+/// <param name="Arrival">For a sent message, its arrival time; otherwise <paramref name="At"/>.</param>
 public readonly record struct Passage(
     PassageStage Stage, SimTime At, int From, int To, Message Message, SimTime Arrival)
 {
@@ -205,11 +199,11 @@ public readonly record struct Passage(
     public GossipPath? Path { get; init; }
 }
 
-/// <summary>Hears of the passage of messages.</summary>
+/// <summary>Receives network trace events.</summary>
 public delegate void PassageListener(in Passage passage);
 
-/// <summary>What the link faults do to a message.</summary>
-/// <remarks>Every draw is named by link, message and attempt, so that a fault elsewhere changes nothing here.</remarks>
+/// <summary>Link fault injection: applies the active link faults to messages.</summary>
+/// <remarks>Draws are keyed by link, message and attempt, so a fault on one link does not affect another.</remarks>
 public sealed class Weather
 {
     private readonly LinkFault[] faults;
@@ -223,12 +217,12 @@ public sealed class Weather
         draws = [.. faults.Select(fault => luck.For(fault.Draws))];
     }
 
-    /// <summary>True when there never is any weather.</summary>
+    /// <summary>Whether the run has no link faults.</summary>
     public bool IsCalm => faults.Length == 0;
 
-    /// <summary>Strikes a message.</summary>
+    /// <summary>Applies the faults to a message.</summary>
     /// <param name="delivery">The message as it would arrive without faults.</param>
-    /// <returns>When it arrives now.</returns>
+    /// <returns>Its arrival times with faults.</returns>
     public Copies Strike(in Delivery delivery) =>
         Strike(delivery.Departure, delivery.From, delivery.To, delivery.Arrival, delivery.Message.Occasion);
 
@@ -262,9 +256,9 @@ public sealed class Weather
     }
 }
 
-/// <summary>A probe that also watches what the network does with each copy of a message.</summary>
+/// <summary>An observer that also receives network trace events.</summary>
 public interface INetworkProbe : IProbe
 {
-    /// <summary>Hears of every stage of every copy; a lost one is told when it is sent.</summary>
+    /// <summary>Called at every stage of every copy; a loss is reported at send time.</summary>
     void On(in Passage passage);
 }

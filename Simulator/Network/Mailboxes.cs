@@ -2,12 +2,11 @@ namespace FlowSim.Network;
 
 /// <summary>A copy of a receipt or guarantee in a node's mailbox.</summary>
 /// <param name="At">When it arrives.</param>
-/// <param name="Sequence">The number of its arrival among all events.</param>
-/// <param name="From">The sender.</param>
+/// <param name="Sequence">The sequence number of its arrival event.</param>
 /// <param name="Message">The receipt or guarantee.</param>
 internal readonly record struct Mail(SimTime At, long Sequence, int From, Message Message)
 {
-    /// <summary>Its arrival at a node.</summary>
+    /// <summary>Its arrival event at a node.</summary>
     public Event ArrivalAt(int node) => new(At, EventClass.Arrival, Sequence, node, From, Message);
 }
 
@@ -45,7 +44,7 @@ internal sealed class Mailboxes
     /// <summary>No mail arrives at the node before this time.</summary>
     public SimTime EarliestOf(int node) => boxes[node].Earliest;
 
-    /// <summary>Takes a copy that is on its way; false if it needs an event.</summary>
+    /// <summary>Stores a copy in flight; false if it must go through the event queue.</summary>
     public bool TryAdd(SimTime at, int node, int from, Message message, Height height)
     {
         ref Box box = ref boxes[node];

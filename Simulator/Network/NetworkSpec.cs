@@ -1,6 +1,6 @@
 namespace FlowSim.Network;
 
-/// <summary>Links between regions and what a message weighs.</summary>
+/// <summary>Network parameters: latencies between regions, bandwidth and message sizes.</summary>
 public sealed record NetworkSpec
 {
     public required IReadOnlyList<string> Regions { get; init; }
@@ -11,7 +11,7 @@ public sealed record NetworkSpec
     /// <summary>Extra delay relative to the base, in millionths of it.</summary>
     public required Quantiles JitterPerMillion { get; init; }
 
-    /// <summary>Chance of a spike, per million messages.</summary>
+    /// <summary>Probability of a latency spike, per million messages.</summary>
     public required long SpikeChancePerMillion { get; init; }
 
     /// <summary>What a spike adds, in millionths of the base latency; 1,000,000 doubles it.</summary>
@@ -32,24 +32,25 @@ public sealed record NetworkSpec
 /// <param name="Timeout">A timeout object with its certificates.</param>
 public sealed record MessageSizes(long Proposal, long Vote, long Timeout)
 {
-    /// <summary>A request of synchronisation, or a response without blocks.</summary>
+    /// <summary>A sync request, or a response without blocks.</summary>
     public long Request { get; init; } = 200;
 
-    /// <summary>A block's identity in a batch request (model/flow/identifier.go).</summary>
+    /// <summary>A block ID in a batch request (model/flow/identifier.go).</summary>
     public const long BlockId = 32;
 }
 
-/// <summary>What each step costs its node, nanoseconds, as distributions; zero makes a step free.</summary>
+/// <summary>The distribution of each step's processing time, in nanoseconds; zero makes a step instantaneous.</summary>
 public sealed record ProcessingSpec
 {
     /// <summary>The leader builds a payload and signs the proposal.</summary>
     public required Quantiles BuildProposal { get; init; }
 
-    /// <summary>A receiver checks a proposal and extends its state; one at a time, as flow-go does.</summary>
+    /// <summary>A receiver validates a proposal and extends its state; one at a time, as in flow-go.</summary>
     public required Quantiles ValidateProposal { get; init; }
 
-    /// <summary>Checks of votes, and of timeout objects, that a node's processor does at a time.</summary>
-    /// <remarks>flow-go has eight workers for votes and four for timeout objects, whatever the machine.</remarks>
+    /// <summary>CPU cores per node, which limit concurrent vote checks and, separately, timeout object
+    /// checks.</summary>
+    /// <remarks>flow-go has eight workers for votes and four for timeout objects on any machine.</remarks>
     public int Cores { get; init; } = 8;
 
     /// <summary>Checking one signature; <see cref="Message.Signatures"/> says how many a message has.</summary>
@@ -61,8 +62,8 @@ public sealed record ProcessingSpec
     /// <summary>A node checks a timeout object (timeoutaggregator/timeout_aggregator.go).</summary>
     public required Quantiles VerifyTimeout { get; init; }
 
-    /// <summary>One write to disk: of the safety data before a vote, proposal or timeout object leaves, and of the
-    /// liveness data at each view change.</summary>
+    /// <summary>One disk write: of the safety data before a vote, proposal or timeout object is sent, or of the
+    /// liveness data at a view change.</summary>
     public required Quantiles Persist { get; init; }
 
     /// <summary>A cluster's leader builds a collection and signs the proposal.</summary>
@@ -77,19 +78,19 @@ public sealed record ProcessingSpec
     /// <summary>Executing one transaction.</summary>
     public Quantiles ExecuteTransaction { get; init; } = Quantiles.Constant(0);
 
-    /// <summary>An execution node whose process holds the state loads it after a restart.</summary>
+    /// <summary>An execution node loads its in-process state after a restart.</summary>
     /// <remarks>About 10 minutes on mainnet (flow-go issue 8308, January 2026).</remarks>
     public Quantiles LoadState { get; init; } = Quantiles.Constant(600 * SimDuration.NanosecondsPerSecond);
 
-    /// <summary>An execution node whose state is in a process of its own gets hold of it after a restart.</summary>
-    /// <remarks>About 8 seconds without execution per upgrade on mainnet from February 2026 on (Flow's list of
+    /// <summary>An execution node reconnects to its separate ledger process after a restart.</summary>
+    /// <remarks>On mainnet, each upgrade since February 2026 paused execution for about 8 seconds (Flow's list of
     /// height-coordinated upgrades).</remarks>
     public Quantiles ReachLedger { get; init; } = Quantiles.Constant(8 * SimDuration.NanosecondsPerSecond);
 
-    /// <summary>A verification node executes a chunk again.</summary>
+    /// <summary>A verification node re-executes a chunk.</summary>
     public Quantiles VerifyChunk { get; init; } = Quantiles.Constant(0);
 
-    /// <summary>An access node takes a call: reading it, checking it, passing it on.</summary>
+    /// <summary>An access node decodes, validates and forwards a call.</summary>
     public Quantiles ServeCall { get; init; } = Quantiles.Constant(0);
 
     internal bool ValidationTakesTime => ValidateProposal.Tail[^1] > 0 || CheckSignature.Tail[^1] > 0;

@@ -39,8 +39,8 @@ internal sealed class PeerStates
 
     public SimTime PeriodEnd => boundaries[nextBoundary];
 
-    /// <summary>Whether a fault of this period draws the fate of each message, so that routes cannot be cached.
-    /// </summary>
+    /// <summary>Whether a fault in this period affects each message at random, so that routes cannot be
+    /// cached.</summary>
     public bool HasRandomFaults { get; private set; }
 
     public bool HasCuts { get; private set; }
@@ -58,7 +58,7 @@ internal sealed class PeerStates
     /// <summary>Whether at least one direction between two nodes works.</summary>
     public bool AreConnected(int a, int b) => !(IsCut(a, b) && IsCut(b, a));
 
-    /// <summary>The same at an earlier instant.</summary>
+    /// <summary>Whether at least one direction worked at an earlier time.</summary>
     public bool WereConnected(SimTime at, int a, int b) => !(weather.Cuts(at, a, b) && weather.Cuts(at, b, a));
 
     /// <summary>A node's first heartbeat after an instant.</summary>

@@ -4,7 +4,7 @@ using FlowSim.Faults;
 
 namespace FlowSim.Network;
 
-/// <summary>When a node is done with a step: checking a message, building a proposal, persisting.</summary>
+/// <summary>Models a node's processing times: validating messages, building proposals and persisting data.</summary>
 /// <remarks>
 /// Worker counts are flow-go's: one compliance engine, eight vote workers, four timeout workers
 /// (engine/consensus/compliance, voteaggregator/vote_aggregator.go, timeoutaggregator/timeout_aggregator.go).
@@ -13,13 +13,13 @@ public sealed class Processing
 {
     private const long Million = 1_000_000;
 
-    /// <summary>Proposals that wait at a consensus node (engine/consensus/compliance/engine.go).</summary>
+    /// <summary>Proposal queue capacity at a consensus node (engine/consensus/compliance/engine.go).</summary>
     private const int ParticipantQueue = 10_000;
 
-    /// <summary>Proposals that wait anywhere else (engine/common/follower/compliance_engine.go).</summary>
+    /// <summary>Proposal queue capacity at other nodes (engine/common/follower/compliance_engine.go).</summary>
     private const int FollowerQueue = 10;
 
-    /// <summary>Votes, and timeout objects, that wait (voteaggregator, timeoutaggregator).</summary>
+    /// <summary>Queue capacity for votes, and for timeout objects (voteaggregator, timeoutaggregator).</summary>
     internal const int AggregatorQueue = 1_000;
 
     private const int VoteWorkers = 8;
@@ -48,8 +48,8 @@ public sealed class Processing
     {
     }
 
-    /// <summary>With costs for each image, by its number, or one entry for all. Cores are the machine's, and the same
-    /// in all entries.</summary>
+    /// <summary>Takes processing times per image index, or one entry for all. The core count belongs to the machine,
+    /// and is equal in all entries.</summary>
     internal Processing(IReadOnlyList<ProcessingSpec> specs, IReadOnlyList<NodeFault> faults,
         IReadOnlyList<NodeSpec> nodes, ulong[] keys, Luck luck)
     {
@@ -76,18 +76,14 @@ public sealed class Processing
             : new SimDuration(long.MaxValue / 2);
     }
 
-    /// <summary>A node's new process runs an image, whose costs it has from now on.</summary>
+    /// <summary>Switches a node to the processing times of its new process's image.</summary>
     internal void Runs(int node, int image) => ofNode[node] = ofImage[ofImage.Length == 1 ? 0 : image];
 
-    /// <summary>A message comes to be checked.</summary>
-    /// <param name="now">When.</param>
-    /// <param name="node">Who has to check it.</param>
-    /// <param name="from">Its sender.</param>
-    /// <param name="message">What came.</param>
-    /// <param name="isAlone">Whether it was sent by itself. What comes in a response no queue bounds: flow-go queues
-    /// the response as one entry.</param>
-    /// <returns>When it reaches the protocol: now, if there is nothing to check; null, if it waits for a worker; never,
-    /// if the queue for its kind is full, as flow-go drops the newest.</returns>
+    /// <summary>Submits a received message for validation.</summary>
+    /// <param name="isAlone">False if it is part of a response. It then bypasses the queue limit, as flow-go queues the
+    /// response as one entry.</param>
+    /// <returns>When it reaches the protocol logic: now if there is nothing to check, null if it is queued, and never
+    /// if its queue is full (flow-go drops the newest).</returns>
     public SimTime? Checked(SimTime now, int node, int from, Message message, bool isAlone = true)
     {
         if (PoolOf(message) is not { } pool) return now;
@@ -99,7 +95,7 @@ public sealed class Processing
         return pool.TryWait(node, from, message, isAlone ? CapacityOf(node, message) : null) ? null : SimTime.Never;
     }
 
-    /// <summary>A proposal comes that needs no check: it waits for its turn, and then takes no time.</summary>
+    /// <summary>Submits a proposal that skips validation: it waits for a worker, and then takes no time.</summary>
     /// <inheritdoc cref="Checked"/>
     internal SimTime? Unchecked(SimTime now, int node, int from, Message proposal, bool isAlone)
     {
@@ -108,7 +104,8 @@ public sealed class Processing
         return pool.TryWait(node, from, proposal, isAlone ? CapacityOf(node, proposal) : null) ? null : SimTime.Never;
     }
 
-    /// <summary>When a proposal is checked that goes ahead of those that wait; null if the worker is busy.</summary>
+    /// <summary>Submits a proposal at the head of the queue. Returns when its validation ends; null if the worker is
+    /// busy.</summary>
     internal SimTime? CheckedFirst(SimTime now, int node, int from, Message proposal)
     {
         Workers pool = PoolOf(proposal)!;
@@ -117,14 +114,14 @@ public sealed class Processing
         return null;
     }
 
-    /// <summary>The worker that is done with a message takes the next one that waits.</summary>
+    /// <summary>The worker that finished a message takes the next queued one.</summary>
     public bool TryGoOn(int node, Message done, out int from, [NotNullWhen(true)] out Message? next)
     {
         (from, next) = (0, null);
         return PoolOf(done)?.TryGoOn(node, done, out from, out next) == true;
     }
 
-    /// <summary>When a check that a worker begins now is done.</summary>
+    /// <summary>When a validation that starts now ends.</summary>
     public SimTime CheckEnd(SimTime now, int node, int from, Message message) =>
         End(now, node, CostOf(node, from, message));
 
@@ -133,7 +130,7 @@ public sealed class Processing
         Persisted(End(now, node, Drawn(SpecOf(node).BuildProposal, build[node], proposal.Occasion)), node, proposal);
 
     /// <summary>When safety data written now for a message is on disk, so that the message may leave.</summary>
-    /// <remarks>Only what a node signs in consensus changes its safety data.</remarks>
+    /// <remarks>Only consensus messages that a node signs change its safety data.</remarks>
     public SimTime Persisted(SimTime now, int node, Message message) =>
         ((message as Message.OfCluster)?.Inner ?? message) is Message.Proposal or Message.Vote or Message.Timeout
             ? End(now, node, Drawn(SpecOf(node).Persist, persist[node], message.Occasion))
@@ -162,18 +159,18 @@ public sealed class Processing
     /// <summary>How many workers of a node check timeout objects.</summary>
     public int TimeoutWorkers => Math.Min(TimeoutWorkersAtMost, cores);
 
-    /// <summary>What it takes a worker at least to check a timeout object, under any image; zero if a fault makes
-    /// nodes faster.</summary>
+    /// <summary>The minimum time to validate a timeout object, over all images; zero if a fault speeds nodes
+    /// up.</summary>
     public SimDuration ShortestTimeoutCheck { get; }
 
-    /// <summary>What it takes a worker at most, under any image; the longest time if it is drawn or a fault changes
+    /// <summary>The maximum such time over all images; practically infinite if it is random or a fault changes
     /// it.</summary>
     public SimDuration LongestTimeoutCheck { get; }
 
     /// <summary>How many timeout objects wait for a worker of a node.</summary>
     public int TimeoutsWaiting(int node) => timeouts.Waiting(node);
 
-    /// <summary>A new process has an idle pool.</summary>
+    /// <summary>Clears a node's worker pools for a new process.</summary>
     public void Forget(int node)
     {
         compliance.Forget(node);
@@ -182,7 +179,7 @@ public sealed class Processing
         clusterCompliance.Forget(node);
     }
 
-    /// <summary>Who checks a message; null for what takes no time.</summary>
+    /// <summary>The worker pool that validates a message; null if it takes no time.</summary>
     private Workers? PoolOf(Message message) => message switch
     {
         Message.Timeout => timeouts,
@@ -202,7 +199,7 @@ public sealed class Processing
         _ => AggregatorQueue,
     };
 
-    /// <summary>What it takes a healthy node to check a message.</summary>
+    /// <summary>A message's validation time, without slowdown faults.</summary>
     private SimDuration CostOf(int node, int from, Message message)
     {
         Costs own = ofNode[node];
@@ -228,8 +225,8 @@ public sealed class Processing
     private static SimDuration Drawn(Quantiles cost, Luck.Purpose purpose, ulong occasion) =>
         new(cost.IsConstant ? cost.Least : cost.Value(purpose.Draw(occasion)));
 
-    /// <summary>When work that a node begins now is done: longer while a fault slows it, and at its usual speed as soon
-    /// as the fault is over.</summary>
+    /// <summary>When work that starts now ends. A slowdown fault stretches only the part done while it is
+    /// active.</summary>
     private SimTime End(SimTime now, int node, SimDuration work) =>
         slow.Length == 0 ? now + work : SlowedEnd(now, node, work);
 
@@ -257,7 +254,7 @@ public sealed class Processing
 
     private ProcessingSpec SpecOf(int node) => ofNode[node].Spec;
 
-    /// <summary>The costs of one image.</summary>
+    /// <summary>The processing times of one image.</summary>
     private sealed class Costs(ProcessingSpec spec)
     {
         public ProcessingSpec Spec => spec;
@@ -269,21 +266,18 @@ public sealed class Processing
     }
 }
 
-/// <summary>Puts arrivals and the end of checks on the agenda.</summary>
+/// <summary>Schedules message arrivals and validation completions.</summary>
 internal static class Checks
 {
-    /// <summary>A message will have been checked and reach the protocol.</summary>
-    /// <remarks>
-    /// What timeout objects do to different nodes at one instant does not hang together, so their order is the nodes'.
-    /// So it does not depend on when each check is put on the agenda (<see cref="TimeoutInboxes"/>).
-    /// </remarks>
+    /// <summary>Schedules a validated message's delivery to the protocol logic.</summary>
+    /// <remarks>Simultaneous timeout objects at different nodes are independent, so they are ordered by node. The order
+    /// then does not depend on when each was scheduled (<see cref="TimeoutInboxes"/>).</remarks>
     public static void PushChecked(this Agenda agenda, SimTime at, int node, int from, Message message)
     {
         if (message is Message.Timeout) agenda.Offer(at, EventClass.Processed, node, from, message, isByNode: true);
         else agenda.Push(at, EventClass.Processed, node, from, message);
     }
 
-    /// <summary>A message will arrive.</summary>
     public static void PushArrival(this Agenda agenda, SimTime at, int node, int from, Message message)
     {
         if (message is Message.Timeout) agenda.Offer(at, EventClass.Arrival, node, from, message, isByNode: false);

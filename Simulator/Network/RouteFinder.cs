@@ -3,19 +3,19 @@ using FlowSim.Faults;
 
 namespace FlowSim.Network;
 
-/// <summary>A message whose routes are wanted.</summary>
+/// <summary>The input of a route search for one message.</summary>
 /// <param name="Mesh">Its topic.</param>
 /// <param name="Origin">The publisher's position in the mesh.</param>
-/// <param name="Wire">The time that one copy takes on an uplink, nanoseconds.</param>
-/// <param name="Begin">When it begins to leave; null for any time in the current period.</param>
-/// <param name="Occasion">Names the message and its publisher in draws.</param>
+/// <param name="Wire">The transmission time of one copy, nanoseconds.</param>
+/// <param name="Begin">When its transmission starts; null for any time in the current period.</param>
+/// <param name="Occasion">Keys the random draws for this message and publisher.</param>
 /// <param name="FirstHop">The only nodes to which the publisher sends; null for its mesh peers.</param>
 internal readonly record struct RouteQuery(
     TopicMesh Mesh, int Origin, long Wire, SimTime? Begin, ulong Occasion, NodeSet? FirstHop);
 
 /// <summary>Finds when a published message first reaches each member of its topic, by Dijkstra's algorithm.</summary>
-/// <remarks>An edge costs its turn on the sender's uplink, its latency under the link faults, and the cost per hop. The
-/// mesh and the nodes that are online are those at the time of publication.</remarks>
+/// <remarks>An edge's cost is the queueing and transmission time on the sender's uplink, the latency under link faults,
+/// and the per-hop cost. The mesh and the online nodes are those at publication time.</remarks>
 internal sealed class RouteFinder(GossipSpec spec, Links links, Weather weather, PeerStates peers, Luck luck)
 {
     private const long Million = 1_000_000;

@@ -2,8 +2,8 @@ namespace FlowSim.Network;
 
 /// <summary>The fastest route from a publisher to one member of a topic.</summary>
 /// <param name="Latency">The base latencies of its edges, nanoseconds. Jitter applies to this part.</param>
-/// <param name="Wait">Costs per hop, delays by faults and waits for heartbeats, nanoseconds.</param>
-/// <param name="Turns">The copies that leave the uplinks on the route, up to and including this one.</param>
+/// <param name="Wait">Per-hop costs, fault delays and waits for heartbeats, nanoseconds.</param>
+/// <param name="Turns">The number of uplink transmissions that it waits for along the route, including its own.</param>
 /// <param name="Via">The member that forwards it last; -1 if there is no route.</param>
 internal readonly record struct Route(long Latency, long Wait, int Turns, int Via)
 {
@@ -11,11 +11,11 @@ internal readonly record struct Route(long Latency, long Wait, int Turns, int Vi
 
     public bool Exists => Via >= 0;
 
-    /// <summary>Its duration without jitter, for the time that one copy takes on an uplink.</summary>
+    /// <summary>Its duration without jitter, given the transmission time of one copy.</summary>
     public long Duration(long wire) => Latency + Wait + (Turns * wire);
 }
 
-/// <summary>The routes from one publisher to all members of a topic. They never change.</summary>
+/// <summary>The immutable routes from one publisher to all members of a topic.</summary>
 internal sealed class Routes
 {
     private readonly Route[] routes;
@@ -40,7 +40,7 @@ internal sealed class Routes
 
     public TopicMesh Mesh { get; }
 
-    /// <summary>The version of the mesh for which they hold.</summary>
+    /// <summary>The mesh version for which they are valid.</summary>
     public int Version { get; }
 
     /// <summary>The publisher's position in the mesh.</summary>
@@ -52,11 +52,11 @@ internal sealed class Routes
     /// <summary>Whether a member that is online has no route.</summary>
     public bool MissesSome { get; }
 
-    /// <summary>Whether cuts separate all members without a route from those with one; null until it is needed.
-    /// </summary>
+    /// <summary>Whether cut links separate all members without a route from those with one; null until
+    /// needed.</summary>
     public bool? IsPartitioned { get; set; }
 
-    /// <summary>An upper bound for each part of all routes.</summary>
+    /// <summary>A component-wise upper bound on all routes.</summary>
     public Route Longest { get; }
 
     /// <summary>The routes by position in the mesh.</summary>
@@ -103,7 +103,7 @@ internal readonly record struct Published(Routes Routes, SimTime Begin)
             + sending.Jittered(new SimDuration(route.Latency), node);
     }
 
-    /// <summary>No copy arrives later.</summary>
+    /// <summary>An upper bound on all arrival times.</summary>
     public SimTime Latest(in Links.Sending sending) => sending.Left(Begin, Routes.Longest.Turns)
         + new SimDuration(Routes.Longest.Wait) + sending.AtWorst(new SimDuration(Routes.Longest.Latency));
 }

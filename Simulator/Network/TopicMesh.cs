@@ -5,8 +5,8 @@ namespace FlowSim.Network;
 /// <summary>The GossipSub mesh of one topic: which members forward its messages to which.</summary>
 /// <remarks>
 /// <para>Members are addressed by their position in <see cref="Members"/>. A node that goes offline loses its edges at
-/// once. Each member grafts and prunes at its own heartbeat. Heartbeats are not events: those that change something are
-/// caught up when the mesh is used or its members change.</para>
+/// once. Each member grafts and prunes at its own heartbeat. Heartbeats are not events: they are applied lazily, when
+/// the mesh is used or its members change.</para>
 /// <para>An edge across a partition does not count towards a degree, and works again when the partition ends. Peer
 /// scores and the prune backoff are not modelled.</para>
 /// <para>A mesh that forms during a partition stays split, as each member has enough peers on its own side. In
@@ -28,18 +28,18 @@ internal sealed class TopicMesh
     /// <summary>Members that found too few peers to graft. They try again when nodes or links change.</summary>
     private readonly bool[] lacksPeers;
 
-    /// <summary>All edges in one array, and where each member's begin: a route search reads them without cache misses.
-    /// </summary>
+    /// <summary>Each member's offset in one packed edge array, which a route search reads without cache
+    /// misses.</summary>
     private readonly int[] starts;
     private int[] packed = [];
     private int packedVersion = -1;
     private SimTime nextRepair;
     private int nextRepairer;
 
-    /// <summary>While the mesh forms, the instant whose cuts hold.</summary>
+    /// <summary>While the mesh forms, the time whose link cuts apply.</summary>
     private readonly SimTime? formingAt;
 
-    /// <param name="subscribedAt">When the members subscribed; the mesh forms under the cuts of that instant.</param>
+    /// <param name="subscribedAt">When the members subscribed; the mesh forms under the link cuts of that time.</param>
     public TopicMesh(int[] members, PeerStates peers, GossipSpec spec, Luck.Purpose draws, SimTime subscribedAt)
     {
         formingAt = subscribedAt;

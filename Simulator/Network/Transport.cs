@@ -1,27 +1,25 @@
 namespace FlowSim.Network;
 
-/// <summary>Decides anew when a message arrives, or that it never does; for adversarial schedules and tests.</summary>
+/// <summary>Overrides a message's arrival time, or drops it; for adversarial schedules and tests.</summary>
 /// <returns>The arrival; <see cref="SimTime.Never"/> loses the message.</returns>
 public delegate SimTime DeliverySchedule(in Delivery delivery);
 
-/// <summary>Whether a message can change nothing at a node any more, whenever it arrives.</summary>
+/// <summary>Whether a message is stale for a node: it can have no effect, whenever it arrives.</summary>
 internal delegate bool PastJudge(int node, Message message);
 
-/// <summary>Keeps timeout objects that are on their way to many.</summary>
+/// <summary>Stores broadcast timeout objects while they are in flight.</summary>
 internal interface IGatherer
 {
-    /// <summary>Takes an object, and says for how many it is past.</summary>
+    /// <summary>Takes a broadcast, and returns the number of receivers for which it is stale.</summary>
     int Gather(in Broadcast broadcast);
 }
 
-/// <summary>A timeout object on its way to an audience whose members all have one address.</summary>
-/// <param name="Message">The object.</param>
-/// <param name="Sending">Knows how long each copy takes.</param>
-/// <param name="From">The sender.</param>
-/// <param name="First">The place in the audience at which it started.</param>
-/// <param name="Audience">Who gets it; the sender is among them.</param>
-/// <param name="Begin">When the first copy began to leave.</param>
-/// <param name="Sequence">The number of the first copy's arrival; those of the others follow.</param>
+/// <summary>A timeout object in flight to an audience in which each member has exactly one address.</summary>
+/// <param name="Sending">Computes each copy's delay.</param>
+/// <param name="First">The audience index at which sending started.</param>
+/// <param name="Audience">The receivers, including the sender.</param>
+/// <param name="Begin">When the first copy's transmission started.</param>
+/// <param name="Sequence">The sequence number of the first copy's arrival; the others follow consecutively.</param>
 internal readonly record struct Broadcast(Message.Timeout Message, Links.Sending Sending, int From, int First,
     int[] Audience, SimTime Begin, long Sequence)
 {
@@ -32,27 +30,26 @@ internal readonly record struct Broadcast(Message.Timeout Message, Links.Sending
     public bool Reaches(int node) => Routes is null || Routes.To(node).Exists;
 }
 
-/// <summary>Carries messages: links, then weather, then whoever else meddles, then the receiver's agenda.</summary>
-/// <remarks>
-/// Most timeout objects find their receivers in a later view; many are sent when that is so already. Such a copy takes
-/// its turn on the sender's uplink and is then spared the way: nothing that is seen of a run depends on it.
-/// </remarks>
+/// <summary>Delivers messages: applies link delays, link faults and any delivery schedule, then schedules the
+/// arrival.</summary>
+/// <remarks>Most timeout objects arrive after the receiver has left their view, and many are already stale when sent.
+/// Those copies occupy the sender's uplink but are not delivered, which changes nothing observable.</remarks>
 internal sealed class Transport(
     Agenda agenda, Links links, OutboundQueues queues, Weather weather, Audiences audiences, BroadcastOrder order,
     PastJudge isPast, DeliverySchedule? schedule, PassageListener? listener = null, Gossip? gossip = null)
 {
     private readonly bool isQuiet = weather.IsCalm && schedule is null && listener is null;
 
-    /// <summary>Copies that had nothing to say to their receivers when they were sent.</summary>
+    /// <summary>The number of copies that were already stale when sent.</summary>
     public long Spared { get; private set; }
 
-    /// <summary>Gets timeout objects for all; null where each copy is on its way by itself.</summary>
+    /// <summary>Takes broadcast timeout objects; null if each copy is delivered individually.</summary>
     public IGatherer? Gatherer { get; set; }
 
-    /// <summary>Gets receipts and guarantees first; null where each copy is an event.</summary>
+    /// <summary>Is offered receipts and guarantees first; null if each copy is an event.</summary>
     public Mailboxes? Mailboxes { get; set; }
 
-    /// <summary>Sends a message to every address of an identity; a node's own messages need no network.</summary>
+    /// <summary>Sends a message to every address of an identity; a message to oneself bypasses the network.</summary>
     /// <returns>False if the sender's queue is full: the message is dropped.</returns>
     public bool TrySend(SimTime at, int from, NodeId to, Message message)
     {
@@ -75,10 +72,10 @@ internal sealed class Transport(
         return true;
     }
 
-    /// <summary>Sends a message to the consensus nodes and, without the network, to the sender itself.</summary>
+    /// <summary>Sends a message to the consensus nodes, and locally to the sender itself.</summary>
     /// <param name="includesFollowers">Whether all other nodes get it too, after the consensus nodes, as in flow-go's
     /// message hub.</param>
-    /// <returns>False if the sender's queue is full: the message is dropped, and the sender too gets nothing.</returns>
+    /// <returns>False if the sender's queue is full: the message is dropped, even for the sender.</returns>
     public bool TryBroadcast(SimTime at, int from, Message message, bool includesFollowers)
     {
         if (!queues.TryPush(from, message, at, links.FreeFrom(from, at))) return false;
@@ -175,7 +172,7 @@ internal sealed class Transport(
         else Deliver(new Delivery(departure, from, to, message, arrival));
     }
 
-    /// <summary>What happens to a copy on its way where anything can, or where somebody listens.</summary>
+    /// <summary>Delivers a copy on the slow path, with link faults, a schedule or a listener.</summary>
     private void Deliver(in Delivery delivery)
     {
         (int from, int to, Message message) = (delivery.From, delivery.To, delivery.Message);
@@ -199,28 +196,25 @@ internal sealed class Transport(
     }
 }
 
-/// <summary>In which order the copies of a broadcast leave.</summary>
-/// <remarks>
-/// They leave the uplink one after the other, so the order matters when bandwidth does. It starts at a drawn place in
-/// the audience and goes round: no node is always last.
-/// </remarks>
-/// <param name="keys">The keys of the nodes' names.</param>
-/// <param name="luck">Draws the place.</param>
+/// <summary>The order in which the copies of a broadcast are sent.</summary>
+/// <remarks>Copies are transmitted sequentially, so the order matters when bandwidth is limited. It starts at a random
+/// index in the audience and wraps around, so no node is always last.</remarks>
 internal sealed class BroadcastOrder(ulong[] keys, Luck luck)
 {
     private readonly Luck.Purpose order = luck.For("broadcast order");
 
-    /// <summary>The place in the audience at which a broadcast starts.</summary>
+    /// <summary>The audience index at which a broadcast starts.</summary>
     public int First(int from, int[] audience, Message message) =>
         (int)Luck.Below(order.Draw(keys[from], message.Occasion), audience.Length);
 }
 
-/// <summary>A node's proposals, votes and timeout objects that wait for its uplink; the newest is dropped.</summary>
+/// <summary>A node's bounded outbound queues for proposals, votes and timeout objects; overflow drops the
+/// newest.</summary>
 /// <remarks>
 /// flow-go engine/consensus/message_hub/message_hub.go: queues of 3 proposals, 20 votes and 3 timeout objects. A
-/// message waits until its first copy begins to leave. The hub's five workers hand over at once here, so that only the
-/// uplink makes anything wait; answers to requests are not the hub's and are not bounded. What a liar sends to one
-/// node after the other is still one message.
+/// message stays queued until its first copy starts transmitting. The hub's five workers take no time here, so only the
+/// uplink causes queueing. Responses to requests bypass the hub and are unbounded. A message that a Byzantine node
+/// sends to several nodes in turn counts once.
 /// </remarks>
 internal sealed class OutboundQueues(int nodes)
 {
@@ -228,12 +222,11 @@ internal sealed class OutboundQueues(int nodes)
 
     private static readonly int[] Capacities = [3, 20, 3];
 
-    /// <summary>Made when a node's uplink is first busy.</summary>
+    /// <summary>Created when a node's uplink is first busy.</summary>
     private readonly Line?[] lines = new Line?[nodes * Kinds];
 
-    /// <summary>Takes a message in; false if its queue is full.</summary>
+    /// <summary>Enqueues a message; false if its queue is full.</summary>
     /// <param name="node">The sender.</param>
-    /// <param name="message">What it sends.</param>
     /// <param name="at">When it sends it.</param>
     /// <param name="begin">When the uplink is free for it.</param>
     public bool TryPush(int node, Message message, SimTime at, SimTime begin)
@@ -251,7 +244,7 @@ internal sealed class OutboundQueues(int nodes)
         _ => null,
     };
 
-    /// <summary>When each waiting message of one kind begins to leave.</summary>
+    /// <summary>The transmission start times of the queued messages of one kind.</summary>
     private sealed class Line(int capacity)
     {
         private readonly Queue<SimTime> waiting = new(capacity);

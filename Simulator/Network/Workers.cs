@@ -2,14 +2,15 @@ using System.Diagnostics.CodeAnalysis;
 
 namespace FlowSim.Network;
 
-/// <summary>A pool of equal workers at every node that check messages in order of arrival.</summary>
-/// <remarks>What waits is judged when a worker takes it: by then it may be known or past, and cost nothing.</remarks>
+/// <summary>A pool of identical workers per node, which validate messages in arrival order.</summary>
+/// <remarks>A queued message is assessed only when a worker takes it: by then it may be a duplicate or stale, and take
+/// no time.</remarks>
 public sealed class Workers(int nodes, int workersPerNode)
 {
     private readonly Worker[] workers = new Worker[nodes * workersPerNode];
     private readonly Backlog[] backlogs = new Backlog[nodes];
 
-    /// <summary>Gives a message to a worker that has nothing to do; false if there is none.</summary>
+    /// <summary>Assigns a message to an idle worker; false if there is none.</summary>
     public bool TryBegin(int node, Message message)
     {
         if (IsBusy(node)) return false;
@@ -18,12 +19,9 @@ public sealed class Workers(int nodes, int workersPerNode)
         return true;
     }
 
-    /// <summary>Lets a message wait for a worker.</summary>
-    /// <param name="node">Who has to check it.</param>
-    /// <param name="from">Its sender.</param>
-    /// <param name="message">What came.</param>
-    /// <param name="capacity">How many messages with a capacity may wait; null for one that no queue bounds.</param>
-    /// <returns>False if so many wait already.</returns>
+    /// <summary>Queues a message for a worker.</summary>
+    /// <param name="capacity">The limit on queued messages that have a limit; null exempts this message.</param>
+    /// <returns>False if the queue is full.</returns>
     public bool TryWait(int node, int from, Message message, int? capacity)
     {
         ref Backlog backlog = ref backlogs[node];
@@ -35,7 +33,7 @@ public sealed class Workers(int nodes, int workersPerNode)
         return true;
     }
 
-    /// <summary>Lets a message wait ahead of all others; no queue bounds it.</summary>
+    /// <summary>Puts a message at the head of the queue, exempt from the limit.</summary>
     internal void WaitFirst(int node, int from, Message message)
     {
         ref Backlog backlog = ref backlogs[node];
@@ -45,8 +43,8 @@ public sealed class Workers(int nodes, int workersPerNode)
         backlog.Count++;
     }
 
-    /// <summary>The worker that is done with a message takes the next one.</summary>
-    /// <returns>False if nothing waits, or if no worker had the message.</returns>
+    /// <summary>The worker that finished a message takes the next one.</summary>
+    /// <returns>False if the queue is empty, or no worker had the message.</returns>
     public bool TryGoOn(int node, Message done, out int from, [NotNullWhen(true)] out Message? next)
     {
         (from, next) = (0, null);
@@ -64,26 +62,26 @@ public sealed class Workers(int nodes, int workersPerNode)
         (from, next) = (first.From, first.Message);
         if (first.IsBounded) backlog.Bounded--;
         first = default;
-        // An empty ring begins anew, so that short queues stay in one cache line.
+        // An empty ring restarts at index 0, so that short queues stay in one cache line.
         backlog.First = --backlog.Count == 0 ? 0 : (backlog.First + 1) & (backlog.Ring.Length - 1);
         workers[worker].Message = next;
         return true;
     }
 
-    /// <summary>Whether all workers of a node have something to do.</summary>
+    /// <summary>Whether all of a node's workers are busy.</summary>
     public bool IsBusy(int node) => backlogs[node].Busy == workersPerNode;
 
     /// <summary>How many messages wait for a worker.</summary>
     public int Waiting(int node) => backlogs[node].Count;
 
-    /// <summary>Drops what a node's workers have to do.</summary>
+    /// <summary>Drops a node's running and queued work.</summary>
     public void Forget(int node)
     {
         Array.Clear(workers, node * workersPerNode, workersPerNode);
         backlogs[node] = default;
     }
 
-    /// <summary>The worker of a node that has a message, or none for null; -1 if there is no such worker.</summary>
+    /// <summary>The index of the node's worker that holds a message, or of an idle one for null; -1 if none.</summary>
     private int Find(int node, Message? message)
     {
         int first = node * workersPerNode;
