@@ -5,13 +5,13 @@ namespace FlowSim.Liars;
 
 public abstract partial record Liar
 {
-    /// <summary>Publishes its proposals as late as it can without being timed out.</summary>
+    /// <summary>A Byzantine leader that publishes its proposals as late as it can without causing a timeout.</summary>
     /// <remarks>
-    /// Until its proposal is there the others are in the view of the last block, which they entered when they saw that
-    /// block, or in one that they entered by a TC. The leader saw either at about the same time. They wait at least
+    /// Until its proposal arrives, the other nodes are in the last block's view, which they entered on seeing that
+    /// block, or in a view that they entered by a TC. The leader saw either at about the same time. They wait at least
     /// the minimum timeout, which every node knows.
     /// </remarks>
-    /// <param name="Margin">What it leaves for the proposal to arrive before the others' timeout.</param>
+    /// <param name="Margin">The time that it leaves for the proposal to arrive before the others time out.</param>
     public sealed record LateLeader(NodeSet Nodes, SimDuration Margin) : Liar(Nodes)
     {
         public override bool WithholdsBlocks => false;
@@ -19,8 +19,8 @@ public abstract partial record Liar
         internal override ICore Around(ICore honest, int node, LiarFactory factory) =>
             new Core(honest, factory.MinTimeout - Margin);
 
-        /// <param name="honest">What it pretends to be.</param>
-        /// <param name="patience">How long the others wait at least, less the margin.</param>
+        /// <param name="honest">The wrapped honest core.</param>
+        /// <param name="patience">The minimum timeout less the margin.</param>
         private sealed class Core(ICore honest, SimDuration patience) : LyingCore(honest)
         {
             private View othersView = honest.Disk!.Liveness.CurrentView;

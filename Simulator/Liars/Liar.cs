@@ -3,28 +3,25 @@ using FlowSim.HotStuff;
 
 namespace FlowSim.Liars;
 
-/// <summary>A node that departs from the protocol, as data. Each kind has a file of its own.</summary>
-/// <param name="Nodes">Which nodes do it.</param>
+/// <summary>A Byzantine behaviour, as data. Each kind has its own file.</summary>
+/// <param name="Nodes">The Byzantine nodes.</param>
 public abstract partial record Liar(NodeSet Nodes)
 {
-    /// <summary>Whether honest nodes may lack messages because of it, so that nobody owes progress.</summary>
+    /// <summary>Whether it may keep messages from honest nodes, so that liveness is not guaranteed.</summary>
     public abstract bool WithholdsBlocks { get; }
 
-    /// <summary>Whether it never votes, but for its own blocks.</summary>
+    /// <summary>Whether it votes only for its own blocks.</summary>
     public virtual bool WithholdsVotes => false;
 
-    /// <summary>What the world meets instead of an honest node.</summary>
-    /// <param name="honest">The core that keeps to the protocol.</param>
-    /// <param name="node">Whose core it is.</param>
-    /// <param name="factory">The other nodes.</param>
+    /// <summary>Wraps an honest core in this behaviour.</summary>
+    /// <param name="factory">Provides the population and the run's settings.</param>
     internal abstract ICore Around(ICore honest, int node, LiarFactory factory);
 }
 
-/// <summary>Wraps a liar's core in everything that the spec says it does, in the order of the spec.</summary>
-/// <param name="nodes">The population.</param>
-/// <param name="identities">Under which identity each node signs.</param>
-/// <param name="liars">Who lies, and how.</param>
-/// <param name="minTimeout">How long every node waits in a view at least.</param>
+/// <summary>Wraps a node's core in each of its Byzantine behaviours, in the order of the spec.</summary>
+/// <param name="identities">The identity under which each node signs.</param>
+/// <param name="liars">The run's Byzantine behaviours.</param>
+/// <param name="minTimeout">The minimum view timeout of every node.</param>
 internal sealed class LiarFactory(
     IReadOnlyList<NodeSpec> nodes, IReadOnlyList<NodeId> identities, IReadOnlyList<Liar> liars, SimDuration minTimeout)
 {
@@ -36,7 +33,7 @@ internal sealed class LiarFactory(
 
     public bool HasGossip { get; init; }
 
-    /// <summary>The core as the world shall meet it.</summary>
+    /// <summary>The core with the node's twin and Byzantine wrappers, if any.</summary>
     public ICore Disguised(int node, ICore core)
     {
         if (nodes[node].TwinOf is not null) core = new Twin(core, Mix64.OfText(nodes[node].Name));
@@ -49,10 +46,8 @@ internal sealed class LiarFactory(
     }
 }
 
-/// <summary>A core that stands between an honest core and the world and edits what passes.</summary>
-/// <remarks>
-/// What is on disk is the honest core's: whoever boots a liar's process again wraps its core again.
-/// </remarks>
+/// <summary>A Byzantine wrapper that edits the effects of an honest core.</summary>
+/// <remarks>The persisted state is the honest core's, so a restarted core must be wrapped again.</remarks>
 internal abstract class LyingCore(ICore honest) : ICore
 {
     private readonly Effects meant = new();
@@ -68,19 +63,17 @@ internal abstract class LyingCore(ICore honest) : ICore
         meant.Clear();
     }
 
-    /// <summary>Lets an effect of the honest core pass, changes it, or drops it.</summary>
+    /// <summary>Forwards, changes or drops an effect of the honest core.</summary>
     /// <param name="now">The node's own clock.</param>
-    /// <param name="input">What the honest core answered.</param>
+    /// <param name="input">The input that the honest core handled.</param>
     /// <param name="effect">One of its effects, in order.</param>
-    /// <param name="into">Collects what the world is asked for.</param>
+    /// <param name="into">Collects the resulting effects.</param>
     protected abstract void Edit(SimTime now, in Input input, in Effect effect, Effects into);
 }
 
-/// <summary>The second process of one identity: honest in itself, and ignorant of the first.</summary>
-/// <remarks>
-/// Two processes never build the same payload at the same instant, so where both lead a view they propose different
-/// blocks, even upon the same parent and certificate.
-/// </remarks>
+/// <summary>A second process with the same identity. It follows the protocol but is unaware of the first.</summary>
+/// <remarks>Two processes never build the same payload at the same instant, so when both lead a view they equivocate,
+/// even with the same parent and certificate.</remarks>
 internal sealed class Twin(ICore honest, ulong salt) : LyingCore(honest)
 {
     public override Disk? Disk => base.Disk is { } disk

@@ -5,8 +5,8 @@ namespace FlowSim.Liars;
 
 public abstract partial record Liar
 {
-    /// <summary>Sends what it should tell everyone to itself and to some nodes only.</summary>
-    /// <param name="Favoured">The nodes that hear it.</param>
+    /// <summary>A Byzantine node that sends its broadcasts only to itself and selected nodes.</summary>
+    /// <param name="Favoured">The nodes that receive them.</param>
     public sealed record SelectiveSender(NodeSet Nodes, NodeSet Favoured) : Liar(Nodes)
     {
         public override bool WithholdsBlocks => true;
@@ -26,7 +26,7 @@ public abstract partial record Liar
             : new Core(honest, Hearing(node, factory, _ => true),
                 Hearing(node, factory, favoured => factory.Nodes[favoured].Role == Role.Consensus));
 
-        /// <summary>The sender first, then whom it favours; twins are heard under one identity.</summary>
+        /// <summary>The sender's identity, then those of the favoured nodes; twins count once.</summary>
         private List<NodeId> Hearing(int node, LiarFactory factory, Func<int, bool> isMeant)
         {
             List<NodeId> hearing = [factory.Identities[node]];
@@ -39,9 +39,9 @@ public abstract partial record Liar
             return hearing;
         }
 
-        /// <param name="honest">What it pretends to be.</param>
-        /// <param name="all">Identities that hear its proposals, itself included.</param>
-        /// <param name="consensus">Those of them that hear its timeout objects.</param>
+        /// <param name="honest">The wrapped honest core.</param>
+        /// <param name="all">The identities that receive its proposals, including its own.</param>
+        /// <param name="consensus">The subset that receives its timeout objects.</param>
         private sealed class Core(
             ICore honest, IReadOnlyList<NodeId> all, IReadOnlyList<NodeId> consensus) : LyingCore(honest)
         {

@@ -5,12 +5,10 @@ namespace FlowSim.Liars;
 
 public abstract partial record Liar
 {
-    /// <summary>Gives up on every view the moment it enters it, and says so again and again.</summary>
-    /// <remarks>
-    /// It is an honest node whose view timer is wrong, so its timeout objects are well-formed and their ticks rise: no
-    /// receiver can reject them.
-    /// </remarks>
-    /// <param name="Interval">How often it says so.</param>
+    /// <summary>A Byzantine node that times out on entering each view, and keeps rebroadcasting its timeout.</summary>
+    /// <remarks>It is an honest node with a wrong view timer, so its timeout objects are well-formed and their ticks
+    /// increase: no receiver can reject them.</remarks>
+    /// <param name="Interval">The rebroadcast interval.</param>
     public sealed record TimeoutSpammer(NodeSet Nodes, SimDuration Interval) : Liar(Nodes)
     {
         public override bool WithholdsBlocks => false;

@@ -5,8 +5,9 @@ namespace FlowSim.Liars;
 
 public abstract partial record Liar
 {
-    /// <summary>Never votes; it still proposes, and a proposer's signature counts as its vote.</summary>
-    /// <remarks>Its safety data say that it voted, so its timeout objects are those of an honest node.</remarks>
+    /// <summary>A Byzantine node that never votes. It still proposes, and a proposer's signature counts as its
+    /// vote.</summary>
+    /// <remarks>Its safety data still record each vote, so its timeout objects match an honest node's.</remarks>
     public sealed record VoteWithholder(NodeSet Nodes) : Liar(Nodes)
     {
         public override bool WithholdsBlocks => false;
