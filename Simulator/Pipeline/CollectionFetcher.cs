@@ -2,22 +2,21 @@ using FlowSim.HotStuff;
 
 namespace FlowSim.Pipeline;
 
-/// <summary>Gets collections from those who guarantee them, and asks again until they come.</summary>
+/// <summary>Requests collections from their guarantors, retrying until they arrive.</summary>
 /// <remarks>
-/// flow-go engine/common/requester. A need is asked for at once; what goes to the same guarantor shares a request. What
-/// a guarantor turns out to lack is asked for again with the next request. A retry is due at its own time here; flow-go
-/// looks at retries with the next need or batch interval.
+/// flow-go engine/common/requester. Collections are requested immediately, batched per guarantor. A collection that a
+/// guarantor lacked is requested again with the next request. Here each retry has its own deadline; flow-go checks for
+/// retries at the next new item or batch interval.
 /// </remarks>
-/// <param name="chance">Draws about the node; those of a new process should differ from the old one's.</param>
-/// <param name="retry">Half of the wait for the first answer; each further wait is twice as long as the one before.
-/// </param>
-/// <param name="longest">The longest wait.</param>
-/// <param name="interval">When nothing new is needed, a request about what a guarantor lacked leaves after so long.
-/// </param>
+/// <param name="chance">The node's random stream, which should differ after a restart.</param>
+/// <param name="retry">Half the first response timeout; each further timeout doubles.</param>
+/// <param name="longest">The maximum timeout.</param>
+/// <param name="interval">The delay before a collection that a guarantor lacked is requested again, unless another
+/// request goes out first.</param>
 public sealed class CollectionFetcher(
     Luck.Purpose chance, SimDuration retry, SimDuration longest, SimDuration interval)
 {
-    /// <summary>Collections in a request at most (requester/engine.go: batch threshold).</summary>
+    /// <summary>The maximum number of collections per request (requester/engine.go: batch threshold).</summary>
     private const int MostPerRequest = 32;
 
     private readonly PriorityQueue<Wanted, Retry> retries = new();
@@ -28,10 +27,10 @@ public sealed class CollectionFetcher(
     private IdMap<Wanted> wanted = new();
     private long order;
 
-    /// <summary>Collections asked for that have not come.</summary>
+    /// <summary>The number of requested collections that have not arrived.</summary>
     public int Missing => wanted.Count;
 
-    /// <summary>When <see cref="OnTimer"/> wants to be called next.</summary>
+    /// <summary>When <see cref="OnTimer"/> must be called next.</summary>
     public SimTime Deadline
     {
         get
@@ -46,11 +45,9 @@ public sealed class CollectionFetcher(
         }
     }
 
-    /// <summary>Asks for the collections that have not been asked for.</summary>
-    /// <param name="now">The time.</param>
-    /// <param name="guarantees">Which ones.</param>
-    /// <param name="into">Gets the requests.</param>
-    /// <param name="from">Whom to ask first; if null, any guarantor of each.</param>
+    /// <summary>Requests the collections that are not already pending.</summary>
+    /// <param name="into">Collects the requests.</param>
+    /// <param name="from">The node to ask first; null for a random guarantor of each collection.</param>
     public void Want(SimTime now, IReadOnlyList<Guarantee> guarantees, Effects into, NodeId? from = null)
     {
         foreach (Guarantee guarantee in guarantees.Items())
@@ -63,10 +60,8 @@ public sealed class CollectionFetcher(
         Send(now, into);
     }
 
-    /// <summary>Takes a response.</summary>
-    /// <param name="now">The time.</param>
-    /// <param name="response">What came.</param>
-    /// <param name="arrived">Gets those of its collections that were missing.</param>
+    /// <summary>Handles a guarantor's response.</summary>
+    /// <param name="arrived">Collects the response's collections that were missing.</param>
     public void Receive(SimTime now, Message.Pipeline.CollectionResponse response, List<Collection> arrived)
     {
         foreach (Collection collection in response.Collections.Items())
@@ -82,7 +77,7 @@ public sealed class CollectionFetcher(
         }
     }
 
-    /// <summary>Whether a response brings anything that is missing, or says that somebody lacks it.</summary>
+    /// <summary>Whether a response answers an open request or contains a missing collection.</summary>
     public bool IsAwaited(Message.Pipeline.CollectionResponse response)
     {
         if (requests.IsOpen(response.Nonce)) return true;
@@ -94,14 +89,14 @@ public sealed class CollectionFetcher(
         return false;
     }
 
-    /// <summary>Asks again for what has been missing for too long.</summary>
+    /// <summary>Retries the requests that have timed out.</summary>
     public void OnTimer(SimTime now, Effects into)
     {
         while (Deadline <= now) Ask(now, retries.Dequeue());
         Send(now, into);
     }
 
-    /// <summary>Nobody needs a collection any more.</summary>
+    /// <summary>Stops fetching a collection.</summary>
     public void Forget(CollectionId collection) => Remove(collection);
 
     private bool Remove(CollectionId collection)
@@ -127,7 +122,7 @@ public sealed class CollectionFetcher(
         retries.Enqueue(want, new Retry(until, order++));
     }
 
-    /// <summary>One request per guarantor chosen, in the order in which they were first chosen.</summary>
+    /// <summary>Sends the due requests, batched per guarantor in order of first selection.</summary>
     private void Send(SimTime now, Effects into)
     {
         if (due.Count == 0) return;
@@ -183,12 +178,10 @@ public sealed class CollectionFetcher(
     }
 }
 
-/// <summary>Requests that may still be answered, with what each asks for.</summary>
-/// <remarks>
-/// flow-go engine/common/requester: who is asked answers with what it has, be it nothing. The asker knows by its
-/// request what was not there, but forgets it after half of the first wait for an answer.
-/// </remarks>
-/// <param name="memory">How long a request is known.</param>
+/// <summary>Outstanding requests, with the items that each asks for.</summary>
+/// <remarks>flow-go engine/common/requester: the responder returns what it has, even if that is nothing. The requester
+/// infers the missing items from its request, but forgets the request after half the first response timeout.</remarks>
+/// <param name="memory">How long a request is remembered.</param>
 public sealed class OpenRequests<T>(SimDuration memory)
 {
     private readonly Queue<(ulong Nonce, SimTime Until)> byAge = new();
@@ -203,8 +196,8 @@ public sealed class OpenRequests<T>(SimDuration memory)
 
     public bool IsOpen(ulong nonce) => open.Contains(nonce);
 
-    /// <summary>A request is answered.</summary>
-    /// <returns>What it asked for; nothing if it is forgotten.</returns>
+    /// <summary>Closes an answered request.</summary>
+    /// <returns>Its items; empty if it has expired.</returns>
     public IReadOnlyList<T> Close(SimTime now, ulong nonce)
     {
         Forget(now);

@@ -3,11 +3,9 @@ using FlowSim.Assignment;
 
 namespace FlowSim.Pipeline;
 
-/// <summary>Who is who: the nodes of each role, in the order of the population, and the keys of their names.</summary>
-/// <remarks>
-/// Of worlds with a protocol state this is everybody who is member at any time: who may act is as of a block. Twins
-/// stand for their original.
-/// </remarks>
+/// <summary>The node directory: each role's nodes in population order, and the hashes of their names.</summary>
+/// <remarks>With a protocol state, it lists every node that is ever a member; each block's state says which are active.
+/// Twins are represented by their original.</remarks>
 public sealed class Roster
 {
     private const int Roles = 6;
@@ -33,28 +31,26 @@ public sealed class Roster
         }
     }
 
-    /// <summary>The nodes of a role with weight.</summary>
+    /// <summary>A role's nodes with non-zero weight.</summary>
     public IReadOnlyList<NodeId> Of(Role role) => byRole[(int)role];
 
-    /// <summary>The nodes of a role that may act as of a protocol state; all of the role in worlds without one.
-    /// </summary>
+    /// <summary>A role's active nodes in a protocol state; all its nodes without one.</summary>
     public IReadOnlyList<NodeId> Of(Role role, CommittedState? state) => state?.Active(role) ?? Of(role);
 
-    /// <summary>Whether a node of a role may act as of a protocol state; always in worlds without one.</summary>
+    /// <summary>Whether a node is active in a role in a protocol state; always true without one.</summary>
     public static bool May(NodeId node, Role role, CommittedState? state) => state?.IsActive(node, role) != false;
 
-    /// <summary>A node's role.</summary>
     public Role RoleOf(NodeId node) => roles[node.Index];
 
-    /// <summary>The key of a node's name, which names it in draws.</summary>
+    /// <summary>The hash of a node's name, which keys its random draws.</summary>
     public ulong KeyOf(NodeId node) => keys[node.Index];
 }
 
-/// <summary>The chunk assignments of a run, each computed once for all who ask.</summary>
+/// <summary>A cache of chunk assignments, shared by all nodes of a run.</summary>
 /// <remarks>
-/// A pure function of the block that incorporates a result: its randomness comes with the certificate for it
-/// (module/chunks/chunk_assigner.go), and stands here for a hash of its identity. Old ones are forgotten and computed
-/// anew when somebody asks. Eligible is who verifies as of the executed block.
+/// An assignment is a pure function of the block that incorporates the result. In flow-go its randomness comes from the
+/// QC certifying that block (module/chunks/chunk_assigner.go); here a hash of the block ID replaces it. Old entries are
+/// evicted and recomputed on demand. The verifiers active at the executed block are eligible.
 /// </remarks>
 public sealed class ChunkAssignments(Roster roster, int perChunk)
 {
@@ -63,16 +59,16 @@ public sealed class ChunkAssignments(Roster roster, int perChunk)
     private readonly Queue<ulong> order = new();
     private IdMap<NodeId[][]> known = new();
 
-    /// <summary>Whether there are as many verifiers as a chunk needs. If not, a node that must know who checks a result
-    /// cannot go on.</summary>
+    /// <summary>Whether there are enough verifiers for a chunk. If not, a node that needs the assignment cannot
+    /// continue.</summary>
     public bool ArePossible(ExecutionResult result) =>
         roster.Of(Role.Verification, result.State).Items().Length >= perChunk;
 
-    /// <summary>The verifiers of each chunk of a result that a block incorporates; they are possible.</summary>
+    /// <summary>The verifiers of each chunk of an incorporated result. Requires enough verifiers.</summary>
     public IReadOnlyList<IReadOnlyList<NodeId>> Of(BlockId incorporatedIn, ExecutionResult result) =>
         Verifiers(incorporatedIn, result);
 
-    /// <summary>The same as arrays, which are shared.</summary>
+    /// <summary>The assignment as shared arrays.</summary>
     internal NodeId[][] Verifiers(BlockId incorporatedIn, ExecutionResult result)
     {
         ulong key = Mix64.Then(incorporatedIn.Value, result.Id.Value);
