@@ -3,16 +3,16 @@ using FlowSim.HotStuff;
 
 namespace FlowSim.Roles;
 
-/// <summary>Any node of another role than consensus: certifies blocks by their children and learns finality.</summary>
+/// <summary>The consensus follower of every non-consensus node: certifies blocks by their children's QCs and tracks
+/// finality.</summary>
 /// <remarks>
-/// It has no vote and no pacemaker, so votes and timeout objects pass it by. A block joins its tree once a
-/// child's QC certifies it (flow-go engine/common/follower). Unlike a participant it does not ask for a missing parent:
-/// only falling behind by more than the tolerance of synchronisation makes it look for blocks
-/// (engine/common/follower/compliance_core.go).
+/// It neither votes nor has a pacemaker, so it ignores votes and timeout objects. A block joins its tree once a child's
+/// QC certifies it (flow-go engine/common/follower). Unlike a participant, it does not request a missing parent: it
+/// syncs only when it lags by more than the sync tolerance (engine/common/follower/compliance_core.go).
 /// </remarks>
 public sealed class Follower : ICore
 {
-    /// <summary>Proposals further above finality are dropped (module/compliance/config.go).</summary>
+    /// <summary>Proposals further above the finalized view are dropped (module/compliance/config.go).</summary>
     private const ulong MostViewsAhead = 100_000;
 
     private readonly Forks forks;
@@ -136,7 +136,7 @@ public sealed class Follower : ICore
         Prune();
     }
 
-    /// <summary>Adds a block whose certificate is known, then those that waited for it.</summary>
+    /// <summary>Adds a certified block, then the descendants that waited for it.</summary>
     private void Certify(SimTime now, BlockId id, Effects into)
     {
         if (!TryIncorporate(now, id, into) || unconnected.IsEmpty) return;
@@ -208,15 +208,13 @@ public sealed class Follower : ICore
 
     private Message.Proposal? Received(BlockId id) => heard.Find(id.Value).Proposal;
 
-    /// <summary>What has come of a block: its proposal, and its certificate with a child.</summary>
+    /// <summary>A block's proposal and certifying QC, each null until received.</summary>
     private record struct Heard(Message.Proposal? Proposal, QuorumCertificate? Qc);
 }
 
-/// <summary>A node of any role: the core of the main chain and, beside it, the engine of the role.</summary>
-/// <remarks>
-/// The core tells the engine of the chain from within its own step; what concerns the pipeline or a cluster goes to the
-/// engine alone.
-/// </remarks>
+/// <summary>A node of any role: the main chain's core plus the role's engine.</summary>
+/// <remarks>The core notifies the engine of chain events within its own step. Pipeline and cluster messages go only to
+/// the engine.</remarks>
 public sealed class RoleNode(ICore chain, IEngine engine) : ICore
 {
     public Disk? Disk => chain.Disk is { } disk ? disk with { Engine = engine.Saved } : null;
