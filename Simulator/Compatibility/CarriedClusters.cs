@@ -3,10 +3,10 @@ namespace FlowSim.Clusters;
 /// <content>For programs written against 0.3.0 and earlier.</content>
 public sealed partial record CollectionDisk
 {
-    /// <summary>What a node kept when a spork continued the epoch. A spork now starts a new epoch, and the node keeps
-    /// only its <see cref="Store"/>.</summary>
-    /// <param name="chain">The main chain up to its new root, whose last blocks may be news to the node.</param>
-    /// <returns>Null when the epoch that it knew is over, and its clusters with it.</returns>
+    /// <summary>The state that a node kept when a spork continued the epoch. A spork now starts a new epoch, and the
+    /// node keeps only its <see cref="Store"/>.</summary>
+    /// <param name="chain">The main chain up to its new root; the node may lack the last blocks.</param>
+    /// <returns>Null if the node's epoch, and so its clusters, have ended.</returns>
     public CollectionDisk? Carried(Ledger chain)
     {
         int epoch = Main.Epoch;
