@@ -192,6 +192,10 @@ public sealed record ScenarioResult
     /// <summary>The same without the single cases.</summary>
     public DivergenceRates? DivergenceRates => Divergence is null ? null : DivergenceRates.Of(Divergence);
 
+    /// <summary>The estimates from the schedule, for the arms to which they apply; null if there is none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<ScheduleEstimate>? ScheduleEstimates { get; init; }
+
     /// <summary>The risks of a study with a rare cause, which has no <see cref="Divergence"/>.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public RareCauseResult? RareCause { get; init; }

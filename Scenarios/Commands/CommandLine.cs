@@ -282,14 +282,14 @@ public sealed class CommandLine
         };
         Command verb = new("plan", """
             Check a scenario file for errors and list its runs, without simulating.
-            Also prints the assumptions, any warnings and an estimate of the time.
+            Also prints the assumptions, any warnings, and estimates of the time and of divergence in an HCU.
             """)
         {
             file, which.Scenario, which.Set, which.Seed, expand,
         };
         verb.SetAction(parsed =>
         {
-            Selection asked = which.Of(parsed);
+            Selection asked = which.Of(parsed) with { IsAlone = true };
             if (parsed.GetValue(expand) && asked is not { Set: null, Seed: null })
                 throw new ScenarioException("--expand prints whole scenarios; leave out --set and --seed");
             ScenarioFile loaded = ScenarioFile.Load(parsed.GetRequiredValue(file), asked);

@@ -61,6 +61,9 @@ public sealed record Scenario
     /// <summary>What the orderings of each of those arms depend on.</summary>
     internal IReadOnlyList<OrderingArm> ArmMechanisms { get; init; } = [];
 
+    /// <summary>The indices of the arms whose study and window the estimate from the schedule covers.</summary>
+    internal IReadOnlyList<int> EstimatedArms { get; init; } = [];
+
     /// <summary>Whether its sets are compared with each other, unlike the cells of a map or a grid. The seeds of a
     /// study with a rare cause are not a random sample, so its arms are not either.</summary>
     internal bool ComparesSets => Map is null && Strata is null && (Grid is null || Arms.Count > 0);

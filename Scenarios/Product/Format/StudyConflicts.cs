@@ -19,6 +19,9 @@ internal sealed record ExpandedStudy(
     /// <inheritdoc cref="Scenario.ArmMechanisms"/>
     public IReadOnlyList<OrderingArm> ArmMechanisms { get; init; } = [];
 
+    /// <inheritdoc cref="Scenario.EstimatedArms"/>
+    public IReadOnlyList<int> EstimatedArms { get; init; } = [];
+
     /// <summary>The activation with the delay that restarts of consensus nodes cause.</summary>
     public SimTime ExpectedActivation { get; init; }
 

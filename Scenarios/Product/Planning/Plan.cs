@@ -187,6 +187,9 @@ public sealed record Selection(string? Scenario, string? Set, ulong? Seed)
     /// <summary>Only so many seeds of each scenario, from the first on; null for all.</summary>
     public int? FirstSeeds { get; init; }
 
+    /// <summary>Whether the file's other scenarios are only checked, so that their seeds need no screening.</summary>
+    public bool IsAlone { get; init; }
+
     /// <summary>Whether runs of a scenario may match.</summary>
     public bool IsOf(Scenario scenario) =>
         Scenario is null || string.Equals(Scenario, scenario.Name, StringComparison.Ordinal);

@@ -76,7 +76,8 @@ public static class PlanText
         int count = runs.Sum(run => run.Weight);
         to.Write(Line($"{scenario.Name}: {scenario.Question}"));
         to.Write(Line($"  {NodesOf(scenario)}; {Runs(count)}"));
-        foreach (string sentence in scenario.StudyAssumptions.Concat(SeedScreening.Lines(scenario)))
+        foreach (string sentence in scenario.StudyAssumptions.Concat(SeedScreening.Lines(scenario))
+            .Concat(StudyEstimates.Of(scenario).Lines(runs.Select(run => run.Set.Name))))
             to.Write(Line($"  {sentence}"));
         to.Write(scenario.Network.Gossip is null ? "  broadcast: direct\n" : "  broadcast: gossip\n");
         foreach (string written in scenario.Written) to.Write(Line($"  {written}"));

@@ -149,12 +149,11 @@ internal static class PlannedWindow
     public static Window Joining(int epoch, PlannedRun run)
     {
         ProtocolSpec protocol = run.Spec.Protocol!;
-        ulong before = (ulong)(epoch - 1) * run.Set.Epoch.Views;
         ulong view = protocol.Joining.Phase switch
         {
             JoinPhase.AtOnce => 0,
-            JoinPhase.Setup => before + protocol.StakingViewsOf(epoch - 1),
-            _ => before + run.Set.Epoch.Views,
+            JoinPhase.Setup => run.Set.Epoch.FirstViewOf((ulong)epoch - 1) + protocol.StakingViewsOf(epoch - 1),
+            _ => run.Set.Epoch.FirstViewOf((ulong)epoch),
         };
         return new Window(PlannedLength.TimeOf(view, run.Set), LateTimeOf(view, run) + protocol.Joining.PollInterval);
     }

@@ -24,7 +24,8 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
     /// <exception cref="ScenarioException">The first mistake found.</exception>
     public static ScenarioFile Load(string path, Selection? asked = null)
     {
-        ScenarioFile file = Of(new Closure(path), others: asked?.Scenario is { } scenario ? [scenario] : []);
+        ScenarioFile file = Of(new Closure(path), 0, asked?.Scenario is { } scenario ? [scenario] : [], null,
+            asked is { IsAlone: true } ? asked.Scenario : null);
         return asked?.Seed is { } seed && !file.Scenarios.Any(one => asked.IsOf(one) && one.Seeds.Contains(seed))
             ? file.With(seed)
             : file;
@@ -50,7 +51,10 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
     /// <summary>Reads what is in memory already.</summary>
     /// <exception cref="ScenarioException">The first mistake found.</exception>
     public static ScenarioFile Of(Closure files, int leastSeeds = 0, IReadOnlyList<string>? others = null,
-        IReadOnlyList<ulong>? moreSeeds = null)
+        IReadOnlyList<ulong>? moreSeeds = null) => Of(files, leastSeeds, others, moreSeeds, alone: null);
+
+    private static ScenarioFile Of(
+        Closure files, int leastSeeds, IReadOnlyList<string>? others, IReadOnlyList<ulong>? moreSeeds, string? alone)
     {
         YamlNode written = YamlText.Parse(files.Root);
         FileFormat format = FileFormat.Of(written);
@@ -58,7 +62,8 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         WrittenSize.Refuse(written, leastSeeds, others ?? []);
         try
         {
-            return Of(files, format, TextsOf(written, files), leastSeeds, others, moreSeeds);
+            return Of(files, format, TextsOf(written, files), leastSeeds, others, moreSeeds,
+                name => name.Equals(alone ?? name, StringComparison.Ordinal));
         }
         catch (ScenarioException first)
         {
@@ -71,7 +76,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
     internal static ScenarioFile Unscreened(Closure files, IReadOnlyList<string> others)
     {
         YamlNode written = YamlText.Parse(files.Root);
-        return Of(files, FileFormat.Of(written), TextsOf(written, files), 0, others, null, screens: false);
+        return Of(files, FileFormat.Of(written), TextsOf(written, files), 0, others, null, screens: _ => false);
     }
 
     /// <summary>A file whose upgrade studies have the runs that release 0.2.0 stored for them.</summary>
@@ -88,7 +93,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         Of(files, format, [ScenarioFormat.Section.Read(scenario) with { Unchecked = skipped }], 0, null, null);
 
     private static ScenarioFile Of(Closure files, FileFormat format, IReadOnlyList<WrittenScenario> texts,
-        int leastSeeds, IReadOnlyList<string>? others, IReadOnlyList<ulong>? moreSeeds, bool screens = true)
+        int leastSeeds, IReadOnlyList<string>? others, IReadOnlyList<ulong>? moreSeeds, Predicate<string>? screens = null)
     {
         ILookup<string, string?> worlds = (others ?? []).Select(OtherWorlds.Parts)
             .ToLookup(other => other.Scenario, other => other.World, StringComparer.Ordinal);
@@ -105,7 +110,8 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             foreach (string? world in wanted.Union(wanted.SelectMany(Chances.Of(text.Conditions).WorldsUnder),
                 StringComparer.Ordinal))
                 scenarios.Add(SeedScreening.Of(Resolved(extended, format, files, world),
-                    screens ? text.Study?.RareCause : null, Extended(text.Seeds, leastSeeds), moreSeeds ?? []));
+                    screens?.Invoke(text.NameAt.Text) == false ? null : text.Study?.RareCause,
+                    Extended(text.Seeds, leastSeeds), moreSeeds ?? []));
         }
 
         return new ScenarioFile(files.Root.Name, files, scenarios, leastSeeds, others ?? [], moreSeeds ?? []);
@@ -214,6 +220,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             ExpectedActivation = text.Expanded?.ExpectedActivation,
             Arms = text.Expanded?.Arms ?? [],
             ArmMechanisms = text.Expanded?.ArmMechanisms ?? [],
+            EstimatedArms = text.Expanded?.EstimatedArms ?? [],
             OrderingArms = text.Expanded?.OrderingArms ?? [],
             Network = links,
             Written = world.Written,

@@ -4,6 +4,7 @@ using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Running;
 
@@ -54,6 +55,7 @@ internal static class Evaluation
             SetsWithRules = frame.SetsWithRules,
             RuleRollouts = frame.RuleRollouts,
             Divergence = frame.Divergence,
+            ScheduleEstimates = frame.ScheduleEstimates,
             TimeCompression = frame.TimeCompression,
             Problems = [.. frame.Problems, .. Reversals(on.Scenario.Name, judged), .. on.IsStudy ? [] : sets.Problems],
         };
@@ -158,6 +160,7 @@ internal static class Evaluation
             RuleRollouts = RuleEvaluation.Rollouts(on),
             Expectations = [.. scenario.Expectations.Select(one => Checked(scenario, one, on.OfAsked.Measured))],
             Divergence = on.Divergence,
+            ScheduleEstimates = StudyEstimates.Of(scenario).All is [_, ..] estimates ? estimates : null,
             TimeCompression = scenario.Compression,
         });
     }

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using FlowSim.Analysis.Report;
+using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Watching;
 
@@ -40,6 +41,7 @@ internal static class LiveJson
         ["canReset"] = state.Edits is not { Values: [], FirstFreshSeed: null, From: null },
         ["controls"] = new JsonArray([.. scenario.Controls.Select(control => Control(state, draft, control))]),
         ["notes"] = Texts([.. draft.Notes, .. scenario.Remark is { } remark ? [remark] : (string[])[]]),
+        ["estimates"] = Texts(StudyEstimates.Of(draft.Scenario).Lines(draft.Plan.Select(run => run.Set.Name))),
         ["tried"] = state.Tried,
         ["confirmations"] = state.Confirmations,
         ["freshSeeds"] = state.Edits.FirstFreshSeed is { } first ? scenario.SeedsFrom(first) : null,

@@ -16,6 +16,7 @@
  * @property {boolean} canReset
  * @property {Control[]} controls
  * @property {string[]} notes
+ * @property {string[]} estimates From the schedule, so they need no run.
  * @property {number} tried
  * @property {number} confirmations
  * @property {string | null} freshSeeds
@@ -182,6 +183,9 @@ const showStatus = () => {
   const [kind, text] = statusOf(state), isCurrent = isSettled() && state.isCurrent;
   byId('bar').className = kind;
   write(byId('status'), text);
+  // They describe the controls' values, and give way to the final result.
+  const estimates = kind === 'interim' && isSettled() ? state.panel?.estimates ?? [] : [];
+  showList(byId('estimates'), estimates, estimate => element('li', {}, estimate));
   byId('results').classList.toggle('stale', !isCurrent);
   byId('results').setAttribute('aria-busy', String(!isCurrent));
   const progress = /** @type {HTMLProgressElement} */ (byId('progress'));

@@ -24,6 +24,7 @@ internal sealed class StudyPeriod
         Window = text.DivergenceWindow is { } real
             ? schedule.WindowOf(clock.Exact(real.From - SimTime.Zero), clock.Exact(real.Until - SimTime.Zero))
             : usual;
+        CoversUpgrade = Window.From <= usual.From && Window.Until >= usual.Until;
         LastBugHeight = ulong.Max(usual.LastHeight!.Value, Window.LastHeight!.Value);
         SimDuration until = Window.Until - SimTime.Zero;
         SimDuration end = SimDuration.Max(schedule.End, StudySchedule.Seconds(until + DivergenceWindow.FollowUp));
@@ -47,6 +48,9 @@ internal sealed class StudyPeriod
 
     /// <summary>Whether the window is the scenario's own.</summary>
     public bool IsWritten { get; }
+
+    /// <summary>Whether the window includes the one that the schedule gives.</summary>
+    public bool CoversUpgrade { get; }
 
     /// <summary>The last block that the release's bug can affect. Later blocks only give nodes time to finish, and the
     /// real time that they stand for depends on the compression. A shorter window of the scenario's keeps the runs.

@@ -1,0 +1,159 @@
+using FlowSim.Access;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Format;
+using FlowSim.Specs;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Estimates the share of execution nodes that diverge under <c>hcu</c>, from operator schedules.</summary>
+/// <remarks>A node that starts in an unsafe ordering executes every block from its state to the activation height
+/// under the new rules, and diverges unless none of their chunks is affected. The schedules are sampled; that
+/// probability is computed.</remarks>
+internal sealed class ScheduleEstimator
+{
+    /// <summary>Schedules leave out that an offline node misses events, so the mean time between a node's restarts or
+    /// restores must be this many times as long as one of them.</summary>
+    public const int Separation = 20;
+
+    private const int Batch = 4_096;
+
+    /// <summary>Sampling ends at this standard error, relative to the estimate, or after so many starts of nodes.
+    /// </summary>
+    private const double Precision = 0.01, MostStarts = 5e5;
+
+    /// <summary>Beyond the seeds of all runs, so the estimate is independent of them.</summary>
+    private const ulong FirstSeed = 1UL << 62;
+
+    private readonly string set;
+    private readonly ExpectedStarts starts;
+    private readonly SimTime announcement;
+
+    /// <summary>Until then all nodes are offline for the upgrade, even those that have the image.</summary>
+    private readonly SimTime resumed;
+
+    /// <summary>The probability that t seconds of the chain have no affected chunk is exp(-hazard t).</summary>
+    private readonly double hazard;
+
+    private readonly List<ExpectedStart> exposed = [];
+
+    private ScheduleEstimator(PlannedRun run)
+    {
+        (set, starts, announcement) = (run.Set.Name, new ExpectedStarts(run), LostNodes.AnnouncementOf(run));
+        Upgrades.UpgradeSpec upgrade = run.Spec.Upgrade!;
+        resumed = starts.Activation
+            + new SimDuration(upgrade.Operators.DowntimeOf(Role.Execution).Value(ulong.MaxValue / 2));
+        double affected = upgrade.Images[1].Behaviours.Sum(one => one.Behaviour.SensitivityPerBillion) / 1e9;
+        // Every block has a system chunk. Offline leaders make the height lag behind the view.
+        double blocks = PlannedLength.ViewAt(run.Scenario.StudyActivation!.Value, run.Set)
+            / starts.Activation.TotalSeconds;
+        hazard = -DeterministicMath.Log(Math.Max(1 - affected, 1e-9)) * (blocks + Collections(run.Spec.Pipeline!));
+    }
+
+    /// <summary>Whether a strategy and a study leave divergence to the schedule.</summary>
+    /// <param name="variant">The study in one set, in simulated time.</param>
+    /// <param name="strategy">The arm's strategy.</param>
+    public static bool Covers(StudyVariant variant, StrategySetup strategy) => strategy == StrategySetup.Hcu
+        && variant.Study is
+        {
+            Cap: VersionCap.None, Runbook: null, Change: { Bug: null, Rules: null },
+            Procedure: { Early: null, Outdated: null },
+        } study
+        && study.Change.Costs == ReleaseCosts.None
+        && !(study.RestartsEvery < ShortestInterval(variant.World))
+        && !(study.RestoreRate?.MeanBetween < ShortestInterval(variant.World));
+
+    /// <summary>The shortest mean time between restarts or restores that the estimate covers.</summary>
+    public static SimDuration ShortestInterval(StudyWorld world) =>
+        (world.Downtime + world.LoadState).Times(Separation);
+
+    /// <summary>Under <c>hcu</c>, whether an execution node diverges in an ordering if every chunk is affected. A test
+    /// compares this with the simulated orderings, which would take seconds here.</summary>
+    public static bool IsUnsafe(Ordering ordering) =>
+        ordering is { Event: not OrderingEvent.None, IsImageNew: true, State: not UpgradePeriod.AfterActivation };
+
+    /// <summary>The estimate of an arm; null where it does not apply.</summary>
+    /// <param name="scenario">Any scenario.</param>
+    /// <param name="arm">The index of one of its sets.</param>
+    /// <param name="schedules">How many to draw; null for as many as the precision needs.</param>
+    public static ScheduleEstimate? Of(Scenario scenario, int arm, int? schedules = null)
+    {
+        if (scenario.Strata is not null || !scenario.EstimatedArms.Contains(arm)) return null;
+        PlannedRun run = Plan.BySeed(scenario, scenario.Sets[arm], isWatched: false)(scenario.Seeds[0]);
+        return IsSteady(run) ? new ScheduleEstimator(run).Sample(schedules) : null;
+    }
+
+    /// <summary>Whether blocks and transactions come at their planned rates.</summary>
+    private static bool IsSteady(PlannedRun run)
+    {
+        (HotStuff.Parameters parameters, SimDuration view) = (run.Set.Parameters, run.Set.Epoch.TargetView);
+        return run.Met is { Faults: [], Liars: [], Outages: null }
+            && parameters.CruiseControl is { Enabled: true } cruise
+            && cruise.MinViewDuration < view && view < cruise.MaxViewDuration && view < parameters.Pacemaker.MinTimeout
+            && run.Spec.Pipeline!.Workload is { Shape: ArrivalShape.Poisson } load
+            && load.From == SimTime.Zero && load.Until == SimTime.Never;
+    }
+
+    /// <summary>Collections per second: each cluster block with a transaction gives one, and with it a chunk.</summary>
+    private static double Collections(PipelineSpec pipeline)
+    {
+        double transactions = pipeline.Workload.CallsPerThousandSeconds / 1e3
+            * (1 - pipeline.Workload.ScriptsPerMillion / 1e6);
+        if (pipeline.Clusters.ProposalDelay == SimDuration.Zero) return transactions;
+        double proposals = pipeline.Clusters.Count / pipeline.Clusters.ProposalDelay.TotalSeconds;
+        return proposals * (1 - NoneOf(transactions / proposals));
+    }
+
+    /// <summary>The probability of no event, if their number is Poisson distributed.</summary>
+    private static double NoneOf(double mean) => mean < 100 ? DeterministicMath.Exp(-mean) : 0;
+
+    private ScheduleEstimate Sample(int? schedules)
+    {
+        double[] byCause = new double[Enum.GetValues<CaseKind>().Length];
+        (double sum, double squares, int count) = (0, 0, 0);
+        do
+        {
+            for (int end = count + Batch; count < end; count++)
+            {
+                double share = Diverged(FirstSeed + (ulong)count, byCause) / starts.Nodes;
+                (sum, squares) = (sum + share, squares + share * share);
+            }
+        }
+        while (schedules is { } wanted ? count < wanted
+            : Error() >= Precision * sum / count && count * starts.MeanCount < MostStarts);
+
+        return new ScheduleEstimate(set, sum / count, Error(), count,
+        [
+            .. Enum.GetValues<CaseKind>()
+                .Select(kind => new CauseShare(kind, byCause[(int)kind] / starts.Nodes / count))
+                .Where(one => one.Share > 0).OrderByDescending(one => one.Share),
+        ]);
+
+        double Error() => Math.Sqrt(Math.Max(0, squares - sum * sum / count)) / count;
+    }
+
+    /// <summary>The expected number of diverged nodes in a schedule, which it also adds to their causes.</summary>
+    private double Diverged(ulong seed, double[] byCause)
+    {
+        exposed.Clear();
+        foreach (ExpectedStart start in starts.Under(seed))
+        {
+            if (start.At >= starts.Activation && start.At < resumed) continue;
+            if (IsUnsafe(Ordering.Of(Role.Execution, LostNodes.EventOf(start.Kind), start.At, start.IsImageNew,
+                start.State, announcement, starts.Activation))) exposed.Add(start);
+        }
+
+        exposed.Sort((one, other) => (one.Node, one.At, one.Kind).CompareTo((other.Node, other.At, other.Kind)));
+        (double total, double correct, int node) = (0, 1, -1);
+        foreach (ExpectedStart start in exposed)
+        {
+            if (start.Node != node) (node, correct) = (start.Node, 1);
+            // A later start adds only the blocks below those that the node has executed under the new rules.
+            double left = Math.Min(correct, NoneOf(hazard * (starts.Activation - start.State).TotalSeconds));
+            byCause[(int)start.Kind] += correct - left;
+            (total, correct) = (total + correct - left, left);
+        }
+
+        return total;
+    }
+}
