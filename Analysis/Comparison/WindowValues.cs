@@ -78,6 +78,11 @@ public static class WindowValues
             ? new Bounded(pause, Bound.AtLeast)
             : run.Find(metric);
 
+    /// <summary>Whether a plan rules out that an execution node diverges, provided that its upgrade takes effect.
+    /// </summary>
+    public static bool RulesOutDivergence(RunSpec plan) =>
+        StructuralZeros.Of([plan], Role.Execution, null, null) is not null;
+
     /// <summary>Whether every planned change of the rules took effect. Only then does a zero hold by construction.
     /// </summary>
     internal static bool TookEffect(Measurement run) => run.Upgrade!.Changes.All(change => change.PassedAt is not null);

@@ -70,6 +70,11 @@ internal sealed class ArmLabels
         {
             Answers = [.. varied.Answers.Select(one =>
                 one with { Set = Of(one.Set), Reference = OfAny(one.Reference) })],
+            Inputs = varied.Inputs is not { } inputs ? null : inputs with
+            {
+                Reversals = [.. inputs.Reversals.Select(one =>
+                    one with { Set = Of(one.Set), Reference = Of(one.Reference) })],
+            },
             Decisions = [.. varied.Decisions.Select(one => one with { Winners = Of(one.Winners) })],
         },
         Robustness = result.Robustness is not { } tested ? null : tested with

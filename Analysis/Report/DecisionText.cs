@@ -357,7 +357,9 @@ internal static class DecisionText
         result.Challenges.Count > 0 && result.Problems.All(problem => problem.Kind != ProblemKind.VerdictReversed)
             ? [$"No verdict was reversed with {Joined(result.Challenges, "or")}."]
         : result is { Assumptions.Count: > 0, Challenges.Count: 0, Decision.Outcome: DecisionOutcome.Winner }
-            ? [$"'flowsim robustness' varies the {Count(result.Assumptions.Count, "model assumption")} behind this."]
+            ? [(result.Arms.Count > 0 ? "'flowsim sensitivity' varies the study's inputs and"
+                : "'flowsim robustness' varies") + $" the {Count(result.Assumptions.Count, "model assumption")} "
+                + "behind this."]
         : [];
 
     private static bool Same(string? name, string other) => string.Equals(name, other, StringComparison.Ordinal);

@@ -19,6 +19,30 @@ public static class EstimateText
             var all => $" ({string.Join(", ", all.Select(one => $"{Events(one.Cause)} {Percent(one.Share)}"))}).",
         };
 
+    /// <summary>The input with the widest range; null if none moves the estimate by more than its sampling error.
+    /// </summary>
+    internal static string? Deciding(ScheduleEstimate estimate)
+    {
+        if (estimate.Inputs is not [var input, ..] || input.Span(estimate.Share) <= 3 * estimate.StandardError)
+            return null;
+        (InputLevel low, InputLevel high) = input.Ends(estimate.Share);
+        return $"The estimated divergence of {estimate.Set}, {Percent(estimate.Share)}, is mostly set by "
+            + $"{input.Called}: {Text(low)}, {Text(high)}.";
+    }
+
+    /// <summary>A row for each input, the widest range first.</summary>
+    internal static SummaryTable Table(ScheduleEstimate estimate) => new(
+        $"Diverged execution nodes under {estimate.Set}: estimates from the schedule "
+            + $"({Percent(estimate.Share)} as written)",
+        ["", "lowest", "highest"],
+        [
+            .. from input in estimate.Inputs
+               let ends = input.Ends(estimate.Share)
+               select ends.Low.Share == ends.High.Share
+                   ? (string[])[input.Name, "no effect", ""]
+                   : [input.Name, Text(ends.Low), Text(ends.High)],
+        ], []);
+
     /// <summary>At most two digits. The fewest schedules that are drawn resolve no share below 0.01%.</summary>
     internal static string Percent(double share) => (100 * share) switch
     {
@@ -27,6 +51,8 @@ public static class EstimateText
         < 9.95 and var percent => Invariant($"{percent:F1}%"),
         var percent => Invariant($"{percent:F0}%"),
     };
+
+    private static string Text(InputLevel level) => $"{Percent(level.Share)} {level.Called}";
 
     private static string Events(CaseKind cause) => $"{Ordering.NameOf(cause)}s";
 }

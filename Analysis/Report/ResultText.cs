@@ -95,6 +95,7 @@ public static class ResultText
 
     private static Statement Body(ScenarioResult result, bool isShort)
     {
+        if (result is { PlannedRuns: 0, Sensitivity.Inputs: { } inputs }) return InputStatement.Of(result, inputs);
         if (result.Runs == 0) return new Statement("No run has a result.");
         if (result is { Estimates.Count: 0, NotStored: [NotStored.ScenarioFile, ..] })
             return new Statement("These runs have no answer without their scenario file.");

@@ -12,7 +12,12 @@ internal static class SensitivityStatement
 {
     private const int MostNamed = 3;
 
-    public static Statement Of(ScenarioResult result, SensitivityResult sensitivity, bool isShort)
+    public static Statement Of(ScenarioResult result, SensitivityResult sensitivity, bool isShort) =>
+        sensitivity.Inputs is not { } inputs ? Simulated(result, sensitivity, isShort)
+        : InputStatement.Added(Simulated(result, sensitivity, isShort), result, inputs,
+            isUrgent: Halted(result) is not null || sensitivity.Answers.Any(one => Reversal(one) is not null));
+
+    private static Statement Simulated(ScenarioResult result, SensitivityResult sensitivity, bool isShort)
     {
         SensitivityAnswer[] answers = InOrder(sensitivity);
         bool isSeveral = answers.Length > 1;
@@ -191,8 +196,12 @@ internal static class SensitivityStatement
             : $"{amounts.Cell(typical, isSigned: true)}, not significant";
     }
 
-    private static string Relation(VariantEffect variant) => Verdict(variant)
-        + (variant.Verdict is Claim.Equivalent or Claim.Identical ? " to" : " than");
+    public static string Relation(Claim verdict) => Ordering.NameOf(verdict) + Preposition(verdict);
+
+    private static string Relation(VariantEffect variant) => Verdict(variant) + Preposition(variant.Verdict);
+
+    private static string Preposition(Claim? verdict) =>
+        verdict is Claim.Equivalent or Claim.Identical ? " to" : " than";
 
     public static string Verdict(VariantEffect variant) => variant.Verdict switch
     {

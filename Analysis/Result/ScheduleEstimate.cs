@@ -10,7 +10,34 @@ namespace FlowSim.Analysis.Result;
 /// <param name="Schedules">How many schedules were drawn.</param>
 /// <param name="Causes">The terms of <paramref name="Share"/> that are not zero, the largest first.</param>
 public sealed record ScheduleEstimate(
-    string Set, double Share, double StandardError, int Schedules, IReadOnlyList<CauseShare> Causes);
+    string Set, double Share, double StandardError, int Schedules, IReadOnlyList<CauseShare> Causes)
+{
+    /// <summary>How the estimate depends on the study's inputs, the widest range first; empty if they were not varied.
+    /// </summary>
+    public IReadOnlyList<InputEffect> Inputs { get; init; } = [];
+}
+
+/// <summary>The estimate at other values of one input.</summary>
+/// <param name="Name">The input's name.</param>
+/// <param name="Called">What a sentence calls it.</param>
+/// <param name="Levels">The other values.</param>
+public sealed record InputEffect(string Name, string Called, IReadOnlyList<InputLevel> Levels)
+{
+    /// <summary>The highest estimate minus the lowest, among these and the one at the written value.</summary>
+    public double Span(double written) => Ends(written) is var (low, high) ? high.Share - low.Share : 0;
+
+    internal (InputLevel Low, InputLevel High) Ends(double written)
+    {
+        InputLevel[] all = [.. Levels.Append(new InputLevel("", "as written", written)).OrderBy(one => one.Share)];
+        return (all[0], all[^1]);
+    }
+}
+
+/// <summary>The estimate at one value of an input.</summary>
+/// <param name="Name">The variant's name.</param>
+/// <param name="Called">What follows the estimate in a sentence.</param>
+/// <param name="Share">The estimate.</param>
+public sealed record InputLevel(string Name, string Called, double Share);
 
 /// <summary>The share of execution nodes that first diverge after one kind of event.</summary>
 public sealed record CauseShare(CaseKind Cause, double Share);

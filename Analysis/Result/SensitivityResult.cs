@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Statistics;
@@ -17,9 +18,32 @@ public sealed record SensitivityResult(IReadOnlyList<SensitivityAnswer> Answers)
     /// <summary>What each "all together" variant combines.</summary>
     public IReadOnlyList<CombinedVariant> Combined { get; init; } = [];
 
+    /// <summary>How the own inputs of an upgrade study were varied; null for other scenarios.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public VariedInputs? Inputs { get; init; }
+
     /// <summary>The answers of a study.</summary>
     public static SensitivityResult Of(SensitivityStudy study) => new([.. study.Answers.Select(SensitivityAnswer.Of)]);
 }
+
+/// <summary>The variants of an upgrade study's own inputs. They do not affect the status.</summary>
+/// <param name="Simulated">Those that need runs.</param>
+/// <param name="Estimated">Those for which the estimate from the schedule gives every arm's divergence.</param>
+/// <param name="Reversals">The verdicts on divergence that the latter reverse.</param>
+/// <param name="Skipped">Those that cannot be planned.</param>
+public sealed record VariedInputs(IReadOnlyList<string> Simulated, IReadOnlyList<string> Estimated,
+    IReadOnlyList<EstimatedReversal> Reversals, IReadOnlyList<SkippedVariant> Skipped);
+
+/// <summary>A difference in the estimated divergence that a variant moves across the equivalence margin.</summary>
+/// <param name="Variant">The variant.</param>
+/// <param name="Set">The set.</param>
+/// <param name="Reference">The baseline.</param>
+/// <param name="Assumed">The verdict with the written inputs.</param>
+/// <param name="Verdict">The verdict under the variant.</param>
+public sealed record EstimatedReversal(string Variant, string Set, string Reference, Claim Assumed, Claim Verdict);
+
+/// <summary>A variant with the error that planning it gave.</summary>
+public sealed record SkippedVariant(string Variant, string Reason);
 
 /// <summary>The decision between the sets under one model variant.</summary>
 public sealed record VariantDecision(string Variant, DecisionOutcome Outcome, IReadOnlyList<string> Winners);

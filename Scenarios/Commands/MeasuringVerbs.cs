@@ -107,22 +107,29 @@ internal static class MeasuringVerbs
         SelectionOptions which = new();
         MakingOptions making = new();
         JsonOutput json = new();
+        Option<bool> estimate = new("--estimate")
+        {
+            Description = "Only rank the inputs of an HCU study by the estimate from the schedule; simulate and write "
+                + "nothing.",
+        };
         Command verb = new("sensitivity", """
             Rank the model assumptions by effect and report any that reverse the verdict.
             Sensitivity analysis: varies each assumption that the profile or the scenario lists under 'assumed',
-            one at a time and all together. Exits with code 1 if one reverses a verdict, or may. To find the
-            worst case of each parameter set, use 'robustness'.
+            one at a time and all together. Exits with code 1 if one reverses a verdict, or may. It also varies
+            an upgrade study's own inputs, which do not affect the exit code. To find the worst case of each
+            parameter set, use 'robustness'.
             """)
         {
-            file, which.Scenario, making.Results, making.Workers, json.Option,
+            file, which.Scenario, estimate, making.Results, making.Workers, json.Option,
         };
         verb.SetAction(parsed =>
         {
             RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file),
                 new Selection(parsed.GetValue(which.Scenario), null, null));
             using Interruption interruption = new();
-            return json.Run(parsed, options, output,
-                (asked, text) => new SensitivityCommand(asked, text, error, columns).Run(interruption.Token));
+            return json.Run(parsed, options, output, (asked, text) =>
+                new SensitivityCommand(asked, text, error, columns) { OnlyEstimates = parsed.GetValue(estimate) }
+                    .Run(interruption.Token));
         });
         return verb;
     }

@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.RegularExpressions;
 
 namespace FlowSim.Scenarios;
 
@@ -23,6 +24,9 @@ public sealed class ScenarioException(string message) : Exception(OneLine(messag
 
     /// <summary>Where the mistake is; null if it is in no file.</summary>
     public (string File, int Line, int Column)? At { get; init; }
+
+    /// <summary>The message without its place.</summary>
+    internal string Problem => At is null ? Message : Regex.Replace(Message, @"^.*?:\d+:\d+: ", "");
 
     /// <summary>The key that a misspelt one stands for, if its value fits there.</summary>
     internal string? Meant { get; init; }

@@ -22,12 +22,23 @@ internal sealed record ExpandedStudy(
     /// <inheritdoc cref="Scenario.EstimatedArms"/>
     public IReadOnlyList<int> EstimatedArms { get; init; } = [];
 
+    /// <inheritdoc cref="Scenario.StudySource"/>
+    public StudySource? Source { get; init; }
+
     /// <summary>The activation with the delay that restarts of consensus nodes cause.</summary>
     public SimTime ExpectedActivation { get; init; }
 
     /// <inheritdoc cref="Scenario.OrderingArms"/>
     public IReadOnlyList<OrderingArm> OrderingArms { get; init; } = [];
 }
+
+/// <summary>What an <c>upgrade-study</c> was expanded from.</summary>
+/// <param name="Text">The scenario.</param>
+/// <param name="Profile">Its profile.</param>
+/// <param name="Files">What it mentions, in memory.</param>
+/// <param name="Sets">The set of each arm.</param>
+internal sealed record StudySource(
+    WrittenScenario Text, Profile Profile, PackedFiles Files, IReadOnlyList<WrittenSet> Sets);
 
 /// <summary>Keys of a scenario that an <c>upgrade-study</c> would have to override or ignore.</summary>
 internal static class StudyConflicts

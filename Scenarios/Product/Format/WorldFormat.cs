@@ -177,7 +177,11 @@ public static class CalibrationFormat
 /// <param name="Name">What is assumed.</param>
 /// <param name="Because">Why it may be otherwise, and why no further.</param>
 /// <param name="Instead">Other worlds.</param>
-public sealed record Assumption(YamlScalar Name, string Because, IReadOnlyList<OtherWorld> Instead);
+public sealed record Assumption(YamlScalar Name, string Because, IReadOnlyList<OtherWorld> Instead)
+{
+    /// <summary>What a sentence calls it.</summary>
+    internal string Called { get; init; } = Name.Text;
+}
 
 /// <summary>The <c>assumed</c> section of a profile or a scenario.</summary>
 public static class AssumptionFormat
@@ -223,6 +227,12 @@ public sealed record OtherWorld(
 {
     /// <summary>What it overrides of the scenario's <c>upgrade-study</c>; null for nothing.</summary>
     internal YamlNode? Study { get; init; }
+
+    /// <summary>Whether it is another value of a study's own input, and not written in any file.</summary>
+    internal bool IsInput { get; init; }
+
+    /// <summary>What follows a result under it in a sentence, such as <c>at 10 d</c>.</summary>
+    internal string Phrase { get; init; } = $"with {Name.Text}";
 
     /// <summary>The share of upgrades that meet this condition, in millionths, and where it is written; null for none.
     /// </summary>

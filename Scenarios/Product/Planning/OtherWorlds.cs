@@ -24,6 +24,9 @@ public sealed class OtherWorlds(WrittenScenario scenario, Profile profile)
         .. scenario.Assumed,
     ];
 
+    /// <summary>What the scenario mentions; without it, a study's own inputs cannot be varied.</summary>
+    internal Closure? Files { get; init; }
+
     /// <summary>What a world is called.</summary>
     public static string NameOf(params IEnumerable<(string Assumption, string Instead)> otherwise) =>
         string.Join(',', otherwise.Select(one => $"{one.Assumption}={one.Instead}"));
@@ -51,9 +54,12 @@ public sealed class OtherWorlds(WrittenScenario scenario, Profile profile)
                 continue;
             }
 
-            Assumption assumption = Named(words[0], Assumed, one => one.Name, NotAssumed, at);
+            IReadOnlyList<Assumption> known = Files is null || Assumed.Any(one => IsCalled(one.Name, words[0]))
+                ? Assumed
+                : [.. Assumed, .. StudyInputs.Of(scenario, profile, Files).Where(input => input.Instead.Count > 0)];
+            Assumption assumption = Named(words[0], known, one => one.Name, NotAssumed, at);
             OtherWorld instead = Named(words[1], assumption.Instead, one => one.Name, NotAssumed, at);
-            (scenario.Assumed.Contains(assumption) ? above : below).Add(instead);
+            (instead.IsInput || scenario.Assumed.Contains(assumption) ? above : below).Add(instead);
         }
 
         return (below, above);

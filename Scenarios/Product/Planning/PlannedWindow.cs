@@ -63,8 +63,9 @@ internal static class PlannedWindow
     }
 
     /// <summary>How long after activation the window waits for restores of backups from before it.</summary>
-    public static SimDuration RestoreTail(RestoreRate rate) =>
-        SimDuration.Min(rate.OldestBackup, SimDuration.FromSeconds(600));
+    public static SimDuration RestoreTail(RestoreRate rate) => SimDuration.Min(rate.OldestBackup, LongestRestoreTail);
+
+    public static SimDuration LongestRestoreTail => SimDuration.FromSeconds(600);
 
     /// <summary>When the last change of the rules is planned.</summary>
     public static SimTime ActivationOf(PlannedRun run) => run.Scenario.StudyActivation

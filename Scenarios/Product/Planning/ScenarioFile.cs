@@ -157,7 +157,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         }
     }
 
-    private static Scenario Resolve(WrittenScenario text, FileFormat format, Closure files, string? otherwise)
+    internal static Scenario Resolve(WrittenScenario text, FileFormat format, Closure files, string? otherwise)
     {
         (IReadOnlyList<string> skipped, IReadOnlyList<string> commas) = (text.Unchecked, text.CommaNotes);
         text = text with { State = text.State?.Read(files.Include) };
@@ -169,7 +169,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             : null;
         profile = saved?.Profile ?? profile;
         if (OrderingExpansion.IsAsked(text)) text = OrderingExpansion.Of(text) with { Seeds = text.Seeds };
-        OtherWorlds others = new(text, profile);
+        OtherWorlds others = new(text, profile) { Files = files };
         (IReadOnlyList<OtherWorld> below, IReadOnlyList<OtherWorld> above) = others.LayersOf(otherwise);
         if (text.Study is not null) text = StudyExpansion.Of(text, profile, files, above) with { Seeds = text.Seeds };
         WorldLayers world = new(text, profile, [.. below.Select(other => other.World), text.World,
@@ -221,6 +221,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             Arms = text.Expanded?.Arms ?? [],
             ArmMechanisms = text.Expanded?.ArmMechanisms ?? [],
             EstimatedArms = text.Expanded?.EstimatedArms ?? [],
+            StudySource = otherwise is null ? text.Expanded?.Source : null,
             OrderingArms = text.Expanded?.OrderingArms ?? [],
             Network = links,
             Written = world.Written,

@@ -120,9 +120,7 @@ public sealed partial class Batch(
     internal IEnumerable<OnRecord> Simulate(
         IReadOnlyList<PlannedRun> chosen, CancellationToken cancel, Action<OnRecord>? early = null)
     {
-        IReadOnlyList<PlannedRun> elsewhere = [.. OtherWorlds.Of(chosen, Plan).Where(run =>
-            Worlds?.Concat(Worlds.Prepend(null).SelectMany(run.Scenario.Chances.WorldsUnder))
-                .Contains(run.Scenario.World, StringComparer.Ordinal) ?? true)];
+        IReadOnlyList<PlannedRun> elsewhere = Elsewhere(chosen);
         runs = [.. chosen, .. elsewhere];
         if (!IsContinued)
         {
@@ -156,6 +154,14 @@ public sealed partial class Batch(
             }
         }
     }
+
+    /// <summary>The same runs in the wanted variants.</summary>
+    internal IReadOnlyList<PlannedRun> Elsewhere(IReadOnlyList<PlannedRun> chosen) =>
+    [
+        .. OtherWorlds.Of(chosen, Plan).Where(run =>
+            Worlds?.Concat(Worlds.Prepend(null).SelectMany(run.Scenario.Chances.WorldsUnder))
+                .Contains(run.Scenario.World, StringComparer.Ordinal) ?? true),
+    ];
 
     /// <summary>Has every exporter write an outcome, and counts it towards the exit code.</summary>
     internal void Export(ScenarioOutcome outcome)

@@ -1,6 +1,7 @@
 using System.Threading;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
@@ -20,6 +21,9 @@ public sealed class SensitivityCommand(RunOptions options, TextWriter output, Te
 {
     private readonly TextWriter error = TextWriter.Synchronized(error);
 
+    /// <summary>Whether to end after the estimates from the schedule, without simulating.</summary>
+    public bool OnlyEstimates { get; init; }
+
     /// <summary>Makes the runs that are missing, and varies the world scenario by scenario.</summary>
     /// <returns>One of <see cref="ExitCode"/>: an assumption that turns an answer, or may, is a missed expectation.
     /// </returns>
@@ -27,16 +31,32 @@ public sealed class SensitivityCommand(RunOptions options, TextWriter output, Te
     public int Run(CancellationToken cancel) =>
         VariedWorlds.ForEach(options, RefuseFixed, (file, scenario) => Vary(file, scenario, cancel));
 
-    private static void RefuseFixed(Scenario scenario)
+    private void RefuseFixed(Scenario scenario)
     {
-        if (scenario.Assumed.Count == 0)
+        if (OnlyEstimates && !HasEstimates(scenario))
+            throw new ScenarioException("--estimate: the estimate from the schedule applies to no set of scenario "
+                + $"{scenario.Name}; it needs an 'upgrade-study' under hcu without a bug, faults, 'max-version', "
+                + "'early', 'outdated' or 'recovery'; leave out --estimate to simulate");
+        if (scenario is { Assumed.Count: 0, StudySource: null })
             throw new ScenarioException($"scenario {scenario.Name}: neither it nor its profile lists model "
                 + "assumptions; add them under 'assumed'");
     }
 
+    private static bool HasEstimates(Scenario scenario) =>
+        scenario.StudySource is not null && StudyEstimates.Of(scenario).All.Count > 0;
+
     private int Vary(ScenarioFile file, Scenario scenario, CancellationToken cancel)
     {
-        VariedWorlds worlds = new(file, scenario);
+        var inputs = InputSensitivity.Of(file, scenario);
+        ScenarioResult? estimates = HasEstimates(scenario) ? inputs!.WithoutRuns : null;
+        if (estimates is not null) StatementWriter.WriteTerminal(output, ResultText.Of(estimates), columns);
+        VariedWorlds? worlds = OnlyEstimates ? null : VariedWorlds.Of(file, scenario, inputs);
+        if (worlds is null || (estimates is not null && !worlds.Names.Any()))
+        {
+            options.OnResult?.Invoke(ResultText.WithAnswer(estimates!));
+            return ExitCode.Ok;
+        }
+
         if (!worlds.Names.Any())
             throw new ScenarioException($"scenario {scenario.Name}: it sets all assumed values itself, so nothing "
                 + "varies; add other assumptions under 'assumed'");
@@ -52,10 +72,11 @@ public sealed class SensitivityCommand(RunOptions options, TextWriter output, Te
                 Worlds = [.. worlds.Names],
             };
             PlannedRun[] runs = [.. batch.Plan.Where(run => run.Scenario.Name.Equals(scenario.Name, Ordinal))];
+            if (!isLast) VariedWorlds.TellCost(runs, batch, options, output);
             foreach (OnRecord on in batch.Simulate(runs, cancel))
             {
                 if (isLast) batch.Export(Evaluation.Of(on, _ => VariantEvaluation.Sensitivity(on, worlds)));
-                else worlds.AddExtremes(worlds.StudyOf(on));
+                else worlds.AddExtremes(worlds.Listed(worlds.StudyOf(on)));
             }
 
             return batch.Finish();
@@ -106,11 +127,7 @@ public sealed class RobustnessCommand(RunOptions options, TextWriter output, Tex
             PublishesFailures = true,
         };
         PlannedRun[] runs = [.. batch.Plan.Where(run => run.Scenario.Name.Equals(scenario.Name, Ordinal))];
-        RecordStore known = RecordStore.In(options.Out, _ => { });
-        PlannedRun[] missing = [.. runs.Concat(OtherWorlds.Of(runs, batch.Plan)).Where(run => !known.Has(run.Id))];
-        if (missing.Length > 0)
-            output.Write(FormattableString.Invariant($"{scenario.Name}: {missing.Length} runs in {worlds.Length + 1} ")
-                + $"cases, {LikelyTime.Text(missing, options.Workers)}\n");
+        VariedWorlds.TellCost(runs, batch, options, output);
         foreach (OnRecord on in batch.Simulate(runs, cancel))
             batch.Export(Evaluation.Of(on, _ => VariantEvaluation.Robustness(on, varied)));
         return batch.Finish();
@@ -124,14 +141,10 @@ internal sealed class VariedWorlds
     private readonly List<CombinedVariant> combined = [];
 
     /// <summary>Sets one assumption otherwise at a time.</summary>
-    public VariedWorlds(ScenarioFile file, Scenario scenario)
+    public VariedWorlds(
+        ScenarioFile file, Scenario scenario, params IEnumerable<(string Name, string Assumption, string Instead)> more)
     {
-        foreach (Assumption one in scenario.Assumed)
-        {
-            foreach (string instead in one.Instead.Select(other => other.Name.Text))
-                worlds.Add((OtherWorlds.NameOf((one.Name.Text, instead)), one.Name.Text, instead));
-        }
-
+        worlds.AddRange(Of(scenario.Assumed).Concat(more));
         ILookup<string, string> runs = Plan.Of(file.With(scenario, Names))
             .ToLookup(run => run.Scenario.Name, run => run.Id, StringComparer.Ordinal);
         bool IsSame(string world) =>
@@ -139,6 +152,53 @@ internal sealed class VariedWorlds
         NotVaried = [.. worlds.Where(world => IsSame(world.Name)).Select(world => world.Assumption)
             .Distinct(StringComparer.Ordinal)];
         worlds.RemoveAll(world => IsSame(world.Name));
+    }
+
+    /// <summary>The variants of the assumptions, and those of a study's inputs that need runs.</summary>
+    public static VariedWorlds Of(ScenarioFile file, Scenario scenario, InputSensitivity? inputs)
+    {
+        if (inputs is null) return new VariedWorlds(file, scenario);
+        try
+        {
+            VariedWorlds all = new(file, scenario, inputs.Simulated);
+            all.NotVaried = [.. all.NotVaried, .. inputs.Unused];
+            all.Inputs = inputs.Result with
+            {
+                Simulated = [.. inputs.Result.Simulated.Intersect(all.Names, StringComparer.Ordinal)],
+            };
+            return all;
+        }
+        catch (ScenarioException wrong) when (inputs.Simulated.Count > 0)
+        {
+            // The inputs can take a file beyond the limit on runs.
+            return new VariedWorlds(file, scenario)
+            {
+                Inputs = inputs.Result with
+                {
+                    Simulated = [],
+                    Skipped = [.. inputs.Result.Skipped,
+                        .. inputs.Result.Simulated.Select(name => new SkippedVariant(name, wrong.Problem))],
+                },
+            };
+        }
+    }
+
+    /// <summary>A variant for each alternative of each assumption.</summary>
+    public static IEnumerable<(string Name, string Assumption, string Instead)> Of(IEnumerable<Assumption> assumed) =>
+        from one in assumed
+        from other in one.Instead
+        select (OtherWorlds.NameOf((one.Name.Text, other.Name.Text)), one.Name.Text, other.Name.Text);
+
+    /// <summary>Says how many runs of a scenario and of a batch's variants are not cached, and their likely time.
+    /// </summary>
+    public static void TellCost(PlannedRun[] runs, Batch batch, RunOptions options, TextWriter output)
+    {
+        RecordStore known = RecordStore.In(options.Out, _ => { });
+        PlannedRun[] missing = [.. runs.Concat(batch.Elsewhere(runs)).Where(run => !known.Has(run.Id))];
+        if (missing.Length == 0) return;
+        output.Write(FormattableString.Invariant($"{runs[0].Scenario.Name}: {missing.Length} runs in ")
+            + FormattableString.Invariant($"{batch.Worlds!.Count + 1} cases, ")
+            + $"{LikelyTime.Text(missing, options.Workers)}\n");
     }
 
     /// <summary>Checks all selected scenarios, and then varies one after the other.</summary>
@@ -160,7 +220,21 @@ internal sealed class VariedWorlds
     public IEnumerable<string> Names => worlds.Select(world => world.Name);
 
     /// <summary>Assumptions whose values the scenario sets itself.</summary>
-    public IReadOnlyList<string> NotVaried { get; }
+    public IReadOnlyList<string> NotVaried { get; private set; }
+
+    /// <summary>How a study's own inputs are varied; null if they are not.</summary>
+    public VariedInputs? Inputs { get; private set; }
+
+    /// <summary>Whether a variant, under any condition, is of an input that <c>assumed</c> does not list.</summary>
+    public bool IsOfInput(string? world) =>
+        world?.Split(',').Intersect(Inputs?.Simulated ?? [], StringComparer.Ordinal).Any() == true;
+
+    /// <summary>The answers without those variants, as they decide the exit code.</summary>
+    public SensitivityStudy Listed(SensitivityStudy study) => study with
+    {
+        Answers = [.. study.Answers.Select(answer =>
+            answer with { Others = [.. answer.Others.Where(other => !IsOfInput(other.Name))] })],
+    };
 
     /// <summary>The variants that change several assumptions at once.</summary>
     public IReadOnlyList<CombinedVariant> Combined => combined;

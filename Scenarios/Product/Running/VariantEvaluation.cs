@@ -1,6 +1,7 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Running;
 
@@ -11,7 +12,8 @@ internal static class VariantEvaluation
     public static ScenarioOutcome Sensitivity(OnRecord on, VariedWorlds varied)
     {
         SensitivityStudy study = varied.StudyOf(on);
-        ScenarioOutcome assumed = Assumed(on, study.Answers, StudyKind.Sensitivity);
+        IReadOnlyList<VariedAnswer> listed = varied.Listed(study).Answers;
+        ScenarioOutcome assumed = Assumed(on, listed, StudyKind.Sensitivity);
         IEnumerable<JudgedThere> variants = on.Robustness.Worlds.Skip(1);
         SensitivityResult effects = SensitivityResult.Of(study) with
         {
@@ -23,13 +25,22 @@ internal static class VariantEvaluation
             ],
             NotVaried = varied.NotVaried,
             Combined = varied.Combined,
+            Inputs = varied.Inputs,
         };
         return assumed with
         {
-            Result = assumed.Result with { Sensitivity = effects },
+            Result = assumed.Result with
+            {
+                Sensitivity = effects,
+                ScheduleEstimates = StudyEstimates.Of(on.Scenario).Ranked() is [_, ..] estimates ? estimates : null,
+                Problems = [.. assumed.Result.Problems.Select(one =>
+                    one.Status is ResultStatus.CheckFailed && varied.IsOfInput(one.Condition)
+                        ? one with { Status = ResultStatus.Ok }
+                        : one)],
+            },
             Report = ReportKind.Sensitivity,
             Sensitivity = study,
-            Complaints = [.. SensitivityText.Turns(study.Scenario, study.Answers)],
+            Complaints = [.. SensitivityText.Turns(study.Scenario, listed)],
         };
     }
 

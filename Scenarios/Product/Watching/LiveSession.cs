@@ -292,7 +292,7 @@ internal sealed class LiveSession : IDisposable
 
     /// <summary>The message without its lines, which are those of the generated text.</summary>
     private static string WithoutPlace(ScenarioException wrong) => wrong.At is null ? wrong.Message
-        : Regex.Replace(Regex.Replace(wrong.Message, @"^.*?:\d+:\d+: ", ""), @"the crash in line \d+;.*",
+        : Regex.Replace(wrong.Problem, @"the crash in line \d+;.*",
             "another crash in the file; add the offline nodes there, with 'except'");
 
     /// <summary>The state with its counts, in which a candidate counts from its first result on.</summary>

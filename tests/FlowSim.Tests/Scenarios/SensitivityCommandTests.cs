@@ -51,7 +51,7 @@ public sealed class SensitivityCommandTests
                 Is.EqualTo(new[] { "result.json", "sensitivity.csv", "sensitivity.md" }));
             Assert.That(File.ReadLines(Path.Combine(tiny.Derived, "sensitivity.csv")).Count(), Is.EqualTo(4));
             Wording.Matches("sensitivity.txt",
-                Wording.Of(output[output.IndexOf("tiny: ", StringComparison.Ordinal)..]));
+                Wording.Of(output[output.IndexOf("tiny: Does", StringComparison.Ordinal)..]));
         }
 
         string[] files = [.. tiny.DerivedFiles().Values];

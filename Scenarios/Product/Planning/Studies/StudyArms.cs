@@ -34,7 +34,7 @@ internal static class StudyArms
                let name = alike[set.Key.TrimEnd('+')].Count() > 1 ? set.Key : set.Key.TrimEnd('+')
                from strategy in set.First().Study.Strategies
                from variant in set
-               select new PlannedArm(variant, strategy, IsGrid(text) ? Cell(variant, strategy)
+               select new PlannedArm(variant, strategy, IsGrid(text) ? Cell(text.Study!, strategy)
                    : Arm(variant.Set, strategy, [hasSets ? name : "", namesStrategy ? strategy.Name : ""])),
         ];
         RunLimits.RefuseArms(arms.Length, hasOrderings: false, text.Study!.At);
@@ -76,8 +76,8 @@ internal static class StudyArms
 
     private static string CellOf(WrittenSet set) => SweepFormat.NameOf(set.Levels);
 
-    private static StudyArm Cell(StudyVariant variant, StrategySetup strategy) => new(
-        $"{strategy.Name}+all+{GridStudy.LabelOf(variant.Study.Change.ChunksAffected / 1e6)}", strategy.Name,
+    private static StudyArm Cell(WrittenStudy study, StrategySetup strategy) => new(
+        $"{strategy.Name}+all+{GridStudy.LabelOf(study.Change.ChunksAffected / 1e6)}", strategy.Name,
         strategy.Name);
 
     private static StudyArm Arm(WrittenSet set, StrategySetup strategy, string[] series)

@@ -60,8 +60,7 @@ internal sealed class StudyClock
             : new(1, $"'{timed}' cannot be compressed");
         Factor = written?.Factor ?? (HasRealDurations ? limit.Factor : 1);
         RestoreTail = variants.Max(one => one.Study.RestoreRate is not { } rate ? SimDuration.Zero
-            : HasRealDurations ? SimDuration.Min(rate.OldestBackup, rollout.Times(10))
-            : PlannedWindow.RestoreTail(rate));
+            : FollowedAge(rate.OldestBackup, rollout));
     }
 
     /// <summary>Real seconds per simulated second.</summary>
@@ -177,6 +176,23 @@ internal sealed class StudyClock
         };
     }
 
+    /// <summary>For how much of a backup's age the window follows restores after activation, in real time.</summary>
+    public static SimDuration FollowedAge(SimDuration age, SimDuration rollout) =>
+        SimDuration.Min(age, rollout >= ShortestReal ? rollout.Times(10) : PlannedWindow.LongestRestoreTail);
+
+    /// <summary>A written distribution with each of its durations changed.</summary>
+    public static YamlNode Scaled(YamlNode node, Func<SimDuration, SimDuration> scale) => node switch
+    {
+        YamlScalar scalar => Yaml.At(node.At, scale(TypedDuration.Parse(scalar.Text)))!,
+        YamlList list => list with { Items = [.. list.Items.Select(item => Scaled(item, scale))] },
+        YamlMapping mapping => mapping with
+        {
+            Entries = [.. mapping.Entries.Select(entry => entry.Key.Text is "sigma" ? entry
+                : entry with { Value = Scaled(entry.Value, scale) })],
+        },
+        _ => node,
+    };
+
     /// <summary>Rounded down to whole milliseconds.</summary>
     public static SimDuration Milliseconds(SimDuration time) =>
         SimDuration.FromMilliseconds(time.Nanoseconds / SimDuration.NanosecondsPerMillisecond);
@@ -238,18 +254,8 @@ internal sealed class StudyClock
     }
 
     /// <summary>A distribution with all its durations divided by the factor, or by less.</summary>
-    private YamlNode Shortened(YamlNode node, Quantiles time, SimDuration least) => node switch
-    {
-        YamlScalar scalar when Median(time) > least => Yaml.At(node.At, Milliseconds(SimDuration.Max(
-            Simulated(TypedDuration.Parse(scalar.Text)), AtLeast(TypedDuration.Parse(scalar.Text), time, least))))!,
-        YamlList list => list with { Items = [.. list.Items.Select(item => Shortened(item, time, least))] },
-        YamlMapping mapping => mapping with
-        {
-            Entries = [.. mapping.Entries.Select(entry => entry.Key.Text is "sigma" ? entry
-                : entry with { Value = Shortened(entry.Value, time, least) })],
-        },
-        _ => node,
-    };
+    private YamlNode Shortened(YamlNode node, Quantiles time, SimDuration least) => Median(time) <= least ? node
+        : Scaled(node, one => Milliseconds(SimDuration.Max(Simulated(one), AtLeast(one, time, least))));
 
     private SimDuration Interval(SimDuration real, string between) => Simulated(real) >= Second
         ? Simulated(real)

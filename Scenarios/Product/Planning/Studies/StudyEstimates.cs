@@ -1,19 +1,23 @@
+using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>The estimates from the schedule of a scenario's arms, computed once.</summary>
+/// <summary>The estimates from the schedule of a scenario's arms, and how they depend on its inputs, computed once.
+/// </summary>
 internal sealed class StudyEstimates
 {
-    /// <summary>Keeps the plan of a large sweep quick.</summary>
-    private const int MostArms = 24;
+    /// <summary>These keep a large sweep quick.</summary>
+    private const int MostArms = 24, MostRanked = 4;
 
     private static readonly ConditionalWeakTable<Scenario, StudyEstimates> Known = [];
 
     private readonly Scenario scenario;
+    private readonly ConcurrentDictionary<string, InputEffect[]> effects = new(StringComparer.Ordinal);
 
     private StudyEstimates(Scenario scenario)
     {
@@ -31,6 +35,49 @@ internal sealed class StudyEstimates
     public IEnumerable<string> Lines(IEnumerable<string> sets) => All
         .Where(one => one.Causes.Count > 0 && sets.Contains(one.Set, StringComparer.Ordinal))
         .Select(one => EstimateText.Line(one, scenario.Arms[ArmOf(one.Set)].Label));
+
+    /// <summary>All estimates, the first few with the effects of their inputs.</summary>
+    public IReadOnlyList<ScheduleEstimate> Ranked() => [.. All.Select((one, i) => i < MostRanked ? Ranked(one) : one)];
+
+    private ScheduleEstimate Ranked(ScheduleEstimate estimate) => scenario.StudySource is not { } source ? estimate
+        : estimate with { Inputs = effects.GetOrAdd(estimate.Set, _ => EffectsOn(estimate, source)) };
+
+    /// <summary>Varies the arm's own values, also those that its set overrides. All variants get the same schedules, so
+    /// an input without an effect shows none.</summary>
+    private InputEffect[] EffectsOn(ScheduleEstimate estimate, StudySource source)
+    {
+        (int arm, Closure files) = (ArmOf(estimate.Set), Closure.Unpack(source.Files));
+        // These may name the cells of a grid, which a set with overrides no longer has.
+        WrittenScenario text = source.Text with { Expectations = [], Limits = [] };
+        return
+        [
+            .. text.Assumed.Concat(StudyInputs.Of(text, source.Profile, files, source.Sets[arm]))
+                .Select(input => new InputEffect(input.Name.Text, input.Called,
+                    [.. input.Instead.Select(other => LevelOf(input, other)).OfType<InputLevel>()]))
+                .Where(effect => effect.Levels.Count > 0).OrderByDescending(effect => effect.Span(estimate.Share)),
+        ];
+
+        InputLevel? LevelOf(Assumption input, OtherWorld other)
+        {
+            if (other is { IsInput: false, Study: null }) return null;
+            try
+            {
+                Scenario varied = other.IsInput
+                    ? ScenarioFile.Resolve(
+                        StudyInputs.Applied(text, other, source.Sets[arm]), scenario.Format, files, null)
+                    : ScenarioFile.Resolve(
+                        text, scenario.Format, files, OtherWorlds.NameOf((input.Name.Text, other.Name.Text)));
+                return ScheduleEstimator.Of(varied, arm, estimate.Schedules) is { Share: var share }
+                    ? new InputLevel(other.Name.Text, other.Phrase, share)
+                    : null;
+            }
+            catch (ScenarioException)
+            {
+                // The study cannot be planned with this value, as when longer downtimes do not fit into its waves.
+                return null;
+            }
+        }
+    }
 
     private int ArmOf(string set) =>
         scenario.Sets.Index().First(one => one.Item.Name.Equals(set, StringComparison.Ordinal)).Index;

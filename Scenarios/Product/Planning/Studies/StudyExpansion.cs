@@ -20,7 +20,8 @@ internal static class StudyExpansion
     public static WrittenScenario Of(
         WrittenScenario text, Profile profile, Closure files, IReadOnlyList<OtherWorld> worlds)
     {
-        OtherWorld[] overrides = [.. worlds.Where(other => other.Study is not null)];
+        text = worlds.Where(other => other.IsInput).Aggregate(text, (all, input) => StudyInputs.Applied(all, input));
+        OtherWorld[] overrides = [.. worlds.Where(other => other is { Study: not null, IsInput: false })];
         List<StudyVariant> real = StudyVariant.AllOf(text, profile, files, overrides);
         StudyClock clock = new(text, real);
         StudySchedule schedule = new([.. real.Select(one => one.Compressed(text, clock))], clock);
@@ -30,7 +31,8 @@ internal static class StudyExpansion
         PlannedArm[] planned = StudyArms.Of(text, own);
         StudyArm[] arms = [.. planned.Select(one => one.Arm)];
 
-        bool isGrid = StudyArms.IsGrid(text);
+        // A grid would name its cells after the varied share of chunks.
+        bool isGrid = StudyArms.IsGrid(text) && !worlds.Any(other => other.IsInput);
         YamlMapping expanded = Over(text, variants[0], planned, isGrid);
         YamlMapping unasked = Question.Aggregate(expanded, (all, key) => all.With(key, null));
         YamlMapping printed = isGrid && unasked.Entries.Count == expanded.Entries.Count ? expanded
@@ -50,6 +52,7 @@ internal static class StudyExpansion
                 ArmMechanisms = [.. planned.Select(one => OrderingArm.Of(one.Variant.Study, one.Strategy))],
                 EstimatedArms = [.. Enumerable.Range(0, planned.Length).Where(arm =>
                     period.CoversUpgrade && ScheduleEstimator.Covers(planned[arm].Variant, planned[arm].Strategy))],
+                Source = new StudySource(text, profile, files.Pack(), [.. planned.Select(one => one.Variant.Set)]),
                 ExpectedActivation = SimTime.Zero + schedule.ExpectedActivation,
             },
         };

@@ -1,0 +1,212 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+using static System.FormattableString;
+using static FlowSim.Scenarios.Reading.Yaml;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>The inputs of an upgrade study as assumptions, each with a lower and a higher value.</summary>
+/// <remarks>Rates, shares and ages, which nobody has measured, vary tenfold; operators' times threefold. Unlike the
+/// variants under <c>assumed</c>, each gets a schedule of its own, so the runs of the base case stay as they are.
+/// </remarks>
+internal sealed class StudyInputs
+{
+    private const int Wide = 10, Narrow = 3;
+
+    /// <summary>The longest staging time that a study takes.</summary>
+    private static readonly SimDuration Month = SimDuration.FromSeconds(30 * 86_400);
+
+    private readonly WrittenScenario text;
+    private readonly WrittenStudy study;
+
+    /// <summary>Gives the nodes and the length of the rollout.</summary>
+    private readonly StudyVariant variant;
+
+    private StudyInputs(WrittenScenario text, WrittenStudy study, StudyVariant variant) =>
+        (this.text, this.study, this.variant) = (text, study, variant);
+
+    /// <summary>The inputs that <c>assumed</c> does not vary already. Those that the study lacks have no variants.
+    /// </summary>
+    /// <param name="text">Any scenario.</param>
+    /// <param name="profile">Its profile.</param>
+    /// <param name="files">What it mentions.</param>
+    /// <param name="set">The set whose values are varied; null for those of the scenario.</param>
+    public static IReadOnlyList<Assumption> Of(
+        WrittenScenario text, Profile profile, Closure files, WrittenSet? set = null)
+    {
+        if (text.Study is null) return [];
+        StudyVariant variant = StudyVariant.AllOf(text, profile, files, [])
+            .First(one => set is null || ReferenceEquals(one.Set, set));
+        return [.. new StudyInputs(text, set is null ? text.Study : variant.Study, variant).All().OfType<Assumption>()
+            .ExceptBy(new OtherWorlds(text, profile).Assumed.Select(one => one.Name.Text), one => one.Name.Text,
+                StringComparer.Ordinal)];
+    }
+
+    /// <summary>The scenario as if its file had another value of an input.</summary>
+    /// <param name="text">The scenario.</param>
+    /// <param name="input">The value.</param>
+    /// <param name="set">The set that gets it; null for all that have none of their own.</param>
+    public static WrittenScenario Applied(WrittenScenario text, OtherWorld input, WrittenSet? set = null)
+    {
+        (string nodes, string key) = (WorldFormat.Nodes.Key, StudyFormat.Key.Key);
+        if (input.World.Find(nodes) is { } count)
+        {
+            YamlNode all = Layers.Merged(NodesFormat.Shape, text.At, text.World.Find(nodes), count);
+            return text with { Source = text.Source!.With(nodes, all), World = text.World.With(nodes, all) };
+        }
+
+        return set is null
+            ? text with { Source = text.Source!.With(key, Over(text.Source!.Find(key))) }
+            : text with
+            {
+                Sets = [.. text.Sets.Select(one =>
+                    ReferenceEquals(one, set) ? one with { Study = Over(one.Study) } : one)],
+            };
+
+        YamlNode Over(YamlNode? own) => Layers.Merged(StudyFormat.Key.Shape, text.At, own, input.Study);
+    }
+
+    private IEnumerable<Assumption?> All()
+    {
+        long chunks = study.Change.ChunksAffected;
+        yield return Input("chunks-affected", "the share of affected chunks", "change", "chunks-affected",
+            from share in (long[])[long.Max(1, chunks / Wide), long.Min(chunks * Wide, StudyFormat.Everything)]
+            where chunks > 0 && share != chunks
+            let percent = Scalars.Percent.TextOf(share)
+            select new Level(percent, $"at {percent}", percent));
+        yield return Input("restore-rate", "the restore rate", "restores", "every",
+            Intervals(study.RestoreRate?.MeanBetween));
+        yield return Input("backup-age", "the backup age", "restores", "backup-age", Ages());
+        yield return Input("staging", "the staging time", "rollout", "staged",
+            study.Rollout.Staged is not { } staged ? [Time(variant.Waves.Length)] :
+            [
+                new Level("none", "without staging", SimDuration.Zero),
+                .. staged < Month ? [Time(SimDuration.Min(staged.Times(Wide), Month))] : (Level[])[],
+            ]);
+        yield return Input("restart-rate", "the restart rate", "restarts", "every", Intervals(study.RestartsEvery));
+        yield return Input("joiners", "the number of joiners", "joiners", "share", Joiners());
+        yield return Input("joiner-image", "the joiners' image", "joiners", "on-old-image",
+            from image in ((string Name, long Old)[])[("new", 0), ("old", StudyFormat.Everything)]
+            where study.Joiners is { } joiners && joiners.OnOldImage != image.Old
+            select new Level(image.Name, $"if all are {image.Name}", Scalars.Percent.TextOf(image.Old)));
+        yield return Input("downtime", "the downtime", "operators", "downtime",
+            Times(study.Operators.Find("downtime")!));
+        yield return Input("swap-delay", "the swap delay", "operators", "swap-delay",
+            Times(study.Operators.Find("swap-delay")!));
+        if (study.Runbook is { } runbook)
+        {
+            yield return Input("diagnosis", "the diagnosis time", RunbookFormat.Key, "diagnosis",
+                Times((runbook.Text as YamlMapping)?.Find("diagnosis")
+                    ?? At(study.At, Median(runbook.Spec.Alert.Diagnosis))!));
+        }
+
+        yield return Input("execution-nodes", "the number of execution nodes", WorldFormat.Nodes.Key, "execution",
+            ExecutionNodes());
+    }
+
+    /// <summary>Null if a variant under <c>assumed</c> overrides the same key.</summary>
+    private Assumption? Input(string name, string called, string section, string key, IEnumerable<Level> levels)
+    {
+        static YamlNode? Under(YamlNode? node, string key) => node is YamlMapping keys ? keys.Find(key) : node;
+        if (text.Assumed.SelectMany(one => one.Instead).Any(other =>
+            Under(other.Study, section) is YamlMapping keys && keys.Find(key) is not null)) return null;
+        return new Assumption(Word(name), "it is an input of the study", [.. levels.Select(Variant)])
+        {
+            Called = called,
+        };
+
+        OtherWorld Variant(Level level)
+        {
+            var keys = (YamlMapping)At(study.At, Mapping((section, Mapping((key, level.Value)))))!;
+            bool isOfStudy = !section.Equals(WorldFormat.Nodes.Key, StringComparison.Ordinal);
+            return new OtherWorld(Word(level.Name), isOfStudy ? Mapping() : keys, [], [])
+            {
+                Study = isOfStudy ? keys : null,
+                IsInput = true,
+                Phrase = level.Phrase,
+            };
+        }
+    }
+
+    /// <summary>The shorter one leaves nodes online for most of the time.</summary>
+    private IEnumerable<Level> Intervals(SimDuration? written) => written is not { } every ? [] :
+        from time in (SimDuration[])
+        [
+            every.Times(Wide), SimDuration.Min(every, SimDuration.Max(
+                Part(every, Wide), StudySchedule.Seconds(ScheduleEstimator.ShortestInterval(variant.World)))),
+        ]
+        where time != every
+        select new Level($"every-{NameOf(time)}", $"at one in {TextOf(time)}", time);
+
+    /// <summary>The older backups are no older than the window follows restores.</summary>
+    private IEnumerable<Level> Ages()
+    {
+        if (study.RestoreRate is not { OldestBackup.Nanoseconds: > 0 } rate) yield break;
+        (SimDuration youngest, SimDuration oldest) = (rate.YoungestBackup, rate.OldestBackup);
+        SimDuration most = StudyClock.FollowedAge(oldest.Times(Wide), variant.Waves.Length);
+        yield return Range(Part(youngest, Wide), Part(oldest, Wide));
+        if (most > oldest)
+            yield return Range(StudyClock.Milliseconds(youngest.Times(most.Nanoseconds, oldest.Nanoseconds)), most);
+
+        static Level Range(SimDuration from, SimDuration to) => from == to ? Time(to) : new Level(
+            $"{NameOf(from)}..{NameOf(to)}", $"at up to {TextOf(to)}", $"{StudyText.Of(from)}..{StudyText.Of(to)}");
+    }
+
+    /// <summary>None, and twice as many execution nodes as join in the runs.</summary>
+    private IEnumerable<Level> Joiners()
+    {
+        if (study.Joiners is null) yield break;
+        yield return new Level("none", "with none", "0%");
+        int joining = variant.World.Joiners.Count(IsExecution), all = variant.World.Nodes.Count(IsExecution);
+        int percent = int.Min(50, (200 * joining + all / 2) / all);
+        if (percent * all > 100 * joining)
+            yield return new Level(Invariant($"{percent}%"), Invariant($"at {percent}%"), Invariant($"{percent}%"));
+    }
+
+    /// <summary>A third fewer and a third more. A node list has no count to vary.</summary>
+    private IEnumerable<Level> ExecutionNodes()
+    {
+        string key = WorldFormat.Nodes.Key;
+        if ((text.World.Find(key) ?? variant.World.Profile.World.Find(key)) is not YamlMapping) return [];
+        int all = variant.World.Nodes.Count(IsExecution), step = int.Max(1, all / Narrow);
+        return ((int[])[all - step, all + step])
+            .Select(count => new Level(Invariant($"{count}"), Invariant($"with {count}"), count));
+    }
+
+    /// <summary>A constant or a distribution, scaled down and up and named after its median.</summary>
+    private static IEnumerable<Level> Times(YamlNode written)
+    {
+        SimDuration median = Median(Distributions.OfLongDurations.Read(written));
+        return median == SimDuration.Zero ? [] :
+            from scale in (Func<SimDuration, SimDuration>[])[time => Part(time, Narrow), time => time.Times(Narrow)]
+            select Time(scale(median)) with { Value = StudyClock.Scaled(written, scale) };
+    }
+
+    private static bool IsExecution(NodeSpec node) => node.Role == Role.Execution;
+
+    private static SimDuration Median(Quantiles time) =>
+        SimDuration.FromMilliseconds((long)Math.Round(time.Value(ulong.MaxValue / 2) / 1e6));
+
+    /// <summary>In whole seconds, unless it is shorter than one.</summary>
+    private static SimDuration Part(SimDuration time, int parts) => time.Times(1, parts) is var part
+        && part.TotalSeconds >= 1 ? SimDuration.FromSeconds((long)Math.Round(part.TotalSeconds))
+        : StudyClock.Milliseconds(part);
+
+    private static Level Time(SimDuration time) => new(NameOf(time), $"at {TextOf(time)}", time);
+
+    private static string NameOf(SimDuration time) =>
+        TextOf(time).Replace(" ", "", StringComparison.Ordinal).Replace("min", "m", StringComparison.Ordinal);
+
+    private static string TextOf(SimDuration time) => time.TotalSeconds switch
+    {
+        >= 2 * 86_400 and var seconds => Invariant($"{seconds / 86_400:0.#} d"),
+        >= 2 * 3_600 and var seconds => Invariant($"{seconds / 3_600:0.#} h"),
+        >= 2 * 60 and var seconds => Invariant($"{seconds / 60:0.#} min"),
+        var seconds => Invariant($"{seconds:0.###} s"),
+    };
+
+    /// <param name="Name">The variant's name.</param>
+    /// <param name="Phrase">See <see cref="OtherWorld.Phrase"/>.</param>
+    /// <param name="Value">The key's value.</param>
+    private sealed record Level(string Name, string Phrase, object Value);
+}

@@ -1,0 +1,113 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Running;
+
+/// <summary>The part of <c>sensitivity</c> that needs no runs: it decides the variants of a study's own inputs by the
+/// estimate from the schedule, and leaves the others to be simulated.</summary>
+internal sealed class InputSensitivity
+{
+    private readonly Scenario scenario;
+
+    private InputSensitivity(ScenarioFile file, Scenario scenario, StudySource source)
+    {
+        this.scenario = scenario;
+        Closure files = Closure.Unpack(source.Files);
+        IReadOnlyList<Assumption> all = StudyInputs.Of(source.Text, source.Profile, files);
+        Unused = [.. all.Where(input => input.Instead.Count == 0).Select(input => input.Name.Text)];
+        double[]? assumed = IsDecidedByDivergence ? SharesIn(scenario) : null;
+        (List<string> estimated, List<EstimatedReversal> reversals, List<SkippedVariant> skipped) = ([], [], []);
+        List<(string Name, string Assumption, string Instead)> simulated = [];
+        foreach ((string name, string input, string instead) in VariedWorlds.Of(all))
+        {
+            try
+            {
+                Scenario[] varied = [.. scenario.Chances.WorldsUnder(name).Prepend(name).Select(world =>
+                    ScenarioFile.Resolve(source.Text with { Seeds = [scenario.Seeds[0]] }, scenario.Format, files,
+                        world))];
+                Plan.Of(file with { Scenarios = varied });
+                if (assumed is null || SharesIn(varied[0]) is not { } there)
+                {
+                    simulated.Add((name, input, instead));
+                    continue;
+                }
+
+                estimated.Add(name);
+                reversals.AddRange(Reversals(name, assumed, there));
+            }
+            catch (ScenarioException wrong)
+            {
+                skipped.Add(new SkippedVariant(name, wrong.Problem));
+            }
+        }
+
+        Simulated = simulated;
+        Result = new VariedInputs([.. simulated.Select(one => one.Name)], estimated, reversals, skipped);
+    }
+
+    /// <summary>The variants that need runs.</summary>
+    public IReadOnlyList<(string Name, string Assumption, string Instead)> Simulated { get; }
+
+    /// <summary>The inputs that the study does not have.</summary>
+    public IReadOnlyList<string> Unused { get; }
+
+    public VariedInputs Result { get; }
+
+    /// <summary>The estimates alone, as a result without runs.</summary>
+    public ScenarioResult WithoutRuns => new()
+    {
+        Scenario = scenario.Name,
+        Question = scenario.Question,
+        Kind = StudyKind.Sensitivity,
+        Nodes = scenario.Nodes.Count,
+        Seeds = 0,
+        Runs = 0,
+        PlannedRuns = 0,
+        Sets = [.. scenario.Sets.Select(set => set.Name)],
+        Arms = [.. scenario.Arms.Select((arm, i) =>
+            arm with { IsInFlowGo = StrategyRules.Ahead(FirstRun(scenario, i)) is null })],
+        ScheduleEstimates = StudyEstimates.Of(scenario).Ranked(),
+        Sensitivity = new SensitivityResult([]) { Inputs = Result, NotVaried = Unused },
+    };
+
+    /// <summary>The estimate knows no halts. So the file must not ask for them, and operators must not restart the
+    /// verification nodes, which halts sealing without any diverged execution node.</summary>
+    private bool IsDecidedByDivergence => StudyEstimates.Of(scenario).All.Count > 0
+        && scenario.Decides.All(metric => metric.Text.Equals(WindowMetrics.Diverged.Name, StringComparison.Ordinal))
+        && !scenario.HasRunbook && !scenario.ArmMechanisms.Any(arm => arm.SwapsVerifiers);
+
+    /// <summary>Null for a scenario that is no upgrade study.</summary>
+    public static InputSensitivity? Of(ScenarioFile file, Scenario scenario) =>
+        scenario.StudySource is { } source ? new InputSensitivity(file, scenario, source) : null;
+
+    private static PlannedRun FirstRun(Scenario study, int arm) =>
+        Plan.BySeed(study, study.Sets[arm], isWatched: false)(study.Seeds[0]);
+
+    /// <summary>The divergence of each arm, estimated or zero by construction; null if one needs runs.</summary>
+    private double[]? SharesIn(Scenario study)
+    {
+        IReadOnlyList<ScheduleEstimate> assumed = StudyEstimates.Of(scenario).All;
+        double?[] shares = [.. scenario.Sets.Select((set, arm) =>
+            assumed.FirstOrDefault(one => one.Set.Equals(set.Name, StringComparison.Ordinal)) is { } estimate
+                ? ScheduleEstimator.Of(study, arm, estimate.Schedules)?.Share
+                : WindowValues.RulesOutDivergence(FirstRun(study, arm).Spec) ? 0 : (double?)null)];
+        return shares.Contains(null) ? null : [.. shares.OfType<double>()];
+    }
+
+    private IEnumerable<EstimatedReversal> Reversals(string variant, double[] assumed, double[] there) =>
+        from arm in Enumerable.Range(1, assumed.Length - 1)
+        let reversal = new EstimatedReversal(variant, scenario.Sets[arm].Name, scenario.Sets[0].Name,
+            Verdict(assumed, arm), Verdict(there, arm))
+        where reversal.Verdict != reversal.Assumed
+        select reversal;
+
+    private Claim Verdict(double[] shares, int arm) =>
+        Math.Abs(shares[arm] - shares[0]) <= scenario.Criteria.Of(WindowMetrics.Diverged).Margin.InUnit(shares[0])
+            ? Claim.Equivalent
+            : shares[arm] < shares[0] ? Claim.Better : Claim.Worse;
+}

@@ -1,0 +1,137 @@
+using System.Text.Json;
+
+namespace FlowSim.Tests.Scenarios.Studies;
+
+/// <summary><c>sensitivity</c> over the own inputs of an upgrade study.</summary>
+public sealed class StudyInputTests
+{
+    private const string Tiniest = "nodes: { consensus: 4, collection: 1, execution: 5, verification: 3, access: 1 }";
+    private const string Direct = "network: { broadcast: direct }";
+
+    private const string Minutes = "change: { chunks-affected: 100% }, rollout: { waves: 1, over: 1m }, "
+        + "restores: { every: 5m, backup-age: 2m }";
+
+    private const string Days = "change: { chunks-affected: 0.001% }, rollout: { over: 2d }, restarts: { every: 10d }, "
+        + "restores: { every: 30d, backup-age: 1d }, operators: { downtime: 2m, swap-delay: 5m }";
+
+    private const string RestoreRate = "assumed: [ { name: restore-rate, because: no operator publishes it, "
+        + "instead: [ { name: rare, upgrade-study: { restores: { every: 30d } } } ] } ]";
+
+    /// <summary>A profile without assumptions, so that only the study's are varied.</summary>
+    private const string Plain = "testnet-2024";
+
+    [Test]
+    public void Each_variant_is_the_file_with_one_other_value_and_keeps_the_arms()
+    {
+        const string Study = $"strategies: [hcu, rolling], {Days}, joiners: {{ share: 5% }}";
+        const string Seven = "nodes: { consensus: 5, collection: 2, execution: 7, verification: 4, access: 2 }";
+        var file = ScenarioFile.Of("s.yaml", SomeStudy.Text(Study, Seven));
+        Assert.That(InputSensitivity.Of(file, file.Scenarios[0])!.Result.Simulated, Is.EqualTo((string[])
+        [
+            "chunks-affected=0.0001%", "chunks-affected=0.01%", "restore-rate=every-300d", "restore-rate=every-3d",
+            "backup-age=2.4h", "backup-age=10d", "staging=2d", "restart-rate=every-100d", "restart-rate=every-24h",
+            "joiners=none", "joiners=29%", "joiner-image=new", "joiner-image=old", "downtime=40s", "downtime=6m",
+            "swap-delay=100s", "swap-delay=15m", "execution-nodes=5", "execution-nodes=9",
+        ]));
+        foreach ((string variant, string written, string edited) in ((string, string, string)[])
+        [
+            ("chunks-affected=0.01%", "0.001%", "0.01%"), ("backup-age=10d", "age: 1d", "age: 10d"),
+            ("execution-nodes=5", "execution: 7", "execution: 5"), ("joiners=none", "share: 5%", "share: 0%"),
+        ])
+        {
+            var runs = Plan.Of(file.With(file.Scenarios[0], [variant])).ToLookup(run => run.Scenario.World is null);
+            string text = SomeStudy.Text(Study, Seven).Replace(written, edited, StringComparison.Ordinal);
+            Assert.That(runs[false].Select(run => run.Id),
+                Is.EqualTo(Plan.Of(ScenarioFile.Of("s.yaml", text)).Select(run => run.Id)), variant);
+            Assert.That(runs[false].Select(run => run.Set.Name), Is.EqualTo(runs[true].Select(run => run.Set.Name)));
+            Assert.That(runs[true].Select(run => run.Id), Is.EqualTo(Plan.Of(file).Select(run => run.Id)));
+        }
+    }
+
+    [Test]
+    public void The_estimate_ranks_the_inputs_and_finds_reversals_without_a_run()
+    {
+        using Tiny tiny = new(SomeStudy.Text($"strategies: [hcu, protocol-version], {Days}", Tiniest));
+        (int code, string output, string error) = tiny.Call("sensitivity", "--estimate", "--json");
+        Assert.That((code, Directory.Exists(tiny.Results)), Is.EqualTo((ExitCode.Ok, false)), error);
+        using var json = JsonDocument.Parse(output);
+        JsonElement result = json.RootElement.All("scenarios")[0];
+        Assert.That(result.All("scheduleEstimates").Single().All("inputs").Select(one => one.Text("name")).Take(1),
+            Is.EqualTo((string[])["backup-age"]));
+        JsonElement inputs = result.GetProperty("sensitivity").GetProperty("inputs");
+        Assert.That(inputs.Texts("simulated"), Is.Empty);
+        Assert.That(inputs.All("reversals").Select(one => (one.Text("variant"), one.Text("verdict"))), Is.EqualTo(
+            ((string[])["chunks-affected=0.0001%", "restore-rate=every-300d", "backup-age=2.4h"])
+                .Select(variant => (variant, "equivalent"))));
+    }
+
+    [TestCase("strategies: [hcu, rolling]", Direct)]
+    [TestCase("strategies: hcu, verifiers: by-operator", Direct)]
+    [TestCase("strategies: hcu", "decides: [halted]")]
+    public void What_the_estimate_cannot_decide_is_left_to_runs(string study, string key)
+    {
+        VariedInputs inputs = InputsOf($"{study}, {Minutes}", key);
+        Assert.That(inputs.Estimated, Is.Empty);
+        Assert.That(inputs.Simulated, Does.Contain("backup-age=10m"), "the window follows no older backup");
+    }
+
+    [Test]
+    public void A_value_that_cannot_be_planned_is_named()
+    {
+        VariedInputs inputs = InputsOf("strategies: rolling, recovery: runbook, rollout: { waves: 1, over: 1m }");
+        Assert.That(inputs.Skipped.Select(one => one.Variant), Is.EqualTo((string[])["downtime=30s"]));
+        Assert.That(inputs.Skipped[0].Reason, Does.StartWith("1m is too short"));
+        Assert.That(inputs.Simulated, Is.SupersetOf((string[])["diagnosis=10m", "diagnosis=90m"]));
+    }
+
+    [Test]
+    public void Without_an_estimate_the_option_is_refused()
+    {
+        using Tiny tiny = new(SomeStudy.Text("strategies: rolling"));
+        (int code, _, string error) = tiny.Call("sensitivity", "--estimate");
+        Assert.That((code, error.Split(':')[0]), Is.EqualTo((ExitCode.BadInput, "--estimate")));
+    }
+
+    [Test, Long]
+    public void A_listed_restore_rate_is_simulated_and_ranked_with_the_other_inputs()
+    {
+        using Tiny tiny = new(SomeStudy.Text($"strategies: [hcu, protocol-version], {Minutes}", Tiniest, Direct,
+            "seeds: 1..2", RestoreRate).Replace("mainnet-2025", Plain, StringComparison.Ordinal));
+        (int code, string output, string error) = tiny.Call("sensitivity", "--workers", "1");
+        Assert.That(code, Is.Not.EqualTo(ExitCode.BadInput), error);
+        Assert.That(output, Does.Match(@"(?s)estimates from the schedule.*study: 8 runs in 2 cases.*runs simulated"));
+        JsonElement result = tiny.Result("study");
+        Assert.That(result.GetProperty("sensitivity").All("answers")[0].All("variants").Select(one => one.Text("name")),
+            Is.EqualTo((string[])["restore-rate=rare"]));
+        JsonElement[] ranked = result.All("scheduleEstimates")[0].All("inputs");
+        Assert.That(ranked.Select(one => one.Text("name")), Is.Unique.And.Contain("backup-age"));
+        Assert.That(ranked.Single(one => one.Text("name") is "restore-rate").All("levels").Single()
+            .GetProperty("share").GetDouble(), Is.LessThan(0.001));
+    }
+
+    /// <summary>Only a staged image lets restarts make nodes diverge, and then the chain halts.</summary>
+    [Test, Long]
+    public void An_input_fails_the_command_only_if_it_is_listed()
+    {
+        const string Listed = "assumed: [ { name: early, because: it saves time, "
+            + "instead: [ { name: 1m, upgrade-study: { rollout: { staged: 1m } } } ] } ]";
+        foreach ((string assumed, string variant, int expected) in ((string, string, int)[])
+            [(Direct, "staging=60s", ExitCode.Ok), (Listed, "early=1m", ExitCode.ExpectationMissed)])
+        {
+            using Tiny tiny = new(SomeStudy.Text("strategies: hcu, change: { chunks-affected: 100% }, "
+                    + "rollout: { waves: 1, over: 1m }, restarts: { every: 2m }", Tiniest, Direct, assumed,
+                    "decides: [halted]", "may-halt: false")
+                .Replace("mainnet-2025", Plain, StringComparison.Ordinal));
+            (int code, _, string error) = tiny.Call("sensitivity", "--workers", "1");
+            Assert.That(tiny.Result("study").All("problems").Select(one => one.Text("condition")).Distinct(),
+                Is.EqualTo((string[])[variant]));
+            Assert.That(code, Is.EqualTo(expected), error);
+        }
+    }
+
+    private static VariedInputs InputsOf(string study, string key = Direct)
+    {
+        var file = ScenarioFile.Of("s.yaml", SomeStudy.Text(study, Tiniest, key));
+        return InputSensitivity.Of(file, file.Scenarios[0])!.Result;
+    }
+}
