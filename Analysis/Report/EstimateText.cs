@@ -19,6 +19,14 @@ public static class EstimateText
             var all => $" ({string.Join(", ", all.Select(one => $"{Events(one.Cause)} {Percent(one.Share)}"))}).",
         };
 
+    /// <summary>The deciding input in the answer of a study; nothing where no estimate applies.</summary>
+    internal static IEnumerable<string> Deciding(ScenarioResult result) =>
+        InAnswer(result).Select(Deciding).OfType<string>();
+
+    /// <summary>What that line's estimate is.</summary>
+    internal static IEnumerable<string> Notes(ScenarioResult result) =>
+        InAnswer(result).Select(one => $"{Line(one, one.Set)} 'flowsim sensitivity --estimate' ranks its inputs.");
+
     /// <summary>The input with the widest range; null if none moves the estimate by more than its sampling error.
     /// </summary>
     internal static string? Deciding(ScheduleEstimate estimate)
@@ -51,6 +59,9 @@ public static class EstimateText
         < 9.95 and var percent => Invariant($"{percent:F1}%"),
         var percent => Invariant($"{percent:F0}%"),
     };
+
+    private static IEnumerable<ScheduleEstimate> InAnswer(ScenarioResult result) =>
+        result.ScheduleEstimates?.Where(one => result.Kind is StudyKind.Divergence && one.Inputs.Count > 0) ?? [];
 
     private static string Text(InputLevel level) => $"{Percent(level.Share)} {level.Called}";
 

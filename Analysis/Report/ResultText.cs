@@ -25,7 +25,9 @@ public static class ResultText
             Answer = Qualified(labelled, statement.Answer, diagnostics),
             Title = result.Question.Length > 0 ? $"{result.Scenario}: {result.Question}" : result.Scenario,
             Size = statement.Size.Length > 0 ? statement.Size : Size(result),
-            Details = [.. statement.Details,
+            Notes = [.. statement.Notes, .. EstimateText.Notes(labelled)],
+            Details = [.. statement.Details, .. EstimateText.Deciding(labelled),
+                .. JoinerText.Lines(result.Joiners ?? []),
                 .. ResultTables.IsAboutTransactions(result) ? [ResultTables.TwoClocks] : (string[])[]],
             Diagnostics = diagnostics,
         };

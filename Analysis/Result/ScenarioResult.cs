@@ -196,6 +196,10 @@ public sealed record ScenarioResult
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<ScheduleEstimate>? ScheduleEstimates { get; init; }
 
+    /// <summary>The distinct shares of joiners among a study's arms; null if no arm has joiners.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<JoinerShare>? Joiners { get; init; }
+
     /// <summary>The risks of a study with a rare cause, which has no <see cref="Divergence"/>.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public RareCauseResult? RareCause { get; init; }

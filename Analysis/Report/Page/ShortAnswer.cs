@@ -51,10 +51,13 @@ public static class ShortAnswer
     internal static string[] Remarks(ScenarioResult result, Statement statement) =>
         [.. Notes(result).Append(Drawbacks(result, statement, MostColumns)).OfType<string>()];
 
-    /// <summary>What the numbers in an answer refer to, and the sets that it leaves out.</summary>
+    /// <summary>What the numbers in an answer refer to, the sets that it leaves out, and what decides its rates.
+    /// One seed gives no rates.</summary>
     private static IEnumerable<string> Notes(ScenarioResult result) =>
         result.Limitations is { } table ? LimitationsText.Legend(table)
-        : LimitText.OthersOf(new ArmLabels(result).Marked() ?? new ArmLabels(result).Labelled());
+        : LimitText.OthersOf(new ArmLabels(result).Marked() ?? new ArmLabels(result).Labelled())
+            .Concat(result.Seeds > 1 ? EstimateText.Deciding(new ArmLabels(result).Labelled()) : [])
+            .Concat(JoinerText.Lines(result.Joiners?.Where(JoinerText.IsFarOff) ?? []));
 
     private static string? Drawbacks(ScenarioResult result, Statement statement, int width) =>
         statement.Drawbacks.Count == 0 ? null : DrawbackSummary.Of(new ArmLabels(result).Labelled(), width);

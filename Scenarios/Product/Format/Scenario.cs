@@ -67,6 +67,9 @@ public sealed record Scenario
     /// <summary>Its study as written, to plan it with other inputs; null without one, and in a variant.</summary>
     internal StudySource? StudySource { get; init; }
 
+    /// <summary>The distinct shares of joiners among its arms.</summary>
+    internal IReadOnlyList<Analysis.Result.JoinerShare> Joiners { get; init; } = [];
+
     /// <summary>Whether its sets are compared with each other, unlike the cells of a map or a grid. The seeds of a
     /// study with a rare cause are not a random sample, so its arms are not either.</summary>
     internal bool ComparesSets => Map is null && Strata is null && (Grid is null || Arms.Count > 0);

@@ -25,6 +25,9 @@ internal sealed record ExpandedStudy(
     /// <inheritdoc cref="Scenario.StudySource"/>
     public StudySource? Source { get; init; }
 
+    /// <inheritdoc cref="Scenario.Joiners"/>
+    public IReadOnlyList<Analysis.Result.JoinerShare> Joiners { get; init; } = [];
+
     /// <summary>The activation with the delay that restarts of consensus nodes cause.</summary>
     public SimTime ExpectedActivation { get; init; }
 

@@ -77,6 +77,7 @@ public static class PlanText
         to.Write(Line($"{scenario.Name}: {scenario.Question}"));
         to.Write(Line($"  {NodesOf(scenario)}; {Runs(count)}"));
         foreach (string sentence in scenario.StudyAssumptions.Concat(SeedScreening.Lines(scenario))
+            .Concat(Analysis.Report.JoinerText.Lines(scenario.Joiners))
             .Concat(StudyEstimates.Of(scenario).Lines(runs.Select(run => run.Set.Name))))
             to.Write(Line($"  {sentence}"));
         to.Write(scenario.Network.Gossip is null ? "  broadcast: direct\n" : "  broadcast: gossip\n");

@@ -222,6 +222,7 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
             ArmMechanisms = text.Expanded?.ArmMechanisms ?? [],
             EstimatedArms = text.Expanded?.EstimatedArms ?? [],
             StudySource = otherwise is null ? text.Expanded?.Source : null,
+            Joiners = text.Expanded?.Joiners ?? [],
             OrderingArms = text.Expanded?.OrderingArms ?? [],
             Network = links,
             Written = world.Written,

@@ -56,6 +56,7 @@ internal static class Evaluation
             RuleRollouts = frame.RuleRollouts,
             Divergence = frame.Divergence,
             ScheduleEstimates = frame.ScheduleEstimates,
+            Joiners = frame.Joiners,
             TimeCompression = frame.TimeCompression,
             Problems = [.. frame.Problems, .. Reversals(on.Scenario.Name, judged), .. on.IsStudy ? [] : sets.Problems],
         };
@@ -160,7 +161,9 @@ internal static class Evaluation
             RuleRollouts = RuleEvaluation.Rollouts(on),
             Expectations = [.. scenario.Expectations.Select(one => Checked(scenario, one, on.OfAsked.Measured))],
             Divergence = on.Divergence,
-            ScheduleEstimates = StudyEstimates.Of(scenario).All is [_, ..] estimates ? estimates : null,
+            ScheduleEstimates = StudyEstimates.Of(scenario).WithDecidingInput(on.Runs.Select(run => run.Run.Set.Name))
+                is [_, ..] estimates ? estimates : null,
+            Joiners = scenario.Joiners.Count > 0 ? scenario.Joiners : null,
             TimeCompression = scenario.Compression,
         });
     }

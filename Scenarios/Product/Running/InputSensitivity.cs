@@ -72,6 +72,7 @@ internal sealed class InputSensitivity
         Arms = [.. scenario.Arms.Select((arm, i) =>
             arm with { IsInFlowGo = StrategyRules.Ahead(FirstRun(scenario, i)) is null })],
         ScheduleEstimates = StudyEstimates.Of(scenario).Ranked(),
+        Joiners = scenario.Joiners.Count > 0 ? scenario.Joiners : null,
         Sensitivity = new SensitivityResult([]) { Inputs = Result, NotVaried = Unused },
     };
 

@@ -39,6 +39,14 @@ internal sealed class StudyEstimates
     /// <summary>All estimates, the first few with the effects of their inputs.</summary>
     public IReadOnlyList<ScheduleEstimate> Ranked() => [.. All.Select((one, i) => i < MostRanked ? Ranked(one) : one)];
 
+    /// <summary>All estimates, with the effects of its inputs for the first of these sets that can diverge.</summary>
+    public IReadOnlyList<ScheduleEstimate> WithDecidingInput(IEnumerable<string> sets)
+    {
+        ScheduleEstimate? first =
+            All.FirstOrDefault(one => one.Causes.Count > 0 && sets.Contains(one.Set, StringComparer.Ordinal));
+        return [.. All.Select(one => ReferenceEquals(one, first) ? Ranked(one) : one)];
+    }
+
     private ScheduleEstimate Ranked(ScheduleEstimate estimate) => scenario.StudySource is not { } source ? estimate
         : estimate with { Inputs = effects.GetOrAdd(estimate.Set, _ => EffectsOn(estimate, source)) };
 

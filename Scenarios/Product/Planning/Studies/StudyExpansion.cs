@@ -53,6 +53,7 @@ internal static class StudyExpansion
                 EstimatedArms = [.. Enumerable.Range(0, planned.Length).Where(arm =>
                     period.CoversUpgrade && ScheduleEstimator.Covers(planned[arm].Variant, planned[arm].Strategy))],
                 Source = new StudySource(text, profile, files.Pack(), [.. planned.Select(one => one.Variant.Set)]),
+                Joiners = [.. own.Select(one => one.JoinerShare).OfType<JoinerShare>().Distinct()],
                 ExpectedActivation = SimTime.Zero + schedule.ExpectedActivation,
             },
         };

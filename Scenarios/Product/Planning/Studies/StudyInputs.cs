@@ -155,9 +155,8 @@ internal sealed class StudyInputs
     /// <summary>None, and twice as many execution nodes as join in the runs.</summary>
     private IEnumerable<Level> Joiners()
     {
-        if (study.Joiners is null) yield break;
+        if (study.Joiners is null || variant.JoinerShare is not (_, int joining, int all)) yield break;
         yield return new Level("none", "with none", "0%");
-        int joining = variant.World.Joiners.Count(IsExecution), all = variant.World.Nodes.Count(IsExecution);
         int percent = int.Min(50, (200 * joining + all / 2) / all);
         if (percent * all > 100 * joining)
             yield return new Level(Invariant($"{percent}%"), Invariant($"at {percent}%"), Invariant($"{percent}%"));
@@ -168,7 +167,7 @@ internal sealed class StudyInputs
     {
         string key = WorldFormat.Nodes.Key;
         if ((text.World.Find(key) ?? variant.World.Profile.World.Find(key)) is not YamlMapping) return [];
-        int all = variant.World.Nodes.Count(IsExecution), step = int.Max(1, all / Narrow);
+        int all = variant.World.Nodes.Count(node => node.Role == Role.Execution), step = int.Max(1, all / Narrow);
         return ((int[])[all - step, all + step])
             .Select(count => new Level(Invariant($"{count}"), Invariant($"with {count}"), count));
     }
@@ -181,8 +180,6 @@ internal sealed class StudyInputs
             from scale in (Func<SimDuration, SimDuration>[])[time => Part(time, Narrow), time => time.Times(Narrow)]
             select Time(scale(median)) with { Value = StudyClock.Scaled(written, scale) };
     }
-
-    private static bool IsExecution(NodeSpec node) => node.Role == Role.Execution;
 
     private static SimDuration Median(Quantiles time) =>
         SimDuration.FromMilliseconds((long)Math.Round(time.Value(ulong.MaxValue / 2) / 1e6));

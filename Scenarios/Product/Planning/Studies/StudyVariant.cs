@@ -30,6 +30,11 @@ internal sealed record StudyVariant(WrittenSet Set, WrittenStudy Study, StudyWor
     public SimDuration Overrun =>
         Study.SwapsVerifiers ? Study.Procedure.Restarts.After + World.Downtime : SimDuration.Zero;
 
+    /// <summary>Null without joiners.</summary>
+    public Analysis.Result.JoinerShare? JoinerShare => Study.Joiners is not { Share: var written } ? null : new(
+        (double)written / StudyFormat.Everything, World.Joiners.Count(node => node.Role == Role.Execution),
+        World.Nodes.Count(node => node.Role == Role.Execution));
+
     /// <summary>The variants that share a scenario's schedule, in real time: its sets in the base case, then under
     /// each override of the study.</summary>
     /// <param name="text">The scenario.</param>

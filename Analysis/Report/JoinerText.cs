@@ -1,0 +1,20 @@
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Says where a study simulates another share of joiners than its file gives.</summary>
+public static class JoinerText
+{
+    /// <summary>A sentence for each share that is off by half a percentage point or more.</summary>
+    public static IEnumerable<string> Lines(IEnumerable<JoinerShare> shares) =>
+        from share in shares
+        where Math.Abs(share.Simulated - share.Written) >= 0.005 || IsFarOff(share)
+        select Invariant($"{share.Joining} of {share.Nodes} execution nodes join{(share.Joining == 1 ? "s" : "")} in ")
+            + Invariant($"every run: a simulated share of {100 * share.Simulated:0.#}%, not the written ")
+            + Invariant($"{100 * share.Written:0.####}%.");
+
+    /// <summary>Whether it is off by more than a factor of two.</summary>
+    internal static bool IsFarOff(JoinerShare share) =>
+        share.Simulated > 2 * share.Written || share.Written > 2 * share.Simulated;
+}
