@@ -93,7 +93,8 @@ public sealed record ScenarioFile(string Name, Closure Files, IReadOnlyList<Scen
         Of(files, format, [ScenarioFormat.Section.Read(scenario) with { Unchecked = skipped }], 0, null, null);
 
     private static ScenarioFile Of(Closure files, FileFormat format, IReadOnlyList<WrittenScenario> texts,
-        int leastSeeds, IReadOnlyList<string>? others, IReadOnlyList<ulong>? moreSeeds, Predicate<string>? screens = null)
+        int leastSeeds, IReadOnlyList<string>? others, IReadOnlyList<ulong>? moreSeeds,
+        Predicate<string>? screens = null)
     {
         ILookup<string, string?> worlds = (others ?? []).Select(OtherWorlds.Parts)
             .ToLookup(other => other.Scenario, other => other.World, StringComparer.Ordinal);
