@@ -46,7 +46,7 @@ public static class EstimateText
         [
             .. from input in estimate.Inputs
                let ends = input.Ends(estimate.Share)
-               select ends.Low.Share == ends.High.Share
+               select Percent(ends.Low.Share).Equals(Percent(ends.High.Share), StringComparison.Ordinal)
                    ? (string[])[input.Name, "no effect", ""]
                    : [input.Name, Text(ends.Low), Text(ends.High)],
         ], []);

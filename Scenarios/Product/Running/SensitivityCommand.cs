@@ -35,8 +35,9 @@ public sealed class SensitivityCommand(RunOptions options, TextWriter output, Te
     {
         if (OnlyEstimates && !HasEstimates(scenario))
             throw new ScenarioException("--estimate: the estimate from the schedule applies to no set of scenario "
-                + $"{scenario.Name}; it needs an 'upgrade-study' under hcu without a bug, faults, 'max-version', "
-                + "'early', 'outdated' or 'recovery'; leave out --estimate to simulate");
+                + $"{scenario.Name}; it needs an 'upgrade-study' under hcu with a steady load and without a bug, "
+                + "faults, 'max-version', 'early', 'outdated', 'recovery' or very frequent restarts or restores; "
+                + "leave out --estimate to simulate");
         if (scenario is { Assumed.Count: 0, StudySource: null })
             throw new ScenarioException($"scenario {scenario.Name}: neither it nor its profile lists model "
                 + "assumptions; add them under 'assumed'");

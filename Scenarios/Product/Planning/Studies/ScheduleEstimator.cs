@@ -12,10 +12,6 @@ namespace FlowSim.Scenarios.Planning;
 /// probability is computed.</remarks>
 internal sealed class ScheduleEstimator
 {
-    /// <summary>Schedules leave out that an offline node misses events, so the mean time between a node's restarts or
-    /// restores must be this many times as long as one of them.</summary>
-    public const int Separation = 20;
-
     private const int Batch = 4_096;
 
     /// <summary>Sampling ends at this standard error, relative to the estimate, or after so many starts of nodes.
@@ -63,9 +59,10 @@ internal sealed class ScheduleEstimator
         && !(study.RestartsEvery < ShortestInterval(variant.World))
         && !(study.RestoreRate?.MeanBetween < ShortestInterval(variant.World));
 
-    /// <summary>The shortest mean time between restarts or restores that the estimate covers.</summary>
+    /// <summary>The shortest mean time between restarts or restores that the estimate covers, as schedules leave out
+    /// that an offline node misses events.</summary>
     public static SimDuration ShortestInterval(StudyWorld world) =>
-        (world.Downtime + world.LoadState).Times(Separation);
+        (world.Downtime + world.LoadState).Times(StudyClock.Separation);
 
     /// <summary>Under <c>hcu</c>, whether an execution node diverges in an ordering if every chunk is affected. A test
     /// compares this with the simulated orderings, which would take seconds here.</summary>
@@ -84,15 +81,10 @@ internal sealed class ScheduleEstimator
     }
 
     /// <summary>Whether blocks and transactions come at their planned rates.</summary>
-    private static bool IsSteady(PlannedRun run)
-    {
-        (HotStuff.Parameters parameters, SimDuration view) = (run.Set.Parameters, run.Set.Epoch.TargetView);
-        return run.Met is { Faults: [], Liars: [], Outages: null }
-            && parameters.CruiseControl is { Enabled: true } cruise
-            && cruise.MinViewDuration < view && view < cruise.MaxViewDuration && view < parameters.Pacemaker.MinTimeout
-            && run.Spec.Pipeline!.Workload is { Shape: ArrivalShape.Poisson } load
-            && load.From == SimTime.Zero && load.Until == SimTime.Never;
-    }
+    private static bool IsSteady(PlannedRun run) => run.Met is { Faults: [], Liars: [], Outages: null }
+        && run.Set.Epoch.TargetView < run.Set.Parameters.Pacemaker.MinTimeout
+        && run.Spec.Pipeline!.Workload is { Shape: ArrivalShape.Poisson } load
+        && load.From == SimTime.Zero && load.Until == SimTime.Never;
 
     /// <summary>Collections per second: each cluster block with a transaction gives one, and with it a chunk.</summary>
     private static double Collections(PipelineSpec pipeline)

@@ -38,7 +38,7 @@ public sealed class DecidingInputTests
     public void The_answer_has_the_simulated_share_of_joiners_and_the_deciding_input()
     {
         using Tiny tiny = new(SomeStudy.Text("strategies: hcu, change: { chunks-affected: 100% }, "
-            + "rollout: { waves: 1, over: 1m }, joiners: { share: 0.1%, on-old-image: 0% }", Seven,
+            + "rollout: { waves: 1, over: 70s }, joiners: { share: 0.1%, on-old-image: 0% }", Seven,
             "network: { broadcast: direct }", "seeds: 1..2"));
         string output = Regex.Replace(tiny.Run().Output, @"\s+", " ");
         string report = File.ReadAllText(Path.Combine(tiny.Results, "s", "study", "divergence.md"));

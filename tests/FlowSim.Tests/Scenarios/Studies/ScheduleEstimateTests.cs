@@ -60,9 +60,9 @@ public sealed class ScheduleEstimateTests
     [TestCase("strategies: hcu, early: { execution: 2 }")]
     [TestCase("strategies: hcu, outdated: { verification: 1 }")]
     [TestCase("strategies: hcu, restarts: { every: 1m }")]
-    [TestCase("strategies: hcu", "divergence-window: 0s..1m")]
+    [TestCase("strategies: hcu", "divergence-window: 0s..2m")]
     [TestCase("strategies: hcu", "faults: [ { crash: { role: execution, count: 1 }, during: 0s..9s } ]")]
-    [TestCase("strategies: hcu", "parameters: { cruise-ctl-enabled: false }")]
+    [TestCase("strategies: hcu", "outages: ordinary")]
     public void Where_it_does_not_apply_the_plan_says_nothing(string study, string key = Seven) =>
         Assert.That(PlanOf($"{study}, {Restores}", key), Does.Not.Contain("Estimate for"));
 

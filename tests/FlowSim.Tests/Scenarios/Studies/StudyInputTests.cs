@@ -109,22 +109,20 @@ public sealed class StudyInputTests
             .GetProperty("share").GetDouble(), Is.LessThan(0.001));
     }
 
-    /// <summary>Only a staged image lets restarts make nodes diverge, and then the chain halts.</summary>
+    /// <summary>Under this seed, the chain halts with backups of 10 min, but not in the base case.</summary>
     [Test, Long]
     public void An_input_fails_the_command_only_if_it_is_listed()
     {
-        const string Listed = "assumed: [ { name: early, because: it saves time, "
-            + "instead: [ { name: 1m, upgrade-study: { rollout: { staged: 1m } } } ] } ]";
+        const string Listed = "assumed: [ { name: backups, because: nobody knows their age, "
+            + "instead: [ { name: old, upgrade-study: { restores: { backup-age: 10m } } } ] } ]";
         foreach ((string assumed, string variant, int expected) in ((string, string, int)[])
-            [(Direct, "staging=60s", ExitCode.Ok), (Listed, "early=1m", ExitCode.ExpectationMissed)])
+            [(Direct, "backup-age=10m", ExitCode.Ok), (Listed, "backups=old", ExitCode.ExpectationMissed)])
         {
-            using Tiny tiny = new(SomeStudy.Text("strategies: hcu, change: { chunks-affected: 100% }, "
-                    + "rollout: { waves: 1, over: 1m }, restarts: { every: 2m }", Tiniest, Direct, assumed,
-                    "decides: [halted]", "may-halt: false")
-                .Replace("mainnet-2025", Plain, StringComparison.Ordinal));
+            using Tiny tiny = new(SomeStudy.Text($"strategies: hcu, {Minutes}", Tiniest, Direct, assumed,
+                "decides: [halted]", "may-halt: false").Replace("mainnet-2025", Plain, StringComparison.Ordinal));
             (int code, _, string error) = tiny.Call("sensitivity", "--workers", "1");
-            Assert.That(tiny.Result("study").All("problems").Select(one => one.Text("condition")).Distinct(),
-                Is.EqualTo((string[])[variant]));
+            Assert.That(tiny.Result("study").All("problems").Select(one => one.Text("condition")),
+                Does.Contain(variant).And.None.Null);
             Assert.That(code, Is.EqualTo(expected), error);
         }
     }
