@@ -1,20 +1,20 @@
 namespace FlowSim.Scenarios.Fitting;
 
-/// <summary>Who took part in a network and when, as its block headers tell it.</summary>
+/// <summary>Infers from block headers which consensus nodes were offline, and when.</summary>
 /// <remarks>
-/// Each view has a leader, drawn anew. While a node is away its turns are missed, and it makes no block. So the one
-/// that was away is silent all the while. For some minutes others are, too, and nobody can tell which of them it was.
+/// Each view's leader is drawn independently. An offline node misses its turns as leader and proposes no block. Over a
+/// few minutes other nodes also propose none by chance, so a short outage cannot be attributed to a node.
 /// </remarks>
 internal sealed class Attendance
 {
-    /// <summary>A chain stands still if a view takes so many times as long as a block usually does.</summary>
+    /// <summary>A view that takes this many median block intervals counts as a stall.</summary>
     private const double StoodStill = 10;
 
-    /// <summary>How many others are silent by chance as long as the one that was away.</summary>
+    /// <summary>The expected number of online nodes that, by chance, propose nothing during an outage.</summary>
     private const double Mistaken = 0.05;
 
-    /// <summary>How much likelier the missed turns must be with a node away than without. A week has a million times
-    /// at which one could begin to be.</summary>
+    /// <summary>The log likelihood ratio needed to infer an outage from missed turns. It is high because a week has a
+    /// million possible start times.</summary>
     private static readonly double Clear = Math.Log(2e7);
 
     private readonly IReadOnlyList<Header> blocks;
@@ -22,7 +22,7 @@ internal sealed class Attendance
     private readonly List<MissedTurn> missed = [];
     private readonly Silence[] silences;
 
-    /// <summary>By missed turn, the nodes that the known absences have offline then.</summary>
+    /// <summary>For each missed turn, how many nodes the known outages have offline.</summary>
     private readonly int[] away;
 
     /// <param name="blocks">Blocks with views and leaders, by height. Some may be missing.</param>
@@ -40,7 +40,7 @@ internal sealed class Attendance
             ulong lost = to.View!.Value - from.View!.Value - 1;
             if (to.Seconds - from.Seconds > StoodStill * usual * (lost + 1))
                 absences.Add(new Absence(null, Leaders.Count / 3 + 1, from.Seconds, to.Seconds) { IsHalt = true });
-            // A leader that is away also loses the block before, as the votes for it went there.
+            // An offline leader also orphans the previous block, whose votes were sent to it.
             else for (ulong turn = 1; turn < Math.Max(2, lost) && lost > 0; turn++)
                 missed.Add(new MissedTurn(from.View.Value + turn, from.Seconds));
         }
@@ -57,35 +57,35 @@ internal sealed class Attendance
         Late = [.. LateLeaders()];
     }
 
-    /// <summary>All who made a block.</summary>
+    /// <summary>The distinct proposers.</summary>
     public IReadOnlyList<string> Leaders { get; }
 
-    /// <summary>Views that the blocks tell of.</summary>
+    /// <summary>The number of views that the blocks cover.</summary>
     public ulong Views { get; }
 
-    /// <summary>When nodes were away, by when it began.</summary>
+    /// <summary>The outages, ordered by start.</summary>
     public IReadOnlyList<Absence> Absences => absences;
 
     /// <summary>Leaders whose blocks always came late, and by how many seconds.</summary>
     public IReadOnlyList<(string Leader, double Seconds)> Late { get; }
 
-    /// <summary>Turns that were missed.</summary>
+    /// <summary>The number of missed leader turns.</summary>
     public int Missed => missed.Count;
 
-    /// <summary>Those that no absence explains.</summary>
+    /// <summary>The missed turns that no outage explains.</summary>
     public int Unexplained { get; private set; }
 
     private double PerView => 1.0 / Leaders.Count;
 
-    /// <summary>Views for which a node must be away to be known by it: its first and last missed turn are as far from
-    /// the ends as a node waits for a turn.</summary>
+    /// <summary>The shortest outage, in views, that can be attributed to a node. Its first and last missed turns each
+    /// lie one mean wait for a turn inside it.</summary>
     public double ShortestNamed => LeastBetween + 2 * Leaders.Count;
 
-    /// <summary>Views between the first missed turn and the last one, so that hardly anybody else is silent meanwhile.
-    /// </summary>
+    /// <summary>The minimum number of views from the first to the last missed turn, so that an online node is unlikely
+    /// to propose nothing meanwhile.</summary>
     private double LeastBetween => Leaders.Count * Math.Log(Leaders.Count / Mistaken);
 
-    /// <summary>How many missed turns come before the first that fails a test.</summary>
+    /// <summary>Binary search: the index of the first missed turn that fails the predicate.</summary>
     private int TurnsBefore(Predicate<MissedTurn> isBefore)
     {
         (int low, int high) = (0, missed.Count);
@@ -122,8 +122,8 @@ internal sealed class Attendance
         }
     }
 
-    /// <summary>The silence that explains missed turns best, beside the absences that are known; null if none clearly
-    /// does.</summary>
+    /// <summary>The outage that best explains the missed turns, given the known outages; null if none is
+    /// significant.</summary>
     private Absence? Clearest()
     {
         double others = Math.Max(1, Unexplained) / (double)Math.Max(1, Views);
@@ -133,7 +133,7 @@ internal sealed class Attendance
         foreach (Silence silence in silences.Where(silence => !silence.IsTaken))
         {
             double own = (silence.Until.View!.Value - silence.From.View!.Value) * PerView;
-            // Who is in no committee is silent, too, but has no turns to miss.
+            // A node outside the committee also proposes nothing, but misses no turns.
             if (silence.End - silence.First - silence.Explained * own < own / 2) continue;
             double evidence = 0;
             for (int i = silence.First; i < silence.End; i++) evidence += weights[away[i]];
@@ -146,7 +146,7 @@ internal sealed class Attendance
             (missed[found.End - 1].Seconds + found.Until.Seconds) / 2);
     }
 
-    /// <summary>Stretches in which a leader made no block.</summary>
+    /// <summary>Periods in which a leader proposed no block.</summary>
     private IEnumerable<(string Leader, Header From, Header Until)> Silences()
     {
         var last = Leaders.ToDictionary(leader => leader, _ => blocks[0], StringComparer.Ordinal);
@@ -163,8 +163,7 @@ internal sealed class Attendance
         }
     }
 
-    /// <summary>Turns that follow each other so closely that several nodes must have been away, whoever they were.
-    /// </summary>
+    /// <summary>Bursts of missed turns so dense that several unidentified nodes must have been offline.</summary>
     private List<Absence> Several()
     {
         const int Fewest = 8;
@@ -192,8 +191,8 @@ internal sealed class Attendance
         }
     }
 
-    /// <summary>Leaders with whom it clearly takes longer from the block before to the block after. A wrong clock
-    /// changes nothing about that, and the shorter half of the times is up to the controllers.</summary>
+    /// <summary>Leaders with a significantly longer time from their block's parent to its child. Their clock skew
+    /// cancels out, and the controllers determine the lower half of these times.</summary>
     private IEnumerable<(string, double)> LateLeaders()
     {
         const int Fewest = 20;
@@ -222,36 +221,35 @@ internal sealed class Attendance
         return sorted.Length == 0 ? 0 : sorted[(int)(share * (sorted.Length - 1))];
     }
 
-    /// <summary>A stretch in which a leader made no block, with the indexes of the turns missed meanwhile.</summary>
+    /// <summary>A period in which a leader proposed no block, with the index range of its missed turns.</summary>
     private sealed record Silence(string Leader, Header From, Header Until, int First, int End)
     {
-        /// <summary>How many of one node's turns in it the known absences account for, as a multiple.</summary>
+        /// <summary>The mean number of nodes that the known outages have offline in this period.</summary>
         public double Explained { get; set; }
 
         /// <summary>Whether its leader is known to have been offline in it.</summary>
         public bool IsTaken { get; set; }
     }
 
-    /// <summary>A view whose leader was not there.</summary>
+    /// <summary>A view whose leader was offline.</summary>
     private readonly record struct MissedTurn(ulong View, double Seconds);
 }
 
-/// <summary>Nodes that were away at the same time.</summary>
-/// <param name="Node">Which node; null if nobody can tell.</param>
-/// <param name="Nodes">How many.</param>
-/// <param name="From">When it began, on the clock of the headers.</param>
-/// <param name="Until">When it was over.</param>
+/// <summary>An outage of one or more nodes.</summary>
+/// <param name="Node">The node; null if unidentified.</param>
+/// <param name="Nodes">The number of offline nodes.</param>
+/// <param name="From">The start, on the headers' clock.</param>
+/// <param name="Until">The end.</param>
 internal sealed record Absence(string? Node, int Nodes, double From, double Until)
 {
-    /// <summary>Whether no blocks came at all, so that a third or more must have been away.</summary>
+    /// <summary>Whether the chain stalled, which implies that a third or more were offline.</summary>
     public bool IsHalt { get; init; }
 
     public double Seconds => Until - From;
 
-    /// <summary>Whether it is this node's.</summary>
     public bool IsOf(string node) => string.Equals(Node, node, StringComparison.Ordinal);
 
-    /// <summary>The share of a stretch that it takes.</summary>
+    /// <summary>The fraction of a period that the outage covers.</summary>
     public double ShareOf(double from, double until) =>
         Math.Max(0, Math.Min(until, Until) - Math.Max(from, From)) / (until - from);
 }

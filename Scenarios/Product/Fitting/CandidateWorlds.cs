@@ -14,21 +14,22 @@ namespace FlowSim.Scenarios.Fitting;
 /// unknown flags and gains.</summary>
 /// <remarks>Consensus nodes alone, as no other role affects block intervals. The profile and the scenario are written
 /// to files, so that users can inspect and run them.</remarks>
-/// <param name="measured">What is known of the network already.</param>
+/// <param name="measured">What the data show without simulation.</param>
 /// <param name="seeds">Runs of each model.</param>
-/// <param name="options">How runs are made; its file is the scenario that is written.</param>
-/// <param name="output">Gets progress.</param>
-/// <param name="error">Gets everything that is wrong.</param>
-/// <param name="columns">Width of the terminal; null if output goes elsewhere.</param>
+/// <param name="options">Run options; their file is the generated scenario.</param>
+/// <param name="output">Receives progress.</param>
+/// <param name="error">Receives errors.</param>
+/// <param name="columns">Terminal width; null if output is redirected.</param>
 internal sealed class CandidateWorlds(
     KnownNetwork measured, int seeds, RunOptions options, TextWriter output, TextWriter error, int? columns)
 {
-    /// <summary>Times between blocks that a simulated run gives.</summary>
+    /// <summary>Block intervals per simulated run.</summary>
     public const int Length = 1_000;
 
     private const int Warmup = 100;
 
-    /// <summary>A few more, as the last are not final when the run ends, and some views are lost.</summary>
+    /// <summary>Includes spare views: the last blocks are not finalized when the run ends, and some views
+    /// fail.</summary>
     private const int Views = Warmup + Length + 20;
 
     private const string Assumed = "as-assumed";
@@ -36,15 +37,14 @@ internal sealed class CandidateWorlds(
     private const string Set = "measured";
     private const string NoOthers = "collection: 0, execution: 0, verification: 0, access: 0";
 
-    /// <summary>Parts of a profile that consensus does without.</summary>
+    /// <summary>Profile sections that do not affect consensus.</summary>
     private static readonly string[] Beside = ["pipeline", "protocol"];
 
     /// <summary>Varies one model in one assumption or parameter at a time, and simulates what is not cached.</summary>
-    /// <param name="profile">The profile.</param>
     /// <param name="parameters">The nodes' parameters.</param>
     /// <param name="held">The model: a choice per assumption and then per unknown parameter; 0 where missing.</param>
-    /// <param name="needsRuns">Whether runs are wanted, or the models themselves say enough.</param>
-    /// <param name="cancel">Stops soon; finished runs stay.</param>
+    /// <param name="needsRuns">False if the models' settings suffice, without simulation.</param>
+    /// <param name="cancel">Cancels; finished runs are kept.</param>
     /// <returns>The assumptions and then the parameters; one of <see cref="ExitCode"/> if runs are missing.</returns>
     /// <exception cref="ScenarioException">The profile has no assumptions to test.</exception>
     public (IReadOnlyList<Doubt> Doubts, int Code) Simulate(YamlMapping profile, NodeParameters parameters,
@@ -103,7 +103,7 @@ internal sealed class CandidateWorlds(
         return (code == ExitCode.Ok ? made[(Assumed, Set)] : null, code);
     }
 
-    /// <summary>Some scenarios of a file with their runs, by scenario and set.</summary>
+    /// <summary>The candidates for the named scenarios, keyed by scenario and set.</summary>
     private (Dictionary<(string, string), Candidate> Made, int Code) Make(
         ScenarioFile file, RunOptions how, string[] scenarios, bool needsRuns, CancellationToken cancel)
     {
@@ -162,7 +162,8 @@ internal sealed class CandidateWorlds(
     public static double[] TimesOf(Measurement run) =>
         [.. ViewRow.BetweenBlocks(run.Views.Rows.Where(view => view.View > Warmup)).Take(Length)];
 
-    /// <summary>The cost that an assumption is about, if all that may be true instead changes the same one.</summary>
+    /// <summary>The processing time that all of an assumption's alternatives vary; null if they vary anything
+    /// else.</summary>
     private static DoubtedCost? CostOf(Assumption assumption, YamlMapping world)
     {
         YamlEntry?[] costs = [.. assumption.Instead.Select(other => other.World.Entries is
@@ -178,7 +179,7 @@ internal sealed class CandidateWorlds(
     private static double MedianOf(YamlNode cost) =>
         new SimDuration(Distributions.OfDurations.Read(cost).Body[Quantiles.Bins / 2]).TotalSeconds;
 
-    /// <summary>A profile without what consensus does without, and without doubts about that.</summary>
+    /// <summary>Removes the sections that do not affect consensus, and the assumptions about them.</summary>
     private static YamlMapping WithoutBeside(YamlMapping profile) => profile with
     {
         Entries = [.. profile.Entries.Where(entry => !IsBeside(entry)).Select(entry => entry.Key.Text is "assumed"
@@ -198,12 +199,11 @@ internal sealed class CandidateWorlds(
         NewFile.Replace(path, stream => stream.Write(Encoding.UTF8.GetBytes(text)));
 }
 
-/// <summary>Something assumed about a world, with what it looks like if that is otherwise.</summary>
-/// <param name="Name">What is assumed.</param>
-/// <param name="Because">Why it may be otherwise.</param>
-/// <param name="Choices">The assumption itself, then what may be true instead.</param>
-/// <param name="Held">The choice that the worlds of all other doubts have.</param>
-/// <param name="Cost">The one cost in which its choices differ; null if they differ otherwise.</param>
+/// <summary>An uncertain assumption, with a candidate model for each alternative.</summary>
+/// <param name="Because">Why it is uncertain.</param>
+/// <param name="Choices">The assumption itself, then its alternatives.</param>
+/// <param name="Held">The choice that is held fixed while other assumptions vary.</param>
+/// <param name="Cost">The only processing time in which the choices differ; otherwise null.</param>
 internal sealed record Doubt(
     string Name, string Because, IReadOnlyList<Candidate> Choices, int Held, DoubtedCost? Cost)
 {
@@ -211,17 +211,15 @@ internal sealed record Doubt(
     public UnknownParameter? Parameter { get; init; }
 }
 
-/// <summary>What may be true.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="World">The world where it is.</param>
-/// <param name="Runs">What simulated runs of that world came to.</param>
+/// <summary>A candidate model.</summary>
+/// <param name="World">Its scenario.</param>
+/// <param name="Runs">The measurements of its simulated runs.</param>
 internal sealed record Candidate(string Name, Scenario World, IReadOnlyList<Measurement> Runs)
 {
-    /// <summary>The name of what a profile assumes.</summary>
+    /// <summary>The name of the profile's own choice.</summary>
     public const string Assumed = "as assumed";
 }
 
-/// <summary>A processing cost that nobody knows. It may have any value between those that were simulated.</summary>
-/// <param name="Key">Its key.</param>
+/// <summary>An unknown processing time. It may have any value between the simulated ones.</summary>
 /// <param name="Medians">Its median by choice, in seconds.</param>
 internal sealed record DoubtedCost(string Key, IReadOnlyList<double> Medians);

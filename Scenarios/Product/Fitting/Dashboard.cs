@@ -7,8 +7,7 @@ namespace FlowSim.Scenarios.Fitting;
 /// <summary>What a network's Prometheus series say about its main chain.</summary>
 internal sealed class Dashboard
 {
-    /// <summary>Timeouts or lost views per 1,000 views above which mean values describe outages, not the network.
-    /// </summary>
+    /// <summary>Timeouts or failed views per 1,000 views above which means describe outages, not the network.</summary>
     public const double MostLost = 10;
 
     /// <summary>Fewest changes of a gauge that give a mean.</summary>
@@ -33,7 +32,7 @@ internal sealed class Dashboard
 
     /// <param name="metrics">All series.</param>
     /// <param name="chain">The chain that headers name; null if they name none.</param>
-    /// <param name="use">Gets what is used and what is ignored.</param>
+    /// <param name="use">Records what is used and ignored.</param>
     /// <exception cref="ScenarioException">The series are from several networks.</exception>
     public Dashboard(MetricSamples metrics, string? chain, DataUse use)
     {
@@ -55,7 +54,7 @@ internal sealed class Dashboard
 
     /// <summary>The gauges that simulated runs can be compared with.</summary>
     /// <param name="viewSeconds">Mean time of a view.</param>
-    /// <param name="lost">Lost views per 1,000 according to headers; null if unknown.</param>
+    /// <param name="lost">Failed views per 1,000 according to headers; null if unknown.</param>
     public IReadOnlyList<IWitness> Figures(double viewSeconds, double? lost)
     {
         bool isDisturbed = Math.Max(TimeoutsPerThousand(viewSeconds), lost ?? 0) > MostLost;
@@ -101,7 +100,7 @@ internal sealed class Dashboard
     {
         foreach (string label in (string[])["chain", "network"])
         {
-            // FlowSim's export calls each seed a network.
+            // FlowSim's export labels each seed as a network.
             string[] names = [.. all.Where(one => label is "chain" || one["job"] is not "flowsim")
                 .Select(one => one[label]).Where(name => name.Length > 0).Distinct(StringComparer.OrdinalIgnoreCase)];
             if (names.Length > 1)
@@ -216,7 +215,7 @@ internal sealed class Dashboard
         return [.. one.Samples];
     }
 
-    /// <summary>Timeouts per 1,000 views at the mean node. A counter that fell was reset by a restart.</summary>
+    /// <summary>Timeouts per 1,000 views, averaged over nodes. A counter that fell was reset by a restart.</summary>
     private double TimeoutsPerThousand(double viewSeconds)
     {
         (double count, double seconds) = (0, 0);

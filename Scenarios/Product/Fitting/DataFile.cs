@@ -19,9 +19,8 @@ internal sealed class DataFile : IDisposable
 
     private readonly Stream source;
 
-    /// <param name="name">What messages call the file.</param>
+    /// <param name="name">The file's name in messages.</param>
     /// <param name="bytes">UTF-8, UTF-16 with a byte-order mark or a console's code page, optionally in gzip.</param>
-    /// <param name="cancel">Stops the reading.</param>
     /// <exception cref="ScenarioException">It is not text.</exception>
     public DataFile(string name, Stream bytes, CancellationToken cancel = default)
     {
@@ -85,7 +84,7 @@ internal sealed class DataFile : IDisposable
         if (EndsWithinLine) yield return line.ToString();
     }
 
-    /// <summary>The refusal of a line or value beyond <see cref="LongestToken"/>.</summary>
+    /// <summary>The error for a line or value longer than <see cref="LongestToken"/>.</summary>
     public ScenarioException TooLong() => new($"{Name}: a line or value is longer than 16 MiB; check the export");
 
     public void Dispose() => source.Dispose();

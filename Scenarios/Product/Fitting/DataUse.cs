@@ -35,7 +35,7 @@ internal sealed record IgnoredData(IgnoredAs Reason, string Text, int Count)
         Count == 1 ? Text : FormattableString.Invariant($"{Text} (and {Count - 1:N0} more like it)");
 }
 
-/// <summary>The list of what was used of the input and what was ignored.</summary>
+/// <summary>Records which parts of the input were used or ignored.</summary>
 internal sealed class DataUse
 {
     private const int MostShown = 20;
@@ -56,7 +56,6 @@ internal sealed class DataUse
 
     public void Use(FormattableString text) => used.Add(FormattableString.Invariant(text));
 
-    /// <param name="reason">Why it is ignored.</param>
     /// <param name="source">A file or a metric. Each has one entry per reason, however large the input is.</param>
     /// <param name="text">What is ignored, why, and what to do.</param>
     public void Ignore(IgnoredAs reason, string source, string text)
@@ -78,7 +77,7 @@ internal sealed class DataUse
         Write(output, "Ignored", [.. ignored.Select(one => one.ToString())]);
     }
 
-    /// <summary>A short piece of foreign text on one line.</summary>
+    /// <summary>A short one-line excerpt of input text.</summary>
     public static string Excerpt(string text)
     {
         const int Longest = 80;

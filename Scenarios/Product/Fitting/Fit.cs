@@ -1,21 +1,21 @@
 namespace FlowSim.Scenarios.Fitting;
 
-/// <summary>Holds what was measured against simulated worlds.</summary>
+/// <summary>Compares measurements with the candidate models.</summary>
 /// <remarks>
-/// A choice is out if every world that has it is much further from the data than the nearest world of all, whatever
-/// holds beside it. So nothing is claimed that another assumption, flag or gain could explain as well. Where no world
-/// comes quite near, distances count by how far the nearest is off: what was clear gets less clear, and not wrong.
+/// A choice is rejected if every model with it fits much worse than the best model, whatever the other choices are. So
+/// nothing is claimed that another assumption, flag or gain could explain equally well. If even the best model fits
+/// poorly, distances are divided by its misfit, which makes verdicts inconclusive rather than wrong.
 /// </remarks>
 internal sealed class Fit
 {
-    /// <summary>By how much more a choice must be off to be out: three and a half standard deviations. Of some thirty
-    /// choices that are asked for hardly a true one is ever that far off.</summary>
+    /// <summary>The increase in chi-square that rejects a choice: 3.5 standard deviations. Among about thirty tested
+    /// choices, a true one is rarely rejected.</summary>
     private const double Clear = 12;
 
-    /// <summary>The same for the ends of an interval of 95 %.</summary>
+    /// <summary>The chi-square threshold of a 95 % confidence interval.</summary>
     private const double Likely = 3.84;
 
-    /// <summary>Beyond this no simulated world has anything of the network, and nothing is claimed.</summary>
+    /// <summary>Above this misfit no model resembles the network, and no verdict is given.</summary>
     private const double Strange = 3;
 
     private readonly Mixture worlds;
@@ -24,8 +24,8 @@ internal sealed class Fit
     private readonly double[] data;
     private readonly Nearby nearest;
 
-    /// <param name="witnesses">What was measured.</param>
-    /// <param name="doubts">What is asked; what they hold is the same world.</param>
+    /// <param name="witnesses">The measurements.</param>
+    /// <param name="doubts">The assumptions to test; their held choices are all the same model.</param>
     public Fit(IReadOnlyList<IWitness> witnesses, IReadOnlyList<Doubt> doubts)
     {
         Held = doubts[0].Choices[doubts[0].Held];
@@ -47,30 +47,29 @@ internal sealed class Fit
             (name, witness.Measured[figure], middle[i][figure])))];
     }
 
-    /// <summary>How far even the nearest world is off, in squares of what chance and the model's limits would do; up to
-    /// 1 for not at all.</summary>
+    /// <summary>The best model's chi-square per statistic, relative to sampling and model error. Up to 1 is a good
+    /// fit.</summary>
     public double Misfit { get; }
 
-    /// <summary>Whether no simulated world comes anywhere near.</summary>
+    /// <summary>Whether no model fits, or the verdicts were withdrawn.</summary>
     public bool IsStrange => Misfit > Strange || IsWithdrawn;
 
-    /// <summary>Whether <see cref="Withdraw"/> was called.</summary>
     public bool IsWithdrawn { get; private set; }
 
-    /// <summary>What the data say of each assumption.</summary>
+    /// <summary>The test result for each assumption.</summary>
     public IReadOnlyList<Indication> Findings { get; private set; }
 
-    /// <summary>What they say of each unknown flag and gain. These are nuisance parameters, and never verdicts.
-    /// </summary>
+    /// <summary>The test result for each unknown flag and gain. These are nuisance parameters, never
+    /// verdicts.</summary>
     public IReadOnlyList<Indication> Parameters { get; }
 
-    /// <summary>The world that the doubts hold.</summary>
+    /// <summary>The base model, which the candidates vary.</summary>
     public Candidate Held { get; }
 
-    /// <summary>All figures, measured and of that world.</summary>
+    /// <summary>Each statistic, as measured and in the base model.</summary>
     public IReadOnlyList<(string Name, double Measured, double Simulated)> Figures { get; }
 
-    /// <summary>The best of several rounds. A choice stays in if any round that fits as well keeps it.</summary>
+    /// <summary>The best of several rounds. A choice is kept if any round that fits equally well keeps it.</summary>
     public static Fit Of(IReadOnlyList<Fit> rounds)
     {
         double good = Math.Max(1, rounds.Min(round => round.Misfit));
@@ -105,12 +104,12 @@ internal sealed class Fit
         Range = RangeOf(doubt, assumption),
     };
 
-    /// <summary>How much further off the nearest world is that has some mixture of an assumption's choices.</summary>
+    /// <summary>The increase in the best model's distance when one assumption's weights are fixed.</summary>
     private double Off(int assumption, double[] weights) => IsStrange ? 0
         : (worlds.Nearest(data, (assumption, weights)).Distance - nearest.Distance) / Math.Max(1, Misfit);
 
-    /// <summary>The interval of a cost, and the likeliest value in it. Where the assumptions do not explain the data, a
-    /// cost would make up for what is missing.</summary>
+    /// <summary>The confidence interval and best estimate of a processing time. Null if the model fits poorly, as the
+    /// estimate would absorb the misfit.</summary>
     private CostRange? RangeOf(Doubt doubt, int assumption)
     {
         const int Steps = 10;
@@ -128,7 +127,7 @@ internal sealed class Fit
         }
 
         double[] likely = [.. tried.Where(one => one.Off <= Likely).Select(one => one.Median)];
-        // What is as wide as all that was tried says nothing.
+        // An interval that spans the whole simulated range is uninformative.
         return likely.Length == 0 || (likely[0] == tried[0].Median && likely[^1] == tried[^1].Median) ? null
             : new CostRange(likely[0] == tried[0].Median ? null : likely[0], tried.MinBy(one => one.Off).Median,
                 likely[^1] == tried[^1].Median ? null : likely[^1]);
@@ -138,67 +137,64 @@ internal sealed class Fit
         [.. doubt.Choices.Select((_, i) => i == choice ? 1.0 : 0)];
 }
 
-/// <summary>What data say of an assumption.</summary>
+/// <summary>The verdict on an assumption.</summary>
 internal enum Saying
 {
-    /// <summary>It holds, and none of the others does.</summary>
+    /// <summary>Confirmed: all alternatives are rejected.</summary>
     Settled,
 
-    /// <summary>It does not hold.</summary>
+    /// <summary>Rejected.</summary>
     Contradicted,
 
-    /// <summary>It may hold, and so may another.</summary>
+    /// <summary>Inconclusive: an alternative also fits.</summary>
     Open,
 }
 
-/// <summary>What data say of an assumption, and of all that may be true instead.</summary>
-/// <param name="Doubt">The assumption.</param>
-/// <param name="Against">By choice, how much speaks against it: above 1 it is out.</param>
-/// <param name="Weights">By choice, how much of it the nearest world has.</param>
+/// <summary>The test result for an assumption and its alternatives.</summary>
+/// <param name="Against">The evidence against each choice; above 1 rejects it.</param>
+/// <param name="Weights">Each choice's weight in the best model.</param>
 internal sealed record Indication(Doubt Doubt, IReadOnlyList<double> Against, IReadOnlyList<double> Weights)
 {
-    /// <summary>What may be true.</summary>
+    /// <summary>The choices that are not rejected.</summary>
     public IReadOnlyList<Candidate> Left => [.. Doubt.Choices.Where((_, i) => Against[i] <= 1)];
 
-    /// <summary>What is not.</summary>
+    /// <summary>The rejected choices.</summary>
     public IReadOnlyList<Candidate> Out => [.. Doubt.Choices.Where((_, i) => Against[i] > 1)];
 
-    /// <summary>The answer in a word.</summary>
     public Saying Saying => Against[0] > 1 ? Saying.Contradicted : Left.Count == 1 ? Saying.Settled : Saying.Open;
 
-    /// <summary>The choice for worlds to hold: the one that they held, unless it is out.</summary>
+    /// <summary>The next round's base choice: the current one, unless it is rejected.</summary>
     public int ToHold => Against[Doubt.Held] <= 1 ? Doubt.Held : Best;
 
-    /// <summary>The choice that the fitted profile has: the assumption, unless it is out.</summary>
+    /// <summary>The fitted profile's choice: the assumption, unless it is rejected.</summary>
     public int InProfile => Against[0] <= 1 ? 0 : Best;
 
     private int Best => Against.Index().MinBy(one => one.Item).Index;
 
-    /// <summary>What the cost may be that is in doubt; null where it is none, or nothing is known of it.</summary>
+    /// <summary>The interval of the uncertain processing time; null if there is none, or the data do not constrain
+    /// it.</summary>
     public CostRange? Range { get; init; }
 }
 
-/// <summary>What a cost may be, in seconds.</summary>
-/// <param name="Low">The least value of the 95 % interval; null if that is the least that was simulated.</param>
-/// <param name="Likeliest">The value of the nearest world.</param>
-/// <param name="High">The largest value of the interval; null if that is the largest that was simulated.</param>
+/// <summary>The 95 % confidence interval of a processing time, in seconds.</summary>
+/// <param name="Low">The lower bound; null if it is the smallest simulated value.</param>
+/// <param name="Likeliest">The best estimate.</param>
+/// <param name="High">The upper bound; null if it is the largest simulated value.</param>
 internal sealed record CostRange(double? Low, double Likeliest, double? High);
 
-/// <summary>Worlds between those that were simulated: each assumption may hold, or one of its others, or anything
-/// between them.</summary>
-/// <remarks>
-/// What assumptions do to the figures is taken to add up. The nearest world to a measurement is then that of least
-/// squares, found by moving weight from one choice of an assumption to another as long as that helps.
-/// </remarks>
-/// <param name="shifts">By assumption and choice, what the choice changes.</param>
+/// <summary>Interpolates between the simulated models: each assumption is a convex combination of its
+/// choices.</summary>
+/// <remarks>The assumptions' effects on the statistics are taken to be additive. The least-squares fit is found by
+/// moving weight between two choices of an assumption until the distance stops falling.</remarks>
+/// <param name="shifts">Each choice's effect on the statistics, by assumption.</param>
 internal sealed class Mixture(double[][][] shifts)
 {
     private const int MostRounds = 2_000;
     private const double Negligible = 1e-7;
 
-    /// <summary>The nearest world.</summary>
-    /// <param name="measured">What was measured, less the world in which nothing is changed.</param>
-    /// <param name="held">An assumption whose choices have given weights.</param>
+    /// <summary>The least-squares fit.</summary>
+    /// <param name="measured">The measured statistics minus those of the base model.</param>
+    /// <param name="held">An assumption whose weights are fixed.</param>
     public Nearby Nearest(double[] measured, (int Assumption, double[] Weights)? held = null)
     {
         double[] left = [.. measured];
@@ -258,21 +254,20 @@ internal sealed class Mixture(double[][][] shifts)
     }
 }
 
-/// <summary>A world near a measurement.</summary>
-/// <param name="Distance">The square of how far off it is.</param>
-/// <param name="Weights">How much of each choice of each assumption it has.</param>
+/// <summary>A fitted mixture of models.</summary>
+/// <param name="Distance">Its squared distance from the data.</param>
+/// <param name="Weights">The weight of each choice, by assumption.</param>
 internal sealed record Nearby(double Distance, double[][] Weights);
 
-/// <summary>How figures scatter together from stretch to stretch of one world: it makes distances out of differences.
-/// </summary>
-/// <remarks>Cholesky's factor of the covariance, pooled over worlds.</remarks>
+/// <summary>The covariance of the statistics between windows of one model, for Mahalanobis distances.</summary>
+/// <remarks>Holds the Cholesky factor of the covariance, pooled over models.</remarks>
 internal sealed class Scatter
 {
     private readonly double[][] factor;
 
-    /// <param name="worlds">The figures of several stretches of each world.</param>
-    /// <param name="part">How much of a stretch's scatter a difference of means has.</param>
-    /// <param name="limits">By figure, what no model of a network is right to.</param>
+    /// <param name="worlds">For each model, the statistics of several windows.</param>
+    /// <param name="part">The variance of a difference of means, relative to one window's.</param>
+    /// <param name="limits">The model error of each statistic.</param>
     public Scatter(IReadOnlyList<double[][]> worlds, double part, IReadOnlyList<double> limits)
     {
         int figures = worlds[0][0].Length;
@@ -304,7 +299,7 @@ internal sealed class Scatter
         }
     }
 
-    /// <summary>A difference in units of the scatter, so that its squares add up to a distance.</summary>
+    /// <summary>Whitens a difference: the result's sum of squares is the squared Mahalanobis distance.</summary>
     public double[] Scaled(double[] difference)
     {
         double[] scaled = new double[difference.Length];

@@ -40,13 +40,13 @@ internal sealed record ProfileCheck(double? Distance, int Statistics, double Vie
 
 /// <summary>What data show about a network without any simulation.</summary>
 /// <param name="ViewSeconds">Mean time of a view.</param>
-/// <param name="ViewFrom">How that is known.</param>
+/// <param name="ViewFrom">The source of the view time.</param>
 /// <param name="Leaders">Consensus nodes.</param>
-/// <param name="LeadersFrom">How these are known.</param>
+/// <param name="LeadersFrom">The source of the node count.</param>
 internal sealed record KnownNetwork(double ViewSeconds, string ViewFrom, int Leaders, string LeadersFrom)
 {
-    /// <summary>Seconds by which a chain may be off its plan at either end of the data: controllers keep it that near.
-    /// </summary>
+    /// <summary>Seconds by which the chain may deviate from its schedule at either end of the data; the controllers
+    /// keep it within this.</summary>
     private const double OffPlan = 3;
 
     /// <summary>The measured rate; null if the data have none.</summary>
@@ -77,7 +77,7 @@ internal sealed record KnownNetwork(double ViewSeconds, string ViewFrom, int Lea
         string viewFrom = speed is null ? "assumed by the profile, not measured" : isOwn ? $"measured {over}"
             : FormattableString.Invariant($"the profile's; measured {speed.PerView:F3} s {over}");
         int seen = chain.Proposers.Count;
-        // Leaders are drawn anew for each view: how many are likely still to come?
+        // Leaders are drawn independently, so estimate how many have not proposed yet.
         bool hasAll = seen > 0 && seen * Math.Exp(-(double)chain.Count / seen) < 0.05;
         string leadersFrom = hasAll || seen > assumed
             ? FormattableString.Invariant($"{(hasAll ? "" : "or more; ")}proposers in {chain.Blocks.Count:N0} blocks")

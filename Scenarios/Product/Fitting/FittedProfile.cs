@@ -58,7 +58,7 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
         return string.Concat(comments.Select(Comment)) + BlockText.Of(profile);
     }
 
-    /// <summary>The profile with some node parameters.</summary>
+    /// <summary>The profile with the given node parameters.</summary>
     public YamlMapping Of(YamlMapping parameters)
     {
         YamlMapping changed = from.With("profile", Name).With("description", Description);
@@ -92,7 +92,7 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
 
     private string Description => $"{Before}, fitted to {source}.";
 
-    /// <summary>A cost with the median of the closest model.</summary>
+    /// <summary>A processing time with the best-fitting median.</summary>
     private static YamlNode Likeliest(Indication finding, YamlNode cost)
     {
         if (finding.Range is not { Likeliest: var seconds }) return cost;
@@ -137,7 +137,7 @@ internal static class YamlEdit
     public static bool Is(YamlNode? node, string text) =>
         node is YamlScalar scalar && scalar.Text.Equals(text, StringComparison.Ordinal);
 
-    /// <summary>A comment line that no file name in it can end.</summary>
+    /// <summary>A YAML comment that stays on one line, whatever a file name in it contains.</summary>
     public static string Comment(string text) =>
         $"# {string.Concat(text.ReplaceLineEndings(" ").Select(sign => char.IsControl(sign) ? ' ' : sign))}\n";
 }

@@ -3,12 +3,11 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Fitting;
 
-/// <summary>A block as its network tells of it.</summary>
-/// <param name="Height">Its height.</param>
-/// <param name="Seconds">When its leader made it, by that leader's clock, since any moment.</param>
-/// <param name="View">Its view; null where nobody says.</param>
-/// <param name="Proposer">Who made it; null where nobody says.</param>
-/// <param name="At">Where it is written.</param>
+/// <summary>A block header from a real network.</summary>
+/// <param name="Seconds">The timestamp, by the proposer's clock, from an arbitrary origin.</param>
+/// <param name="View">The view; null if unknown.</param>
+/// <param name="Proposer">The proposer; null if unknown.</param>
+/// <param name="At">Its position in the input.</param>
 public sealed record Header(ulong Height, double Seconds, ulong? View, string? Proposer, Place At);
 
 /// <summary>The fields of a header that are read.</summary>
@@ -102,7 +101,7 @@ internal sealed class HeaderList
 /// of seconds, milliseconds, microseconds or nanoseconds.</summary>
 internal static class Moment
 {
-    /// <summary>Numbers from here on count milliseconds since 1970, then microseconds, then nanoseconds.</summary>
+    /// <summary>Numbers from this value up are milliseconds since 1970, then microseconds, then nanoseconds.</summary>
     private const double FirstMilliseconds = 1e11;
 
     private static readonly Regex Finest = new(@"(\.\d{7})\d+");

@@ -6,9 +6,8 @@ namespace FlowSim.Scenarios.Fitting;
 
 /// <summary>Streams the JSON that a loop of requests leaves in a file: one response after the other, with error pages
 /// and interrupted responses between them.</summary>
-/// <param name="file">The file.</param>
-/// <param name="records">Gets the tokens of well-formed JSON.</param>
-/// <param name="use">Gets what is not JSON.</param>
+/// <param name="records">Receives the tokens of well-formed JSON.</param>
+/// <param name="use">Records text that is not JSON.</param>
 internal sealed class JsonData(DataFile file, JsonRecords records, DataUse use)
 {
     private const int Remembered = 400;
@@ -32,7 +31,6 @@ internal sealed class JsonData(DataFile file, JsonRecords records, DataUse use)
     private Place? brokenAt;
     private int recordsThen;
 
-    /// <summary>Reads the whole file.</summary>
     public void Read()
     {
         JsonReaderState? inValue = null;
@@ -64,7 +62,7 @@ internal sealed class JsonData(DataFile file, JsonRecords records, DataUse use)
         return end < buffer.Length;
     }
 
-    /// <summary>Skips to the next object or array, and keeps the beginning of any text on the way.</summary>
+    /// <summary>Skips to the next object or array, and keeps the start of any skipped text.</summary>
     private bool FindValue()
     {
         ReadOnlySpan<byte> rest = buffer.AsSpan(start, end - start);
@@ -81,7 +79,7 @@ internal sealed class JsonData(DataFile file, JsonRecords records, DataUse use)
         return next >= 0;
     }
 
-    /// <summary>Reads on in a top-level value.</summary>
+    /// <summary>Continues reading a top-level value.</summary>
     /// <returns>The state to continue with if the buffer ends first; else null.</returns>
     private JsonReaderState? ReadValue(JsonReaderState state)
     {
@@ -116,7 +114,7 @@ internal sealed class JsonData(DataFile file, JsonRecords records, DataUse use)
         return foreignAt = PlaceOf(at);
     }
 
-    /// <summary>Lists all that lay between two records as one entry.</summary>
+    /// <summary>Reports all invalid text between two records as one entry.</summary>
     private void ReportForeign()
     {
         if (foreign.Count == 0 && brokenAt is null) return;
@@ -130,7 +128,7 @@ internal sealed class JsonData(DataFile file, JsonRecords records, DataUse use)
         brokenAt = null;
     }
 
-    /// <summary>The place of a byte in the buffer; places are asked for in ascending order.</summary>
+    /// <summary>The line and column of a buffered byte. Calls must be in ascending order.</summary>
     private Place PlaceOf(int at)
     {
         ReadOnlySpan<byte> passed = buffer.AsSpan(counted, Math.Max(0, at - counted));

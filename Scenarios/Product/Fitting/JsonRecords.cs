@@ -4,10 +4,9 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Fitting;
 
 /// <summary>Picks block headers, Prometheus series and error responses out of JSON tokens, at any depth.</summary>
-/// <param name="file">The name of the file.</param>
-/// <param name="headers">Gets the headers.</param>
-/// <param name="metrics">Gets the series.</param>
-/// <param name="use">Gets the error responses.</param>
+/// <param name="headers">Receives the headers.</param>
+/// <param name="metrics">Receives the series.</param>
+/// <param name="use">Records the error responses.</param>
 internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples metrics, DataUse use)
 {
     private const int LongestKey = 32;
@@ -34,10 +33,10 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
     /// <summary>Headers, series and error responses found so far.</summary>
     public int Count { get; private set; }
 
-    /// <summary>Whether the next token is one whose place is kept.</summary>
+    /// <summary>Whether the next token's position is needed.</summary>
     public bool NeedsPlace => key >= 0;
 
-    /// <summary>Forgets the objects that are open, as their text broke off.</summary>
+    /// <summary>Discards the open objects after truncated JSON.</summary>
     public void Abandon() => (depth, key, label) = (0, -1, null);
 
     /// <summary>Takes the reader's current token.</summary>
@@ -82,7 +81,7 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
                 : double.NaN;
     }
 
-    /// <summary>The depth of the series whose sample the array at some depth is; -1 if it is no sample.</summary>
+    /// <summary>The depth of the series that owns this sample array; -1 if the array is not a sample.</summary>
     private int SeriesDepth(int array) => array >= 1 && frames[array].Name is "value" ? array - 1
         : array >= 2 && frames[array - 1].Name is "values" ? array - 2 : -1;
 
@@ -170,7 +169,7 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
         }
     }
 
-    /// <summary>An object or array that is open, with the values that were read of it.</summary>
+    /// <summary>An open object or array, with the values read so far.</summary>
     private sealed class Frame
     {
         public YamlScalar?[] Values { get; } = new YamlScalar?[Keys.Length];
@@ -180,7 +179,7 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
 
         public int Items { get; set; }
 
-        /// <summary>The index of the key that it is the value of; -1 if that key is not read.</summary>
+        /// <summary>The index of its key in the parent; -1 if that key is not read.</summary>
         public int Key { get; private set; }
 
         public string? Name => Key < 0 ? null : Keys[Key];

@@ -1,20 +1,20 @@
 namespace FlowSim.Scenarios.Fitting;
 
-/// <summary>Leaders whose clocks are clearly wrong, and blocks that bear a time at which they were not made.</summary>
+/// <summary>Detects leaders with significant clock skew, and blocks with inaccurate timestamps.</summary>
 /// <remarks>
-/// Each leader stamps its blocks by its own clock. That alone does not show in how early or late its blocks seem: the
-/// block-rate controller of a leader that hears of views late takes the network to be late, and publishes at once. Two
-/// things only a clock can do:
+/// Each leader timestamps its blocks by its own clock. Early or late timestamps alone do not prove skew: a leader that
+/// enters views late infers that the network is behind schedule, and its block-rate controller publishes at once. Only
+/// skew explains these patterns:
 /// <list type="bullet">
-/// <item>A clock that is ahead: the next block follows sooner than votes can be collected.</item>
-/// <item>A clock that is behind: never does the block come as late after the one before as others do, and yet the next
-/// one comes later than after others.</item>
+/// <item>Clock ahead: the next block follows sooner than votes can be collected.</item>
+/// <item>Clock behind: the interval before the leader's block is never as long as for other leaders, yet the interval
+/// after it is longer.</item>
 /// </list>
 /// </remarks>
 internal sealed class LeaderClocks
 {
-    /// <summary>A block that follows within this share of the usual time, and within <see cref="Soonest"/>, does not
-    /// bear the time at which it was made, unless the network is that fast: see <see cref="Fastest"/>.</summary>
+    /// <summary>An interval below this fraction of the median, and below <see cref="Soonest"/>, implies an inaccurate
+    /// timestamp, unless the network is that fast: see <see cref="Fastest"/>.</summary>
     private const double ShareOfUsual = 0.1;
 
     private const double Soonest = 0.1;
@@ -22,13 +22,13 @@ internal sealed class LeaderClocks
     /// <summary>A leader whose clock is behind the parent's timestamp writes one millisecond more than that.</summary>
     private const double Clamped = 0.0025;
 
-    /// <summary>Seconds by which a clock must be behind to be told.</summary>
+    /// <summary>The smallest clock lag that is reported, in seconds.</summary>
     private const double Least = 0.08;
 
     private readonly HashSet<Header> misdated = new(ReferenceEqualityComparer.Instance);
     private readonly List<WrongClock> wrong = [];
 
-    /// <param name="steps">Blocks with the next one each, by height.</param>
+    /// <param name="steps">Pairs of consecutive blocks, by height.</param>
     public LeaderClocks(IReadOnlyList<(Header From, Header To, double Seconds)> steps)
     {
         if (steps.Count == 0) return;
@@ -56,7 +56,7 @@ internal sealed class LeaderClocks
             leader => leader.Key, StringComparer.Ordinal))
         {
             double[] first = [.. before[leader.Key].Order()], then = [.. leader.Select(one => one.Seconds).Order()];
-            // After a clock that is far ahead, all leaders write a millisecond more than the block before has.
+            // After a clock that is far ahead, subsequent leaders write the parent's timestamp plus one millisecond.
             if (IsAhead([.. leader.Where(one => !one.IsPushed).Select(one => one.Seconds)], soonest))
                 wrong.Add(new WrongClock(leader.Key, At(0.75, first) - late, IsMore: false));
             else if (Behind(first, then, late) is > Least and var behind)
@@ -64,14 +64,13 @@ internal sealed class LeaderClocks
         }
     }
 
-    /// <summary>Leaders with a wrong clock.</summary>
     public IReadOnlyList<WrongClock> Wrong => wrong;
 
-    /// <summary>Blocks that follow each other sooner than blocks can, whosever clock it is.</summary>
+    /// <summary>Both blocks of each implausibly short interval, whichever clock is skewed.</summary>
     public IReadOnlySet<Header> Misdated => misdated;
 
-    /// <summary>How soon blocks can follow each other in this network: the shortest intervals after the median leader,
-    /// which a few wrong clocks do not change.</summary>
+    /// <summary>This network's shortest plausible interval: the median, over leaders, of the shortest intervals after
+    /// their blocks. It is robust to a few skewed clocks.</summary>
     private static double Fastest(IReadOnlyList<(Header From, Header To, double Seconds)> steps) => At(0.5,
     [
         .. steps.Where(step => step.Seconds > Clamped)
@@ -93,7 +92,7 @@ internal sealed class LeaderClocks
         return before.Length < Fewest ? 0 : Math.Min(late - At(0.9, before), At(0.5, after) - late);
     }
 
-    /// <summary>Whether two leaders made these blocks, and no view was lost between them.</summary>
+    /// <summary>Whether the blocks have different proposers and no failed view between them.</summary>
     private static bool IsBetweenTwo((Header From, Header To, double Seconds) step) =>
         step is { From.Proposer: { } one, To.Proposer: { } other } && !one.Equals(other, StringComparison.Ordinal)
         && (step.From.View is not { } view || step.To.View == view + 1);
@@ -102,10 +101,9 @@ internal sealed class LeaderClocks
         sorted.Length == 0 ? 0 : sorted[(int)(share * (sorted.Length - 1))];
 }
 
-/// <summary>A leader with a wrong clock.</summary>
-/// <param name="Leader">Who it is.</param>
-/// <param name="Ahead">By how many seconds it is ahead of the others; negative if it is behind.</param>
-/// <param name="IsMore">Whether it may be off by more: no block may be older than the one before.</param>
+/// <summary>A leader with clock skew.</summary>
+/// <param name="Ahead">Seconds ahead of the other clocks; negative if behind.</param>
+/// <param name="IsMore">Whether the skew is a lower bound, because a timestamp cannot precede its parent's.</param>
 internal sealed record WrongClock(string Leader, double Ahead, bool IsMore)
 {
     public override string ToString() => FormattableString.Invariant($"the clock of {Leader} is ")

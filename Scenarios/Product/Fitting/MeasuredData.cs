@@ -70,7 +70,6 @@ internal sealed class MeasuredData
         }
     }
 
-    /// <summary>The blocks.</summary>
     public ObservedChain Chain { get; }
 
     /// <summary>What was used and what was ignored.</summary>
@@ -82,10 +81,10 @@ internal sealed class MeasuredData
     /// <summary>The block intervals outside outages.</summary>
     public SteadyIntervals Steady => field ??= new SteadyIntervals(Chain);
 
-    /// <summary>The paths that were pinged well enough. Evaluating them adds to <see cref="Use"/>.</summary>
+    /// <summary>The paths with enough precise pings. Evaluating them adds to <see cref="Use"/>.</summary>
     public IReadOnlyList<PingPath> Paths => field ??= pings.Usable();
 
-    /// <summary>What simulated models can be compared with.</summary>
+    /// <summary>The measurements that candidate models can be compared with.</summary>
     /// <param name="viewSeconds">Mean time of a view.</param>
     public IReadOnlyList<IWitness> Witnesses(double viewSeconds)
     {

@@ -15,11 +15,11 @@ internal sealed class MetricSeries(SortedDictionary<string, string> labels)
 
     public string Name => this[MetricSamples.NameLabel];
 
-    /// <summary>The same text for all series of one node.</summary>
+    /// <summary>A key shared by all series of one node.</summary>
     public string Node => field ??= string.Join(',', labels
         .Where(label => label.Key is not (MetricSamples.NameLabel or "chain")).Select(one => $"{one.Key}={one.Value}"));
 
-    /// <summary>The samples that have a timestamp, in order of time, each time once.</summary>
+    /// <summary>The timestamped samples, sorted and deduplicated by time.</summary>
     public IReadOnlyList<MetricSample> Samples
     {
         get
@@ -78,7 +78,7 @@ internal sealed class MetricSamples(DataUse use)
     /// <inheritdoc cref="IsRead(SortedDictionary{string, string})"/>
     public static bool IsRead(string name) => name is View or Height or Timeouts or Target or Delay;
 
-    /// <summary>Takes note of a <c># TYPE</c> line.</summary>
+    /// <summary>Records a <c># TYPE</c> line.</summary>
     public void Declare(string name, string type)
     {
         if (type is "summary" or "histogram" or "gaugehistogram") distributions.Add(name);
@@ -104,7 +104,7 @@ internal sealed class MetricSamples(DataUse use)
         return null;
     }
 
-    /// <summary>Takes note of a metric that is not read.</summary>
+    /// <summary>Records a metric that is not read.</summary>
     public void Skip(string name) => others.Add(name);
 
     /// <summary>Counts a sample against the limit.</summary>
@@ -189,8 +189,8 @@ internal static class MetricText
         string At() => FormattableString.Invariant($"{file.Name}:{number}");
     }
 
-    /// <summary>Whether a last line without a line break is whole: a cut timestamp is earlier than the others.
-    /// </summary>
+    /// <summary>Whether an unterminated last line is complete: a truncated timestamp is earlier than the
+    /// others.</summary>
     private static bool IsComplete(string line, Dictionary<string, MetricSeries?> known) =>
         Sample.Match(line) is { Success: true, Groups: var parts }
         && (known.GetValueOrDefault(parts["series"].Value)?.Samples is not [.., var last]

@@ -58,7 +58,7 @@ internal sealed record UnknownParameter(string Key, IReadOnlyList<double> Levels
 {
     public bool IsGain => Key is ['K', _];
 
-    /// <summary>A value as a scenario has it.</summary>
+    /// <summary>Formats a value for a scenario file.</summary>
     public string Text(double value) =>
         IsGain ? FormattableString.Invariant($"{value:0.###}") : FormattableString.Invariant($"{1000 * value:0}ms");
 }
@@ -71,8 +71,8 @@ internal sealed class NodeParameters
     private const string Shortest = "cruise-ctl-min-view-duration";
     private const string Fallback = "cruise-ctl-fallback-proposal-duration";
 
-    /// <summary>Mainnet's seconds from the target view time to the longest view, and from there to the timeout.
-    /// </summary>
+    /// <summary>Mainnet's margins, in seconds: from the target view time to the maximum view duration, and from there
+    /// to the timeout.</summary>
     private const double UsualHeadroom = 0.110, UsualMargin = 0.135;
 
     private static readonly Place Here = new("the fitted parameters", 1, 1);
@@ -123,13 +123,13 @@ internal sealed class NodeParameters
     public double[] Plausible => [.. Unknown.Select(one => one.Levels[0])];
 
     /// <summary>The parameters of a candidate model.</summary>
-    /// <remarks>Candidates are compared with stretches in which no view timed out, so an unknown timeout is set too
-    /// long to expire.</remarks>
+    /// <remarks>Candidates are compared with periods in which no view timed out, so an unknown timeout is set too long
+    /// to expire.</remarks>
     /// <param name="values">A value for each unknown parameter.</param>
     public YamlMapping OfCandidate(IReadOnlyList<double> values) => With(values, longest => 3 * longest);
 
-    /// <summary>The parameters of the fitted profile. An unknown timeout keeps its distance to the longest view.
-    /// </summary>
+    /// <summary>The parameters of the fitted profile. An unknown timeout keeps its margin over the maximum view
+    /// duration.</summary>
     /// <param name="values">A value for each unknown parameter.</param>
     public YamlMapping OfProfile(IReadOnlyList<double> values) => With(values, longest => longest + margin);
 

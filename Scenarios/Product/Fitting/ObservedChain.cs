@@ -2,21 +2,20 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Fitting;
 
-/// <summary>The headers of a network, put in order.</summary>
+/// <summary>A real network's block headers, merged and sorted by height.</summary>
 internal sealed class ObservedChain
 {
-    /// <summary>Two files tell of the same chain if their times for the same heights differ by nearly the same.
-    /// </summary>
+    /// <summary>Two files are from the same chain if their timestamps for equal heights have a constant offset, within
+    /// this many seconds.</summary>
     private const double SameClock = 0.2;
 
     private readonly List<(Header Header, int File)> headers = [];
     private readonly List<string> notes = [];
     private readonly List<(IgnoredAs, string)> ignored = [];
 
-    /// <summary>Puts headers in order. Intervals are taken within a file only, as another may have another clock.
-    /// </summary>
-    /// <param name="files">The headers of each file, in any order and some of them twice.</param>
-    /// <exception cref="ScenarioException">They are of several chains.</exception>
+    /// <summary>Sorts the headers. Intervals never span files, whose clocks may differ.</summary>
+    /// <param name="files">Each file's headers, in any order and possibly with duplicates.</param>
+    /// <exception cref="ScenarioException">They are from several chains.</exception>
     public ObservedChain(IReadOnlyList<IReadOnlyList<Header>> files)
     {
         Dictionary<ulong, Header> known = new(files.Sum(file => file.Count));
@@ -56,33 +55,33 @@ internal sealed class ObservedChain
         Speed = SpeedOf();
     }
 
-    /// <summary>What a reader has to know of the data.</summary>
+    /// <summary>Caveats about the data.</summary>
     public IReadOnlyList<string> Notes => notes;
 
     /// <summary>Blocks whose times cannot be used, and why.</summary>
     public IReadOnlyList<(IgnoredAs Reason, string Text)> Ignored => ignored;
 
-    /// <summary>Those about the files alone, and not about what the blocks say.</summary>
+    /// <summary>The notes about the files only, not about the chain's behaviour.</summary>
     public IReadOnlyList<string> NotesOfFiles { get; }
 
-    /// <summary>All blocks by height. Those beside a wrong clock have a time between those of their neighbours.
-    /// </summary>
+    /// <summary>All blocks by height. Timestamps affected by clock skew are interpolated from their
+    /// neighbours.</summary>
     public IReadOnlyList<Header> Blocks { get; }
 
-    /// <summary>Blocks whose times can be used.</summary>
+    /// <summary>The number of blocks with usable timestamps.</summary>
     public int Count => headers.Count;
 
     /// <summary>Whether times are rounded to seconds or tenths, as spreadsheets do.</summary>
     public bool IsCoarse { get; }
 
-    /// <summary>Seconds from a block to the next, for all neighbours whose times are exact.</summary>
+    /// <summary>The intervals between consecutive blocks with accurate timestamps.</summary>
     public IReadOnlyList<BlockInterval> Intervals { get; }
 
-    /// <summary>Who made blocks; none where nobody says.</summary>
+    /// <summary>The distinct proposers; empty if the headers name none.</summary>
     public IReadOnlyList<string> Proposers =>
         [.. Blocks.Select(one => one.Proposer).OfType<string>().Distinct(StringComparer.Ordinal)];
 
-    /// <summary>Views of 1,000 that have no block; null where nobody tells views.</summary>
+    /// <summary>Failed views (without a block) per 1,000; null if views are unknown.</summary>
     public double? Lost
     {
         get
@@ -95,11 +94,11 @@ internal sealed class ObservedChain
         }
     }
 
-    /// <summary>How fast the chain went. Gaps in the data count, as heights tell how much is missing; time in which it
-    /// stood still does not.</summary>
+    /// <summary>The chain's rate. It includes gaps in the data, whose size the heights give, and excludes
+    /// stalls.</summary>
     public ChainSpeed? Speed { get; }
 
-    /// <summary>Neighbours by height within a file.</summary>
+    /// <summary>Consecutive blocks within a file.</summary>
     private IEnumerable<(Header From, Header To, double Seconds)> Pairs => headers.Zip(headers.Skip(1))
         .Where(pair => pair.First.File == pair.Second.File
             && pair.Second.Header.Height == pair.First.Header.Height + 1)
@@ -145,7 +144,7 @@ internal sealed class ObservedChain
             knowsViews, moving.Sum(step => step.To.Seconds - step.From.Seconds));
     }
 
-    /// <summary>Steps without those over so many blocks that the pace was another one then, as years ago.</summary>
+    /// <summary>Drops long steps whose block rate differs from the latest long step's, as in years-old data.</summary>
     private (Header From, Header To)[] WithLastPace((Header From, Header To)[] steps)
     {
         const ulong Many = 1_000;
@@ -165,7 +164,7 @@ internal sealed class ObservedChain
     private static double PerBlock((Header From, Header To) step) =>
         (step.To.Seconds - step.From.Seconds) / (step.To.Height - step.From.Height);
 
-    /// <summary>By how much the clock of a file is ahead of that of the files before.</summary>
+    /// <summary>The offset of a file's clock from that of the earlier files.</summary>
     private double Ahead(Dictionary<ulong, Header> own, Dictionary<ulong, Header> known)
     {
         double[] ahead = [.. own.Values.Where(header => known.ContainsKey(header.Height))
@@ -182,7 +181,7 @@ internal sealed class ObservedChain
         return median;
     }
 
-    /// <summary>Blocks with other times where the present ones cannot be used.</summary>
+    /// <summary>The blocks, with unusable timestamps interpolated.</summary>
     private Header[] Redated(Header[] all)
     {
         if (headers.Count is 0 || headers.Count == all.Length) return all;
@@ -198,7 +197,7 @@ internal sealed class ObservedChain
         })];
     }
 
-    /// <summary>Leaves out blocks that bear another time than that at which they were made.</summary>
+    /// <summary>Excludes blocks with inaccurate timestamps.</summary>
     private void LeaveOutMisdated()
     {
         LeaderClocks clocks = new([.. Pairs]);
@@ -214,16 +213,15 @@ internal sealed class ObservedChain
 }
 
 /// <summary>The time from a block to its child.</summary>
-/// <param name="Seconds">The time.</param>
 /// <param name="Views">The difference of their views; null if views are unknown.</param>
 internal readonly record struct BlockInterval(double Seconds, ulong? Views);
 
-/// <summary>How fast a chain went.</summary>
-/// <param name="Views">Views; where nobody tells them, blocks, as nearly every view has one.</param>
-/// <param name="KnowsViews">Whether they are views.</param>
-/// <param name="Seconds">The time that they took.</param>
+/// <summary>A chain's view rate.</summary>
+/// <param name="Views">The number of views; if unknown, of blocks, as nearly every view has one.</param>
+/// <param name="KnowsViews">False if blocks were counted.</param>
+/// <param name="Seconds">The elapsed time.</param>
 internal sealed record ChainSpeed(double Views, bool KnowsViews, double Seconds)
 {
-    /// <summary>Seconds for a view.</summary>
+    /// <summary>Seconds per view.</summary>
     public double PerView => Seconds / Views;
 }

@@ -3,20 +3,19 @@ using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Fitting;
 
-/// <summary>A network's past days as a scenario, with what its headers tell of its nodes.</summary>
-/// <param name="blocks">The blocks.</param>
-/// <param name="who">Who took part in them.</param>
-/// <param name="profile">The world as a scenario names it.</param>
-/// <param name="epoch">The world's epochs.</param>
+/// <summary>Generates a scenario from a recorded period and the outages inferred from its headers.</summary>
+/// <param name="who">The inferred leaders and outages.</param>
+/// <param name="profile">The profile, as a scenario refers to it.</param>
+/// <param name="epoch">The profile's epoch plan.</param>
 internal sealed class PastDays(IReadOnlyList<Header> blocks, Attendance who, string profile, EpochPlan epoch)
 {
-    /// <summary>The set with the parameters that the world has.</summary>
+    /// <summary>The set with the profile's parameters.</summary>
     public const string AsItWas = "as-it-was";
 
     /// <summary>The set with other flags.</summary>
     public const string OtherFlags = "other-flags";
 
-    /// <summary>Every absence that nobody can place lasts a minute, as in the worlds of Flow.</summary>
+    /// <summary>Each unattributed outage lasts a minute, as in the Flow profiles.</summary>
     private const double OutageSeconds = 60;
 
     private const string NodesHeader = "id,role,weight,region,operator";
@@ -24,11 +23,12 @@ internal sealed class PastDays(IReadOnlyList<Header> blocks, Attendance who, str
 
     private readonly double start = blocks[0].Seconds;
 
-    /// <summary>The length of the days, whole seconds.</summary>
+    /// <summary>The period's length in whole seconds.</summary>
     public long Seconds => (long)(blocks[^1].Seconds - start);
 
-    /// <summary>The planned time of a view: as the world has it, if the days went by that.</summary>
-    /// <remarks>Controllers make up for a halt. So the plan lies between the means with and without halts.</remarks>
+    /// <summary>The target view time: the profile's, if the period is consistent with it.</summary>
+    /// <remarks>Controllers catch up after a stall, so the target lies between the means with and without
+    /// stalls.</remarks>
     private double ViewSeconds
     {
         get
@@ -46,7 +46,7 @@ internal sealed class PastDays(IReadOnlyList<Header> blocks, Attendance who, str
     public string Nodes => string.Concat(who.Leaders.Select(leader => $"{Quote.Csv(leader)}{NodesRest}\n")
         .Prepend($"{NodesHeader}\n"));
 
-    /// <summary>Whether a node list has nothing that <see cref="Nodes"/> did not write.</summary>
+    /// <summary>Whether a node list is unedited output of <see cref="Nodes"/>.</summary>
     public static bool IsAsWritten(string nodes) => nodes.TrimEnd().Split('\n') is [NodesHeader, .. var rows]
         && Array.TrueForAll(rows, row => row.EndsWith(NodesRest, StringComparison.Ordinal));
 
@@ -54,7 +54,7 @@ internal sealed class PastDays(IReadOnlyList<Header> blocks, Attendance who, str
     /// <param name="command">The command that writes it.</param>
     /// <param name="nodes">The file with the node list.</param>
     /// <param name="flags">Other flags to try; null for none.</param>
-    /// <param name="seeds">How often the days are played.</param>
+    /// <param name="seeds">The number of runs per set.</param>
     public string Text(string command, string nodes, string? flags, int seeds)
     {
         long target = Math.Max(1, (long)Math.Round(epoch.Views * ViewSeconds));
@@ -93,7 +93,7 @@ internal sealed class PastDays(IReadOnlyList<Header> blocks, Attendance who, str
     {
         long from = Math.Max(0, (long)(absence.From - start));
         long until = Math.Max(from + 1, (long)(absence.Until - start));
-        // Nodes that are drawn may be down already, which only one that stands still may be, too.
+        // Randomly drawn nodes may already be offline, which is allowed for a pause but not for a crash.
         string away = absence.Node is { } node ? $"crash: {{ nodes: [{Quote.Yaml(node)}] }}"
             : Invariant($"pause: {{ role: consensus, count: {absence.Nodes} }}");
         return Invariant($"{{ {away}, during: {from}s..{until}s }}");

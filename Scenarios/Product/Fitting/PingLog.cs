@@ -37,7 +37,8 @@ internal sealed class PingLog(DataUse use)
 
     private const string Number = @"(?<ms>[0-9]{1,9}(?:[.,][0-9]{1,9})?)";
 
-    /// <summary>Spanish Windows cuts the unit to "m", and an unknown code page turns it into any two signs.</summary>
+    /// <summary>Spanish Windows truncates the unit to "m", and an unknown code page turns it into any two
+    /// characters.</summary>
     private static readonly Regex Time = new(
         $@"[=<] ?{Number}(?: ?(?:ms|мс|毫秒|ミリ秒)|(?:m|[^\x00-\x7F]{{2}})(?= TTL=| *\z))"
         + $@"|bytes, {Number} ms \(",

@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Fitting;
 /// </remarks>
 internal sealed class ProgressGauge
 {
-    /// <summary>Steps over which the typical rate is taken, which evens out scrape times.</summary>
+    /// <summary>The typical rate is taken over this many steps, to smooth scrape jitter.</summary>
     private const int Window = 5;
 
     private const double StallViews = 10;
@@ -46,7 +46,7 @@ internal sealed class ProgressGauge
         ChainSpeed regular = new(views, knowsViews, seconds);
         ChainSpeed whole = new(points[^1].Value - points[0].Value, knowsViews, points[^1].Seconds - points[0].Seconds);
         if (views <= 0) return;
-        // A node that caught up with all it missed has the right rate from end to end.
+        // For a node that caught up completely, the end-to-end rate is correct.
         Speed = whole.Views > 0 && Math.Abs(whole.PerView - usual) < Math.Abs(regular.PerView - usual)
             ? whole
             : regular;
@@ -59,7 +59,7 @@ internal sealed class ProgressGauge
     /// <summary>The node's rate; null if it made no progress.</summary>
     public ChainSpeed? Speed { get; }
 
-    /// <summary>The two rates of a node that did not keep one; null if it did.</summary>
+    /// <summary>The two rates if the node's rate changed; otherwise null.</summary>
     public RateChange? Change { get; }
 
     /// <summary>The time from its first to its last progress.</summary>

@@ -3,10 +3,10 @@ namespace FlowSim.Scenarios.Fitting;
 /// <summary>Two lasting rates in one series of views or heights, each in seconds per step.</summary>
 internal sealed record RateChange(double Before, double After)
 {
-    /// <summary>A window has at least this many samples and seconds, which evens out scrape times.</summary>
+    /// <summary>A window's minimum samples and seconds, to smooth scrape jitter.</summary>
     private const int WindowSamples = 6, WindowSeconds = 60;
 
-    /// <summary>Rates that differ by more than this factor are two rates.</summary>
+    /// <summary>Rates count as distinct if they differ by more than this factor.</summary>
     private const double Factor = 1.25;
 
     /// <summary>Null unless each of two rates lasts for two windows and 10 % of the series.</summary>

@@ -12,26 +12,26 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Fitting;
 
-/// <summary>The verb <c>relive</c>: plays a network's past days again from its block headers.</summary>
+/// <summary>The verb <c>relive</c>: re-simulates a recorded period of a network from its block headers.</summary>
 /// <param name="files">The files with the headers.</param>
-/// <param name="profile">The world to play them in, as a scenario in the results folder names it, and its text.</param>
+/// <param name="profile">The profile's name, as a scenario in the results folder refers to it, and its file.</param>
 /// <param name="flags">Other flags to try; null for none.</param>
-/// <param name="seeds">How often the days are played.</param>
-/// <param name="options">How runs are made; its file is the scenario that is written.</param>
-/// <param name="output">Gets progress and answers.</param>
-/// <param name="error">Gets everything that is wrong.</param>
-/// <param name="columns">Width of the terminal; null if output goes elsewhere.</param>
+/// <param name="seeds">The number of runs per set.</param>
+/// <param name="options">Run options; their file is the generated scenario.</param>
+/// <param name="output">Receives progress and answers.</param>
+/// <param name="error">Receives errors.</param>
+/// <param name="columns">Terminal width; null if output is redirected.</param>
 public sealed class ReliveCommand(IReadOnlyList<string> files, (string Name, InputFile File) profile, string? flags,
     int seeds, RunOptions options, TextWriter output, TextWriter error, int? columns)
 {
-    /// <summary>Headers in a row that it takes.</summary>
+    /// <summary>The minimum number of consecutive headers.</summary>
     private const int Fewest = 100;
 
     private readonly TextWriter error = TextWriter.Synchronized(error);
 
-    /// <summary>Reads the headers, writes the world that they tell of, plays it, and writes a page.</summary>
-    /// <param name="command">The command line, for the head of the scenario file.</param>
-    /// <param name="cancel">Stops soon; finished runs stay.</param>
+    /// <summary>Reads the headers, generates a scenario, simulates it, and writes an HTML report.</summary>
+    /// <param name="command">The command line, for the scenario file's header comment.</param>
+    /// <param name="cancel">Cancels; finished runs are kept.</param>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     public int Run(string command, CancellationToken cancel)
     {
@@ -88,8 +88,8 @@ public sealed class ReliveCommand(IReadOnlyList<string> files, (string Name, Inp
         return code;
     }
 
-    /// <summary>Whether there is a node list that somebody has changed, as with regions.</summary>
-    /// <exception cref="ScenarioException">It cannot be used for these days.</exception>
+    /// <summary>Whether the user edited the node list, for example to add regions.</summary>
+    /// <exception cref="ScenarioException">The list is invalid or lacks a proposer.</exception>
     private static bool IsEdited(string path, IReadOnlyList<string> leaders)
     {
         if (!File.Exists(path) || PastDays.IsAsWritten(File.ReadAllText(path))) return false;
@@ -102,7 +102,7 @@ public sealed class ReliveCommand(IReadOnlyList<string> files, (string Name, Inp
             + "them as consensus nodes, or delete the file to regenerate it");
     }
 
-    /// <summary>The blocks, with another name for each proposer that a node list would refuse or misread.</summary>
+    /// <summary>Renames proposers whose ids a node list would reject or misread.</summary>
     private static IReadOnlyList<Header> WithValidIds(IReadOnlyList<Header> blocks, List<string> notes)
     {
         HashSet<string> taken = new(blocks.Select(block => block.Proposer!), StringComparer.Ordinal);

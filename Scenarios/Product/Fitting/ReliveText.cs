@@ -6,22 +6,22 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Fitting;
 
-/// <summary>Past days and how they were played again, in sentences and on a page.</summary>
-/// <param name="blocks">The blocks of the real days.</param>
+/// <summary>Compares a recorded period with its re-simulation, for the terminal and the HTML report.</summary>
+/// <param name="blocks">The recorded blocks.</param>
 /// <param name="ofSeconds">The time that all headers span, if some are missing; else null.</param>
-/// <param name="who">Who took part in them.</param>
-/// <param name="days">The days as a scenario.</param>
+/// <param name="who">The inferred leaders and outages.</param>
+/// <param name="days">The generated scenario.</param>
 internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds, Attendance who, PastDays days)
 {
     private const int MostRows = 28;
 
-    /// <summary>Said of other flags where the days do not fit.</summary>
+    /// <summary>The caveat on other flags when the simulation does not match.</summary>
     private const string Unfounded =
         "The effect of the other flags is unreliable, because the simulation does not match";
 
     private static readonly MetricDefinition Lost = FinalizedChain.LostViews;
 
-    /// <summary>Lengths of the rows of a table, the shortest first.</summary>
+    /// <summary>The time steps that a table's rows may have, shortest first.</summary>
     private static readonly (long Seconds, string Name)[] Periods =
     [
         (60, "a minute"), (300, "5 minutes"), (900, "15 minutes"), (3600, "an hour"), (21_600, "6 hours"),
@@ -30,7 +30,7 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
 
     private readonly double start = blocks[0].Seconds;
 
-    /// <summary>What the headers tell, in a sentence or two.</summary>
+    /// <summary>A short summary of the headers.</summary>
     public string Lead
     {
         get
@@ -46,14 +46,14 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
         }
     }
 
-    /// <summary>What real and simulated days are held against each other by.</summary>
+    /// <summary>The metrics on which the recorded and simulated periods are compared.</summary>
     private IReadOnlyList<ComparedFigure> Figures
     {
         get
         {
             double rate = blocks.Count / (double)days.Seconds;
             double longest = blocks.Zip(blocks.Skip(1)).Max(step => step.Second.Seconds - step.First.Seconds);
-            // Missed turns are as many as chance has it, and each costs two views.
+            // The number of missed turns is random, and each loses two views.
             double chance = 1000 * 2 * 2 * Math.Sqrt(2 * who.Missed) / Math.Max(1, who.Views);
             return
             [
@@ -69,11 +69,10 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
 
     private double LostPerThousand => 1000 * (1 - (blocks.Count - 1) / (double)Math.Max(1, who.Views));
 
-    /// <summary>The page.</summary>
-    /// <param name="title">What it is about.</param>
-    /// <param name="runs">The simulated days.</param>
-    /// <param name="difference">What other flags change, in sentences; none if no others were asked for.</param>
-    /// <param name="notes">What a reader has to know of the data.</param>
+    /// <summary>The HTML report.</summary>
+    /// <param name="runs">The simulated runs.</param>
+    /// <param name="difference">Sentences on the effect of other flags; empty if none were given.</param>
+    /// <param name="notes">Caveats about the data.</param>
     /// <param name="use">What was used and ignored.</param>
     public Sheet Page(string title, IReadOnlyList<Measurement> runs, IReadOnlyList<string> difference,
         IReadOnlyList<string> notes, DataUse use) => new(title, Lead,
@@ -91,7 +90,7 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
         ],
         [$"Simulated with {Build.Name}.", .. notes]);
 
-    /// <summary>The same for a terminal.</summary>
+    /// <summary>Prints the comparison table.</summary>
     public void Write(TextWriter output, IReadOnlyList<Measurement> runs)
     {
         SheetPart beside = Beside(runs);
@@ -99,7 +98,7 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
         new SummaryTable("", beside.Table[0], [.. beside.Table.Skip(1)], []).WriteText(output);
     }
 
-    /// <summary>The real days and the simulated ones by the same figures.</summary>
+    /// <summary>The table of recorded and simulated metrics.</summary>
     private SheetPart Beside(IReadOnlyList<Measurement> runs)
     {
         string[] sets = SetsOf(runs);
@@ -124,7 +123,7 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
         };
     }
 
-    /// <summary>Figures in which the simulated days differ from the real ones by more than chance.</summary>
+    /// <summary>The metrics whose recorded value is outside the simulated range by more than the margin.</summary>
     private IReadOnlyList<string> Misfits(IReadOnlyList<Measurement> runs) =>
     [
         .. from figure in Figures
@@ -139,7 +138,7 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
     private static double[] ValuesOf(MetricDefinition metric, IReadOnlyList<Measurement> runs, string set) =>
         [.. runs.Where(run => Is(run, set)).Select(run => run[metric.Name]).OfType<double>()];
 
-    /// <summary>Blocks by the hour or so.</summary>
+    /// <summary>The block rate over time.</summary>
     private SheetPart Course(IReadOnlyList<Measurement> runs)
     {
         (long length, string name) = Periods.FirstOrDefault(
@@ -213,7 +212,7 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
         ? DateTime.UnixEpoch.AddSeconds(seconds).ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture)
         : Words.Time(seconds - start);
 
-    /// <summary>Final blocks by period, as a mean over runs. Long runs keep every so many views only.</summary>
+    /// <summary>Finalized blocks per time step, averaged over runs. Long runs record only every nth view.</summary>
     private static double[] CountIn(IEnumerable<Measurement> runs, long length, int rows)
     {
         double[] sum = new double[rows + 1];
@@ -239,11 +238,11 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
     private static bool Is(Measurement run, string set) => run.Key.Set.Equals(set, StringComparison.Ordinal);
 }
 
-/// <summary>A figure that real days have as well as simulated ones.</summary>
-/// <param name="Name">What readers call it.</param>
-/// <param name="Real">What it was.</param>
-/// <param name="Metric">What a run says of it.</param>
-/// <param name="Format">How it is written.</param>
-/// <param name="Margin">By how much it may lie outside of what runs show.</param>
+/// <summary>A metric that is both recorded and simulated.</summary>
+/// <param name="Name">Its display name.</param>
+/// <param name="Real">The recorded value.</param>
+/// <param name="Metric">The corresponding simulator metric.</param>
+/// <param name="Format">Its number format.</param>
+/// <param name="Margin">The tolerance beyond the range of the runs.</param>
 internal sealed record ComparedFigure(
     string Name, double Real, MetricDefinition Metric, string Format, double Margin);

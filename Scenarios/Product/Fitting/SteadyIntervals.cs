@@ -1,9 +1,9 @@
 namespace FlowSim.Scenarios.Fitting;
 
 /// <summary>The block intervals that no outage affected.</summary>
-/// <remarks>After a lost view or a stall the block-time controllers catch up and then overshoot, and intervals
-/// describe that and not the network. Candidate models have no outages, so they are compared with undisturbed
-/// stretches only.</remarks>
+/// <remarks>After a failed view or a stall the block-time controllers catch up and overshoot, so intervals reflect that
+/// transient, not the network. Candidate models have no outages, so they are compared with undisturbed periods
+/// only.</remarks>
 internal sealed class SteadyIntervals
 {
     /// <summary>Blocks for which flow-go's controller remembers an error (N_itg).</summary>
@@ -12,8 +12,8 @@ internal sealed class SteadyIntervals
     /// <summary>The chain has settled once two windows of that length are within this share of the view time.</summary>
     private const double Settled = 0.06;
 
-    /// <summary>Multiples of the usual interval that mean a lost view where views are unknown, and else a stall.
-    /// </summary>
+    /// <summary>Multiples of the usual interval that indicate a failed view (if views are unknown) or a stall
+    /// (otherwise).</summary>
     private const double LostView = 2, Stall = 10;
 
     public SteadyIntervals(ObservedChain chain)
@@ -21,12 +21,12 @@ internal sealed class SteadyIntervals
         IReadOnlyList<BlockInterval> all = chain.Intervals;
         Seconds = [.. all.Select(interval => interval.Seconds)];
         if (all.Count < Rhythm.Fewest) return;
-        // Outages raise the mean. The median is near the controllers' upper limit, and they leave it alone.
+        // Outages raise the mean but not the median, which is near the controllers' upper limit.
         double usual = Math.Min(Seconds.Average(), Seconds.Order().ElementAt(all.Count / 2));
         bool IsBreak(BlockInterval one) =>
             one.Views > 1 || one.Seconds > (one.Views is null ? LostView : Stall) * usual;
         if (!all.Any(IsBreak)) return;
-        // Controllers make up for outages, so the whole period has the view time that they aim at.
+        // Controllers compensate for outages, so the whole period's mean view time is their target.
         double pace = Seconds.Sum() / all.Sum(one => (double?)one.Views
             ?? (IsBreak(one) && one.Seconds < Stall * usual ? Math.Floor(one.Seconds / usual) : 1));
         List<double> kept = [];
@@ -58,7 +58,7 @@ internal sealed class SteadyIntervals
     /// <summary>How many were left out.</summary>
     public int Dropped { get; }
 
-    /// <summary>Undisturbed stretches between outages; 0 if there was no outage.</summary>
+    /// <summary>The number of undisturbed periods between outages; 0 without an outage.</summary>
     public int Stretches { get; }
 
     /// <summary>Whether outages affected all intervals.</summary>

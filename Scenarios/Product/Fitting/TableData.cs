@@ -11,7 +11,8 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
 {
     private const int BlockSize = 16 * 1024;
 
-    /// <summary>More damaged rows than this, and than 1 % of all, are a wrong format and not an interruption.</summary>
+    /// <summary>More damaged rows than this plus 1 % of the good ones indicate a wrong format, not an
+    /// interruption.</summary>
     private const int FewDamaged = 3;
 
     private const int FewestGood = 5;
@@ -44,7 +45,7 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
         (int first, int size, int quotes) = (1, 0, 0);
         foreach (string line in file.Lines())
         {
-            // A quoted cell may span lines; a quote that is never closed must not hold up the stream.
+            // A quoted cell may span lines; an unclosed quote must not block the stream.
             if (size > BlockSize && block.Count > FewestGood && (quotes % 2 == 0 || size > 4 * BlockSize))
             {
                 ReadBlock(block, first, isCut: false);
@@ -72,7 +73,7 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
         {
             if (lines.Count > 1)
             {
-                // Halving finds the lines that cannot be split into cells.
+                // Bisect to find the lines that cannot be split into cells.
                 ReadBlock(lines[..(lines.Count / 2)], first, isCut: false);
                 ReadBlock(lines[(lines.Count / 2)..], first + lines.Count / 2, isCut);
             }
@@ -152,7 +153,8 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
         };
     }
 
-    /// <summary>Whether a restarted download appended its first line to the cut line of the one before.</summary>
+    /// <summary>Whether a restarted download appended its first line to the previous download's truncated
+    /// line.</summary>
     private bool IsSpliced(IReadOnlyList<YamlScalar> row, int time, Header header)
     {
         const double MostBlocksPerSecond = 1000;
@@ -222,7 +224,7 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
         };
     }
 
-    /// <summary>Whether a last line may have lost its end: part of a number is a number too.</summary>
+    /// <summary>Whether the last line may be truncated; a truncated number still parses.</summary>
     private bool IsShort(IReadOnlyList<YamlScalar> row) => previous.Count > 0
         && (row.Count < previous.Count || (!row[^1].IsQuoted && row[^1].Text.Length < previous[^1].Text.Length));
 
@@ -236,7 +238,7 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
         use.Ignore(IgnoredAs.DamagedRow, file.Name, wrong.Message);
     }
 
-    /// <summary>The column that has one of some names; -1 for none.</summary>
+    /// <summary>The index of the column with one of the names, or -1.</summary>
     private static int Column(IReadOnlyList<YamlScalar> header, string[] names) => names
         .Select(name => header.TakeWhile(cell => !Nearest.IsSame(name, cell.Text)).Count())
         .FirstOrDefault(column => column < header.Count, -1);

@@ -2,17 +2,15 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Fitting;
 
-/// <summary>The longest stretch of a chain without a missing header.</summary>
-/// <remarks>Nobody can tell what happened where headers are missing: a chain that stood still has them all.</remarks>
-/// <param name="Blocks">Its blocks.</param>
-/// <param name="OfSeconds">The time from the first header of all to the last.</param>
+/// <summary>The longest run of consecutive headers.</summary>
+/// <remarks>Missing headers are a gap in the data, not a stall: a stalled chain skips no height.</remarks>
+/// <param name="OfSeconds">The time spanned by all headers.</param>
 /// <param name="Note">What was left out; null if nothing was.</param>
 internal sealed record Unbroken(IReadOnlyList<Header> Blocks, double OfSeconds, string? Note)
 {
-    /// <summary>Finds it.</summary>
     /// <param name="all">Blocks by height.</param>
-    /// <param name="fewest">Blocks that it takes.</param>
-    /// <exception cref="ScenarioException">No stretch has so many.</exception>
+    /// <param name="fewest">The minimum length.</param>
+    /// <exception cref="ScenarioException">No run is long enough.</exception>
     public static Unbroken Of(IReadOnlyList<Header> all, int fewest)
     {
         if (all.Count < fewest)

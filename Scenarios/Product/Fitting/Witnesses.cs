@@ -3,33 +3,33 @@ using FlowSim.Network;
 
 namespace FlowSim.Scenarios.Fitting;
 
-/// <summary>Something measured that simulated worlds can be held against.</summary>
+/// <summary>A measurement that candidate models can be compared with.</summary>
 internal interface IWitness
 {
-    /// <summary>What its figures are.</summary>
+    /// <summary>The names of its statistics.</summary>
     IReadOnlyList<string> Names { get; }
 
-    /// <summary>The figures as measured.</summary>
+    /// <summary>The measured statistics.</summary>
     double[] Measured { get; }
 
-    /// <summary>Whether it takes simulated runs.</summary>
+    /// <summary>Whether the comparison needs simulated runs.</summary>
     bool NeedsRuns { get; }
 
-    /// <summary>The same figures of a simulated world.</summary>
+    /// <summary>The same statistics for a candidate model.</summary>
     double[] Of(Candidate choice);
 
-    /// <summary>How much the two may differ by chance, and as no model is exact.</summary>
-    /// <param name="choices">All simulated worlds.</param>
-    /// <param name="held">The one that the others are compared with.</param>
+    /// <summary>The covariance of their difference, from sampling and model error.</summary>
+    /// <param name="choices">All candidate models.</param>
+    /// <param name="held">The base model.</param>
     Scatter ScatterOf(IReadOnlyList<Candidate> choices, Candidate held);
 }
 
-/// <summary>The times between a network's blocks as a witness.</summary>
+/// <summary>A network's measured block intervals.</summary>
 /// <param name="times">Seconds from one block to the next, in order.</param>
 internal sealed class BlockTimes(IReadOnlyList<double> times) : IWitness
 {
-    /// <summary>Times to a stretch that shows how figures scatter: many short ones tell it better than few long ones.
-    /// </summary>
+    /// <summary>Intervals per window for estimating the covariance; many short windows estimate it better than a few
+    /// long ones.</summary>
     private const int Short = 100;
 
     private readonly int length = LengthFor(times.Count);
@@ -45,7 +45,7 @@ internal sealed class BlockTimes(IReadOnlyList<double> times) : IWitness
     public Scatter ScatterOf(IReadOnlyList<Candidate> choices, Candidate held)
     {
         int brief = Math.Min(length, Short);
-        // Both the data and the simulated worlds are known from so many stretches only.
+        // Both the measured and the simulated means come from a finite number of windows.
         double known = 1.0 / (times.Count / length) + 1.0 / OfEach(held, length).Length;
         return new Scatter([.. choices.Select(choice => OfEach(choice, brief))], known * brief / length,
             Rhythm.Resolution);
@@ -53,13 +53,13 @@ internal sealed class BlockTimes(IReadOnlyList<double> times) : IWitness
 
     private static double[][] OfEach(Candidate choice, int length) =>
     [
-        // A run that lost many views has fewer intervals than one stretch.
+        // A run with many failed views has fewer intervals than one window.
         .. choice.Runs.Select(CandidateWorlds.TimesOf).SelectMany(run =>
             run.Length < length ? [Rhythm.Of(run.Length > 0 ? run : [1.0])] : Rhythm.OfEach(run, length)),
     ];
 
-    /// <summary>Times to a stretch: a whole part of a simulated run, the longest that leaves out hardly any data.
-    /// </summary>
+    /// <summary>Intervals per window: the longest length that divides a simulated run and discards little
+    /// data.</summary>
     private static int LengthFor(int times)
     {
         const double Most = 0.9;
@@ -70,21 +70,20 @@ internal sealed class BlockTimes(IReadOnlyList<double> times) : IWitness
     }
 }
 
-/// <summary>What tells worlds apart in the times between blocks: how they are spread, and how each follows from those
-/// before.</summary>
-/// <remarks>Leaders publish at once or wait for the controller, so that most times are short or long and few lie
-/// between. Where many lie, quantiles are exact; between, shares are. No figure depends on the few longest times, as a
-/// lost view or a halt says nothing of the world.</remarks>
+/// <summary>Summary statistics of block intervals that distinguish models: their distribution and
+/// autocorrelation.</summary>
+/// <remarks>Leaders publish at once or wait for the controller, so the distribution is bimodal. Quantiles describe the
+/// modes precisely, and proportions describe the range between them. No statistic depends on the few longest intervals,
+/// as a failed view or a stall says nothing about the model.</remarks>
 internal static class Rhythm
 {
-    /// <summary>Fewest times that tell worlds apart. Two of 15 pieces with 23 times each were taken for another world
-    /// than theirs.</summary>
+    /// <summary>The fewest intervals that distinguish models. Of 15 samples with 23 intervals each, two were assigned
+    /// to the wrong model.</summary>
     public const int Fewest = 100;
 
     private static readonly double[] Quantiles = [0.02, 0.05, 0.1, 0.5, 0.65, 0.8, 0.9, 0.95];
     private static readonly double[] OfMean = [0.5, 0.75, 1];
 
-    /// <summary>Names of the figures.</summary>
     public static IReadOnlyList<string> Names { get; } =
     [
         .. Quantiles.Select(share => FormattableString.Invariant($"p{100 * share:0} of block intervals, s")),
@@ -92,12 +91,12 @@ internal static class Rhythm
         "autocorrelation of intervals at lag 1", "autocorrelation of intervals at lag 2",
     ];
 
-    /// <summary>By figure, what no model of a network is right to: flow-go's event loop alone takes some milliseconds
-    /// that this one leaves out.</summary>
+    /// <summary>The model error of each statistic: flow-go's event loop alone takes some milliseconds that the
+    /// simulator omits.</summary>
     public static IReadOnlyList<double> Resolution { get; } =
         [.. Quantiles.Select(_ => 0.005), .. OfMean.Select(_ => 0.01), 0.02, 0.02];
 
-    /// <summary>The figures of some times in their order.</summary>
+    /// <summary>The statistics of a sequence of intervals.</summary>
     public static double[] Of(IReadOnlyList<double> intervals)
     {
         double[] sorted = [.. intervals];
@@ -113,11 +112,11 @@ internal static class Rhythm
         ];
     }
 
-    /// <summary>The figures of each stretch of so many times.</summary>
+    /// <summary>The statistics of each complete window.</summary>
     public static double[][] OfEach(IReadOnlyList<double> intervals, int length) =>
         [.. intervals.Chunk(length).Where(stretch => stretch.Length == length).Select(Of)];
 
-    /// <summary>The mean of several.</summary>
+    /// <summary>The element-wise mean.</summary>
     public static double[] Mean(IReadOnlyList<double[]> all) =>
         [.. Enumerable.Range(0, all[0].Length).Select(i => all.Average(one => one[i]))];
 
@@ -138,18 +137,18 @@ internal static class Rhythm
     }
 }
 
-/// <summary>Round trips between two nodes as a witness: how much they vary, whatever their length.</summary>
+/// <summary>Measured jitter: tail quantiles of round-trip times between two nodes, relative to their median.</summary>
 /// <param name="times">Round trips of one path, in any unit.</param>
 /// <param name="rounding">The step to which they are rounded, as a share of their median.</param>
 internal sealed class Pings(IReadOnlyList<double> times, double rounding) : IWitness
 {
-    /// <summary>Fewest that show a tail.</summary>
+    /// <summary>The minimum sample for estimating a tail.</summary>
     public const int Fewest = 50;
 
     private const int Sets = 50;
     private const double Million = 1e6;
 
-    /// <summary>Beyond so many pings the model's limits matter more than sampling error.</summary>
+    /// <summary>Beyond this many pings, model error exceeds sampling error.</summary>
     private const int MostDrawn = 2_000;
 
     private static readonly double[] Shares = [0.9, 0.95, 0.99];
@@ -168,7 +167,7 @@ internal sealed class Pings(IReadOnlyList<double> times, double rounding) : IWit
     public Scatter ScatterOf(IReadOnlyList<Candidate> choices, Candidate held) =>
         new([Drawn(held)], 1, [.. Shares.Select(_ => 0.005 + rounding)]);
 
-    /// <summary>Sets of as many pings as were measured, in a simulated world.</summary>
+    /// <summary>The statistics of simulated ping samples of the measured size.</summary>
     private double[][] Drawn(Candidate choice)
     {
         NetworkSpec network = choice.World.Network;
@@ -196,9 +195,9 @@ internal sealed class Pings(IReadOnlyList<double> times, double rounding) : IWit
     }
 }
 
-/// <summary>A figure of a network's dashboard as a witness.</summary>
+/// <summary>The measured mean of a Prometheus gauge.</summary>
 /// <param name="metric">FlowSim's metric of the same quantity.</param>
-/// <param name="value">The figure.</param>
+/// <param name="value">The mean.</param>
 /// <param name="error">Its standard error.</param>
 internal sealed class DashboardFigure(MetricDefinition metric, double value, double error) : IWitness
 {
