@@ -21,7 +21,7 @@ internal static class FlowGoMetrics
     public static readonly IReadOnlyList<(double Share, string Label)> Quantiles =
         [(0.01, "quantile=\"0.01\""), (0.5, "quantile=\"0.5\""), (0.99, "quantile=\"0.99\"")];
 
-    /// <summary>All of them. Programs index this list, so new ones go last.</summary>
+    /// <summary>All metrics. User programs index this list, so new ones go last.</summary>
     public static readonly IReadOnlyList<ScrapedMetric> All =
     [
         OfChain("consensus_hotstuff_cur_view", "The current view; 0 from a start until the first view change."),
@@ -89,8 +89,7 @@ internal static class FlowGoMetrics
             });
 }
 
-/// <summary>The values that one process serves for one chain; not a number for a metric that it does not serve.
-/// </summary>
+/// <summary>The values that one process serves for one chain; NaN for a metric that it does not serve.</summary>
 internal sealed class MetricValues
 {
     private readonly double[] values = [.. FlowGoMetrics.All.Select(_ => double.NaN)];
@@ -104,7 +103,6 @@ internal sealed class MetricValues
         known = (double.IsNaN(known) ? 0 : known) + more;
     }
 
-    /// <summary>Forgets the values of some metrics.</summary>
     public void Clear(Func<ScrapedMetric, bool> which)
     {
         for (int i = 0; i < values.Length; i++)
@@ -117,10 +115,10 @@ internal sealed class MetricValues
 }
 
 /// <summary>The transaction latencies that one access node measures.</summary>
-/// <param name="values">Where they are served.</param>
+/// <param name="values">The metric values to update.</param>
 internal sealed class TransactionTimings(MetricValues values)
 {
-    /// <summary>flow-go's summaries forget observations after this time.</summary>
+    /// <summary>flow-go's summaries drop observations after this time.</summary>
     private static readonly SimDuration MaxAge = SimDuration.FromSeconds(600);
 
     private readonly Dictionary<TransactionId, SimTime> received = [];
@@ -151,7 +149,7 @@ internal sealed class TransactionTimings(MetricValues values)
         }
     }
 
-    /// <summary>Brings the quantiles up to date for a scrape.</summary>
+    /// <summary>Recomputes the quantiles for a scrape.</summary>
     public void Update(SimTime now)
     {
         foreach ((string summary, Queue<(SimTime At, double Seconds)> queue) in recent)

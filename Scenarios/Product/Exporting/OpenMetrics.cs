@@ -3,11 +3,11 @@ using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Exporting;
 
-/// <summary>Scraped runs as OpenMetrics text, which <c>promtool</c> puts into a Prometheus server.</summary>
-/// <param name="begin">The moment that a run's time counts from, UTC.</param>
+/// <summary>Writes scraped runs as OpenMetrics text, which <c>promtool</c> imports into Prometheus.</summary>
+/// <param name="begin">The UTC time at which each run starts.</param>
 public sealed class OpenMetrics(DateTime begin)
 {
-    /// <summary>Writes all runs. The format wants what belongs to a metric together, in the order of time.</summary>
+    /// <summary>Writes all runs. The format requires each metric family's samples together, in time order.</summary>
     /// <returns>The number of samples.</returns>
     public long Write(TextWriter text, IReadOnlyList<(RunKey Run, IReadOnlyList<ScrapedNode> Answers)> runs)
     {
@@ -31,7 +31,7 @@ public sealed class OpenMetrics(DateTime begin)
         return samples;
     }
 
-    /// <summary>Writes what one answer has of one family.</summary>
+    /// <summary>Writes one scrape's samples of one metric family.</summary>
     /// <returns>The number of samples.</returns>
     private int Write(TextWriter text, (int Index, ScrapedMetric Item)[] family, string labels, ScrapedNode answer)
     {
@@ -60,7 +60,7 @@ public sealed class OpenMetrics(DateTime begin)
     private static string Escaped(string text) => text.Replace("\\", "\\\\", StringComparison.Ordinal)
         .Replace("\"", "\\\"", StringComparison.Ordinal).Replace("\n", "\\n", StringComparison.Ordinal);
 
-    /// <summary>Seconds since 1970, to the millisecond as Prometheus keeps them.</summary>
+    /// <summary>Unix time in seconds, at Prometheus' millisecond resolution.</summary>
     private string TimeOf(SimTime at) => ((decimal)(begin - DateTime.UnixEpoch).TotalSeconds
         + (at - SimTime.Zero).Nanoseconds / 1_000_000 / 1000m).ToString(CultureInfo.InvariantCulture);
 }

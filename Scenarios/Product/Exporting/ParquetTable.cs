@@ -5,15 +5,15 @@ using Parquet.Schema;
 
 namespace FlowSim.Scenarios.Exporting;
 
-/// <summary>A table for notebooks and databases, as a file of Parquet.</summary>
-/// <param name="name">What the table and its file are called.</param>
-/// <param name="columns">Its columns. Databases want their names without blanks, dashes and brackets.</param>
+/// <summary>A Parquet table, for notebooks and databases.</summary>
+/// <param name="name">The name of the table and its file.</param>
+/// <param name="columns">Its columns. Databases need names without spaces, hyphens or brackets.</param>
 public sealed class ParquetTable<TRow>(string name, IReadOnlyList<Column<TRow>> columns)
 {
-    /// <summary>Rows that are in memory at a time.</summary>
+    /// <summary>Rows per row group, which bounds memory.</summary>
     private const int Portion = 50_000;
 
-    /// <summary>A line for each column.</summary>
+    /// <summary>The data dictionary.</summary>
     public IEnumerable<(string Table, string Column, string Unit, string Meaning)> Dictionary =>
         columns.Select(column => (name, NameOf(column),
             column.Name.Split(" [") is [_, var unit] ? unit.TrimEnd(']') : "", column.Meaning));
@@ -43,7 +43,7 @@ public sealed class ParquetTable<TRow>(string name, IReadOnlyList<Column<TRow>> 
         : column.Figure is not null ? new DataField<double?>(NameOf(column))
         : new DataField(NameOf(column), typeof(string), isNullable: false);
 
-    /// <remarks>A figure that was not measured is null.</remarks>
+    /// <remarks>An unmeasured value is null.</remarks>
     private static Task Write(ParquetRowGroupWriter group, DataField field, Column<TRow> column, TRow[] rows) =>
         column.Whole is { } whole ? group.WriteAsync<long>(field, Array.ConvertAll(rows, row => whole(row)))
         : column.Figure is { } figure ? group.WriteAsync<double>(field, Array.ConvertAll(rows, row =>

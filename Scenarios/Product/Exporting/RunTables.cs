@@ -5,10 +5,11 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Exporting;
 
-/// <summary>Runs and their views as tables: the CSV files, with the world in a column of its own.</summary>
+/// <summary>Parquet tables of runs and views: the CSV columns, plus a column for the condition or model
+/// variant.</summary>
 public static class RunTables
 {
-    /// <summary>A row for each run. A bound is a figure here, and the column <c>bounds</c> names it.</summary>
+    /// <summary>One row per run. Censored values are plain numbers; the column <c>bounds</c> lists them.</summary>
     public static readonly ParquetTable<Measurement> Runs = new("runs",
     [
         .. WithWorld([.. RunsCsv.Columns.Take(RunsCsv.ColumnsOf020)], run => run.Key),

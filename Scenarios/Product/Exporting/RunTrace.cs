@@ -4,11 +4,10 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Exporting;
 
-/// <summary>A run as a trace for Perfetto: a track for each node with its views, and in them what it did.</summary>
-/// <remarks>An arrow leads from a block's publication to the certificate for it. The format is that of Perfetto's
-/// TracePacket and TrackEvent; numbers of fields are theirs.</remarks>
-/// <param name="run">The run.</param>
-/// <param name="nodes">The nodes that have a track, by their place in the run.</param>
+/// <summary>Records a run as a Perfetto trace: one track per node, with its views and their events.</summary>
+/// <remarks>An arrow links a block's publication to its QC. The format and field numbers are those of Perfetto's
+/// TracePacket and TrackEvent.</remarks>
+/// <param name="nodes">The indexes of the nodes that get a track.</param>
 public sealed class RunTrace(RunSpec run, IReadOnlyList<int> nodes) : IProbe
 {
     private const int Begin = 1;
@@ -19,7 +18,7 @@ public sealed class RunTrace(RunSpec run, IReadOnlyList<int> nodes) : IProbe
     private readonly HashSet<int> inView = [];
     private readonly List<(SimTime At, byte[] Packet)> events = [];
 
-    /// <summary>How many events it has.</summary>
+    /// <summary>The number of events.</summary>
     public int Count => events.Count;
 
     public void On(in TraceEvent entry)
@@ -76,7 +75,6 @@ public sealed class RunTrace(RunSpec run, IReadOnlyList<int> nodes) : IProbe
         foreach (int node in nodes) Leave(node, at);
     }
 
-    /// <summary>Writes the trace.</summary>
     public void Write(Stream stream)
     {
         foreach (int node in nodes)
@@ -118,10 +116,10 @@ public sealed class RunTrace(RunSpec run, IReadOnlyList<int> nodes) : IProbe
         events.Add((at, packet.ToArray()));
     }
 
-    /// <summary>0 is Perfetto's own.</summary>
+    /// <summary>Perfetto reserves UUID 0.</summary>
     private static ulong UuidOf(int node) => (ulong)node + 1;
 
-    /// <summary>A message of protocol buffers while it is being written.</summary>
+    /// <summary>A protobuf message builder.</summary>
     private sealed class Message
     {
         private readonly MemoryStream bytes = new();

@@ -12,7 +12,7 @@ namespace FlowSim.Scenarios.Exporting;
 /// <param name="every">The scrape interval.</param>
 public sealed class Scrape(RunSpec run, IReadOnlyList<int> nodes, SimDuration every) : IProbe
 {
-    /// <summary>What is scraped.</summary>
+    /// <summary>The scraped metrics.</summary>
     public static readonly IReadOnlyList<ScrapedMetric> Metrics = FlowGoMetrics.All;
 
     private const string MainChain = "flow-sim";
@@ -29,13 +29,12 @@ public sealed class Scrape(RunSpec run, IReadOnlyList<int> nodes, SimDuration ev
     /// <summary>The number of transactions in each block that has any.</summary>
     private readonly Dictionary<BlockId, int> transactions = [];
 
-    /// <summary>The first finalized block with a receipt for each result; it decides who verifies the result.</summary>
+    /// <summary>The first finalized block with a receipt for each result; it determines the chunk assignment.</summary>
     private readonly Dictionary<ResultId, BlockId> incorporatedIn = [];
 
     private SimTime next = SimTime.Zero + every;
 
-    /// <summary>What the nodes answered, in the order of time. A collection node has one more answer per cluster.
-    /// </summary>
+    /// <summary>The scrape results in time order. A collection node has an additional result per cluster.</summary>
     public List<ScrapedNode> Answers { get; } = [];
 
     public void On(in TraceEvent entry)
@@ -105,7 +104,7 @@ public sealed class Scrape(RunSpec run, IReadOnlyList<int> nodes, SimDuration ev
         foreach (ExecutionReceipt receipt in main.Receipts) incorporatedIn.TryAdd(receipt.Result.Id, block.Id);
     }
 
-    /// <summary>A new process has its counters at 0, and reads heights and epoch from its database.</summary>
+    /// <summary>A restarted process resets its counters, and reads heights and epoch from its database.</summary>
     private void Start(Target target, Role role)
     {
         MetricValues node = target.Values;
@@ -129,8 +128,8 @@ public sealed class Scrape(RunSpec run, IReadOnlyList<int> nodes, SimDuration ev
             chain.Set(HotStuff + metric, 0);
     }
 
-    /// <remarks>As flow-go's module/metrics/hotstuff/consumer.go, which counts every change by a QC as a skip.
-    /// </remarks>
+    /// <remarks>As in flow-go's module/metrics/hotstuff/consumer.go, every view change by a QC counts as a
+    /// skip.</remarks>
     private static void Entered(MetricValues chain, Notice.EnteredView entered)
     {
         chain.Set(HotStuff + "cur_view", entered.View.Value);
@@ -219,8 +218,8 @@ public sealed class Scrape(RunSpec run, IReadOnlyList<int> nodes, SimDuration ev
         next += every;
     }
 
-    /// <summary>flow-go's form, with the run's epoch and the cluster's index in place of a hash of its members.
-    /// </summary>
+    /// <summary>flow-go's format, with the run's epoch and the cluster's index instead of a hash of its
+    /// members.</summary>
     private string ChainOf(int cluster)
     {
         (int epoch, int index) = Math.DivRem(cluster, run.Pipeline!.Clusters.Count);
@@ -228,7 +227,7 @@ public sealed class Scrape(RunSpec run, IReadOnlyList<int> nodes, SimDuration ev
     }
 
     /// <summary>A node that is scraped.</summary>
-    /// <param name="number">Its place among the nodes of its role, from 1.</param>
+    /// <param name="number">Its 1-based index within its role.</param>
     private sealed class Target(int number)
     {
         public int Number => number;
@@ -243,9 +242,9 @@ public sealed class Scrape(RunSpec run, IReadOnlyList<int> nodes, SimDuration ev
     }
 }
 
-/// <summary>A metric of flow-go that a run has, too; of a histogram or summary, one of its series.</summary>
-/// <param name="Name">What flow-go calls it; the name of a counter ends with <c>_total</c>.</param>
-/// <param name="Meaning">What it says.</param>
+/// <summary>A simulated flow-go metric; for a histogram or summary, one of its series.</summary>
+/// <param name="Name">Its name in flow-go; a counter's name ends with <c>_total</c>.</param>
+/// <param name="Meaning">Its help text.</param>
 public sealed record ScrapedMetric(string Name, string Meaning)
 {
     private const string End = "_total";
@@ -253,16 +252,17 @@ public sealed record ScrapedMetric(string Name, string Meaning)
     /// <summary>Whether it only grows while its node is up.</summary>
     public bool IsCounter => Name.EndsWith(End, StringComparison.Ordinal);
 
-    /// <summary>The name without the ending of counters, histograms and summaries.</summary>
+    /// <summary>The name without the suffix of a counter, histogram or summary.</summary>
     public string Family => Group?.Family ?? (IsCounter ? Name[..^End.Length] : Name);
 
-    /// <summary>The label that tells it from other series of its name, such as <c>le="5"</c>; empty for none.</summary>
+    /// <summary>The label that distinguishes it from other series of its name, such as <c>le="5"</c>; empty for
+    /// none.</summary>
     public string Label { get; init; } = "";
 
     /// <summary>Its family's type in OpenMetrics.</summary>
     internal string Type => Group?.Type ?? (IsCounter ? "counter" : "gauge");
 
-    /// <summary>Family and type, where the name does not tell them.</summary>
+    /// <summary>Family and type, where the name does not imply them.</summary>
     internal (string Family, string Type)? Group { get; init; }
 
     /// <summary>Whether flow-go labels it with its chain.</summary>
@@ -272,15 +272,15 @@ public sealed record ScrapedMetric(string Name, string Meaning)
     internal bool IsStored { get; init; }
 }
 
-/// <summary>A node's answer.</summary>
-/// <param name="At">When it was asked.</param>
-/// <param name="Node">Who.</param>
-/// <param name="Values">A value for each of the metrics; not a number for none.</param>
+/// <summary>The result of one scrape of a node.</summary>
+/// <param name="At">The scrape time.</param>
+/// <param name="Node">The node's name.</param>
+/// <param name="Values">One value per metric; NaN if absent.</param>
 public readonly record struct ScrapedNode(SimTime At, string Node, IReadOnlyList<double> Values)
 {
-    /// <summary>The node's role, and its place among the nodes of that role, from 1; null if unknown.</summary>
+    /// <summary>The node's role and 1-based index within it; null if unknown.</summary>
     public (Role Role, int Number)? Target { get; init; }
 
-    /// <summary>The chain that its HotStuff and collection metrics are of; null if unknown.</summary>
+    /// <summary>The chain that its HotStuff and collection metrics describe; null if unknown.</summary>
     public string? Chain { get; init; }
 }
