@@ -3,34 +3,33 @@ using FlowSim.Analysis.Report;
 
 namespace FlowSim.Scenarios.Reading;
 
-/// <summary>A whole file as its user could have written it: a key per line, with all that is short beside it.</summary>
+/// <summary>Writes YAML in block style: one key per line, with short values inline.</summary>
 public static class BlockText
 {
     private const int Width = 100;
     private const string Step = "  ";
 
-    /// <summary>What YAML takes as it stands, wherever that is.</summary>
+    /// <summary>Text that needs no quotes in any YAML context.</summary>
     private static readonly Regex Plain = new(
         @"^(?:[\p{L}\p{N}_./+]|-(?=[^ -]|-[^ -]))(?:[^\p{C},\[\]{}:#""'`\\]|:(?! |\z))*(?<! )\z");
 
-    /// <summary>The text; read again, it is the same mapping.</summary>
+    /// <summary>The YAML text, which parses back to the same mapping.</summary>
     public static string Of(YamlMapping file) => string.Concat(Lines(file, "", "", null));
 
-    /// <summary>The scenario file of a command. Its layout does not depend on its values, and quotes stay.</summary>
+    /// <summary>A command's generated scenario file. Its layout does not depend on its values, and quotes are
+    /// kept.</summary>
     /// <param name="command">The command line.</param>
     /// <param name="advice">How to work with a file that the command overwrites.</param>
-    /// <param name="scenarios">The scenarios.</param>
-    /// <param name="blocks">The keys whose entries get a line each; <c>key[]</c> for those of a list's entries.</param>
+    /// <param name="blocks">The keys to write in block style; <c>key[]</c> for a list's items.</param>
     internal static string OfCommand(
         string command, string advice, IEnumerable<YamlMapping> scenarios, params string[] blocks) =>
         $"# Written by: {command.ReplaceLineEndings(" ")}\n# That command overwrites this file. {advice}\n"
         + string.Concat(Lines(Yaml.Mapping(("format", 2), ("scenarios", scenarios)), "", "",
             ["scenarios", "scenarios[]", .. blocks]));
 
-    /// <param name="mapping">What is written.</param>
-    /// <param name="first">What stands before its first key.</param>
-    /// <param name="indent">What stands before the others.</param>
-    /// <param name="blocks">The keys that are written as blocks; null for those whose line would be too long.</param>
+    /// <param name="first">The prefix of its first key.</param>
+    /// <param name="indent">The prefix of the other keys.</param>
+    /// <param name="blocks">The keys to write in block style; null selects those whose line would be too long.</param>
     private static IEnumerable<string> Lines(YamlMapping mapping, string first, string indent, string[]? blocks)
     {
         return mapping.Entries.SelectMany((entry, i) =>
@@ -66,10 +65,10 @@ public static class BlockText
     };
 }
 
-/// <summary>A piece of a file on one line, as its user could have written it.</summary>
+/// <summary>Writes a YAML node on one line, in flow style.</summary>
 public static class FlowText
 {
-    /// <summary>The text; the outermost mapping goes without its braces.</summary>
+    /// <summary>The text, without the outermost mapping's braces.</summary>
     public static string Of(YamlNode node) => node is YamlMapping mapping ? Entries(mapping) : Inner(node);
 
     /// <summary>The text with all its braces.</summary>

@@ -2,10 +2,10 @@ using System.Text.Json.Nodes;
 
 namespace FlowSim.Scenarios.Reading;
 
-/// <summary>A shape whose value is turned into another type, or refused with a message.</summary>
-/// <param name="of">The shape.</param>
-/// <param name="map">Turns a value.</param>
-/// <param name="back">Turns it back, to write it; null if nobody does.</param>
+/// <summary>A shape that converts another shape's value to a new type, or rejects it.</summary>
+/// <param name="of">The underlying shape.</param>
+/// <param name="map">Converts a value.</param>
+/// <param name="back">The inverse, for writing; null if unsupported.</param>
 public sealed class MappedShape<TFrom, T>(Shape<TFrom> of, Func<TFrom, YamlNode, T> map, Func<T, TFrom>? back = null)
     : Shape<T>
 {
@@ -34,7 +34,7 @@ public sealed class MappedShape<TFrom, T>(Shape<TFrom> of, Func<TFrom, YamlNode,
     public override YamlNode Merge(YamlNode lower, YamlNode upper) => of.Merge(lower, upper);
 }
 
-/// <summary>A choice told apart by the kind of node: a single value, a list or a mapping.</summary>
+/// <summary>A union of shapes, selected by node kind: scalar, list or mapping.</summary>
 public sealed class EitherShape<T>(
     string expected, Shape<T>? scalar, Shape<T>? list, Shape<T>? mapping) : Shape<T>
 {
@@ -82,7 +82,7 @@ public sealed class EitherShape<T>(
     } ?? throw Unexpected(node);
 }
 
-/// <summary>Another shape, checked but not yet read, because layers above it may still override
+/// <summary>Validates a node against another shape but defers reading it, because higher layers may override
 /// parts.</summary>
 public sealed class UnreadShape(Shape of) : Shape<YamlNode>
 {

@@ -1,32 +1,32 @@
 namespace FlowSim.Scenarios.Reading;
 
-/// <summary>A key of a section: its name, what may stand under it, and what it means.</summary>
+/// <summary>A key of a section, with its shape and description.</summary>
 public abstract class Field(string key, Shape shape, string description, bool isRequired)
 {
     /// <summary>The usual word for a key that is not set.</summary>
     internal const string None = "none";
 
-    /// <summary>The words with which descriptions give a default that is no value of the key.</summary>
+    /// <summary>Words that descriptions give as a default although they are not values of the key.</summary>
     private static readonly string[] Unset = [None, "never", "no limit", "all nodes", "all roles", "all blocks"];
 
     public string Key => key;
 
     public Shape Shape => shape;
 
-    /// <summary>One sentence for editors.</summary>
+    /// <summary>A one-sentence description, shown in editors.</summary>
     public string Description => description;
 
     /// <summary>Whether a complete section must have it.</summary>
     public bool IsRequired => isRequired;
 
-    /// <summary>What to write under it if in doubt; null if only the user can know.</summary>
+    /// <summary>An example value; null if only the user can know one.</summary>
     public string? Example { get; init; }
 
     /// <summary>Another key of the section that makes a required one optional.</summary>
     internal Field? Unless { get; init; }
 
-    /// <summary>What other sections call the same thing. These keys are refused here, with this one as the fix.
-    /// </summary>
+    /// <summary>Other sections' names for the same thing. They are rejected here, and the error suggests this
+    /// key.</summary>
     internal IReadOnlyList<string> Synonyms { get; init; } = [];
 
     /// <summary>Whether a value is the word that the description gives as the default, as in <c>orderings: none</c>.
@@ -36,24 +36,24 @@ public abstract class Field(string key, Shape shape, string description, bool is
         && description.Contains($"Default {word}.", StringComparison.Ordinal)
         && (word is not None || !shape.Takes(value));
 
-    /// <summary>Whether a section has the key, with another value than that word.</summary>
+    /// <summary>Whether a section sets the key to anything but its default word.</summary>
     internal bool IsSetIn(YamlNode? section) => (section as YamlMapping)?.Find(key) is { } value && !IsUnsetBy(value);
 
     internal bool IsWaivedIn(YamlMapping section) => Unless is { } other && section.Find(other.Key) is not null;
 }
 
-/// <summary>A key whose values have a type.</summary>
+/// <summary>A key with a typed value.</summary>
 public sealed class Field<T>(string key, Shape<T> shape, string description, bool isRequired = false)
     : Field(key, shape, description, isRequired)
 {
-    /// <summary>Reads what stands under the key.</summary>
+    /// <summary>Reads the key's value.</summary>
     public T Read(YamlNode node) => shape.Read(node);
 
-    /// <summary>A value as a user writes it there.</summary>
+    /// <summary>Formats a value for a scenario file.</summary>
     public string TextOf(T value) => shape.TextOf(value);
 }
 
-/// <summary>What stands in a section, asked for by field.</summary>
+/// <summary>A section's values, accessed by field.</summary>
 public sealed class Values(YamlMapping mapping)
 {
     /// <summary>Where the section begins.</summary>
@@ -61,25 +61,25 @@ public sealed class Values(YamlMapping mapping)
 
     public bool Has(Field field) => mapping.Find(field.Key) is not null;
 
-    /// <summary>The value of a key that must be there.</summary>
+    /// <summary>The value of a required key.</summary>
     public T Get<T>(Field<T> field) => field.Read(mapping.Find(field.Key)
         ?? throw new InvalidOperationException($"'{field.Key}' is read as required and not declared so"));
 
-    /// <summary>The value of a key, or what holds when it is missing.</summary>
+    /// <summary>The value of a key, or a default.</summary>
     public T Or<T>(Field<T> field, T otherwise) =>
         mapping.Find(field.Key) is { } node ? field.Read(node) : otherwise;
 
-    /// <summary>The value of a key that must be there, with its place.</summary>
+    /// <summary>The value of a required key, with its position.</summary>
     public YamlScalar Placed(Field<string> field)
     {
         string text = Get(field);
         return (YamlScalar)Node(field)! with { Text = text };
     }
 
-    /// <summary>What stands under a key, unread.</summary>
+    /// <summary>A key's unparsed node.</summary>
     public YamlNode? Node(Field field) => mapping.Find(field.Key);
 
-    /// <summary>A part to be merged with other layers, checked; null when it is missing.</summary>
+    /// <summary>A validated node to merge with other layers; null if missing.</summary>
     public YamlNode? Layer(Field<YamlNode> field) =>
         mapping.Find(field.Key) is { } node ? field.Read(node) : null;
 
@@ -98,9 +98,8 @@ public sealed class Values(YamlMapping mapping)
         return mapping with { Entries = entries };
     }
 
-    /// <summary>A mistake in what the fields mean together, at the first of them that the user
-    /// wrote.</summary>
-    /// <remarks>A field from a lower layer, such as a profile, is not what its user can mend.</remarks>
+    /// <summary>An error about a combination of fields, located at the first one that the user wrote.</summary>
+    /// <remarks>The user cannot fix a field from a lower layer, such as a profile.</remarks>
     public ScenarioException Error(string message, params IReadOnlyList<Field> about)
     {
         foreach (Field field in about)

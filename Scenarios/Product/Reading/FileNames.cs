@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 
 namespace FlowSim.Scenarios.Reading;
 
-/// <summary>What file systems make of the user's names.</summary>
+/// <summary>Maps user-chosen names to valid file names.</summary>
 internal static class FileNames
 {
     private const int LongestBytes = 255;
@@ -14,7 +14,7 @@ internal static class FileNames
         ? StringComparer.OrdinalIgnoreCase
         : StringComparer.Ordinal;
 
-    /// <summary>The name of a scenario's folder: its own, unless the file system cannot have that.</summary>
+    /// <summary>A scenario's folder name: its own name, unless the file system forbids that.</summary>
     /// <remarks>Scenario names are in lower case and have no underscore, so no two get the same folder.</remarks>
     /// <param name="scenario">The scenario's name, with its model variant.</param>
     /// <param name="isWindows">Whether device names such as <c>aux</c> are reserved; null for this system.</param>

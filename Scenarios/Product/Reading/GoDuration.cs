@@ -5,21 +5,20 @@ namespace FlowSim.Scenarios.Reading;
 
 /// <summary>Durations as Go writes them: <c>800ms</c>, <c>1h2m3.5s</c>, <c>-1.5us</c>.</summary>
 /// <remarks>
-/// The syntax is that of Go's time.ParseDuration, so that a flag's value can be pasted from and to a node's
-/// command line. The arithmetic is exact; digits finer than a nanosecond are cut off.
+/// The syntax is that of Go's time.ParseDuration, so flag values can be pasted from and to a node's command line. The
+/// arithmetic is exact; digits finer than a nanosecond are truncated.
 /// </remarks>
 public static class GoDuration
 {
     /// <summary>The same syntax as a regular expression, for editors.</summary>
     public const string Pattern = @"^[+-]?(0|((\d+\.?\d*|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$";
 
-    /// <summary>How far Go's int64 nanoseconds reach below zero.</summary>
+    /// <summary>The magnitude of Go's most negative duration, in nanoseconds.</summary>
     private const ulong Limit = 1UL << 63;
 
     private static readonly string[] Units = ["s", "m", "h", "ms", "us", "ns"];
 
-    /// <summary>Reads a duration.</summary>
-    /// <exception cref="FormatException">The text is none; the message says why.</exception>
+    /// <exception cref="FormatException">The text is not a duration.</exception>
     public static SimDuration Parse(string text)
     {
         ReadOnlySpan<char> rest = text;
@@ -120,7 +119,7 @@ public static class GoDuration
         };
     }
 
-    /// <summary>The unit that people write out, or with a space before it; null for none.</summary>
+    /// <summary>Go's symbol for a unit that is spelled out or follows a space; null if unknown.</summary>
     private static string? Meant(string unit) => unit.Trim().ToLowerInvariant() switch
     {
         "ns" or "nanosecond" or "nanoseconds" => "ns",
@@ -155,7 +154,7 @@ public static class GoDuration
         new($"'{text}' is too long; the longest duration is 2562047h47m16.854775807s");
 }
 
-/// <summary>Durations as people write them: those of Go, and <c>2.5 seconds</c>, <c>2,5s</c>, <c>1 h 30 min</c>,
+/// <summary>Lenient duration parser: accepts Go's syntax, and <c>2.5 seconds</c>, <c>2,5s</c>, <c>1 h 30 min</c>,
 /// <c>00:00:02.5</c>, <c>PT2.5S</c>.</summary>
 public static class TypedDuration
 {
@@ -164,8 +163,7 @@ public static class TypedDuration
     private static readonly Regex Clock = new(@"^([0-9]+):([0-5][0-9])(?::([0-5][0-9](?:\.[0-9]+)?))?\z");
     private static readonly Regex Iso = new(@"^PT(?=[0-9])([0-9.]+H)?([0-9.]+M)?([0-9.]+S)?\z");
 
-    /// <summary>Reads a duration.</summary>
-    /// <exception cref="FormatException">The text is none, or may be two; the message says why.</exception>
+    /// <exception cref="FormatException">The text is invalid or ambiguous.</exception>
     public static SimDuration Parse(string text)
     {
         string typed = Keyboard.Typed(text);
@@ -209,7 +207,7 @@ public static class TypedDuration
         _ => null,
     };
 
-    /// <summary>Go's unit, and how many of it the named one has. A capital M is for months, too, so it stays.</summary>
+    /// <summary>Go's unit and its multiplier. A capital M may also mean months, so it is not converted.</summary>
     private static (string Unit, int Times) Unit(string name) => (name is "M" ? name : name.ToLowerInvariant()) switch
     {
         "ns" or "nanosecond" or "nanoseconds" => ("ns", 1),

@@ -3,13 +3,13 @@ using System.Text;
 
 namespace FlowSim.Scenarios.Reading;
 
-/// <summary>A text file that was read: the name its user knows it by, its bytes and its text.</summary>
+/// <summary>A loaded text file: its display name, bytes and text.</summary>
 public sealed record InputFile(string Name, byte[] Bytes, string Text)
 {
     /// <summary>Larger than a week of a network's block headers as a table.</summary>
     public const int MostData = 256 * Mebibyte;
 
-    /// <summary>Larger than any scenario, small enough to be read and refused at once.</summary>
+    /// <summary>Larger than any scenario, yet small enough to read and reject quickly.</summary>
     private const int MostBytes = 16 * Mebibyte;
 
     /// <summary>Twice what the Flow CLI accepts as a protocol snapshot.</summary>
@@ -19,15 +19,14 @@ public sealed record InputFile(string Name, byte[] Bytes, string Text)
 
     private static readonly UTF8Encoding Utf8 = new(false, throwOnInvalidBytes: true);
 
-    /// <summary>What no text has, but a program or a picture does.</summary>
+    /// <summary>Control characters, which indicate a binary file.</summary>
     private static readonly SearchValues<char> Controls = SearchValues.Create(
         [.. Enumerable.Range(0, 32).Select(code => (char)code).Where(code => code is not ('\t' or '\n' or '\r'))]);
 
     /// <summary>Reads a file from the disk.</summary>
-    /// <param name="path">Where it lies.</param>
-    /// <param name="name">How messages call it.</param>
-    /// <param name="mention">Makes a message point to where the file is mentioned.</param>
-    /// <param name="most">Bytes that it may have.</param>
+    /// <param name="name">Its name in messages.</param>
+    /// <param name="mention">Creates an error that points to the reference to this file.</param>
+    /// <param name="most">The size limit in bytes.</param>
     public static InputFile Read(
         string path, string name, Func<string, ScenarioException> mention, int most = MostBytes)
     {
@@ -46,7 +45,7 @@ public sealed record InputFile(string Name, byte[] Bytes, string Text)
         }
     }
 
-    /// <summary>The names, less their ending, of the files in a folder that comes with FlowSim, in order.</summary>
+    /// <summary>The sorted names, without extension, of the embedded files in a folder.</summary>
     public static IReadOnlyList<string> BuiltInNames(string folder, string ending)
     {
         List<string> names = [];
@@ -61,12 +60,12 @@ public sealed record InputFile(string Name, byte[] Bytes, string Text)
         return names;
     }
 
-    /// <summary>Why a file could not be read or written, in which the file is called as its user wrote it.</summary>
+    /// <summary>An I/O error's message, with the file named as the user wrote it.</summary>
     public static string Reason(Exception failed, string path, string name) =>
         OneLine(failed.Message.Replace(Path.GetFullPath(path), name, StringComparison.Ordinal));
 
-    /// <summary>Decodes text: UTF-8, or the UTF-16 that a byte-order mark announces.</summary>
-    /// <exception cref="ScenarioException">The bytes are something else.</exception>
+    /// <summary>Decodes UTF-8, or UTF-16 with a byte-order mark.</summary>
+    /// <exception cref="ScenarioException">The bytes are not such text.</exception>
     public static InputFile Of(string name, byte[] bytes)
     {
         (Encoding encoding, int mark) = EncodingOf(bytes);
@@ -87,9 +86,7 @@ public sealed record InputFile(string Name, byte[] Bytes, string Text)
             : throw After(name, text[..control]).Error("this is not UTF-8 text; save the file as UTF-8");
     }
 
-    /// <summary>A file that comes with FlowSim.</summary>
-    /// <param name="folder">Its folder, which is also what messages call it by.</param>
-    /// <param name="file">Its name.</param>
+    /// <summary>A file embedded in FlowSim.</summary>
     public static InputFile BuiltIn(string folder, string file)
     {
         using Stream stream = typeof(InputFile).Assembly.GetManifestResourceStream($"{folder}/{file}")
@@ -102,7 +99,7 @@ public sealed record InputFile(string Name, byte[] Bytes, string Text)
     /// <summary>A message without line breaks.</summary>
     public static string OneLine(string message) => message.ReplaceLineEndings(" ").Trim().TrimEnd('.');
 
-    /// <summary>A file's bytes, or null if there are too many.</summary>
+    /// <summary>A file's bytes, or null if it exceeds the limit.</summary>
     /// <remarks>Its length is not trusted, as it may be a pipe.</remarks>
     private static byte[]? Bounded(string path, ref int most)
     {
@@ -127,7 +124,7 @@ public sealed record InputFile(string Name, byte[] Bytes, string Text)
             || start.IndexOf(encoding.GetBytes("\"PayloadHash\"")) >= 0;
     }
 
-    /// <summary>The encoding, and the length of the mark that tells it.</summary>
+    /// <summary>The encoding, and the length of its byte-order mark.</summary>
     private static (Encoding Encoding, int Mark) EncodingOf(ReadOnlySpan<byte> bytes) => bytes switch
     {
         [0xEF, 0xBB, 0xBF, ..] => (Utf8, 3),
@@ -136,18 +133,18 @@ public sealed record InputFile(string Name, byte[] Bytes, string Text)
         _ => (Utf8, 0),
     };
 
-    /// <summary>The place behind a text.</summary>
+    /// <summary>The position just after a text.</summary>
     private static Place After(string name, string text) =>
         new(name, text.AsSpan().Count('\n') + 1, text.Length - text.LastIndexOf('\n'));
 }
 
 /// <summary>A user's files as bytes.</summary>
-/// <param name="Name">How messages call the scenario file.</param>
+/// <param name="Name">The scenario file's name in messages.</param>
 /// <param name="Root">The scenario file.</param>
-/// <param name="Included">The files it mentions, by the words that it mentions them with.</param>
+/// <param name="Included">The files it references, keyed by path as written.</param>
 public sealed record PackedFiles(string Name, byte[] Root, IReadOnlyDictionary<string, byte[]> Included);
 
-/// <summary>A scenario file and every file it draws in.</summary>
+/// <summary>A scenario file and every file it references.</summary>
 public sealed class Closure
 {
     private readonly Dictionary<string, byte[]> included = new(StringComparer.Ordinal);
@@ -156,7 +153,7 @@ public sealed class Closure
     private readonly string folder;
     private readonly string shownFolder;
 
-    /// <summary>Begins with the scenario file itself.</summary>
+    /// <summary>Loads the scenario file.</summary>
     public Closure(string path)
     {
         Root = InputFile.Read(path, path, problem => new ScenarioException(problem));
@@ -164,7 +161,7 @@ public sealed class Closure
         shownFolder = Path.GetDirectoryName(path) ?? "";
     }
 
-    /// <summary>Begins with a text that lies in no folder; what it mentions is relative to the working one.</summary>
+    /// <summary>Takes an in-memory scenario; its references are relative to the working directory.</summary>
     public Closure(InputFile root)
     {
         Root = root;
@@ -174,10 +171,9 @@ public sealed class Closure
 
     private Closure(PackedFiles files) : this(InputFile.Of(files.Name, files.Root)) => packed = files.Included;
 
-    /// <summary>The scenario file.</summary>
     public InputFile Root { get; }
 
-    /// <summary>A file the scenario mentions, relative to the scenario file.</summary>
+    /// <summary>Loads a referenced file, relative to the scenario file.</summary>
     public InputFile Include(YamlScalar mention)
     {
         string shown = Path.Combine(shownFolder, mention.Text);
@@ -188,19 +184,18 @@ public sealed class Closure
         return file;
     }
 
-    /// <summary>The user's files, so that another process of this program reads the same.</summary>
+    /// <summary>Packs the user's files, so that another FlowSim process reads identical input.</summary>
     public PackedFiles Pack() => new(Root.Name, Root.Bytes, included);
 
-    /// <summary>What was packed, without a look at the disk.</summary>
+    /// <summary>Restores packed files without reading the disk.</summary>
     public static Closure Unpack(PackedFiles files) => new(files);
 }
 
-/// <summary>Letters with their accents in one character, as all systems but a Mac's file names have them.</summary>
-/// <remarks>The runtime normalizes no text where it knows no cultures, so the letters of Latin scripts stand here.
-/// </remarks>
+/// <summary>Unicode composition (NFC) of accented Latin letters, which only macOS file names decompose.</summary>
+/// <remarks>The runtime does not normalize text in invariant globalization mode, hence this table.</remarks>
 public static class Accents
 {
-    /// <summary>Per accent, letters and the same with it.</summary>
+    /// <summary>For each combining accent, the base letters and their composed forms.</summary>
     private static readonly Dictionary<char, (string Letters, string Composed)> Marks = new()
     {
         ['\u0300'] = ("AEIOUaeiou", "ÀÈÌÒÙàèìòù"),
@@ -218,7 +213,7 @@ public static class Accents
         ['\u0328'] = ("AEIUaeiu", "ĄĘĮŲąęįų"),
     };
 
-    /// <summary>The same text with each accent on its letter.</summary>
+    /// <summary>The text with its combining accents composed.</summary>
     public static string Composed(string text)
     {
         if (!text.AsSpan().ContainsAnyInRange('\u0300', '\u0328')) return text;
@@ -236,13 +231,13 @@ public static class Accents
     }
 }
 
-/// <summary>Signs as they are on a plain keyboard, before editors, chats and spreadsheets made others of them.
-/// </summary>
+/// <summary>Normalizes typographic characters from editors, chats and spreadsheets to their ASCII forms.</summary>
 public static class Keyboard
 {
     private const string Quotes = "\"'“”„‟«»‘’‚‹›";
 
-    /// <summary>A value with plain spaces, dashes and dots, and without quotes around it. Not for free text.</summary>
+    /// <summary>A value with ASCII spaces, dashes and dots, and without surrounding quotes. Not for free
+    /// text.</summary>
     public static string Typed(string text)
     {
         if (!text.AsSpan().ContainsAnyExceptInRange('!', '~') && !IsQuoted(text)) return text;
@@ -258,12 +253,12 @@ public static class Keyboard
         return plain;
     }
 
-    /// <summary>The sign on a keyboard that a sign was made of.</summary>
+    /// <summary>The ASCII form of a character.</summary>
     public static char Plain(char sign) => sign switch
     {
         '\u2212' or (>= '\u2010' and <= '\u2015') => '-',
         '’' => '\'',
-        // Wide letters and digits, as Japanese and Chinese keyboards have them.
+        // Full-width letters and digits, from Japanese and Chinese keyboards.
         >= '！' and <= '～' => (char)(sign - '！' + '!'),
         _ => char.IsWhiteSpace(sign) ? ' ' : sign,
     };

@@ -9,9 +9,9 @@ public static class Nearest
     private const int Shown = 8;
     private const int LongestName = 100;
 
-    /// <summary>The list of what is allowed, with a suggestion when one word is close.</summary>
-    /// <param name="written">What stands there.</param>
-    /// <param name="allowed">Every word that could; of a long list only the nearest are named.</param>
+    /// <summary>Lists the allowed words, with a suggestion if one is close.</summary>
+    /// <param name="written">The user's word.</param>
+    /// <param name="allowed">All allowed words; a long list is cut to the nearest.</param>
     /// <param name="lister">A command that prints a long list in full.</param>
     public static string Allowed(string written, IReadOnlyList<string> allowed, string? lister = null)
     {
@@ -25,13 +25,14 @@ public static class Nearest
     internal static string All(string written, IReadOnlyList<string> allowed) =>
         $"allowed: {string.Join(", ", allowed)}{Suggestion(written, allowed)}";
 
-    /// <summary>Whether two words differ in capitals, hyphens and underscores only, as <c>minTimeout</c> and
+    /// <summary>Whether two words differ only in case, hyphens and underscores, as <c>minTimeout</c> and
     /// <c>min-timeout</c> do.</summary>
     public static bool IsSame(string a, string b) =>
         a.Length <= LongestName && b.Length <= LongestName
         && string.Equals(Letters(a), Letters(b), StringComparison.Ordinal);
 
-    /// <summary>The one word that is the same as the written one; null if there is none, or several.</summary>
+    /// <summary>The unique word that matches, ignoring case and punctuation; null if there is none, or
+    /// several.</summary>
     public static string? Same(string written, IReadOnlyList<string> words)
     {
         if (words.Contains(written, StringComparer.Ordinal)) return written;
@@ -41,8 +42,8 @@ public static class Nearest
         return letters.Length > 0 && same is [var only] ? only : null;
     }
 
-    /// <summary>The one name that shares the most words with another, if they share half: <c>hotstuff-min-timeout</c>
-    /// for <c>timeout</c>.</summary>
+    /// <summary>The unique name that shares the most words, at least half, with the written one:
+    /// <c>hotstuff-min-timeout</c> for <c>timeout</c>.</summary>
     public static string? ByWords(string written, IReadOnlyList<string> names)
     {
         if (written.Length > LongestName) return null;
@@ -55,14 +56,14 @@ public static class Nearest
     public static string Suggestion(string written, IReadOnlyList<string> words) =>
         Closest(written, words) is { } best ? $" (did you mean '{best}'?)" : "";
 
-    /// <summary>The word that may be meant; null when none is close.</summary>
+    /// <summary>The likely intended word; null if none is close.</summary>
     internal static string? Closest(string written, IReadOnlyList<string> words)
     {
         string? best = null;
         int least = Math.Min(3, Math.Max(1, written.Length / 2)) + 1;
         foreach (string word in words)
         {
-            // A file may hold a word of a million letters; a table of distances to it would fill the memory.
+            // A word may have a million letters, and its edit-distance matrix would exhaust memory.
             if (Math.Abs(word.Length - written.Length) >= least) continue;
             int distance = Distance(written.ToLowerInvariant(), word.ToLowerInvariant());
             if (distance >= least) continue;
@@ -79,7 +80,7 @@ public static class Nearest
     private static double Shared(string[] a, string[] b) =>
         2.0 * a.Intersect(b, StringComparer.Ordinal).Count() / (a.Length + b.Length);
 
-    /// <summary>The words of a name, whether it has hyphens, underscores or capitals.</summary>
+    /// <summary>Splits a name into words at hyphens, underscores and capitals.</summary>
     private static string[] WordsOf(string name) =>
         [.. Regex.Matches(name, "[A-Z]+(?![a-z])|[A-Z]?[a-z]+|[0-9]+").Select(word => word.Value.ToLowerInvariant())];
 
@@ -89,7 +90,7 @@ public static class Nearest
         return words.OrderBy(word => Distance(start, word.ToLowerInvariant())).Take(Shown);
     }
 
-    /// <summary>Insertions, deletions, substitutions and swaps of neighbours between two words.</summary>
+    /// <summary>The edit distance: insertions, deletions, substitutions and adjacent transpositions.</summary>
     public static int Distance(string a, string b)
     {
         int[,] steps = new int[a.Length + 1, b.Length + 1];
@@ -110,7 +111,7 @@ public static class Nearest
     }
 }
 
-/// <summary>Finds names that people repeat in other capitals or with other spaces.</summary>
+/// <summary>Looks up names, ignoring differences in case and spacing.</summary>
 public sealed class NameIndex
 {
     private readonly Dictionary<string, int> exact = new(StringComparer.Ordinal);
@@ -121,7 +122,7 @@ public sealed class NameIndex
         for (int i = 0; i < names.Count; i++)
         {
             exact.TryAdd(names[i], i);
-            // Of two names that are alike only the exact one is meant.
+            // Names with the same normalized key need an exact match.
             if (!alike.TryAdd(KeyOf(names[i]), i)) alike[KeyOf(names[i])] = -1;
         }
     }
@@ -130,7 +131,7 @@ public sealed class NameIndex
     public int IndexOf(string written) =>
         exact.TryGetValue(written, out int index) || alike.TryGetValue(KeyOf(written), out index) ? index : -1;
 
-    /// <summary>The same text for all spellings of a name.</summary>
+    /// <summary>The normalized key of a name.</summary>
     public static string KeyOf(string name) =>
         Regex.Replace(name, @"\s+", " ").Trim().ToLowerInvariant();
 }

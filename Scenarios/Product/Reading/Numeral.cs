@@ -2,19 +2,18 @@ using System.Text.RegularExpressions;
 
 namespace FlowSim.Scenarios.Reading;
 
-/// <summary>Which sign stands before the decimals of a text's numbers.</summary>
+/// <summary>The decimal separator of a text's numbers.</summary>
 public enum DecimalSign
 {
-    /// <summary>A point, unless a comma can only be that: YAML's numbers, and what people type among them.</summary>
+    /// <summary>A point, or a comma that is unambiguously decimal: for numbers typed in YAML.</summary>
     Typed,
 
-    /// <summary>A point; commas are between thousands.</summary>
+    /// <summary>A point; commas separate thousands.</summary>
     Point,
 
-    /// <summary>A comma; points are between thousands.</summary>
+    /// <summary>A comma; points separate thousands.</summary>
     Comma,
 
-    /// <summary>Nobody knows.</summary>
     Unknown,
 }
 
@@ -22,13 +21,13 @@ public enum DecimalSign
 /// </summary>
 public static class Numeral
 {
-    /// <summary>A number with all that may stand in it, for patterns of what has numbers.</summary>
+    /// <summary>A regex fragment for a number with any separators.</summary>
     public const string Pattern = @"(?:[0-9][0-9_]*(?:[.,' ][0-9]+)*|[.,][0-9]+)";
 
     private static readonly Regex Whole = new($@"^([-+]?)({Pattern})\.?(?:[eE]([-+]?[0-9]{{1,3}}))?\z");
     private static readonly Regex Spaced = new(@"^[0-9]{1,3}([' ])[0-9]{3}(?:\1[0-9]{3})*(?![0-9' ])");
 
-    /// <summary>Whether a text has digits, and at most a point among them. Of large tables nearly all is so.</summary>
+    /// <summary>Whether a text is only digits with at most one inner point: the common case in large tables.</summary>
     public static bool IsPlain(string text)
     {
         int point = text.IndexOf('.', StringComparison.Ordinal);
@@ -37,15 +36,15 @@ public static class Numeral
             && !text.AsSpan(point + 1).ContainsAnyExceptInRange('0', '9');
     }
 
-    /// <summary>The same number in digits, with a point before its decimals; null if the text is none.</summary>
-    /// <exception cref="FormatException">It may be two numbers; the message names both.</exception>
+    /// <summary>Normalizes a number to digits and a decimal point; null if the text is not a number.</summary>
+    /// <exception cref="FormatException">It is ambiguous; the message gives both readings.</exception>
     public static string? Plain(string text, DecimalSign sign = DecimalSign.Typed)
     {
         if (sign is DecimalSign.Typed or DecimalSign.Point && IsPlain(text)) return text;
         if (Whole.Match(Keyboard.Typed(text)) is not { Success: true, Groups: var parts }) return null;
         string digits = parts[2].Value.Replace("_", "", StringComparison.Ordinal);
         if (Spaced.IsMatch(digits)) digits = Without(Without(digits, ' '), '\'');
-        // Nobody writes thousands before an exponent.
+        // Scientific notation has no thousands separators.
         if (parts[3].Success && sign == DecimalSign.Unknown) sign = DecimalSign.Typed;
         if (digits.AsSpan().ContainsAny(' ', '\'') || Pointed(digits, sign) is not { } number) return null;
         string minus = parts[1].Value is "-" ? "-" : "";
@@ -57,7 +56,7 @@ public static class Numeral
             : scientific;
     }
 
-    /// <summary>Which sign a number shows to be before decimals; unknown if it may be either, or has none.</summary>
+    /// <summary>The decimal separator that a number implies; unknown if it is ambiguous or has none.</summary>
     public static DecimalSign SignIn(string text)
     {
         string typed = Keyboard.Typed(text);
@@ -89,7 +88,7 @@ public static class Numeral
         };
     }
 
-    /// <summary>Whether three digits after a sign may be thousands as well as decimals.</summary>
+    /// <summary>Whether a separator before three digits could mark either thousands or decimals.</summary>
     private static bool IsUnclear(string whole, string decimals) =>
         decimals.Length == 3 && whole is { Length: >= 1 and <= 3 } and not ['0', ..] && whole.All(char.IsAsciiDigit);
 
@@ -101,10 +100,10 @@ public static class Numeral
         text.Replace(sign.ToString(), "", StringComparison.Ordinal);
 }
 
-/// <summary>Units, by all the names that people have for them.</summary>
+/// <summary>A family of units, with all their spellings.</summary>
 /// <param name="Names">The usual names.</param>
-/// <param name="SizeOf">The size of a unit in the smallest one; null if the name is none. It throws a
-/// <see cref="FormatException"/> for a name with two meanings.</param>
+/// <param name="SizeOf">A unit's size as a multiple of the smallest; null if unknown. Throws
+/// <see cref="FormatException"/> for an ambiguous name.</param>
 public sealed record Units(IReadOnlyList<string> Names, Func<string, long?> SizeOf);
 
 /// <summary>Exact decimal numbers, bare or with a unit: <c>0.019</c>, <c>20kB</c>, <c>1.5 Gbit/s</c>.</summary>
@@ -131,14 +130,14 @@ public static class Quantity
         return isByte ? 8 * size : size;
     });
 
-    /// <summary>Hundredths, in millionths.</summary>
+    /// <summary>Percent, in millionths.</summary>
     public static readonly Units Shares = new(["%"], name =>
         Regex.IsMatch(name, @"^(%|％|per ?cent|pct)\z", AnyCase) ? 10_000 : null);
 
     private static readonly Regex Written = new($@"^([-+]?{Numeral.Pattern}) *(.*)\z");
 
     /// <summary>A non-negative number with one of the units, as a whole count of the smallest.</summary>
-    /// <exception cref="FormatException">The text is none; the message says why.</exception>
+    /// <exception cref="FormatException">The text is invalid; the message says why.</exception>
     public static long WithUnit(string text, Units units, string example)
     {
         if (Written.Match(Keyboard.Typed(text)) is not { Success: true, Groups: var parts })
@@ -153,8 +152,8 @@ public static class Quantity
                 $"'{unit}' in '{text}' is not a valid unit here; {Nearest.Allowed(unit, units.Names)}");
     }
 
-    /// <summary>A non-negative decimal times a scale, whole but for digits that do not matter.</summary>
-    /// <exception cref="FormatException">The text is none, or too fine, or too large.</exception>
+    /// <summary>A non-negative decimal times a scale; the product must be within 0.1 % of an integer.</summary>
+    /// <exception cref="FormatException">The text is invalid, too precise or too large.</exception>
     public static long Scaled(string text, long scale, DecimalSign sign = DecimalSign.Typed) =>
         Scaled(text, scale, sign, null);
 

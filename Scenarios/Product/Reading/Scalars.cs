@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 
 namespace FlowSim.Scenarios.Reading;
 
-/// <summary>The kinds of single values that the format knows.</summary>
+/// <summary>The scalar shapes of the scenario format.</summary>
 public static class Scalars
 {
     /// <summary>A duration within bounds.</summary>
@@ -91,15 +91,16 @@ public static class Scalars
         },
         () => new JsonObject { ["type"] = "boolean" }, write: isSo => isSo ? "true" : "false");
 
-    /// <summary>Free text; line breaks become spaces, so that it cannot pass for lines of a report.</summary>
+    /// <summary>Free text; line breaks become spaces, so that it cannot forge report lines.</summary>
     public static readonly ScalarShape<string> Text = new(
         "a string", text => text.Trim().Length > 0
             ? Regex.Replace(text.Trim(), @"\s*[\n\t]\s*", " ")
             : throw new FormatException("the text is empty"),
         () => new JsonObject { ["type"] = "string", ["minLength"] = 1 });
 
-    /// <summary>The name of something real: of a node, an operator or a region.</summary>
-    /// <remarks>It stands in tables, spreadsheets and messages, so it must mean nothing there.</remarks>
+    /// <summary>The name of a node, an operator or a region.</summary>
+    /// <remarks>It appears in tables, spreadsheets and messages, so it must not contain their special
+    /// characters.</remarks>
     public static readonly ScalarShape<string> Label = new(
         "a name such as node-1", text => text.Length <= LongestName && Regex.IsMatch(text, LabelPattern)
             ? text
@@ -122,8 +123,8 @@ public static class Scalars
             + "view-time or 1.5s"),
         () => new JsonObject { ["type"] = "string", ["pattern"] = SlugPattern });
 
-    /// <summary>The name of a parameter set. It is in no file name, so it may be anything that a sweep calls a set:
-    /// <c>70%</c>, <c>600ms+KI=0.06</c>.</summary>
+    /// <summary>The name of a parameter set. It never appears in a file name, so any name that a sweep generates is
+    /// allowed: <c>70%</c>, <c>600ms+KI=0.06</c>.</summary>
     internal static readonly ScalarShape<string> SetName = new(
         Name.Expected, text => Slug(WithinLimit(text)) ?? (Regex.IsMatch(text, SetPattern)
             ? text.Trim()
@@ -139,7 +140,7 @@ public static class Scalars
                 + "or digit, and use only letters, digits, spaces and - . _ % = ( ) /"),
         () => new JsonObject { ["type"] = "string", ["pattern"] = ColumnPattern });
 
-    /// <summary>The name of one of several values; it keeps its dots.</summary>
+    /// <summary>The name of an alternative value; dots are kept.</summary>
     public static readonly ScalarShape<string> Level = new(
         "a name such as north-america or 33ms", text => Regex.IsMatch(Kebab(text, "-."), LevelPattern)
             ? Kebab(text, "-.")
@@ -147,7 +148,7 @@ public static class Scalars
                 + "single hyphens or dots between them, as in north-america or 0.5ms"),
         () => new JsonObject { ["type"] = "string", ["pattern"] = LevelPattern });
 
-    /// <summary>What is otherwise in another world, conditions and assumptions:
+    /// <summary>A model variant, given by its conditions and changed assumptions:
     /// <c>tenth-away,placement=north-america</c>.</summary>
     public static readonly ScalarShape<string> World = new(
         "a model variant such as placement=north-america", text => Regex.IsMatch(text, WorldPattern)
@@ -156,7 +157,7 @@ public static class Scalars
                 + "ASSUMPTION=ALTERNATIVE, as in placement=north-america"),
         () => new JsonObject { ["type"] = "string", ["pattern"] = WorldPattern });
 
-    /// <summary>Beyond so many words a list no longer helps its reader.</summary>
+    /// <summary>Longer lists of allowed words do not help the reader.</summary>
     private const int MostListed = 15;
 
     private const int LongestName = 100;
@@ -185,11 +186,10 @@ public static class Scalars
 
     private const string LabelPattern = """^[\p{L}\p{N}_(][^|<>="`\\\p{C}\p{Zl}\p{Zp}]*\z""";
 
-    /// <summary>One of a few words, whatever their capitals and hyphens.</summary>
-    /// <param name="expected">How a message names it.</param>
-    /// <param name="words">The words.</param>
-    /// <param name="former">Words that files of an older format have: editors must not mark them.</param>
-    /// <param name="meant">What to write for another word that means one of them; null for nothing.</param>
+    /// <summary>One of a few words, ignoring case and hyphens.</summary>
+    /// <param name="expected">Its name in messages.</param>
+    /// <param name="former">Words of an older format, which editors must not flag.</param>
+    /// <param name="meant">Returns advice for a synonym of an allowed word, or null.</param>
     public static ScalarShape<string> OneOf(
         string expected, IReadOnlyList<string> words, IReadOnlyList<string>? former = null,
         Func<string, string?>? meant = null) => new(
@@ -203,24 +203,22 @@ public static class Scalars
         },
         words.Count <= MostListed ? string.Join(" | ", words) : null, word => word);
 
-    /// <summary>What a thing of the user's is called if its name is written so. Sets of a sweep have other names.
-    /// </summary>
+    /// <summary>The canonical form of a user-chosen name. Sets of a sweep are named differently.</summary>
     public static string Called(string text) =>
         Regex.IsMatch(Kebab(text, "-."), LevelPattern) ? Kebab(text, "-.") : text;
 
     /// <summary>The set that a name refers to; any text may be the name of a swept set.</summary>
     internal static string SetCalled(string text) => Slug(text) ?? text;
 
-    /// <summary>The valid name of a set that is generated from the user's names, which may be too long together.
-    /// </summary>
+    /// <summary>A valid set name generated from the user's names, shortened if they are too long together.</summary>
     internal static string GeneratedName(string text) => SetCalled(FileNames.Shortened(text,
         name => name.Length <= LongestName && Encoding.UTF8.GetByteCount(name) <= LongestNameBytes));
 
-    /// <summary>A text with its place, as its shape reads it.</summary>
+    /// <summary>A parsed string with its position.</summary>
     public static MappedShape<string, YamlScalar> Placed(ScalarShape<string> shape) =>
         new(shape, (text, node) => (YamlScalar)node with { Text = text });
 
-    /// <summary>A whole number, or why the text is none: 1000, also as 1_000, 1,000, 1e3 or 1k.</summary>
+    /// <summary>Parses a whole number: 1000, also as 1_000, 1,000, 1e3 or 1k.</summary>
     public static long WholeNumber(string text, long least, long most)
     {
         (string number, int times) = Regex.Match(Keyboard.Typed(text), @"^(.*[0-9]) ?([kKM])\z") switch
@@ -228,7 +226,7 @@ public static class Scalars
             { Success: true, Groups: var parts } => (parts[1].Value, parts[2].Value is "M" ? 1_000_000 : 1_000),
             _ => (text, 1),
         };
-        // In a whole number a comma cannot stand before decimals; of a point nobody knows.
+        // In a whole number a comma cannot be a decimal separator; a point is ambiguous.
         string? plain = Numeral.Plain(number, number.Contains(',', StringComparison.Ordinal)
             ? DecimalSign.Point
             : times > 1 ? DecimalSign.Typed : DecimalSign.Unknown);
@@ -252,18 +250,18 @@ public static class Scalars
         return value >= least && value <= most ? value : throw OutOfRange(text, least, most);
     }
 
-    /// <summary>A share with its sign, in millionths; null for another text.</summary>
+    /// <summary>A percentage, in millionths; null without a % sign.</summary>
     private static long? ShareIn(string text) =>
         text.EndsWith('%') ? Quantity.WithUnit(text, Quantity.Shares, "2%") : null;
 
-    /// <summary>A number without a unit; null if it is none.</summary>
+    /// <summary>A non-negative number without a unit; otherwise null.</summary>
     private static decimal? Plain(string text) =>
         Numeral.Plain(text) is { } plain && !plain.StartsWith('-')
             && decimal.TryParse(plain, NumberStyles.Float, CultureInfo.InvariantCulture, out decimal number)
             ? number
             : null;
 
-    /// <summary>A name in lower case; null if it has other signs than letters, digits and single joints.</summary>
+    /// <summary>A lower-case name; null if it has anything but letters, digits and single separators.</summary>
     /// <remarks>In ASCII names that start with a letter, dots become hyphens, as stored results have them.</remarks>
     private static string? Slug(string text) =>
         Regex.IsMatch(Kebab(text, "-"), AsciiPattern) ? Kebab(text, "-")
@@ -278,9 +276,8 @@ public static class Scalars
             $"this name is longer than {LongestNameBytes} bytes in UTF-8, too long for a file name; shorten it"))
         : name;
 
-    /// <summary>A name in small letters, with one hyphen for whatever else is between its words.</summary>
-    /// <param name="text">As written.</param>
-    /// <param name="joints">Signs that may stand between words.</param>
+    /// <summary>Converts a name to kebab case.</summary>
+    /// <param name="joints">The separators to keep; others become hyphens.</param>
     private static string Kebab(string text, string joints)
     {
         StringBuilder name = new();
@@ -294,7 +291,7 @@ public static class Scalars
         return name.ToString();
     }
 
-    /// <summary>Where a duration takes seconds to days, a missing unit is not milliseconds.</summary>
+    /// <summary>For ranges from seconds to days, the hint for a missing unit does not suggest milliseconds.</summary>
     private static SimDuration Typed(string text, SimDuration least, SimDuration most) =>
         least >= SimDuration.FromSeconds(1) && most >= SimDuration.FromSeconds(7 * 86_400) && Plain(text) > 0
             ? throw new FormatException($"'{text}' has no unit; write {text}s, {text}m, {text}h or {text}d")

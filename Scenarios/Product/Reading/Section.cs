@@ -3,10 +3,10 @@ using System.Text.Json.Nodes;
 namespace FlowSim.Scenarios.Reading;
 
 /// <summary>A mapping with fixed keys, read into a type.</summary>
-/// <param name="expected">How a message names it, with its article.</param>
+/// <param name="expected">Its name in messages, with an article.</param>
 /// <param name="fields">All keys it may have.</param>
-/// <param name="build">Makes the value and checks what keys mean together.</param>
-/// <param name="exactlyOne">Keys of which one, and only one, must stand.</param>
+/// <param name="build">Builds the value and validates combinations of keys.</param>
+/// <param name="exactlyOne">Keys of which exactly one must be present.</param>
 public sealed class Section<T>(
     string expected, IReadOnlyList<Field> fields, Func<Values, T> build,
         params IReadOnlyList<Field> exactlyOne)
@@ -21,7 +21,7 @@ public sealed class Section<T>(
     /// <summary>What to write instead of an unknown key and its value; null to look for a similar key.</summary>
     internal Func<YamlEntry, string?>? KeyAdvice { get; init; }
 
-    /// <summary>Whether building refuses a key because of the others, so that errors under it do not matter.</summary>
+    /// <summary>Whether the other keys make a key invalid, so that errors under it are not reported.</summary>
     internal Func<YamlMapping, string, bool>? IsRefused { get; init; }
 
     public override JsonObject Schema(bool isPartial)
@@ -59,7 +59,7 @@ public sealed class Section<T>(
         return build(new Values(mapping));
     }
 
-    /// <summary>Refuses wrong keys and wrong values; keys may be missing.</summary>
+    /// <summary>Rejects invalid keys and values; keys may be missing.</summary>
     public override void Check(YamlNode node)
     {
         YamlMapping mapping = Known(node);
@@ -67,8 +67,7 @@ public sealed class Section<T>(
         foreach (YamlEntry entry in Examined(mapping)) FieldOf(entry.Key)!.Shape.Check(entry.Value);
     }
 
-    /// <summary>The upper section over the lower one, key by key; sections inside merge the same
-    /// way.</summary>
+    /// <summary>Overrides the lower section key by key, recursively.</summary>
     public override YamlNode Merge(YamlNode lower, YamlNode upper)
     {
         if (lower is not YamlMapping below || upper is not YamlMapping written) return upper;
@@ -94,7 +93,7 @@ public sealed class Section<T>(
 
     internal override bool IsReadLater => fields.Any(one => one.Shape is { IsReadLater: true, Fields.Count: 0 });
 
-    /// <remarks>A key that is missing is no error of its own if an unknown one may stand for it.</remarks>
+    /// <remarks>A missing key is not reported if an unknown key may be its misspelling.</remarks>
     internal override IEnumerable<ScenarioException> MistakesInside(YamlNode node, bool isComplete)
     {
         if (node is not YamlMapping mapping) yield break;
@@ -188,7 +187,7 @@ public sealed class Section<T>(
             At = entry.Key.At.AsTuple,
             Meant = meant is not null && mapping.Find(meant) is null
                 && FieldOf(entry.Key with { Text = meant })!.Shape.Takes(entry.Value) ? meant : null,
-            // Who slips by a letter means the key here, not one of another section.
+            // A one-letter typo means this section's key, not another section's.
             Unknown = isSame || keys.Exists(known => Nearest.Distance(known, key) == 1) ? null
                 : new UnknownKey(key, said, keys.Find(known => known.EndsWith($"-{key}", StringComparison.Ordinal)))
                 {
@@ -203,7 +202,7 @@ public sealed class Section<T>(
     private string? SynonymOf(string key) =>
         fields.FirstOrDefault(field => field.Synonyms.Any(other => Nearest.IsSame(other, key)))?.Key;
 
-    /// <summary>Without the keys that say nothing, such as <c>faults:</c> with all its entries commented out.</summary>
+    /// <summary>Drops empty and unset keys, such as <c>faults:</c> with all its entries commented out.</summary>
     private YamlMapping Said(YamlMapping mapping) =>
         Without(mapping, entry => IsEmpty(entry) || FieldOf(entry.Key)?.IsUnsetBy(entry.Value) is true);
 
@@ -227,7 +226,7 @@ public sealed class Section<T>(
             .Select(value => (field, Guess: (YamlNode)new YamlMapping(node.At,
                 [new YamlEntry(new YamlScalar(node.At, field.Key, false), value)]))))
             .Where(one => Takes(one.Guess)).DistinctBy(one => one.field)];
-        // Any word may name a region; one that is a role is meant as one.
+        // Any word may name a region, so prefer keys that restrict their values, such as a role.
         (Field, YamlNode Guess)[] known = [.. taken.Where(one =>
             !string.Equals(one.Field.Shape.Allowed, one.Field.Shape.Expected, StringComparison.Ordinal))];
         return (known.Length > 0 ? known : taken).Select(one => one.Guess);
@@ -259,7 +258,7 @@ public sealed class Section<T>(
         return chosen;
     }
 
-    /// <summary>The first of the exclusive keys under which another key may stand.</summary>
+    /// <summary>The first mutually exclusive key whose section has the given key.</summary>
     private Field? ChoiceWith(string key) => exactlyOne.FirstOrDefault(choice =>
         choice.Shape.Fields.Any(field => string.Equals(field.Key, key, StringComparison.Ordinal)));
 

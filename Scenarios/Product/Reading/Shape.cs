@@ -3,44 +3,41 @@ using System.Text.RegularExpressions;
 
 namespace FlowSim.Scenarios.Reading;
 
-/// <summary>What a piece of a file may look like: one declaration for the reader and for the JSON
-/// Schema.</summary>
+/// <summary>The schema of a YAML node: one declaration for both the parser and the JSON Schema.</summary>
 public abstract class Shape
 {
-    /// <summary>How a message names what is expected, with its article.</summary>
+    /// <summary>The expected value as messages name it, with an article.</summary>
     public abstract string Expected { get; }
 
     /// <summary>The same with its limits, for the reference.</summary>
     public virtual string Allowed => Expected;
 
-    /// <summary>The keys that may stand here; none unless it is a section.</summary>
+    /// <summary>The allowed keys; empty unless it is a section.</summary>
     public virtual IReadOnlyList<Field> Fields => [];
 
-    /// <summary>The shapes inside this one, for walks over the whole format.</summary>
+    /// <summary>The nested shapes, for traversing the whole format.</summary>
     public virtual IReadOnlyList<Shape> Inner => [];
 
-    /// <summary>Whether a key with nothing under it, or an empty list, is as good as no key.</summary>
+    /// <summary>Whether an empty value or list counts as an omitted key.</summary>
     public virtual bool TakesNothing => false;
 
-    /// <summary>JSON Schema (draft 2020-12) of the same set of texts.</summary>
+    /// <summary>The equivalent JSON Schema (draft 2020-12).</summary>
     /// <param name="isPartial">Whether sections may leave out what a lower layer gives.</param>
     public abstract JsonObject Schema(bool isPartial);
 
-    /// <summary>Refuses what has not this shape.</summary>
+    /// <summary>Throws if the node does not have this shape.</summary>
     public abstract void Check(YamlNode node);
 
-    /// <summary>What holds when one file overrides another: the upper one, unless a shape merges key by
-    /// key.</summary>
+    /// <summary>Merges two layers: the upper one wins, unless the shape merges key by key.</summary>
     public virtual YamlNode Merge(YamlNode lower, YamlNode upper) => upper;
 
-    /// <summary>Whether a value may refer to others, so that it can be checked where it stands but not read.</summary>
+    /// <summary>Whether a value may refer to others, so that it can be validated alone but not read.</summary>
     internal virtual bool IsReadLater => false;
 
-    /// <summary>What to write instead of a node of another kind; null to guess from the node.</summary>
+    /// <summary>Advice for a node of the wrong kind; null to guess from the node.</summary>
     internal Func<YamlNode, string?>? Advice { get; init; }
 
-    /// <summary>All errors of a node: those of its parts, or, if they have none, the first of the whole.</summary>
-    /// <param name="node">What is written.</param>
+    /// <summary>All errors of a node: those of its children or, failing that, its own first error.</summary>
     /// <param name="isComplete">Whether no other layer adds to it.</param>
     internal IEnumerable<ScenarioException> Mistakes(YamlNode node, bool isComplete)
     {
@@ -54,13 +51,13 @@ public abstract class Shape
         if (arePartsRight && MistakeOf(() => Examine(node, isComplete && !IsReadLater)) is { } own) yield return own;
     }
 
-    /// <summary>The errors of a node's parts, each looked at alone.</summary>
+    /// <summary>The errors of a node's children, each checked separately.</summary>
     internal virtual IEnumerable<ScenarioException> MistakesInside(YamlNode node, bool isComplete) => [];
 
     /// <summary>Reads a complete node, and checks any other.</summary>
     internal virtual void Examine(YamlNode node, bool isComplete) => Check(node);
 
-    /// <summary>What a check refuses; null if it passes.</summary>
+    /// <summary>The error that a check throws; null if it passes.</summary>
     private protected static ScenarioException? MistakeOf(Action check)
     {
         try
@@ -74,7 +71,7 @@ public abstract class Shape
         }
     }
 
-    /// <summary>The error for a node of another kind, with what to write if that can be told.</summary>
+    /// <summary>The error for a node of the wrong kind, with a suggested fix if possible.</summary>
     protected ScenarioException Unexpected(YamlNode node)
     {
         string said = $"expected {Expected}, found {node.Found}";
@@ -87,12 +84,12 @@ public abstract class Shape
         return node.At.Error(said + (meant.Length == 0 ? "" : $"; write {string.Join(" or ", meant)}"));
     }
 
-    /// <summary>A guess with decimal points, as a decimal comma would separate two values between brackets.</summary>
+    /// <summary>Replaces a guess's decimal commas with points, as commas separate list items.</summary>
     private YamlNode Pointed(YamlNode guess) => guess is YamlList { Items: [YamlScalar only] } list
         && list with { Items = [only with { Text = Regex.Replace(only.Text, "(?<=[0-9]),(?=[0-9])", ".") }] }
             is var pointed && Takes(pointed) ? pointed : guess;
 
-    /// <summary>What may be meant by a node of another kind; what this shape does not take is left out.</summary>
+    /// <summary>Possible corrections of a node of the wrong kind; the caller drops invalid ones.</summary>
     protected virtual IEnumerable<YamlNode> Guesses(YamlNode node) => node switch
     {
         YamlList list => list.Items.Take(2),
@@ -105,7 +102,7 @@ public abstract class Shape
     public bool Takes(YamlNode node) => MistakeOf(() => Check(node)) is null;
 }
 
-/// <summary>A shape whose texts mean values of a type.</summary>
+/// <summary>A shape that reads into a typed value.</summary>
 public abstract class Shape<T> : Shape
 {
     /// <summary>The value of a node.</summary>
@@ -113,7 +110,7 @@ public abstract class Shape<T> : Shape
     public abstract T Read(YamlNode node);
 
     /// <summary>A value as a user writes it.</summary>
-    /// <exception cref="NotSupportedException">No setting has this shape so far.</exception>
+    /// <exception cref="NotSupportedException">The shape has no writer, as no setting uses it yet.</exception>
     public virtual string TextOf(T value) => throw new NotSupportedException($"nobody writes {Expected}");
 
     public override void Check(YamlNode node) => Read(node);
@@ -125,12 +122,12 @@ public abstract class Shape<T> : Shape
     }
 }
 
-/// <summary>A single value read by a function of its text.</summary>
-/// <param name="expected">How a message names it, with an article.</param>
+/// <summary>A scalar with a parsing function.</summary>
+/// <param name="expected">Its name in messages, with an article.</param>
 /// <param name="parse">Throws <see cref="FormatException"/> with a message for the user.</param>
 /// <param name="schema">The JSON Schema.</param>
 /// <param name="allowed">The same as <paramref name="expected"/> with its limits, if it has any.</param>
-/// <param name="write">Writes a value; null if nobody does.</param>
+/// <param name="write">Formats a value; null if unsupported.</param>
 public sealed class ScalarShape<T>(string expected, Func<string, T> parse,
     Func<JsonObject> schema, string? allowed = null, Func<T, string>? write = null)
     : Shape<T>
@@ -141,8 +138,8 @@ public sealed class ScalarShape<T>(string expected, Func<string, T> parse,
 
     public override JsonObject Schema(bool isPartial) => schema();
 
-    /// <summary>The value of a text, for a shape that extends this one.</summary>
-    /// <exception cref="FormatException">It has none.</exception>
+    /// <summary>Parses a text, for a shape that extends this one.</summary>
+    /// <exception cref="FormatException">The text is invalid.</exception>
     internal T Parse(string text) => parse(text);
 
     public override string TextOf(T value) => write?.Invoke(value) ?? base.TextOf(value);
@@ -164,7 +161,7 @@ public sealed class ScalarShape<T>(string expected, Func<string, T> parse,
     }
 }
 
-/// <summary>A list of things of one shape.</summary>
+/// <summary>A list of items of one shape.</summary>
 public sealed class ListShape<T>(string expected, Shape<T> item, int least, int most = int.MaxValue)
     : Shape<IReadOnlyList<T>>
 {
@@ -193,7 +190,7 @@ public sealed class ListShape<T>(string expected, Shape<T> item, int least, int 
         return values;
     }
 
-    /// <remarks>A wrong entry is told before that there are too few.</remarks>
+    /// <remarks>An invalid item is reported before a too-short list.</remarks>
     public override void Check(YamlNode node)
     {
         if (node.Each.Count <= most && node is YamlList)
@@ -210,7 +207,7 @@ public sealed class ListShape<T>(string expected, Shape<T> item, int least, int 
             ? list.Items.SelectMany(inner => item.Mistakes(inner, isComplete: true))
             : [];
 
-    /// <summary>A value without its brackets, or several with commas between them.</summary>
+    /// <summary>A single item, or comma-separated items, without brackets.</summary>
     protected override IEnumerable<YamlNode> Guesses(YamlNode node) => node switch
     {
         YamlList or YamlScalar { SaysNothing: true } => [],
@@ -226,11 +223,11 @@ public sealed class ListShape<T>(string expected, Shape<T> item, int least, int 
         _ => [new YamlList(node.At, [node])],
     };
 
-    /// <summary>What stands under a name, with the name as a key of its own.</summary>
+    /// <summary>Converts a named entry to a mapping with a <c>name</c> key.</summary>
     private static YamlMapping Named(YamlEntry entry) => new(entry.Key.At,
         [new YamlEntry(entry.Key with { Text = "name" }, entry.Key), .. (entry.Value as YamlMapping)?.Entries ?? []]);
 
-    /// <remarks>One entry may stand without its brackets, and so may several words with commas between them.</remarks>
+    /// <remarks>Brackets are optional around one item, or around comma-separated words.</remarks>
     private IReadOnlyList<YamlNode> Items(YamlNode node)
     {
         IReadOnlyList<YamlNode> items = node.Each;
@@ -238,7 +235,7 @@ public sealed class ListShape<T>(string expected, Shape<T> item, int least, int 
         {
             YamlNode[] guesses = [.. Guesses(node)];
             YamlNode[] meant = [.. guesses.Where(guess => guess.Each.Count >= least && guess.Each.All(item.Takes))];
-            // One entry with a mistake in it: that is what its author wants to know.
+            // For a single invalid item, its own error is more useful.
             if (meant.Length == 0 && node is YamlMapping && guesses.Length == 1) item.Check(node);
             items = meant is [var only] ? only.Each : throw Unexpected(node);
         }
@@ -252,9 +249,9 @@ public sealed class ListShape<T>(string expected, Shape<T> item, int least, int 
 }
 
 /// <summary>A mapping whose keys are the user's own names.</summary>
-/// <param name="expected">How a message names it.</param>
-/// <param name="value">What stands under a key.</param>
-/// <param name="key">What a key may be; anything without it.</param>
+/// <param name="expected">Its name in messages.</param>
+/// <param name="value">The shape of the values.</param>
+/// <param name="key">The shape of the keys; null allows any.</param>
 /// <param name="mergesKeys">Whether another file adds to the table; otherwise it replaces it.</param>
 public sealed class TableShape<T>(string expected, Shape<T> value, ScalarShape<string>? key = null,
     bool mergesKeys = false)

@@ -4,17 +4,15 @@ using System.Text.RegularExpressions;
 
 namespace FlowSim.Scenarios.Reading;
 
-/// <summary>Rows of cells out of any text that people keep tables in: CSV with any separator, columns aligned by
-/// spaces, Markdown, and JSON.</summary>
-/// <remarks>
-/// Titles above a table and notes below it are rows like others; who reads a table knows its header, and so where it
-/// begins. Rows without any text are left out.
-/// </remarks>
-/// <param name="Rows">The rows, each as long as it is written.</param>
-/// <param name="Separator">What stands between cells; empty where it says nothing of numbers.</param>
+/// <summary>A table parsed into rows of cells, from CSV with any separator, space-aligned columns, Markdown or
+/// JSON.</summary>
+/// <remarks>Titles above a table and notes below it are ordinary rows; the caller finds the table by its header. Empty
+/// rows are dropped.</remarks>
+/// <param name="Rows">The rows, which may differ in length.</param>
+/// <param name="Separator">The cell separator; empty where it implies nothing about number formats.</param>
 public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, string Separator)
 {
-    /// <summary>What may stand between cells, the usual first.</summary>
+    /// <summary>Possible cell separators, the most common first.</summary>
     private static readonly string[] Separators = [",", ";", "\t", "|", "  ", " "];
 
     /// <summary>Cells in quotes, and comment lines, in which quotes need not be paired.</summary>
@@ -24,8 +22,7 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
     /// <summary>The cells that ended in a comment, as they are written.</summary>
     internal IReadOnlyList<YamlScalar> Commented { get; private init; } = [];
 
-    /// <summary>Reads a file.</summary>
-    /// <exception cref="ScenarioException">It has nothing, or a quote is missing.</exception>
+    /// <exception cref="ScenarioException">It is empty, or a quote is missing.</exception>
     public static TableText Read(InputFile file) => Read(file, hasComments: true);
 
     /// <summary>The same for a file in which <c> # text</c> after the last cell may be part of that cell.</summary>
@@ -44,17 +41,17 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
 
         if (rows.Count == 0)
             throw new Place(file.Name, 1, 1).Error("the file is empty; it must begin with a header");
-        // An array, as parts of it are read again and again.
+        // An array, as it is sliced repeatedly.
         return new TableText(rows.ToArray<IReadOnlyList<YamlScalar>>(), separator) { Commented = commented };
     }
 
-    /// <summary>Which sign numbers in some cells have before their decimals; unknown if none shows it.</summary>
+    /// <summary>The decimal separator of the cells' numbers; unknown if none reveals it.</summary>
     public static DecimalSign SignIn(IEnumerable<YamlScalar> cells) => cells
         .Where(cell => cell.Text.AsSpan().ContainsAny('.', ','))
         .Select(cell => Numeral.SignIn(Regex.Match(cell.Text, @"^[-+0-9.,'_ ]*").Value))
         .FirstOrDefault(sign => sign != DecimalSign.Unknown, DecimalSign.Unknown);
 
-    /// <summary>The separator by which the most lines have the same number of cells.</summary>
+    /// <summary>The separator that gives the most lines with equal cell counts.</summary>
     private static string SeparatorOf(string text)
     {
         string[] lines = Quoted.Replace(text, "${comment}").ReplaceLineEndings("\n")
@@ -64,7 +61,7 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
         (string best, int most) = (Separators[0], 0);
         foreach (string separator in Separators)
         {
-            // Any text has spaces.
+            // Any text has spaces, so they are the last resort.
             if (separator is " " && most > 1) break;
             Dictionary<int, int> lengths = [];
             foreach (string line in lines)
@@ -81,7 +78,7 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
     }
 
     /// <summary>Splits text into cells.</summary>
-    /// <param name="commented">Gets the cells that end in a comment; null if none can.</param>
+    /// <param name="commented">Receives the cells that end in a comment; null disables comments.</param>
     private sealed class Reader(InputFile file, string separator, List<YamlScalar>? commented)
     {
         private static readonly SearchValues<char> LineEnds = SearchValues.Create('\r', '\n');
@@ -108,7 +105,7 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
         private static bool IsSeparatorLine(List<YamlScalar> row) =>
             row[0].Text.StartsWith("sep=", StringComparison.OrdinalIgnoreCase);
 
-        /// <summary>A line of Markdown or of columns, where quotes mean nothing.</summary>
+        /// <summary>Reads a line of Markdown or aligned columns, where quotes are literal.</summary>
         private List<YamlScalar> Aligned()
         {
             int end = EndOfLine();
@@ -116,7 +113,7 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
             string words = separator is " " ? @"\S+" : separator is "|" ? @"[^|]+|(?<=\|)(?=\|)" : @"\S+(?: \S+)*";
             foreach (Match match in Regex.Matches(text[at..end], words))
                 row.Add(Cell(at + match.Index, match.Value));
-            // What stands before the first bar of a Markdown table is its margin.
+            // Whitespace before a Markdown row's first bar is not a cell.
             if (separator is "|" && row is [{ Text: "" }, ..] && !text.AsSpan(at, end - at).TrimStart().StartsWith('|'))
                 row.RemoveAt(0);
             at = end;
@@ -140,8 +137,8 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
             return row;
         }
 
-        /// <summary>A cell up to the next separator. Quotes in it are text; a comment at the end of the line is not.
-        /// </summary>
+        /// <summary>An unquoted cell, up to the next separator. Quotes are literal; a trailing comment is
+        /// dropped.</summary>
         private YamlScalar PlainCell()
         {
             int start = at;
@@ -159,7 +156,7 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
 
         /// <summary>A cell in quotes, in which a line break is a space; null if the quote is only part of its text,
         /// as in <c>"Big" Corp</c>.</summary>
-        /// <param name="isComment">Whether the line is a comment, in which no quote is an error.</param>
+        /// <param name="isComment">Whether the line is a comment, where unbalanced quotes are allowed.</param>
         private YamlScalar? QuotedCell(bool isComment)
         {
             int start = at;
@@ -206,7 +203,7 @@ public sealed record TableText(IReadOnlyList<IReadOnlyList<YamlScalar>> Rows, st
             return new YamlScalar(At(start + indent), text, IsQuoted: false);
         }
 
-        /// <summary>A cell without the marks of Markdown around it: <c>**bold**</c>, <c>[name](address)</c>.</summary>
+        /// <summary>Strips Markdown formatting from a cell: <c>**bold**</c>, <c>[name](address)</c>.</summary>
         private static string Unmarked(string cell) => cell.AsSpan().ContainsAny('*', '`', '[')
             ? Regex.Replace(Regex.Replace(cell, @"\[([^\]]+)\]\([^)]*\)", "$1"), @"^(\*\*?|`)(.+)\1\z", "$2")
             : cell;
@@ -236,7 +233,7 @@ internal static class CadenceRows
     private static readonly Regex Field = new(Any);
     private static readonly Regex Info = new($@"NodeInfo\((?>\s*{Any},?)*");
 
-    /// <summary>The rows of a file, below a header with the fields of the first.</summary>
+    /// <summary>A file's rows, under a header with the first structure's field names.</summary>
     public static List<List<YamlScalar>> Of(InputFile file)
     {
         List<List<YamlScalar>> rows = [];
@@ -257,20 +254,17 @@ internal static class CadenceRows
     }
 }
 
-/// <summary>JSON as tables: each list of objects with its keys as a header, one after the other.</summary>
-/// <remarks>
-/// Objects inside others are tables of their own, whose rows begin with what stands beside them. Of objects of objects,
-/// as in <c>{ "frankfurt": { "tokyo": 226 } }</c>, the names are the first two cells.
-/// </remarks>
+/// <summary>Converts JSON to consecutive tables: one per list of objects, with their keys as the header.</summary>
+/// <remarks>A nested list becomes its own table, whose rows begin with its parents' scalar fields. For an object of
+/// objects, as in <c>{ "frankfurt": { "tokyo": 226 } }</c>, the keys are the first two cells.</remarks>
 internal static class JsonRows
 {
     private static readonly string[] Grid = ["from", "to", "ms"];
 
-    /// <summary>The rows of a file.</summary>
     public static List<List<YamlScalar>> Of(InputFile file)
     {
         List<List<YamlScalar>> rows = [];
-        // Tabs may indent JSON, but not YAML, of which it is a part.
+        // JSON is parsed as YAML, which forbids tabs in indentation.
         Add(rows, YamlText.Parse(file with { Text = file.Text.Replace('\t', ' ') }), []);
         return rows;
     }
@@ -319,7 +313,7 @@ internal static class JsonRows
         if (header.Count > 0) rows.AddRange(table);
     }
 
-    /// <summary>A value of Cadence in JSON as an ordinary object: its fields by name.</summary>
+    /// <summary>Converts a JSON-Cadence value to a plain object of its fields.</summary>
     private static YamlMapping Plain(YamlMapping record) =>
         record.Find("value") is YamlMapping value && value.Find("fields") is YamlList fields
             ? new YamlMapping(record.At, [.. fields.Items.OfType<YamlMapping>().Select(field => new YamlEntry(

@@ -1,6 +1,6 @@
 namespace FlowSim.Scenarios.Reading;
 
-/// <summary>Pieces of a file that nobody wrote.</summary>
+/// <summary>Builds YAML nodes in code.</summary>
 /// <remarks>A value is a node, a string, a number, a duration, true, or a sequence of values. Null, false and an empty
 /// sequence leave their key or entry out.</remarks>
 internal static class Yaml
@@ -18,7 +18,7 @@ internal static class Yaml
     public static YamlMapping Mapping(params IReadOnlyList<(string Key, object? Value)> entries) =>
         entries.Aggregate(new YamlMapping(Nowhere, []), (all, entry) => all.With(entry.Key, entry.Value));
 
-    /// <summary>A value as if all of it were written at one place of the user's file, where its errors point.</summary>
+    /// <summary>A value with every node at one position in the user's file, where its errors point.</summary>
     public static YamlNode? At(Place at, object? value) => NodeOf(value) switch
     {
         YamlScalar scalar => new YamlScalar(at, scalar.Text, scalar.IsQuoted),
@@ -28,7 +28,7 @@ internal static class Yaml
         _ => null,
     };
 
-    /// <summary>A mapping with the entries of another, which replace its own or follow them.</summary>
+    /// <summary>A mapping with another's entries, which override its own or are appended.</summary>
     public static YamlMapping With(this YamlMapping mapping, YamlMapping more) =>
         more.Entries.Aggregate(mapping, (all, entry) => all.With(entry.Key.Text, entry.Value));
 
@@ -56,9 +56,8 @@ internal static class Yaml
         _ => throw new ArgumentOutOfRangeException(nameof(value)),
     };
 
-    /// <summary>The same with other words all over.</summary>
-    /// <param name="mapping">What is written.</param>
-    /// <param name="other">Says what stands in the place of a word, by its path: <c>/faults[]/crash/count</c>.</param>
+    /// <summary>Replaces every scalar value, recursively.</summary>
+    /// <param name="other">Returns the new text, given the old text and its path: <c>/faults[]/crash/count</c>.</param>
     public static YamlMapping Reworded(this YamlMapping mapping, Func<string, string, string> other) =>
         (YamlMapping)Reworded("", mapping, other);
 

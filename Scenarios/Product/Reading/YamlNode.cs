@@ -2,25 +2,25 @@ using System.Text;
 
 namespace FlowSim.Scenarios.Reading;
 
-/// <summary>A piece of YAML that knows where it stands.</summary>
+/// <summary>A YAML node with its source position.</summary>
 public abstract record YamlNode(Place At)
 {
     private const int Longest = 100;
 
-    /// <summary>How a message names what was found.</summary>
+    /// <summary>Its description in error messages.</summary>
     public abstract string Found { get; }
 
-    /// <summary>What follows it on its line in a generated file, from the spaces before the # on.</summary>
+    /// <summary>Its trailing comment in a generated file, including the spaces before the #.</summary>
     internal string? Comment { get; init; }
 
-    /// <summary>The entries of a list; of anything else itself, as one entry may stand without its brackets.</summary>
+    /// <summary>A list's items; otherwise the node itself, as a single item needs no brackets.</summary>
     public IReadOnlyList<YamlNode> Each => this is YamlList list ? list.Items : [this];
 
-    /// <summary>Whether nothing stands here: no value, one that YAML calls null, or an empty list.</summary>
+    /// <summary>Whether the node is empty: no value, a YAML null or an empty list.</summary>
     public bool SaysNothing => this is YamlList { Items.Count: 0 }
         or YamlScalar { IsQuoted: false, Text: "" or "~" or "null" or "Null" or "NULL" };
 
-    /// <summary>The same in one line, as a message shows what to write; null if it is too long for that.</summary>
+    /// <summary>The node on one line, for suggestions in messages; null if too long.</summary>
     public string? InOneLine
     {
         get
@@ -31,8 +31,8 @@ public abstract record YamlNode(Place At)
         }
     }
 
-    /// <summary>Writes in flow style. Aliases can make a short file endless, so that it gives up once the line is too
-    /// long.</summary>
+    /// <summary>Writes in flow style. Stops once the line is too long, because aliases can expand a short file
+    /// enormously.</summary>
     private void WriteTo(StringBuilder line)
     {
         if (line.Length > Longest) return;
@@ -98,7 +98,7 @@ public sealed record YamlMapping(Place At, IReadOnlyList<YamlEntry> Entries) : Y
         return null;
     }
 
-    /// <summary>Refuses a key that stands twice.</summary>
+    /// <summary>Rejects duplicate keys.</summary>
     public void RefuseDuplicates()
     {
         Dictionary<string, Place> seen = new(StringComparer.Ordinal);
@@ -114,33 +114,33 @@ public sealed record YamlMapping(Place At, IReadOnlyList<YamlEntry> Entries) : Y
 /// <summary>A key and its value.</summary>
 public sealed record YamlEntry(YamlScalar Key, YamlNode Value);
 
-/// <summary>A spot in a file, counted from 1, as editors count.</summary>
+/// <summary>A source position, with 1-based line and column.</summary>
 public readonly record struct Place(string File, int Line, int Column)
 {
-    /// <summary>The mistake found here.</summary>
+    /// <summary>An error at this position.</summary>
     public ScenarioException Error(string message) => new($"{this}: {message}") { At = AsTuple };
 
-    /// <summary>As a <see cref="ScenarioException"/> has it.</summary>
+    /// <summary>The form that <see cref="ScenarioException"/> stores.</summary>
     internal (string File, int Line, int Column) AsTuple => (File, Line, Column);
 
-    /// <summary>The spot some columns further on the same line.</summary>
+    /// <summary>A position further right on the same line.</summary>
     public Place Right(int columns) => this with { Column = Column + columns };
 
     public override string ToString() =>
         string.Create(CultureInfo.InvariantCulture, $"{File}:{Line}:{Column}");
 }
 
-/// <summary>Merging what several files or sections say about the same thing.</summary>
+/// <summary>Merges configuration layers from several files or sections.</summary>
 public static class Layers
 {
     /// <summary>Reads a complete value from layers, the lowest first; a layer may be missing.</summary>
     /// <param name="shape">What the merged layers must look like.</param>
-    /// <param name="owner">Where to point when no layer is there.</param>
+    /// <param name="owner">The error position if all layers are missing.</param>
     /// <param name="layers">Checked nodes.</param>
     public static T Read<T>(Shape<T> shape, Place owner, params IReadOnlyList<YamlNode?> layers) =>
         shape.Read(Merged(shape, owner, layers));
 
-    /// <summary>The same before it is read.</summary>
+    /// <summary>Merges the layers without reading them.</summary>
     public static YamlNode Merged(Shape shape, Place owner, params IReadOnlyList<YamlNode?> layers)
     {
         YamlNode? merged = null;
@@ -153,19 +153,17 @@ public static class Layers
     }
 }
 
-/// <summary>Where a key belongs that stands in the wrong section.</summary>
+/// <summary>Finds the section where a misplaced key belongs.</summary>
 public static class Home
 {
     private const int MostNamed = 2;
 
     /// <summary>The nearest sections that have a key, for instance <c>under 'constants' in 'sets'</c>.</summary>
-    /// <param name="root">The scenario; what lies deeper counts only if nothing nearer has the key.</param>
-    /// <param name="key">The key.</param>
-    /// <returns>Null if none has it, or more than can be meant.</returns>
+    /// <param name="root">The scenario's shape, which is searched breadth first.</param>
+    /// <returns>Null if no section has it, or too many do.</returns>
     public static string? Of(Shape root, string key) => Of(root, key, (_, _) => true);
 
-    /// <summary>The same among the keys that a scenario may have, which are asked for with the key above them.
-    /// </summary>
+    /// <summary>The same, among the keys that a predicate allows, given the parent key and the key.</summary>
     internal static string? Of(Shape root, string key, Func<string, string, bool> isAllowed)
     {
         List<(Shape Section, string Key, string Path)> level =

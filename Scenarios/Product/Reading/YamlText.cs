@@ -4,8 +4,8 @@ using YamlDotNet.Core.Events;
 
 namespace FlowSim.Scenarios.Reading;
 
-/// <summary>YAML text as nodes with their places.</summary>
-/// <remarks>Reading stays at the level of parser events, since only they carry exact marks.</remarks>
+/// <summary>Parses YAML into nodes with source positions.</summary>
+/// <remarks>Uses parser events, since only they carry exact positions.</remarks>
 public sealed class YamlText
 {
     private const int DeepestNesting = 30;
@@ -39,7 +39,7 @@ public sealed class YamlText
         catch (Exception e) when (e is InvalidOperationException or ArgumentException or OverflowException
             or FormatException or IndexOutOfRangeException or NullReferenceException)
         {
-            // Some mistakes break the parser itself, which then only knows what it read before.
+            // Some errors crash the parser, leaving only the last position it read.
             Mark last = reader.parser.Current?.End ?? Mark.Empty;
             throw YamlMistake.In(input, (int)last.Line) ?? reader.At(last).Error("invalid YAML from this point on");
         }
@@ -60,7 +60,7 @@ public sealed class YamlText
             : root;
     }
 
-    /// <summary>Top-level keys that begin with <c>x-</c> only hold what others repeat, as in Compose.</summary>
+    /// <summary>Top-level keys that begin with <c>x-</c> only hold shared anchors, as in Docker Compose.</summary>
     private static bool IsShared(YamlEntry entry) => entry.Key.Text.StartsWith("x-", StringComparison.Ordinal);
 
     private YamlNode Node()
@@ -84,7 +84,7 @@ public sealed class YamlText
 
     private static YamlScalar Value(Place at, Scalar scalar)
     {
-        // On a terminal it would be carried out.
+        // A terminal would interpret such a character.
         if (scalar.Value.Any(letter => ScenarioException.ActsOnReader(letter) && letter is not ('\n' or '\t')))
             throw at.Error("this text contains a control or bidirectional formatting character; remove it");
         bool isPlain = scalar.Style == ScalarStyle.Plain;
@@ -110,7 +110,7 @@ public sealed class YamlText
         return items;
     }
 
-    /// <remarks>The parser gives no place to a pair without braces in a list, as in <c>[a: 1]</c>.</remarks>
+    /// <remarks>The parser gives no position for a pair without braces in a list, as in <c>[a: 1]</c>.</remarks>
     private YamlMapping Mapping(Place at, bool isBare)
     {
         List<YamlEntry> entries = Entries();
@@ -139,7 +139,7 @@ public sealed class YamlText
         return entries;
     }
 
-    /// <summary>What <c>&lt;&lt;: *base</c> stands for: all of the mapping that is not written here.</summary>
+    /// <summary>Expands the merge key <c>&lt;&lt;: *base</c>; keys written here take precedence.</summary>
     private void Merge(List<YamlEntry> entries, List<YamlNode> below)
     {
         HashSet<string> written = [.. entries.Select(entry => entry.Key.Text)];
@@ -188,12 +188,12 @@ public sealed class YamlText
     private Place At(Mark mark) => new(file, checked((int)mark.Line), checked((int)mark.Column));
 }
 
-/// <summary>Why a text is not YAML, in words for who wrote it: the parser only says what it met.</summary>
+/// <summary>Explains common YAML syntax errors, for which the parser only reports the unexpected token.</summary>
 public static class YamlMistake
 {
     private const string Key = @"^\s*(?:- +)*[\w-]+";
 
-    /// <summary>Lines that end a reading, and what to do about them.</summary>
+    /// <summary>Patterns of lines that break parsing, with advice.</summary>
     private static readonly (Regex Line, string Advice)[] Causes =
     [
         (new(@"^ *[^\S ]"), "this line is indented with a non-breaking space; use ordinary spaces"),
@@ -211,13 +211,12 @@ public static class YamlMistake
         (new($@"{Key}: +""[^""]*$"), "the quote that opens this text is not closed on its line"),
     ];
 
-    /// <summary>The mistake that the parser ended over, at the line that has it; null if none is known.</summary>
-    /// <param name="input">The file.</param>
-    /// <param name="until">The line at which the parser ended, from 1.</param>
+    /// <summary>The likely cause of a parse failure, at its line; null if unknown.</summary>
+    /// <param name="until">The 1-based line where parsing failed.</param>
     public static ScenarioException? In(InputFile input, int until)
     {
         string[] lines = input.Text.ReplaceLineEndings("\n").Split('\n');
-        // Of a tab the parser only says where its block begins.
+        // For a tab, the parser reports only the start of its block.
         int tab = Array.FindIndex(lines, line => line.AsSpan().TrimStart(' ') is ['\t', ..]);
         if (tab >= 0)
             return new Place(input.Name, tab + 1, lines[tab].Length - lines[tab].TrimStart(' ').Length + 1).Error(
@@ -239,7 +238,7 @@ public static class YamlMistake
         return null;
     }
 
-    /// <summary>A note if a text without quotes ends before a # that is hardly meant as a comment.</summary>
+    /// <summary>A note if an unquoted text is truncated at a # that is probably not a comment.</summary>
     public static IEnumerable<string> CutAt(InputFile input, Place text)
     {
         if (!string.Equals(text.File, input.Name, StringComparison.Ordinal)) yield break;
@@ -249,19 +248,18 @@ public static class YamlMistake
                 + "text in quotes";
     }
 
-    /// <summary>The rest of the line from a place on.</summary>
+    /// <summary>The rest of the line from a position.</summary>
     private static string LineOf(InputFile input, Place from)
     {
         string line = input.Text.ReplaceLineEndings("\n").Split('\n').ElementAtOrDefault(from.Line - 1) ?? "";
         return line[Math.Min(line.Length, from.Column - 1)..];
     }
 
-    /// <summary>The number that may be meant by two entries of a list, as in <c>[1,2]</c>; null if these are none.
-    /// </summary>
+    /// <summary>The decimal that two list items may be meant as, as in <c>[1,2]</c>; otherwise null.</summary>
     public static string? OneNumberAt(InputFile input, (string File, int Line, int Column)? at) =>
         PairAt(input, at) is var (whole, decimals) ? $"{whole}.{decimals}" : null;
 
-    /// <summary>Those two entries.</summary>
+    /// <summary>The two list items at a position that may be one decimal.</summary>
     internal static (string Whole, string Decimals)? PairAt(InputFile input, (string File, int Line, int Column)? at)
     {
         if (at is not { } place || !string.Equals(place.File, input.Name, StringComparison.Ordinal)) return null;
@@ -275,7 +273,7 @@ public static class YamlMistake
         return match.Success ? (match.Groups[1].Value, match.Groups[2].Value) : null;
     }
 
-    /// <summary>Where a key begins, which an entry's hyphen may stand before.</summary>
+    /// <summary>The indentation of a key, including list hyphens.</summary>
     private static int IndentOf(string line) => Regex.Match(line, @"^\s*(?:- +)*").Length;
 
     private static int ColumnOf(string line, Match found) =>
