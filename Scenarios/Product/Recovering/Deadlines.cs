@@ -21,7 +21,6 @@ internal sealed class Deadlines
     private readonly ViewSchedule schedule;
     private readonly double? observed;
 
-    /// <param name="order">The recovery.</param>
     /// <param name="config">The nodes' controller flags.</param>
     /// <param name="simulated">The simulated view time while the network is behind schedule, in seconds.</param>
     public Deadlines(RecoverOrder order, CruiseControlConfig config, double simulated)
@@ -45,7 +44,7 @@ internal sealed class Deadlines
     /// <summary>Whether the simulated network can hold the target view time with the profile's flags.</summary>
     public bool IsTargetReachable { get; }
 
-    /// <summary>The time before which a view does not begin.</summary>
+    /// <summary>A lower bound on a view's start time.</summary>
     public long Earliest(ulong view)
     {
         double time = schedule.TimeOf(view) - Oscillation - Math.Clamp(SecondsBehind, 0, Overshoot);
@@ -53,7 +52,7 @@ internal sealed class Deadlines
         return long.Max(schedule.Now, (long)time);
     }
 
-    /// <summary>The same however far behind schedule the network is.</summary>
+    /// <summary>The same bound, valid however far behind schedule the network is.</summary>
     public long EarliestIfBehind(ulong view) =>
         long.Min(Earliest(view), schedule.Now + (long)((view - schedule.View) / HighestRate));
 }

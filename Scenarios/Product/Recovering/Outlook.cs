@@ -6,16 +6,16 @@ using static FlowSim.Scenarios.Reading.Yaml;
 
 namespace FlowSim.Scenarios.Recovering;
 
-/// <summary>Whether blocks run away after a recovery, and which shortest view holds them.</summary>
+/// <summary>Predicts whether the block rate surges after a recovery, and which minimum view duration limits
+/// it.</summary>
 internal sealed class Outlook
 {
     private readonly IReadOnlyDictionary<(string Set, bool IsAway), double> viewSeconds;
     private readonly double planned;
 
-    /// <param name="order">The recovery.</param>
     /// <param name="config">The controllers' settings.</param>
-    /// <param name="viewSeconds">How long a view takes while the network is late, by set, with all consensus nodes or
-    /// one away.</param>
+    /// <param name="viewSeconds">The mean view time while behind schedule, by set and by whether one consensus node is
+    /// offline.</param>
     public Outlook(RecoverOrder order, CruiseControlConfig config,
         IReadOnlyDictionary<(string Set, bool IsAway), double> viewSeconds)
     {
@@ -39,36 +39,36 @@ internal sealed class Outlook
             Forecast.Of(at, order.Recovery, config, delay, shortest, isMoved);
     }
 
-    /// <summary>When views begin at the earliest.</summary>
+    /// <summary>The earliest start times of views.</summary>
     public Deadlines Deadlines { get; }
 
-    /// <summary>The shortest view that nodes are set to.</summary>
+    /// <summary>The nodes' configured minimum view duration.</summary>
     public SimDuration Usual { get; }
 
-    /// <summary>What each shortest view comes to, the longest first.</summary>
+    /// <summary>The view time for each minimum view duration, longest first.</summary>
     public IReadOnlyList<TriedView> Tried { get; }
 
-    /// <summary>The longest with which the network keeps up although a consensus node is away; null if none does.
-    /// </summary>
+    /// <summary>The longest minimum view duration that keeps up with one consensus node offline; null if none
+    /// does.</summary>
     public TriedView? WithOneAway => Tried.FirstOrDefault(one => one.SecondsWithOneAway < planned);
 
-    /// <summary>The shortest view that holds the blocks, and those that follow down to the usual one; none if no step
-    /// does.</summary>
+    /// <summary>The minimum view duration that prevents a surge, then the steps down to the configured one; empty if
+    /// none prevents it.</summary>
     public IReadOnlyList<SimDuration> Steps { get; }
 
-    /// <summary>As nodes are set, with the contract's schedule as it stands.</summary>
+    /// <summary>The forecast with the configured flags and the contract's current schedule.</summary>
     public Forecast Unmoved { get; }
 
-    /// <summary>As nodes are set, with the schedule moved to the recovery's end.</summary>
+    /// <summary>The forecast with the configured flags and the schedule moved to the recovery epoch's end.</summary>
     public Forecast Moved { get; }
 
-    /// <summary>With the schedule moved, and the shortest view lowered step by step.</summary>
+    /// <summary>The forecast with the schedule moved, and the minimum view duration lowered stepwise.</summary>
     public Forecast? Held { get; }
 
     /// <summary>Views per second that the first step allows, whatever the schedule; null without steps.</summary>
     public double? RateLimit => Held is null ? null : Math.Max(Held.Fastest, 1 / SecondsOf(Steps[0]));
 
-    /// <summary>How long the network takes to make up for an hour; null if it never does.</summary>
+    /// <summary>The time to catch up one hour; null if the network never does.</summary>
     public double? SecondsPerHourLate(double viewSeconds) =>
         viewSeconds < planned ? 3600 * viewSeconds / (planned - viewSeconds) : null;
 
@@ -80,38 +80,37 @@ internal sealed class Outlook
         viewSeconds[(shortest == Usual ? ShortestViews.Usual : ShortestViews.SetOf(shortest), isAway)];
 }
 
-/// <summary>A shortest view, and how long views are with it while the network is late.</summary>
-/// <param name="Shortest">The shortest view.</param>
-/// <param name="Seconds">With all nodes.</param>
+/// <summary>A minimum view duration, and the resulting view time while behind schedule.</summary>
+/// <param name="Seconds">With all nodes online.</param>
 /// <param name="SecondsWithOneAway">With a consensus node offline; null if the committee needs them all.</param>
 internal sealed record TriedView(SimDuration Shortest, double Seconds, double? SecondsWithOneAway);
 
-/// <summary>How fast views pass in the two weeks from a network's present state on.</summary>
-/// <param name="Fastest">Views a second in the fastest minute.</param>
-/// <param name="RunsAway">The first minute that is too fast, and the end of the last one; null if none is.</param>
-/// <param name="IsOver">Whether they pass as planned when the two weeks end.</param>
-/// <param name="Lowered">When each further shortest view was set.</param>
+/// <summary>The view rate over the next two weeks.</summary>
+/// <param name="Fastest">Views per second in the fastest minute.</param>
+/// <param name="RunsAway">The start of the surge's first minute and the end of its last; null without a surge.</param>
+/// <param name="IsOver">Whether the rate is on target after two weeks.</param>
+/// <param name="Lowered">The times at which the minimum view duration was lowered.</param>
 internal sealed record Forecast(
     double Fastest, (long From, long Until)? RunsAway, bool IsOver, IReadOnlyList<long> Lowered)
 {
-    /// <summary>Views run away when they pass half as fast again as planned.</summary>
+    /// <summary>A surge is a view rate above this multiple of the target.</summary>
     public const double TooFast = 1.5;
 
-    /// <summary>How long views must pass as planned before the next shortest view is set.</summary>
+    /// <summary>How long the rate must be on target before the minimum view duration is lowered.</summary>
     public const int SettledMinutes = 10;
 
     private const double Tolerance = 0.05;
     private const int Minute = 60;
     private const long Horizon = 14 * 86_400;
 
-    /// <summary>Follows the network with a node's own block-time controller.</summary>
-    /// <remarks>One controller stands for all, and each view takes one delay beside what it asks for.</remarks>
-    /// <param name="at">The network.</param>
-    /// <param name="recovery">The epoch that follows.</param>
-    /// <param name="config">The controller's settings.</param>
-    /// <param name="delay">From a block's due time until the other nodes have it.</param>
-    /// <param name="shortest">The shortest view from now on, and those that follow it once the recovery's epoch has
-    /// begun and views pass as planned.</param>
+    /// <summary>Computes the forecast with a node's block-time controller.</summary>
+    /// <remarks>One controller represents all nodes; each view takes the controller's target plus a fixed
+    /// delay.</remarks>
+    /// <param name="at">The network's current state.</param>
+    /// <param name="recovery">The recovery epoch.</param>
+    /// <param name="delay">The time from a block's scheduled publication until the other nodes have it.</param>
+    /// <param name="shortest">The initial minimum view duration, then those to apply once the recovery epoch has begun
+    /// and the rate is on target.</param>
     /// <param name="isMoved">Whether the contract's schedule is moved to the recovery's end.</param>
     public static Forecast Of(FallbackState at, RecoveryEpoch recovery, CruiseControlConfig config, SimDuration delay,
         IReadOnlyList<SimDuration> shortest, bool isMoved)
@@ -151,7 +150,8 @@ internal sealed record Forecast(
         return new Forecast(fastest, away, isOver, lowered);
     }
 
-    /// <summary>The current epoch, the recovery's, and those that follow as the contract plans them.</summary>
+    /// <summary>The timing of the current epoch (0), the recovery epoch (1), or a later one as the contract schedules
+    /// it.</summary>
     private static EpochTiming TimingOf(FallbackState at, RecoveryEpoch recovery, int epoch, bool isMoved)
     {
         EpochLengths usual = at.Lengths;
@@ -164,18 +164,18 @@ internal sealed record Forecast(
         };
     }
 
-    /// <remarks>Of the current epoch only the view time counts, which its ordinary part has too.</remarks>
+    /// <remarks>For the current epoch only the view time matters, which extensions do not change.</remarks>
     private static EpochTiming Ending(ulong final, ulong views, long seconds, long end) =>
         new(new View(final + 1 - views), new View(final), (ulong)seconds, unchecked((ulong)end));
 }
 
-/// <summary>Simulates a network that is late, with one shortest view after the other.</summary>
+/// <summary>Generates the scenario that tests several minimum view durations on a network behind schedule.</summary>
 internal static class ShortestViews
 {
-    /// <summary>The set with the world's own shortest view.</summary>
+    /// <summary>The set with the profile's minimum view duration.</summary>
     public const string Usual = "usual";
 
-    /// <summary>The condition in which a consensus node is away.</summary>
+    /// <summary>The condition with one consensus node offline.</summary>
     public const string Away = "one-away";
 
     private const long Step = 100;
@@ -193,13 +193,12 @@ internal static class ShortestViews
         return steps;
     }
 
-    /// <summary>The name of a set with another shortest view.</summary>
+    /// <summary>The name of the set with this minimum view duration.</summary>
     public static string SetOf(SimDuration shortest) => $"shortest-{GoDuration.FormatFlag(shortest)}";
 
     /// <summary>The scenario file.</summary>
     /// <remarks>A network that is an hour behind schedule runs at its minimum view duration for the whole run.
     /// </remarks>
-    /// <param name="order">The recovery.</param>
     /// <param name="command">The command line, for the file's header.</param>
     /// <param name="folder">The folder of the file.</param>
     /// <param name="steps">The minimum view durations to simulate besides the profile's.</param>

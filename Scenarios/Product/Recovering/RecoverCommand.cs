@@ -12,22 +12,22 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Recovering;
 
-/// <summary>The verb <c>recover</c>: a page for those who bring a network out of epoch fallback.</summary>
-/// <remarks>It writes an ordinary scenario file, and makes its runs as <c>run</c> does.</remarks>
-/// <param name="order">What is to be planned.</param>
-/// <param name="options">How runs are made, and where results go; its file names the scenario file.</param>
-/// <param name="output">Gets progress and answers.</param>
-/// <param name="error">Gets everything that is wrong.</param>
-/// <param name="columns">Width of the terminal; null if output goes elsewhere.</param>
+/// <summary>The verb <c>recover</c>: writes a runbook for recovering from epoch fallback mode (EFM).</summary>
+/// <remarks>It generates an ordinary scenario file and simulates it as <c>run</c> does.</remarks>
+/// <param name="order">The recovery to plan.</param>
+/// <param name="options">Run options; their file names the generated scenario.</param>
+/// <param name="output">Receives progress and answers.</param>
+/// <param name="error">Receives errors.</param>
+/// <param name="columns">Terminal width; null if output is redirected.</param>
 public sealed class RecoverCommand(
     RecoverOrder order, RunOptions options, TextWriter output, TextWriter error, int? columns)
 {
     /// <summary>What the last <see cref="Run"/> found; null if it did not finish.</summary>
     internal Outlook? Outlook { get; private set; }
 
-    /// <summary>Makes the runs that are missing, and writes the page.</summary>
-    /// <param name="command">The command line, for the head of the scenario file.</param>
-    /// <param name="cancel">Stops soon; finished runs stay.</param>
+    /// <summary>Simulates uncached runs and writes the runbook.</summary>
+    /// <param name="command">The command line, for the scenario file's header comment.</param>
+    /// <param name="cancel">Cancels; finished runs are kept.</param>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     /// <exception cref="ScenarioException">The contract or the nodes would reject the arguments.</exception>
     public int Run(string command, CancellationToken cancel)
@@ -35,7 +35,7 @@ public sealed class RecoverCommand(
         RecoveryRules.Enforce(order.At, order.Recovery);
         RecoveryRules.Enforce(order.At.Extended, order.Later);
         string file = Path.Combine(options.Out, options.File);
-        // The folder says what is wrong with it before anything is written there.
+        // Validates the results folder before anything is written there.
         ResultsFolder results = new(options.Out, line => error.Write(line + "\n"), hasFigures: false);
         CruiseControlConfig config = Written([]).Scenarios[0].Sets[0].Parameters.CruiseControl;
         if (!config.Enabled)
@@ -44,7 +44,7 @@ public sealed class RecoverCommand(
         Batch batch = new(Written(ShortestViews.Below(order.At.Lengths.ViewTime, config)),
             options with { File = file }, output, error, columns)
         {
-            // It is for those who look further, and told last.
+            // The simulation report is secondary, so its path is printed last.
             TellsPage = false,
         };
         Dictionary<(string Set, bool IsAway), double> viewSeconds = [];
@@ -93,28 +93,29 @@ public sealed class RecoverCommand(
     }
 }
 
-/// <summary>A recovery that is to be planned.</summary>
-/// <param name="At">The network, before the extension that the recovery comes before.</param>
-/// <param name="Recovery">What is to be submitted.</param>
-/// <param name="AfterStaking">Views that follow a staking phase.</param>
-/// <param name="Profile">The world that the network is like.</param>
-/// <param name="Seeds">How often each shortest view is simulated.</param>
+/// <summary>A request to plan an EFM recovery.</summary>
+/// <param name="At">The network's state before the extension that the recovery must precede.</param>
+/// <param name="Recovery">The recovery epoch to submit.</param>
+/// <param name="AfterStaking">The views after the staking phase.</param>
+/// <param name="Profile">The profile that models the network.</param>
+/// <param name="Seeds">Runs per minimum view duration.</param>
 public sealed record RecoverOrder(
     FallbackState At, RecoveryEpoch Recovery, ulong AfterStaking, string Profile, int Seeds)
 {
-    /// <summary>When the order was given, on the network's clock.</summary>
+    /// <summary>The time of the request, on the network's clock.</summary>
     public required long Asked { get; init; }
 
-    /// <summary>Counter of the current epoch; null if nobody says.</summary>
+    /// <summary>The current epoch's counter; null if unknown.</summary>
     public ulong? Counter { get; init; }
 
-    /// <summary>Whether times are those of the day, UTC, and not just counted from now.</summary>
+    /// <summary>Whether times are absolute (UTC) rather than relative to now.</summary>
     public bool HasClock { get; init; }
 
-    /// <summary>Whether the target end of the current epoch is told, and not worked out from the pace.</summary>
+    /// <summary>Whether the current epoch's target end time is known, rather than estimated from the view
+    /// rate.</summary>
     public bool KnowsTargetEnd { get; init; }
 
-    /// <summary>Whether it is too late for the extension in which the network was.</summary>
+    /// <summary>Whether the deadline of the current extension has passed.</summary>
     public bool IsMissed { get; init; }
 
     /// <summary>The network as it was observed, if <see cref="At"/> is the state after the next extension.</summary>

@@ -46,7 +46,7 @@ public sealed record RecoverInput
 
     public int Seeds { get; init; } = 3;
 
-    /// <summary>Reads the files and works out the recovery epoch.</summary>
+    /// <summary>Reads the files and computes the recovery epoch.</summary>
     /// <exception cref="ScenarioException">The input is incomplete or contradicts itself.</exception>
     public RecoverOrder ToOrder()
     {
@@ -136,7 +136,7 @@ public sealed record RecoverInput
             + FormattableString.Invariant($"{DateTime.UnixEpoch.AddSeconds(saved.Seconds):yyyy-MM-dd HH:mm:ss} UTC");
         switch (View, At)
         {
-            // The snapshot's own time, cut to the minute, is the same reading.
+            // The snapshot's own time, truncated to the minute, counts as the same reading.
             case (null, { } at) when saved.Seconds - at >= 60:
                 throw new ScenarioException($"--at is before {own}; omit it, or add the view at that time ({Metric})");
             case (null, { } at) when at > saved.Seconds:

@@ -4,7 +4,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Recovering;
 
-/// <summary>The runbook for those who submit a recovery.</summary>
+/// <summary>The runbook for submitting an EFM recovery.</summary>
 internal sealed class RecoverSheet(RecoverOrder order, Outlook outlook)
 {
     private const string Overwrite = "unsafeAllowOverwrite";
@@ -155,7 +155,7 @@ internal sealed class RecoverSheet(RecoverOrder order, Outlook outlook)
         $"duration {Plain(at.Lengths.Seconds)}, refCounter {RecoveryCounter} and refTimestamp "
         + (order.KnowsTargetEnd ? Plain((ulong)epoch.TargetEnd) : "equal to targetEndTime");
 
-    /// <summary>What the next extension does to the plan.</summary>
+    /// <summary>The alternative plan if the next extension comes first.</summary>
     private SheetPart Missed()
     {
         FallbackState extended = at.Extended;
@@ -255,7 +255,7 @@ internal sealed class RecoverSheet(RecoverOrder order, Outlook outlook)
         FormattableString.Invariant($"up to {forecast.Fastest:0.0} blocks/s, ")
         + $"{From(away.From)}, for {(forecast.IsOver ? Words.Time(away.Until - away.From) : "two weeks or more")}.";
 
-    /// <summary>The earliest time of a view, by the clock and from the reading on.</summary>
+    /// <summary>A view's earliest time, absolute and relative to the observation.</summary>
     private string When(ulong view)
     {
         long time = deadlines.Earliest(view);

@@ -2,8 +2,7 @@ using FlowSim.Scenarios.Briefing;
 
 namespace FlowSim.Scenarios.Recovering;
 
-/// <summary>The epoch that a recovery makes up: what its transaction has to say (FlowEpoch.cdc, recoverNewEpoch).
-/// </summary>
+/// <summary>The recovery epoch: the arguments of the recovery transaction (FlowEpoch.cdc, recoverNewEpoch).</summary>
 /// <param name="FirstView">Its first view.</param>
 /// <param name="Views">Its length.</param>
 /// <param name="StakingViews">The length of its staking phase.</param>
@@ -15,11 +14,11 @@ public sealed record RecoveryEpoch(ulong FirstView, ulong Views, ulong StakingVi
 
     public ulong FinalView => FirstView + Views - 1;
 
-    /// <summary>The recovery of a network with a wanted end; null if that leaves no time to stake.</summary>
-    /// <remarks>Nodes aim at the current epoch's target end, so the duration counts from there, whatever the clock
-    /// says.</remarks>
-    /// <param name="at">The network.</param>
-    /// <param name="end">The wanted end.</param>
+    /// <summary>The recovery epoch with a given end time; null if that leaves no staking phase.</summary>
+    /// <remarks>Nodes aim at the current epoch's target end time, so the duration counts from there, not from
+    /// now.</remarks>
+    /// <param name="at">The network's state.</param>
+    /// <param name="end">The target end time.</param>
     /// <param name="afterStaking">Views that follow the staking phase.</param>
     public static RecoveryEpoch? Ending(FallbackState at, long end, ulong afterStaking)
     {
@@ -30,7 +29,8 @@ public sealed record RecoveryEpoch(ulong FirstView, ulong Views, ulong StakingVi
             : null;
     }
 
-    /// <summary>The recovery with the wanted end, or else with the first that is whole ordinary epochs later.</summary>
+    /// <summary>The recovery epoch with the given end, postponed by whole ordinary epochs until it is
+    /// feasible.</summary>
     /// <inheritdoc cref="Ending"/>
     public static RecoveryEpoch EndingFrom(FallbackState at, long end, ulong afterStaking)
     {
@@ -41,19 +41,19 @@ public sealed record RecoveryEpoch(ulong FirstView, ulong Views, ulong StakingVi
         }
     }
 
-    /// <summary>By how much the contract's schedule has the epoch after this one end too early; negative for too late.
-    /// </summary>
+    /// <summary>Seconds by which the contract's schedule ends the following epoch too early; negative if too
+    /// late.</summary>
     public long AheadOfSchedule(FallbackState at) => TargetEnd + (long)at.Lengths.Seconds - at.Scheduled(2);
 }
 
-/// <summary>Where a network in epoch fallback stands. All times are seconds on one clock.</summary>
-/// <param name="Lengths">Its epochs.</param>
+/// <summary>The state of a network in epoch fallback mode (EFM). Times are seconds on one clock.</summary>
+/// <param name="Lengths">Its epoch lengths.</param>
 /// <param name="Now">When its view was read.</param>
-/// <param name="View">The view that it was in.</param>
+/// <param name="View">The view at that time.</param>
 /// <param name="FinalView">Last view of the current epoch, extensions included.</param>
-/// <param name="ViewTime">How long a view takes at present.</param>
+/// <param name="ViewTime">The current view time.</param>
 /// <param name="TargetEnd">The protocol state's target end of the current epoch, extensions included.</param>
-/// <param name="Extensions">How often fallback has extended the epoch.</param>
+/// <param name="Extensions">The number of extensions so far.</param>
 public sealed record FallbackState(EpochLengths Lengths, long Now, ulong View, ulong FinalView, SimDuration ViewTime,
     long TargetEnd, ulong Extensions)
 {
@@ -61,7 +61,8 @@ public sealed record FallbackState(EpochLengths Lengths, long Now, ulong View, u
     /// <remarks>With it, targets are exact even if earlier extensions had another length.</remarks>
     internal EpochTiming? Setup { get; init; }
 
-    /// <summary>The last view in which to submit: a threshold before the extension, for sealing.</summary>
+    /// <summary>The last view in which to submit: one safety threshold before the next extension, to allow for
+    /// sealing.</summary>
     public ulong LastToSubmit => FinalView - 2 * Lengths.SafetyThreshold;
 
     /// <summary>The view whose block extends the epoch again, if no recovery is sealed by then.</summary>
@@ -70,7 +71,7 @@ public sealed record FallbackState(EpochLengths Lengths, long Now, ulong View, u
     /// <summary>Whether there is time to submit before the next extension.</summary>
     public bool IsOpen => View <= LastToSubmit;
 
-    /// <summary>The same network once the next extension has come.</summary>
+    /// <summary>The state after the next extension.</summary>
     public FallbackState Extended => this with
     {
         Now = When(NextExtension),
@@ -85,8 +86,8 @@ public sealed record FallbackState(EpochLengths Lengths, long Now, ulong View, u
     public long When(ulong view) =>
         Now + (long)((Int128)(view - View) * ViewTime.Nanoseconds / SimDuration.NanosecondsPerSecond);
 
-    /// <summary>When the contract's schedule has an epoch end, so many after the current one.</summary>
-    /// <remarks>It counts epochs, and knows of no extension (FlowEpoch.cdc, getTargetEndTimeForEpoch).</remarks>
+    /// <summary>The contract's scheduled end time of the nth epoch after the current one.</summary>
+    /// <remarks>The contract counts epochs and ignores extensions (FlowEpoch.cdc, getTargetEndTimeForEpoch).</remarks>
     public long Scheduled(int epochsLater) =>
         (Setup?.TargetEnd ?? TargetEnd - (long)Extensions * Lengths.ExtensionSeconds)
         + epochsLater * (long)Lengths.Seconds;
